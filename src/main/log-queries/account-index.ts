@@ -54,7 +54,6 @@ function boundedHealth(health: Health, atUs: number): Health {
 			line: shorten(fault.line),
 			text: shorten(fault.text),
 			name: shorten(fault.name),
-			nodeNames: fault.nodeNames.map(shorten),
 			slots: fault.slots.slice(0, slotsMax),
 			effects: fault.effects.map(shorten),
 		})),

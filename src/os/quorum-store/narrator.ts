@@ -120,7 +120,7 @@ function watchReplicas(run: Narration): void {
 	run.watchQuorum(() => {
 		const runningCount = servers.filter((server) => isRunning(run, server)).length;
 		// A key has this share of its replicas on average. In a sloppy quorum, any server can stand in.
-		const availableCount = sloppy === "on" ? runningCount : (replicas * runningCount) / servers.length;
+		const availableCount = sloppy ? runningCount : (replicas * runningCount) / servers.length;
 		return availableCount < neededCount ? { text, isTotal: runningCount < Math.min(read, write) } : null;
 	});
 }

@@ -11,12 +11,10 @@ import type { FaultCondition, RepairButton } from "../command/descriptor.ts";
 import { nodeSlot, settingsOf } from "../command/fault-slots.ts";
 import { required } from "../errors.ts";
 import type { Detour, ProjectionSnapshot } from "../events/snapshot.ts";
-import { groupBy } from "../group-by.ts";
 import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import { routeText } from "../projection/routes.ts";
 import { formatThousands } from "../units.ts";
-import { listText } from "./turning-point-text.ts";
 
 export interface Repair extends RepairButton {
 	/** The command line. */
@@ -46,7 +44,7 @@ export interface ActiveFault {
 export type FaultState = Pick<ProjectionSnapshot, "nodes" | "links" | "partition">;
 
 /** A condition of one node, one link or the network. */
-interface Finding {
+export interface Finding {
 	readonly kind: CommandKind;
 	readonly target:
 		| { readonly nodes: readonly [number] }
@@ -100,18 +98,23 @@ function findAll(kind: CommandKind, state: FaultState, plan: Plan): readonly Fin
 	return findings;
 }
 
+/** In the order of the command registry. */
+export function findConditions(state: FaultState, plan: Plan): readonly Finding[] {
+	return commandKinds.flatMap((kind) => findAll(kind, state, plan));
+}
+
 function repairCommandOf({ kind, target, condition: { repair } }: Finding, plan: Plan): Command | null {
 	if (repair === null) return null;
 	if ("ending" in repair) return { kind, ...target, ...repair.ending } as Command;
 	return required(inverseOf({ kind, ...target, ...repair.fault } as Command, plan), `the inverse of ${kind}`);
 }
 
-function nodeOf({ target }: Finding): number | undefined {
+export function nodeOf({ target }: Finding): number | undefined {
 	if ("node" in target) return target.node;
 	return "nodes" in target ? target.nodes?.[0] : undefined;
 }
 
-const linkOf = ({ target }: Finding): LinkAddress | null => ("link" in target ? (target as LinkAddress) : null);
+export const linkOf = ({ target }: Finding): LinkAddress | null => ("link" in target ? (target as LinkAddress) : null);
 
 function slotsOf(finding: Finding): readonly string[] {
 	const { kind, target, condition } = finding;
@@ -126,11 +129,15 @@ function describeSubject(finding: Finding, plan: Plan): string {
 	const node = nodeOf(finding);
 	if (node !== undefined) return nodeName(node, plan);
 	const address = linkOf(finding);
-	if (address === null) return "The network";
+	return address === null ? "The network" : `The ${describeLink(address, plan)}`;
+}
+
+/** "link between a and b" */
+export function describeLink(address: LinkAddress, plan: Plan): string {
 	const { a, b } = required(plan.links[address.link], "the link of a fault");
 	const ends = address.direction === "backward" ? [b, a] : [a, b];
 	const [from, to] = ends.map((vertex) => planIndexOf(plan).vertexNames[vertex]);
-	return address.direction === "both" ? `The link between ${from} and ${to}` : `The link from ${from} to ${to}`;
+	return address.direction === "both" ? `link between ${from} and ${to}` : `link from ${from} to ${to}`;
 }
 
 function describeDetour(finding: Finding, state: FaultState, plan: Plan): string {
@@ -171,7 +178,13 @@ function repairOfAll(findings: readonly Finding[], plan: Plan): Repair | null {
 
 function pluralNoun(findings: readonly Finding[], plan: Plan): string {
 	if (findings.some((finding) => linkOf(finding) !== null)) return "links";
-	const roles = findings.map((finding) => plan.nodes[nodeOf(finding) ?? -1]?.role ?? "");
+	const nodes = findings.flatMap((finding) => nodeOf(finding) ?? []);
+	return nodesNoun(nodes, plan);
+}
+
+/** The plural for several nodes: "servers". */
+export function nodesNoun(nodes: readonly number[], plan: Plan): string {
+	const roles = nodes.map((node) => plan.nodes[node]?.role ?? "");
 	const [plural, ...others] = new Set(roles.map((role) => pluralsByRole.get(role)));
 	return plural === undefined || others.length > 0 ? "nodes" : plural;
 }
@@ -197,7 +210,7 @@ function likenessOf(finding: Finding, plan: Plan): string {
 /** @returns the faults in the order of the command registry, those that a command ends first */
 export function listActiveFaults(state: FaultState, plan: Plan): readonly ActiveFault[] {
 	const groups = new Map<string, Finding[]>();
-	for (const finding of commandKinds.flatMap((kind) => findAll(kind, state, plan))) {
+	for (const finding of findConditions(state, plan)) {
 		const likeness = likenessOf(finding, plan);
 		const group = groups.get(likeness) ?? [];
 		group.push(finding);
@@ -205,24 +218,4 @@ export function listActiveFaults(state: FaultState, plan: Plan): readonly Active
 	}
 	const faults = [...groups].flatMap(([key, findings]) => fold(key, findings, state, plan));
 	return [...faults.filter(({ repair }) => repair !== null), ...faults.filter(({ repair }) => repair === null)];
-}
-
-/** Faults that read alike, as one sentence without its full stop: "web-1 and web-2 are down". */
-export interface FaultSentence {
-	readonly text: string;
-	/** The number of single faults in it. */
-	readonly count: number;
-}
-
-/** Leaves out the nodes that are starting again, because they have been repaired. */
-export function summariseActiveFaults(state: FaultState, plan: Plan): readonly FaultSentence[] {
-	const findings = commandKinds.flatMap((kind) => (kind === "restart" ? [] : findAll(kind, state, plan)));
-	return groupBy(findings, ({ kind, condition }) => `${kind} ${condition.many}`).map((group) => {
-		const first = required(group[0], "a fault");
-		const subjects = [...new Set(group.map((finding) => describeSubject(finding, plan)))];
-		const isNamed = nodeOf(first) !== undefined && subjects.length < foldedCountMin;
-		const subject = isNamed ? listText(subjects) : `${formatThousands(subjects.length)} ${pluralNoun(group, plan)}`;
-		const text = subjects.length === 1 ? `${subjects[0]} ${first.condition.one}` : `${subject} ${first.condition.many}`;
-		return { text, count: group.length };
-	});
 }

@@ -87,15 +87,6 @@ function nameOf(fault: TrackedFault): string {
 	return telling.linkName === undefined ? `the ${one}` : `the ${one} (${telling.linkName})`;
 }
 
-/** Names faults of one kind on different nodes at once: "the crashes of a, b and c". Null for any other faults. */
-export function jointName(periods: readonly FaultPeriod[]): string | null {
-	const [first] = periods;
-	const names = periods.flatMap(({ nodeNames }) => nodeNames);
-	const isAlike = periods.every(({ kind, nodeNames }) => kind === first?.kind && nodeNames.length > 0);
-	if (first === undefined || !isAlike || new Set(names).size < names.length) return null;
-	return periods.length === 1 ? first.name : `the ${nounOf(first.kind)[1]} of ${listText(names)}`;
-}
-
 function toPeriod(fault: TrackedFault): FaultPeriod {
 	const { source, kind, origin, telling, subjects, slots, effects, openCount, endUs, servedUs } = fault;
 	const sentence = subjects.length > 1 ? (telling.pluralText ?? telling.text) : (telling.title ?? telling.text);
@@ -108,7 +99,6 @@ function toPeriod(fault: TrackedFault): FaultPeriod {
 		kind,
 		text: sentence.replace(who, () => listText(subjects, telling.subjectNoun)),
 		name: nameOf(fault),
-		nodeNames: nodeNamesOf(fault),
 		slots: [...slots],
 		effects: [...effects],
 		servedUs,

@@ -3,7 +3,7 @@ import { FaultPeriods } from "./fault-periods.ts";
 import { type Health, isActiveAt, type Outage, type Reason, type WorkTotal } from "./health.ts";
 import { LostQuorumList } from "./lost-quorum-list.ts";
 import type { Source } from "./narration.ts";
-import { describeCounts, describeReasons, type RecordedOutage, withUnits } from "./outage-list.ts";
+import { describeCounts, describeReasons, describeSymptom, type RecordedOutage, withUnits } from "./outage-list.ts";
 import { ReasonList } from "./reason-list.ts";
 import { groupByNoun, totalOf } from "./work-counts.ts";
 import { type Unit, WorkLedger } from "./work-ledger.ts";
@@ -100,12 +100,13 @@ export class HealthFold {
 		const lastBadUs = badUnits
 			.filter((unit) => noticedUsOf(unit) <= Math.max(atUs, noticedUs))
 			.reduce((us, unit) => Math.max(us, Math.min(unit.endUs, atUs)), fromUs);
+		const state = isActiveAt(outage, askedUs) ? stateAt(this.work, outage, Math.max(atUs, noticedUs)) : usualState;
 		return {
 			fromUs,
 			noticedUs,
 			endUs,
-			state: isActiveAt(outage, askedUs) ? stateAt(this.work, outage, Math.max(atUs, noticedUs)) : usualState,
-			hasServed,
+			state,
+			symptom: describeSymptom(outage, state, lastUs),
 			lastBadUs,
 			counts,
 			text: why === "" ? counts : `${why}, and ${counts}`,

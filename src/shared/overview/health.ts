@@ -21,8 +21,8 @@ export interface Outage extends Period {
 	/** When the log first showed it: the first failure, or the time at which a wait became overdue. */
 	readonly noticedUs: number;
 	readonly state: (typeof outageStates)[number];
-	/** Whether any work that began during it was served in time. */
-	readonly hasServed: boolean;
+	/** What users notice, as a clause without numbers or names: "some visits are failing". */
+	readonly symptom: string;
 	/** The latest time at which a unit failed or was overdue. */
 	readonly lastBadUs: number;
 	/** The measurement, as a clause: "0 of 12 requests for cart-1 were served". */
@@ -55,13 +55,6 @@ export interface LostQuorum extends Period {
 	readonly isTotal: boolean;
 }
 
-/** A period in which the latest success is too old to show that the cluster works. */
-export interface Lull extends Period {
-	readonly lastSuccessUs: number;
-	/** What succeeded then: "visit". */
-	readonly noun: string;
-}
-
 /** The faults of one kind that one command gave, or a single one that no command gave. */
 export interface FaultPeriod {
 	readonly atUs: number;
@@ -78,8 +71,6 @@ export interface FaultPeriod {
 	readonly text: string;
 	/** For use within a sentence: "the crash of web-3", "the partition". */
 	readonly name: string;
-	/** The nodes that it hit. Empty for a fault of links or of the network. */
-	readonly nodeNames: readonly string[];
 	/** See fault-slots.ts. */
 	readonly slots: readonly string[];
 	/** What it did by itself, as clauses. */
@@ -141,7 +132,8 @@ export interface Health {
 	readonly lostQuorums: readonly LostQuorum[];
 	/** The time before the services first served, with a clause about what they lacked; null if they served at once. */
 	readonly start: { readonly text: string; readonly endUs: number | null } | null;
-	readonly lulls: readonly Lull[];
+	/** The periods in which the latest success is too old to show that the cluster works. */
+	readonly lulls: readonly Period[];
 	readonly faults: readonly FaultPeriod[];
 	/** Only the kinds of work that have begun, each followed by its troubled keys. */
 	readonly work: { readonly stepUs: number; readonly rows: readonly WorkRow[] };

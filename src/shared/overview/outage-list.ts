@@ -2,7 +2,7 @@
 import { joinWithAnd } from "../command/wording.ts";
 import { formatAccountDuration, formatAccountTime } from "../time-text.ts";
 import { countUntil } from "./count-until.ts";
-import type { Period, Reason } from "./health.ts";
+import type { Outage, Period, Reason } from "./health.ts";
 import { theService } from "./work.ts";
 import { countUnits, groupByNoun, outageCountText } from "./work-counts.ts";
 import type { Unit } from "./work-ledger.ts";
@@ -21,6 +21,8 @@ const clausesMax = 2;
 const scopeNamesMax = 2;
 /** A reason that begins or ends within this time of its outage counts as lasting as long. */
 const slackUs = 300_000;
+/** An older failure is told in the past tense. */
+const recentUs = 5_000_000;
 
 /** @param periods disjoint, in order of time */
 export function withUnits(periods: readonly JoinedTroubles[], units: readonly Unit[]): readonly RecordedOutage[] {
@@ -80,6 +82,24 @@ export function describeCounts(
 		return isDeserted ? "no node was running to do the work" : `no new ${kind.noun.one}${scope} was started`;
 	});
 	return clauses.join(", and ");
+}
+
+/** See `Outage.symptom`. It is about the kind of work that suffers most at a time. */
+export function describeSymptom({ badUnits }: RecordedOutage, state: Outage["state"], atUs: number): string {
+	const noticed = badUnits.filter((unit) => noticedUsOf(unit) <= atUs);
+	const { one } = (badUnits[0] as Unit).kind.noun;
+	// In hindsight, an outage begins before its first unit fails or is late.
+	if (noticed.length === 0) return `one ${one} is still waiting`;
+	const recent = noticed.filter(({ endUs }) => atUs - endUs <= recentUs);
+	const [units] = [...groupByNoun(recent).values()].sort((a, b) => b.length - a.length);
+	if (units === undefined) return `an earlier ${one} failed`;
+	const { noun, overdue } = (units[0] as Unit).kind;
+	if (units.every(({ isDemand }) => isDemand))
+		return `${state === "partlyWorking" ? "some nodes start" : "there are"} no new ${noun.many}`;
+	const hasFailed = units.some(({ outcome, endUs }) => outcome === "failed" && endUs <= atUs);
+	if (units.length === 1) return `one ${noun.one} ${hasFailed ? "has failed" : (overdue?.one ?? "is overdue")}`;
+	const subject = state === "partlyWorking" ? `some ${noun.many}` : noun.many;
+	return `${subject} ${hasFailed ? "are failing" : (overdue?.many ?? "are overdue")}`;
 }
 
 /** The reasons during a period, as far as they are known at a time: "there was no leader for 250 ms". */

@@ -290,6 +290,6 @@ export class WorkLedger {
 		successes.push(unit);
 		this.#successes.set(unit.asker, successes);
 		this.#context.faults.onServed({ startedUs: unit.beganUs, atUs: unit.endUs });
-		if (!unit.kind.isLasting) this.lulls.addSuccess(unit.kind.noun.one, unit.endUs);
+		if (!unit.kind.isLasting) this.lulls.addSuccess(unit.endUs);
 	}
 }

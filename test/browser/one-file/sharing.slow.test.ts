@@ -72,8 +72,9 @@ test("the replay of a live run explains and branches in a sandboxed frame, and s
 	const frame = page.frameLocator("iframe");
 	await frame.getByText("Replay", { exact: true }).click();
 	await page.keyboard.press("End");
+	await frame.getByRole("button", { name: "Show why" }).click();
 	await frame
-		.getByText(/because of the crash of server-1/)
+		.getByText(/This fault was needed for/)
 		.first()
 		.waitFor();
 	await page.keyboard.press("Home");

@@ -14,7 +14,7 @@ test("an action works from the palette, is no fault, and is refused with a reaso
 	await driver.command("Write a value");
 	await page.getByText(/^The value .* was written to key-0\.$/).waitFor();
 	expect(await page.getByText(/^Crash the leader/).count()).toBe(1);
-	expect(await page.locator(".status-sentence").innerText()).not.toContain("fault");
+	expect(await page.locator(".status-sentence").innerText()).toMatch(/^Working: server-\d is the leader\.$/);
 	expect(Number(await page.getByRole("slider", { name: "Time in the run" }).getAttribute("max"))).toBeLessThan(600e6);
 	await driver.command("crash clients-*");
 	await expect.poll(() => driver.button("Write a value").getAttribute("aria-disabled"), eventually).toBe("true");

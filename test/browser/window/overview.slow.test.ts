@@ -57,12 +57,9 @@ test("an outage of Raft names the faults that were needed, and runs without one 
 	await driver.runUntil("2500ms");
 
 	// No request is late yet, so the missing leader is only a reason.
-	await status(
-		/there is no leader, because of the partition and the crash of server-3\. A leader needs 3 of/,
-	).waitFor();
+	await status(/^Not working: .* A leader needs 3 of/).waitFor();
 	await page.getByRole("heading", { name: "Both faults were needed for the problem" }).waitFor();
 	await driver.runUntil("3500ms");
-	await status(/^Not working since [12]\.\d+ s: .*because of the partition and the crash of server-3/).waitFor();
 	await page.getByRole("heading", { name: "Both faults were needed for the outage" }).waitFor();
 	await card(/was cut/)
 		.getByText("The run fails without it too.")
@@ -106,7 +103,7 @@ test("the lab's planned faults can be skipped", async () => {
 	await driver.button("Skip these faults").click();
 	await page.locator(".overview-planned").waitFor({ state: "detached" });
 	await driver.runUntil("4500ms");
-	await status(/^Working: ([\d,]+) of \1 ticket requests were served/).waitFor();
+	await status(/^Working: ticket requests are succeeding/).waitFor();
 });
 
 test("a measurement goes to its time, and the measurements stay until the user goes back", async () => {
@@ -167,7 +164,7 @@ test("Show why goes to the story and steps through it, and its Repair acts on th
 test("Show why at the very beginning of an outage names its cause", async () => {
 	await openRun({ lab: "mutual-exclusion", freePlay: true, commands: ["94ms crash node-1"], time: "6s" });
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("209000");
-	await status(/1 lock request is still waiting/).waitFor();
+	await status(/One lock request is still waiting/).waitFor();
 	await driver.button("Show why").click();
 	await driver.page.locator(".has-story").getByText("This fault was needed").waitFor();
 });

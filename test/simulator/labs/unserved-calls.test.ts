@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
-import { registry } from "../../../src/os/registry.ts";
+import { registry, serviceProfiles } from "../../../src/os/registry.ts";
 import { assessSituation } from "../../../src/renderer/features/explore/status/situation.ts";
 import { describeSituation } from "../../../src/renderer/features/explore/status/status-sentence.ts";
 import { compileLab } from "../../../src/shared/lab/compile.ts";
+import { Projection } from "../../../src/shared/projection/projection.ts";
 import { runApi } from "../../programs/program-run.ts";
 import { accountOf } from "../../support/account.ts";
 import { labPlan, runPlan } from "../../support/lab-run.ts";
@@ -35,7 +36,7 @@ test("the editor says it once, and does not advise a link to such a node", () =>
 		]);
 });
 
-test("the account tells it once, and the status sentence gives it instead of an unknown cause", () => {
+test("the account tells it once, and the status sentence gives it", () => {
 	const plan = labPlan("wrong", {}, lab);
 	expect(accountOf(plan).filter((text) => /no service/i.test(text))).toEqual([
 		"no service on db answered http.request",
@@ -45,12 +46,11 @@ test("the account tells it once, and the status sentence gives it instead of an 
 	const healthAt = (atUs: number) => ({ ...account.healthAt({ atUs, reachedUs: plan.untilUs }), eventCount: events });
 	expect(healthAt(0).unhandled).toBeUndefined();
 	const health = healthAt(plan.untilUs);
-	const situation = assessSituation({ plan, snapshot: null, health, account: "current", conclusion: undefined });
-	const verdict = { kind: "outage", outage: health.outages[0]!, lastServedUs: null, isUntested: false } as const;
-	const causes = { plan, periods: [], status: "done", failures: [], unhandled: health.unhandled } as const;
-	expect(describeSituation({ ...situation, verdict }, causes).text).toMatch(
-		/^0 of \d+ visits were served \([^)]+\)\. No service on db answers http\.request\.$/,
-	);
+	const projection = new Projection(plan, serviceProfiles);
+	runPlan(plan, 1, { observers: [{ onEvent: (words, start, index) => projection.apply(words, start, index) }] });
+	const snapshot = { view: projection.snapshot(), checks: [] };
+	const situation = assessSituation({ plan, snapshot, health, account: "current", conclusion: undefined });
+	expect(describeSituation(situation, plan).text).toBe("no service on db answers http.request.");
 });
 
 test("a program's own log line is not taken for the runtime's", () => {

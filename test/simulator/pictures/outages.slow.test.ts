@@ -8,7 +8,6 @@ import { describeSituation } from "../../../src/renderer/features/explore/status
 import { required } from "../../../src/shared/errors.ts";
 import { isActiveAt, type Outage } from "../../../src/shared/overview/health.ts";
 import { outagePeriodText } from "../../../src/shared/overview/outage-list.ts";
-import { formatAccountTime } from "../../../src/shared/time-text.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import { runCli } from "../../support/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
@@ -46,18 +45,9 @@ function checkWindow(labCase: OutageCase): readonly Outage[] {
 		const health = { ...account.healthAt({ atUs, reachedUs }), eventCount: Number.MAX_SAFE_INTEGER };
 		const snapshot = { view: window.view, checks: [] };
 		const situation = assessSituation({ plan, snapshot, health, account: "current", conclusion: undefined });
-		const { headline, text } = describeSituation(situation, {
-			plan,
-			periods: health.faults,
-			status: "idle",
-			failures: [],
-		});
-		const outage = health.outages.find((candidate) => isActiveAt(candidate, atUs));
-		const context = `“${headline}” at ${atUs} µs`;
-		const since = /^(?:Not working|Partly working|Outage).*?(?:since|began at) (\S+ s)/.exec(
-			`${headline}: ${text}`,
-		)?.[1];
-		expect(since, context).toBe(outage && formatAccountTime(outage.fromUs));
+		const { headline } = describeSituation(situation, plan);
+		const isTroubled = [...health.outages, ...health.lostQuorums].some((period) => isActiveAt(period, atUs));
+		expect(/^(?:Not|Partly) working$/.test(headline), `“${headline}” at ${atUs} µs`).toBe(isTroubled);
 	}
 	return account.healthAt({ atUs: reachedUs, reachedUs }).outages;
 }

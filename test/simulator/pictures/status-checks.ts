@@ -13,12 +13,12 @@ import { registry } from "../../../src/os/registry.ts";
 import { assessSituation, type SituationInput } from "../../../src/renderer/features/explore/status/situation.ts";
 import { describeSituation } from "../../../src/renderer/features/explore/status/status-sentence.ts";
 import { isActiveAt } from "../../../src/shared/overview/health.ts";
-import { formatAccountTime } from "../../../src/shared/time-text.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import type { Unit } from "../health/work-ledger.ts";
 import { observeWork } from "../health/work-truth.ts";
 import type { LabMoment } from "./lab-truth.ts";
 import { findWorkingLeader, inspectAll } from "./service-truth.ts";
+import { checkFaultClaims, isMajorityStopped } from "./status-faults.ts";
 
 /** The built-in labs whose requests succeed at all do so far more often. */
 const recentUs = 6 * usPerSecond;
@@ -46,53 +46,45 @@ export class StatusOracle {
 		return { plan, snapshot: { view, checks: this.#checks.verdicts(atUs) }, health, conclusion, account: "current" };
 	}
 
-	/** @returns the sentence before any cause is known */
+	/** @returns the sentence */
 	check(moment: LabMoment): string {
 		const { plan, atUs } = moment;
 		const input = this.windowInput(moment);
-		const causes = { plan, periods: input.health.faults, status: "running", failures: [] } as const;
-		const { headline, text, tone } = describeSituation(assessSituation(input), causes);
+		const { headline, text, tone } = describeSituation(assessSituation(input), plan);
 		const sentence = `${headline}: ${text}`;
 		const context = `“${sentence}” at ${atUs} µs`;
-		const hasFailedCheck = input.snapshot?.checks.some(({ result }) => result === "failed") === true;
-		const drawn = input.health.outages.find((outage) => isActiveAt(outage, atUs));
-		const isOutage = /^(?:Not working|Partly working|Outage)/.test(headline);
-		const since = isOutage ? /(?:since|began at) (\S+ [a-z]+)/.exec(sentence)?.[1] : undefined;
-		expect(since, context).toBe(drawn && formatAccountTime(drawn.fromUs));
-		const successesUs = this.#endsUs("served");
-		const isStale = successesUs.length > 0 && successesUs.every((us) => atUs - us > recentUs);
-		const hasRequests = input.snapshot?.view.nodes.some(({ requests }) => requests !== undefined) === true;
-		if (isStale && hasRequests) expect(tone, context).not.toBe("good");
-		if (!isOutage && !headline.startsWith("Working")) expect(tone, context).not.toBe("good");
-		if (tone === "good") expect(successesUs.length, context).toBeGreaterThan(0);
+		expect(sentence.split(" ").length, context).toBeLessThanOrEqual(15);
+		expect(sentence.length, context).toBeLessThanOrEqual(88);
+		expect(sentence).not.toContain("because");
+		checkFaultClaims(text, moment, context);
+
+		const claimsOutage = headline === "Not working" || headline === "Partly working";
+		const claimsLostQuorum = /needs \d+ of/.test(text);
+		const isOutageDrawn = input.health.outages.some((outage) => isActiveAt(outage, atUs));
+		if (isOutageDrawn || !claimsLostQuorum) expect(claimsOutage, context).toBe(isOutageDrawn);
+		const isUnsafe = this.#checks
+			.verdicts(atUs)
+			.some(({ result, expression }) => result === "failed" && expression.startsWith("holds"));
+		expect(tone === "bad", context).toBe(isUnsafe || headline === "Not working");
+		if (tone === "good") expect(headline, context).toBe("Working");
+		if (isMajorityStopped(moment) && headline !== "Check failed") expect(claimsLostQuorum, context).toBe(true);
+
 		const servers = inspectAll(moment, "store");
 		const leader = findWorkingLeader(servers, moment);
-		const claimsRecovery = headline.startsWith("Works again, but");
-		if (hasFailedCheck && !claimsRecovery) expect(tone, context).toBe("bad");
-		if (claimsRecovery)
-			expect([hasFailedCheck, servers.length > 0 && leader === undefined], context).toEqual([true, false]);
 		if (servers.length > 0 && leader === undefined) expect(tone, context).not.toBe("good");
-		if (/^Check failed|^\d+ checks failed/.test(headline)) expect(hasFailedCheck, context).toBe(true);
-		if (servers.length > 0 && sentence.includes("no leader")) expect(leader, context).toBeUndefined();
-		expect(sentence).not.toContain("because");
-		if (hasRequests) this.#checkNumbers(sentence, drawn?.fromUs ?? 0, context);
+		if (claimsLostQuorum || /no leader/i.test(text)) expect(leader, context).toBeUndefined();
+		this.#checkWork(sentence, moment, context);
 		return sentence;
 	}
 
-	#endsUs(wanted: Unit["outcome"], units = this.#units): readonly number[] {
-		return units.flatMap(({ outcome, endUs }) => (outcome === wanted && endUs !== null ? [endUs] : []));
-	}
-
-	/** Only of requests, about whose number there can be no two opinions. */
-	#checkNumbers(sentence: string, sinceUs: number, context: string): void {
-		const numberOf = (pattern: RegExp): number => Number(pattern.exec(sentence)?.[1]?.replaceAll(",", ""));
-		const nouns = "(?:ping|visit|order|quer|(?:cart |ticket )?request)";
-		// A queue's messages are counted apart from the requests that append them.
-		const requests = this.#units.filter(({ kind }) => kind !== "message");
-		const servedCount = numberOf(new RegExp(`^Working(?:, with \\d+ faults?)?: ([\\d,]+) of [\\d,]+ ${nouns}`));
-		if (!Number.isNaN(servedCount)) expect(servedCount, context).toBe(this.#endsUs("served", requests).length);
-		const failedCount = numberOf(new RegExp(`^\\w+ working.*? ([\\d,]+) of [\\d,]+ ${nouns}[^,.(]* failed`));
-		const failuresUs = this.#endsUs("failed", requests).filter((us) => us >= sinceUs);
-		if (!Number.isNaN(failedCount)) expect(failedCount, context).toBe(failuresUs.length);
+	#checkWork(sentence: string, { atUs, window }: LabMoment, context: string): void {
+		const countSince = (wanted: Unit["outcome"], sinceUs: number): number =>
+			this.#units.filter(({ outcome, endUs }) => outcome === wanted && endUs !== null && endUs >= sinceUs).length;
+		const hasRequests = window.view.nodes.some(({ requests }) => requests !== undefined);
+		const sinceUs = hasRequests ? atUs - recentUs : 0;
+		if (sentence.startsWith("Working")) expect(countSince("served", sinceUs), context).toBeGreaterThan(0);
+		// Only for requests: whether a lost delivery has failed or still waits is a matter of opinion.
+		if (hasRequests && /(?:are failing|has failed)\.$/.test(sentence))
+			expect(countSince("failed", sinceUs), context).toBeGreaterThan(0);
 	}
 }

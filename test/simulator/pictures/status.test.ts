@@ -9,6 +9,7 @@ import { listFaultSections } from "../../../src/renderer/features/explore/panels
 import { activeFaultsOf } from "../../../src/renderer/features/explore/status/fault-groups.ts";
 import { assessSituation, type SituationInput } from "../../../src/renderer/features/explore/status/situation.ts";
 import { describeSituation } from "../../../src/renderer/features/explore/status/status-sentence.ts";
+import { parseHiddenFault } from "../../../src/shared/command/hidden-fault.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { unknownHealth } from "../../../src/shared/overview/health.ts";
 import type { TurningPoint } from "../../../src/shared/overview/turning-point.ts";
@@ -35,15 +36,16 @@ function inputOf(labCase: LabCase): SituationInput {
 	return required(input, "a moment");
 }
 
-function sentenceOf(input: SituationInput, ...failures: readonly FailureCauses[]): string {
-	return sentenceWhile("running", input, ...failures);
+function freePlayAt(lab: string, untilSeconds: number, ...faults: LabCase["faults"]): SituationInput {
+	return inputOf({ title: lab, lab, variant: undefined, freePlay: true, untilSeconds, faults, labels: [] });
 }
 
-function sentenceWhile(status: "running" | "done", input: SituationInput, ...failures: FailureCauses[]): string {
-	const causes = { plan: input.plan, periods: input.health.faults, status, failures };
-	const { headline, text } = describeSituation(assessSituation(input), causes);
+function sentenceOf(input: SituationInput): string {
+	const { headline, text } = describeSituation(assessSituation(input), input.plan);
 	return `${headline}: ${text}`;
 }
+
+const toneOf = (input: SituationInput): string => describeSituation(assessSituation(input), input.plan).tone;
 
 function sectionsOf(
 	{ plan, snapshot, health, points = [] }: SituationInput & { readonly points?: readonly TurningPoint[] },
@@ -83,119 +85,139 @@ const leaderless = inputAt(
 	...[cut, crashes, crash].map(({ atUs, line }) => [atUs / 1_000_000, line] as const),
 );
 
-test("a missing leader is news before any request is late, but no outage, and nothing is blamed untested", () => {
-	expect(sentenceOf(leaderless)).toBe(
-		"Not known yet: there is no leader. A leader needs 3 of the 5 servers. No request is overdue yet. server-3, server-4 and server-5 are down. The link between server-1 and server-2 is cut.",
-	);
+test.each([
+	[
+		"leader-election",
+		2,
+		"crash server-1 server-2 server-4",
+		"Not working: 3 servers are down. A leader needs 3 of the 5 servers.",
+	],
+	[
+		"leader-election",
+		0.05,
+		"crash server-1 server-2 server-3",
+		"Not working: 3 servers are down. A leader needs 3 of the 5 servers.",
+	],
+	[
+		"shopping-cart",
+		2,
+		"crash db-1 db-2",
+		"Not working: db-1 and db-2 are down. The database needs 2 of its 3 servers.",
+	],
+	[
+		"paxos",
+		2,
+		"crash acceptor-1 acceptor-2",
+		"Not working: acceptor-1 and acceptor-2 are down. A proposal needs 2 of the 3 acceptors.",
+	],
+	[
+		"quorum-of-three",
+		2,
+		"crash server-1 witness",
+		"Not working: server-1 and witness are down. A server needs 2 of the 3 votes.",
+	],
+	[
+		"leaderless",
+		2,
+		"crash store-1 store-2 store-3 store-4",
+		"Not working: 4 nodes are down. A write needs 2 of 3 replicas.",
+	],
+])("%s gives a lost majority as its reason before any work is late, at %d s", (lab, seconds, line, sentence) => {
+	const input = freePlayAt(lab, seconds * 1.01, [seconds, line]);
+	expect(input.health.outages).toEqual([]);
+	expect(sentenceOf(input)).toBe(sentence);
 });
 
-test("the sentence blames only the needed faults", () => {
-	expect(sentenceOf(leaderless, answer({ causes: [[crashes, crash]], notNeeded: [cut] }))).toBe(
-		"Not known yet: there is no leader, because of the crashes of server-4, server-5 and server-3. A leader needs 3 of the 5 servers. No request is overdue yet.",
-	);
-	expect(sentenceOf(leaderless, answer({ causes: [[cut], [crash]] }))).toContain(
-		"because of the cut link (server-1 – server-2) or the crash of server-3 (each is enough).",
-	);
+test("of the commit protocols, only Paxos Commit needs a majority", () => {
+	const lostQuorumsOf = (variant: string): unknown => {
+		const faults = [[0.5, "crash participant-1 participant-2"]] as const;
+		return inputOf({ title: "", lab: "two-phase-commit", variant, untilSeconds: 0.6, faults, labels: [] }).health
+			.lostQuorums;
+	};
+	expect(lostQuorumsOf("paxos-hasty-leader")).toMatchObject([
+		{ fromUs: 500_000, text: "a decision needs 2 of the 3 acceptors" },
+	]);
+	expect(lostQuorumsOf("no-faults")).toEqual([]);
 });
 
-test("a fault after the loss of the leader is blamed only for the present", () => {
-	const later = fault(2.2, "crash server-2");
-	const faults = [crashes, crash, later].map(({ atUs, line }) => [atUs / 1_000_000, line] as const);
-	const input = inputAt("leader-election", 2.5, ...faults);
-	const withLater = answer({ causes: [[crashes, later]] });
-	expect(sentenceOf(input, withLater)).not.toContain("because");
-	expect(sentenceWhile("done", input, withLater)).toBe(
-		"Not known yet: there is no leader, now because of the crashes of server-4, server-5 and server-2. A leader needs 3 of the 5 servers. No request is overdue yet.",
-	);
-	const withBoth = answer({ causes: [...withLater.causes, [crashes, crash]] });
-	expect(sentenceOf(input, withBoth)).toContain(
-		"there is no leader, because of the crashes of server-4, server-5 and server-3, among",
-	);
+test("a sloppy quorum is not lost while enough servers can stand in", () => {
+	const lostQuorumsWith = (sloppy: string): unknown => {
+		const plan = labPlan("leaderless", { parameters: { sloppy } });
+		const story = [{ atUs: 100_000, line: "crash store-1 store-2 store-3" }];
+		const account = new RunAccount(plan, registry);
+		const atUs = 200_000;
+		runPlan({ ...plan, story }, 1, { untilUs: atUs, observers: [account] });
+		return account.healthAt({ atUs, reachedUs: atUs }).lostQuorums;
+	};
+	expect(lostQuorumsWith("off")).toMatchObject([{ isTotal: false }]);
+	expect(lostQuorumsWith("on")).toEqual([]);
 });
 
-test("after a repair, the sentence reports the recovery together with the failed check", () => {
-	expect(sentenceOf(inputAt("ping", 3, [0.6, "crash server-1"]))).toMatch(
-		/^Not working since 1.0 s: 0 of 2 pings were answered/,
-	);
-	expect(sentenceOf(inputAt("ping", 9, [0.6, "crash server-1 for 1s"]))).toMatch(
-		/^Works again, but a check failed at [\d.]+ s: 1 ping failed \(check “No ping fails”\)\.$/,
-	);
+test("a whole group is named as such, and a part of it by its nodes", () => {
+	expect(sentenceOf(freePlayAt("shards", 6, [1, "crash b-*"]))).toMatch(/^Partly working: shard B is down\./);
+	expect(sentenceOf(freePlayAt("shards", 1.1, [1, "crash b-2"]))).toContain(": b-2 is down.");
+	expect(sentenceOf(inputAt("three-copies", 0.6, [0.5, "partition {*} {@tokyo}"]))).toContain(": Tokyo is cut off.");
 });
 
-test("in free play, an outage that a repair has ended stays in the sentence, unlike an ordinary election", () => {
-	const labCase = { title: "", lab: "leader-election", variant: undefined, freePlay: true, labels: [] };
-	const sentenceAfter = (line: string): string =>
-		sentenceOf(inputOf({ ...labCase, untilSeconds: 17, faults: [[6, line]] }));
-	expect(sentenceAfter("crash server-1 server-2 server-3 for 3s")).toMatch(/^Working again since .*: earlier, /);
-	expect(sentenceAfter("crash server-3 for 7s")).toMatch(/^Working: (\d+) of \1 requests were served\. server-\d/);
+test("a total overload is “Not working”, although no fault is active", () => {
+	const input = freePlayAt("slack-2022", 12, [3, "crash cache for 100ms"]);
+	expect(assessSituation(input).faults).toEqual([]);
+	expect(sentenceOf(input)).toMatch(/^Not working: /);
 });
 
-test("after a minute of free play, the headline also gives the time as the clock shows it", () => {
-	const labCase = { title: "", lab: "ping", variant: undefined, freePlay: true, labels: [] };
-	const input = inputOf({ ...labCase, untilSeconds: 70, faults: [[62, "crash server-1"]] });
-	expect(sentenceOf(input)).toMatch(/ since 6[123]\.\d+ s \(01:0[123]\): /);
+test("a past outage and its failed check leave no colour, but can still be explained", () => {
+	const input = inputAt("ping", 9, [0.6, "crash server-1 for 1s"]);
+	expect([sentenceOf(input), toneOf(input)]).toEqual(["Working: pings are succeeding.", "good"]);
+	expect(assessSituation(input).symptoms?.checks).toHaveLength(1);
+	const withoutChecks = { ...input, snapshot: { ...input.snapshot!, checks: [] } };
+	expect(assessSituation(withoutChecks).symptoms).toMatchObject({ isOutageOver: true });
 });
 
-test("one cart without a quorum is a partial outage, and the sentence counts the requests for that cart", () => {
-	const labCase = { title: "", lab: "leaderless", variant: undefined, freePlay: true, labels: [] };
-	expect(sentenceOf(inputOf({ ...labCase, untilSeconds: 12, faults: [[1, "crash store-2 store-4"]] }))).toMatch(
-		/^Partly working: since [\d.]+ s, 0 of \d+ requests for cart-1 were served/,
-	);
+test("lost data keeps its colour after the repair", () => {
+	const input = inputAt("github-2018", 11);
+	expect(sentenceOf(input)).toMatch(/^Check failed: \d+ acknowledged writes were lost\.$/);
+	expect(toneOf(input)).toBe("bad");
 });
 
-test("after a second fault, an outage is not called partial because of work that was served before it", () => {
-	const labCase = { title: "", lab: "leader-election", variant: undefined, freePlay: true, labels: [] };
+test("a hidden fault shows only in the work", () => {
+	const hiddenSentenceOf = (input: SituationInput, line: string): unknown => {
+		const plan = { ...input.plan, hiddenFaults: [parseHiddenFault(line, input.plan)] };
+		const { text, announcement } = describeSituation(assessSituation({ ...input, plan }), plan);
+		return [announcement, text];
+	};
+	expect(hiddenSentenceOf(leaderless, "1s to 3s crash one of server-*")).toEqual([
+		"Working",
+		"requests are succeeding.",
+	]);
+	expect(hiddenSentenceOf(freePlayAt("shards", 6, [1, "crash b-*"]), "1s to 3s crash one of a-* b-*")).toEqual([
+		"Partly working",
+		"some reads are failing.",
+	]);
+});
+
+test("an outage is not called partial because of work that was served before the majority was lost", () => {
 	const faults: LabCase["faults"] = [
 		[5, "partition {clients-1} {server-* clients-2}"],
 		[18, "crash server-*"],
 	];
-	const sentenceAt = (untilSeconds: number): string => sentenceOf(inputOf({ ...labCase, untilSeconds, faults }));
-	expect(sentenceAt(17.9)).toMatch(/^Partly working: since /);
-	expect(sentenceAt(18.5)).toMatch(
-		/^Outage since .* No work that began after the last fault has been served\. There is no leader/,
-	);
-	expect(sentenceAt(25)).toMatch(/^Not working: in the outage that began at .* Nothing has been served since 1[5-8]/);
+	expect(sentenceOf(freePlayAt("leader-election", 17.9, ...faults))).toMatch(/^Partly working: clients-1 is cut off/);
+	expect(sentenceOf(freePlayAt("leader-election", 18.5, ...faults))).toMatch(/^Not working: /);
 });
 
-test("the count of a check is not charged to its first cause once another fault has come", () => {
-	const first = fault(0.6, "crash server-1 for 1s");
-	const causes = answer({ check: "no-errors", atUs: 1_500_000, causes: [[first]] });
-	const sentenceWith = (...later: LabCase["faults"]): string => {
-		const input = inputAt("ping", 9, [0.6, first.line], ...later);
-		const failed = input.snapshot?.checks.find(({ result }) => result === "failed");
-		return sentenceOf(input, { ...causes, check: failed?.id ?? "" });
-	};
-	expect(sentenceWith()).toMatch(/1 ping failed \(.*\), because of the crash/);
-	expect(sentenceWith([3.6, "cut client-1 server-1 for 2s"])).toMatch(
-		/3 pings failed \(.*\), at first because of the crash/,
-	);
-});
-
-test("with several kinds of work, an outage is not charged to its first cause once another fault has come", () => {
-	const first = fault(1, "crash reviews");
-	const causes = answer({ atUs: 1_500_000, causes: [[first]] });
-	const sentenceWith = (...later: LabCase["faults"]): string =>
-		sentenceOf(inputAt("web-shop", 12, [1, first.line], ...later), causes);
-	expect(sentenceWith([2, "crash worker-*"])).toMatch(/messages .*, at first because of the crash of reviews/);
-	expect(sentenceWith()).not.toContain("at first");
-});
-
-test("a view's problem stands beside the measurement, and does not replace it", () => {
+test("a view's problem changes the colour, but not the headline", () => {
 	const input = { ...inputAt("ping", 2.5), conclusion: { text: "both servers are active", isProblem: true } };
-	const causes = { plan: input.plan, periods: [], status: "idle", failures: [] } as const;
-	expect(describeSituation(assessSituation(input), causes)).toMatchObject({
-		tone: "warning",
-		headline: "Working",
-		text: "3 of 3 pings were answered. Both servers are active.",
-	});
+	expect([sentenceOf(input), toneOf(input)]).toEqual(["Working: both servers are active.", "warning"]);
 });
 
-test("without served work nothing is claimed, whatever the view concludes", () => {
+test("a conclusion that cannot fit is left out", () => {
+	const conclusion = { text: "very ".repeat(20), isProblem: true };
+	expect(sentenceOf({ ...inputAt("ping", 2.5), conclusion })).toBe("Working: pings are succeeding.");
+});
+
+test("without served work the headline claims nothing, whatever the view concludes", () => {
 	const input = inputAt("ping", 2.5);
 	const health = { ...input.health, work: unknownHealth.work, lastServedUs: null };
-	expect(sentenceOf({ ...input, health, conclusion: { text: "all is well" } })).toBe(
-		"Running: no work has been measured so far.",
-	);
+	expect(sentenceOf({ ...input, health, conclusion: { text: "all is well" } })).toBe("Running: all is well.");
 });
 
 test("a run whose only units are void is never called working", () => {
@@ -205,57 +227,47 @@ test("a run whose only units are void is never called working", () => {
 	runPlan(plan, 1, { untilUs: atUs, observers: [account] });
 	const input = inputAt("two-phase-commit", 0.5);
 	const health = { ...input.health, ...account.healthAt({ atUs, reachedUs: atUs }) };
-	expect(sentenceOf({ ...input, health })).toMatch(
-		/^Running: so far, 0 of (\d) transactions committed \(\1 got a no vote\)\.$/,
-	);
+	expect(sentenceOf({ ...input, health })).toMatch(/^Running: /);
 });
 
-test("old errors are not shown as the present while all clients are served", () => {
-	const input = inputAt("leader-election", 10, [1, "crash server-1 server-2 server-3 for 7s"]);
-	expect(sentenceOf(input)).toMatch(/^Works again, but 2 checks failed/);
-	const withoutChecks = { ...input, snapshot: { ...input.snapshot!, checks: [] } };
-	expect(sentenceOf(withoutChecks)).toMatch(
-		/^Working again since 8[\d.]* s: earlier, 6 of 16 requests failed and 6 took/,
+test("without a fault to blame, the Overview names the setting, or says that Quorate cannot tell", () => {
+	const noteOf = (failure: FailureCauses): unknown =>
+		listFaultSections({
+			plan: leaderless.plan,
+			atUs: 2_500_000,
+			faults: [],
+			periods: [],
+			points: [],
+			failures: [failure],
+		})[0]?.note;
+	expect(noteOf(answer({ failsWithoutFaults: true, settings: ["sync: on"] }))).toBe(
+		"It happens without any fault. The setting “sync: on” would prevent it in this run.",
 	);
-});
-
-test("the cause of a failed check is not given as the cause of the outage", () => {
-	expect(sentenceOf(leaderless, answer({ check: "any", causes: [[cut]] }))).not.toContain("because");
-});
-
-test("without a fault to blame, the sentence names the setting, or says that Quorate cannot tell", () => {
-	expect(sentenceOf(leaderless, answer({ failsWithoutFaults: true, settings: ["sync: on"] }))).toMatch(
-		/yet\. It happens without any fault\. The setting “sync: on” would prevent it in this run\.$/,
-	);
-	expect(sentenceOf(leaderless, answer({}))).toMatch(/yet\. Quorate cannot tell why\.$/);
+	expect(noteOf(answer({}))).toBe("Quorate cannot tell why.");
 });
 
 test("an account that lags behind the drawing never gives “Working”", () => {
 	const healthy = inputAt("ping", 0.5);
-	expect(sentenceOf(healthy)).toMatch(/^Working: 1 ping was answered\.$/);
-	expect(sentenceOf({ ...healthy, account: "behind" })).toBe("Checking…: ");
-	expect(sentenceOf({ ...healthy, account: "failed" })).toMatch(/^Not known yet/);
-	expect(sentenceOf({ ...healthy, snapshot: null, health: unknownHealth })).toBe("Checking…: ");
+	expect(sentenceOf(healthy)).toMatch(/^Working: /);
+	expect(sentenceOf({ ...healthy, account: "behind" })).toBe("Running: Quorate is reading the events.");
+	expect(sentenceOf({ ...healthy, account: "failed" })).toMatch(/^Running: .* could not be read/);
+	expect(sentenceOf({ ...healthy, snapshot: null, health: unknownHealth })).toBe(
+		"Running: Quorate is reading the events.",
+	);
 	const { snapshot } = inputAt("ping", 0.7, [0.6, "crash server-1"]);
-	expect(sentenceOf({ ...healthy, snapshot })).toBe("Not known yet: a fault has just happened.");
+	expect(sentenceOf({ ...healthy, snapshot })).toBe("Running: server-1 is down. No new ping has succeeded yet.");
 });
 
 test("after a fault, “Working” needs a new request that has succeeded", () => {
 	expect(sentenceOf(inputAt("ping", 0.7, [0.6, "pause client-1"]))).toBe(
-		"Not known yet: no ping that began after the last fault has succeeded yet. client-1 is paused.",
+		"Running: client-1 is paused. No new ping has succeeded yet.",
 	);
-	expect(sentenceOf(inputAt("ping", 1.5, [0.6, "clock server-1 +1s"]))).toMatch(/^Working, with 1 fault: /);
+	expect(sentenceOf(inputAt("ping", 1.5, [0.6, "clock server-1 +1s"]))).toMatch(/^Working: server-1 has its clock /);
 });
 
 test("a dead time server is an outage, although no request fails", () => {
 	expect(sentenceOf(inputAt("clock-sync", 6, [2.5, "crash server"]))).toMatch(
-		/^Not working since 3[\d.]* s: 0 of 3 synchronisations succeeded \(3 are still waiting\)\. server is down\.$/,
-	);
-});
-
-test("an outage without errors is remembered too", () => {
-	expect(sentenceOf(inputAt("clock-sync", 9, [2.5, "crash server for 4s"]))).toMatch(
-		/^Working again since 7[\d.]* s: earlier, 3 of 3 synchronisations took unusually long\.$/,
+		/^Not working: server is down\. Synchronisations are overdue\.$/,
 	);
 });
 
@@ -266,22 +278,16 @@ function atEnd({ plan, snapshot, ...input }: SituationInput, result: "passed" | 
 	return { ...input, plan: { ...plan, untilUs: view.virtualUs }, snapshot: { view, checks: decided } };
 }
 
-test("a finished run is not “Running”, and keeps its recovery", () => {
+test("a finished run is not “Running”, and gives the result of its checks", () => {
 	const input = inputAt("two-phase-commit", 20, [5, "crash participant-2 for 5s"]);
-	expect(sentenceOf(input)).toMatch(/^Recovered at 10[\d.]* s: earlier, 0 of 21 transactions committed/);
-	expect(sentenceOf(atEnd(input, "passed"))).toMatch(
-		/^Finished, and all checks passed: earlier, 0 of 21 transactions committed/,
-	);
-});
-
-test("a wait does not hide the end of the run or a failed check", () => {
-	const input = inputAt("mutual-exclusion", 10, [1.38, "crash node-2"], [4.485, "restart node-2"]);
-	expect(sentenceOf(atEnd(input, "failed"))).toMatch(/^Not working since .* The run has ended, and a check failed: /);
+	expect(sentenceOf(input)).toMatch(/^Running: /);
+	expect(sentenceOf(atEnd(input, "passed"))).toBe("Finished: all checks passed.");
+	expect(sentenceOf(atEnd(inputAt("ping", 2.5), "failed"))).toBe("Working: 1 check failed during the run.");
 });
 
 test("“Working” needs a recent success", () => {
 	expect(sentenceOf(inputAt("shopping-cart", 15))).toMatch(/^Working: /);
-	expect(sentenceOf(inputAt("shopping-cart", 30))).toMatch(/^Running: .* The last successful cart request was at 16/);
+	expect(sentenceOf(inputAt("shopping-cart", 30))).toMatch(/^Running: /);
 });
 
 test("until the causes are known, all faults are “Broken now”, with only what they did by themselves", () => {
@@ -378,8 +384,8 @@ test("a card tells its repair, and a reaction and the aftermath are measurements
 test("lines that were given in advance for one instant are separate faults", () => {
 	const cuts = ["fast", "slow", "wandering"].map((name) => fault(6, `cut server ${name}`));
 	const input = inputAt("clock-sync", 12, ...cuts.map(({ line }) => [1, `at 6s ${line}`] as const));
-	expect(sentenceOf(input, answer({ causes: [cuts] }))).toContain(
-		"because of the cut link (server – fast), the cut link (server – slow) and the cut link (server – wandering).",
+	expect(input.health.faults.map(({ name }) => name)).toEqual(
+		["fast", "slow", "wandering"].map((name) => `the cut link (server – ${name})`),
 	);
 	const { health } = inputAt("clock-sync", 7, [1, "at 6s cut server *"], [1, "at 6s crash fast"]);
 	expect(health.faults.map(({ name }) => name)).toEqual(["3 cut links", "the crash of fast"]);
@@ -389,7 +395,9 @@ test("an outage hides neither a broken invariant nor its chain", () => {
 	const input = inputAt("clock-sync", 9, [2, "crash server"]);
 	const { view, checks } = required(input.snapshot, "a snapshot");
 	const failed = checks.slice(0, 1).map((check) => ({ ...check, result: "failed" as const }));
-	expect(sentenceOf({ ...input, snapshot: { view, checks: failed } })).toMatch(/^Not working .* A check has failed: /);
+	expect(sentenceOf({ ...input, snapshot: { view, checks: failed } })).toMatch(
+		/^Not working: a clock was set less accurately/,
+	);
 	const causes = [[fault(2, "crash server")]];
 	const outage = answer({ causes, steps: [stepAt(2.1, "a retry"), stepAt(2.2, "an error", "symptom")] });
 	const violation = answer({ check: "bound-kept", causes, steps: [stepAt(2.3, "a wrong answer")] });

@@ -36,7 +36,7 @@ export function usePicture({ format, isVisibleOnly, theme, storyChoice }: Pictur
 		shown: run.state.shown,
 		playingStatus: isPlaying(run.state) ? currentStatus : null,
 	}));
-	// A paused run can still get the cause of its failure.
+	// A paused run can still get its account and its conclusion.
 	const status = playingStatus ?? currentStatus;
 	const { tone, headline, text } = status;
 	const key = JSON.stringify([format, isVisibleOnly, theme, storyChoice?.subject]);

@@ -7,13 +7,13 @@ import { isFocusLost } from "../../../parts/focus.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { Failure, OpenStory, Origin } from "../state/story-controller.ts";
-import { type Situation, symptomsOf } from "./situation.ts";
+import type { Situation } from "./situation.ts";
 
 const labels = strings.overview.story;
 
 /** The one that the sentence is about comes first. */
 function failuresOf(situation: Situation): readonly Failure[] {
-	const fromUs = symptomsOf(situation)?.outageSinceUs ?? null;
+	const fromUs = situation.symptoms?.outageSinceUs ?? null;
 	const checks = situation.failedChecks.map(
 		({ id, label }): Failure => ({ subject: { kind: "check", check: id }, label: labels.check(label) }),
 	);

@@ -1,21 +1,23 @@
 /** Reads from the run's health whether it works at the displayed time. It counts nothing and knows no causes. Pure. */
 import type { Symptoms } from "../../../../application/contract/cause-calls.ts";
-import { serviceProfiles } from "../../../../os/profiles.ts";
-import { checkDescription, isInvariantCheck } from "../../../../shared/check/check.ts";
-import { type FaultSentence, summariseActiveFaults } from "../../../../shared/overview/active-faults.ts";
+import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
+import { captionsByName, serviceProfiles } from "../../../../os/profiles.ts";
+import { checkDescription } from "../../../../shared/check/check.ts";
 import { checkLabel, failureText } from "../../../../shared/overview/failure-text.ts";
+import { summariseFaults } from "../../../../shared/overview/fault-summary.ts";
+import { tryParseCheck } from "../../../../shared/overview/finding-text.ts";
 import {
 	type Health,
 	isActiveAt,
-	type Lull,
+	type LostQuorum,
+	type Noun,
 	type Outage,
 	type Reason,
-	type WorkTotal,
 } from "../../../../shared/overview/health.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { ServiceConclusion } from "../../../../shared/view/view.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
-import { activeFaultsOf, type FaultGroup, groupFaults, singleFaults } from "./fault-groups.ts";
+import { activeFaultsOf, groupFaults } from "./fault-groups.ts";
 
 export interface SituationInput {
 	readonly plan: Plan;
@@ -28,52 +30,35 @@ export interface SituationInput {
 
 export interface FailedCheck {
 	readonly id: string;
-	/** "12 pings failed" */
+	/** "an acknowledged write was lost" */
 	readonly happened: string;
 	/** Names the check, to follow what happened. */
 	readonly label: string;
-	readonly isInvariant: boolean;
+	/** No recovery makes up for its failure, unlike that of a check of errors or of speed. */
+	readonly isSafety: boolean;
 	/** Null if it is judged over a period. */
 	readonly atUs: number | null;
 }
 
+/** `noun` names the lab's main kind of work. */
 export type Verdict =
-	| { readonly kind: "checking" | "unreadable" | "newFault" }
-	/** No work has been served. `total` is null if none has begun. */
-	| { readonly kind: "running"; readonly total: WorkTotal | null }
+	| { readonly kind: "checking" | "unreadable" | "unmeasured" }
 	/** `obstacle` is what the service still lacks. */
 	| { readonly kind: "starting"; readonly obstacle: string | null }
-	| {
-			readonly kind: "outage";
-			readonly outage: Outage;
-			readonly lastServedUs: number | null;
-			/** No work has been served since the latest fault. */
-			readonly isUntested: boolean;
-	  }
-	/**
-	 * `hasRecovered`: the outage or the fault in which it failed is over, and `isServing`, which says that
-	 * work is served and that the service reports no problem.
-	 */
-	| {
-			readonly kind: "checkFailed";
-			readonly check: FailedCheck;
-			readonly hasRecovered?: boolean;
-			readonly isServing?: boolean;
-	  }
-	/** No work has been served since the latest fault, or since the service has had a reason not to serve. */
-	| { readonly kind: "untested"; readonly total: WorkTotal }
-	/** With a `lull`, nothing is wrong, but there is no recent evidence either. */
-	| { readonly kind: "recovered"; readonly outage: Outage; readonly lull: Lull | null }
-	| { readonly kind: "working"; readonly total: WorkTotal; readonly lull: Lull | null };
+	/** A quorum is lost, and no work has been served since. None need be late yet. */
+	| { readonly kind: "blocked" }
+	| { readonly kind: "outage"; readonly outage: Outage }
+	/** No work has been served: at all, since the latest fault or reason, or for a long time. */
+	| { readonly kind: "unserved" | "untested" | "idle"; readonly noun: Noun }
+	| { readonly kind: "working"; readonly noun: Noun };
 
 export interface Situation {
-	/** The displayed time. */
-	readonly atUs: number;
-	/** Only the work and the checks decide it. */
 	readonly verdict: Verdict;
-	/** Why the service cannot serve at the displayed time; null if it has no reason. */
-	readonly reason: Reason | null;
-	/** Clauses about what is wrong with the service, to stand beside the measurement. */
+	/** One clause for all active faults, in several wordings, the most detailed first. Empty without a fault. */
+	readonly faults: readonly string[];
+	/** A clause: "a leader needs 3 of the 5 servers". */
+	readonly lostQuorum: string | null;
+	/** Clauses about what else is wrong with the service, the most telling first. */
 	readonly concerns: readonly string[];
 	/** What the service's view concludes, unless that is a concern. */
 	readonly conclusion: string | null;
@@ -81,8 +66,23 @@ export interface Situation {
 	readonly failedChecks: readonly FailedCheck[];
 	/** Null before the end of the run. `passed` needs at least one check, and none that failed or is undecided. */
 	readonly ending: "passed" | "finished" | null;
-	readonly faultCount: number;
-	readonly faultSentences: readonly FaultSentence[];
+	/** What there is to explain, also from the past; null if there is nothing. */
+	readonly symptoms: Symptoms | null;
+}
+
+/** What is known of the displayed time, besides the work. */
+interface Circumstances {
+	readonly reason?: Reason | undefined;
+	readonly lostQuorum?: LostQuorum | undefined;
+	/** No work that began after one of the active faults has been served. */
+	readonly hasUntestedFault?: boolean;
+}
+
+/** An invariant, or a limit such as "at most one server is active". */
+function isSafetyCheck(expression: string, plan: Plan): boolean {
+	const check = tryParseCheck(expression, plan);
+	if (check?.subject.kind === "nodes") return check.operator === "<=" || check.operator === "<";
+	return check?.subject.kind === "invariant";
 }
 
 function failedChecksOf({ plan, snapshot, health }: SituationInput): readonly FailedCheck[] {
@@ -92,80 +92,50 @@ function failedChecksOf({ plan, snapshot, health }: SituationInput): readonly Fa
 			id,
 			happened: failureText(result, plan, serviceProfiles),
 			label: checkLabel({ shows: checkDescription(id, plan.checks), expression: result.expression }),
-			isInvariant: isInvariantCheck(id, plan.checks),
+			isSafety: isSafetyCheck(result.expression, plan),
 			atUs: health.checkFailures.find((failure) => failure.id === id)?.atUs ?? null,
 		}))
 		.sort((a, b) => (a.atUs ?? Number.MAX_SAFE_INTEGER) - (b.atUs ?? Number.MAX_SAFE_INTEGER));
 }
 
-const isUntestedAt = (groups: readonly FaultGroup[], atUs: number): boolean =>
-	groups.some(({ period }) => period !== null && (period.servedUs ?? Infinity) > atUs);
-
-/** Null if nothing is known to be wrong. */
-function findProblem(
-	{ health }: SituationInput,
-	atUs: number,
-	groups: readonly FaultGroup[],
-	check?: FailedCheck,
-): Verdict | null {
-	const outage = health.outages.find((candidate) => isActiveAt(candidate, atUs));
-	if (outage !== undefined)
-		return { kind: "outage", outage, lastServedUs: health.lastServedUs, isUntested: isUntestedAt(groups, atUs) };
-	if (check !== undefined) return { kind: "checkFailed", check };
-	const { start } = health;
-	return start !== null && isActiveAt({ fromUs: 0, ...start }, atUs)
-		? { kind: "starting", obstacle: start.text }
-		: null;
-}
-
-/** A shortage comes last, because it explains another reason. */
-function reasonsAt({ reasons }: Health, atUs: number): readonly Reason[] {
-	const active = reasons.filter((reason) => isActiveAt(reason, atUs));
-	const own = active.find(({ isShortage }) => !isShortage);
-	return own === undefined ? [] : [own, ...active.filter(({ isShortage }) => isShortage).slice(0, 1)];
-}
-
-/** In free play, the user waits for the outcome of a repair. Whether they made one within a period. */
-function isRepairedWithin({ plan, health }: SituationInput, fromUs: number, toUs: number): boolean {
-	if (plan.freePlay === undefined) return false;
-	return health.faults.some(({ atUs, endUs }) => endUs !== null && endUs > atUs && fromUs <= endUs && endUs <= toUs);
+function circumstancesOf({ plan, snapshot, health, account }: SituationInput): Circumstances {
+	if (snapshot === null || account !== "current") return {};
+	const { virtualUs: atUs, events } = snapshot.view;
+	// A node that is starting again has been repaired.
+	const faults = activeFaultsOf(snapshot.view, plan).filter(({ kind }) => kind !== "restart");
+	const hasUnreadEvents = health.eventCount < events;
+	return {
+		reason: health.reasons.find((reason) => !reason.isShortage && isActiveAt(reason, atUs)),
+		lostQuorum: health.lostQuorums.find((period) => isActiveAt(period, atUs)),
+		hasUntestedFault: groupFaults(faults, health.faults, atUs).some(({ period, active }) =>
+			period === null ? hasUnreadEvents && active[0]?.repair !== null : (period.servedUs ?? Infinity) > atUs,
+		),
+	};
 }
 
 /** "Working" needs served work that is recent, and newer than the active faults and reasons. */
-function weighEvidence({ health }: SituationInput, atUs: number, groups: readonly FaultGroup[]): Verdict {
-	const [total = null] = health.work.rows.toSorted((a, b) => b.servedCount - a.servedCount);
-	const { lastServedUs } = health;
-	if (total === null || lastServedUs === null) return { kind: "running", total };
-	if (isUntestedAt(groups, atUs) || reasonsAt(health, atUs).some(({ fromUs }) => fromUs > lastServedUs))
-		return { kind: "untested", total };
-	const lull = health.lulls.find((candidate) => isActiveAt(candidate, atUs)) ?? null;
-	const outage = health.outages.findLast(({ fromUs }) => fromUs <= atUs);
-	return outage === undefined ? { kind: "working", total, lull } : { kind: "recovered", outage, lull };
+function weighEvidence(health: Health, atUs: number, { reason, lostQuorum, hasUntestedFault }: Circumstances): Verdict {
+	const { start, lastServedUs } = health;
+	const isUntested =
+		hasUntestedFault || lastServedUs === null || (reason !== undefined && reason.fromUs > lastServedUs);
+	const isIdle = health.lulls.some((lull) => isActiveAt(lull, atUs));
+	if (lostQuorum?.isTotal && (isUntested || isIdle)) return { kind: "blocked" };
+	const outage = health.outages.find((candidate) => isActiveAt(candidate, atUs));
+	if (outage !== undefined) return { kind: "outage", outage };
+	if (start !== null && isActiveAt({ fromUs: 0, ...start }, atUs)) return { kind: "starting", obstacle: start.text };
+	const noun = health.work.rows.toSorted((a, b) => b.servedCount - a.servedCount)[0]?.noun;
+	if (noun === undefined) return { kind: "unmeasured" };
+	if (lastServedUs === null) return { kind: "unserved", noun };
+	if (isIdle) return { kind: "idle", noun };
+	return { kind: isUntested ? "untested" : "working", noun };
 }
 
-function verdictOf(input: SituationInput, groups: readonly FaultGroup[], check?: FailedCheck): Verdict {
-	const { snapshot, health, account } = input;
-	if (account !== "current" && check !== undefined) return { kind: "checkFailed", check };
+function verdictOf({ snapshot, health, account }: SituationInput, circumstances: Circumstances): Verdict {
 	if (account === "failed") return { kind: "unreadable" };
 	if (snapshot === null) return { kind: "checking" };
 	if (snapshot.view.events === 0) return { kind: "starting", obstacle: null };
 	if (account === "behind") return { kind: "checking" };
-	const { virtualUs, events } = snapshot.view;
-	const problem = findProblem(input, virtualUs, groups, check);
-	if (problem?.kind === "checkFailed") {
-		const apart = verdictOf(input, groups);
-		const failedUs = problem.check.atUs ?? virtualUs;
-		const wasInOutage = health.outages.some(
-			({ fromUs, endUs }) => fromUs <= failedUs && failedUs <= (endUs ?? failedUs),
-		);
-		const isOver = wasInOutage || (groups.length === 0 && isRepairedWithin(input, failedUs, virtualUs));
-		const isServing = "lull" in apart && apart.lull === null && input.conclusion?.isProblem !== true;
-		return { ...problem, isServing, hasRecovered: isOver && isServing };
-	}
-	if (problem !== null) return problem;
-	const isUnread = ({ period, active }: FaultGroup): boolean => period === null && active[0]?.repair !== null;
-	if (health.eventCount < events && groups.some(isUnread)) return { kind: "newFault" };
-	return weighEvidence(input, virtualUs, groups);
+	return weighEvidence(health, snapshot.view.virtualUs, circumstances);
 }
 
 function endingOf({ snapshot, plan }: SituationInput): Situation["ending"] {
@@ -174,38 +144,41 @@ function endingOf({ snapshot, plan }: SituationInput): Situation["ending"] {
 	return checks.length > 0 && checks.every(({ result }) => result === "passed") ? "passed" : "finished";
 }
 
-export function assessSituation(input: SituationInput): Situation {
-	const { snapshot, plan, health } = input;
-	// A node that is starting again has been repaired.
-	const faults = snapshot === null ? [] : activeFaultsOf(snapshot.view, plan).filter(({ kind }) => kind !== "restart");
-	const atUs = snapshot?.view.virtualUs ?? 0;
-	const groups = groupFaults(faults, health.faults, atUs);
-	const failedChecks = failedChecksOf(input);
-	const { conclusion } = input;
-	const reasons = snapshot === null || input.account !== "current" ? [] : reasonsAt(health, atUs);
-	// The view mostly words the same reason in another way.
-	const other = conclusion?.isProblem === true ? conclusion.text : health.unhandled;
-	return {
-		atUs,
-		verdict: verdictOf(input, groups, failedChecks[0]),
-		reason: reasons[0] ?? null,
-		concerns: reasons.length > 0 || other === undefined ? reasons.map(({ text }) => text) : [other],
-		conclusion: conclusion?.isProblem === true ? null : (conclusion?.text ?? null),
-		failedChecks,
-		ending: endingOf(input),
-		faultCount: singleFaults(faults).length,
-		faultSentences: snapshot === null || faults.length === 0 ? [] : summariseActiveFaults(snapshot.view, plan),
-	};
+/** @param reason one that keeps the service from working now */
+function symptomsOf(
+	{ snapshot, health, account }: SituationInput,
+	failedChecks: readonly FailedCheck[],
+	reason: Reason | undefined,
+): Symptoms | null {
+	if (snapshot === null) return null;
+	const atUs = snapshot.view.virtualUs;
+	const checks = failedChecks.map(({ id }) => id);
+	const latest = account === "current" ? health.outages.findLast(({ fromUs }) => fromUs <= atUs) : undefined;
+	const present = latest !== undefined && isActiveAt(latest, atUs) ? latest : reason;
+	if (present !== undefined || checks.length > 0)
+		return { checks, outageSinceUs: present?.fromUs ?? null, isOutageOver: false };
+	return latest === undefined ? null : { checks, outageSinceUs: latest.fromUs, isOutageOver: true };
 }
 
-/** What there is to explain; null if there is nothing. */
-export function symptomsOf({ verdict, failedChecks, reason }: Situation): Symptoms | null {
-	const shownReason = verdict.kind === "untested" || verdict.kind === "running" ? reason : null;
-	const outage = "outage" in verdict ? verdict.outage : shownReason;
-	if (outage === null && failedChecks.length === 0) return null;
+export function assessSituation(input: SituationInput): Situation {
+	const { snapshot, plan, health, conclusion } = input;
+	// A hidden fault may show only in the work. A reason or a conclusion could give away its node or its time.
+	const isSecret = plan.hiddenFaults !== undefined;
+	const circumstances = isSecret ? {} : circumstancesOf(input);
+	const { reason, lostQuorum } = circumstances;
+	const verdict = verdictOf(input, circumstances);
+	const failedChecks = failedChecksOf(input);
+	const isHindered = verdict.kind !== "working" && verdict.kind !== "starting";
+	const symptoms = symptomsOf(input, failedChecks, isHindered ? reason : undefined);
+	const measured = { verdict, failedChecks, ending: endingOf(input), symptoms };
+	if (isSecret || snapshot === null)
+		return { ...measured, faults: [], lostQuorum: null, concerns: [], conclusion: null };
+	const problem = conclusion?.isProblem ? conclusion.text : undefined;
 	return {
-		checks: failedChecks.map(({ id }) => id),
-		outageSinceUs: outage?.fromUs ?? null,
-		isOutageOver: verdict.kind === "recovered",
+		...measured,
+		faults: summariseFaults(snapshot.view, { plan, groups: outlineLab(plan, captionsByName).groups }),
+		lostQuorum: lostQuorum?.text ?? null,
+		concerns: [problem, reason?.text, health.unhandled].filter((clause) => clause !== undefined),
+		conclusion: conclusion?.isProblem ? null : (conclusion?.text ?? null),
 	};
 }

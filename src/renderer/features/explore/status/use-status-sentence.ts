@@ -19,14 +19,5 @@ export function useStatusSentence(run: RunController): {
 		(state) => state.listed,
 		(snapshot) => assessSituation({ plan, snapshot, health, conclusion, account: accountStanding(account, run.state) }),
 	);
-	const causes = useStore(run.causes.store, (state) => state);
-	// During a story, the causes are those of the time that the user has left, and the picture names the faults.
-	const isAway = useStore(run.story.store, ({ origin }) => origin !== null);
-	const sentence = describeSituation(isAway ? { ...situation, faultSentences: [] } : situation, {
-		...(isAway ? { status: "unavailable", failures: [] } : causes),
-		plan,
-		periods: health.faults,
-		unhandled: health.unhandled,
-	});
-	return { situation, sentence };
+	return { situation, sentence: describeSituation(situation, plan) };
 }

@@ -1,0 +1,104 @@
+/** All active faults as one clause for the status sentence: "shard B is down". Pure. */
+
+import { nodeName } from "../command/command-targets.ts";
+import { joinWithAnd } from "../command/wording.ts";
+import { required } from "../errors.ts";
+import { groupBy } from "../group-by.ts";
+import type { Plan } from "../plan/plan.ts";
+import { pluralise } from "../plural.ts";
+import { formatThousands } from "../units.ts";
+import type { NodeGroup } from "../view/outline.ts";
+import {
+	describeLink,
+	type FaultState,
+	type Finding,
+	findConditions,
+	linkOf,
+	nodeOf,
+	nodesNoun,
+} from "./active-faults.ts";
+
+/** More nodes and groups are only counted. */
+const namesMax = 3;
+/** More kinds of faults are only counted. */
+const clausesMax = 2;
+
+interface Lab {
+	readonly plan: Plan;
+	readonly groups: readonly NodeGroup[];
+}
+
+interface Predicate {
+	readonly one: string;
+	readonly many: string;
+}
+
+/** The same faults with their targets named, and with their targets counted. */
+interface Wording {
+	readonly named: string;
+	readonly counted: string;
+}
+
+/** Whole groups stand for their nodes, the largest first. */
+function namesOf(nodes: readonly number[], { plan, groups }: Lab): readonly string[] {
+	const left = new Set(nodes);
+	const names: string[] = [];
+	for (const group of groups.toSorted((a, b) => b.nodes.length - a.nodes.length)) {
+		if (group.nodes.length === 1 || !group.nodes.every((node) => left.has(node))) continue;
+		names.push(group.name);
+		for (const node of group.nodes) left.delete(node);
+	}
+	return [...names, ...[...left].map((node) => nodeName(node, plan))];
+}
+
+function describeNodes(nodes: readonly number[], { one, many }: Predicate, lab: Lab): Wording {
+	const names = namesOf(nodes, lab);
+	const named = `${joinWithAnd(names)} ${names.length === 1 ? one : many}`;
+	if (names.length === 1) return { named, counted: named };
+	const counted = `${formatThousands(nodes.length)} ${nodesNoun(nodes, lab.plan)} ${many}`;
+	return { named: names.length <= namesMax ? named : counted, counted };
+}
+
+/** All sides but one are cut off. Not so if a node is on no side, because it reaches them all. */
+function describePartition(sides: NonNullable<FaultState["partition"]>, lab: Lab): Wording {
+	const plain = "the network is partitioned";
+	const [, ...others] = sides.toSorted(
+		(a, b) => namesOf(b, lab).length - namesOf(a, lab).length || b.length - a.length,
+	);
+	const nodes = others.flat();
+	const nameCount = namesOf(nodes, lab).length;
+	if (sides.flat().length < lab.plan.nodes.length || nameCount === 0 || nameCount > namesMax)
+		return { named: plain, counted: plain };
+	const { named } = describeNodes(nodes, { one: "is cut off", many: "are cut off" }, lab);
+	return { named, counted: nameCount === 1 ? named : plain };
+}
+
+function describeAlike(findings: readonly Finding[], state: FaultState, lab: Lab): Wording {
+	const first = required(findings[0], "a fault");
+	const { condition } = first;
+	const nodes = findings.flatMap((finding) => nodeOf(finding) ?? []);
+	if (nodes.length > 0) return describeNodes([...new Set(nodes)], condition, lab);
+	const address = linkOf(first);
+	if (address === null) return describePartition(required(state.partition, "the partition"), lab);
+	const linkCount = new Set(findings.map((finding) => linkOf(finding)?.link)).size;
+	const counted = linkCount === 1 ? `a link ${condition.one}` : `${formatThousands(linkCount)} links ${condition.many}`;
+	return {
+		named: findings.length === 1 ? `the ${describeLink(address, lab.plan)} ${condition.one}` : counted,
+		counted,
+	};
+}
+
+/**
+ * Leaves out the nodes that are starting again, because they have been repaired.
+ * @returns clauses that each cover all faults, the most detailed first; none if there is no fault
+ */
+export function summariseFaults(state: FaultState, lab: Lab): readonly string[] {
+	const findings = findConditions(state, lab.plan).filter(({ kind }) => kind !== "restart");
+	if (findings.length === 0) return [];
+	const total = `${pluralise(findings.length, "fault is", "faults are")} active`;
+	const kinds = groupBy(findings, ({ kind, condition }) => `${kind} ${condition.many}`);
+	if (kinds.length > clausesMax) return [total];
+	const wordings = kinds.map((alike) => describeAlike(alike, state, lab));
+	const join = (form: keyof Wording): string => wordings.map((wording) => wording[form]).join(", and ");
+	return [join("named"), join("counted"), total];
+}

@@ -1,0 +1,42 @@
+/** Compares what the status sentence says about faults with the kernel's nodes and with probes of its network. */
+import { expect } from "vitest";
+import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
+import { captionsByName } from "../../../src/os/profiles.ts";
+import type { LabMoment } from "./lab-truth.ts";
+
+/** The nodes that the name of a node or of a group stands for. */
+function nodesNamed(subject: string, { plan }: LabMoment): readonly number[] {
+	const node = plan.nodes.findIndex(({ name }) => name === subject);
+	return node >= 0
+		? [node]
+		: (outlineLab(plan, captionsByName).groups.find(({ name }) => name === subject)?.nodes ?? []);
+}
+
+/** @param text the sentence without its headline */
+export function checkFaultClaims(text: string, moment: LabMoment, context: string): void {
+	const { kernel, plan, canTalk } = moment;
+	const all = [...plan.nodes.keys()];
+	const [faults = ""] = text.split(/\.(?: |$)/);
+	for (const clause of faults.split(", and ")) {
+		const [, subject, state] = /^(.+) (?:is|are) (down|paused|cut off)$/.exec(clause) ?? [];
+		if (subject === undefined) continue;
+		const named = subject.split(/, | and /).flatMap((name) => nodesNamed(name, moment));
+		const actual = all.filter((node) => kernel.nodes[node]?.status === state);
+		if (state === "cut off") {
+			const reached = all.filter((node) => !named.includes(node) && canTalk(named[0]!, node));
+			expect([named.length > 0, reached], context).toEqual([true, []]);
+		} else if (/^\d/.test(subject)) expect(Number.parseInt(subject, 10), context).toBe(actual.length);
+		else expect(new Set(named), context).toEqual(new Set(actual));
+	}
+}
+
+/** For the built-in labs with their default settings. */
+export function isMajorityStopped({ plan, kernel }: LabMoment): boolean {
+	const pairVoters = plan.labId === "quorum-of-three" ? ["pair", "pair-witness"] : [];
+	return [["store"], ["paxos-acceptor"], ["quorum-store"], pairVoters].some((voting) => {
+		const voters = kernel.nodes.filter((_, node) =>
+			plan.nodes[node]?.services.some(({ service }) => voting.includes(service)),
+		);
+		return voters.filter(({ status }) => status === "down" || status === "paused").length > voters.length / 2;
+	});
+}
