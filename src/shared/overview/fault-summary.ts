@@ -7,7 +7,6 @@ import { groupBy } from "../group-by.ts";
 import type { Plan } from "../plan/plan.ts";
 import { pluralise } from "../plural.ts";
 import { formatThousands } from "../units.ts";
-import type { NodeGroup } from "../view/outline.ts";
 import {
 	describeLink,
 	type FaultState,
@@ -25,7 +24,8 @@ const clausesMax = 2;
 
 interface Lab {
 	readonly plan: Plan;
-	readonly groups: readonly NodeGroup[];
+	/** Those of the drawing. Each name is a singular: "shard B". */
+	readonly groups: readonly { readonly name: string; readonly nodes: readonly number[] }[];
 }
 
 interface Predicate {
