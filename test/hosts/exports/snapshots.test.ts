@@ -41,6 +41,12 @@ describe("snapshots from one pass", () => {
 		expect(snapshots.some(({ flights }) => flights.length > 0)).toBe(true);
 	});
 
+	test("have the flows of the last second", () => {
+		const [during, after] = runToEnd(snapshotsAt(source, { timesUs: [Math.floor(lastUs / 2), lastUs + 4_000_000] }));
+		expect(during?.scene.flows?.length).toBeGreaterThan(0);
+		expect(after?.scene.flows).toEqual([]);
+	});
+
 	test("give the outcome of each in-flight copy, or mark it unknown", () => {
 		const outcomes = ({ flights }: ClusterSnapshot): readonly string[] =>
 			flights.filter(({ enteredUs }) => enteredUs > lastUs).map(({ fate }) => fate);

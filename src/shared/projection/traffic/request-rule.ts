@@ -12,7 +12,7 @@ export interface RequestRule {
 	readonly judgeReply?: (body: PlainValue) => ReplyVerdict;
 	/** It does the lab's work even outside a trace. */
 	readonly countsUntraced?: boolean;
-	/** The sender may cancel it, which logs nothing. It has done so once it ends the span, or replies within it. */
+	/** Cancelling logs nothing. It is inferred when the sender ends the span, replies in it or starts a child. */
 	readonly isCancellable?: boolean;
 }
 

@@ -29,6 +29,7 @@ const ids = {
 	dropped: kindId("messageDropped"),
 	duplicated: kindId("messageDuplicated"),
 	timerFired: kindId("timerFired"),
+	spanStarted: kindId("spanStarted"),
 	spanFinished: kindId("spanFinished"),
 	crashed: kindId("nodeCrashed"),
 };
@@ -37,6 +38,7 @@ const delivered = offsetsOf("messageDelivered");
 const dropped = offsetsOf("messageDropped");
 const duplicated = offsetsOf("messageDuplicated");
 const fired = offsetsOf("timerFired");
+const started = offsetsOf("spanStarted");
 const finished = offsetsOf("spanFinished");
 const expectsReply = messageExpectations.indexOf("reply");
 const statusError = spanStatuses.indexOf("error");
@@ -109,6 +111,14 @@ export class TrafficFold {
 			case ids.timerFired:
 				this.#end(this.#calls.oldest({ from: node, name: words[start + fired.name] as number }), "timeout");
 				return;
+			case ids.spanStarted: {
+				const parent = keyAt(
+					words[start + started.parentNode] as number,
+					words[start + started.parentSequence] as number,
+				);
+				this.#giveUp(keyAt(node, parent), "cancellable");
+				return;
+			}
 			case ids.spanFinished: {
 				const span = keyAt(node, words[start + finished.spanSequence] as number);
 				this.#closeScope(keyAt(node, span), words[start + finished.status] === statusError);
@@ -198,12 +208,15 @@ export class TrafficFold {
 		this.#calls.set({ ...call, needsOutcome: false });
 	}
 
-	#closeScope(scope: number, hasFailed: boolean): void {
-		const endsAll = hasFailed && !this.#options.hasTimers;
+	#giveUp(scope: number, which: "all" | "cancellable"): void {
 		for (const key of this.#calls.keysIn(scope)) {
 			const call = this.#calls.get(key) as Call;
-			if (endsAll || this.#rules[call.name]?.isCancellable) this.#end(call, "timeout");
+			if (which === "all" || this.#rules[call.name]?.isCancellable) this.#end(call, "timeout");
 		}
+	}
+
+	#closeScope(scope: number, hasFailed: boolean): void {
+		this.#giveUp(scope, hasFailed && !this.#options.hasTimers ? "all" : "cancellable");
 		if (hasFailed) for (const call of this.#redirected.get(scope) ?? []) this.#end(call, "error");
 		this.#redirected.delete(scope);
 	}

@@ -1,0 +1,98 @@
+/** Compares flows and backlogs with an independent count. */
+import { expect, test } from "vitest";
+import { InlineExecutor } from "../../../src/core/inline-executor.ts";
+import { Kernel } from "../../../src/core/kernel.ts";
+import { createTrafficFold } from "../../../src/main/simulation/traffic-folds.ts";
+import { registry } from "../../../src/os/registry.ts";
+import type { Traffic } from "../../../src/shared/events/traffic.ts";
+import { sample } from "../../support/depth.ts";
+import { EventList } from "../../support/event-list.ts";
+import { labIds } from "../../support/lab-run.ts";
+import { planOf } from "../health/matrix-cases.ts";
+import { countTraffic, listRequests, watchGivingUp } from "./traffic-truth.ts";
+
+const stepUs = 370_001;
+
+/** Gives a command every 3 s. Continues with a clone after each sample, as a reader does from a checkpoint. */
+function observe(lab: string, lines: readonly string[]) {
+	const plan = planOf(lab);
+	const kernel = new Kernel({ plan, seed: 42, executor: new InlineExecutor(registry) });
+	const log = new EventList(plan);
+	let fold = createTrafficFold(plan, "full")!;
+	kernel.log.observe(log);
+	kernel.log.observe({ kindIds: fold.kindIds, onEvent: (words, start) => fold.onEvent(words, start) });
+	for (const [index, line] of lines.entries()) kernel.command(line, (index + 1) * 3_000_000);
+	const checkpoints = new Map<number, typeof fold>();
+	const gaveUpUs = watchGivingUp(() => {
+		for (let atUs = stepUs; atUs < (lines.length + 3) * 3_000_000; atUs += stepUs) {
+			kernel.advance({ untilUs: atUs + 1 });
+			checkpoints.set(atUs, fold);
+			fold = fold.clone();
+		}
+	});
+	kernel.close();
+	const samples = [...checkpoints].map(([atUs, checkpoint]): [number, Traffic] => [atUs, checkpoint.at(atUs)]);
+	return { plan, log, samples, requests: listRequests(plan, log, gaveUpUs) };
+}
+
+/** Its name servers have concurrent calls with different timeouts, and the log does not say which one has run out. */
+const labWithMixedTimeouts = "three-copies";
+
+const withoutOutcomes = ({ flows, backlogs }: Traffic): unknown => [
+	flows.flatMap(({ from, to, count }) => (count > 0 ? [{ from, to, count }] : [])),
+	backlogs.map(({ abandonedCount: _abandonedCount, ...backlog }) => backlog),
+];
+
+function expectTrueTraffic(lab: string, lines: readonly string[]): ReturnType<typeof observe> {
+	const observed = observe(lab, lines);
+	const comparable = (traffic: Traffic): unknown => (lab === labWithMixedTimeouts ? withoutOutcomes(traffic) : traffic);
+	for (const [atUs, traffic] of observed.samples)
+		expect(comparable(traffic), `at ${atUs} µs with ${lines.join(", ")}`).toEqual(
+			comparable(countTraffic(observed.requests, atUs)),
+		);
+	return observed;
+}
+
+const labs = sample(labIds, ["front-door", "leaderless", "ping", "shards", "split-brain", "web-shop"]);
+
+test.each(labs)("the traffic of %s is true under faults", (lab) => {
+	const names = planOf(lab).nodes.map(({ name }) => name);
+	const [first, middle, last] = [0, names.length >> 1, -1].map((index) => names.at(index));
+	expectTrueTraffic(lab, [
+		`pause ${middle} for 2s`,
+		`crash ${last} for 2s`,
+		`partition {${middle}} {*} for 2s`,
+		`crash ${first} for 1s`,
+	]);
+});
+
+test.each([
+	["slack-2022", "crash cache for 100ms"],
+	["posthog-2025", "slow db 20x"],
+])("the database's backlog in %s is its open spans, until it crashes", (lab, line) => {
+	const { plan, log, samples } = expectTrueTraffic(lab, [line, "crash db"]);
+	const lengths = samples.map(
+		([, { backlogs }]) => backlogs.find(({ node }) => plan.nodes[node]?.name === "db")?.length ?? 0,
+	);
+	const [started, finished] = [log.of("spanStarted", "db"), log.of("spanFinished", "db")];
+	const countBy = (events: typeof started, timeUs: number): number =>
+		events.filter(({ atUs }) => atUs <= timeUs).length;
+	expect(lengths).toEqual(
+		samples.map(([atUs]) => (atUs < 6_000_000 ? countBy(started, atUs) - countBy(finished, atUs) : 0)),
+	);
+	expect(Math.max(...lengths)).toBeGreaterThan(50);
+});
+
+test.each(["github-2012", "leaderless", "paxos"])("redirects and surplus replies are no failures in %s", (lab) => {
+	const flows = observe(lab, []).samples.flatMap(([, traffic]) => traffic.flows);
+	expect(new Set(flows.map(({ isFailing }) => isFailing))).toEqual(new Set([false]));
+});
+
+test("a duplicated request is sent and served once", () => {
+	const { log, samples } = observe("ping", ["set link client-1 server-1 duplicate 100%"]);
+	const [atUs, { flows }] = samples.at(-1)!;
+	const recent = (kind: "spanStarted" | "spanFinished" | "messageDuplicated"): number =>
+		log.of(kind).filter((event) => event.atUs > atUs - 1_000_000).length;
+	expect(recent("messageDuplicated")).toBeGreaterThan(0);
+	expect(flows).toMatchObject([{ count: recent("spanStarted"), servedCount: recent("spanFinished"), failedCount: 0 }]);
+});
