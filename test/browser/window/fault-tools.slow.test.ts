@@ -86,6 +86,22 @@ test("the keyboard reaches and announces every link, and a kept tool follows the
 	await driver.waitForRowState("crowd – balancer", "up");
 });
 
+test("Cut on a node lists its links, and aims at the one under the pointer or the focus", async () => {
+	const balancer = await driver.positionOf("balancer");
+	await tool("Cut").click();
+	await click(balancer);
+	await driver.menuItem("Cut balancer off from everything").waitFor();
+	await driver.page.getByRole("menuitem", { name: /^Link to web-2 \d/ }).hover();
+	await expect.poll(announcement, eventually).toBe("Cut balancer — web-2");
+	await driver.keyboard.press("ArrowDown");
+	await expect.poll(announcement, eventually).toBe("Cut balancer — web-3");
+	await driver.keyboard.press("Enter");
+	await driver.waitForRowState("balancer – web-3", "cut");
+	await waitUntilArmed("Select");
+	await driver.page.getByRole("log").getByText("cut balancer web-3").waitFor();
+	expect(await driver.page.locator(".notice", { hasText: "web-3" }).count()).toBe(0);
+});
+
 test("a finger crashes a node, cuts a link, makes a partition and repairs it", async () => {
 	const storageState = await driver.page.context().storageState();
 	const context = await fixture.browser.newContext({ viewport, storageState, hasTouch: true });

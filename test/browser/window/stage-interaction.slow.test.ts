@@ -93,7 +93,7 @@ test("an in-flight message is selected by keyboard, inspected, and dropped from 
 	await driver.keyboard.press("Shift+F10");
 	await driver.page.getByRole("menuitem", { name: "Drop message" }).click();
 	await driver.page
-		.locator(".notice")
+		.getByRole("log")
 		.filter({ hasText: /^drop \S+#\d+/ })
 		.waitFor();
 	await driver.page
