@@ -45,6 +45,7 @@ test("the causes of an outage are found", async () => {
 	await driver.runUntil("2s");
 	await driver.command("crash server-3");
 	await driver.runUntil("3500ms");
+	await driver.showPanel("Overview");
 	await page.getByRole("heading", { name: "Both faults were needed for the outage" }).waitFor();
 });
 

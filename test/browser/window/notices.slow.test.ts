@@ -106,6 +106,7 @@ test("a warning covers nothing on the start page, and is removed on leaving the 
 
 test("a warning changes neither the stage's size nor its zoom", async () => {
 	await openRun({ lab: "front-door" });
+	await driver.showNodes();
 	for (let times = 0; times < 2; times++) await driver.chooseMenuItem("View", "Zoom in");
 	const measureStage = async (): Promise<unknown> => [
 		await measureBox(driver.page.locator(".topology")),

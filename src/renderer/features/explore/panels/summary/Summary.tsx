@@ -1,5 +1,5 @@
 /** The short form of the Overview: the work so far, the active faults, what has gone wrong, and what is planned. */
-import { CircleX, History } from "lucide-react";
+import { History } from "lucide-react";
 import type { ReactElement } from "react";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
@@ -8,7 +8,7 @@ import { useDerived, useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
 import { LabLinks } from "../../frame/LabLinks.tsx";
 import { commandDestination } from "../../state/run-commands.ts";
-import { listedUs } from "../../state/run-state.ts";
+import { isAtEnd, listedUs } from "../../state/run-state.ts";
 import { accountFeedOf } from "../../state/turning-point-feed.ts";
 import { activeFaultsOf, groupFaults } from "../../status/fault-groups.ts";
 import { FaultRows, useCanRepair } from "../overview/FaultCardView.tsx";
@@ -22,7 +22,8 @@ import "./summary.css";
 const labels = strings.overview;
 
 export function Summary(): ReactElement {
-	const { plan } = useRun();
+	const { plan, causes } = useRun();
+	const areCausesOff = useStore(causes.store, ({ status }) => status === "off");
 	return (
 		<div className="run-summary" tabIndex={-1}>
 			<Scroll label={labels.summary.label}>
@@ -31,11 +32,12 @@ export function Summary(): ReactElement {
 				<div className="run-summary-part run-summary-faults">
 					<ActiveFaults />
 				</div>
+				{areCausesOff && <p className="run-summary-part soft">{strings.solvers.noCauses}</p>}
 				<PlannedFaults />
 			</Scroll>
 			<div className="overview-foot">
 				<PastOutages />
-				<FailedChecks />
+				<CheckResults />
 			</div>
 		</div>
 	);
@@ -92,13 +94,16 @@ function PastOutages(): ReactElement | null {
 	);
 }
 
-function FailedChecks(): ReactElement | null {
+/** While the run lasts, only a failure is news. */
+function CheckResults(): ReactElement | null {
 	const { panels } = useRun();
 	const summary = useCheckSummary();
-	if (summary?.status !== "failed") return null;
+	const hasEnded = useRunState(isAtEnd);
+	if (summary === null || (summary.status !== "failed" && !hasEnded)) return null;
+	const { Icon, tone, text } = summary;
 	return (
 		<button type="button" onClick={() => panels.setSide("checks")}>
-			<CircleX className="tone-bad" aria-hidden="true" /> <strong className="tone-bad">{summary.text}</strong>
+			<Icon className={`tone-${tone}`} aria-hidden="true" /> <strong className={`tone-${tone}`}>{text}</strong>
 		</button>
 	);
 }
