@@ -8,7 +8,7 @@ import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { performLabAction } from "../actions/free-play-actions.ts";
 import { resolveLabAction } from "../actions/lab-actions.ts";
-import { LabLinks } from "./LabLinks.tsx";
+import { LabLinks } from "../panels/LabLinks.tsx";
 
 const labels = strings.freePlay;
 
