@@ -256,7 +256,10 @@ export class WindowDriver {
 	/** Ends the run with its keyboard shortcut. */
 	async endRun(): Promise<void> {
 		await this.keyboard.press("Q");
-		await this.page.locator(".run-mode").getByText(/^(Ended early|Stopped)$/).waitFor();
+		await this.page
+			.locator(".run-mode")
+			.getByText(/^(Ended early|Stopped)$/)
+			.waitFor();
 	}
 
 	/** The latest live session in the session list. */
@@ -270,8 +273,7 @@ export class WindowDriver {
 	/** Waits for the Nodes panel, and switches to it from the summary or the Overview. */
 	async showNodes(): Promise<void> {
 		await this.page.locator(".run-summary, .overview, .workspace").first().waitFor({ state: "attached" });
-		if (await this.page.locator(".run-summary, .overview, .is-overlay .workspace").isVisible())
-			await this.showPanel("Nodes");
+		if (await this.page.locator(".run-summary, .overview").isVisible()) await this.showPanel("Nodes");
 	}
 
 	/** The row of a node or a link in the Nodes panel; see `showNodes`. */
@@ -293,6 +295,8 @@ export class WindowDriver {
 
 	/** Page coordinates of a node, after pending layout and drawing. */
 	async positionOf(node: string): Promise<Point> {
+		// Without the details, the Nodes panel would cover a part of the drawing.
+		await this.showDetails();
 		const names = await this.nodeNames();
 		const index = names.indexOf(node);
 		// The graph is fitted to its container in the frame after a resize.

@@ -59,7 +59,7 @@ test("a dragged node and a hidden lane are restored when the session is reopened
 	await driver.home();
 	await driver.openSession();
 	await driver.keyboard.press("2");
-	await driver.page.locator(".topology-graph").waitFor();
+	await driver.showDetails();
 	await expect.poll(() => readModelPosition(nodeIndex), eventually).toEqual(draggedPosition);
 	await driver.keyboard.press("3");
 	await driver.page.getByText("1 lane hidden").waitFor();
