@@ -7,6 +7,7 @@ import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import { captionEach } from "../../shared/view/captions.ts";
 import { selectForPlan } from "../../shared/view/select-for-plan.ts";
 import type { Caption, CaptionProps, CaptionSource, Captions } from "../../shared/view/view.ts";
+import { outlineLab } from "./lab-outline.ts";
 import { drawingLabels } from "./labels.ts";
 import type { NodeLook, TopologyScene } from "./topology/topology-scene.ts";
 
@@ -17,7 +18,7 @@ export interface RunCaptions
 
 type CaptionsByName = ReadonlyMap<string, CaptionSource>;
 
-export interface CaptionedState {
+export interface CaptionedState extends Pick<CaptionProps, "skewsUs" | "isLoadKnown"> {
 	readonly plan: Plan;
 	/** The latest facts with the names of `captionFactNames`. */
 	readonly facts: readonly FactEntry[];
@@ -39,30 +40,38 @@ export function captionFactNames(plan: Plan, sources: CaptionsByName): readonly 
 const isAlarming = ({ tone }: Caption): boolean => tone === "warning" || tone === "bad";
 
 /** Labels the nodes that are up. The lab's own subject has the word, unless only another service reports trouble. */
-export function readCaptions({ plan, facts, cluster, traffic }: CaptionedState, sources: CaptionsByName): RunCaptions {
+export function readCaptions(state: CaptionedState, sources: CaptionsByName): RunCaptions {
+	const { plan, cluster, traffic } = state;
 	const props: CaptionProps = {
-		plan,
+		...state,
 		atUs: cluster.virtualUs,
-		facts,
-		cluster,
-		traffic,
 		statusOf: (node) => cluster.nodes[node]?.status ?? "down",
 		nameOf: ({ name }) => plan.names[name] ?? "",
 	};
 	const all = captionsForPlan(plan, sources).map((source) => source.read(props));
 	const upNodes = cluster.nodes.flatMap(({ status }, node) => (status === "up" ? [{ node }] : []));
 	const conclusions = all.flatMap(({ conclusion }) => conclusion ?? []);
+	const gauges = new Map(
+		all
+			.toReversed()
+			.flatMap((each) => each.gauges ?? [])
+			.map((gauge) => [gauge.place, gauge]),
+	);
+	const places = outlineLab(plan, sources).places.filter(({ node }) => ["up", "paused"].includes(props.statusOf(node)));
 	return {
 		byNode: captionEach(upNodes, ({ node }) => {
-			const candidates = all.flatMap(({ byNode }) => byNode.get(node) ?? []);
+			const candidates = all.flatMap(({ byNode, besideGauges = byNode }) => besideGauges.get(node) ?? []);
 			return candidates.find(isAlarming) ?? candidates[0] ?? null;
 		}),
 		whileStopped: new Map(all.toReversed().flatMap(({ whileStopped = [] }) => [...whileStopped])),
 		linkNames: new Map(all.flatMap(({ linkNames = [] }) => [...linkNames])),
 		fill: all[0]?.fill,
-		gauges: all.flatMap(({ gauges = [] }) => gauges),
+		gauges: places.flatMap(({ id }) => gauges.get(id) ?? []),
 		flows: traffic?.flows,
-		conclusion: conclusions.find(({ isProblem }) => isProblem) ?? all[0]?.conclusion,
+		conclusion:
+			conclusions.find(({ isProblem }) => isProblem) ??
+			all[0]?.conclusion ??
+			conclusions.find(({ isReaction }) => isReaction),
 	};
 }
 

@@ -1,8 +1,13 @@
-/** Captions for a balancer and its servers: which of them it believes to be up. Pure. */
+/** Captions for a balancer and its servers: which of them it believes to be down, and where it is wrong. Pure. */
 
+import { required } from "../../shared/errors.ts";
 import type { ServerBelief } from "../../shared/events/snapshot.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { pluralise } from "../../shared/plural.ts";
 import { bad, plain, warning } from "../../shared/view/captions.ts";
-import type { Caption, CaptionSource } from "../../shared/view/view.ts";
+import { instancesOf } from "../../shared/view/plan-nodes.ts";
+import { readNumber } from "../../shared/view/values.ts";
+import type { Caption, CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
 
 export { profiles } from "./profile.ts";
 
@@ -10,43 +15,69 @@ const labels = {
 	believedUp: "believed up",
 	believedDown: "believed down",
 	noneUp: "believes none is up",
-	someUp: (count: number) => `believes ${count} ${count === 1 ? "is" : "are"} up`,
+	oneDown: (name: string) => `believes ${name} is down`,
+	someUp: (count: number) => `believes ${pluralise(count, "is", "are")} up`,
+	usesNone: "the balancer believes every server is down",
+	stillUses: (name: string) => `the balancer still believes ${name} is up`,
+	usesOthers: (count: number) => `the balancer uses the other ${count === 1 ? "server" : `${count} servers`}`,
+	usesSome: (count: number, total: number) => `the balancer uses ${count} of ${total} servers`,
 } as const;
 
+const captionCharsMax = 22;
 const uncaptionedServices = new Set(["web-server", "balancer"]);
 
 export const captions: CaptionSource = {
 	services: ["balancer"],
 	factNames: [],
-	read({ plan, cluster }) {
+	read(props) {
+		const { plan, cluster } = props;
 		const nodes = cluster?.nodes ?? [];
 		const allBeliefs = nodes.flatMap(({ beliefs = [] }) => beliefs);
 		const byNode = new Map<number, Caption>();
 		const whileStopped = new Map<number, Caption>();
 		for (const [server, beliefs] of Map.groupBy(allBeliefs, (belief) => belief.server)) {
-			const caption = describeServer(beliefs);
 			const { status, drain } = nodes[server] ?? {};
 			// A caption would replace the word "draining", and has no room after "starting".
-			if (caption === null || drain !== undefined || status === "booting") continue;
+			if (drain !== undefined || status === "booting") continue;
 			// A warning would replace the caption of the server's own service, such as its number of carts.
 			const mayWarn = plan.nodes[server]?.services.every(({ service }) => uncaptionedServices.has(service));
-			if (status === "up") byNode.set(server, mayWarn ? caption : plain(caption.text));
-			else whileStopped.set(server, bad(caption.text));
+			const isBelieved = (wanted: ServerBelief["state"]): boolean => beliefs.every(({ state }) => state === wanted);
+			if (status === "up" && isBelieved("down")) byNode.set(server, (mayWarn ? warning : plain)(labels.believedDown));
+			if (status !== "up" && isBelieved("up")) whileStopped.set(server, bad(labels.believedUp));
 		}
-		// A balancer in a lower tier is also a server.
-		for (const [node, { beliefs }] of nodes.entries())
-			if (beliefs !== undefined && byNode.get(node)?.tone !== "warning") byNode.set(node, describeBalancer(beliefs));
-		return { byNode, whileStopped };
+		for (const [node, { beliefs }] of nodes.entries()) {
+			const caption = beliefs && describeBalancer(plan, beliefs);
+			// A balancer in a lower tier is also a server.
+			if (caption && byNode.get(node)?.tone !== "warning") byNode.set(node, caption);
+		}
+		return { byNode, whileStopped, conclusion: conclude(props) };
 	},
 };
 
-/** Null if its balancers disagree, or drain it. */
-function describeServer(beliefs: readonly ServerBelief[]): Caption | null {
-	if (beliefs.every(({ state }) => state === "up")) return plain(labels.believedUp);
-	return beliefs.every(({ state }) => state === "down") ? warning(labels.believedDown) : null;
+const nameOf = ({ nodes }: Plan, { server }: ServerBelief): string => required(nodes[server], "a server").name;
+
+function describeBalancer(plan: Plan, beliefs: readonly ServerBelief[]): Caption | null {
+	const upCount = beliefs.filter(({ state }) => state === "up").length;
+	if (upCount === 0) return warning(labels.noneUp);
+	const down = beliefs.find(({ state }) => state === "down");
+	if (down === undefined) return null;
+	const named = labels.oneDown(nameOf(plan, down));
+	return plain(upCount === beliefs.length - 1 && named.length <= captionCharsMax ? named : labels.someUp(upCount));
 }
 
-function describeBalancer(beliefs: readonly ServerBelief[]): Caption {
-	const upCount = beliefs.filter(({ state }) => state === "up").length;
-	return upCount === 0 ? warning(labels.noneUp) : plain(labels.someUp(upCount));
+/** Only for a lab with one balancer, and only once a server has a fault. */
+function conclude({ plan, cluster, statusOf }: CaptionProps): ServiceConclusion | undefined {
+	const [balancer, other] = instancesOf(plan, "balancer");
+	if (balancer === undefined || other !== undefined || statusOf(balancer.node) !== "up") return undefined;
+	const beliefs = cluster?.nodes[balancer.node]?.beliefs ?? [];
+	const used = beliefs.filter(({ state }) => state === "up");
+	const missed = used.find(({ server }) => statusOf(server) !== "up");
+	if (missed !== undefined) return { text: labels.stillUses(nameOf(plan, missed)), isReaction: true };
+	// In a panic, a balancer also uses the servers that it believes to be down.
+	if (used.length === beliefs.length || readNumber(balancer.config, "panicThreshold") > 0) return undefined;
+	if (beliefs.every(({ state }) => state === "down")) return { text: labels.usesNone, isProblem: true };
+	const areUnusedDown = beliefs.every(({ server, state }) => state === "up" || statusOf(server) === "down");
+	const text =
+		areUnusedDown && used.length > 0 ? labels.usesOthers(used.length) : labels.usesSome(used.length, beliefs.length);
+	return { text, isReaction: true };
 }

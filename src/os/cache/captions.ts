@@ -1,9 +1,10 @@
 /** Captions for look-aside caches: their items and hits, or their stale copies. Pure. */
 import { bad, captionEach, plain, warning } from "../../shared/view/captions.ts";
+import { findOverload } from "../../shared/view/gauges.ts";
 import type { Caption, CaptionSource } from "../../shared/view/view.ts";
 import { cacheService } from "./fact-names.ts";
 import { type CacheModel, cacheFacts, countStale, readCaches } from "./view/model.ts";
-import { outline } from "./view/outline.ts";
+import { outline, readGauges } from "./view/outline.ts";
 import { cacheStrings as labels } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -15,9 +16,26 @@ function describeCache({ contents }: CacheModel): Caption | null {
 	return plain(contents.size === 0 ? labels.empty : labels.caption(contents.size, contents));
 }
 
+function describeBesideGauge(cache: CacheModel): Caption | null {
+	const caption = describeCache(cache);
+	if (caption?.tone !== "plain") return caption;
+	return cache.contents?.hits ? plain(labels.hitsSoFar(cache.contents)) : null;
+}
+
 export const captions: CaptionSource = {
 	services: [cacheService],
 	factNames: cacheFacts,
 	outline,
-	read: (props) => ({ byNode: captionEach(readCaches(props), describeCache) }),
+	read(props) {
+		const caches = readCaches(props);
+		const overload = caches.every(({ contents }) => contents?.size === 0)
+			? findOverload(props, "db-server")
+			: undefined;
+		return {
+			byNode: captionEach(caches, describeCache),
+			besideGauges: captionEach(caches, describeBesideGauge),
+			gauges: readGauges(props.plan, caches),
+			conclusion: overload && { text: labels.overloads(overload.length, overload.name), isProblem: true },
+		};
+	},
 };

@@ -56,7 +56,7 @@ function conclude(model: CommitModel): ServiceConclusion | undefined {
 	if (blockedCount > 0) return { text: texts.blocked(blockedCount), isProblem: true };
 	const [coordinator] = model.members;
 	if (coordinator?.status === "down" || coordinator?.status === "paused")
-		return { text: texts.stopped(coordinator.name, coordinator.status), isProblem: true };
+		return { text: texts.stopped, isProblem: true };
 	return undefined;
 }
 

@@ -1,9 +1,14 @@
 /** Captions for the database: the roles and the lag of its servers, or their keys. Pure. */
-import type { CaptionSource } from "../../shared/view/view.ts";
+
+import { captionEach } from "../../shared/view/captions.ts";
+import { findOverload } from "../../shared/view/gauges.ts";
+import { instancesOf } from "../../shared/view/plan-nodes.ts";
+import type { CaptionProps, CaptionSource, Captions } from "../../shared/view/view.ts";
 import { monitorService, serverService } from "./fact-names.ts";
 import { captionLogs } from "./view/log-captions.ts";
 import { readShardLogs, roleFacts } from "./view/log-model.ts";
-import { outline } from "./view/outline.ts";
+import { describeCapacity, outline, readGauges } from "./view/outline.ts";
+import { databaseOutlineStrings as labels } from "./view/outline-strings.ts";
 import { captionShards } from "./view/shard-captions.ts";
 import { hasSeveralShards, shardFactNames } from "./view/shard-model.ts";
 
@@ -14,7 +19,18 @@ export const captions: CaptionSource = {
 	factNames: [...new Set([...roleFacts, ...shardFactNames])],
 	outline,
 	read(props) {
-		if (hasSeveralShards(props.plan)) return captionShards(props);
-		return captionLogs(props, readShardLogs(props)[0]?.rows ?? []);
+		const roles = captionRoles(props);
+		const overload = roles.conclusion?.isProblem ? undefined : findOverload(props, serverService);
+		const problem = overload && { text: labels.overloaded(overload.length, overload.name), isProblem: true };
+		return { ...roles, gauges: readGauges(props), conclusion: problem ?? roles.conclusion };
 	},
 };
+
+function captionRoles(props: CaptionProps): Captions {
+	if (hasSeveralShards(props.plan)) return captionShards(props);
+	const roles = captionLogs(props, readShardLogs(props)[0]?.rows ?? []);
+	const servers = instancesOf(props.plan, serverService);
+	if (servers.length > 1 || roles.conclusion?.isProblem) return roles;
+	// It goes without saying that the only server is the primary.
+	return { ...roles, besideGauges: captionEach(servers, (server) => describeCapacity(props, server)) };
+}

@@ -2,10 +2,11 @@
 
 import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { captionEach, plain, warning } from "../../shared/view/captions.ts";
-import type { CaptionSource } from "../../shared/view/view.ts";
+import { findSeparations } from "../../shared/view/reachability.ts";
+import type { CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
 import { audienceStated, cacheStated, playerStated } from "./fact-names.ts";
-import { readAudiences, readCaches, readPlayers } from "./view/model.ts";
-import { outline } from "./view/outline.ts";
+import { type PlayerState, readAudiences, readCaches, readPlayers } from "./view/model.ts";
+import { outline, readGauges } from "./view/outline.ts";
 import { streamingCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -22,6 +23,7 @@ export const captions: CaptionSource = {
 			...audience,
 			node: vertexNames.indexOf(audience.name),
 		}));
+		const players = readPlayers(props);
 		const byNode = new Map([
 			...captionEach(readCaches(props), ({ hitRatio }) =>
 				hitRatio === null ? null : plain(labels.hits(Math.round(hitRatio * 100))),
@@ -29,11 +31,22 @@ export const captions: CaptionSource = {
 			...captionEach(audiences, ({ playing, stalled }) =>
 				stalled > 0 ? warning(labels.stalled(stalled)) : plain(labels.playing(playing)),
 			),
-			...captionEach(readPlayers(props), ({ phase }) => ({
+			...captionEach(players, ({ phase }) => ({
 				text: labels.film(phase),
 				tone: phase === "stalled" || phase === "failed" ? "bad" : "plain",
 			})),
 		]);
-		return { byNode };
+		return { byNode, gauges: readGauges(players), conclusion: conclude(players, props) };
 	},
 };
+
+function conclude(players: readonly PlayerState[], props: CaptionProps): ServiceConclusion | undefined {
+	const stalled = players.find(({ phase }) => phase === "stalled");
+	if (stalled !== undefined) return { text: labels.hasStalled(stalled.name), isProblem: true };
+	const player = players.find(({ phase }) => phase === "playing");
+	const server = player && planIndexOf(props.plan).vertexOf(player.server);
+	if (player === undefined || server === undefined) return undefined;
+	const isFailing = props.traffic?.flows.find(({ from, to }) => from === player.node && to === server)?.isFailing;
+	const isServed = !isFailing && props.statusOf(server) === "up" && !findSeparations(props)(player.node, server);
+	return { text: isServed ? labels.source(player) : labels.fromBuffer(player.name) };
+}

@@ -4,7 +4,7 @@ import { captionEach, good } from "../../shared/view/captions.ts";
 import { listMembers } from "../../shared/view/members.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { jobFacts, readJobs } from "./view/model.ts";
-import { outline } from "./view/outline.ts";
+import { outline, readGauges } from "./view/outline.ts";
 import { jobsCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -17,10 +17,16 @@ export const captions: CaptionSource = {
 	outline,
 	read(props) {
 		const running = readJobs(props).filter(({ state }) => state === "running");
-		const byNode = captionEach(listMembers(props, "jobs"), ({ name }) => {
-			const job = running.find(({ owner }) => owner === name);
-			return job === undefined ? null : good(labels.owns(job.id, Math.floor((100 * job.completedSteps) / job.steps)));
+		const owners = listMembers(props, "jobs").flatMap((member) => {
+			const job = running.find(({ owner }) => owner === member.name);
+			return job === undefined ? [] : [{ ...member, job }];
 		});
-		return { byNode };
+		const owner = owners.find(({ status }) => status === "up");
+		const describe = owner?.job.takeovers.length === 0 ? labels.runs : labels.tookOver;
+		return {
+			byNode: captionEach(owners, ({ job }) => good(labels.owns(job.id))),
+			gauges: readGauges(owners),
+			conclusion: owner && { text: describe(owner.name, owner.job.id) },
+		};
 	},
 };

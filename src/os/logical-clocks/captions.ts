@@ -6,7 +6,7 @@ import { latestByNode, listMembers, selectMemoryFacts } from "../../shared/view/
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { clockSet } from "../time-sync/fact-names.ts";
 import { clockFacts, readLogicalClocks, readNoteWrites } from "./view/model.ts";
-import { outline } from "./view/outline.ts";
+import { outline, readGauges } from "./view/outline.ts";
 import { clocksCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -28,6 +28,6 @@ export const captions: CaptionSource = {
 			if (lastWrite === null) return null;
 			return lastWrite.lostTo.length > 0 ? bad(labels.lostWrite) : plain(labels.wrote(lastWrite.text));
 		});
-		return { byNode: new Map([...synced, ...writers]) };
+		return { byNode: new Map([...synced, ...writers]), gauges: readGauges(props) };
 	},
 };

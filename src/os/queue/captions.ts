@@ -3,7 +3,7 @@ import { bad, captionEach, plain, warning } from "../../shared/view/captions.ts"
 import type { Caption, CaptionSource } from "../../shared/view/view.ts";
 import { queueService, workerService } from "./fact-names.ts";
 import { countOf, listConclusions, type QueueModel, queueFacts, readQueues, type WorkerModel } from "./view/model.ts";
-import { outline } from "./view/outline.ts";
+import { outline, readGauges } from "./view/outline.ts";
 import { queueStrings as labels } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -11,8 +11,8 @@ export { profiles } from "./profile.ts";
 function describeQueue(queue: QueueModel): Caption | null {
 	if (!queue.isLoaded) return queue.capacity === 0 ? null : warning(labels.loading);
 	if (queue.used >= queue.capacity) return bad(labels.full);
-	const [waiting, dead] = [countOf([queue], "waiting"), countOf([queue], "dead")];
-	return waiting === 0 && dead > 0 ? warning(labels.deadLetters(dead)) : plain(labels.waiting(waiting));
+	const dead = countOf([queue], "dead");
+	return dead > 0 ? warning(labels.deadLetters(dead)) : null;
 }
 
 function describeWorker({ step, hasMessage }: WorkerModel): Caption {
@@ -32,6 +32,7 @@ export const captions: CaptionSource = {
 			whileStopped: captionEach(workers, ({ status, step, hasMessage }) =>
 				status === "down" && step !== undefined && hasMessage ? bad(labels.had(step.value.number)) : null,
 			),
+			gauges: readGauges(queues),
 			conclusion: listConclusions(props)[0],
 		};
 	},

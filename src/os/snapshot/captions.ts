@@ -1,10 +1,9 @@
 /** Captions for the bank: each branch's balance, and whether the snapshots add up. Pure. */
 
-import { atLeast, captionEach, plain } from "../../shared/view/captions.ts";
+import { atLeast } from "../../shared/view/captions.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
-import { lessonBankStrings } from "./view/lesson-strings.ts";
 import { checkSnapshot, readBank, readSnapshots, snapshotFacts } from "./view/model.ts";
-import { outline } from "./view/outline.ts";
+import { outline, readGauges } from "./view/outline.ts";
 import { snapshotCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -16,11 +15,9 @@ export const captions: CaptionSource = {
 	factNames: snapshotFacts,
 	outline,
 	read(props) {
-		const byNode = captionEach(readBank(props).accounts, ({ balance }) =>
-			balance === null ? null : plain(lessonBankStrings.balance(balance)),
-		);
+		const drawn = { byNode: new Map(), gauges: readGauges(readBank(props)) };
 		const { right, wrong } = Object.groupBy(readSnapshots(props), checkSnapshot);
-		if (wrong !== undefined) return { byNode, conclusion: { text: labels.wrong(wrong.length), isProblem: true } };
-		return { byNode, conclusion: right && { text: atLeast(props, labels.right(right.length)) } };
+		if (wrong !== undefined) return { ...drawn, conclusion: { text: labels.wrong(wrong.length), isProblem: true } };
+		return { ...drawn, conclusion: right && { text: atLeast(props, labels.right(right.length)) } };
 	},
 };

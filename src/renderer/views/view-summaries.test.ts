@@ -135,7 +135,7 @@ test("the keys of a crashed shard are unavailable, and lost only once its last c
 	expect([summary("keys", failing), conclusionOf(failing)]).toEqual([[inUse], "shard B has no primary"]);
 	const down = run(1, "crash b-2");
 	expect(summary("keys", down)).toEqual(["bad: 5 keys are unavailable", inUse]);
-	expect(conclusionOf(down)).toBe("shard B is unavailable");
+	expect(conclusionOf(down)).toBe("5 keys are out of reach");
 	expect(summary("keys", run(1, "wipe b-2"))).toEqual(["bad: 5 keys are lost", inUse]);
 	const empty = run(3 * second, "restart b-*");
 	expect([summary("keys", empty)[0], conclusionOf(empty)]).toEqual(["bad: 5 keys are lost", "shard B lost its data"]);

@@ -1,8 +1,9 @@
-/** Captions for clients: their waiting requests, or their errors or answers in the last whole second. Pure. */
+/** Captions for clients: their waiting requests, or whether these failed in the last whole second. Pure. */
 
-import { type MeasuredService, requestSpansOf } from "../check/service-measures.ts";
+import { type MeasuredService, mergeMeasures, requestSpansOf } from "../check/service-measures.ts";
 import type { ClientRequests } from "../events/snapshot.ts";
-import { bad, captionEach, plain, warning } from "./captions.ts";
+import type { Flow } from "../events/traffic.ts";
+import { bad, captionEach, good, plain, warning } from "./captions.ts";
 import { clientsCaptionStrings } from "./strings.ts";
 import { outlineTraffic, type ServiceWithTraffic } from "./traffic-outline.ts";
 import type { Caption, CaptionSource } from "./view.ts";
@@ -17,7 +18,14 @@ export const clientCaptionsFor = (services: readonly (MeasuredService & ServiceW
 		const clients = (props.cluster?.nodes ?? []).flatMap(({ requests }, node) =>
 			requests === undefined ? [] : [{ node, requests }],
 		);
-		return { byNode: captionEach(clients, ({ requests }) => describeRequests(requests)) };
+		const byNode = captionEach(clients, ({ node, requests }) => {
+			const used = services.filter(({ name }) =>
+				props.plan.nodes[node]?.services.some(({ service }) => service === name),
+			);
+			const flows = props.traffic?.flows.filter(({ from }) => from === node) ?? [];
+			return describeClient(requests, requestNounOf(used), flows);
+		});
+		return { byNode };
 	},
 });
 
@@ -25,13 +33,27 @@ export const clientCaptionsFor = (services: readonly (MeasuredService & ServiceW
 export function describeUnserved(requests: ClientRequests | undefined): Caption | null {
 	if (requests === undefined) return null;
 	const hasOnlyErrors = requests.failedPerSecond > 0 && requests.succeededPerSecond === 0;
-	return hasOnlyErrors || requests.isOverdue ? describeRequests(requests) : null;
+	return hasOnlyErrors || requests.isOverdue ? describeTrouble(requests) : null;
 }
 
-function describeRequests(requests: ClientRequests): Caption | null {
-	const { waiting, isOverdue, succeededPerSecond, failedPerSecond } = requests;
+function describeTrouble({ waiting, isOverdue, failedPerSecond }: ClientRequests): Caption | null {
 	if (isOverdue && waiting >= failedPerSecond) return warning(labels.waiting(waiting));
-	if (failedPerSecond > 0) return bad(labels.errors(failedPerSecond));
-	if (succeededPerSecond > 0) return plain(labels.rate(succeededPerSecond));
+	return failedPerSecond > 0 ? bad(labels.errors(failedPerSecond)) : null;
+}
+
+/** A caption has room for one word. */
+function requestNounOf(services: readonly MeasuredService[]): string {
+	const [span, other] = mergeMeasures(services).spans.filter(({ isRequest }) => isRequest);
+	return span === undefined || other !== undefined || span.one.includes(" ") ? labels.request : span.one;
+}
+
+/** The flows are up to a second newer than the rates, and "every" or "no" must not contradict them. */
+function describeClient(requests: ClientRequests, noun: string, flows: readonly Flow[]): Caption | null {
+	const { waiting, succeededPerSecond } = requests;
+	const trouble = describeTrouble(requests);
+	const isAnyServed = succeededPerSecond > 0 || flows.some(({ servedCount }) => servedCount > 0);
+	if (trouble !== null) return trouble.tone === "bad" && !isAnyServed ? bad(labels.allFail(noun)) : trouble;
+	if (succeededPerSecond > 0 && flows.every(({ failedCount }) => failedCount === 0))
+		return good(labels.noneFails(noun));
 	return waiting > 0 ? plain(labels.waiting(waiting)) : null;
 }

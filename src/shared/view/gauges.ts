@@ -1,7 +1,10 @@
 /** Helpers for the gauges of services. Pure. */
 
-import type { GaugePlace } from "./outline.ts";
+import { required } from "../errors.ts";
+import type { Gauge, GaugePlace } from "./outline.ts";
+import { nodesWith } from "./plan-nodes.ts";
 import { gaugeStrings as labels } from "./strings.ts";
+import type { CaptionProps } from "./view.ts";
 
 /** @param gauge tells the gauges of one node apart */
 export const placeId = (gauge: string, node: number): string => `${gauge}:${node}`;
@@ -15,3 +18,36 @@ export function placeGauge(gauge: string, node: number, look: Look): GaugePlace 
 
 export const busyPlace = (node: number, limitRatio?: number): GaugePlace =>
 	placeGauge("busy", node, { legend: limitRatio === undefined ? labels.busyLegend : labels.limitedLegend });
+
+/** Without a limit of its own, a node above this is about to queue up work. */
+const highLoadPercent = 80;
+const fullLoadPercent = 95;
+
+/** The load in the last whole second; empty while it is unknown. */
+export function readBusy(
+	{ cluster, isLoadKnown = true }: CaptionProps,
+	node: number,
+	limitRatio?: number,
+): readonly Gauge[] {
+	const view = cluster?.nodes[node];
+	if (!isLoadKnown || !view?.hasRates) return [];
+	const value = Math.round(view.utilisationRatio * 100);
+	const limit = limitRatio === undefined ? undefined : Math.round(limitRatio * 100);
+	const tone = value >= fullLoadPercent ? "bad" : value > (limit ?? highLoadPercent) ? "warning" : "plain";
+	return [{ place: placeId("busy", node), value, max: 100, limit, texts: [labels.busy(value)], tone }];
+}
+
+/** Shorter queues come and go in a healthy system. */
+export const longQueueMin = 10;
+
+/** The longest queue at a node with this service that is so slow that its callers give up. */
+export function findOverload(
+	{ plan, traffic }: CaptionProps,
+	service: string,
+): { readonly name: string; readonly length: number } | undefined {
+	const nodes = nodesWith(plan, service);
+	const [worst] = (traffic?.backlogs ?? [])
+		.filter(({ node, length, abandonedCount }) => nodes.includes(node) && length >= longQueueMin && abandonedCount > 0)
+		.sort((a, b) => b.length - a.length);
+	return worst && { name: required(plan.nodes[worst.node], "a node").name, length: worst.length };
+}

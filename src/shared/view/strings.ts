@@ -1,11 +1,12 @@
 /** UI strings for the captions that belong to no single service. */
 import { pluralise } from "../plural.ts";
-import { formatThousands } from "../units.ts";
 
 export const clientsCaptionStrings = {
 	waiting: (count: number) => pluralise(count, "request waits", "requests wait"),
 	errors: (count: number) => `${pluralise(count, "error")} a second`,
-	rate: (count: number) => `${formatThousands(count)} per second`,
+	noneFails: (noun: string) => `no ${noun} fails`,
+	allFail: (noun: string) => `every ${noun} fails`,
+	request: "request",
 } as const;
 
 /** The captions and conclusions of every service that has a leader. */
@@ -14,7 +15,7 @@ export const leadershipCaptionStrings = {
 	formerLeader: "was the leader",
 	leads: (name: string) => `${name} is the leader`,
 	severalLeaders: (count: number) => `${count} nodes act as the leader`,
-	noLeader: "no leader",
+	noLeader: "there is no leader",
 	firstElection: "the first leader is not elected yet",
 } as const;
 

@@ -39,10 +39,12 @@ export interface Caption {
 
 /** The state of a whole service, for the status sentence. */
 export interface ServiceConclusion {
-	/** A clause without a capital or a full stop, such as "no leader". */
+	/** A whole clause of about eight words at most, without a capital or a full stop: "there is no leader". */
 	readonly text: string;
 	/** The text names something wrong, such as two leaders. Whether it is an outage, only the run's health says. */
 	readonly isProblem?: boolean;
+	/** It tells how the service copes with a fault, which is worth saying even if the lab has another subject. */
+	readonly isReaction?: boolean;
 }
 
 export interface LegendEntry {
@@ -68,13 +70,17 @@ export interface Captions {
 	/** For nodes that are too small for a caption: the ones drawn solid, and what that means. */
 	readonly fill?: { readonly nodes: readonly number[]; readonly legend: readonly LegendEntry[] } | undefined;
 	readonly conclusion?: ServiceConclusion | undefined;
-	/** They only fill the places of the outline. */
+	/** Those without a place in the outline, and those of nodes that are down, are not drawn. */
 	readonly gauges?: readonly Gauge[] | undefined;
+	/** Replaces `byNode` on the run screen, if that has amounts which only a lesson's picture needs in words. */
+	readonly besideGauges?: ReadonlyMap<number, Caption>;
 }
 
 export interface CaptionProps extends Omit<ViewProps, "command"> {
 	/** Undefined if the recording has no messages. */
 	readonly traffic?: Traffic | undefined;
+	/** False if the recording lacks the work of processors. */
+	readonly isLoadKnown?: boolean | undefined;
 }
 
 export interface WalkthroughMessage {

@@ -41,7 +41,7 @@ async function readNodeLabels(node: string): Promise<readonly string[]> {
 test("the topology's canvas shows the states, clocks and loads of a run, and is repainted after a command", async () => {
 	await openFrontDoor({ commands: ["0s slow web-2 20x", "0s clock web-4 +2s", "0s cut balancer web-1"], time: "2s" });
 	const cutLineCount = async (): Promise<number> => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`);
-	await expect.poll(() => readNodeLabels("web-2"), eventually).toContain("slow, believed up");
+	await expect.poll(() => readNodeLabels("web-2"), eventually).toContain("slow");
 	// The label has no room for the queue, so its length is a badge on the node.
 	const { words } = await staticLayer();
 	const name = words.find(({ text }) => text === "web-2")!;

@@ -27,8 +27,7 @@ test("Raft's servers show their roles, then the votes in reach, and no votes aft
 
 test("the balancer's belief about a crashed server follows the displayed time", async () => {
 	await openRun({ lab: "front-door", commands: ["500ms crash web-3"], time: "1500ms" });
-	await expect.poll(() => countLabels("down, believed down"), eventually).toBe(1);
-	expect(await countLabels("believes 4 are up")).toBe(1);
+	await expect.poll(() => countLabels("believes web-3 is down"), eventually).toBe(1);
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("520000");
 	await expect.poll(() => countLabels("down, believed up"), eventually).toBe(1);
 });

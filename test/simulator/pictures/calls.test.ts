@@ -142,5 +142,5 @@ test("the calls come first if a server calls services, last if the lab is about 
 	const withDatabase = databasePlan({ otherNodes: { app: server({ database: "primary" }) }, seconds: 1 });
 	expect(captionsForPlan(labPlan("web-shop"), captionsByName)[0]).toBe(calls);
 	expect(captionsForPlan(withDatabase, captionsByName).at(-1)).toBe(calls);
-	expect(captionsForPlan(labPlan("front-door"), captionsByName)).not.toContain(calls);
+	expect(captionsForPlan(labPlan("ping"), captionsByName)).not.toContain(calls);
 });

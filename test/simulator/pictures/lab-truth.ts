@@ -61,7 +61,7 @@ function labCase(
 }
 
 export const labCases: readonly LabCase[] = [
-	labCase("bank-snapshot", 4, [/coins/], [2, "crash branch-2"], [3, "restart branch-2"]),
+	labCase("bank-snapshot", 4, [], [2, "crash branch-2"], [3, "restart branch-2"]),
 	labCase("budget-pdf", 26, [/^leader$/, /waits for “save”/, /failed/], [22, 'ask laptop "open nothing.pdf"']),
 	labCase("causal-broadcast", 3, [/has \d+ messages/], [1, "cut node-1 node-2"]),
 	labCase(
@@ -80,11 +80,11 @@ export const labCases: readonly LabCase[] = [
 		[9, "partition {node-1 node-2} {node-3 node-4 node-5}"],
 	),
 	labCase("failure-detectors", 26, [/suspects/, /is dead/, /alive/]),
-	labCase("fifty-servers", 1.5, [/per second/]),
+	labCase("fifty-servers", 1.5, [/^no \w+ fails$/]),
 	labCase(
 		"front-door",
 		4,
-		[/per second/, /requests wait/, /^down, believed up/, /^believed down/, /believes 3 are up/],
+		[/^no \w+ fails$/, /requests wait/, /^down, believed up/, /^believed down/, /believes 3 are up/],
 		[0.3, "crash web-1"],
 		[0.3, "cut balancer web-2"],
 		[1, "heal all"],
@@ -104,12 +104,12 @@ export const labCases: readonly LabCase[] = [
 		[21, "cut server-4 -> server-5"],
 	),
 	labCase("leaderless", 30, [/stores/, /lacks/]),
-	labCase("misbehaving", 8, [/per second/]),
+	labCase("misbehaving", 8, [/^no \w+ fails$/]),
 	labCase("movie-night", 30, [/film playing/, /watching/, /cache hits/, /\d stalled/], [18, "cut texas texas-origin"]),
 	labCase("mutual-exclusion", 3, [/critical section/, /waits for/], [2, "crash node-2"]),
 	labCase("one-box-or-many", 5, [/works on/, /finished/]),
 	labCase("paxos", 10, [/^promised/, /^accepted/, /^learned/], [3, "crash acceptor-2"], [5, "wipe acceptor-1"]),
-	labCase("ping", 6, [/per second/, /error/], [3, "crash server-1"]),
+	labCase("ping", 6, [/^no \w+ fails$/, /every ping fails/], [3, "crash server-1"]),
 	labCase(
 		"primary-replicas/asynchronous",
 		14,
@@ -119,13 +119,13 @@ export const labCases: readonly LabCase[] = [
 	labCase("quorum-of-three", 24, [/active/, /standby/]),
 	labCase("server-on-fire", 14, [/has job/, /replica/]),
 	labCase("shopping-cart/in-memory", 14, [/carts in memory/]),
-	labCase("slowest-answer", 2, [/per second/], [1, "pause server-7"]),
+	labCase("slowest-answer", 2, [/^no \w+ fails$/], [1, "pause server-7"]),
 	labCase("split-brain/naive-pair", 14, [/active/]),
 	labCase("ten-thousand-drives", 3 * 86_400, [/no known data loss/], [2 * 86_400, "crash coordinator"]),
 	labCase("three-copies", 24, [/replicas/, /^leader$/]),
 	labCase("tickets", 7, [/got ticket/]),
 	labCase("two-phase-commit", 3, [/blocked/, /committed/]),
-	labCase("web-shop", 12, [/workers? busy/, /pool full/, /breaker open/]),
+	labCase("web-shop", 12, [/^waits up to \d/, /pool full/, /breaker open/]),
 	labCase("which-came-first", 3, [/wrote/]),
 ];
 

@@ -19,8 +19,8 @@ const recoveryUs = 20_000;
 const syncUs = 2_500;
 
 const stoppedLabels = new Map<string | undefined, RegExp>([
-	["down", /^(down, (was the leader|was the primary|believed up|believed down|had message \d+))?$/],
-	["paused", /^(paused, believed (up|down))?$/],
+	["down", /^(down, (was the leader|was the primary|believed up|had message \d+))?$/],
+	["paused", /^(paused, believed up)?$/],
 ]);
 
 const sizeOf = (value: unknown): number => Object.keys(value as object).length;
@@ -79,7 +79,6 @@ const truths: { readonly [service: string]: Truth } = {
 	"mutual-exclusion": ({ state }) =>
 		state.state === "inside" ? /^in critical section$/ : state.state === "waiting" ? /^wait/ : /^$/,
 	commit: ({ state }) => (sizeOf(state.inDoubt) > 0 ? /./ : /^(?!.*blocked)/),
-	snapshot: ({ state }) => exactly(`${Number(state.balance).toLocaleString("en")} coins?`),
 	"cart-server": ({ state }) =>
 		exactly(state.keeps === "memory" ? `${state.cartsInMemory} carts? in memory` : "keeps no carts"),
 	"quorum-store": ({ state }) => new RegExp(`^(lacks|holds|stores ${sizeOf(state.keys)} key)`),
@@ -108,7 +107,9 @@ function checkRequests(label: string, node: number, { spans, atUs }: LabMoment, 
 	if (/requests? waits?$/.test(label))
 		expect(numberIn(label), context).toBe(own.filter(({ end }) => end === undefined).length);
 	if (/errors? a second$/.test(label)) expect(numberIn(label), context).toBe(countEnded("error"));
-	if (/per second$/.test(label)) expect([numberIn(label), 0], context).toEqual([countEnded("ok"), countEnded("error")]);
+	const outcomes = ["ok", "error"].filter((status) => countEnded(status) > 0);
+	if (/^no \w+ fails$/.test(label)) expect(outcomes, context).toEqual(["ok"]);
+	if (/^every \w+ fails$/.test(label)) expect(outcomes, context).toEqual(["error"]);
 }
 
 function checkConclusion(conclusion: ServiceConclusion | undefined, moment: LabMoment, context: string): void {
@@ -138,7 +139,7 @@ function checkMarks({ nodes }: TopologyScene, moment: LabMoment): void {
 	}
 }
 
-/** A label about a balancer's belief agrees with its memory, and a server that it has judged has one in `front-door`. */
+/** A label about a balancer's belief agrees with its memory, and a server that it has misjudged has one in `front-door`. */
 function checkBeliefs(labels: readonly string[], moment: LabMoment): void {
 	const { plan, kernel, atUs, window } = moment;
 	const balancers = inspectAll(moment, "balancer").map(({ node, state }) => ({
@@ -150,13 +151,16 @@ function checkBeliefs(labels: readonly string[], moment: LabMoment): void {
 		const judged = [...new Set(states.filter((state) => state !== "unknown"))];
 		const belief = /believed (\w+)$/.exec(labels[node] ?? "")?.[1];
 		const hasOwnWord = kernel.nodes[node]?.status === "booting" || window.view.nodes[node]?.drain !== undefined;
-		const isRequired = plan.labId === "front-door" && !hasOwnWord && judged.includes("up");
+		const isMisjudged = judged.includes(kernel.nodes[node]?.status === "up" ? "down" : "up");
+		const isRequired = plan.labId === "front-door" && !hasOwnWord && isMisjudged;
 		if (belief !== undefined || isRequired) expect([belief], `${name} at ${atUs} us`).toEqual(judged);
 	}
 	for (const { node, servers } of balancers) {
-		const count = /^believes (\w+)/.exec(labels[node] ?? "")?.[1];
+		const subject = /^believes (\S+)/.exec(labels[node] ?? "")?.[1];
+		const down = Object.keys(servers).filter((name) => servers[name]?.state === "down");
 		const upCount = Object.values(servers).filter(({ state }) => state === "up").length;
-		if (count !== undefined) expect(count, `at ${atUs} us`).toBe(upCount === 0 ? "none" : String(upCount));
+		if (subject !== undefined)
+			expect(upCount > 0 ? [down.join(), String(upCount)] : ["none"], `at ${atUs} us`).toContain(subject);
 	}
 }
 

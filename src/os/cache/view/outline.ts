@@ -1,13 +1,14 @@
 /** The gauge of the items in each cache. Pure. */
 
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { placeGauge } from "../../../shared/view/gauges.ts";
-import type { ServiceOutline } from "../../../shared/view/outline.ts";
+import { placeGauge, placeId } from "../../../shared/view/gauges.ts";
+import type { Gauge, ServiceOutline } from "../../../shared/view/outline.ts";
 import type { Instance } from "../../../shared/view/plan-nodes.ts";
 import { instancesOf, selectNodes } from "../../../shared/view/plan-nodes.ts";
 import { readNames, readNumber } from "../../../shared/view/values.ts";
 import { webDefaults } from "../../web-server/fact-names.ts";
 import { cacheDefaults, cacheService } from "../fact-names.ts";
+import type { CacheModel } from "./model.ts";
 import { cacheOutlineStrings as labels } from "./strings.ts";
 
 const cellsMax = 100;
@@ -28,4 +29,14 @@ export function outline(plan: Plan): ServiceOutline {
 		return placeGauge("items", cache.node, { kind: "cells", slots, legend: labels.cellLegend });
 	});
 	return { places };
+}
+
+export function readGauges(plan: Plan, caches: readonly CacheModel[]): readonly Gauge[] {
+	return instancesOf(plan, cacheService).flatMap((cache) => {
+		const contents = caches.find(({ node }) => node === cache.node)?.contents;
+		if (!contents) return [];
+		const amount = { value: contents.size, max: countRoom(plan, cache) };
+		const tone = contents.size === 0 && contents.misses > 0 ? "bad" : "plain";
+		return { place: placeId("items", cache.node), ...amount, texts: labels.items(amount), tone };
+	});
 }

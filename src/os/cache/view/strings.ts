@@ -1,6 +1,7 @@
 /** UI strings for the picture and the captions of look-aside caches. */
 import { pluralise } from "../../../shared/plural.ts";
 import { formatThousands } from "../../../shared/units.ts";
+import type { Gauge } from "../../../shared/view/outline.ts";
 
 export interface Lookups {
 	readonly hits: number;
@@ -31,6 +32,9 @@ export const cacheStrings = {
 	noCopy: "no copy",
 	unknown: "not known",
 	empty: "empty",
+	hitsSoFar: (lookups: Lookups) => `${hitPercentage(lookups)} hits so far`,
+	overloads: (count: number, database: string) =>
+		`the cache is empty, and ${formatThousands(count)} queries wait for ${database}`,
 	caption: (size: number, lookups: Lookups) =>
 		lookups.hits + lookups.misses === 0
 			? pluralise(size, "item")
@@ -40,4 +44,10 @@ export const cacheStrings = {
 export const cacheOutlineStrings = {
 	cellLegend: "cached item",
 	barLegend: "cached items",
+	items({ value, max }: Pick<Gauge, "value" | "max">): readonly string[] {
+		const fill = cacheStrings.fill(value, max);
+		return value === 0
+			? [`empty: ${fill}`, cacheStrings.empty]
+			: [fill, pluralise(value, "item"), formatThousands(value)];
+	},
 } as const;

@@ -49,6 +49,6 @@ export const commitStrings = {
 export const commitCaptionStrings = {
 	state: (transaction: number, state: string) => `T${transaction}: ${state}`,
 	blocked: (count: number) => `${pluralise(count, "vote is", "votes are")} blocked`,
-	stopped: (name: string, status: "down" | "paused") => `${name} is ${status}`,
+	stopped: "no new transaction can start",
 	notAtomic: (count: number) => `${pluralise(count, "transaction is", "transactions are")} not atomic`,
 } as const;

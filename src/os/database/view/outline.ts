@@ -1,10 +1,16 @@
 /** A database's shards, and the queue and load of servers that a website can overload. Pure. */
 
+import { required } from "../../../shared/errors.ts";
+import type { Traffic } from "../../../shared/events/traffic.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { busyPlace, placeGauge } from "../../../shared/view/gauges.ts";
-import type { GaugePlace, NodeGroup, ServiceOutline } from "../../../shared/view/outline.ts";
+import { usPerSecond } from "../../../shared/units.ts";
+import { plain } from "../../../shared/view/captions.ts";
+import { busyPlace, longQueueMin, placeGauge, readBusy } from "../../../shared/view/gauges.ts";
+import type { Gauge, GaugePlace, NodeGroup, ServiceOutline } from "../../../shared/view/outline.ts";
+import type { Instance } from "../../../shared/view/plan-nodes.ts";
 import { foldServices, instancesOf, nodesWith, runsAny } from "../../../shared/view/plan-nodes.ts";
 import { readDurationUs, readString } from "../../../shared/view/values.ts";
+import type { Caption, CaptionProps } from "../../../shared/view/view.ts";
 import { layoutDefaults, monitorService, serverDefaults, serverService } from "../fact-names.ts";
 import { databaseOutlineStrings as labels } from "./outline-strings.ts";
 
@@ -46,4 +52,36 @@ function listPlaces(plan: Plan): readonly GaugePlace[] {
 export function outline(plan: Plan): ServiceOutline {
 	const servers = onlySupports(plan) ? foldServices(plan, [serverService], labels.database) : groupShards(plan);
 	return { groups: [...foldServices(plan, [monitorService], labels.monitor), ...servers], places: listPlaces(plan) };
+}
+
+const noBacklog = { length: 0, abandonedCount: 0, oldestWaitUs: 0 } as const;
+
+function readQueue({ backlogs }: Traffic, { id, node, slots }: GaugePlace): Gauge {
+	const { length, abandonedCount, oldestWaitUs } = backlogs.find((backlog) => backlog.node === node) ?? noBacklog;
+	const isLong = length >= longQueueMin;
+	const longTone = abandonedCount > 0 ? "bad" : "warning";
+	return {
+		place: id,
+		value: length,
+		max: slots,
+		abandoned: abandonedCount,
+		texts: labels.queries(length),
+		tone: isLong ? longTone : "plain",
+		note: isLong ? labels.waited(oldestWaitUs) : undefined,
+	};
+}
+
+export function readGauges(props: CaptionProps): readonly Gauge[] {
+	return listPlaces(props.plan).flatMap((place) => {
+		if (place.kind !== "queue") return readBusy(props, place.node);
+		return props.traffic === undefined ? [] : [readQueue(props.traffic, place)];
+	});
+}
+
+/** How many queries the server's processors can do, if that is few enough to matter. */
+export function describeCapacity({ plan, cluster }: CaptionProps, { node, config }: Instance): Caption | null {
+	const workUs = readDurationUs(config, "work", serverDefaults.work);
+	const slowdown = (cluster?.nodes[node]?.factorMilli ?? 1_000) / 1_000;
+	const perSecond = (required(plan.nodes[node], "a node").cores * usPerSecond) / (workUs * slowdown);
+	return workUs < queueingWorkUsMin || perSecond < 1 ? null : plain(labels.capacity(Math.round(perSecond)));
 }

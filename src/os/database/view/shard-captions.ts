@@ -1,10 +1,12 @@
 /** Captions for a database with several shards: the keys on each server. Pure. */
 import { captionEach, plain } from "../../../shared/view/captions.ts";
 import type { CaptionProps, Captions, ServiceConclusion } from "../../../shared/view/view.ts";
-import { readNewestMap, readShards, type Shard } from "./shard-model.ts";
+import { readKeyMap, readNewestMap, readShards, type Shard } from "./shard-model.ts";
 import { shardStrings as labels } from "./shard-strings.ts";
 
-function findProblem(shards: readonly Shard[]): ServiceConclusion | undefined {
+function findProblem(props: CaptionProps, shards: readonly Shard[]): ServiceConclusion | undefined {
+	const keyCount = shards.some(({ state }) => state === "down") ? readKeyMap(props)?.unavailableCount : 0;
+	if (keyCount) return { text: labels.outOfReach(keyCount), isProblem: true };
 	const [text] = [
 		...shards.filter(({ state }) => state === "down").map(({ name }) => labels.shardDown(name)),
 		...shards.filter(({ state }) => state === "noPrimary").map(({ name }) => labels.shardWithoutPrimary(name)),
@@ -26,6 +28,6 @@ export function captionShards(props: CaptionProps): Captions {
 			servers,
 			({ held, isSpare }) => held && plain(isSpare ? labels.spare : labels.keys(held.value.count)),
 		),
-		conclusion: findProblem(needed) ?? { text: labels.inUse(inUse.length) },
+		conclusion: findProblem(props, needed) ?? { text: labels.inUse(inUse.length) },
 	};
 }

@@ -23,6 +23,7 @@ export const shardStrings = {
 	keyNotes: { stays: "", leaving: "moving to", arrived: "from", lost: "lost" },
 	point: (shard: string, hash: number) => `${shard} at ${hash}`,
 	pointsEach: (count: number) => [pluralise(count, "point"), "each"],
+	outOfReach: (count: number) => `${pluralise(count, "key is", "keys are")} out of reach`,
 	shardDown: (name: string) => `shard ${name} is unavailable`,
 	shardWithoutPrimary: (name: string) => `shard ${name} has no primary`,
 	shardWiped: (name: string) => `shard ${name} lost its data`,

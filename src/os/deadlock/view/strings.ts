@@ -36,6 +36,6 @@ export const deadlockCaptionStrings = {
 	waiting: "waits for a lock",
 	holds: (count: number) => `holds ${pluralise(count, "lock")}`,
 	deadlocked: (count: number) => `${count} nodes wait for each other`,
-	recent: "a deadlock formed less than a second ago",
+	recent: "a deadlock has just formed",
 	none: "there is no deadlock",
 } as const;

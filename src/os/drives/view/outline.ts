@@ -1,13 +1,26 @@
 /** The gauge of the stripes that the coordinator has to repair. Pure. */
 
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { placeGauge } from "../../../shared/view/gauges.ts";
-import type { ServiceOutline } from "../../../shared/view/outline.ts";
+import { placeGauge, placeId } from "../../../shared/view/gauges.ts";
+import type { Gauge, ServiceOutline } from "../../../shared/view/outline.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
+import type { DriveYear } from "./model.ts";
 import { drivesOutlineStrings as labels } from "./strings.ts";
 
 export function outline(plan: Plan): ServiceOutline {
 	return {
 		places: nodesWith(plan, "drives-coordinator").map((node) => placeGauge("repairs", node, { legend: labels.legend })),
 	};
+}
+
+/** As of the coordinator's latest sample. */
+export function readGauges(plan: Plan, { days, stripes }: DriveYear): readonly Gauge[] {
+	const value = days.at(-1)?.incompleteStripes ?? 0;
+	return nodesWith(plan, "drives-coordinator").map((node) => ({
+		place: placeId("repairs", node),
+		value,
+		max: Math.max(1, stripes),
+		texts: labels.repairs(value),
+		tone: value > 0 ? "warning" : "plain",
+	}));
 }

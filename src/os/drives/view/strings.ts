@@ -1,6 +1,7 @@
 /** UI strings for the view that shows a year of drive failures. */
 import { pluralise } from "../../../shared/plural.ts";
 import { formatCoarseTime } from "../../../shared/time-text.ts";
+import { formatThousands } from "../../../shared/units.ts";
 
 export const drivesStrings = {
 	title: "Drives",
@@ -41,10 +42,17 @@ export const drivesStrings = {
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const drivesCaptionStrings = {
 	lost: (count: number) => `${pluralise(count, "stripe")} lost`,
-	incomplete: (count: number) => `${pluralise(count, "stripe")} to repair`,
+	areLost: (count: number) => `${pluralise(count, "stripe is", "stripes are")} lost`,
+	incomplete: (count: number) => `${pluralise(count, "stripe needs", "stripes need")} repair`,
+	isIntact: "no data is known to be lost",
 	noLoss: "no known data loss",
 } as const;
 
 export const drivesOutlineStrings = {
 	legend: "stripes to repair",
+	repairs: (count: number) => [
+		`${pluralise(count, "stripe")} to repair`,
+		`${formatThousands(count)} to repair`,
+		formatThousands(count),
+	],
 } as const;

@@ -103,10 +103,15 @@ export const streamingCaptionStrings = {
 	playing: (count: number) => `${formatThousands(count)} watching`,
 	stalled: (count: number) => `${formatThousands(count)} stalled`,
 	hits: (percent: number) => `${percent}% cache hits`,
+	source: ({ name, server }: { readonly name: string; readonly server: string }) =>
+		`${name} gets the film from ${server}`,
+	fromBuffer: (name: string) => `${name} plays from its buffer`,
+	hasStalled: (name: string) => `${name}’s buffer has run out`,
 } as const;
 
 export const edgeOutlineStrings = {
 	names: { title: "Name service", name: "the name service" },
 	viewers: { title: "Other viewers", name: "the audience" },
 	legend: "film in the buffer",
+	buffered: (time: string) => [`${time} in the buffer`, `${time} left`, time],
 } as const;

@@ -40,5 +40,5 @@ export const gossipCaptionStrings = {
 	spread: (count: number, total: number) =>
 		count === total
 			? `all ${total} nodes know the rumour`
-			: `${count} of ${total} nodes ${count === 1 ? "knows" : "know"} the rumour so far`,
+			: `${count} of ${total} nodes ${count === 1 ? "knows" : "know"} the rumour`,
 } as const;

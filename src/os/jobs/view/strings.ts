@@ -61,8 +61,13 @@ export const jobDrawingStrings = {
 } as const;
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
-export const jobsCaptionStrings = { owns: (id: string, percent: number) => `has job ${id} · ${percent}%` } as const;
+export const jobsCaptionStrings = {
+	owns: (id: string) => `has job ${id}`,
+	runs: (name: string, id: string) => `${name} has job ${id}`,
+	tookOver: (name: string, id: string) => `${name} has taken over job ${id}`,
+} as const;
 
 export const jobsOutlineStrings = {
 	legend: "job’s progress, and its last checkpoint",
+	done: (percent: number) => `${percent}% done`,
 } as const;

@@ -66,4 +66,8 @@ export const clocksCaptionStrings = {
 
 export const logicalClocksOutlineStrings = {
 	legend: "difference from the server’s clock, and the limit",
+	difference(us: number): readonly string[] {
+		const amount = formatShortDuration(Math.abs(us));
+		return [`${amount} ${us < 0 ? "behind" : "ahead"}`, amount];
+	},
 } as const;

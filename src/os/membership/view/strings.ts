@@ -26,7 +26,7 @@ export const membershipCaptionStrings = {
 	falselyDead: (names: readonly string[]) =>
 		`${names.length === 1 ? `${names[0]} is` : `${names.length} nodes are`} up, but considered dead`,
 	undetected: (name: string, count: number) =>
-		`${pluralise(count, "node has", "nodes have")} not yet noticed that ${name} is down`,
+		`${pluralise(count, "node has", "nodes have")} not noticed ${name}’s crash`,
 	suspicions: (count: number) => `the nodes have ${pluralise(count, "suspicion")}`,
 	calm: "no running node is suspected",
 } as const;

@@ -36,7 +36,6 @@ export const queueStrings = {
 	acknowledged: "acknowledged",
 	unacknowledged: "not acknowledged",
 	loading: "reading its messages",
-	waiting: (count: number) => `${formatThousands(count)} waiting`,
 	full: "full",
 	deadLetters: (count: number) => pluralise(count, "dead letter"),
 	areWaiting: (count: number) => `${pluralise(count, "message is", "messages are")} waiting`,
@@ -48,4 +47,9 @@ export const queueStrings = {
 
 export const queueOutlineStrings = {
 	legend: "waiting message",
+	waiting: (count: number) => [
+		pluralise(count, "message waits", "messages wait"),
+		`${formatThousands(count)} waiting`,
+		formatThousands(count),
+	],
 } as const;

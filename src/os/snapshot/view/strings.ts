@@ -1,5 +1,6 @@
 /** UI strings for the snapshot view, which shows a bank. */
 import { pluralise } from "../../../shared/plural.ts";
+import { formatThousands } from "../../../shared/units.ts";
 export const snapshotStrings = {
 	title: "Bank",
 	description: "Bank branches send each other money. Each snapshot must find the correct total.",
@@ -32,4 +33,5 @@ export const snapshotCaptionStrings = {
 
 export const snapshotOutlineStrings = {
 	legend: "coins at the branch",
+	coins: (count: number) => [pluralise(count, "coin"), formatThousands(count)],
 } as const;

@@ -46,7 +46,7 @@ export interface Problem {
 	readonly servers: readonly string[];
 }
 
-const configOf = (node: Plan["nodes"][number] | undefined): PlainValue =>
+export const configOf = (node: Plan["nodes"][number] | undefined): PlainValue =>
 	node?.services.find(({ service }) => service === webService)?.config ?? null;
 
 export function listDependencyKeys(config: PlainValue): readonly string[] {

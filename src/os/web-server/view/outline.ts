@@ -1,14 +1,15 @@
 /** The gauges of web servers: whichever of the processor, the workers and the pools can run out. Pure. */
 
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { busyPlace, placeGauge } from "../../../shared/view/gauges.ts";
-import type { GaugePlace, ServiceOutline } from "../../../shared/view/outline.ts";
+import { busyPlace, longQueueMin, placeGauge, placeId, readBusy } from "../../../shared/view/gauges.ts";
+import type { Gauge, GaugePlace, ServiceOutline } from "../../../shared/view/outline.ts";
 import type { Instance } from "../../../shared/view/plan-nodes.ts";
-import { instancesOf, selectNodes } from "../../../shared/view/plan-nodes.ts";
+import { instancesOf, nodesWith, selectNodes } from "../../../shared/view/plan-nodes.ts";
 import { readDurationUs, readNames, readNumber, readString } from "../../../shared/view/values.ts";
+import type { CaptionProps } from "../../../shared/view/view.ts";
 import { balancerDefaults } from "../../balancer/fact-names.ts";
 import { webDefaults } from "../fact-names.ts";
-import { listDependencyKeys, webService } from "./model.ts";
+import { isPoolFull, listDependencyKeys, type Server, webService } from "./model.ts";
 import { webServerOutlineStrings as labels } from "./strings.ts";
 
 /** More workers or connections are rarely the bottleneck, and too many to count at a glance. */
@@ -49,4 +50,52 @@ function listPlaces({ node, config }: Instance, limitRatio: number | undefined):
 export function outline(plan: Plan): ServiceOutline {
 	const limits = findLimits(plan);
 	return { places: instancesOf(plan, webService).flatMap((server) => listPlaces(server, limits.get(server.node))) };
+}
+
+function readQueue({ node, waiting }: Server): Gauge {
+	return {
+		place: placeId("requests", node),
+		value: waiting,
+		max: queueSlots,
+		texts: labels.requests(waiting),
+		tone: waiting >= longQueueMin ? "bad" : "plain",
+	};
+}
+
+function readWorkers({ node, working, workers, waiting }: Server): readonly Gauge[] {
+	if (workers === 0) return [];
+	const amount = { value: working, max: workers };
+	return [
+		{
+			place: placeId("concurrency", node),
+			...amount,
+			texts: labels.inUse(amount, "worker"),
+			tone: waiting > 0 ? "bad" : "plain",
+		},
+	];
+}
+
+/** Each dependency has a pool of the same size, and the fullest is shown. */
+function readPool({ node, dependencies }: Server): readonly Gauge[] {
+	const [fullest] = dependencies.toSorted((a, b) => b.busy - a.busy);
+	if (fullest === undefined) return [];
+	const amount = { value: fullest.busy, max: fullest.pool };
+	return [
+		{
+			place: placeId("pool", node),
+			...amount,
+			texts: labels.inUse(amount, "connection"),
+			tone: isPoolFull(fullest) ? "warning" : "plain",
+		},
+	];
+}
+
+export function readGauges(props: CaptionProps, servers: readonly Server[]): readonly Gauge[] {
+	const limits = findLimits(props.plan);
+	// A recording can lack the facts, and an empty queue would then be a guess.
+	const known = props.facts.length === 0 ? [] : servers;
+	return [
+		...nodesWith(props.plan, webService).flatMap((node) => readBusy(props, node, limits.get(node))),
+		...known.flatMap((server) => [readQueue(server), ...readWorkers(server), ...readPool(server)]),
+	];
 }

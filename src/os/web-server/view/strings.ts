@@ -1,6 +1,8 @@
 /** UI strings for the picture of calls, and for the captions of application servers. */
 import { pluralise } from "../../../shared/plural.ts";
+import { formatDurationText } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
+import type { Gauge } from "../../../shared/view/outline.ts";
 import type { BreakerState, Problem } from "./model.ts";
 
 const captionCharsMax = 18;
@@ -31,6 +33,7 @@ export const callStrings = {
 	group: (first: string, count: number) => `${first} and ${formatThousands(count - 1)} more`,
 	running: (count: number, total: number) => `${formatThousands(count)} of ${formatThousands(total)} running`,
 	workers: (busy: number, total: number) => `${formatThousands(busy)} of ${pluralise(total, "worker")}`,
+	patience: (us: number) => `waits up to ${formatDurationText(us)}`,
 	busyWorkers: (count: number) => `${pluralise(count, "worker")} busy`,
 	connections: (busy: number, pool: number) =>
 		pool === 0 ? pluralise(busy, "connection") : `${formatThousands(busy)} of ${pluralise(pool, "connection")}`,
@@ -44,4 +47,14 @@ export const callStrings = {
 
 export const webServerOutlineStrings = {
 	legends: { requests: "waiting request", concurrency: "busy worker or connection", pool: "busy worker or connection" },
+	requests: (count: number) => [
+		pluralise(count, "request waits", "requests wait"),
+		callStrings.waiting(count),
+		formatThousands(count),
+	],
+	inUse: ({ value, max }: Pick<Gauge, "value" | "max">, noun: string) => [
+		`${value} of ${pluralise(max, noun)}`,
+		pluralise(value, noun),
+		`${value} of ${max}`,
+	],
 } as const;
