@@ -20,6 +20,7 @@ interface Layer {
 const purePackages = [
 	"@lezer/javascript",
 	"@lezer/python",
+	"@dagrejs/dagre",
 	"image-meta",
 	"marked",
 	"mdast-util-directive",

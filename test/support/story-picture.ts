@@ -1,14 +1,14 @@
 /** Paints the story of a run as the window does, without a browser. */
+
 import type { Size } from "../../src/application/drawing/boxes.ts";
 import { palettes } from "../../src/application/drawing/palette.ts";
 import { SvgSurface } from "../../src/application/drawing/svg-surface.ts";
-import { stateWidthEm } from "../../src/application/drawing/topology/item-sizes.ts";
 import { paintStory, type StoryPicture } from "../../src/application/drawing/topology/story-painter.ts";
-import { layOutTopology } from "../../src/application/drawing/topology/topology-layout.ts";
 import { describeScene } from "../../src/application/drawing/topology/topology-scene.ts";
 import { readUs, recordAtWord } from "../../src/shared/events/event-record.ts";
 import { noNodeRoles } from "../../src/shared/projection/node-roles.ts";
 import { Projection } from "../../src/shared/projection/projection.ts";
+import { layOutRun } from "./flow-picture.ts";
 import type { ToldRun } from "./told-run.ts";
 
 export function drawStory({ plan, events }: ToldRun, picture: StoryPicture, size: Size) {
@@ -16,7 +16,7 @@ export function drawStory({ plan, events }: ToldRun, picture: StoryPicture, size
 	for (const { words, index } of events)
 		if (readUs(words, recordAtWord) <= picture.story.atUs) projection.apply(words, 0, index);
 	const view = projection.snapshot();
-	const whole = layOutTopology({ plan, size, hasLoad: true, noteWidthEm: stateWidthEm, sharesLines: true });
+	const whole = layOutRun(plan, size);
 	const layout = whole.withPartition(view.partition);
 	const scene = describeScene({ plan, view, nodeRoles: noNodeRoles, skewsUs: [] });
 	const surface = new SvgSurface("story");

@@ -97,3 +97,9 @@ export function wallProblems(
 /** The centres of the vertices. */
 export const centresOf = ({ vertices }: TopologyLayout): readonly Point[] =>
 	vertices.map((vertex) => ({ x: vertex?.x ?? 0, y: vertex?.y ?? 0 }));
+
+/** A flow view with only the edges that are always drawn. */
+export const withoutHiddenEdges = (layout: TopologyLayout): TopologyLayout => ({
+	...layout,
+	edges: layout.edges.filter((_, edge) => !layout.flowView?.hiddenEdges.has(edge)),
+});

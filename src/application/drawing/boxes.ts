@@ -77,3 +77,12 @@ export function polylineCrosses(points: readonly Point[], box: Box): boolean {
 		if (segmentCrosses(points[i - 1] as Point, points[i] as Point, box)) return true;
 	return false;
 }
+
+export const sizeOf = ({ left, top, right, bottom }: Box): Size => ({ width: right - left, height: bottom - top });
+
+export function moveBox({ left, top, right, bottom }: Box, { x, y }: Point): Box {
+	return { left: left + x, top: top + y, right: right + x, bottom: bottom + y };
+}
+
+export const isWithin = ({ left, top, right, bottom }: Box, { width, height }: Size): boolean =>
+	Math.min(left, top, width - right, height - bottom) >= 0;

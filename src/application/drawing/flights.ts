@@ -48,6 +48,8 @@ export interface MessageStyle {
 	readonly form: MessageForm;
 	/** A duplicate made by a link. */
 	readonly isCopy: boolean;
+	/** Such as a heartbeat. It is drawn as a dot. */
+	readonly isRoutine?: boolean;
 }
 
 export const isCopy = ({ copy }: { readonly copy?: number }): boolean => copy !== undefined && copy > 0;
@@ -114,6 +116,23 @@ export class InFlightPositions {
 			return this.#plan.links[link]?.b === vertex ? pathOf(link) : pathOf(link).toReversed();
 		});
 		return points.length < 2 ? undefined : pointBeside(points, ratio);
+	}
+
+	/** Like `at`, but on one line that stands for the message's whole route. Each link has its share of the latency. */
+	onLane(flight: FlightInfo, points: readonly Point[], atUs: number): Point | undefined {
+		const ratio = this.#progressRatio(flight, atUs);
+		if (ratio === undefined) return undefined;
+		const routes = this.#plannedRoutes;
+		const directions = routes.directionsBetween(flight.from, flight.to);
+		const hop = directions.findIndex((direction) => direction >> 1 === flight.link);
+		if (hop < 0) return pointBeside(points, ratio);
+		const latencyUsOf = (hops: readonly number[]): number => hops.reduce((us, each) => us + routes.floorUsOf(each), 0);
+		const coveredUs = latencyUsOf(directions.slice(0, hop)) + latencyUsOf(directions.slice(hop, hop + 1)) * ratio;
+		return pointBeside(points, coveredUs / latencyUsOf(directions));
+	}
+
+	nameOf({ name }: FlightInfo): string {
+		return this.#plan.names[name] ?? "";
 	}
 
 	/** Fraction of the route to show as covered. */

@@ -1,9 +1,14 @@
 /** All user-facing text of the drawings. */
 
+import type { CommandKind } from "../../shared/command/command.ts";
+import type { FlowFailure } from "../../shared/events/traffic.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { nodeStatusLabels } from "../../shared/projection/common-labels.ts";
+import { formatThousands } from "../../shared/units.ts";
 import type { BandKind } from "./bands.ts";
 import type { LinkState, NodeState } from "./node-state.ts";
+
+const failingVerbs = { lost: "are lost", error: "fail", timeout: "time out" };
 
 export const drawingLabels = {
 	nodeStates: {
@@ -28,6 +33,30 @@ export const drawingLabels = {
 	} satisfies {
 		readonly [state in LinkState]: string;
 	},
+	/** The faults that a node's state does not show. */
+	nodeFaults: {
+		slow: "speed changed",
+		failRequests: "returns errors",
+		failDrive: "drive failed",
+		fillDisk: "disk full",
+		slowDisk: "slow disk",
+		clockStep: "clock jumped",
+		clockDrift: "clock drifts",
+		wipe: "disk wiped",
+	} satisfies { readonly [kind in CommandKind]?: string },
+	faulty: "faulty",
+	failing: "failing",
+	cutOff: "cut off",
+	flows: {
+		rate: (count: number) => `${formatThousands(count)} a second`,
+		failures: { lost: "lost", error: "error", timeout: "no answer" } satisfies {
+			readonly [kind in FlowFailure]: string;
+		},
+		failingShare: (isAll: boolean, failure: FlowFailure) => `${isAll ? "all" : "most"} ${failingVerbs[failure]}`,
+		failedCount: (count: number) => `${formatThousands(count)} ${count === 1 ? "fails" : "fail"}`,
+		none: "gets none",
+		between: (from: string, to: string) => `${from} to ${to}`,
+	},
 	request: "message",
 	reply: "reply",
 	lost: "lost",
@@ -42,7 +71,7 @@ export const drawingLabels = {
 	each: (text: string) => `${text} each`,
 	linkCount: (count: number | string) => `${count} links`,
 	faultyLinks: (count: number, fault: string) => `${pluraliseUngrouped(count, "link")} ${fault}`,
-	linkFaults: { cut: "cut", blocked: "blocked", lossy: "losing all", clogged: "holding" },
+	linkFaults: { cut: "cut", blocked: "blocked", lossy: "losing all", clogged: "holding", changed: "changed" },
 	via: (names: string) => `detour via ${names}`,
 	partitionGroups: (groups: readonly string[]) => `partition: ${groups.join(" | ")}`,
 	topologyLegend: {
@@ -54,6 +83,13 @@ export const drawingLabels = {
 			blocked: "blocked",
 			cut: "cut",
 		},
+		flow: "requests in the last second",
+		failingFlow: "failing",
+		abandoned: "its sender has given up",
+		routine: "heartbeat or health check",
+		timer: (name: string) => `timer: ${name}`,
+		troubled: "running, but failing or faulty",
+		foldedGroup: "folded group",
 		oneWay: "one direction",
 		detour: "detour",
 		bundle: "several links",

@@ -56,3 +56,15 @@ export function offsetFromLine(from: Point, to: Point, point: Point, offsetPx: n
 	const length = distance(from, to) || 1;
 	return { x: point.x - ((to.y - from.y) / length) * offsetPx, y: point.y + ((to.x - from.x) / length) * offsetPx };
 }
+
+/** @param points at least one */
+export function nearestOnPolyline(point: Point, points: readonly Point[]): Point {
+	return points.slice(1).reduce((nearest, to, index) => {
+		const from = points[index] as Point;
+		const dx = to.x - from.x;
+		const dy = to.y - from.y;
+		const ratio = ((point.x - from.x) * dx + (point.y - from.y) * dy) / (dx * dx + dy * dy || 1);
+		const candidate = interpolate(from, to, Math.min(1, Math.max(0, ratio)));
+		return distance(point, candidate) < distance(point, nearest) ? candidate : nearest;
+	}, points[0] as Point);
+}

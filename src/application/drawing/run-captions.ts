@@ -92,8 +92,9 @@ export function captionScene(scene: TopologyScene, captions: RunCaptions): Topol
 		caption: captionOf(look, node, captions),
 		isFilled: look.state === "down" ? undefined : fill?.nodes.includes(node),
 	}));
-	const links = scene.links.map((look, link) =>
-		look.state === "up" ? { ...look, text: captions.linkNames?.get(link) ?? look.text } : look,
-	);
+	const links = scene.links.map((look, link) => {
+		const text = captions.linkNames?.get(link);
+		return look.state === "up" && text !== undefined ? { ...look, text, isNamed: true } : look;
+	});
 	return { ...scene, nodes, links, legend: fill?.legend, flows: captions.flows, gauges: captions.gauges };
 }

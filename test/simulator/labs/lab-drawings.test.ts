@@ -1,8 +1,9 @@
-/** The geometry of every lab's topology, at the sizes that its canvas has in the window. */
+/** The geometry of every lab's wiring, at the sizes that its canvas has in the window. */
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Box, boundingBox, boxAround, overlapArea, type Size } from "../../../src/application/drawing/boxes.ts";
+import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
 import { distance, interpolate, type Point, pointAlong } from "../../../src/application/drawing/message-path.ts";
 import { stateWidthEm } from "../../../src/application/drawing/topology/item-sizes.ts";
 import { linkObstacles, placeLinkLabels } from "../../../src/application/drawing/topology/link-annotations.ts";
@@ -15,6 +16,7 @@ import { layOutForExport } from "../../../src/application/drawing/topology/topol
 import { findUnusedNodes } from "../../../src/application/drawing/topology/unused-nodes.ts";
 import type { Outline } from "../../../src/application/lab-editor/model.ts";
 import { readOutline } from "../../../src/application/lab-editor/outline.ts";
+import { captionsByName } from "../../../src/os/profiles.ts";
 import { buildScene } from "../../../src/renderer/features/editor/plan-scene.ts";
 import { hitTest } from "../../../src/renderer/features/explore/topology/hit-testing.ts";
 import { placeLabels } from "../../../src/renderer/features/explore/topology/message-labels.ts";
@@ -22,7 +24,13 @@ import { layOutLesson } from "../../../src/renderer/views/drawing/lesson-layout.
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { sample, seedCount } from "../../support/depth.ts";
 import { labIds, labPlan, labText } from "../../support/lab-run.ts";
-import { centresOf, layoutProblems, runsThrough, wallProblems } from "../../support/topology-geometry.ts";
+import {
+	centresOf,
+	layoutProblems,
+	runsThrough,
+	wallProblems,
+	withoutHiddenEdges,
+} from "../../support/topology-geometry.ts";
 
 /** Above the controls in its corners. `zoomMin` allows the fullest labs to be drawn smaller than the smallest style. */
 const canvases: readonly (Size & { readonly name: string; readonly zoomMin: number })[] = [
@@ -57,7 +65,7 @@ function expectClearLinkLabels(plan: Plan, layout: TopologyLayout): void {
 	);
 }
 
-/** As in a run. */
+/** As in a run with "Show wiring". */
 const layOutRun = (plan: Plan, size: Size): TopologyLayout =>
 	layOutTopology({ plan, size, hasLoad: true, noteWidthEm: stateWidthEm, sharesLines: true });
 
@@ -160,8 +168,8 @@ describe.each([...labIds.map((lab) => [lab, {}] as const), ...sample(largerLabs,
 		test("is clear in a lesson, and in an export with its groups expanded", () => {
 			const inLesson = layOutLesson(plan, lessonCanvas, { hasLoad: true, noteWidthEm: 9 });
 			expect([layoutProblems(inLesson), inLesson.size]).toEqual([[], lessonCanvas]);
-			const exported = layOutForExport(plan);
-			expect(layoutProblems(exported)).toEqual([]);
+			const exported = layOutForExport(plan, outlineLab(plan, captionsByName));
+			expect(layoutProblems(withoutHiddenEdges(exported))).toEqual([]);
 			const isOmitted = (vertex: number): boolean => (exported.vertices[vertex]?.item.kind ?? "summary") === "summary";
 			expect([...exported.vertices.keys()].filter(isOmitted)).toEqual([...findUnusedNodes(plan)]);
 		});

@@ -1,9 +1,12 @@
 /** Compares the topology with the kernel: the messages that it is given, and the lines and words of its SVG. */
+
 import type { Element } from "@xmldom/xmldom";
 import { expect } from "vitest";
 import { type FlightInfo, isLost } from "../../../src/application/drawing/flights.ts";
+import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
 import type { Point } from "../../../src/application/drawing/message-path.ts";
 import { layOutForExport } from "../../../src/application/drawing/topology/topology-svg.ts";
+import { captionsByName } from "../../../src/os/profiles.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { wallProblems } from "../../support/topology-geometry.ts";
@@ -72,7 +75,7 @@ function checkLinkLines(svg: Element, drawing: Element, layout: Layout, plan: Pl
 	}
 }
 
-/** Each node has the sign that the legend gives to its state. The state's word, where it has room, is the same. */
+/** Each node that is not simply up has the sign that the legend gives to its state. The state's word, where it has room, is the same. */
 function checkNodeStates(svg: Element, drawing: Element, layout: Layout, moment: Moment): void {
 	const nodeAt = (at: Point): number => {
 		const distancesPx = moment.nodes.map((_, node) => distancePx(layout.vertices[node] as Point, at));
@@ -88,7 +91,7 @@ function checkNodeStates(svg: Element, drawing: Element, layout: Layout, moment:
 		});
 	});
 	const states = moment.nodes.map((_, node) => `n${node} ${nodeWord(moment, node)}`);
-	expect(signs.sort(), "signs of the nodes").toEqual(states);
+	expect(signs.sort(), "signs of the nodes").toEqual(states.filter((state) => !state.endsWith(" up")));
 	const labels = labelsOf(drawing);
 	const names = labels.filter(({ text }) => /^n\d$/.test(text));
 	for (const label of labels.filter(({ text }) => nodeWords.includes(text))) {
@@ -111,7 +114,9 @@ function checkDescription(svg: Element, plan: Plan, moment: Moment): void {
 }
 
 export function checkTopologySvg(svg: Element, plan: Plan, moment: Moment): void {
-	const layout = layOutForExport(plan).withPartition(moment.groups.length === 0 ? null : moment.groups);
+	const layout = layOutForExport(plan, outlineLab(plan, captionsByName)).withPartition(
+		moment.groups.length === 0 ? null : moment.groups,
+	);
 	const drawing = required(
 		descendants(svg, "g").find((group) => group.hasAttribute("font-family")),
 		"the drawing",

@@ -1,4 +1,5 @@
 /** The labels, icons and lines that the topology's painter gives to the state of a real run, on any surface. */
+
 import type { Element } from "@xmldom/xmldom";
 import { expect, test } from "vitest";
 import { contains, inflate } from "../../../src/application/drawing/boxes.ts";
@@ -6,6 +7,7 @@ import { nodeIcons } from "../../../src/application/drawing/node-icons.ts";
 import { palettes } from "../../../src/application/drawing/palette.ts";
 import { SvgSurface } from "../../../src/application/drawing/svg-surface.ts";
 import { stateWidthEm } from "../../../src/application/drawing/topology/item-sizes.ts";
+import { crossIcon } from "../../../src/application/drawing/topology/node-symbol.ts";
 import { layOutTopology } from "../../../src/application/drawing/topology/topology-layout.ts";
 import { paintTopology } from "../../../src/application/drawing/topology/topology-painter.ts";
 import { describeScene } from "../../../src/application/drawing/topology/topology-scene.ts";
@@ -89,8 +91,8 @@ test("each node is drawn with its name, state, clock offset and state icon", () 
 	expect(labelOf("web-3")).toEqual(["web-3", "slow"]);
 	expect(labelOf("web-4")).toEqual(["web-4", "+2 s"]);
 	expect(labelOf("web-5")).toEqual(["web-5"]);
-	const icons = [nodeIcons.down, nodeIcons.paused, nodeIcons.slow, nodeIcons.up];
-	expect(icons.map((icon) => count({ d: icon }))).toEqual([1, 1, 1, 4]);
+	const icons = [crossIcon, nodeIcons.paused, nodeIcons.slow, nodeIcons.up];
+	expect(icons.map((icon) => count({ d: icon }))).toEqual([1, 1, 1, 0]);
 });
 
 test("a busy node shows its queue length, and its load bar turns red above the threshold", () => {

@@ -1,10 +1,13 @@
 /** Paints the members of a ring that is too full for labels, and the legend that counts them. Pure. */
+
 import { type Box, overlapArea } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { loadTone, nodeTones } from "../node-state.ts";
 import { beadLegendPx, labelBox, lineHeight, notePx } from "./item-sizes.ts";
-import { dimOpacity, type Painter, paintRings, textRun } from "./node-painter.ts";
-import { paintBadge } from "./node-symbol.ts";
+import { boundaryBoxes } from "./link-annotations.ts";
+import { dimOpacity, isTroubled, type Painter, paintRings, textRun } from "./node-painter.ts";
+import { badgeAt, paintAlertBadge, paintBadge, paintCross } from "./node-symbol.ts";
+import { occupiedBoxes } from "./placement.ts";
 import type { PlacedVertex } from "./topology-layout.ts";
 import type { NodeLook, TopologyScene } from "./topology-scene.ts";
 
@@ -32,6 +35,7 @@ function paintDisc({ surface, palette }: Painter, { x, y, radius }: Circle, look
 		widthPx: 2,
 		...(isOff(look) && { dash: [radius * 0.34, radius * 0.2] }),
 	});
+	if (look.state === "down") paintCross(surface, { x, y, radius }, palette);
 }
 
 /** A disc with the node's number, filled from below by its load. */
@@ -44,6 +48,7 @@ function paintBead(painter: Painter, vertex: PlacedVertex, look: NodeLook): void
 	paintRings(painter, symbol, look);
 	surface.faded(look.isDimmed && !look.isSelected ? dimOpacity : 1, () => {
 		paintDisc(painter, vertex, look);
+		if (state === "down") return;
 		if (loadRatio !== null && !isSolid(look)) {
 			const height = radius * 2 * Math.min(1, loadRatio);
 			const style = { fill: palette[loadTone(loadRatio)], fillOpacity: 0.4 };
@@ -55,7 +60,8 @@ function paintBead(painter: Painter, vertex: PlacedVertex, look: NodeLook): void
 		const number = /\d{1,3}$/.exec(look.name)?.[0] ?? "";
 		surface.text(number, { x, y: y + sizePx * 0.35, sizePx, weight: 600, anchor: "middle", fill });
 	});
-	if (state !== "up") paintBadge(surface, symbol, "right", palette);
+	if (state !== "up" && state !== "down") paintBadge(surface, symbol, "right", palette);
+	if (isTroubled(look)) paintAlertBadge(surface, badgeAt(symbol, "lowerRight"), palette);
 }
 
 function paintLegend(painter: Painter, entries: NonNullable<TopologyScene["legend"]>): void {
@@ -73,11 +79,15 @@ function paintLegend(painter: Painter, entries: NonNullable<TopologyScene["legen
 	}
 }
 
-/** A bead that is not simply up also gets its name and state outside the ring, if there is room. */
-export function paintBeads(painter: Painter, scene: TopologyScene): void {
+/**
+ * A bead that is not simply up also gets its name and state outside the ring, if there is room.
+ * @returns the room of these texts
+ */
+export function paintBeads(painter: Painter, scene: TopologyScene, linkBoxes: readonly Box[]): readonly Box[] {
 	const { style, size, items, vertices } = painter.layout;
 	const beads = items.filter(({ isBead }) => isBead);
-	const taken: Box[] = items.flatMap(({ body, label }) => [body, label]);
+	const taken = [...occupiedBoxes(painter.layout), ...boundaryBoxes(painter.layout), ...linkBoxes];
+	const givenCount = taken.length;
 	const canvas = { left: 0, top: 0, right: size.width, bottom: size.height - beadLegendPx };
 	for (const item of beads) {
 		const vertex = vertices[item.vertices[0]] as PlacedVertex;
@@ -104,4 +114,5 @@ export function paintBeads(painter: Painter, scene: TopologyScene): void {
 		run.paint({ x: box.left, y: (box.top + box.bottom) / 2 }, "middle");
 	}
 	if (beads.length > 0 && scene.legend !== undefined) paintLegend(painter, scene.legend);
+	return taken.slice(givenCount);
 }

@@ -1,15 +1,17 @@
 /**
- * Paints a large group: collapsed as a summary with one cell per node, or expanded as a grid of nodes. Both name the
- * failures. Pure.
+ * Paints a group of small nodes: a summary with one cell per node, a grid of nodes, or a folded group of beads. All name
+ * their failures. Pure.
  */
+
 import type { Tone } from "../../../shared/view/view.ts";
-import { areaOf, boxAround, inflate } from "../boxes.ts";
+import { areaOf, boxAround, contains, inflate } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { nodeIcons } from "../node-icons.ts";
 import { linkTones, loadTone, type NodeState, nodeTones } from "../node-state.ts";
-import { displayName, groupPaddingPx, lineHeight, memberName, notePx } from "./item-sizes.ts";
-import { dimOpacity, Line, loadRun, type Painter, paintNode, textRun } from "./node-painter.ts";
-import { paintIcon, paintNodeSymbol } from "./node-symbol.ts";
+import { groupPaddingPx, groupTitle, legibleFontPxMin, lineHeight, memberName, notePx } from "./item-sizes.ts";
+import { dimOpacity, isTroubled, Line, loadRun, type Painter, paintNode, textRun } from "./node-painter.ts";
+import { paintAlertBadge, paintCross, paintIcon, paintNodeSymbol } from "./node-symbol.ts";
+import { letterRadiusPx } from "./partition-boundary.ts";
 import type { PlacedItem } from "./placement.ts";
 import type { SizedPoint } from "./small-symbols.ts";
 import type { PlacedVertex } from "./topology-layout.ts";
@@ -35,7 +37,7 @@ const notableStates: readonly NodeState[] = [
 	"leader",
 ];
 
-const linkFaults = ["cut", "blocked", "lossy", "clogged"] as const;
+const linkFaults = ["cut", "blocked", "lossy", "clogged", "changed"] as const;
 
 export interface GroupNote {
 	/** The first that fits is shown. */
@@ -62,10 +64,12 @@ export function summariseGroup(
 		const text = drawingLabels.faultyLinks(count, drawingLabels.linkFaults[fault]);
 		return count === 0 ? [] : [{ texts: [text], tone: linkTones[fault] }];
 	});
+	const failingCount = members.filter(({ isFailing }) => isFailing).length;
 	const skewedCount = members.filter(({ skew }) => skew !== "").length;
 	return [
 		...down,
 		...faults,
+		...(failingCount === 0 ? [] : [{ texts: [`${failingCount} ${drawingLabels.failing}`], tone: "bad" as const }]),
 		...others.flat(),
 		...(skewedCount === 0 ? [] : [{ texts: [drawingLabels.skewedClocks(skewedCount)], tone: "warning" as const }]),
 	];
@@ -87,7 +91,7 @@ function paintHeader(painter: Painter, item: PlacedItem, scene: TopologyScene): 
 	const linePx = lineHeight(layout.style);
 	const y = box.top + linePx / 2 - 1;
 	paintNodeSymbol(surface, { x: box.left + linePx / 2, y, radius: linePx / 2, role: item.role }, palette);
-	textRun(painter, displayName(item.name), layout.style.fontPx, "ink").paint({ x: box.left + linePx + 5, y });
+	textRun(painter, groupTitle(item), layout.style.fontPx, "ink").paint({ x: box.left + linePx + 5, y });
 	paintGroupIcon(painter, item.kind, { x: box.right - sizePx / 2, y, sizePx });
 	const line = new Line(box.right - box.left, layout.style);
 	const notes = summariseGroup(item, scene);
@@ -99,7 +103,7 @@ function paintHeader(painter: Painter, item: PlacedItem, scene: TopologyScene): 
 	line.paint(box, y + linePx + 1, "right");
 }
 
-/** Filled from below by its load; solid, with the state's icon, if the node is not simply up. */
+/** Filled from below by its load. It has a cross if the node is down, and is solid with an icon in other states. */
 export function paintTile(
 	{ surface, palette }: Omit<Painter, "layout">,
 	{ x, y, radius }: Pick<PlacedVertex, "x" | "y" | "radius">,
@@ -107,8 +111,14 @@ export function paintTile(
 ): void {
 	const area = areaOf(boxAround({ x, y }, { width: radius * 2, height: radius * 2 }), radius * 0.3);
 	const colour = palette[nodeTones[state]];
-	surface.rect(area, { fill: colour, fillOpacity: state === "up" ? 0.14 : 1, stroke: colour, widthPx: 1 });
-	if (state !== "up") {
+	surface.rect(area, {
+		fill: colour,
+		fillOpacity: state === "up" || state === "down" ? 0.14 : 1,
+		stroke: colour,
+		widthPx: 1,
+	});
+	if (state === "down") paintCross(surface, { x, y, radius: radius * 1.15 }, palette);
+	else if (state !== "up") {
 		const style = { stroke: palette.surface, widthPx: Math.max(1, radius * 0.25) };
 		paintIcon(surface, nodeIcons[state], { x, y, sizePx: radius * 1.8 }, style);
 	} else if (loadRatio !== null) {
@@ -125,9 +135,19 @@ function paintCell(painter: Painter, vertex: PlacedVertex, look: NodeLook): void
 	const { x, y, radius, item } = vertex;
 	const box = boxAround(vertex, { width: radius * 2, height: radius * 2 });
 	surface.faded(isDimmed && state === "up" ? dimOpacity : 1, () => paintTile(painter, vertex, look));
-	const number = textRun(painter, memberName(item, name), Math.max(11, radius * 0.85), "ink");
-	if (state === "up" && radius >= numberedCellRadiusMin && number.widthPx < radius * 2)
+	const number = textRun(
+		painter,
+		memberName(item, name),
+		Math.max(painter.layout.style.fontPxMin ?? legibleFontPxMin, radius * 0.85),
+		"ink",
+	);
+	const isUnderLetter = painter.layout.boundary?.enclosures.some(
+		({ letterAt }) => letterAt && contains(inflate(box, letterRadiusPx / 2), letterAt),
+	);
+	if (state === "up" && !isUnderLetter && radius >= numberedCellRadiusMin && number.widthPx < radius * 2)
 		number.paint({ x: x - number.widthPx / 2, y }, "middle");
+	if (isTroubled(look))
+		paintAlertBadge(surface, { x: x + radius * 0.7, y: y + radius * 0.7, radius: radius * 0.5 }, palette);
 	const ring =
 		isSelected || isMarked
 			? palette.select
@@ -144,7 +164,11 @@ function paintMemberLabel(
 ): boolean {
 	const sizePx = notePx(painter.layout.style);
 	const load = loadRatio === null ? undefined : loadRun(painter, loadRatio, sizePx, label.right - label.left);
-	const note = skew === "" ? load : textRun(painter, skew, sizePx * 0.85, "warning");
+	const { fontPxMin } = painter.layout.style;
+	const offset = textRun(painter, skew, fontPxMin ?? sizePx * 0.85, "warning");
+	// The group's header counts the clocks that are off.
+	const hasRoom = fontPxMin === undefined || offset.widthPx <= label.right - label.left;
+	const note = skew !== "" && hasRoom ? offset : load;
 	textRun(painter, memberName(item, name), sizePx, state === "up" ? "ink" : nodeTones[state]).paint({
 		x: label.left,
 		y: note === undefined ? y : y - sizePx * 0.55,
@@ -156,14 +180,40 @@ function paintMemberLabel(
 /** Painted below the links, which continue inside an expanded group. */
 export function paintGroupFrame(
 	{ surface, palette }: Painter,
-	{ body, vertices }: PlacedItem,
+	{ kind, body, vertices }: PlacedItem,
 	{ nodes }: TopologyScene,
 ): void {
+	if (kind === "folded") {
+		surface.rect(areaOf(body, 10), { fill: palette.paper, stroke: palette.faint, strokeOpacity: 0.6, widthPx: 1.5 });
+		return;
+	}
 	const hasFailure = vertices.some((node) => nodes[node]?.state === "down");
 	surface.rect(areaOf(body, 8), { fill: palette.raised, stroke: hasFailure ? palette.bad : palette.faint, widthPx: 2 });
 }
 
+/** Beads below a title, and the worst failure among them. */
+function paintFolded(painter: Painter, item: PlacedItem, scene: TopologyScene): void {
+	const { style, vertices } = painter.layout;
+	const box = inflate(item.body, -groupPaddingPx);
+	const sizePx = notePx(style);
+	const y = box.top + lineHeight(style) / 2 - 1;
+	textRun(painter, groupTitle(item), sizePx, "quiet").paint({ x: box.left + 2, y });
+	paintGroupIcon(painter, item.kind, { x: box.right - sizePx / 2, y, sizePx });
+	for (const node of item.vertices) {
+		const look = scene.nodes[node];
+		if (look !== undefined) paintNode(painter, vertices[node] as PlacedVertex, look, () => true);
+	}
+	const notes = summariseGroup(item, scene).filter(({ tone }) => tone !== "good" && tone !== "accent");
+	const line = new Line(box.right - box.left, style);
+	for (const { texts, tone } of notes) line.add(...texts.map((text) => textRun(painter, text, sizePx, tone)));
+	line.paint(box, item.body.bottom - lineHeight(style) / 2 - 3, "right");
+}
+
 export function paintGroup(painter: Painter, item: PlacedItem, scene: TopologyScene): void {
+	if (item.kind === "folded") {
+		paintFolded(painter, item, scene);
+		return;
+	}
 	paintHeader(painter, item, scene);
 	for (const node of item.vertices) {
 		const vertex = painter.layout.vertices[node];

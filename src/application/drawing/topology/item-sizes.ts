@@ -11,6 +11,8 @@ export interface TopologyStyle {
 	readonly radius: number;
 	/** Font size of names. */
 	readonly fontPx: number;
+	/** No text is smaller. */
+	readonly fontPxMin?: number;
 }
 
 /** From the largest. A layout uses the largest that fits. */
@@ -26,12 +28,12 @@ export const topologyStyles: readonly TopologyStyle[] = [
 	{ radius: 11, fontPx: 12 },
 ];
 
-/** No text is smaller. */
-const legibleFontPxMin = 11;
+export const legibleFontPxMin = 11;
 const noteToNameRatio = 0.86;
 
 /** Font size of everything but names. */
-export const notePx = ({ fontPx }: TopologyStyle): number => Math.max(legibleFontPxMin, fontPx * noteToNameRatio);
+export const notePx = ({ fontPx, fontPxMin = legibleFontPxMin }: TopologyStyle): number =>
+	Math.max(fontPxMin, fontPx * noteToNameRatio);
 
 /** Lines are set tight at the smallest font. Each further pixel of font size adds some space between them. */
 const tightLines = { fontPx: 12, heightRatio: 1.08 };
@@ -49,11 +51,14 @@ const characterWidths: readonly (readonly [RegExp, number])[] = [
 	[/[A-Z]/, 0.7],
 ];
 
+const characterWidth = (character: string): number =>
+	characterWidths.find(([pattern]) => pattern.test(character))?.[1] ?? ordinaryCharacterWidth;
+const asciiWidths = Array.from({ length: 128 }, (_, code) => characterWidth(String.fromCharCode(code)));
+
 /** An upper estimate for bold IBM Plex Sans. Measuring would make the layout depend on the host. */
 export function estimateWidth(text: string, sizePx: number): number {
 	let width = 0;
-	for (const character of text)
-		width += characterWidths.find(([pattern]) => pattern.test(character))?.[1] ?? ordinaryCharacterWidth;
+	for (const character of text) width += asciiWidths[character.charCodeAt(0)] ?? characterWidth(character);
 	return width * sizePx;
 }
 
@@ -110,6 +115,8 @@ export interface GroupGrid extends Size {
 
 /** A member's name without the prefix that the group's title shows. */
 export const memberName = ({ name }: Item, fullName: string): string => displayName(fullName.slice(name.length - 1));
+
+export const groupTitle = ({ group, name }: Item): string => displayName(group?.title ?? name);
 
 /** A group's header has two lines: its name between two icons, and the members' status. */
 const groupHeader = { gapBelowPx: 3, besideNameEm: 6, widthEmMin: 11 };
@@ -170,14 +177,32 @@ function namedCells(item: Item, { plan, style, canvas }: SizeContext): MemberCel
 	return { cell, radius, idealColumns };
 }
 
+const foldedCell = { radiusRatio: 0.45, radiusPxMin: 9, gapPx: 7, columnsMin: 6, besideTitleEm: 2, noteWidthEm: 6.5 };
+
+/** Beads below a title. The line below them has room for the name of one that is down. */
+function foldedGrid(item: Item, { plan, style }: SizeContext): GroupGrid {
+	const { radiusRatio, radiusPxMin, gapPx, columnsMin, besideTitleEm, noteWidthEm } = foldedCell;
+	const count = item.vertices.length;
+	const radius = Math.max(radiusPxMin, style.radius * radiusRatio);
+	const side = radius * 2 + gapPx;
+	const columns = Math.min(count, Math.max(columnsMin, Math.ceil(Math.sqrt(count))));
+	const notes = item.vertices.map((node) => `${displayName(plan.nodes[node]?.name ?? "")} down`);
+	const widthsEm = [estimateWidth(groupTitle(item), 1) + besideTitleEm, ...notes.map((note) => estimateWidth(note, 1))];
+	const width = Math.max(columns * side, notePx(style) * Math.max(noteWidthEm, ...widthsEm)) + groupPaddingPx * 2;
+	const headerPx = groupPaddingPx + lineHeight(style);
+	const height = headerPx + Math.ceil(count / columns) * side + lineHeight(style) + groupHeader.gapBelowPx;
+	return { headerPx, columns, cell: { width: side, height: side }, radius, width, height };
+}
+
 export function groupGrid(item: Item, context: SizeContext): GroupGrid {
+	if (item.kind === "folded") return foldedGrid(item, context);
 	const { style } = context;
 	const count = item.vertices.length;
 	const { cell, radius, idealColumns } =
 		item.kind === "summary" ? summaryCells(count, context) : namedCells(item, context);
 	const headerPx = groupPaddingPx + lineHeight(style) * 2 + groupHeader.gapBelowPx;
 	const headerWidth = Math.max(
-		estimateWidth(displayName(item.name), style.fontPx) + notePx(style) * groupHeader.besideNameEm,
+		estimateWidth(groupTitle(item), style.fontPx) + notePx(style) * groupHeader.besideNameEm,
 		notePx(style) * groupHeader.widthEmMin,
 	);
 	const columnsUnderHeader = Math.floor(headerWidth / cell.width);
@@ -221,6 +246,7 @@ export function itemSize(item: Item, context: SizeContext): ItemSize {
 				body: square(Math.max(switchRadius.pxMin, style.radius * switchRadius.ratio)),
 				label: { width: estimateWidth(name, notePx(style)), height: lineHeight(style) },
 			};
+		case "folded":
 		case "summary":
 		case "grid":
 			return { body: groupGrid(item, context), label: { width: 0, height: 0 } };

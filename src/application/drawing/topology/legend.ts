@@ -2,6 +2,7 @@
  * The legend of a topology, for the window and for exports. It is derived from the scene, and paints each symbol with
  * the function that the drawing uses. Pure.
  */
+
 import { groupBy } from "../../../shared/group-by.ts";
 import type { MessageForm, MessageStyle } from "../flights.ts";
 import { drawingLabels } from "../labels.ts";
@@ -9,29 +10,28 @@ import { type NodeState, nodeStates } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { closed, cornersOf } from "../polygons.ts";
 import type { Surface } from "../surface.ts";
+import { flowKey } from "./flow-painter/flow-key.ts";
+import { sceneForLayout } from "./flow-painter/flow-scene.ts";
 import { paintGroupIcon, paintTile } from "./group-painter.ts";
 import { displayName } from "./item-sizes.ts";
-import { linkLines } from "./link-lines.ts";
+import type { LegendEntry } from "./legend-entry.ts";
+import { drawnSwitches, linkLines } from "./link-lines.ts";
 import { bundleWidthPx, detourPaths } from "./link-painter.ts";
 import { paintArrow, paintDetourBand, paintLinkMark, paintStrand } from "./link-symbols.ts";
-import { hasSuspicionBadge, paintRings, suspicionStateOf } from "./node-painter.ts";
-import { paintNodeSymbol, paintStateBadge, roleSymbolKey } from "./node-symbol.ts";
+import { hasSuspicionBadge, isTroubled, paintRings, suspicionStateOf } from "./node-painter.ts";
+import { paintAlertBadge, paintCross, paintNodeSymbol, paintStateBadge, roleSymbolKey } from "./node-symbol.ts";
 import { noGroup } from "./partition-groups.ts";
 import { paintFloor, paintGroupLetter, paintWall } from "./partition-painter.ts";
 import { paintClock, paintLoadBar, paintMessage, paintQueueBadge } from "./small-symbols.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
 import { type DirectionState, directionStates, type Emphasis, type TopologyScene } from "./topology-scene.ts";
 
-export interface LegendEntry {
-	readonly text: string;
-	/** Of the symbol, which is about `legendSymbolHeightPx` high. */
-	readonly widthPx: number;
-	/** Paints the symbol around the origin. */
-	paint(surface: Surface, palette: DrawingPalette): void;
-}
+export type { LegendEntry };
 
 /** A narrow bar shows only the start of a legend, so the symbols that need no explanation come last. */
 export interface TopologyLegend {
+	/** The flows and gauges. The window always shows these. */
+	readonly key: readonly LegendEntry[];
 	readonly notable: readonly LegendEntry[];
 	readonly ordinary: readonly LegendEntry[];
 }
@@ -54,7 +54,10 @@ const messageEntry = (text: string, form: MessageForm, isCopy = false): LegendEn
 	icon(text, (surface, palette) => paintMessage(surface, { form, isCopy }, { ...origin, sizePx: 7 }, palette));
 
 const stateEntry = (state: NodeState, text: string = drawingLabels.nodeStates[state]): LegendEntry =>
-	icon(text, (surface, palette) => paintStateBadge(surface, state, { ...origin, radius: 8 }, palette));
+	icon(text, (surface, palette) => {
+		if (state === "down") paintCross(surface, { ...origin, radius: 9 }, palette);
+		else paintStateBadge(surface, state, { ...origin, radius: 8 }, palette);
+	});
 
 const linkEntry = (state: DirectionState): LegendEntry =>
 	line(labels.links[state], (surface, palette) => {
@@ -95,6 +98,10 @@ const entries = {
 	lost: messageEntry(drawingLabels.lost, "lost"),
 	held: messageEntry(drawingLabels.held, "held"),
 	duplicate: messageEntry(drawingLabels.copy, "message", true),
+	routine: icon(labels.routine, (surface, palette) =>
+		paintMessage(surface, { form: "message", isCopy: false, isRoutine: true }, { ...origin, sizePx: 8 }, palette),
+	),
+	troubled: icon(labels.troubled, (surface, palette) => paintAlertBadge(surface, { ...origin, radius: 8 }, palette)),
 	wall: line(drawingLabels.partition, (surface, palette) => {
 		const outline = cornersOf({ left: -11, top: -5, right: 11, bottom: 5 });
 		paintFloor(surface, outline, palette);
@@ -156,7 +163,8 @@ export interface LegendSource {
 
 /** Every symbol of the drawing. */
 export function legendOf(source: LegendSource): TopologyLegend {
-	const { layout, scene, messages, forms = basicForms, isConeNarrowed = false } = source;
+	const { layout, messages, forms = basicForms, isConeNarrowed = false } = source;
+	const scene = sceneForLayout(layout, source.scene);
 	const nodes = scene.nodes.filter((_, node) => layout.vertices[node] !== undefined);
 	const lines = linkLines(layout, scene);
 	const strands = lines.flatMap((drawn) => drawn.strands);
@@ -181,6 +189,11 @@ export function legendOf(source: LegendSource): TopologyLegend {
 			messages.some(({ isCopy }) => isCopy),
 			entries.duplicate,
 		),
+		...when(
+			messages.some(({ isRoutine }) => isRoutine),
+			entries.routine,
+		),
+		...when(nodes.some(isTroubled), entries.troubled),
 		...when(layout.boundary !== undefined, entries.wall),
 		...when(layout.boundary?.outsideGroup === noGroup, entries.ungrouped),
 		...directionStates.filter((state) => state !== "up" && linkStates.has(state)).map(linkEntry),
@@ -209,13 +222,13 @@ export function legendOf(source: LegendSource): TopologyLegend {
 		),
 	];
 	const ordinary = [
-		...when(states.has("up"), stateEntry("up")),
+		...when(hasKind("folded"), { ...entries.expand, text: labels.foldedGroup }),
 		...when(hasKind("summary"), entries.tile, entries.expand),
 		...when(hasKind("grid"), entries.collapse),
 		...when(layout.boundary?.enclosures[0]?.letterAt !== undefined, entries.letter),
 		...when(linkStates.has("up"), linkEntry("up")),
 		...when(hasBundle, entries.bundle),
-		...roleEntries([...nodes, ...layout.items].map(({ role }) => role)),
+		...roleEntries([...nodes, ...drawnSwitches(layout, scene)].map(({ role }) => role)),
 		...when(
 			emphases.some(({ isSelected }) => isSelected),
 			entries.selected,
@@ -225,5 +238,5 @@ export function legendOf(source: LegendSource): TopologyLegend {
 			entries.marked,
 		),
 	];
-	return { notable, ordinary };
+	return { key: flowKey(layout, scene), notable, ordinary };
 }

@@ -1,4 +1,5 @@
 /** Finds places for the marks and labels of links. Pure. */
+
 import { type Box, boxAround, inflate, overlapArea, polylineCrosses } from "../boxes.ts";
 import { distance, type Point, pointAlong } from "../message-path.ts";
 import { cornersOf } from "../polygons.ts";
@@ -6,6 +7,7 @@ import { estimateWidth, notePx } from "./item-sizes.ts";
 import { type LinkLine, type Strand, worstState } from "./link-lines.ts";
 import { linkIcons } from "./link-symbols.ts";
 import { letterRadiusPx } from "./partition-boundary.ts";
+import { occupiedBoxes } from "./placement.ts";
 import { messageSizePx } from "./small-symbols.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
 import type { DirectionState } from "./topology-scene.ts";
@@ -20,17 +22,17 @@ export interface LinkMark {
 }
 
 /** Off the middle, where the links of a mesh cross. A one-way fault is marked near the end that cannot send. */
-const markRatios = { bothWays: [0.44, 0.32, 0.62, 0.22], oneWay: [0.3, 0.2, 0.4] };
+const markRatios = { bothWays: [0.44, 0.32, 0.62, 0.22, 0.75, 0.12, 0.88], oneWay: [0.3, 0.2, 0.4] };
 
 /** What a partition paints over the links, besides its walls. */
-function boundaryBoxes({ boundary }: TopologyLayout): readonly Box[] {
+export function boundaryBoxes({ boundary }: TopologyLayout): readonly Box[] {
 	if (boundary === undefined) return [];
 	const size = { width: letterRadiusPx * 2, height: letterRadiusPx * 2 };
 	const spots = boundary.enclosures.flatMap(({ letterAt, lossAt }) => [letterAt ?? lossAt, lossAt]);
 	return [boundary.label, ...spots.map((spot) => boxAround(spot, size))];
 }
 
-const touchesWall = ({ boundary }: TopologyLayout, box: Box): boolean =>
+export const touchesWall = ({ boundary }: TopologyLayout, box: Box): boolean =>
 	boundary?.wallLines.some(({ points, widthPx }) => polylineCrosses(points, inflate(box, widthPx / 2))) === true;
 
 const touchesRim = ({ discs }: TopologyLayout, box: Box): boolean =>
@@ -39,7 +41,7 @@ const touchesRim = ({ discs }: TopologyLayout, box: Box): boolean =>
 /** One mark for each strand that has an icon, clear of the boundary and of the line's other marks if possible. */
 export function placeLinkMarks(layout: TopologyLayout, lines: readonly LinkLine[]): readonly LinkMark[] {
 	const size = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
-	const covered = boundaryBoxes(layout);
+	const covered = [...boundaryBoxes(layout), ...(layout.flowView === undefined ? [] : occupiedBoxes(layout))];
 	return lines.flatMap(({ kind, strands }) => {
 		const own: Box[] = [];
 		const isFree = (at: Point): boolean =>
@@ -94,7 +96,7 @@ export interface LinkLabel {
 export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine[]): readonly LinkLabel[] {
 	const markSize = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
 	const marks = placeLinkMarks(layout, lines).map(({ at }) => boxAround(at, markSize));
-	const taken = [...layout.items.flatMap(({ body, label }) => [body, label]), ...marks, ...boundaryBoxes(layout)];
+	const taken = [...occupiedBoxes(layout), ...marks, ...boundaryBoxes(layout)];
 	const findSpot = (own: LinkLine, gapPx: number | undefined, sizePx = notePx(layout.style)): Box | undefined => {
 		for (const spot of labelSpots(own, sizePx, gapPx)) {
 			// A wide margin to other links keeps it clear which link the label belongs to.
@@ -122,7 +124,10 @@ export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine
 			const beside = findSpot(own, messageSizePx(layout.style) + 4) ?? findSpot(own, 7);
 			const mayCoverLine = state !== "up" && state !== "cut";
 			const box =
-				beside ?? (!mayCoverLine ? undefined : (findSpot(own, undefined) ?? findSpot(own, undefined, smallLabelPx)));
+				beside ??
+				(!mayCoverLine
+					? undefined
+					: (findSpot(own, undefined) ?? findSpot(own, undefined, layout.style.fontPxMin ?? smallLabelPx)));
 			if (box === undefined) continue;
 			taken.push(box);
 			return [{ box, text, state }];

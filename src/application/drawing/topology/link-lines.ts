@@ -40,7 +40,7 @@ const strandGapsPx = { betweenDirections: 8, besideUsable: 18 };
 const healthy: LinkLook = { state: "up", forward: "up", backward: "up", text: "" };
 
 /** The parallel to the right of a polyline. */
-function offsetLine(points: readonly Point[], offsetPx: number): readonly Point[] {
+export function offsetLine(points: readonly Point[], offsetPx: number): readonly Point[] {
 	return points.map((point, index) =>
 		offsetFromLine(points[index - 1] ?? point, points[index + 1] ?? point, point, offsetPx),
 	);
@@ -85,7 +85,7 @@ function createLine(kind: LinkLine["kind"], points: readonly Point[], looks: rea
 		text: looks.every((look) => look.text === text) ? text : "",
 		isBackground: looks.every(({ isBackground }) => isBackground),
 		isDimmed: looks.every(({ isDimmed }) => isDimmed),
-		isSelected: looks.some(({ isSelected }) => isSelected),
+		isSelected: looks.some(({ isSelected, isAimedAt }) => isSelected || isAimedAt),
 		isMarked: looks.some(({ isMarked }) => isMarked),
 		cone: looks.find(({ cone }) => cone !== undefined)?.cone,
 	};
@@ -102,13 +102,17 @@ function orient({ links }: TopologyScene, link: number, isAlong: boolean): LinkL
 
 /** One for each of the layout's edges. */
 export function edgeLines(
-	{ edges, items, vertices, discs, startOf }: TopologyLayout,
+	{ edges, items, vertices, discs, startOf, flowView }: TopologyLayout,
 	scene: TopologyScene,
 ): readonly LinkLine[] {
 	return edges.map(({ a, b, points, links }) => {
 		const looks = links.map((link) => orient(scene, link, vertices[startOf(link)]?.item === items[a]));
 		const isInMesh = discs.some(({ members }) => members.includes(a) && members.includes(b));
-		return { ...createLine("edge", points, looks), isInMesh };
+		const line = { ...createLine("edge", points, looks), isInMesh };
+		if (flowView === undefined) return line;
+		const isBackground = line.isBackground || items[a]?.isInRing !== items[b]?.isInRing;
+		const [text = "", other] = new Set(looks.flatMap((look) => (look.state !== "up" || look.isNamed ? look.text : [])));
+		return { ...line, isBackground, text: other === undefined ? text : "" };
 	});
 }
 
@@ -152,7 +156,18 @@ function withOneMeshLabel(lines: readonly LinkLine[]): readonly LinkLine[] {
 	return lines.map((line) => (idle.has(line) ? { ...line, text: line === first ? text : "" } : line));
 }
 
+/** The edges of the flow view that have nothing to show now: no fault, no detour and no selection. */
+export function undrawnEdges({ edges, flowView }: TopologyLayout, scene: TopologyScene): ReadonlySet<number> {
+	const detourLinks = new Set(scene.detours.map(({ link }) => link).filter((link) => !flowView?.innerLinks.has(link)));
+	const isPlain = (link: number): boolean => {
+		const { state, isSelected, isAimedAt } = scene.links[link] ?? healthy;
+		return (state === "up" || state === "blocked") && !isSelected && !isAimedAt && !detourLinks.has(link);
+	};
+	return new Set([...(flowView?.hiddenEdges ?? [])].filter((edge) => edges[edge]?.links.every(isPlain)));
+}
+
 export function linkLines(layout: TopologyLayout, scene: TopologyScene): readonly LinkLine[] {
+	const undrawn = undrawnEdges(layout, scene);
 	const shared = sharedLines(layout, scene);
 	const trunks = shared.map(({ trunk, edges }) => {
 		const looks = edges.flatMap((edge) => layout.edges[edge]?.links.map((link) => scene.links[link] ?? healthy) ?? []);
@@ -161,7 +176,9 @@ export function linkLines(layout: TopologyLayout, scene: TopologyScene): readonl
 		const text = drawingLabels.linkCount(isMixed ? drawingLabels.someOf(usable.length, looks.length) : looks.length);
 		return { ...createLine("edge", trunk, isMixed ? usable : looks), text, isBackground: false };
 	});
-	const separate = edgeLines(layout, scene).filter((_, edge) => !shared.some(({ edges }) => edges.includes(edge)));
+	const separate = edgeLines(layout, scene).filter(
+		(_, edge) => !undrawn.has(edge) && !shared.some(({ edges }) => edges.includes(edge)),
+	);
 	const grids = layout.items.filter(({ kind }) => kind === "grid");
 	return [...withOneMeshLabel(separate), ...trunks, ...grids.flatMap((item) => gridLines(layout, scene, item))];
 }
@@ -169,6 +186,7 @@ export function linkLines(layout: TopologyLayout, scene: TopologyScene): readonl
 /**
  * The path of each link's messages, from its end `a` to `b`. In a bundle, that of a faulty link is its own strand, so
  * that a lost or held message does not seem to be on the usable one. From a shared line, they go on across the mesh.
+ * The path is empty if the link is not drawn.
  */
 export function linkPaths(layout: TopologyLayout, scene: TopologyScene): (link: number) => readonly Point[] {
 	const paths = new Map<number, readonly Point[]>();
@@ -188,9 +206,20 @@ export function linkPaths(layout: TopologyLayout, scene: TopologyScene): (link: 
 			paths.set(link, isAlong ? strand.points : strand.points.toReversed());
 		}
 	}
+	for (const edge of undrawnEdges(layout, scene))
+		for (const link of layout.edges[edge]?.links ?? []) paths.set(link, []);
 	return (link) => paths.get(link) ?? layout.routeOf(link);
 }
 
 /** The state that colours a line's label: the worst of its strands. */
 export const worstState = ({ strands }: LinkLine): DirectionState =>
 	directionStates.findLast((state) => strands.some((strand) => strand.state === state)) ?? "up";
+
+/** The flow view shows a switch only with one of its links. */
+export function drawnSwitches(layout: TopologyLayout, scene: TopologyScene): readonly PlacedItem[] {
+	const undrawn = undrawnEdges(layout, scene);
+	const ends = new Set(layout.edges.flatMap(({ a, b }, edge) => (undrawn.has(edge) ? [] : [a, b])));
+	return layout.items.filter(
+		({ kind }, item) => kind === "switch" && (layout.flowView === undefined || ends.has(item)),
+	);
+}

@@ -1,5 +1,5 @@
 /** Paints links with their detours, arrows, marks and labels. Pure. */
-import { areaOf, centreOf, inflate } from "../boxes.ts";
+import { areaOf, type Box, boxAround, centreOf, inflate } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
 import { linkTones } from "../node-state.ts";
 import { markSizePx, placeLinkLabels, placeLinkMarks } from "./link-annotations.ts";
@@ -12,7 +12,7 @@ import type { TopologyScene } from "./topology-scene.ts";
 /** From this many edges on, they are drawn thinner. */
 const thinEdgesMin = 24;
 const thinOpacity = 0.7;
-const meshOpacity = 0.5;
+export const hairline = { widthPx: 1.4, opacity: 0.5 };
 const portRadiusPx = 5.5;
 const backgroundOpacity = 0.22;
 export const bundleWidthPx = 4.5;
@@ -28,9 +28,10 @@ function paintLine({ surface, palette, layout }: Painter, line: LinkLine): void 
 	if (cone !== undefined && cone !== "past") surface.lines(strokes, { stroke: palette.future, widthPx: 5 });
 	if (cone !== undefined && cone !== "future")
 		surface.lines(strokes, { stroke: palette.past, widthPx: 5, dash: [3, cone === "past" ? 5 : 9] });
+	const isHairline = line.isInMesh === true || layout.flowView !== undefined;
 	const isThin = layout.edges.length >= thinEdgesMin;
-	const singleWidthPx = isThin || line.isInMesh ? 1.4 : Math.min(2.5, 1.2 + layout.style.radius * 0.04);
-	const upOpacity = isBackground ? backgroundOpacity : line.isInMesh ? meshOpacity : isThin ? thinOpacity : 1;
+	const singleWidthPx = isThin || isHairline ? hairline.widthPx : Math.min(2.5, 1.2 + layout.style.radius * 0.04);
+	const upOpacity = isBackground ? backgroundOpacity : isHairline ? hairline.opacity : isThin ? thinOpacity : 1;
 	for (const { state, points, isOneWay, linkCount } of line.strands) {
 		const widthPx = kind === "edge" && linkCount > 1 ? bundleWidthPx : singleWidthPx;
 		const opacity = Math.min(isDimmed ? dimOpacity : 1, state === "up" ? upOpacity : 1);
@@ -40,30 +41,50 @@ function paintLine({ surface, palette, layout }: Painter, line: LinkLine): void 
 }
 
 /** The drawn hops of the scene's detours, each in the direction of its messages. */
-export function detourPaths({ routeOf }: TopologyLayout, { detours }: TopologyScene): readonly (readonly Point[])[] {
-	const paths = detours.map(({ link, isBackward }) => (isBackward ? routeOf(link).toReversed() : routeOf(link)));
+export function detourPaths(
+	{ routeOf, flowView }: TopologyLayout,
+	{ detours }: TopologyScene,
+): readonly (readonly Point[])[] {
+	const paths = detours
+		.filter(({ link }) => !flowView?.innerLinks.has(link))
+		.map(({ link, isBackward }) => (isBackward ? routeOf(link).toReversed() : routeOf(link)));
 	return paths.filter((points) => points.length > 1);
 }
 
-export function paintLinks(painter: Painter, scene: TopologyScene): void {
+/**
+ * @param paintBetween paints over the healthy links, and under the faulty ones
+ * @returns the room of the marks and labels
+ */
+export function paintLinks(painter: Painter, scene: TopologyScene, paintBetween: () => void): readonly Box[] {
 	const { surface, palette, layout } = painter;
 	const hasFault = (line: LinkLine): boolean => line.strands.some(({ state }) => state !== "up" && state !== "blocked");
 	const lines = linkLines(layout, scene).filter((line) => !scene.isQuiet || hasFault(line));
 	const detours = detourPaths(layout, scene);
 	if (detours.length > 0) paintDetourBand(surface, detours, palette);
 	// In a mesh, healthy and blocked links would cover the others.
-	const standsOut = (line: LinkLine): number =>
-		Number(!["up", "blocked"].includes(worstState(line)) || line.isSelected === true);
-	for (const line of lines.toSorted((a, b) => standsOut(a) - standsOut(b))) paintLine(painter, line);
+	const standsOut = (line: LinkLine): boolean =>
+		!["up", "blocked"].includes(worstState(line)) || line.isSelected === true;
+	for (const line of lines) if (!standsOut(line)) paintLine(painter, line);
+	paintBetween();
+	for (const line of lines.filter(standsOut)) paintLine(painter, line);
 	for (const { trunk } of scene.isQuiet ? [] : sharedLines(layout, scene))
 		surface.circle(trunk[1].x, trunk[1].y, portRadiusPx, { fill: palette.faint });
 	for (const points of detours) paintArrow(surface, points, arrowRatios.detour, palette.message);
-	for (const { state, at, isSmall } of placeLinkMarks(layout, lines))
+	const marks = placeLinkMarks(layout, lines);
+	for (const { state, at, isSmall } of marks)
 		paintLinkMark(surface, state, { ...at, sizePx: markSizePx(layout) * (isSmall ? smallMarkRatio : 1) }, palette);
 	const edges = lines.filter(({ kind }) => kind === "edge");
-	for (const { box, text, state } of placeLinkLabels(layout, edges)) {
+	const labels = placeLinkLabels(layout, edges);
+	for (const { box, text, state } of labels) {
 		if (state !== "up") surface.rect(areaOf(inflate(box, 1), 4), { fill: palette.paper });
-		const run = textRun(painter, text, Math.round(box.bottom - box.top), state === "up" ? "soft" : linkTones[state]);
+		const run = textRun(
+			painter,
+			text,
+			Math.floor(box.bottom - box.top + 0.01),
+			state === "up" ? "soft" : linkTones[state],
+		);
 		run.paint({ x: box.left, y: centreOf(box).y }, "middle");
 	}
+	const markSize = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
+	return [...marks.map(({ at }) => boxAround(at, markSize)), ...labels.map(({ box }) => box)];
 }

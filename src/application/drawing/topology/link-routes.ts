@@ -2,10 +2,12 @@
  * Routes an edge around symbols and labels: straight if possible, else as the flattest free curve, else as the shortest
  * detour. Pure.
  */
+
 import { type Box, contains, inflate, polylineCrosses, type Size, segmentCrosses } from "../boxes.ts";
 import { distance, interpolate, offsetFromLine, type Point } from "../message-path.ts";
 import type { PlacedItem } from "./placement.ts";
 import type { Edge } from "./topology-model.ts";
+import { isGroupItem } from "./topology-model.ts";
 
 export interface Route {
 	readonly kind: "straight" | "curve" | "detour" | "blocked";
@@ -68,8 +70,14 @@ function findDetour(from: Point, to: Point, obstacles: readonly Box[], bounds: B
 	return undefined;
 }
 
+export type Obstacle = Pick<PlacedItem, "x" | "y" | "body" | "label">;
+
 /** @param clearancePx distance to keep from unrelated symbols, where there is room */
-export function createRouter(items: readonly PlacedItem[], canvas: Size, clearancePx: number): (edge: Edge) => Route {
+export function createRouter(
+	items: readonly Obstacle[],
+	canvas: Size,
+	clearancePx: number,
+): (edge: Pick<Edge, "a" | "b">) => Route {
 	const bounds = inflate({ left: 0, top: 0, right: canvas.width, bottom: canvas.height }, 4);
 	const labels = items.flatMap(({ label }) => (label.right > label.left ? [inflate(label, 1)] : []));
 	const [nearBodies, farBodies] = [1.5, clearancePx].map((px) => items.map(({ body }) => inflate(body, px))) as [
@@ -91,7 +99,7 @@ export function createRouter(items: readonly PlacedItem[], canvas: Size, clearan
 }
 
 /** Removes the part of a polyline that lies inside the item at its start. */
-function trimStart(points: readonly Point[], isInside: (point: Point) => boolean): readonly Point[] {
+export function trimStart(points: readonly Point[], isInside: (point: Point) => boolean): readonly Point[] {
 	const first = points.findIndex((point) => !isInside(point));
 	if (first < 1) return points;
 	let inside = points[first - 1] as Point;
@@ -111,6 +119,6 @@ export function trimRoute(points: readonly Point[], from: PlacedItem, to: Placed
 	const insideOf =
 		(item: PlacedItem) =>
 		(point: Point): boolean =>
-			item.vertices.length > 1 ? contains(item.body, point) : distance(item, point) < (item.body.right - item.x) * 0.68;
+			isGroupItem(item) ? contains(item.body, point) : distance(item, point) < (item.body.right - item.x) * 0.68;
 	return trimStart(trimStart(points, insideOf(from)).toReversed(), insideOf(to)).toReversed();
 }

@@ -1,7 +1,11 @@
 /** Where a topology draws its messages, in the window and in exports. Plain data. Pure. */
+
 import type { NodeView } from "../../../shared/events/snapshot.ts";
 import type { FlightInfo, InFlightPositions, MessageStyle } from "../flights.ts";
+import { isCopy } from "../flights.ts";
 import type { Point } from "../message-path.ts";
+import { isHousekeeping } from "./flow-painter/flow-scene.ts";
+import type { Lane } from "./flow-view.ts";
 import { noGroup } from "./partition-groups.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
 
@@ -20,6 +24,10 @@ export interface MessagePlacement<Flight> {
 	pathOf(link: number): readonly Point[];
 	/** The time at which to draw a message. */
 	timeOf(flight: Flight): number;
+	/** The lanes whose flows stand for their ordinary messages. */
+	readonly busyLanes?: ReadonlySet<Lane>;
+	/** Whether the user has asked for a message, which is then drawn in any case. */
+	isWanted?(flight: Flight): boolean;
 }
 
 /** The cross of a node is at the corner opposite its badge, this share of its radius from the centre. */
@@ -47,15 +55,35 @@ export function lossSpot(
 	return { x: receiver.x - offsetPx, y: receiver.y + offsetPx };
 }
 
+/** Undefined for a message that the flow view leaves out. */
+function styleOf<Flight extends FlightInfo>(
+	flight: Flight,
+	placement: MessagePlacement<Flight>,
+): MessageStyle | undefined {
+	const { layout, positions, busyLanes, isWanted } = placement;
+	const { flowView, vertices } = layout;
+	const style = positions.styleOf(flight);
+	if (flowView === undefined || style.form === "held" || isCopy(flight) || isWanted?.(flight)) return style;
+	const isRoutine = flowView.outline.routineNames.includes(positions.nameOf(flight));
+	const [from, to] = [vertices[flight.from]?.item, vertices[flight.to]?.item];
+	if ((from?.kind === "folded" || to?.kind === "folded") && (isRoutine || from === to)) return undefined;
+	if (style.form === "lost") return style;
+	const lane = flowView.laneOf(flight.from, flight.to);
+	if (lane !== undefined && (busyLanes?.has(lane) || isHousekeeping(layout, lane))) return undefined;
+	return isRoutine ? { ...style, isRoutine } : style;
+}
+
 /** All messages that are lost at one spot share a cross, which stands for the latest. */
 export function placeMessages<Flight extends FlightInfo>(
 	flights: readonly Flight[],
-	{ layout, nodes, positions, pathOf, timeOf }: MessagePlacement<Flight>,
+	placement: MessagePlacement<Flight>,
 ): readonly MessageMark<Flight>[] {
+	const { layout, nodes, positions, pathOf, timeOf } = placement;
 	const onLinks: MessageMark<Flight>[] = [];
 	const atSpots = new Map<string, MessageMark<Flight>>();
 	for (const flight of flights) {
-		const style = positions.styleOf(flight);
+		const style = styleOf(flight, placement);
+		if (style === undefined) continue;
 		const spot = style.form === "lost" ? lossSpot(layout, nodes, flight) : undefined;
 		if (spot !== undefined) {
 			atSpots.set(`${spot.x} ${spot.y}`, { flight, style: { ...style, isCopy: false }, at: spot });
@@ -63,7 +91,9 @@ export function placeMessages<Flight extends FlightInfo>(
 		}
 		// The partition that stopped it has ended, and its link is usable again.
 		if (style.form === "lost" && flight.reason === "partition") continue;
-		const at = positions.at(flight, pathOf, timeOf(flight));
+		const lane = pathOf(flight.link).length === 0 ? layout.flowView?.laneOf(flight.from, flight.to) : undefined;
+		const atUs = timeOf(flight);
+		const at = lane === undefined ? positions.at(flight, pathOf, atUs) : positions.onLane(flight, lane.points, atUs);
 		if (at !== undefined) onLinks.push({ flight, style, at });
 	}
 	return [...onLinks, ...atSpots.values()];

@@ -19,7 +19,7 @@ import {
 	notePx,
 	type TopologyStyle,
 } from "./item-sizes.ts";
-import { type NodeSymbol, paintBadge, paintNodeSymbol, paintOutline } from "./node-symbol.ts";
+import { badgeAt, type NodeSymbol, paintAlertBadge, paintBadge, paintNodeSymbol, paintOutline } from "./node-symbol.ts";
 import { paintClock, paintLoadBar, paintQueueBadge } from "./small-symbols.ts";
 import type { PlacedVertex, TopologyLayout } from "./topology-layout.ts";
 import type { Emphasis, NodeLook } from "./topology-scene.ts";
@@ -116,12 +116,13 @@ export class Line {
 	}
 }
 
-/** From the longest: all fields, fewer fields, then the beginning of the first. */
+/** From the longest: all fields, fewer fields, the first clause, and then its beginning. */
 function abbreviations(text: string): readonly string[] {
 	const fields = text.split(" · ");
 	const first = [...(fields[0] ?? "")];
+	const clause = /^[a-z ]+(?=, )/.exec(text)?.[0] ?? text;
 	const beginnings = [20, 18, 16, 12, 9, 7, 5].map((length) => `${first.slice(0, length).join("")}…`);
-	return [...fields.map((_, omitted) => fields.slice(0, fields.length - omitted).join(" · ")), ...beginnings];
+	return [...fields.map((_, omitted) => fields.slice(0, fields.length - omitted).join(" · ")), clause, ...beginnings];
 }
 
 /** The lines of a label under its name. */
@@ -129,9 +130,8 @@ class Notes {
 	readonly lines: readonly Line[];
 	readonly #painter: Painter;
 
-	constructor(painter: Painter, { left, top, right, bottom }: Box) {
+	constructor(painter: Painter, { left, right }: Box, length: number) {
 		const { style } = painter.layout;
-		const length = Math.round((bottom - top) / lineHeight(style)) - 1;
 		this.lines = Array.from({ length }, () => new Line(right - left, style));
 		this.#painter = painter;
 	}
@@ -152,7 +152,9 @@ class Notes {
 				run(text.slice(0, index)),
 				run(text.slice(index + 1)),
 			]);
-			const [head, tail] = breaks.findLast(([start]) => (start as Run).widthPx <= upper.roomPx) ?? [];
+			const widthOf = (halves: readonly Run[]): number => Math.max(...halves.map(({ widthPx }) => widthPx));
+			const fitting = breaks.filter(([start]) => (start as Run).widthPx <= upper.roomPx);
+			const [head, tail] = fitting.sort((a, b) => widthOf(a) - widthOf(b))[0] ?? [];
 			return lower.add(tail) && upper.add(head);
 		});
 	}
@@ -167,13 +169,23 @@ function suspicionTexts({ suspicionCount, suspectedBy, isConsideredDead }: NodeL
 	return isConsideredDead ? [...texts, drawingLabels.nodeStates.consideredDead, drawingLabels.quotedDead] : texts;
 }
 
-/** @returns whether the label shows the queue */
-function paintLabel(painter: Painter, { label, side, item }: PlacedVertex, look: NodeLook): boolean {
+interface LabelLines {
+	readonly first: Line;
+	/** Those that are not empty. */
+	readonly notes: readonly Line[];
+	readonly showsQueue: boolean;
+}
+
+export function fillLabel(painter: Painter, { label, side, item }: PlacedVertex, look: NodeLook): LabelLines {
 	const { style } = painter.layout;
 	const { state, skew, caption, loadRatio, queueLength } = look;
 	const sizePx = notePx(style);
 	const first = new Line(label.right - label.left, style);
-	const notes = new Notes(painter, label);
+	const notes = new Notes(
+		painter,
+		label,
+		item.card?.noteCount ?? Math.round((label.bottom - label.top) / lineHeight(style)) - 1,
+	);
 	const name = textRun(painter, displayName(look.name), style.fontPx, "ink");
 	const loadOffsetPx = side === "right" ? item.loadOffsetPx : undefined;
 	first.add(loadOffsetPx === undefined ? name : { ...name, widthPx: loadOffsetPx });
@@ -184,6 +196,7 @@ function paintLabel(painter: Painter, { label, side, item }: PlacedVertex, look:
 	if (skew !== "" && !notes.add(() => skewRun(painter, skew, sizePx))) notes.addText([skew], "warning");
 	// Beside a skew, too little of a shortened caption would be left.
 	const variantsOf = (text: string): readonly string[] => (skew === "" ? abbreviations(text) : [text]);
+	if (skew === "" && state !== "down") for (const fault of look.faults ?? []) notes.addText([fault], "bad");
 	if (isDoubted) notes.addText([...suspicions, stateWord], "warning");
 	else if (caption !== undefined) notes.addText(variantsOf(caption.text), caption.tone);
 	else if (state !== "up") notes.addText([stateWord], nodeTones[state]);
@@ -192,8 +205,16 @@ function paintLabel(painter: Painter, { label, side, item }: PlacedVertex, look:
 	const showsQueue = queueLength > 0 && notes.addText([drawingLabels.queue(queueLength)], "warning");
 	if (!isDoubted) notes.addText(suspicions, "soft");
 	if (look.programState) notes.addText(abbreviations(look.programState), "soft");
+	return { first, notes: notes.lines.filter(({ runs }) => runs.length > 0), showsQueue };
+}
+
+/** @returns whether the label shows the queue */
+function paintLabel(painter: Painter, vertex: PlacedVertex, look: NodeLook): boolean {
+	const { style } = painter.layout;
+	const { label, side } = vertex;
+	const { first, notes, showsQueue } = fillLabel(painter, vertex, look);
 	// Fewer lines stay next to the symbol.
-	const lines = [first, ...notes.lines].filter(({ runs }) => runs.length > 0);
+	const lines = [first, ...notes];
 	const sparePx = label.bottom - label.top - lines.length * lineHeight(style);
 	const top = label.top + (sparePx * (1 - labelSides[side].y)) / 2;
 	for (const [index, line] of lines.entries()) line.paint(label, top + lineHeight(style) * (index + 0.5), side);
@@ -227,6 +248,8 @@ export function paintRings(
 export const hasSuspicionBadge = ({ state, suspicionCount }: NodeLook): boolean =>
 	suspicionCount > 0 && (state === "paused" || state === "down" || state === "booting");
 
+export const isTroubled = ({ isFailing, faults }: NodeLook): boolean => isFailing === true || faults !== undefined;
+
 export const suspicionStateOf = ({ isConsideredDead }: NodeLook): NodeLook["state"] =>
 	isConsideredDead ? "consideredDead" : "suspected";
 
@@ -241,12 +264,15 @@ export function paintNode(painter: Painter, vertex: PlacedVertex, look: NodeLook
 		role: look.role,
 		state: look.hidesState ? undefined : look.state,
 		isUnserved: look.isUnserved,
+		isFailing: look.isFailing,
+		isCrowd: vertex.item.card?.isCrowd,
 	};
 	paintRings(painter, symbol, look);
 	const isDimmed = look.isDimmed === true && !look.isSelected;
 	if (isDimmed) paintOutline(surface, symbol, { fill: palette.paper });
 	surface.faded(isDimmed ? dimOpacity : 1, () => paintNodeSymbol(surface, symbol, palette));
 	if (hasSuspicionBadge(look)) paintBadge(surface, { ...symbol, state: suspicionStateOf(look) }, "left", palette);
+	if (isTroubled(look)) paintAlertBadge(surface, badgeAt(symbol, "lowerRight"), palette);
 	if (!paintText(painter, vertex, look) && look.queueLength > 0)
 		paintQueueBadge(
 			surface,

@@ -1,4 +1,7 @@
-/** The symbol of a node in every drawing: outline and icon by role, colour and corner badge by state. Pure. */
+/**
+ * The symbol of a node in every drawing: outline and icon by role, and colour by state. A node that is down has a large
+ * cross, and other unusual states have a badge. Pure.
+ */
 import type { Point } from "../message-path.ts";
 import { nodeIcons } from "../node-icons.ts";
 import { type NodeShape, type NodeState, nodeTones, shapeForRole } from "../node-state.ts";
@@ -47,6 +50,9 @@ export interface NodeSymbol extends Point {
 	readonly state?: NodeState | undefined;
 	/** See `NodeLook`. */
 	readonly isUnserved?: boolean | undefined;
+	readonly isFailing?: boolean | undefined;
+	/** Drawn as many people. */
+	readonly isCrowd?: boolean | undefined;
 }
 
 /** Half the width of a symbol. A diamond's corners extend beyond the radius. */
@@ -74,10 +80,32 @@ export function paintIcon(
 	surface.path(data, { x: x - sizePx / 2, y: y - sizePx / 2, scale: sizePx / 24 }, style);
 }
 
+export const crossIcon = "M3 3 21 21M21 3 3 21";
+const alertIcon = "M12 5v8.5M12 19v.2";
+const personIcon = "M7 7a5 5 0 1 0 10 0a5 5 0 1 0-10 0M2.5 23c0-11.5 19-11.5 19 0Z";
+const crowd = { rowLengths: [3, 4, 3], pitchRatio: { x: 0.4, y: 0.5 }, sizeRatio: 0.37 };
+const crossedIconOpacity = 0.22;
+
+export function paintCross(surface: Surface, { x, y, radius }: Circle, palette: DrawingPalette): void {
+	paintIcon(surface, crossIcon, { x, y, sizePx: radius * 1.65 }, { stroke: palette.bad, widthPx: 1 + radius * 0.15 });
+}
+
+function paintCrowd(surface: Surface, { x, y, radius }: NodeSymbol, fill: string): void {
+	const { rowLengths, pitchRatio, sizeRatio } = crowd;
+	for (const [row, length] of rowLengths.entries())
+		for (let column = 0; column < length; column++) {
+			const at = {
+				x: x + (column - (length - 1) / 2) * radius * pitchRatio.x,
+				y: y + (row - 1) * radius * pitchRatio.y,
+			};
+			paintIcon(surface, personIcon, { ...at, sizePx: radius * sizeRatio }, { fill });
+		}
+}
+
 export function paintNodeSymbol(surface: Surface, symbol: NodeSymbol, palette: DrawingPalette): void {
-	const { x, y, radius, role, state, isUnserved } = symbol;
+	const { x, y, radius, role, state, isUnserved, isFailing, isCrowd } = symbol;
 	const shape = shapeForRole(role);
-	const tone = isUnserved ? "warning" : nodeTones[state ?? "up"];
+	const tone = isFailing ? "bad" : isUnserved ? "warning" : nodeTones[state ?? "up"];
 	const colour = palette[state === undefined && role === "switch" ? "quiet" : tone];
 	const dash = state === "down" || state === "booting" ? { dash: [radius * 0.34, radius * 0.2] } : {};
 	paintOutline(surface, symbol, { fill: palette.raised });
@@ -89,8 +117,24 @@ export function paintNodeSymbol(surface: Surface, symbol: NodeSymbol, palette: D
 		...dash,
 	});
 	const sizePx = radius * (shape === "diamond" ? 1 : 1.14);
-	paintIcon(surface, iconOf(role), { x, y, sizePx }, { stroke: palette.ink, widthPx: Math.max(1.1, radius * 0.075) });
-	if (state !== undefined && !isUnserved) paintBadge(surface, { ...symbol, state }, "right", palette);
+	const iconStyle = { stroke: palette.ink, widthPx: Math.max(1.1, radius * 0.075) };
+	surface.faded(state === "down" ? crossedIconOpacity : 1, () => {
+		if (isCrowd) paintCrowd(surface, symbol, colour);
+		else paintIcon(surface, iconOf(role), { x, y, sizePx }, iconStyle);
+	});
+	if (state === "down") paintCross(surface, symbol, palette);
+	else if (state !== undefined && state !== "up" && !isUnserved)
+		paintBadge(surface, { ...symbol, state }, "right", palette);
+}
+
+type Circle = Point & { readonly radius: number };
+
+const corners = { left: { x: -1, y: -1 }, right: { x: 1, y: -1 }, lowerRight: { x: 1, y: 1 } };
+
+export function badgeAt({ x, y, radius, role }: NodeSymbol, corner: keyof typeof corners): Circle {
+	const offset = radius * (shapeForRole(role) === "diamond" ? 0.66 : 0.78);
+	const badgeRadius = Math.max(6, Math.min(radius * 0.36, 5 + radius * 0.17));
+	return { x: x + corners[corner].x * offset, y: y + corners[corner].y * offset, radius: badgeRadius };
 }
 
 /** Paints a state's badge at one of the symbol's upper corners. */
@@ -100,17 +144,19 @@ export function paintBadge(
 	corner: "left" | "right",
 	palette: DrawingPalette,
 ): void {
-	const { x, y, radius, role, state } = symbol;
-	const badgeRadius = Math.max(state === "up" ? 4.5 : 6, Math.min(radius * 0.36, 5 + radius * 0.17));
-	const offset = radius * (shapeForRole(role) === "diamond" ? 0.66 : 0.78);
-	const badge = { x: corner === "left" ? x - offset : x + offset, y: y - offset, radius: badgeRadius };
-	paintStateBadge(surface, state, badge, palette);
+	paintStateBadge(surface, symbol.state, badgeAt(symbol, corner), palette);
+}
+
+/** An exclamation mark, for trouble that is no state. */
+export function paintAlertBadge(surface: Surface, { x, y, radius }: Circle, palette: DrawingPalette): void {
+	surface.circle(x, y, radius, { fill: palette.bad, stroke: palette.surface, widthPx: 1.5 });
+	paintIcon(surface, alertIcon, { x, y, sizePx: radius * 1.6 }, { stroke: palette.surface, widthPx: radius * 0.26 });
 }
 
 export function paintStateBadge(
 	surface: Surface,
 	state: NodeState,
-	{ x, y, radius }: Point & { readonly radius: number },
+	{ x, y, radius }: Circle,
 	palette: DrawingPalette,
 ): void {
 	surface.circle(x, y, radius, { fill: palette[nodeTones[state]], stroke: palette.surface, widthPx: 1.5 });

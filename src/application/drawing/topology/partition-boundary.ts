@@ -1,16 +1,29 @@
 /** The boundary of a partition: its walls, and free spots on them for letters, lost messages and its label. Pure. */
 
 import { groupBy } from "../../../shared/group-by.ts";
-import { type Box, boxAround, centreOf, inflate, overlapArea, polylineCrosses, type Size } from "../boxes.ts";
+import {
+	type Box,
+	boundingBox,
+	boxAround,
+	centreOf,
+	inflate,
+	isWithin,
+	overlapArea,
+	polylineCrosses,
+	type Size,
+	sizeOf,
+} from "../boxes.ts";
 import { distance, offsetFromLine, type Point, pointAlong } from "../message-path.ts";
 import { shapeForRole } from "../node-state.ts";
 import { closed, cornersOf } from "../polygons.ts";
 import { type Corridor, findCorridors, traceWalls, type WallLine } from "./corridors.ts";
 import { findWalls, type Occupant, type Wall } from "./enclosures.ts";
+import { findFreeSpot } from "./flow-layout/free-spot.ts";
+import type { FlowView } from "./flow-view.ts";
 import { noGroup } from "./partition-groups.ts";
-import type { PlacedItem } from "./placement.ts";
+import { occupiedBoxes, type PlacedItem } from "./placement.ts";
 import { circlePoints } from "./rings.ts";
-import { centroid } from "./topology-model.ts";
+import { centroid, hasNamelessMembers, isGroupItem } from "./topology-model.ts";
 
 export interface Enclosure extends Wall {
 	/** Undefined if it is clear without a letter which group is inside. */
@@ -44,11 +57,14 @@ interface Drawing {
 	readonly items: readonly PlacedItem[];
 	readonly vertices: readonly (Vertex | undefined)[];
 	readonly edges: readonly { readonly points: readonly Point[] }[];
+	readonly flowView?: FlowView;
 }
 
 const labelSize: Size = { width: 112, height: 30 };
 export const letterRadiusPx = 10;
 const letterSize: Size = { width: letterRadiusPx * 2 + 4, height: letterRadiusPx * 2 + 4 };
+/** From the room of a letter to its glyph. */
+const letterInsetPx = 5;
 const crossSize: Size = { width: 14, height: 14 };
 /** With more walls, the search for free spots is simplified. */
 const searchedWallsMax = 8;
@@ -62,21 +78,29 @@ const messageRoomPx = 10;
 const beadCorners = circlePoints(12);
 
 function occupantOf(vertex: number, { x, y, radius, label, item }: Vertex, group: number): Occupant {
-	const square = item.vertices.length > 1 ? boxAround({ x, y }, { width: radius * 2, height: radius * 2 }) : item.body;
+	const square = isGroupItem(item) ? boxAround({ x, y }, { width: radius * 2, height: radius * 2 }) : item.body;
 	const body = item.isBead
 		? beadCorners.map((corner) => ({ x: x + corner.x * radius, y: y + corner.y * radius }))
 		: cornersOf(square);
-	return { group, vertices: [vertex], body, label: label.right > label.left ? cornersOf(label) : undefined };
+	const beside = boundingBox([label, item.queue ?? label]) as Box;
+	return { group, vertices: [vertex], body, label: label.right > label.left ? cornersOf(beside) : undefined };
 }
 
 /** A wall goes round a group of nodes as a whole, unless the partition splits it. */
-function occupantsOf({ items, vertices }: Drawing, groupOf: readonly number[]): readonly Occupant[] {
-	return items.flatMap((item) => {
+function occupantsOf({ items, vertices, flowView }: Drawing, groupOf: readonly number[]): readonly Occupant[] {
+	const frames = (flowView?.frames ?? []).flatMap(({ nodes, box }): Occupant[] => {
+		const [group = noGroup, other] = new Set(nodes.map((node) => groupOf[node]));
+		return other === undefined ? [{ group, vertices: nodes, body: cornersOf(box), label: undefined }] : [];
+	});
+	const framed = new Set(frames.flatMap((frame) => frame.vertices));
+	const others = items.flatMap((item) => {
+		if (framed.has(item.vertices[0]) || (flowView !== undefined && item.kind === "switch")) return [];
 		const group = groupOf[item.vertices[0]] as number;
-		return item.vertices.length > 1 && item.vertices.every((vertex) => groupOf[vertex] === group)
+		return isGroupItem(item) && item.vertices.every((vertex) => groupOf[vertex] === group)
 			? { group, vertices: item.vertices, body: cornersOf(item.body), label: undefined }
 			: item.vertices.map((vertex) => occupantOf(vertex, vertices[vertex] as Vertex, groupOf[vertex] as number));
 	});
+	return [...frames, ...others];
 }
 
 interface Spot {
@@ -132,6 +156,21 @@ function bestSpot(spots: readonly Spot[], taken: readonly Box[], { size, edges }
 	return (spots[spotCosts.indexOf(Math.min(...spotCosts))] as Spot).box;
 }
 
+/** Its header, and its members with their names. */
+function partsOfGrid({ body, vertices }: PlacedItem, drawing: Drawing): readonly Box[] {
+	const members = vertices.map((node) => drawing.vertices[node] as Vertex);
+	const cells = members.map(({ x, radius, label }) => ({ ...label, left: x - radius }));
+	return [{ ...body, bottom: cells[0]?.top ?? body.bottom }, ...cells];
+}
+
+/** In a crowded drawing, a label or a letter leaves its wall rather than cover a node. */
+function uncover(label: Box, taken: readonly Box[], { size }: Drawing): Box {
+	if (isWithin(label, size) && taken.every((other) => overlapArea(label, other) === 0)) return label;
+	const within = { left: 0, top: 0, right: size.width, bottom: size.height };
+	const spot = findFreeSpot({ size: sizeOf(label), within, taken, costOf: (at) => distance(at, centreOf(label)) });
+	return spot === undefined ? label : boxAround(spot, sizeOf(label));
+}
+
 /**
  * The largest group is the rest of the cluster, and needs no wall. Servers in no group would seem to belong to it, so
  * then all groups get walls. The links of a client show whom it reaches.
@@ -159,9 +198,9 @@ export function describeBoundary(drawing: Drawing, groupOf: readonly number[]): 
 	const walledGroups = drawnGroups.filter((group) => group !== outsideGroup);
 	const walls = findWalls(occupants, walledGroups);
 	// On the tiles of a collapsed group, letters hide nodes.
-	const isOnTiles = ({ vertices }: Wall): boolean => drawing.vertices[vertices[0] ?? -1]?.item.kind === "summary";
+	const isOnTiles = ({ vertices }: Wall): boolean => hasNamelessMembers(drawing.vertices[vertices[0] ?? -1]?.item);
 	const corridors = walls.length > searchedWallsMax ? [] : findCorridors(walls, occupants, drawing.size);
-	const boxes = [...drawing.items.flatMap(({ body, label }) => [body, label]), ...corridors.flatMap(boxesAlong)];
+	const boxes = [...occupiedBoxes(drawing), ...corridors.flatMap(boxesAlong)];
 	const labelSpots = walls.slice(0, searchedWallsMax).flatMap((wall) => spotsOn(wall, labelSize, labelShifts));
 	const roomCount = walls.length - corridors.length;
 	const hasLetters = walledGroups.length > 1 || (roomCount > 1 && !walls.some(isOnTiles));
@@ -177,12 +216,27 @@ export function describeBoundary(drawing: Drawing, groupOf: readonly number[]): 
 	);
 	// The label would hide the messages on a link, or that the link is cut.
 	const clearSpots = labelSpots.filter(({ box }) => isClear(box, taken, drawing));
-	const label = bestSpot(clearSpots.length > 0 ? clearSpots : labelSpots, taken, drawing);
+	const label = uncover(bestSpot(clearSpots.length > 0 ? clearSpots : labelSpots, taken, drawing), taken, drawing);
 	taken.push(label);
+	// A letter may stand between the members of an expanded group.
+	const grids = drawing.items.filter(({ kind }) => kind === "grid");
+	const covered = [
+		...taken.filter((box) => !grids.some(({ body }) => body === box)),
+		...grids.flatMap((item) => partsOfGrid(item, drawing)),
+	];
+	const placeLetter = (wall: Wall): Point => {
+		const onWall = bestSpot(spotsOn(wall, letterSize), covered, drawing);
+		const box =
+			drawing.flowView === undefined || isOnTiles(wall)
+				? onWall
+				: uncover(inflate(onWall, -letterInsetPx), covered, drawing);
+		covered.push(box);
+		return centreOf(box);
+	};
 	const enclosures = walls.map((wall, index) => ({
 		...wall,
 		lossAt: crosses[index] as Point,
-		letterAt: hasLetters ? take(spotsOn(wall, letterSize)) : undefined,
+		letterAt: hasLetters ? placeLetter(wall) : undefined,
 	}));
 	return { groupOf, enclosures, corridors, wallLines: traceWalls(walls, corridors), outsideGroup, label };
 }

@@ -1,9 +1,9 @@
 /** Paints a partition: a floor inside each wall, and over the links the walls, their letters and the label. Pure. */
 import { areaOf, boxAround, centreOf } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
-import type { Point } from "../message-path.ts";
+import { distance, nearestOnPolyline, type Point } from "../message-path.ts";
 import type { DrawingPalette } from "../palette.ts";
-import type { Polygon } from "../polygons.ts";
+import { closed, type Polygon } from "../polygons.ts";
 import type { Surface } from "../surface.ts";
 import type { WallLine } from "./corridors.ts";
 import { estimateWidth } from "./item-sizes.ts";
@@ -42,8 +42,13 @@ export function paintGroupLetter(
 
 export function paintBoundary({ surface, palette }: Painter, { enclosures, wallLines }: Boundary): void {
 	for (const line of wallLines) paintWall(surface, line, palette);
-	for (const { group, letterAt } of enclosures)
-		if (letterAt !== undefined) paintGroupLetter(surface, group, { ...letterAt, radius: letterRadiusPx }, palette);
+	for (const { group, letterAt, outline } of enclosures) {
+		if (letterAt === undefined) continue;
+		const nearest = nearestOnPolyline(letterAt, closed(outline));
+		if (distance(nearest, letterAt) > letterRadiusPx)
+			surface.lines([toStroke([nearest, letterAt])], { stroke: palette.ink });
+		paintGroupLetter(surface, group, { ...letterAt, radius: letterRadiusPx }, palette);
+	}
 }
 
 /** For drawings that have no button in its place. Paints nothing without a partition. */

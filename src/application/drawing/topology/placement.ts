@@ -1,8 +1,10 @@
 /** Scales an arrangement to the canvas, chooses the side of each label, and finds the boxes that overlap. Pure. */
+
 import { groupBy } from "../../../shared/group-by.ts";
 import { type Box, boundingBox, boxAround, inflate, overlapArea, type Size, segmentCrosses } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
 import { regionPaddingPx } from "./facing-columns.ts";
+import type { Card, FlowView } from "./flow-view.ts";
 import { type ItemSize, type LabelSide, labelBox, labelSides, type Place } from "./item-sizes.ts";
 import type { Item, TopologyModel } from "./topology-model.ts";
 
@@ -11,6 +13,22 @@ export interface PlacedItem extends Item, Place {
 	readonly label: Box;
 	readonly loadOffsetPx: ItemSize["loadOffsetPx"];
 	readonly isBead: boolean;
+	readonly isInRing?: boolean;
+	/** Off the way of the work, in a corner. */
+	readonly isAside?: boolean;
+	/** Of a node in the flow view. Its label then includes its bars and cells. */
+	readonly card?: Card;
+	/** In front of the node, with a line of text above and below. */
+	readonly queue?: Box | undefined;
+}
+
+export const boxesOfItem = ({ body, label, queue }: PlacedItem): readonly Box[] =>
+	queue === undefined ? [body, label] : [body, label, queue];
+
+/** The room that a layout reserves for symbols, labels, gauges and headings. */
+export function occupiedBoxes(layout: { readonly items: readonly PlacedItem[]; readonly flowView?: FlowView }): Box[] {
+	const { items, flowView } = layout;
+	return [...items.flatMap(boxesOfItem), ...(flowView?.frames.map(({ heading }) => heading) ?? [])];
 }
 
 export interface RegionBox extends Box {

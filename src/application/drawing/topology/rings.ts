@@ -38,7 +38,7 @@ const rowLengthMax = 5;
 const lineTolerance = 0.002;
 
 /** Nodes whose names differ only in their number. */
-function families({ items }: TopologyModel): readonly (readonly number[])[] {
+export function families({ items }: TopologyModel): readonly (readonly number[])[] {
 	const nodes = [...items.keys()].filter((item) => items[item]?.kind === "node");
 	const keyOf = ({ region, role, name }: Item): string => `${region} ${role} ${name.replace(/\d+$/, "")}`;
 	return groupBy(nodes, (item) => keyOf(items[item] as Item)).filter(({ length }) => length >= ringSizeMin);
@@ -61,7 +61,7 @@ function isEvenLine(hints: readonly (Point | undefined)[]): boolean {
 }
 
 /** The turn of the first member: near the top, such that a gap between two members faces the direction. */
-function firstTurnFacing({ x, y }: Point, count: number): number {
+export function firstTurnFacing({ x, y }: Point, count: number): number {
 	const facedTurn = Math.abs(x) >= Math.abs(y) ? (x > 0 ? 0.25 : 0.75) : y > 0 ? 0.5 : 0;
 	const step = 1 / count;
 	return 1 + ((facedTurn + step) % step) - step / 2;

@@ -23,6 +23,7 @@ export const messagePaths = {
 	tray: "M-1.25-.4V1h2.5V-.4",
 } as const;
 
+const routineDotRatio = 0.5;
 const heldEnvelopeRatio = 0.9;
 
 export const messageSizePx = ({ radius }: TopologyStyle): number => Math.min(10, Math.round(3.5 + radius * 0.2));
@@ -30,10 +31,14 @@ export const messageSizePx = ({ radius }: TopologyStyle): number => Math.min(10,
 /** @param at its `sizePx` is half an envelope's width */
 export function paintMessage(
 	surface: Surface,
-	{ form, isCopy }: MessageStyle,
+	{ form, isCopy, isRoutine }: MessageStyle,
 	{ x, y, sizePx }: SizedPoint,
 	palette: DrawingPalette,
 ): void {
+	if (isRoutine) {
+		surface.circle(x, y, sizePx * routineDotRatio, { fill: palette.quiet, stroke: palette.paper, widthPx: 1 });
+		return;
+	}
 	const placement = { x, y, scale: sizePx };
 	if (isCopy) {
 		const widthPx = Math.max(duplicateSheetStroke.px, sizePx * duplicateSheetStroke.ratio);

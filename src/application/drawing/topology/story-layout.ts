@@ -65,6 +65,7 @@ const badgeEm = 1.55;
 const regularWidthRatio = 0.93;
 /** The forms of a bubble, the preferred first. Its font is given in multiples of that of the labels. */
 const bubbleForms = [1.15, 1, 0.88].flatMap((fontRatio) => [19, 14, 10, 27].map((widthEm) => ({ fontRatio, widthEm })));
+const bubbleFontPxMin = 13;
 const tailPx = 24;
 /** A tag is at most this far from its node, and by the margin nearer to it than to any other. */
 const tagGapPxMax = 70;
@@ -205,7 +206,7 @@ function wrap(text: string, widthEm: number): readonly string[] {
 
 function placeBubble(board: Board, owner: StoryReason, node: Box, labelPx: number): Bubble {
 	const candidates = bubbleForms.flatMap(({ fontRatio, widthEm }, rank) => {
-		const fontPx = labelPx * fontRatio;
+		const fontPx = Math.max(bubbleFontPxMin, labelPx * fontRatio);
 		const [headline, detail] = [wrap(owner.headline, widthEm), wrap(owner.detail, widthEm)];
 		const lines = [...headline, ...detail];
 		const widthsPx = lines.map(

@@ -1,4 +1,5 @@
 /** Paints a story on its cluster, on any surface: numbered arrows, their labels, and the reasons in bubbles. Pure. */
+
 import type { Story } from "../../../shared/story/story.ts";
 import { areaOf, type Box, boxAround, centreOf, inflate } from "../boxes.ts";
 import { distance, type Point } from "../message-path.ts";
@@ -6,7 +7,7 @@ import type { DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
 import { estimateWidth, notePx } from "./item-sizes.ts";
 import { markSizePx, placeLinkMarks } from "./link-annotations.ts";
-import { linkLines, worstState } from "./link-lines.ts";
+import { drawnSwitches, linkLines, worstState } from "./link-lines.ts";
 import type { Painter } from "./node-painter.ts";
 import {
 	type Bubble,
@@ -18,6 +19,7 @@ import {
 	type StoryText,
 } from "./story-layout.ts";
 import { quietScene, storyTags, symbolBoxOf, toldArrows } from "./story-scene.ts";
+import { isGroupItem } from "./topology-model.ts";
 import { paintTopology } from "./topology-painter.ts";
 import type { TopologyScene } from "./topology-scene.ts";
 import { dialWidthEm, labelLineEm, nearestIn, type Tag } from "./walkthrough-layout.ts";
@@ -61,7 +63,7 @@ function backdropOf(painter: Painter, quiet: TopologyScene): StoryBackdrop {
 	const faulty = linkLines(layout, quiet).filter((line) => !["up", "blocked"].includes(worstState(line)));
 	const markSize = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
 	const marks = placeLinkMarks(layout, faulty).map(({ at }) => boxAround(at, markSize));
-	const switches = items.filter(({ kind }) => kind === "switch").map(({ body }) => body);
+	const switches = drawnSwitches(layout, quiet).map(({ body }) => body);
 	// Arrows may cross the faded tiles of a collapsed group.
 	const symbols = quiet.nodes.flatMap(({ isDimmed }, node) => {
 		const vertex = vertices[node];
@@ -73,7 +75,7 @@ function backdropOf(painter: Painter, quiet: TopologyScene): StoryBackdrop {
 		size,
 		nodes: new Map(symbols),
 		obstacles: [...textBoxesOf(painter, quiet), ...marks, ...switches, ...(boundary ? [boundary.label] : [])],
-		groups: items.filter((item) => item.vertices.length > 1).map(({ body }) => body),
+		groups: items.filter(isGroupItem).map(({ body }) => body),
 		walls: boundary?.enclosures.map(({ outline }) => outline) ?? [],
 		lines: [...faulty, ...(boundary?.wallLines ?? [])].map(({ points }) => points),
 		fontPx: Math.max(labelPxMin, notePx(style)),

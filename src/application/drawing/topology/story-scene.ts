@@ -1,4 +1,5 @@
 /** Turns a story and its cluster into a quiet scene, and into the arrows and tags that are drawn over it. Pure. */
+
 import type { Story, StoryArrow } from "../../../shared/story/story.ts";
 import { type Box, boxAround } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
@@ -6,6 +7,7 @@ import { estimateWidth, lineHeight, notePx } from "./item-sizes.ts";
 import { markSizePx, placeLinkMarks } from "./link-annotations.ts";
 import { edgeLines } from "./link-lines.ts";
 import type { PlacedVertex, TopologyLayout } from "./topology-layout.ts";
+import { hasNamelessMembers, isGroupItem } from "./topology-model.ts";
 import { hasOwnFault, type NodeLook, type TopologyScene } from "./topology-scene.ts";
 import type { Arrow, Tag } from "./walkthrough-layout.ts";
 
@@ -18,7 +20,7 @@ const squareAround = (centre: { readonly x: number; readonly y: number }, radius
 	boxAround(centre, { width: radiusPx * 2, height: radiusPx * 2 });
 
 export const symbolBoxOf = (vertex: PlacedVertex): Box =>
-	vertex.item.vertices.length > 1 ? squareAround(vertex, vertex.radius) : vertex.item.body;
+	isGroupItem(vertex.item) ? squareAround(vertex, vertex.radius) : vertex.item.body;
 
 /** The number with which each arrow appears. A reply without a number appears with its call. */
 export function stepsOfArrows({ arrows }: Story): readonly number[] {
@@ -36,7 +38,7 @@ const actorsOf = ({ arrows, reasons }: Story): ReadonlySet<number> =>
 /** A note does not hide a fault, so it is a caption only under a healthy node that has room for it. */
 function fitsAsCaption({ vertices, style }: TopologyLayout, node: number, look: NodeLook, text: string): boolean {
 	const vertex = vertices[node];
-	if (vertex?.item.kind !== "node" || look.state !== "up" || look.skew !== "") return false;
+	if (vertex?.item.kind !== "node" || look.state !== "up" || look.skew !== "" || look.faults) return false;
 	const { left, top, right, bottom } = vertex.label;
 	return estimateWidth(text, notePx(style)) <= right - left && bottom - top > lineHeight(style) * 1.5;
 }
@@ -45,9 +47,9 @@ function fitsAsCaption({ vertices, style }: TopologyLayout, node: number, look: 
 export function quietScene(layout: TopologyLayout, scene: TopologyScene, story: Story): TopologyScene {
 	const actors = new Set([...actorsOf(story), ...story.arrows.flatMap(({ peers }) => peers)]);
 	const nodes = scene.nodes.map((look, node): NodeLook => {
-		const { name, role, leaderTitle, skew, isSelected = false } = look;
+		const { name, role, leaderTitle, skew, faults, isSelected = false } = look;
 		const state = look.state === "suspected" || look.state === "consideredDead" ? "up" : look.state;
-		const quiet = { name, role, state, leaderTitle, skew, loadRatio: null, queueLength: 0, suspicionCount: 0 };
+		const quiet = { name, role, state, leaderTitle, skew, faults, loadRatio: null, queueLength: 0, suspicionCount: 0 };
 		const text = story.notes.find((note) => note.node === node)?.text;
 		const hasCaption = text !== undefined && fitsAsCaption(layout, node, quiet, text);
 		// The solid tiles of a collapsed group would hide the arrows, and its header counts the faults.
@@ -68,7 +70,7 @@ export function storyTags({ vertices }: TopologyLayout, quiet: TopologyScene, st
 	const actors = actorsOf(story);
 	return quiet.nodes.flatMap(({ name, caption }, node) => {
 		const note = caption === undefined ? story.notes.find((each) => each.node === node)?.text : undefined;
-		const isNameless = vertices[node]?.item.kind === "summary" && (actors.has(node) || note !== undefined);
+		const isNameless = hasNamelessMembers(vertices[node]?.item) && (actors.has(node) || note !== undefined);
 		const label = [isNameless ? name : undefined, note].filter((part) => part !== undefined).join(": ");
 		return label === "" ? [] : [{ node, label, timerRatio: null }];
 	});

@@ -1,12 +1,14 @@
 /**
- * The layout of a cluster on a canvas, shared by Explore, lessons, the editor and exports. It fills the canvas, labels
+ * The layout of a cluster's wiring, and the parts that the flow view shares with it. It fills the canvas, labels
  * overlap nothing, and links avoid unrelated nodes and all labels. Its shape depends only on the plan, and no state of a
  * run moves a node. Pure.
  */
+
 import { type Box, boxAround, inflate, overlapArea, type Size } from "../boxes.ts";
 import { distance, type Point } from "../message-path.ts";
 import { type Arrangement, arrange, routeEdges, searchedItemsMax } from "./arrange.ts";
 import { type Disc, type Fan, findDiscs, findFans } from "./fans.ts";
+import type { FlowView, Lane } from "./flow-view.ts";
 import {
 	groupGrid,
 	groupPaddingPx,
@@ -19,7 +21,15 @@ import { trimRoute } from "./link-routes.ts";
 import { type Boundary, describeBoundary } from "./partition-boundary.ts";
 import { groupsOfVertices, type PartitionGroups, partitionKey } from "./partition-groups.ts";
 import { chooseSides, type PlacedItem, placeItems, type RegionBox, regionBoxes } from "./placement.ts";
-import { buildModel, type Edge, type ModelOptions, type TopologyModel, type TopologyPlan } from "./topology-model.ts";
+import {
+	buildModel,
+	type Edge,
+	hasNamelessMembers,
+	isGroupItem,
+	type ModelOptions,
+	type TopologyModel,
+	type TopologyPlan,
+} from "./topology-model.ts";
 
 export type { TopologyPlan };
 
@@ -69,6 +79,10 @@ export interface TopologyLayout {
 	readonly spreadClient?: number | undefined;
 	/** The edges that are hidden in a shared line, as last painted. */
 	readonly sharedEdges?: ReadonlySet<number>;
+	/** The lines of the flow view, as last painted. */
+	readonly painted?: { readonly lanes: readonly Lane[]; readonly undrawnEdges: ReadonlySet<number> };
+	/** Undefined in a drawing of the wiring. */
+	readonly flowView?: FlowView;
 	/** Undefined without a partition. */
 	readonly boundary: Boundary | undefined;
 	/** A link's path from its end `a` to `b`; empty if it is hidden or inside a collapsed group. */
@@ -153,20 +167,28 @@ export function layOutTopology(request: LayoutRequest): TopologyLayout {
 	const shape = fixed !== undefined || request.adaptsShape ? undefined : referenceShape(model, plan);
 	const canWrap = !request.adaptsShape && noteWidthEm >= stateWidthEm;
 	const arrangement = arrange(model, { plan, canvas, noteWidthEm, hasLoad, canWrap, radiusMax, fixed, shape });
-	return createLayout(arrangement, fixed === undefined ? pinned : new Map(), request);
+	const place = (pins: ReadonlyMap<number, Point>): Geometry => describe(pin(arrangement, pins), request);
+	return createLayout(plan, place, fixed === undefined ? pinned : new Map());
 }
 
 /** Scrubbing passes the same partitions again and again. */
 const cachedPartitionsMax = 16;
 
-function createLayout(base: Arrangement, pinned: ReadonlyMap<number, Point>, request: LayoutRequest): TopologyLayout {
+export type Geometry = Omit<TopologyLayout, "withPinned" | "withPartition">;
+
+/** @param place gives the geometry for the positions that the user has chosen */
+export function createLayout(
+	plan: TopologyPlan,
+	place: (pinned: ReadonlyMap<number, Point>) => Geometry,
+	pinned: ReadonlyMap<number, Point>,
+): TopologyLayout {
 	const cache = new Map<string, TopologyLayout>();
 	const withPartition = (groups: PartitionGroups | null): TopologyLayout => {
 		if (groups === null) return whole;
 		const key = partitionKey(groups);
 		const layout = cache.get(key) ?? {
 			...whole,
-			boundary: describeBoundary(whole, groupsOfVertices(request.plan, groups)),
+			boundary: describeBoundary(whole, groupsOfVertices(plan, groups)),
 			withPinned: (next) => whole.withPinned(next).withPartition(groups),
 		};
 		if (cache.size >= cachedPartitionsMax) cache.clear();
@@ -174,8 +196,8 @@ function createLayout(base: Arrangement, pinned: ReadonlyMap<number, Point>, req
 		return layout;
 	};
 	const whole: TopologyLayout = {
-		...describe(pin(base, pinned), request),
-		withPinned: (next) => createLayout(base, next, request),
+		...place(pinned),
+		withPinned: (next) => createLayout(plan, place, next),
 		withPartition,
 	};
 	return whole;
@@ -221,10 +243,9 @@ function placeMembers(item: PlacedItem, context: SizeContext): readonly PlacedVe
 	return item.vertices.map((_, index) => {
 		const left = item.body.left + groupPaddingPx + (index % columns) * cell.width;
 		const top = item.body.top + headerPx + Math.floor(index / columns) * cell.height;
-		const centre =
-			item.kind === "summary"
-				? { x: left + cell.width / 2, y: top + cell.height / 2 }
-				: { x: left + radius, y: top + 2 + busGapPx + radius };
+		const centre = hasNamelessMembers(item)
+			? { x: left + cell.width / 2, y: top + cell.height / 2 }
+			: { x: left + radius, y: top + 2 + busGapPx + radius };
 		const gridLabel = {
 			left: centre.x + radius + 4,
 			right: left + cell.width - 4,
@@ -236,7 +257,7 @@ function placeMembers(item: PlacedItem, context: SizeContext): readonly PlacedVe
 			side: "right",
 			radius,
 			item,
-			label: item.kind === "summary" ? boxAround(centre, { width: 0, height: 0 }) : gridLabel,
+			label: hasNamelessMembers(item) ? boxAround(centre, { width: 0, height: 0 }) : gridLabel,
 		};
 	});
 }
@@ -257,28 +278,30 @@ function pathToMember(entry: Point, { x, y, radius, item }: PlacedVertex): reado
 	];
 }
 
-function describe(
-	arrangement: Arrangement,
-	{ sharesLines }: LayoutRequest,
-): Omit<TopologyLayout, "withPinned" | "withPartition"> {
-	const { model, context } = arrangement;
+/** Places the vertices in their items, and the links on their edges. */
+export function placeVerticesAndLinks(
+	model: TopologyModel,
+	{ items, edges }: Pick<Geometry, "items" | "edges">,
+	context: SizeContext,
+): Pick<Geometry, "vertices" | "routeOf" | "linksOf" | "startOf"> {
 	const { plan, style } = context;
-	const places = arrangement.places.map((place) => shift(place, marginPx));
-	const items = placeItems(arrangement, places);
 	const vertices = Array.from(
 		{ length: plan.nodes.length + plan.switches.length },
 		(): PlacedVertex | undefined => undefined,
 	);
 	for (const item of items) {
 		const { x, y, side, label, kind, body } = item;
-		const single = { x, y, side, label, item, radius: kind === "node" ? style.radius : body.right - x };
-		for (const [index, vertex] of (item.vertices.length > 1 ? placeMembers(item, context) : [single]).entries())
+		const single = {
+			x,
+			y,
+			side,
+			label,
+			item,
+			radius: kind === "node" ? (item.card?.radius ?? style.radius) : body.right - x,
+		};
+		for (const [index, vertex] of (isGroupItem(item) ? placeMembers(item, context) : [single]).entries())
 			vertices[item.vertices[index] ?? -1] = vertex;
 	}
-	const edges = model.edges.map((edge, index): PlacedEdge => {
-		const points = arrangement.routes[index]?.points.map((point) => shift(point, marginPx)) ?? [];
-		return { ...edge, points: trimRoute(points, items[edge.a] as PlacedItem, items[edge.b] as PlacedItem) };
-	});
 	const edgeOfLink = new Map(edges.flatMap((edge) => edge.links.map((link) => [link, edge] as const)));
 	const routeOf = (link: number): readonly Point[] => {
 		const from = vertices[plan.links[link]?.a ?? -1];
@@ -297,19 +320,32 @@ function describe(
 			...pathToMember(points.at(-1) as Point, to),
 		];
 	};
+	return {
+		vertices,
+		routeOf,
+		linksOf: (vertex) => model.linksOfVertex[vertex] ?? [],
+		startOf: (link) => plan.links[link]?.a ?? -1,
+	};
+}
+
+function describe(arrangement: Arrangement, { sharesLines }: LayoutRequest): Geometry {
+	const { model, context } = arrangement;
+	const { plan, style } = context;
+	const places = arrangement.places.map((place) => shift(place, marginPx));
+	const items = placeItems(arrangement, places);
+	const edges = model.edges.map((edge, index): PlacedEdge => {
+		const points = arrangement.routes[index]?.points.map((point) => shift(point, marginPx)) ?? [];
+		return { ...edge, points: trimRoute(points, items[edge.a] as PlacedItem, items[edge.b] as PlacedItem) };
+	});
 	const regions = regionBoxes(items).map((box) => ({ ...box, name: plan.regions[box.region] ?? "" }));
-	const linksOf = (vertex: number): readonly number[] => model.linksOfVertex[vertex] ?? [];
 	const discs = findDiscs(model, items);
 	return {
 		size: outerSize(arrangement.canvas),
 		style,
 		items,
-		vertices,
 		edges,
 		regions,
-		routeOf,
-		linksOf,
-		startOf: (link) => plan.links[link]?.a ?? -1,
+		...placeVerticesAndLinks(model, { items, edges }, context),
 		followsPositions: arrangement.shape?.followsPositions === true,
 		discs,
 		fans: sharesLines ? findFans(model, items, discs) : [],

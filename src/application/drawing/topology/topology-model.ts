@@ -2,7 +2,9 @@
  * Reduces a plan to the items and edges that a topology draws: omits hidden nodes, and merges the nodes of large
  * groups. Pure.
  */
+
 import { groupBy } from "../../../shared/group-by.ts";
+import type { NodeGroup } from "../../../shared/view/outline.ts";
 import type { Point } from "../message-path.ts";
 
 /** The part of a `Plan` that a layout needs. Vertices are numbered nodes first, then switches. */
@@ -19,8 +21,10 @@ export interface TopologyPlan {
 }
 
 export interface Item {
-	/** A `summary` is a collapsed group; a `grid` is an expanded one. */
-	readonly kind: "node" | "switch" | "summary" | "grid";
+	/** A `summary` is a collapsed large group, and a `grid` an expanded one. A `folded` group has supporting nodes. */
+	readonly kind: "node" | "switch" | "summary" | "grid" | "folded";
+	/** The group of the lab's outline that it draws, if any. */
+	readonly group?: NodeGroup | undefined;
 	/** Ascending. The first one identifies the item. */
 	readonly vertices: readonly [number, ...number[]];
 	readonly name: string;
@@ -32,6 +36,12 @@ export interface Item {
 	/** Links with at least one end at the item. */
 	readonly links: readonly number[];
 }
+
+export const isGroupItem = ({ kind }: Pick<Item, "kind">): boolean => kind !== "node" && kind !== "switch";
+
+/** Whether the members of an item are too small for names. */
+export const hasNamelessMembers = (item: Pick<Item, "kind"> | undefined): boolean =>
+	item?.kind === "summary" || item?.kind === "folded";
 
 /** All links between two items. */
 export interface Edge {
@@ -55,6 +65,8 @@ export interface ModelOptions {
 	readonly expanded?: ReadonlySet<number>;
 	/** False gives every node its own place. */
 	readonly collapses?: boolean;
+	/** By node: the group that it is drawn in. */
+	readonly homes?: ReadonlyMap<number, NodeGroup>;
 }
 
 /** Expands or collapses a group. */
@@ -108,7 +120,7 @@ function findGroups({ nodes }: TopologyPlan, visible: readonly number[]): readon
 }
 
 /** The glob that commands accept for the names, such as `web-*`. */
-function globOf(names: readonly string[]): string {
+export function globOf(names: readonly string[]): string {
 	let prefix = (names[0] ?? "").replace(/\d+$/, "");
 	while (!names.every((name) => name.startsWith(prefix) && name !== prefix) && prefix !== "")
 		prefix = prefix.slice(0, -1);
@@ -138,19 +150,23 @@ function createItem(
 	return { ...item, kind: expanded?.has(first) ? "grid" : "summary", name: globOf(members.map(({ name }) => name)) };
 }
 
-export function buildModel(plan: TopologyPlan, { hidden, expanded, collapses = true }: ModelOptions): TopologyModel {
+export function buildModel(plan: TopologyPlan, options: ModelOptions): TopologyModel {
+	const { hidden, expanded, collapses = true, homes } = options;
 	const vertices = Array.from({ length: plan.nodes.length + plan.switches.length }, (_, vertex) => vertex).filter(
 		(vertex) => !hidden?.has(vertex),
 	);
-	const nodes = vertices.filter((vertex) => vertex < plan.nodes.length);
+	const foldOf = (node: number): NodeGroup | undefined =>
+		homes?.get(node)?.isFolded && !expanded?.has(node) ? homes.get(node) : undefined;
+	const nodes = vertices.filter((vertex) => vertex < plan.nodes.length && foldOf(vertex) === undefined);
 	const leaderOf = new Map(
 		(collapses ? findGroups(plan, nodes) : []).flatMap((group) => group.map((node) => [node, group[0]] as const)),
 	);
 	const linksOfVertex = Array.from({ length: plan.nodes.length + plan.switches.length }, (): number[] => []);
 	for (const [link, { a, b }] of plan.links.entries()) for (const end of [a, b]) linksOfVertex[end]?.push(link);
-	const items = groupBy(vertices, (vertex) => leaderOf.get(vertex) ?? vertex).map(
+	const items = groupBy(vertices, (vertex) => foldOf(vertex)?.id ?? leaderOf.get(vertex) ?? vertex).map(
 		(group): Item => ({
 			...createItem(plan, group as [number, ...number[]], expanded),
+			...(foldOf(group[0] as number) && { kind: "folded", group: foldOf(group[0] as number) }),
 			links: [...new Set(group.flatMap((vertex) => linksOfVertex[vertex] ?? []))],
 		}),
 	);

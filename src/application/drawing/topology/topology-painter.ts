@@ -1,9 +1,15 @@
 /**
- * Paints a scene in a layout, on any surface: regions, partition, links, nodes and groups. Messages are the caller's.
- * Pure.
+ * Paints a scene in a layout, on any surface: frames, partition, links, flows, nodes and gauges. It knows no service.
+ * Messages are the caller's. Pure.
  */
-import { areaOf, centreOf } from "../boxes.ts";
+
+import { areaOf, type Box, centreOf } from "../boxes.ts";
 import { paintBeads } from "./bead-painter.ts";
+import { paintCardLabel, paintQueue } from "./flow-painter/card-painter.ts";
+import { paintFlowLabels } from "./flow-painter/flow-labels.ts";
+import { paintFlows, paintIdleLanes } from "./flow-painter/flow-painter.ts";
+import { drawnFlows, sceneForLayout } from "./flow-painter/flow-scene.ts";
+import { paintFrame, paintRevealedSwitches } from "./flow-painter/frame-painter.ts";
 import { paintGroup, paintGroupFrame } from "./group-painter.ts";
 import { displayName, notePx } from "./item-sizes.ts";
 import { paintLinks } from "./link-painter.ts";
@@ -11,6 +17,7 @@ import { dimOpacity, type Painter, paintNode } from "./node-painter.ts";
 import { paintNodeSymbol } from "./node-symbol.ts";
 import { paintBoundary, paintFloor } from "./partition-painter.ts";
 import type { PlacedItem } from "./placement.ts";
+import { isGroupItem } from "./topology-model.ts";
 import type { TopologyScene } from "./topology-scene.ts";
 
 /** A region's switch bears the region's name. */
@@ -32,9 +39,27 @@ function paintSwitch({ surface, palette, layout }: Painter, item: PlacedItem): v
 	});
 }
 
-/** @param painter its layout must be the one for the scene's partition */
-export function paintTopology(painter: Painter, scene: TopologyScene): void {
+function paintSingleNode(painter: Painter, item: PlacedItem, scene: TopologyScene): void {
+	const vertex = painter.layout.vertices[item.vertices[0]];
+	const given = scene.nodes[item.vertices[0]];
+	if (vertex === undefined || given === undefined || item.isBead) return;
+	const isFaded = scene.isQuiet === true && given.isDimmed === true;
+	const look = isFaded ? { ...given, isDimmed: false } : given;
+	const gauges = scene.gauges ?? [];
+	painter.surface.faded(isFaded ? dimOpacity : 1, () => {
+		if (!scene.isQuiet) paintQueue(painter, item, gauges);
+		paintNode(painter, vertex, look, item.card && (() => paintCardLabel(painter, vertex, look, gauges)));
+	});
+}
+
+/**
+ * @param painter its layout must be the one for the scene's partition
+ * @returns in the flow view, the room of the labels and marks that the layout does not reserve
+ */
+export function paintTopology(painter: Painter, given: TopologyScene): readonly Box[] {
 	const { surface, palette, layout } = painter;
+	const scene = sceneForLayout(layout, given);
+	const flows = drawnFlows(layout, scene);
 	for (const region of layout.regions)
 		surface.rect(areaOf(region, 9), { fill: palette.surface, stroke: palette.line, widthPx: 1.5 });
 	for (const { x, y, radius } of scene.isQuiet ? [] : layout.discs)
@@ -42,18 +67,19 @@ export function paintTopology(painter: Painter, scene: TopologyScene): void {
 	for (const outline of layout.boundary?.corridors.flatMap(({ outlines }) => outlines) ?? [])
 		paintFloor(surface, outline, palette);
 	for (const { outline } of layout.boundary?.enclosures ?? []) paintFloor(surface, outline, palette);
-	for (const item of layout.items) if (item.vertices.length > 1) paintGroupFrame(painter, item, scene);
-	paintLinks(painter, scene);
+	for (const frame of layout.flowView?.frames ?? []) paintFrame(painter, frame, scene);
+	for (const item of layout.items) if (isGroupItem(item)) paintGroupFrame(painter, item, scene);
+	paintIdleLanes(painter, scene);
+	const linkBoxes = paintLinks(painter, scene, () => paintFlows(painter, flows));
 	if (layout.boundary !== undefined) paintBoundary(painter, layout.boundary);
 	for (const item of layout.items) {
-		const vertex = layout.vertices[item.vertices[0]];
-		const look = scene.nodes[item.vertices[0]];
-		if (item.kind === "switch") surface.faded(scene.isQuiet ? dimOpacity : 1, () => paintSwitch(painter, item));
-		else if (item.kind !== "node") paintGroup(painter, item, scene);
-		else if (vertex === undefined || look === undefined || item.isBead) continue;
-		else if (scene.isQuiet && look.isDimmed)
-			surface.faded(dimOpacity, () => paintNode(painter, vertex, { ...look, isDimmed: false }));
-		else paintNode(painter, vertex, look);
+		if (isGroupItem(item)) paintGroup(painter, item, scene);
+		else if (item.kind === "node") paintSingleNode(painter, item, scene);
+		else if (layout.flowView === undefined)
+			surface.faded(scene.isQuiet ? dimOpacity : 1, () => paintSwitch(painter, item));
 	}
-	paintBeads(painter, scene);
+	const taken = [...linkBoxes, ...paintBeads(painter, scene, linkBoxes)];
+	if (layout.flowView === undefined) return [];
+	taken.push(...paintRevealedSwitches(painter, scene, taken));
+	return [...taken, ...paintFlowLabels(painter, { scene, flows, taken })];
 }

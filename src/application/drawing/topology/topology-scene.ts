@@ -1,6 +1,7 @@
 /** What a topology shows at one time: the state of each node and link, independent of the layout. Plain data. Pure. */
 
-import type { LinkSide, LinkView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
+import { type CommandKind, commandKinds, descriptors } from "../../../shared/command/command.ts";
+import type { LinkSide, LinkView, NodeView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Flow } from "../../../shared/events/traffic.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
@@ -61,6 +62,10 @@ export interface NodeLook extends Emphasis {
 	readonly isFilled?: boolean | undefined;
 	/** A running client that gets no answers. Its caption says so, and it has no badge. */
 	readonly isUnserved?: boolean;
+	/** It is running, but most of the requests that it gets or makes fail. */
+	readonly isFailing?: boolean;
+	/** Its active faults that `state` does not show, such as "disk full"; absent if there are none. */
+	readonly faults?: readonly string[] | undefined;
 	/** For a drawing without a run. */
 	readonly hidesState?: boolean;
 	/** Replaces the word for the state. */
@@ -80,6 +85,10 @@ export interface LinkLook extends Emphasis {
 	readonly forward: DirectionState;
 	readonly backward: DirectionState;
 	readonly text: string;
+	/** The text says what the link is for, instead of its latency. */
+	readonly isNamed?: boolean;
+	/** A tool or a menu points at it. */
+	readonly isAimedAt?: boolean;
 	/** Drawn faintly while it is up. */
 	readonly isBackground?: boolean;
 }
@@ -151,6 +160,20 @@ function suspecterText({ nodes }: Plan, { by, observerCount }: Suspicion): strin
 	return by.length === 1 ? (nodes[by[0] as number]?.name ?? "") : drawingLabels.someOf(by.length, observerCount);
 }
 
+const nodeFaultLabels: { readonly [kind in CommandKind]?: string } = drawingLabels.nodeFaults;
+/** These change a node's status, which always shows. */
+const statusKinds: readonly CommandKind[] = ["crash", "restart", "pause"];
+
+function otherFaults(plan: Plan, node: number, view: NodeView, state: NodeState): Pick<NodeLook, "faults"> {
+	const faults = commandKinds.flatMap((kind) => {
+		const { node: findOnNode, isListedWhileDown } = descriptors[kind].active ?? {};
+		if (findOnNode === undefined || statusKinds.includes(kind) || kind === state) return [];
+		if ((state === "down" && !isListedWhileDown) || findOnNode({ plan, node, view }).length === 0) return [];
+		return nodeFaultLabels[kind] ?? drawingLabels.faulty;
+	});
+	return faults.length === 0 ? {} : { faults };
+}
+
 export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = true }: SceneSource): TopologyScene {
 	const busyRoles = new Set([
 		busyRole,
@@ -181,6 +204,7 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 			queueLength: estimateQueueLength(nodeView),
 			suspicionCount,
 			suspectedBy: suspicion && suspecterText(plan, suspicion),
+			...otherFaults(plan, node, nodeView, state),
 			...(isDead && { isConsideredDead: true }),
 			skew: state === "down" ? "" : skewText(errorUs),
 		};

@@ -2,15 +2,18 @@
  * Renders the cluster at one point in time as an SVG document: a heading, and either the messages in flight with a
  * legend, or a story with its sentences. Pure.
  */
+
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { reasonText } from "../../../shared/story/story.ts";
+import type { LabOutline } from "../../../shared/view/outline.ts";
 import { type FlightInfo, InFlightPositions } from "../flights.ts";
 import { drawingLabels } from "../labels.ts";
 import type { Point } from "../message-path.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { element, type Heading, headingPx, headingSvg, svgDocument, wrapText } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";
-import { stateWidthEm } from "./item-sizes.ts";
+import { layOutFlowView } from "./flow-layout/flow-layout.ts";
+import { busyLanes, describeWork } from "./flow-painter/flow-scene.ts";
 import { type LegendEntry, legendOf } from "./legend.ts";
 import { commonLinkLabel } from "./link-labels.ts";
 import { linkPaths } from "./link-lines.ts";
@@ -49,34 +52,37 @@ export interface TopologySvgInput extends SceneSource {
 
 /** Fonts that are no wider than the layout assumes, unlike some systems' default. */
 const drawingFonts = "'IBM Plex Sans', Arial, 'Liberation Sans', Helvetica, sans-serif";
-const exportSize = { width: 860, height: 480 };
+const exportSize = { width: 860, height: 520 };
 const planSize = { width: 520, heightMin: 260, heightPerRegion: 96 };
 const widthPxMin = 860;
 const marginPx = 14;
-const legend = { marginPx: 20, paddingPx: 9, rowPx: 22, fontPx: 12, symbolGapPx: 6, entryGapPx: 14 };
+const legend = { marginPx: 20, paddingPx: 9, rowPx: 22, fontPx: 13, symbolGapPx: 6, entryGapPx: 14 };
 const sentenceFont = { sizePx: 14, weight: 600 };
 const sentenceRowPx = 20;
 const flightsDrawnMax = 400;
 
 /**
- * The layout for a file. All groups are expanded, because nobody can click them there.
+ * The layout for a file. Large groups are expanded, because nobody can click them there.
  * @param positions as saved with a session
  */
-export function layOutForExport(plan: Plan, positions: ReadonlyMap<number, Point> = new Map()): TopologyLayout {
-	return layOutTopology({
+export function layOutForExport(
+	plan: Plan,
+	outline: LabOutline,
+	positions: ReadonlyMap<number, Point> = new Map(),
+): TopologyLayout {
+	const folded = new Set(outline.groups.flatMap(({ nodes, isFolded }) => (isFolded ? nodes : [])));
+	return layOutFlowView({
 		plan,
+		outline,
 		size: exportSize,
-		hasLoad: true,
-		sharesLines: true,
-		noteWidthEm: stateWidthEm,
 		hidden: findUnusedNodes(plan),
-		expanded: new Set(plan.nodes.keys()),
+		expanded: new Set([...plan.nodes.keys()].filter((node) => !folded.has(node))),
 		pinned: fromSavedPositions(positions),
 	});
 }
 
 /** Accessible description of the drawing. */
-function describe({ plan, heading, sentence, told }: TopologySvgInput, scene: TopologyScene): string {
+function describe({ plan, layout, heading, sentence, told }: TopologySvgInput, scene: TopologyScene): string {
 	const nodes = scene.nodes.map(({ name, state }) => `${name} ${drawingLabels.nodeStates[state]}`);
 	const links = scene.links.flatMap(({ state }, link) =>
 		state === "up"
@@ -93,6 +99,7 @@ function describe({ plan, heading, sentence, told }: TopologySvgInput, scene: To
 		nodes.join(", "),
 		partition,
 		links.join(", "),
+		...(told === undefined ? describeWork(layout, scene) : []),
 	]
 		.filter((part) => part !== "")
 		.join(". ");
@@ -101,11 +108,11 @@ function describe({ plan, heading, sentence, told }: TopologySvgInput, scene: To
 /** Wraps the entries and the notes after them into rows. @param top of the first row */
 function legendSvg(
 	entries: readonly LegendEntry[],
-	{ plan, palette, id = "topology" }: TopologySvgInput,
+	{ plan, layout, palette, id = "topology" }: TopologySvgInput,
 	{ top, widthPx }: { readonly top: number; readonly widthPx: number },
 ): { readonly markup: string; readonly bottom: number } {
 	const surface = new SvgSurface(id);
-	const latency = commonLinkLabel(plan);
+	const latency = layout.flowView === undefined ? commonLinkLabel(plan) : "";
 	const notes = latency === "" ? [] : [{ text: drawingLabels.commonLatency(latency), widthPx: 0, paint: () => {} }];
 	let x = legend.marginPx;
 	let y = top + legend.rowPx / 2;
@@ -176,11 +183,12 @@ function paintCluster(painter: Painter, scene: TopologyScene, input: TopologySvg
 		positions: new InFlightPositions(plan),
 		pathOf: linkPaths(layout, scene),
 		timeOf: () => view.virtualUs,
+		busyLanes: busyLanes(layout, scene),
 	});
 	for (const { at, style } of messages)
 		paintMessage(surface, style, { ...at, sizePx: messageSizePx(layout.style) }, palette);
-	const { notable, ordinary } = legendOf({ layout, scene, messages: messages.map(({ style }) => style) });
-	return [...notable, ...ordinary];
+	const { key, notable, ordinary } = legendOf({ layout, scene, messages: messages.map(({ style }) => style) });
+	return [...key, ...notable, ...ordinary];
 }
 
 /** A rule, and below it the legend or the story's sentences. */

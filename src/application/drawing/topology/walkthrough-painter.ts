@@ -156,3 +156,20 @@ export function walkthroughLegend({ arrows, tags }: WalkthroughScene): readonly 
 		...(tags.some(isChange) ? [changedEntry] : []),
 	];
 }
+
+/** A ring around a node, which runs out with its timer. */
+export function paintTimerRing(
+	surface: Surface,
+	{ x, y, radius }: Point & { readonly radius: number },
+	leftRatio: number,
+	palette: DrawingPalette,
+): void {
+	const lengthPx = radius * fullTurn;
+	const widthPx = Math.min(3.5, 2 + radius * 0.04);
+	surface.circle(x, y, radius, { stroke: palette.line, widthPx });
+	surface.path(
+		ringPath,
+		{ x, y, scale: radius },
+		{ stroke: palette.soft, widthPx, dash: [lengthPx * leftRatio, lengthPx] },
+	);
+}

@@ -4,6 +4,7 @@
  */
 
 import type { CallReply } from "../../../../application/contract/calls.ts";
+import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
 import { drawingLabels } from "../../../../application/drawing/labels.ts";
 import { type DrawingTheme, palettes } from "../../../../application/drawing/palette.ts";
 import { captionFactNames, captionScene, readCaptions } from "../../../../application/drawing/run-captions.ts";
@@ -96,7 +97,8 @@ export async function renderTopologySvg(
 	{ theme, shown: loaded, sentence, storyChoice }: ClusterMoment,
 ): Promise<string> {
 	const { plan, state } = run;
-	const layout = layoutRegistry.read(run.id) ?? layOutForExport(plan, state.positions);
+	const layout =
+		layoutRegistry.read(run.id) ?? layOutForExport(plan, outlineLab(plan, captionsByName), state.positions);
 	const screenUs = loaded?.view.virtualUs ?? Math.floor(shownUs(state));
 	const told = storyChoice === null ? undefined : await loadStory(run, storyChoice, screenUs);
 	// While the user steps through a story, the clock is at the latest arrow.

@@ -1,0 +1,135 @@
+/** Measured parts of a drawing, and the ways to put them together. Each is built around the origin. Pure. */
+import { type Box, boundingBox, centreOf, inflate, moveBox, overlapArea, type Size } from "../../boxes.ts";
+import type { Point } from "../../message-path.ts";
+import type { Frame } from "../flow-view.ts";
+import { boxesOfItem, type PlacedItem } from "../placement.ts";
+
+export type Axis = "x" | "y";
+
+export const axes = {
+	x: { start: "left", end: "right", length: "width", across: "y" },
+	y: { start: "top", end: "bottom", length: "height", across: "x" },
+} as const;
+
+export const pointOn = (axis: Axis, along: number, across = 0): Point =>
+	axis === "x" ? { x: along, y: across } : { x: across, y: along };
+
+export interface Piece {
+	readonly items: readonly PlacedItem[];
+	readonly frames: readonly Frame[];
+	/** Around everything. */
+	readonly box: Box;
+	/** Around the parts where flows begin and end, without labels. */
+	readonly core: Box;
+}
+
+export const boundsOf = (boxes: readonly Box[]): Box => boundingBox(boxes) ?? { left: 0, top: 0, right: 0, bottom: 0 };
+
+export function pieceOf(item: PlacedItem): Piece {
+	const core = boundsOf([item.body, item.queue ?? item.body]);
+	return { items: [item], frames: [], box: boundsOf(boxesOfItem(item)), core };
+}
+
+export function moveItem(item: PlacedItem, by: Point): PlacedItem {
+	const { x, y, body, label, queue } = item;
+	const boxes = { body: moveBox(body, by), label: moveBox(label, by), queue: queue && moveBox(queue, by) };
+	return { ...item, ...boxes, x: x + by.x, y: y + by.y };
+}
+
+export function movePiece({ items, frames, box, core }: Piece, by: Point): Piece {
+	return {
+		items: items.map((item) => moveItem(item, by)),
+		frames: frames.map((frame) => ({ ...frame, box: moveBox(frame.box, by), heading: moveBox(frame.heading, by) })),
+		box: moveBox(box, by),
+		core: moveBox(core, by),
+	};
+}
+
+export function joinPieces(pieces: readonly Piece[]): Piece {
+	return {
+		items: pieces.flatMap(({ items }) => items),
+		frames: pieces.flatMap(({ frames }) => frames),
+		box: boundsOf(pieces.map(({ box }) => box)),
+		core: boundsOf(pieces.map(({ core }) => core)),
+	};
+}
+
+export function centrePiece(piece: Piece, at: Point = { x: 0, y: 0 }): Piece {
+	const { x, y } = centreOf(piece.box);
+	return movePiece(piece, { x: at.x - x, y: at.y - y });
+}
+
+/** The parts that nothing else may cover. */
+export const solidBoxes = ({ items, frames }: Pick<Piece, "items" | "frames">): readonly Box[] => [
+	...items.flatMap(boxesOfItem),
+	...frames.map(({ box }) => box),
+];
+
+export interface Gaps {
+	/** At least this much lies between any parts of two pieces. */
+	readonly boxPx: number;
+	/** And this much between their cores. */
+	readonly corePx: number;
+}
+
+export function areApart(pieces: readonly Piece[], { boxPx, corePx }: Gaps): boolean {
+	const touch = (a: Box, b: Box, gapPx: number): boolean => overlapArea(inflate(a, gapPx), b) > 0;
+	const collide = (a: Piece, b: Piece): boolean =>
+		touch(a.core, b.core, corePx) ||
+		(touch(a.box, b.box, boxPx) &&
+			solidBoxes(a).some((box) => solidBoxes(b).some((other) => touch(box, other, boxPx))));
+	return pieces.every((piece, index) => pieces.slice(0, index).every((other) => !collide(piece, other)));
+}
+
+export interface Spacing extends Gaps {
+	/** The gaps between the cores grow up to `corePxMax`, as far as the line stays within `lengthPx`. */
+	readonly stretch?: { readonly corePxMax: number; readonly lengthPx: number };
+}
+
+const stretchStepPx = 4;
+
+/** Puts pieces in a line, in their order. The origin lies halfway between those of the first and the last. */
+export function lineUp(pieces: readonly Piece[], axis: Axis, { boxPx, corePx, stretch }: Spacing): Piece {
+	const { start, end } = axes[axis];
+	const offsetsFor = (gapPx: number): readonly number[] => {
+		let offset = 0;
+		return pieces.map(({ box, core }, index) => {
+			const before = pieces[index - 1];
+			if (before !== undefined)
+				offset += Math.max(before.box[end] - box[start] + boxPx, before.core[end] - core[start] + gapPx);
+			return offset;
+		});
+	};
+	const endsPx = (pieces.at(-1)?.box[end] ?? 0) - (pieces[0]?.box[start] ?? 0);
+	const fits = (gapPx: number): boolean =>
+		stretch !== undefined && gapPx <= stretch.corePxMax && (offsetsFor(gapPx).at(-1) ?? 0) + endsPx <= stretch.lengthPx;
+	let gapPx = corePx;
+	while (pieces.length > 1 && fits(gapPx + stretchStepPx)) gapPx += stretchStepPx;
+	const offsets = offsetsFor(gapPx);
+	const middle = (offsets.at(-1) ?? 0) / 2;
+	return joinPieces(pieces.map((piece, index) => movePiece(piece, pointOn(axis, (offsets[index] as number) - middle))));
+}
+
+/** Splits a list into this many parts of about the same length. */
+export function splitEvenly<Value>(values: readonly Value[], partCount: number): readonly (readonly Value[])[] {
+	const length = Math.ceil(values.length / partCount);
+	return Array.from({ length: Math.ceil(values.length / length) }, (_, part) =>
+		values.slice(part * length, (part + 1) * length),
+	);
+}
+
+/** Puts each piece at its position, on the largest scale of each axis that keeps them all within the room. */
+export function scatter(pieces: readonly Piece[], positions: readonly Point[], room: Size): readonly Piece[] {
+	const scaleOn = (axis: Axis): number => {
+		const { start, end, length } = axes[axis];
+		let scale = Number.POSITIVE_INFINITY;
+		for (const [a, from] of positions.entries())
+			for (const [b, to] of positions.entries()) {
+				const sparePx = room[length] + (pieces[a] as Piece).box[start] - (pieces[b] as Piece).box[end];
+				if (to[axis] - from[axis] > 1e-6) scale = Math.min(scale, sparePx / (to[axis] - from[axis]));
+			}
+		return Number.isFinite(scale) ? Math.max(0, Math.floor(scale)) : 0;
+	};
+	const scale = { x: scaleOn("x"), y: scaleOn("y") };
+	return positions.map(({ x, y }, index) => movePiece(pieces[index] as Piece, { x: x * scale.x, y: y * scale.y }));
+}

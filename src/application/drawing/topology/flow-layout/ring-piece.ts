@@ -1,0 +1,52 @@
+/** Measures a ring of peers, with their labels outside. Pure. */
+import { distance, type Point } from "../../message-path.ts";
+import { beadLegendPx, beadSize, type LabelSide } from "../item-sizes.ts";
+import { circlePoints, firstTurnAlone, firstTurnFacing } from "../rings.ts";
+import type { Item } from "../topology-model.ts";
+import { bareItem, type CardContext, itemPiece } from "./cards.ts";
+import { areApart, joinPieces, movePiece, type Piece, pieceOf } from "./pieces.ts";
+
+export interface RingOptions {
+	/** The direction of its clients, which get a gap between two members. */
+	readonly facing: Point | undefined;
+	/** Added to the smallest radius at which the members have room. */
+	readonly extraPx: number;
+}
+
+const beadCountMin = 13;
+/** Between neighbours, in radii of a node. A link needs room for messages, and for a wall. */
+const spacingRatios = { named: 4.6, beads: 2.6 };
+const growthRatio = 1.06;
+const growthStepsMax = 60;
+const gaps = { boxPx: 4, corePx: 16 };
+
+function sideOf({ x, y }: Point, count: number, isLow: boolean): LabelSide {
+	const sidewaysMin = isLow ? 0.1 : count > 6 ? 0.5 : 0.9;
+	if (Math.abs(x) > sidewaysMin) return x > 0 ? "right" : "left";
+	return y < 0 ? "above" : "below";
+}
+
+export function ringPiece(items: readonly Item[], options: RingOptions, context: CardContext): Piece {
+	const { facing, extraPx } = options;
+	const count = items.length;
+	const hasBeads =
+		count >= beadCountMin &&
+		items.every(({ name }) => /\d$/.test(name)) &&
+		new Set(items.map(({ name }) => name.replace(/\d+$/, ""))).size === 1;
+	const offsets = circlePoints(count, hasBeads ? 0 : facing ? firstTurnFacing(facing, count) : firstTurnAlone(count));
+	const members = items.map((item, index) => {
+		const side = sideOf(offsets[index] as Point, count, context.isLow);
+		return hasBeads
+			? pieceOf({ ...bareItem(item, beadSize(context.style).body), side, isBead: true })
+			: itemPiece(item, side, { ...context, hasQueues: false });
+	});
+	const placeAt = (radiusPx: number): readonly Piece[] =>
+		offsets.map(({ x, y }, index) => movePiece(members[index] as Piece, { x: x * radiusPx, y: y * radiusPx }));
+	const isClear = (radiusPx: number): boolean => areApart(placeAt(radiusPx), gaps);
+	const spacingPx = context.style.radius * spacingRatios[hasBeads ? "beads" : "named"];
+	let radiusPx = spacingPx / distance(offsets[0] as Point, offsets[1] as Point);
+	for (let step = 0; step < growthStepsMax && !hasBeads && !isClear(radiusPx); step++) radiusPx *= growthRatio;
+	const joined = joinPieces(placeAt(radiusPx + extraPx));
+	const ring = { ...joined, items: joined.items.map((item) => ({ ...item, isInRing: true })) };
+	return hasBeads ? { ...ring, box: { ...ring.box, bottom: ring.box.bottom + beadLegendPx } } : ring;
+}

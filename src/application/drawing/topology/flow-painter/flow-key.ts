@@ -1,0 +1,74 @@
+/** The legend's entries for flows, gauges and timers. Pure. */
+import { groupBy } from "../../../../shared/group-by.ts";
+import { drawingLabels } from "../../labels.ts";
+import type { GaugeRoom } from "../flow-view.ts";
+import type { LegendEntry } from "../legend-entry.ts";
+import type { TopologyLayout } from "../topology-layout.ts";
+import type { TopologyScene } from "../topology-scene.ts";
+import { paintTimerRing } from "../walkthrough-painter.ts";
+import { paintFlowArrow } from "./flow-painter.ts";
+import { type DrawnFlow, drawnFlows } from "./flow-scene.ts";
+import { paintBar, paintCell, paintDot } from "./gauge-marks.ts";
+
+const labels = drawingLabels.topologyLegend;
+const origin = { x: 0, y: 0 };
+const wideSymbolPx = 34;
+const smallSymbolPx = 14;
+
+function flowEntry(text: string, failure: DrawnFlow["failure"]): LegendEntry {
+	const points = [-wideSymbolPx / 2 + 2, wideSymbolPx / 2 + 2].map((x) => ({ x, y: 0 }));
+	return {
+		text,
+		widthPx: wideSymbolPx,
+		paint: (surface, palette) => paintFlowArrow(surface, { points, widthPx: 5, failure }, palette),
+	};
+}
+
+const dotEntry = (text: string, isAbandoned: boolean): LegendEntry => ({
+	text,
+	widthPx: smallSymbolPx,
+	paint: (surface, palette) => paintDot({ surface, palette }, origin, smallSymbolPx, isAbandoned),
+});
+
+function gaugeEntry({ form, place: { legend: text } }: GaugeRoom, hasLimit: boolean): LegendEntry {
+	switch (form) {
+		case "queue":
+			return dotEntry(text, false);
+		case "cells":
+			return {
+				text,
+				widthPx: smallSymbolPx,
+				paint: (surface, palette) => paintCell({ surface, palette }, origin, smallSymbolPx, palette.good),
+			};
+		case "bar": {
+			const area = { x: -wideSymbolPx / 2, y: -5, width: wideSymbolPx, height: 10 };
+			const amount = { value: 3, max: 10, limit: hasLimit ? 8 : undefined, tone: "plain" } as const;
+			return { text, widthPx: wideSymbolPx, paint: (surface, palette) => paintBar({ surface, palette }, area, amount) };
+		}
+	}
+}
+
+export const timerEntry = (names: readonly string[]): LegendEntry => ({
+	text: labels.timer(names.join(", ")),
+	widthPx: smallSymbolPx + 2,
+	paint: (surface, palette) => paintTimerRing(surface, { ...origin, radius: smallSymbolPx / 2 }, 0.7, palette),
+});
+
+export function flowKey(layout: TopologyLayout, scene: TopologyScene): readonly LegendEntry[] {
+	const flows = drawnFlows(layout, scene);
+	const gauges = new Map(scene.gauges?.map((gauge) => [gauge.place, gauge]));
+	// A bar that stands in for cells or a queue is explained by its own text.
+	const rooms = layout.items
+		.flatMap(({ card }) => [card?.gauges ?? [], card?.queue ?? []].flat())
+		.filter(({ place, form }) => gauges.has(place.id) && form === place.kind);
+	const hasAbandoned = rooms.some(({ form, place }) => form === "queue" && gauges.get(place.id)?.abandoned);
+	return [
+		...(flows.length > 0 ? [flowEntry(labels.flow, undefined)] : []),
+		...(flows.some(({ failure }) => failure !== undefined) ? [flowEntry(labels.failingFlow, "error")] : []),
+		...groupBy(rooms, ({ place }) => place.legend)
+			.map(([room]) => room as GaugeRoom)
+			.sort((a, b) => Number(a.form === "queue") - Number(b.form === "queue"))
+			.map((room) => gaugeEntry(room, gauges.get(room.place.id)?.limit !== undefined)),
+		...(hasAbandoned ? [dotEntry(labels.abandoned, true)] : []),
+	];
+}

@@ -1,0 +1,127 @@
+/** What the flow view makes of a scene's traffic: one flow for each lane, and the nodes that fail. Plain data. Pure. */
+import type { Flow, FlowFailure } from "../../../../shared/events/traffic.ts";
+import { groupBy } from "../../../../shared/group-by.ts";
+import { drawingLabels } from "../../labels.ts";
+import type { Point } from "../../message-path.ts";
+import { isClient } from "../flow-layout/blocks.ts";
+import type { Lane, NodeRoute } from "../flow-view.ts";
+import { offsetLine } from "../link-lines.ts";
+import type { TopologyLayout } from "../topology-layout.ts";
+import type { NodeLook, TopologyScene } from "../topology-scene.ts";
+
+export interface DrawnFlow {
+	readonly lane: Lane;
+	/** Those of the lane, or beside them if there is also a flow in the other direction. */
+	readonly points: readonly Point[];
+	readonly widthPx: number;
+	readonly count: number;
+	readonly servedCount: number;
+	readonly failedCount: number;
+	/** Undefined unless most requests fail. */
+	readonly failure: FlowFailure | undefined;
+}
+
+/** Up to this many requests a second, their messages are drawn too. */
+export const envelopeRateMax = 5;
+/** Widths in radii of a node. The lab's usual rate is taken to be at least `rateMin`, so that slow labs stay thin. */
+const width = { usualRatio: 0.5, ratioMax: 1.1, pxMin: 2.5, rateMin: 30 };
+
+const sumOf = (flows: readonly Flow[], amountOf: (flow: Flow) => number): number =>
+	flows.reduce((sum, flow) => sum + amountOf(flow), 0);
+
+/** How the flows fail, if taken together most of their requests do. */
+function failureOf(flows: readonly Flow[]): FlowFailure | undefined {
+	const failing = flows.filter(({ isFailing }) => isFailing).sort((a, b) => b.failedCount - a.failedCount);
+	const servedCount = sumOf(flows, (flow) => flow.servedCount);
+	const doMostFail = servedCount === 0 || sumOf(flows, (flow) => flow.failedCount) > servedCount;
+	return doMostFail || failing.length === flows.length ? failing[0]?.failure : undefined;
+}
+
+const reverseOf = ({ flowView }: TopologyLayout, { from, to }: Lane): Lane | undefined =>
+	flowView?.laneOf(to.nodes[0] ?? -1, from.nodes[0] ?? -1);
+
+/** Between a server and a folded group that is off the way of the work. Its flow is drawn only when it fails. */
+export function isHousekeeping({ vertices }: TopologyLayout, { from, to }: Lane): boolean {
+	const items = [from, to].flatMap(({ nodes }) => vertices[nodes[0] ?? -1]?.item ?? []);
+	return items.some(({ kind, isAside }) => kind === "folded" && isAside) && !items.some(isClient);
+}
+
+/** Nothing is sent on it any more. It only recalls a recent failure. */
+export const isFading = ({ count, failedCount }: DrawnFlow): boolean => count === 0 && failedCount === 0;
+
+/** The failing ones come last, and are painted on top. */
+export function drawnFlows(layout: TopologyLayout, { flows = [] }: TopologyScene): readonly DrawnFlow[] {
+	const { flowView, style } = layout;
+	if (flowView === undefined) return [];
+	const usualRate = Math.max(width.rateMin, flowView.outline.usualRate);
+	const byLane = Map.groupBy(flows, ({ from, to }) => flowView.laneOf(from, to));
+	const drawn = [...byLane].flatMap(([lane, parts]): DrawnFlow[] => {
+		const count = sumOf(parts, (flow) => flow.count);
+		const failure = failureOf(parts);
+		if (lane === undefined || (failure === undefined && (count === 0 || isHousekeeping(layout, lane)))) return [];
+		const ratio = Math.min(width.ratioMax, width.usualRatio * Math.sqrt(count / usualRate));
+		// Stripes need some width.
+		const widthPx = Math.max(width.pxMin * (failure === undefined ? 1 : 2), style.radius * ratio);
+		const points = byLane.has(reverseOf(layout, lane)) ? offsetLine(lane.points, widthPx / 2 + 3) : lane.points;
+		const servedCount = sumOf(parts, (flow) => flow.servedCount);
+		return [
+			{ lane, points, widthPx, count, failure, servedCount, failedCount: sumOf(parts, (flow) => flow.failedCount) },
+		];
+	});
+	return drawn.sort((a, b) => Number(a.failure !== undefined) - Number(b.failure !== undefined));
+}
+
+/** Both directions of the lanes that have too many messages to follow. */
+export function busyLanes(layout: TopologyLayout, scene: TopologyScene): ReadonlySet<Lane> {
+	const busy = drawnFlows(layout, scene).filter(({ count }) => count > envelopeRateMax);
+	return new Set(busy.flatMap(({ lane }) => [lane, reverseOf(layout, lane) ?? lane]));
+}
+
+/** A hairline promises that a message can cross, so a lane has none while all its routes are broken. */
+export function openLanes({ flowView }: TopologyLayout, { links, partition, isQuiet }: TopologyScene): readonly Lane[] {
+	const sideOf = new Map(partition?.flatMap((nodes, side) => nodes.map((node) => [node, side] as const)));
+	const isOpen = (route: NodeRoute): boolean =>
+		route.links.every((link) => links[link]?.state === "up" || links[link]?.state === "changed") &&
+		(!sideOf.has(route.from) || !sideOf.has(route.to) || sideOf.get(route.from) === sideOf.get(route.to));
+	return isQuiet ? [] : (flowView?.idleLanes.filter(({ routes }) => routes.some(isOpen)) ?? []);
+}
+
+/** In the flow view, gauges replace the estimates of load and queue, and a node whose requests fail is marked. */
+export function sceneForLayout({ flowView, vertices }: TopologyLayout, scene: TopologyScene): TopologyScene {
+	if (flowView === undefined) return scene;
+	const { flows = [] } = scene;
+	const sent = Map.groupBy(flows, ({ from }) => from);
+	// A request that was lost on the way says nothing about its receiver.
+	const arriving = flows.filter(({ failure, count, failedCount }) => failure !== "lost" && count + failedCount > 0);
+	const received = Map.groupBy(arriving, ({ to }) => to);
+	const nodes = scene.nodes.map((look, node): NodeLook => {
+		const isRunning = look.state !== "down" && look.state !== "booting" && look.state !== "paused";
+		const own = (isClient(look) ? sent : received).get(node) ?? [];
+		const kind = vertices[node]?.item.kind;
+		const loadRatio = kind === "summary" || kind === "grid" ? look.loadRatio : null;
+		return { ...look, loadRatio, queueLength: 0, isFailing: isRunning && failureOf(own) !== undefined };
+	});
+	return { ...scene, nodes };
+}
+
+/** Such as "45 a second" and "all time out". */
+export function flowPhrases({ count, servedCount, failedCount, failure }: DrawnFlow): readonly string[] {
+	const labels = drawingLabels.flows;
+	const rate = count > 0 ? [labels.rate(count)] : [];
+	if (failure !== undefined && count <= 1) return [labels.failures[failure]];
+	if (failure !== undefined) return [...rate, labels.failingShare(servedCount === 0, failure)];
+	return failedCount > 0 ? [...rate, labels.failedCount(failedCount)] : rate;
+}
+
+/** The flows and gauges as text, for screen readers. */
+export function describeWork(layout: TopologyLayout, scene: TopologyScene): readonly string[] {
+	const flows = drawnFlows(layout, scene).map(
+		(flow) => `${drawingLabels.flows.between(flow.lane.from.name, flow.lane.to.name)}: ${flowPhrases(flow).join(", ")}`,
+	);
+	const texts = new Map(scene.gauges?.map((gauge) => [gauge.place, gauge.texts[0]]));
+	const filled = layout.flowView?.outline.places.filter(({ id }) => texts.has(id)) ?? [];
+	const gauges = groupBy(filled, ({ node }) => node).map(
+		(places) => `${scene.nodes[places[0]?.node ?? -1]?.name}: ${places.map(({ id }) => texts.get(id)).join(", ")}`,
+	);
+	return [...flows, ...gauges];
+}

@@ -1,0 +1,79 @@
+/**
+ * What a layout has in the flow view, which shows where the work goes instead of how the nodes are wired. `flow-layout`
+ * produces it, and `flow-painter` paints it. Pure.
+ */
+import type { GaugePlace, LabOutline, NodeGroup } from "../../../shared/view/outline.ts";
+import type { Box, Size } from "../boxes.ts";
+import type { Point } from "../message-path.ts";
+
+/** The size of a gauge's mark, without its text. */
+export interface GaugeRoom extends Size {
+	readonly place: GaugePlace;
+	/** A bar, if the place's own kind has no room. */
+	readonly form: GaugePlace["kind"];
+	readonly columns: number;
+	readonly rows: number;
+	/** From one cell or dot to the next. */
+	readonly pitchPx: number;
+}
+
+/** What a node has beside its name. */
+export interface Card {
+	readonly radius: number;
+	/** A client that stands for many people. */
+	readonly isCrowd: boolean;
+	/** Lines for its state and caption. */
+	readonly noteCount: number;
+	/** In its label. */
+	readonly gauges: readonly GaugeRoom[];
+	/** The first gauge's text shares the line of the name. */
+	readonly isTextBesideName: boolean;
+	readonly queue: GaugeRoom | undefined;
+}
+
+/** An unfolded group. */
+export interface Frame {
+	readonly group: NodeGroup;
+	/** Those that are drawn in it. */
+	readonly nodes: readonly number[];
+	readonly box: Box;
+	readonly heading: Box;
+	/** Its nodes are one tier, so flows from outside end at the frame. */
+	readonly isOneTier: boolean;
+}
+
+export interface NodeRoute {
+	readonly from: number;
+	readonly to: number;
+	readonly links: readonly number[];
+}
+
+/** A node or a group, where lanes begin and end. */
+export interface Terminal {
+	readonly id: string;
+	/** For the middle of a sentence. */
+	readonly name: string;
+	readonly nodes: readonly number[];
+}
+
+/** The line on which requests go from one terminal to another, whatever switches lie between them. */
+export interface Lane {
+	readonly from: Terminal;
+	readonly to: Terminal;
+	readonly points: readonly Point[];
+	/** Routes as the lab planned them. Every node that can use the lane is on at least one. */
+	readonly routes: readonly NodeRoute[];
+}
+
+export interface FlowView {
+	readonly outline: LabOutline;
+	readonly frames: readonly Frame[];
+	/** Edges to switches and into groups. They are drawn only while there is something to see on them. */
+	readonly hiddenEdges: ReadonlySet<number>;
+	/** From a node to the switch on its own frame. A detour is drawn without them. */
+	readonly innerLinks: ReadonlySet<number>;
+	/** The hairlines that stand for the hidden edges. */
+	readonly idleLanes: readonly Lane[];
+	/** The same object for all nodes of two terminals. Undefined within one terminal, and for a hidden node. */
+	laneOf(from: number, to: number): Lane | undefined;
+}
