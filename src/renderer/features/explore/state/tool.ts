@@ -3,7 +3,7 @@
 import type { MenuIcon } from "../../../../shared/command/descriptor.ts";
 import type { NodeGroup } from "../../../../shared/view/outline.ts";
 import { strings } from "../../../strings.ts";
-import type { Target } from "./run-state.ts";
+import type { Point, Target } from "./run-state.ts";
 
 /** One thing on the topology. The wall stands for the current partition. */
 export type DrawnTarget =
@@ -11,7 +11,12 @@ export type DrawnTarget =
 	| { readonly kind: "wall" }
 	| { readonly kind: "group"; readonly group: NodeGroup }
 	/** A flow or line that stands for several links, or runs through hidden switches. */
-	| { readonly kind: "links"; readonly links: readonly number[]; readonly name: string };
+	| {
+			readonly kind: "links";
+			readonly links: readonly number[];
+			readonly name: string;
+			readonly points?: readonly Point[];
+	  };
 
 export const isSelectable = (target: DrawnTarget): target is Target =>
 	target.kind === "node" || target.kind === "link" || target.kind === "message";

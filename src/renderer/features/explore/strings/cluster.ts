@@ -8,6 +8,8 @@ export const clusterStrings = {
 		label: "Topology: the nodes and links of the table as a drawing",
 		view: "View",
 		showLegend: "Show legend",
+		showWiring: "Show wiring",
+		panHint: "Drag the background to see the rest.",
 		hideLegend: "Hide legend",
 		fit: "Show all",
 		zoomIn: "Zoom in",

@@ -1,5 +1,7 @@
 /** Highlights the target of the armed tool, and says what a click would do. Screen readers hear the same. */
+
 import { type ReactElement, useCallback, useSyncExternalStore } from "react";
+import { inflate } from "../../../../application/drawing/boxes.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
 import { useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
@@ -8,11 +10,13 @@ import { targetName } from "../actions/targets.ts";
 import type { DrawnTarget } from "../state/tool.ts";
 import { acceptsTarget, type FaultTool, type Tool } from "../state/tool.ts";
 import { effectOf, toolContextOf } from "../tools/tool-effect.ts";
-import { stagePositionOf, type TopologyView } from "./topology-view.ts";
+import { boxesOfGroup, lineOf, stagePositionOf, type TopologyView } from "./topology-view.ts";
 
 /** The frame around a node lies between its symbol and its label. */
 const ringRatio = 1.2;
 const messageRingPx = 18;
+const frameGapPx = 3;
+const frameCornerPx = 12;
 const tagGapPx = 2;
 
 interface AimProps {
@@ -64,13 +68,15 @@ function Marker({ view, tool, aim }: MarkerProps): ReactElement {
 	if (at === undefined) return <span className="hidden-visually">{effect.text}</span>;
 	const nodeRadius = aim.kind === "node" ? (graph.layout.vertices[aim.node]?.radius ?? 0) * graph.core.zoom() : 0;
 	const radius = aim.kind === "node" ? nodeRadius * ringRatio : messageRingPx;
-	const route = aim.kind === "link" ? graph.layout.routeOf(aim.link).map((point) => graph.toStage(point)) : null;
-	const shape =
-		route === null ? (
-			<rect x={at.x - radius} y={at.y - radius} width={radius * 2} height={radius * 2} rx={radius / 2} />
-		) : (
-			<polyline points={route.map(({ x, y }) => `${x},${y}`).join(" ")} />
-		);
+	const route = lineOf(view, aim).map((point) => graph.toStage(point));
+	const frames = (aim.kind === "group" ? boxesOfGroup(graph.layout, aim.group) : []).map((box) => {
+		const { left, top, right, bottom } = inflate(box, frameGapPx);
+		const [from, to] = [graph.toStage({ x: left, y: top }), graph.toStage({ x: right, y: bottom })];
+		return <rect key={`${left} ${top}`} {...from} width={to.x - from.x} height={to.y - from.y} rx={frameCornerPx} />;
+	});
+	const ring = <rect x={at.x - radius} y={at.y - radius} width={radius * 2} height={radius * 2} rx={radius / 2} />;
+	const line = <polyline points={route.map(({ x, y }) => `${x},${y}`).join(" ")} />;
+	const shape = aim.kind === "group" ? frames : route.length > 0 ? line : ring;
 	return (
 		<div className={effect.kind === "refusal" ? "aim is-refused" : "aim"}>
 			{aim.kind !== "wall" && (

@@ -7,7 +7,7 @@ import { distance, type Point } from "../../../../application/drawing/message-pa
 import { partitionTool } from "../state/tool.ts";
 import { applyTool } from "../tools/apply-tool.ts";
 import { hitTest, isInPolygon } from "./hit-testing.ts";
-import { stagePositionOf, type TopologyView, toggleGroupOf, toScreen } from "./topology-view.ts";
+import { stagePositionOf, type TopologyView, targetOf, toggleGroupOf, toScreen } from "./topology-view.ts";
 
 /** Less movement counts as a click. */
 const dragPxMin = 8;
@@ -24,9 +24,9 @@ function click(view: TopologyView, at: Point): void {
 	const pan = graph.core.pan();
 	const zoom = graph.core.zoom();
 	const hit = hitTest(graph.layout, { x: (at.x - pan.x) / zoom, y: (at.y - pan.y) / zoom }, 0);
-	if (hit?.kind === "group") toggleGroupOf(view, hit.first);
+	if (hit?.kind === "toggle") toggleGroupOf(view, hit.first);
 	else if (run.selection.tool === partitionTool)
-		void applyTool(view, { target: hit?.kind === "node" ? hit : null, at: toScreen(view, at), keepsTool: true });
+		void applyTool(view, { target: targetOf(view, hit), at: toScreen(view, at), keepsTool: true });
 	else if (hit?.kind === "node") run.selection.togglePicked(hit.node);
 }
 

@@ -20,16 +20,17 @@ function Entry({ entry }: { readonly entry: LegendEntry }): ReactElement {
 
 interface LegendProps {
 	readonly legend: TopologyLegend;
+	readonly showsWiring: boolean;
 	readonly onClose: () => void;
 }
 
-export function Legend({ legend, onClose }: LegendProps): ReactElement {
+export function Legend({ legend, showsWiring, onClose }: LegendProps): ReactElement {
 	const { plan } = useRun();
 	const commonLatency = useMemo(() => commonLinkLabel(plan), [plan]);
 	const omitted = useRunState((state) => state.listed?.flightsOmitted ?? 0);
 	const [notable, ordinary] = useMemo(
 		() =>
-			[legend.notable, legend.ordinary].map((entries) =>
+			[[...legend.key, ...legend.notable], legend.ordinary].map((entries) =>
 				// biome-ignore lint/suspicious/noArrayIndexKey: a role can have the name of another entry
 				entries.map((entry, index) => <Entry key={`${index} ${entry.text}`} entry={entry} />),
 			),
@@ -40,7 +41,7 @@ export function Legend({ legend, onClose }: LegendProps): ReactElement {
 			<div className="legend">
 				{notable}
 				{omitted > 0 && <span>{labels.omitted(omitted)}</span>}
-				{commonLatency !== "" && <span>{labels.commonDelay(commonLatency)}</span>}
+				{showsWiring && commonLatency !== "" && <span>{labels.commonDelay(commonLatency)}</span>}
 				{ordinary}
 			</div>
 			<button type="button" className="button quiet icon" aria-label={labels.hideLegend} onClick={onClose}>

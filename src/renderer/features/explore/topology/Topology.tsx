@@ -1,7 +1,8 @@
 /**
- * The topology view: nodes, links and messages in flight, with the fault tools, context menus and keyboard navigation.
+ * The topology view: nodes, flows and messages in flight, with the fault tools, context menus and keyboard navigation.
  * The nodes panel offers the same actions.
  */
+
 import {
 	type KeyboardEvent,
 	type PointerEvent,
@@ -26,6 +27,7 @@ import { PartitionPrompt, ToolHint } from "../tools/ToolHint.tsx";
 import { useTool } from "../tools/use-tool.ts";
 import { AimMarker } from "./AimMarker.tsx";
 import { TopologyGraph } from "./graph.ts";
+import { Key } from "./Key.tsx";
 import { handleKey, stepAim } from "./keyboard-input.ts";
 import { Lasso } from "./Lasso.tsx";
 import { layoutRegistry } from "./layout-registry.ts";
@@ -38,10 +40,13 @@ import { WallLabel } from "./WallLabel.tsx";
 import "./topology.css";
 
 const emptyOverlay: Overlay = {
-	legend: { notable: [], ordinary: [] },
+	legend: { key: [], notable: [], ordinary: [] },
 	healAt: null,
 	groups: "none",
 	hasHiddenNodes: false,
+	showsWiring: false,
+	isOversized: false,
+	work: [],
 };
 
 export function Topology(): ReactElement {
@@ -82,9 +87,13 @@ export function Topology(): ReactElement {
 		setView(mounted);
 		const unregisterLayout = layoutRegistry.register(run.id, () => topology.layout);
 		const unregisterDrawing = frameScheduler.register(painter);
-		const unsubscribes = [run.store, run.story.store, run.programSteps.store, captionFeedOf(run)].map((store) =>
-			store.subscribe(frameScheduler.wake),
-		);
+		const unsubscribes = [
+			run.store,
+			run.selection.tools,
+			run.story.store,
+			run.programSteps.store,
+			captionFeedOf(run),
+		].map((store) => store.subscribe(frameScheduler.wake));
 		const timerFeed = new TimerFeed(run);
 		timerFeed.store.subscribe(() => {
 			painter.setTimers(timerFeed.store.get().timers);
@@ -167,6 +176,7 @@ export function Topology(): ReactElement {
 					{overlay.healAt !== null && <WallLabel view={view} tool={tool} at={overlay.healAt} />}
 					<AimMarker view={view} tool={tool} />
 					{lassoStart !== null && <Lasso view={view} from={lassoStart} onDone={endLasso} />}
+					<Key overlay={overlay} />
 					<ViewMenu view={view} overlay={overlay} />
 				</>
 			)}

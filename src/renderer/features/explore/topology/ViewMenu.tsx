@@ -1,4 +1,4 @@
-/** The menu in the corner of the topology: the legend, zoom and arrangement. */
+/** The menu in the corner of the topology: the legend, the wiring, zoom and arrangement. */
 import { Scan } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { toggleExpanded } from "../../../../application/drawing/topology/topology-model.ts";
@@ -17,13 +17,20 @@ interface ViewMenuProps {
 	readonly overlay: Overlay;
 }
 
-export function ViewMenu({ view, overlay: { legend, groups, hasHiddenNodes } }: ViewMenuProps): ReactElement {
+export function ViewMenu({
+	view,
+	overlay: { legend, groups, hasHiddenNodes, showsWiring },
+}: ViewMenuProps): ReactElement {
 	const { graph, run, container } = view;
 	const [hasLegend, setHasLegend] = useState(false);
 	const unusedNodes = [...findUnusedNodes(run.plan)];
 	const closeLegend = (): void => {
 		setHasLegend(false);
 		container.focus();
+	};
+	const expandGroups = (isExpanded: boolean): void => {
+		const isShown = (node: number): boolean => (unusedNodes.includes(node) ? !hasHiddenNodes : isExpanded);
+		graph.expand(new Set([...run.plan.nodes.keys()].filter(isShown)));
 	};
 	const button = (
 		<>
@@ -32,9 +39,10 @@ export function ViewMenu({ view, overlay: { legend, groups, hasHiddenNodes } }: 
 	);
 	return (
 		<>
-			{hasLegend && <Legend legend={legend} onClose={closeLegend} />}
+			{hasLegend && <Legend legend={legend} showsWiring={showsWiring} onClose={closeLegend} />}
 			<Menu button={button} label={labels.view} className="button quiet topology-view-button" side="top">
 				<MenuItem label={labels.showLegend} isOn={hasLegend} onSelect={() => setHasLegend(!hasLegend)} />
+				<MenuItem label={labels.showWiring} isOn={showsWiring} onSelect={() => graph.showWiring(!showsWiring)} />
 				{unusedNodes.length > 0 && (
 					<MenuItem
 						label={labels.showUnused}
@@ -50,7 +58,7 @@ export function ViewMenu({ view, overlay: { legend, groups, hasHiddenNodes } }: 
 				{groups !== "none" && (
 					<MenuItem
 						label={groups === "expanded" ? labels.collapseGroups : labels.expandGroups}
-						onSelect={() => graph.expand(new Set(groups === "expanded" ? [] : run.plan.nodes.keys()))}
+						onSelect={() => expandGroups(groups !== "expanded")}
 					/>
 				)}
 			</Menu>

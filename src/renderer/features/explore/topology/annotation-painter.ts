@@ -1,9 +1,13 @@
 /** Paints what there is time to read in slow motion: the labels of messages, and the nodes' timers. */
+
 import { areaOf, type Box, boxAround, centreOf, type Size } from "../../../../application/drawing/boxes.ts";
 import { isLost, looksLikeReply } from "../../../../application/drawing/flights.ts";
+import type { Lane } from "../../../../application/drawing/topology/flow-view.ts";
 import type { MessageMark } from "../../../../application/drawing/topology/message-marks.ts";
+import { occupiedBoxes } from "../../../../application/drawing/topology/placement.ts";
+import type { Tag } from "../../../../application/drawing/topology/walkthrough-layout.ts";
 import { type Backdrop, layOutWalkthrough } from "../../../../application/drawing/topology/walkthrough-layout.ts";
-import { paintWalkthrough } from "../../../../application/drawing/topology/walkthrough-painter.ts";
+import { paintTimerRing, paintWalkthrough } from "../../../../application/drawing/topology/walkthrough-painter.ts";
 import { messageLabel } from "../../../../shared/events/program-messages.ts";
 import { measureTextWidth, sansFont } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
@@ -16,12 +20,15 @@ import type { TopologyGraph } from "./graph.ts";
 import { placeLabels, shortName } from "./message-labels.ts";
 import { timerTag } from "./timer-tag.ts";
 
-const fontPx = 12;
+const fontPx = 13;
 const paddingPx = 4;
 /** A label that is gone sooner would only flicker. */
 const readingMsMin = 250;
 /** In a lower drawing, such as one above the timeline, there is room only for the dials. */
 const timerTextHeightPxMin = 420;
+
+/** Just outside the corners of a square node. */
+const timerRing = { radiusRatio: 1.24, gapPx: 2 };
 
 export interface Annotations {
 	readonly state: RunState;
@@ -32,6 +39,8 @@ export interface Annotations {
 	readonly symbolPx: number;
 	/** The labels and marks of links, and the cut links, in the layout's coordinates. */
 	readonly linkLabels: readonly Box[];
+	/** Their flows have labels, so their messages need none. */
+	readonly busyLanes: ReadonlySet<Lane>;
 	readonly timers: readonly NextTimer[];
 	readonly atUs: number;
 }
@@ -49,7 +58,11 @@ function backdropOf({ graph, size, linkLabels }: Annotations): Backdrop {
 		return { left: from.x, top: from.y, right: to.x, bottom: to.y };
 	};
 	const { items, boundary } = graph.layout;
-	const labels = [...items, ...(boundary === undefined ? [] : [boundary])].map(({ label }) => label);
+	const bodies = new Set(items.map(({ body }) => body));
+	const labels = [
+		...occupiedBoxes(graph.layout).filter((box) => !bodies.has(box)),
+		...(boundary ? [boundary.label] : []),
+	];
 	const nodes = new Map(items.map(({ vertices, body }) => [vertices[0], toStage(body)]));
 	return { size, nodes, obstacles: [...labels, ...linkLabels].map(toStage), walls: [], fontPx };
 }
@@ -57,12 +70,27 @@ function backdropOf({ graph, size, linkLabels }: Annotations): Backdrop {
 const symbolBoxesOf = ({ messages, symbolPx }: Annotations): readonly Box[] =>
 	messages.map(({ at }) => boxAround(at, { width: symbolPx * 2, height: symbolPx * 2 }));
 
+/** Four boxes around the stage, which keep labels on it. */
+const surroundingsOf = ({ width, height }: Size): readonly Box[] => [
+	{ left: -width, right: 0, top: 0, bottom: height },
+	{ left: width, right: width * 2, top: 0, bottom: height },
+	{ left: 0, right: width, top: -height, bottom: 0 },
+	{ left: 0, right: width, top: height, bottom: height * 2 },
+];
+
 function paintLabels(surface: CanvasSurface, backdrop: Backdrop, annotations: Annotations): void {
-	const { state, messages, symbolPx } = annotations;
+	const { state, graph, messages, symbolPx, busyLanes } = annotations;
+	const isOnBusyLane = ({ from, to }: FlightView): boolean => {
+		const lane = graph.layout.flowView?.laneOf(from, to);
+		return lane !== undefined && busyLanes.has(lane);
+	};
 	const nodeBoxes = [...backdrop.nodes.values(), ...backdrop.obstacles];
 	const symbolBoxes = symbolBoxesOf(annotations);
 	const readable = messages
-		.filter(({ flight }) => isReadable(flight, state))
+		.filter(
+			({ flight, style }) =>
+				isReadable(flight, state) && !isOnBusyLane(flight) && !(style.isRoutine && isPlaying(state)),
+		)
 		.toSorted((a, b) => a.flight.enteredUs - b.flight.enteredUs)
 		.map(({ flight, at }) => {
 			const name = shortName(messageLabel(flight, state.plan) ?? "");
@@ -72,20 +100,38 @@ function paintLabels(surface: CanvasSurface, backdrop: Backdrop, annotations: An
 			return { text, at, widthPx: measureTextWidth(text, `600 ${fontPx}px ${sansFont}`) + 2 * paddingPx };
 		});
 	const palette = readPalette();
-	for (const { text, box } of placeLabels(readable, [...nodeBoxes, ...symbolBoxes], symbolPx + 2)) {
+	for (const { text, box } of placeLabels(
+		readable,
+		[...nodeBoxes, ...symbolBoxes, ...surroundingsOf(backdrop.size)],
+		symbolPx + 2,
+	)) {
 		const { x, y } = centreOf(box);
 		surface.rect(areaOf(box, paddingPx), { fill: palette.raised, stroke: palette.line, widthPx: 1 });
 		surface.text(text, { x, y: y + fontPx * 0.35, sizePx: fontPx, weight: 600, anchor: "middle", fill: palette.ink });
 	}
 }
 
+function paintRings(surface: CanvasSurface, tags: readonly Tag[], graph: TopologyGraph): void {
+	for (const { node, timerRatio } of tags) {
+		const vertex = graph.layout.vertices[node];
+		if (vertex === undefined || timerRatio === null) continue;
+		const radius = (vertex.radius * timerRing.radiusRatio + timerRing.gapPx) * graph.core.zoom();
+		paintTimerRing(surface, { ...graph.toStage(vertex), radius }, timerRatio, readPalette());
+	}
+}
+
 export function paintAnnotations(context: CanvasRenderingContext2D, annotations: Annotations): void {
-	const { state, timers, atUs, size } = annotations;
+	const { state, graph, timers, atUs, size } = annotations;
 	const hasTexts = !isPlaying(state) && size.height >= timerTextHeightPxMin;
-	const tags = timers
-		.flatMap((timer) => timerTag(timer, state, atUs) ?? [])
-		.map((tag) => (hasTexts ? tag : { ...tag, label: "" }));
+	const running = timers.flatMap((timer) => timerTag(timer, state, atUs) ?? []);
 	const surface = new CanvasSurface(context, measureTextWidth);
+	const hasRings = graph.layout.flowView !== undefined;
+	if (hasRings) paintRings(surface, running, graph);
+	// Beside its ring, only the selected node says how much time is left.
+	const isSelected = ({ node }: Tag): boolean => state.selection?.kind === "node" && state.selection.node === node;
+	const tags = running
+		.filter((tag) => !hasRings || (hasTexts && isSelected(tag)))
+		.map((tag) => (hasTexts ? tag : { ...tag, label: "" }));
 	const backdrop = backdropOf(annotations);
 	// A tag that avoided moving messages would jump about.
 	const stillMessages = isPlaying(state) ? [] : symbolBoxesOf(annotations);

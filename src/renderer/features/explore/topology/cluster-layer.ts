@@ -1,5 +1,6 @@
 /** Paints the nodes and links. That is expensive, so it is repeated only when their appearance has changed. */
 
+import type { Box } from "../../../../application/drawing/boxes.ts";
 import { captionScene } from "../../../../application/drawing/run-captions.ts";
 import { paintStory, type StoryPicture } from "../../../../application/drawing/topology/story-painter.ts";
 import { paintTopology } from "../../../../application/drawing/topology/topology-painter.ts";
@@ -31,6 +32,12 @@ const coneEmphasis = (side: ConeSide | "dim" | null | undefined): Emphasis =>
 const appearanceKey = (scene: TopologyScene | null, picture: StoryPicture | null): string =>
 	JSON.stringify([scene, picture]) + readPalette().paper;
 
+/** The flow view draws a hidden link while a tool or a menu points at it. */
+function aimedLink({ selection }: RunController): number | undefined {
+	const { aim } = selection.tools.get();
+	return aim?.kind === "link" ? aim.link : undefined;
+}
+
 export class ClusterLayer {
 	readonly #run: RunController;
 	readonly #graph: TopologyGraph;
@@ -40,6 +47,8 @@ export class ClusterLayer {
 	#painted: { readonly graphVersion: number; readonly appearance: string; isOutdated: boolean } | null = null;
 	/** The scene on the canvas; null before the first paint. */
 	scene: TopologyScene | null = null;
+	/** The room of its labels and marks that the layout does not reserve. */
+	labelBoxes: readonly Box[] = [];
 	timers: readonly NextTimer[] = [];
 
 	constructor(run: RunController, graph: TopologyGraph, canvas: HTMLCanvasElement) {
@@ -59,7 +68,18 @@ export class ClusterLayer {
 		const story = open === null ? [null, null] : [open, this.timers];
 		// Comparing inputs is cheap. Most new snapshots still look the same, which only the description shows.
 		if (
-			this.#inputs.hasChanged(shown, selection, picked, causality, nodeRoles, steps, captions, readPalette(), ...story)
+			this.#inputs.hasChanged(
+				shown,
+				selection,
+				picked,
+				causality,
+				nodeRoles,
+				steps,
+				captions,
+				readPalette(),
+				aimedLink(this.#run),
+				...story,
+			)
 		)
 			painted.isOutdated ||= appearanceKey(describeCluster(this.#run), this.#picture()) !== painted.appearance;
 		return painted.isOutdated ? "soon" : false;
@@ -76,7 +96,7 @@ export class ClusterLayer {
 		context.translate(core.pan().x, core.pan().y);
 		context.scale(core.zoom(), core.zoom());
 		const painter = { surface: new CanvasSurface(context, measureTextWidth), palette: readPalette(), layout };
-		if (picture === null) paintTopology(painter, scene);
+		if (picture === null) this.labelBoxes = paintTopology(painter, scene);
 		else paintStory(painter, scene, picture);
 	}
 
@@ -131,6 +151,7 @@ function describeCluster(run: RunController): TopologyScene | null {
 		...look,
 		...coneEmphasis(causality?.rings.ofLink(link)),
 		isSelected: selection?.kind === "link" && selection.link === link,
+		...(link === aimedLink(run) && { isAimedAt: true }),
 	}));
 	return captionScene({ ...scene, nodes, links }, captionFeedOf(run).get());
 }

@@ -1,14 +1,16 @@
 /**
- * The invisible Cytoscape graph under the topology's canvases. It provides panning, zooming, dragging and pointer
- * events for the shared layout, which it scales to each size of the stage. Of the run's state, it knows only the
- * partition.
+ * The Cytoscape graph under the topology's canvases. It holds the drawn nodes, links and groups, with their selection,
+ * and provides panning, zooming, dragging and pointer events. Of the run's state, it knows only the partition.
  */
 
-import type { Core, ElementDefinition, NodeSingular, StylesheetJson } from "cytoscape";
-import { type Box, centreOf } from "../../../../application/drawing/boxes.ts";
+import type { Core } from "cytoscape";
+import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
+import { distance } from "../../../../application/drawing/message-path.ts";
+import { layOutFlowView } from "../../../../application/drawing/topology/flow-layout/flow-layout.ts";
+import { drawnFlows, openLanes } from "../../../../application/drawing/topology/flow-painter/flow-scene.ts";
 import { stateWidthEm } from "../../../../application/drawing/topology/item-sizes.ts";
-import { sharedLines } from "../../../../application/drawing/topology/link-lines.ts";
+import { sharedLines, undrawnEdges } from "../../../../application/drawing/topology/link-lines.ts";
 import { type PartitionGroups, partitionKey } from "../../../../application/drawing/topology/partition-groups.ts";
 import {
 	fromSavedPositions,
@@ -19,48 +21,22 @@ import {
 } from "../../../../application/drawing/topology/topology-layout.ts";
 import type { TopologyScene } from "../../../../application/drawing/topology/topology-scene.ts";
 import { findUnusedNodes } from "../../../../application/drawing/topology/unused-nodes.ts";
+import { captionsByName } from "../../../../os/profiles.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { createCytoscape } from "../../../drawing/cytoscape.ts";
 import { textScale } from "../../../state/text-size.ts";
+import { elementStyles, type GraphSelection, selectElements, syncElements, vertexId } from "./graph-elements.ts";
 import type { Hit } from "./hit-testing.ts";
 import { fittedViewport, type SavedView, type Viewport } from "./view-cache.ts";
 
-/** Sizes for dragging only. Everything is transparent, so no theme colours are needed. */
-const handleStyles = [
-	{
-		selector: "node",
-		style: {
-			width: "data(width)",
-			height: "data(height)",
-			shape: "rectangle",
-			"background-opacity": 0,
-			"overlay-opacity": 0,
-			"z-index": 1,
-		},
-	},
-	{ selector: ".region", style: { "z-index": 0 } },
-] as unknown as StylesheetJson;
 /** For a stage that is not visible yet. */
 const defaultSize = { width: 760, height: 400 };
 /** Controls cover the bottom corners of the stage. The layout's own margin makes up the rest of their height. */
 const controlsPx = 30;
 
-/** @param vertices identify the items that move with the element */
-function handle(id: string, box: Box, vertices: readonly number[]): ElementDefinition {
-	return {
-		data: { id, width: box.right - box.left, height: box.bottom - box.top, vertices },
-		position: { ...centreOf(box) },
-	};
-}
-
-function handlesOf({ items, regions }: TopologyLayout): ElementDefinition[] {
-	const verticesIn = (region: number): readonly number[] =>
-		items.flatMap((item) => (item.region === region ? [item.vertices[0]] : []));
-	return [
-		...regions.map((box) => ({ ...handle(`r${box.region}`, box, verticesIn(box.region)), classes: "region" })),
-		...items.map(({ body, vertices: [first] }) => handle(`n${first}`, body, [first])),
-	];
-}
+/** Above the drawer or in a comparison, the stage is smaller than this, and a lab that does not fit is scaled down. */
+const fullStage = { width: 640, height: 440 };
+const smallStageZoomMin = 0.5;
 
 export interface GraphOptions {
 	readonly container: HTMLElement;
@@ -77,6 +53,8 @@ export class TopologyGraph {
 	readonly core: Core;
 	readonly #options: GraphOptions;
 	#expanded: ReadonlySet<number>;
+	#showsWiring: boolean;
+	#selection: GraphSelection = { nodes: [], links: [] };
 	#positions: ReadonlyMap<number, Point>;
 	/** The stage's size above its controls, when it was last visible. */
 	#stage = defaultSize;
@@ -90,10 +68,11 @@ export class TopologyGraph {
 		const { container, view, positions, onMoved } = options;
 		this.#options = options;
 		this.#expanded = view.expanded;
+		this.#showsWiring = view.showsWiring;
 		this.#positions = positions;
 		this.core = createCytoscape({
 			container,
-			style: handleStyles,
+			style: elementStyles,
 			minZoom: 0.03,
 			maxZoom: 5,
 			boxSelectionEnabled: false,
@@ -102,13 +81,13 @@ export class TopologyGraph {
 		this.#layout = this.#layOut();
 		this.#show(view.viewport);
 		this.core.on("viewport", () => this.#noteChange());
-		let start = { layout: this.#layout, position: { x: 0, y: 0 } };
-		this.core.on("grab", "node", ({ target }) => {
-			start = { layout: this.#layout, position: { ...target.position() } };
+		let start = this.#layout;
+		this.core.on("grabon", () => {
+			start = this.#layout;
 		});
-		this.core.on("drag", "node", ({ target }) => this.#drag(target, start));
-		this.core.on("dragfree", "node", () => {
-			this.#syncHandles();
+		this.core.on("drag", () => this.#drag(start));
+		this.core.on("dragfreeon", () => {
+			this.#syncElements();
 			onMoved(this.#positions);
 		});
 	}
@@ -125,7 +104,11 @@ export class TopologyGraph {
 			x: (this.#stage.width / 2 - pan.x) / zoom / size.width,
 			y: (this.#stage.height / 2 - pan.y) / zoom / size.height,
 		};
-		return { viewport: { zoomRatio: zoom / this.#fittedZoom, centre }, expanded: this.#expanded };
+		return {
+			viewport: { zoomRatio: zoom / this.#fittedZoom, centre },
+			expanded: this.#expanded,
+			showsWiring: this.#showsWiring,
+		};
 	}
 
 	/** Converts from layout coordinates to the stage's pixels. */
@@ -144,8 +127,9 @@ export class TopologyGraph {
 		this.#show(viewport);
 	}
 
+	/** Shows the whole drawing, even if its text then becomes small. */
 	fit(): void {
-		this.#show(fittedViewport);
+		this.#show({ ...fittedViewport, zoomRatio: this.#wholeZoom / this.#fittedZoom });
 	}
 
 	zoomBy(factor: number): void {
@@ -180,16 +164,34 @@ export class TopologyGraph {
 
 	/** Call after painting, so that clicks hit the links that are visible. */
 	notePainted(scene: TopologyScene): void {
-		if (this.#layout.fans.length === 0) return;
-		const sharedEdges = new Set(sharedLines(this.#layout, scene).flatMap(({ edges }) => edges));
-		this.#layout = { ...this.#layout, sharedEdges };
+		const selection = {
+			nodes: scene.nodes.flatMap(({ isSelected, isMarked }, node) => (isSelected || isMarked ? [node] : [])),
+			links: scene.links.flatMap(({ isSelected }, link) => (isSelected ? [link] : [])),
+		};
+		if (JSON.stringify(selection) !== JSON.stringify(this.#selection)) selectElements(this.core, selection);
+		this.#selection = selection;
+		const layout = this.#layout;
+		const lanes = [...drawnFlows(layout, scene).map(({ lane }) => lane), ...openLanes(layout, scene)];
+		const sharedEdges = new Set(sharedLines(layout, scene).flatMap(({ edges }) => edges));
+		this.#layout = { ...layout, sharedEdges, painted: { lanes, undrawnEdges: undrawnEdges(layout, scene) } };
 	}
 
 	/** @param expanded the members of the groups to expand, and the unused nodes to show */
 	expand(expanded: ReadonlySet<number>): void {
 		this.#expanded = expanded;
 		this.#layout = this.#layOut();
-		this.fit();
+		this.#show(fittedViewport);
+	}
+
+	/** Changes between the flows and the switches and latencies. */
+	showWiring(showsWiring: boolean): void {
+		this.#showsWiring = showsWiring;
+		this.expand(this.#expanded);
+	}
+
+	/** Whether the lab is too large for the stage, so that the user has to pan. */
+	get isOversized(): boolean {
+		return Math.min(this.core.zoom(), this.#fittedZoom) > this.#wholeZoom * 1.03;
 	}
 
 	/** Returns the nodes that the user has moved to their places. */
@@ -204,7 +206,15 @@ export class TopologyGraph {
 		this.#options.onChange();
 	}
 
+	/** The flow view keeps the size of its text. */
 	get #fittedZoom(): number {
+		if (this.#showsWiring) return this.#wholeZoom;
+		const scale = Math.max(1, textScale());
+		const isFull = this.#stage.width >= fullStage.width * scale && this.#stage.height >= fullStage.height * scale;
+		return Math.max(this.#wholeZoom, isFull ? scale : smallStageZoomMin);
+	}
+
+	get #wholeZoom(): number {
 		return Math.min(this.#stage.width / this.#layout.size.width, this.#stage.height / this.#layout.size.height);
 	}
 
@@ -224,15 +234,17 @@ export class TopologyGraph {
 		// The smallest style is already at the limit of legibility.
 		const scale = Math.max(1, textScale());
 		const size = { width: this.#stage.width / scale, height: this.#stage.height / scale };
-		const options = { expanded: this.#expanded, hasLoad: true, noteWidthEm: stateWidthEm, sharesLines: true };
 		const hidden = new Set([...findUnusedNodes(plan)].filter((node) => !this.#expanded.has(node)));
-		return layOutTopology({ plan, size, hidden, ...options })
-			.withPinned(fromSavedPositions(this.#positions))
-			.withPartition(this.#partition);
+		const request = { plan, size, hidden, expanded: this.#expanded };
+		const pinned = fromSavedPositions(this.#positions);
+		const layout = this.#showsWiring
+			? layOutTopology({ ...request, hasLoad: true, noteWidthEm: stateWidthEm, sharesLines: true }).withPinned(pinned)
+			: layOutFlowView({ ...request, outline: outlineLab(plan, captionsByName), pinned });
+		return layout.withPartition(this.#partition);
 	}
 
 	#show({ zoomRatio, centre }: Viewport): void {
-		this.#syncHandles();
+		this.#syncElements();
 		const zoom = this.#fittedZoom * zoomRatio;
 		const { size } = this.#layout;
 		this.core.viewport({
@@ -245,26 +257,22 @@ export class TopologyGraph {
 		this.#noteChange();
 	}
 
-	#syncHandles(): void {
-		const handles = handlesOf(this.#layout);
-		const ids = new Set(handles.map(({ data }) => data.id));
-		this.core.batch(() => {
-			this.core.remove(this.core.nodes().filter((node) => !ids.has(node.id())));
-			for (const definition of handles) {
-				const node = this.core.getElementById(definition.data.id ?? "");
-				if (node.empty()) this.core.add(definition);
-				else node.data(definition.data).position(definition.position as Point);
-			}
-		});
+	#syncElements(): void {
+		syncElements(this.core, this.#layout);
+		selectElements(this.core, this.#selection);
 	}
 
-	#drag(node: NodeSingular, start: { readonly layout: TopologyLayout; readonly position: Point }): void {
+	/** Pins the items that Cytoscape has moved: one node, the members of a group, or all selected nodes. */
+	#drag(start: TopologyLayout): void {
 		const positions = new Map(this.#positions);
-		for (const { x, y, vertices } of start.layout.items) {
-			if (!(node.data("vertices") as readonly number[]).includes(vertices[0])) continue;
-			const moved = { x: x + node.position("x") - start.position.x, y: y + node.position("y") - start.position.y };
-			positions.set(vertices[0], toSavedPosition(toUnit(moved, start.layout.size)));
+		for (const { x, y, vertices } of start.items) {
+			const from = start.vertices[vertices[0]] as Point;
+			const to = this.core.getElementById(vertexId(vertices[0])).position();
+			if (distance(from, to) < 1) continue;
+			positions.set(vertices[0], toSavedPosition(toUnit({ x: x + to.x - from.x, y: y + to.y - from.y }, start.size)));
 		}
+		// Each of the nodes reports the same move.
+		if (JSON.stringify([...positions]) === JSON.stringify([...this.#positions])) return;
 		this.#positions = positions;
 		this.#layout = this.#layout.withPinned(fromSavedPositions(positions));
 		this.#noteChange();

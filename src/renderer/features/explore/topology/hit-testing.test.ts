@@ -60,19 +60,21 @@ test("a click hits a node on its symbol or label, and a link from some distance"
 	expect(hitAt(pointAlong(layout.routeOf(1), 0.7), 20)).toBeUndefined();
 });
 
-test("a click hits each tile of a collapsed group as its node, and the header and the bundle as the group", () => {
+test("a click hits each tile of a collapsed group as its node, the header as the group, and the bundle as its links", () => {
 	const { layout, server, hitAt } = layOutStar(40);
 	for (const node of server.item.vertices)
 		expect(hitAt(layout.vertices[node] as Point)).toEqual({ kind: "node", node });
-	for (const point of [{ x: server.item.x, y: server.item.body.top + 10 }, pointAlong(layout.routeOf(1), 0.5)])
-		expect(hitAt(point)).toEqual({ kind: "group", first: 1 });
+	const { x, body, vertices, links } = server.item;
+	expect(hitAt({ x, y: body.top + 10 })).toMatchObject({ kind: "group", first: 1, group: { nodes: vertices } });
+	expect(hitAt({ x: body.right - 12, y: body.top + 12 })).toEqual({ kind: "toggle", first: 1 });
+	expect(hitAt(pointAlong(layout.routeOf(1), 0.5))).toMatchObject({ kind: "links", links });
 });
 
 test("a click hits the members of an expanded group with their links", () => {
 	const { server, hitAt } = layOutStar(40, [1]);
 	expect(hitAt(server)).toEqual({ kind: "node", node: 2 });
 	expect(hitAt(server, -server.radius - 8)).toEqual({ kind: "link", link: 1 });
-	expect(hitAt({ x: server.x, y: server.item.body.top }, 10)).toEqual({ kind: "group", first: 1 });
+	expect(hitAt({ x: server.x, y: server.item.body.top }, 10)).toMatchObject({ kind: "group", first: 1 });
 });
 
 test("a click hits the wall of a partition, unless it is aimed at a link", () => {

@@ -1,31 +1,39 @@
 /** Geometry for clicks and arrow key navigation. Pure. */
-import { boxAround, contains, inflate } from "../../../../application/drawing/boxes.ts";
-import { distance, interpolate, type Point } from "../../../../application/drawing/message-path.ts";
+
+import { type Box, boxAround, contains, inflate } from "../../../../application/drawing/boxes.ts";
+import { drawingLabels } from "../../../../application/drawing/labels.ts";
+import { distance, interpolate, nearestOnPolyline, type Point } from "../../../../application/drawing/message-path.ts";
 import { closed } from "../../../../application/drawing/polygons.ts";
+import type { Lane } from "../../../../application/drawing/topology/flow-view.ts";
+import type { PlacedItem } from "../../../../application/drawing/topology/placement.ts";
 import {
 	busGapPx,
 	type PlacedVertex,
 	type TopologyLayout,
 } from "../../../../application/drawing/topology/topology-layout.ts";
+import { hasNamelessMembers, isGroupItem } from "../../../../application/drawing/topology/topology-model.ts";
+import type { NodeGroup } from "../../../../shared/view/outline.ts";
 
 export type Hit =
 	| { readonly kind: "node"; readonly node: number }
 	| { readonly kind: "link"; readonly link: number }
-	/** The header of a group, or the links of a collapsed one. */
-	| { readonly kind: "group"; readonly first: number }
+	/** A line that stands for several links. */
+	| {
+			readonly kind: "links";
+			readonly links: readonly number[];
+			readonly name: string;
+			readonly points: readonly Point[];
+	  }
+	/** A group that a plain click expands or collapses has its `first` drawn node. */
+	| { readonly kind: "group"; readonly group: NodeGroup; readonly first?: number }
+	/** The icon that expands or collapses the group of this node. */
+	| { readonly kind: "toggle"; readonly first: number }
 	/** A wall of the partition. */
 	| { readonly kind: "wall" }
 	| { readonly kind: "region"; readonly region: number };
 
-function distanceToPolyline(point: Point, points: readonly Point[]): number {
-	return points.slice(1).reduce((min, to, index) => {
-		const from = points[index] as Point;
-		const dx = to.x - from.x;
-		const dy = to.y - from.y;
-		const ratio = ((point.x - from.x) * dx + (point.y - from.y) * dy) / (dx * dx + dy * dy || 1);
-		return Math.min(min, distance(point, interpolate(from, to, Math.min(1, Math.max(0, ratio)))));
-	}, Number.POSITIVE_INFINITY);
-}
+const distanceToPolyline = (point: Point, points: readonly Point[]): number =>
+	distance(point, nearestOnPolyline(point, points));
 
 const isNamedNode = (vertex: PlacedVertex | undefined): vertex is PlacedVertex =>
 	vertex?.item.kind === "node" || vertex?.item.kind === "grid";
@@ -33,20 +41,36 @@ const isNamedNode = (vertex: PlacedVertex | undefined): vertex is PlacedVertex =
 /** A tile is hit up to the middle of the gap around it. */
 const tileHitRatio = 2.4;
 
-/** Inside a group: a tile, the link that a member hangs from, the header, or nothing. */
-function hitInGroup(
-	{ vertices, linksOf }: TopologyLayout,
-	members: readonly [number, ...number[]],
-	point: Point,
+const iconHitPx = 32;
+const isOnIcon = ({ top, right }: Box, { x, y }: Point): boolean => x > right - iconHitPx && y < top + iconHitPx;
+
+/** A large group that the outline does not name is called by its pattern, such as `web-*`. */
+const groupOfItem = ({ group, name, vertices }: PlacedItem): NodeGroup =>
+	group ?? { id: `item:${vertices[0]}`, title: name, name, nodes: vertices, isFolded: false };
+
+function hitOnLinks(
+	links: readonly number[],
+	line: Pick<Lane, "points"> & Record<"from" | "to", { readonly name: string }>,
 ): Hit | undefined {
+	const [link, other] = links;
+	if (link === undefined) return undefined;
+	const name = drawingLabels.flows.between(line.from.name, line.to.name);
+	return other === undefined ? { kind: "link", link } : { kind: "links", links, name, points: line.points };
+}
+
+/** Inside a group: a tile, the link that a member hangs from, the header, or nothing. */
+function hitInGroup({ vertices, linksOf }: TopologyLayout, item: PlacedItem, point: Point): Hit | undefined {
+	const members = item.vertices;
 	const first = vertices[members[0]];
-	if (first?.item.kind === "summary") {
+	if (first !== undefined && hasNamelessMembers(item)) {
 		const size = { width: first.radius * tileHitRatio, height: first.radius * tileHitRatio };
 		const tile = members.find((member) => contains(boxAround(vertices[member] as PlacedVertex, size), point));
 		if (tile !== undefined) return { kind: "node", node: tile };
 	}
 	if (first?.item.kind !== "grid" || point.y < first.y - first.radius - busGapPx * 1.5)
-		return { kind: "group", first: members[0] };
+		return isOnIcon(item.body, point)
+			? { kind: "toggle", first: members[0] }
+			: { kind: "group", group: groupOfItem(item), first: members[0] };
 	const node = members.find((member) => {
 		const { x, y, radius } = vertices[member] as PlacedVertex;
 		return contains(
@@ -65,8 +89,13 @@ const halfwayBonusRatio = 0.5;
  * How far each edge is from a point. It is also hit halfway between its nodes if it curves round something, or if it is
  * hidden in a shared line.
  */
-function edgeDistances({ edges, items, sharedEdges }: TopologyLayout, point: Point, tolerance: number): number[] {
+function edgeDistances(
+	{ edges, items, sharedEdges, painted }: TopologyLayout,
+	point: Point,
+	tolerance: number,
+): number[] {
 	return edges.map(({ a, b, points }, edge) => {
+		if (painted?.undrawnEdges.has(edge)) return Number.POSITIVE_INFINITY;
 		const halfwayPx = distance(point, interpolate(items[a] as Point, items[b] as Point, 0.5));
 		const linePx = sharedEdges?.has(edge) ? Number.POSITIVE_INFINITY : distanceToPolyline(point, points);
 		return Math.min(linePx, halfwayPx * 2 - tolerance * halfwayBonusRatio);
@@ -74,23 +103,26 @@ function edgeDistances({ edges, items, sharedEdges }: TopologyLayout, point: Poi
 }
 
 /**
- * Finds what a click means: a symbol or a label before the nearest link or wall, and these before a region. A shared
+ * Finds what a click means: a symbol or a label before the nearest link or wall, and these before a frame. A shared
  * line stands for its client.
  * @param prefer ignores labels and walls
  */
 export function hitTest(layout: TopologyLayout, point: Point, linkTolerance: number, prefer?: "link"): Hit | undefined {
-	const { vertices, items, edges, regions, fans, boundary } = layout;
+	const { vertices, items, edges, regions, fans, boundary, painted, flowView } = layout;
 	const symbol = vertices.findIndex(
 		(vertex) =>
 			isNamedNode(vertex) && distance(vertex, point) <= vertex.radius * 1.2 + (vertex.item.kind === "node" ? 3 : 0),
 	);
 	if (symbol >= 0) return { kind: "node", node: symbol };
 	const distances = edgeDistances(layout, point, linkTolerance);
-	const nearestPx = distances.reduce((min, px) => Math.min(min, px), linkTolerance);
-	const labelled = vertices.findIndex((vertex) => isNamedNode(vertex) && contains(vertex.label, point));
+	const laneDistances = painted?.lanes.map(({ points }) => distanceToPolyline(point, points)) ?? [];
+	const nearestPx = [...distances, ...laneDistances].reduce((min, px) => Math.min(min, px), linkTolerance);
+	const labelled = vertices.findIndex(
+		(vertex) => isNamedNode(vertex) && [vertex.label, vertex.item.queue].some((box) => box && contains(box, point)),
+	);
 	if (labelled >= 0 && prefer !== "link" && nearestPx >= 0) return { kind: "node", node: labelled };
-	const group = items.find((item) => item.vertices.length > 1 && contains(inflate(item.body, 2), point));
-	if (group !== undefined) return hitInGroup(layout, group.vertices, point);
+	const group = items.find((item) => isGroupItem(item) && contains(inflate(item.body, 2), point));
+	if (group !== undefined) return hitInGroup(layout, group, point);
 	const isNearer = (points: readonly Point[]): boolean => distanceToPolyline(point, points) < nearestPx;
 	if (prefer !== "link" && boundary?.enclosures.some(({ outline }) => isNearer(closed(outline))))
 		return { kind: "wall" };
@@ -98,9 +130,16 @@ export function hitTest(layout: TopologyLayout, point: Point, linkTolerance: num
 	// A spread fan still answers where its line was, or it would close under the pointer.
 	const fan = fans.find(({ client, trunk }) => isNearer(trunk) && (client !== layout.spreadClient || !edge));
 	if (fan !== undefined) return { kind: "node", node: items[fan.client]?.vertices[0] ?? -1 };
-	if (edge?.links.length === 1) return { kind: "link", link: edge.links[0] ?? -1 };
-	const summary = [edge?.a, edge?.b].map((item) => items[item ?? -1]).find((item) => item?.kind === "summary");
-	if (summary !== undefined) return { kind: "group", first: summary.vertices[0] };
+	if (edge !== undefined) {
+		const [from, to] = [groupOfItem(items[edge.a] as PlacedItem), groupOfItem(items[edge.b] as PlacedItem)];
+		return hitOnLinks(edge.links, { from, to, points: edge.points });
+	}
+	const lane = painted?.lanes[laneDistances.indexOf(nearestPx)];
+	if (lane !== undefined) return hitOnLinks([...new Set(lane.routes.flatMap(({ links }) => links))], lane);
+	if (labelled >= 0) return { kind: "node", node: labelled };
+	const frame = flowView?.frames.find(({ box }) => contains(box, point));
+	if (frame?.group.isFolded && isOnIcon(frame.box, point)) return { kind: "toggle", first: frame.nodes[0] ?? -1 };
+	if (frame !== undefined) return { kind: "group", group: frame.group };
 	const region = regions.find((box) => contains(box, point));
 	return region === undefined ? undefined : { kind: "region", region: region.region };
 }

@@ -1,11 +1,13 @@
 /** The keys of the focused topology: they move the selection or the aim of a tool, apply the tool, and zoom. */
+
 import type { KeyboardEvent } from "react";
 import type { Point } from "../../../../application/drawing/message-path.ts";
+import { hasNamelessMembers } from "../../../../application/drawing/topology/topology-model.ts";
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
 import type { Target } from "../state/run-state.ts";
-import type { DrawnTarget } from "../state/tool.ts";
-import { acceptsTarget, isSelectable } from "../state/tool.ts";
+import type { DrawnTarget, Tool } from "../state/tool.ts";
+import { acceptsTarget, cutTool, isSelectable } from "../state/tool.ts";
 import { applyTool } from "../tools/apply-tool.ts";
 import { toolContextOf } from "../tools/tool-effect.ts";
 import { stepTarget, type TargetStep, targetsOf } from "../tools/tool-targets.ts";
@@ -54,14 +56,17 @@ function isDrawn({ run, graph }: TopologyView, target: DrawnTarget): boolean {
 	const { vertices } = graph.layout;
 	const link = target.kind === "link" ? run.plan.links[target.link] : undefined;
 	if (link !== undefined) return vertices[link.a] !== undefined && vertices[link.b] !== undefined;
+	if (target.kind === "group") return target.group.nodes.some((node) => vertices[node] !== undefined);
 	return target.kind !== "node" || vertices[target.node] !== undefined;
 }
 
-/** Steps through all targets of the armed tool, beginning at the selection. */
+/** Steps through all targets of the armed tool, beginning at the selection. Without one, through nodes and links. */
 export function stepAim(view: TopologyView, step: TargetStep["step"]): void {
 	const { app, run } = view;
 	const { tool } = run.selection;
-	const targets = targetsOf(tool, toolContextOf(run.state), run.state.shown?.flights ?? []);
+	const targetsFor = (each: Tool): readonly DrawnTarget[] =>
+		targetsOf(each, toolContextOf(run.state), run.state.shown?.flights ?? []);
+	const targets = tool.kind === "select" ? [tool, cutTool].flatMap(targetsFor).filter(isSelectable) : targetsFor(tool);
 	const drawn = targets.filter((target) => isDrawn(view, target));
 	const target = stepTarget(drawn, { from: currentAim(view) ?? selectedTarget(view), step }, run.plan);
 	if (target !== undefined) {
@@ -93,7 +98,7 @@ function activate(view: TopologyView, keepsTool: boolean): void {
 	const target = currentAim(view);
 	if (target !== null) void applyTool(view, { target, at: toScreen(view, stagePositionOf(view, target)), keepsTool });
 	else if (run.selection.tool.kind !== "select") stepAim(view, 0);
-	else if (selection?.kind === "node" && graph.layout.vertices[selection.node]?.item.kind === "summary")
+	else if (selection?.kind === "node" && hasNamelessMembers(graph.layout.vertices[selection.node]?.item))
 		toggleGroupOf(view, selection.node);
 	else if (selection !== null) run.selection.inspect(selection);
 }
@@ -104,8 +109,7 @@ export function handleKey(view: TopologyView, { key, shiftKey, ctrlKey, metaKey,
 	const zoomRatio = ctrlKey || metaKey ? undefined : zoomRatios[key];
 	const target = selectedTarget(view);
 	if (direction !== undefined) move(view, direction);
-	else if ((key === "PageDown" || key === "PageUp") && view.run.selection.tool.kind !== "select")
-		stepAim(view, key === "PageDown" ? 1 : -1);
+	else if (key === "PageDown" || key === "PageUp") stepAim(view, key === "PageDown" ? 1 : -1);
 	else if (zoomRatio !== undefined) view.graph.zoomBy(zoomRatio);
 	// The Enter that armed a tool may still be held down.
 	else if (key === "Enter" && !repeat) activate(view, shiftKey);

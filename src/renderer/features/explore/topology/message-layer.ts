@@ -4,6 +4,8 @@ import type { Box } from "../../../../application/drawing/boxes.ts";
 import { isTooFastToFollow } from "../../../../application/drawing/fast-flights.ts";
 import { InFlightPositions, isCopy } from "../../../../application/drawing/flights.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
+import { busyLanes } from "../../../../application/drawing/topology/flow-painter/flow-scene.ts";
+import type { Lane } from "../../../../application/drawing/topology/flow-view.ts";
 import { linkObstacles } from "../../../../application/drawing/topology/link-annotations.ts";
 import { linkLines, linkPaths } from "../../../../application/drawing/topology/link-lines.ts";
 import { type MessageMark, placeMessages } from "../../../../application/drawing/topology/message-marks.ts";
@@ -61,6 +63,7 @@ export class MessageLayer {
 	readonly #inputs = new ChangeDetector();
 	readonly #pathInputs = new ChangeDetector();
 	#paths: TopologyLayout["routeOf"] = () => [];
+	#busyLanes: ReadonlySet<Lane> = new Set();
 	readonly #labelInputs = new ChangeDetector();
 	#labelBoxes: readonly Box[] = [];
 	/** Messages drawn in the last frame, in the stage's pixels. */
@@ -69,6 +72,8 @@ export class MessageLayer {
 	isMoving = false;
 	/** The cluster under the messages, as last painted. */
 	scene: TopologyScene | null = null;
+	/** The labels of its flows. */
+	flowLabels: readonly Box[] = [];
 	timers: readonly NextTimer[] = [];
 
 	constructor(run: RunController, graph: TopologyGraph, canvas: HTMLCanvasElement) {
@@ -105,7 +110,7 @@ export class MessageLayer {
 				if ((message.style.form === "lost") === isLost) this.#paintMessage(context, message, sizePx, palette);
 		if (!isAnnotated) return;
 		const drawing = { graph: this.#graph, size, symbolPx: sizePx, linkLabels: this.#linkLabels() };
-		paintAnnotations(context, { ...drawing, state, messages: this.drawn, timers, atUs });
+		paintAnnotations(context, { ...drawing, busyLanes: this.#busyLanes, state, messages: this.drawn, timers, atUs });
 	}
 
 	/** The nearest message under a point of the stage. */
@@ -135,14 +140,15 @@ export class MessageLayer {
 	#linkLabels(): readonly Box[] {
 		const { layout } = this.#graph;
 		if (this.#labelInputs.hasChanged(layout, this.scene) && this.scene !== null)
-			this.#labelBoxes = linkObstacles(layout, linkLines(layout, this.scene));
+			this.#labelBoxes = [...linkObstacles(layout, linkLines(layout, this.scene)), ...this.flowLabels];
 		return this.#labelBoxes;
 	}
 
 	#pathOf(): TopologyLayout["routeOf"] {
 		const { layout } = this.#graph;
-		if (this.#pathInputs.hasChanged(layout, this.scene))
-			this.#paths = this.scene === null ? layout.routeOf : linkPaths(layout, this.scene);
+		if (!this.#pathInputs.hasChanged(layout, this.scene)) return this.#paths;
+		this.#paths = this.scene === null ? layout.routeOf : linkPaths(layout, this.scene);
+		this.#busyLanes = this.scene === null ? new Set() : busyLanes(layout, this.scene);
 		return this.#paths;
 	}
 
@@ -158,6 +164,9 @@ export class MessageLayer {
 			nodes: state.shown.view.nodes,
 			positions: this.#flights,
 			pathOf: this.#pathOf(),
+			// A paused run shows every message, so that the user can step and select.
+			...(isPlaying(state) && { busyLanes: this.#busyLanes }),
+			isWanted: (flight) => isSelected(flight, state),
 			timeOf: (flight) => (isAnimated(flight, state) ? atUs : snapshotUs),
 		});
 		return marks.flatMap(({ flight, style, at: point }) => {

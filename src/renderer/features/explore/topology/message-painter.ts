@@ -6,6 +6,8 @@ import { measureTextWidth } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import type { Palette } from "../../../state/theme.ts";
 
+export const messageStyleKey = ({ form, isCopy, isRoutine }: MessageStyle): string => `${form} ${isCopy} ${isRoutine}`;
+
 /** Sprite cache for one size, palette and pixel ratio. */
 export class MessageSprites {
 	readonly #sprites = new Map<string, HTMLCanvasElement>();
@@ -28,18 +30,13 @@ export class MessageSprites {
 		);
 	}
 
-	#getOrCreateSprite(
-		{ form, isCopy }: MessageStyle,
-		sizePx: number,
-		halfSidePx: number,
-		palette: Palette,
-	): HTMLCanvasElement {
+	#getOrCreateSprite(style: MessageStyle, sizePx: number, halfSidePx: number, palette: Palette): HTMLCanvasElement {
 		const pixelRatio = window.devicePixelRatio;
 		if (this.#cacheInputs[0] !== sizePx || this.#cacheInputs[1] !== palette || this.#cacheInputs[2] !== pixelRatio) {
 			this.#sprites.clear();
 			this.#cacheInputs = [sizePx, palette, pixelRatio];
 		}
-		const key = `${form} ${isCopy}`;
+		const key = messageStyleKey(style);
 		const cached = this.#sprites.get(key);
 		if (cached !== undefined) return cached;
 		const sprite = document.createElement("canvas");
@@ -48,7 +45,7 @@ export class MessageSprites {
 		if (context !== null) {
 			context.scale(sprite.width / (halfSidePx * 2), sprite.height / (halfSidePx * 2));
 			context.translate(halfSidePx, halfSidePx);
-			paintMessage(new CanvasSurface(context, measureTextWidth), { form, isCopy }, { x: 0, y: 0, sizePx }, palette);
+			paintMessage(new CanvasSurface(context, measureTextWidth), style, { x: 0, y: 0, sizePx }, palette);
 		}
 		this.#sprites.set(key, sprite);
 		return sprite;

@@ -1,7 +1,10 @@
 /** Paints the cluster and its messages on two stacked canvases over the graph. Driven by the shared frame loop. */
+
 import { centreOf } from "../../../../application/drawing/boxes.ts";
 import type { MessageStyle } from "../../../../application/drawing/flights.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
+import { timerEntry } from "../../../../application/drawing/topology/flow-painter/flow-key.ts";
+import { describeWork } from "../../../../application/drawing/topology/flow-painter/flow-scene.ts";
 import { legendOf, type TopologyLegend } from "../../../../application/drawing/topology/legend.ts";
 import type { NodeLook } from "../../../../application/drawing/topology/topology-scene.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
@@ -12,6 +15,8 @@ import type { NextTimer } from "../state/timer-feed.ts";
 import { ClusterLayer } from "./cluster-layer.ts";
 import type { TopologyGraph } from "./graph.ts";
 import { MessageLayer } from "./message-layer.ts";
+import { messageStyleKey } from "./message-painter.ts";
+import { timerName } from "./timer-tag.ts";
 
 /** What the page shows over the canvases. */
 export interface Overlay {
@@ -21,6 +26,10 @@ export interface Overlay {
 	/** Whether there are groups of nodes, and whether any is expanded. */
 	readonly groups: "none" | "collapsed" | "expanded";
 	readonly hasHiddenNodes: boolean;
+	readonly showsWiring: boolean;
+	readonly isOversized: boolean;
+	/** The flows and gauges as text. Empty during play, when nobody could follow it. */
+	readonly work: readonly string[];
 }
 
 export interface SceneOptions {
@@ -39,6 +48,7 @@ export class Scene implements Drawing {
 	readonly #messageStyles = new Map<string, MessageStyle>();
 	readonly #drawnMessages = new ChangeDetector();
 	readonly #overlayInputs = new ChangeDetector();
+	readonly #timerInputs = new ChangeDetector();
 	#overlayKey = "";
 	readonly #snapshot = new ChangeDetector();
 	/** Cached, because reading an element's size forces a layout. */
@@ -53,8 +63,17 @@ export class Scene implements Drawing {
 	}
 
 	setTimers(timers: readonly NextTimer[]): void {
-		this.messages.timers = timers;
 		this.#cluster.timers = timers;
+		this.#showTimers();
+		this.#publishOverlay();
+	}
+
+	/** The flow view has no timers in folded groups. */
+	#showTimers(): void {
+		const { timers } = this.#cluster;
+		const { flowView, vertices } = this.#graph.layout;
+		if (!this.#timerInputs.hasChanged(timers, vertices)) return;
+		this.messages.timers = timers.filter(({ node }) => flowView === undefined || vertices[node]?.item.kind === "node");
 	}
 
 	/** As last painted. */
@@ -88,6 +107,8 @@ export class Scene implements Drawing {
 		this.#cluster.paint(this.#size);
 		if (this.#cluster.scene !== null) this.#graph.notePainted(this.#cluster.scene);
 		this.messages.scene = this.#cluster.scene;
+		this.messages.flowLabels = this.#cluster.labelBoxes;
+		this.#showTimers();
 		// Their paths follow the links that were just painted.
 		this.#paintMessages(nowMs);
 		this.#publishOverlay();
@@ -100,21 +121,30 @@ export class Scene implements Drawing {
 
 	#noteMessageStyles(): void {
 		if (!isPlaying(this.#run.state)) this.#messageStyles.clear();
-		for (const { style } of this.messages.drawn) this.#messageStyles.set(`${style.form} ${style.isCopy}`, style);
+		for (const { style } of this.messages.drawn) this.#messageStyles.set(messageStyleKey(style), style);
 		this.#publishOverlay();
 	}
 
 	#publishOverlay(): void {
 		const { scene } = this.#cluster;
 		const { layout, version } = this.#graph;
-		if (scene === null || !this.#overlayInputs.hasChanged(scene, version, [...this.#messageStyles.keys()].join()))
-			return;
-		const isConeNarrowed = this.#run.state.causality?.rings.isNarrowed ?? false;
+		const { state } = this.#run;
+		const isTelling = this.#run.story.store.get().open !== null;
+		const inputs = [scene, version, [...this.#messageStyles.keys()].join(), this.messages.timers, isPlaying(state)];
+		if (scene === null || !this.#overlayInputs.hasChanged(...inputs)) return;
+		const isConeNarrowed = state.causality?.rings.isNarrowed ?? false;
 		const hasKind = (kind: string): boolean => layout.items.some((item) => item.kind === kind);
+		const legend = legendOf({ layout, scene, messages: [...this.#messageStyles.values()], isConeNarrowed });
+		const timerNames = [...new Set(this.messages.timers.map((timer) => timerName(timer, state)))].sort();
+		const timers = layout.flowView !== undefined && timerNames.length > 0 ? [timerEntry(timerNames)] : [];
+		const isExpanded = hasKind("grid") || layout.flowView?.frames.some(({ group }) => group.isFolded);
 		const overlay: Overlay = {
-			legend: legendOf({ layout, scene, messages: [...this.#messageStyles.values()], isConeNarrowed }),
+			legend: { ...legend, key: isTelling ? [] : [...legend.key, ...timers] },
+			showsWiring: layout.flowView === undefined,
+			isOversized: this.#graph.isOversized,
+			work: isPlaying(state) ? [] : describeWork(layout, scene),
 			healAt: layout.boundary === undefined ? null : this.#graph.toStage(centreOf(layout.boundary.label)),
-			groups: hasKind("grid") ? "expanded" : hasKind("summary") ? "collapsed" : "none",
+			groups: isExpanded ? "expanded" : hasKind("summary") || hasKind("folded") ? "collapsed" : "none",
 			hasHiddenNodes: layout.vertices.includes(undefined),
 		};
 		const key = JSON.stringify(overlay);

@@ -7,14 +7,17 @@ import type { NextTimer } from "../state/timer-feed.ts";
 /** A timer that seems due may have been reset since it was fetched, so its dial never rings. */
 const timerRatioMin = 0.01;
 
+export const timerName = ({ node, label, leaderLabel }: NextTimer, { nodeRoles }: RunState): string =>
+	nodeRoles.leaders.has(node) ? leaderLabel : label;
+
 /**
  * @returns null if the timer is not running at `atUs`: it was fetched for another time, or its node is paused and has
  * missed it. During play, it stays until the next one has been fetched.
  */
-export function timerTag({ node, startUs, dueUs, ...labels }: NextTimer, state: RunState, atUs: number): Tag | null {
+export function timerTag(timer: NextTimer, state: RunState, atUs: number): Tag | null {
+	const { node, startUs, dueUs } = timer;
 	if (atUs < startUs || (atUs > dueUs && !isPlaying(state))) return null;
 	const leftUs = Math.max(0, dueUs - atUs);
-	const name = state.nodeRoles.leaders.has(node) ? labels.leaderLabel : labels.label;
 	const timerRatio = Math.max(timerRatioMin, leftUs / Math.max(1, dueUs - startUs));
-	return { node, label: strings.freePlay.timerLeft(name, leftUs), timerRatio };
+	return { node, label: strings.freePlay.timerLeft(timerName(timer, state), leftUs), timerRatio };
 }

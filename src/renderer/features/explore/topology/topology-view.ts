@@ -1,12 +1,17 @@
 /** A mounted topology, and where its targets are on the stage. */
-import { centreOf } from "../../../../application/drawing/boxes.ts";
+
+import { type Box, centreOf } from "../../../../application/drawing/boxes.ts";
 import { type Point, pointAlong } from "../../../../application/drawing/message-path.ts";
+import { symbolBoxOf } from "../../../../application/drawing/topology/story-scene.ts";
+import type { TopologyLayout } from "../../../../application/drawing/topology/topology-layout.ts";
 import { toggleExpanded } from "../../../../application/drawing/topology/topology-model.ts";
-import { isSameTarget } from "../actions/targets.ts";
+import type { NodeGroup } from "../../../../shared/view/outline.ts";
+import { groupsOf, isSameTarget } from "../actions/targets.ts";
 import { isSameFlight } from "../state/run-state.ts";
 import type { DrawnTarget } from "../state/tool.ts";
 import type { ToolHost } from "../tools/apply-tool.ts";
 import type { TopologyGraph } from "./graph.ts";
+import type { Hit } from "./hit-testing.ts";
 import type { Scene } from "./scene.ts";
 
 export interface TopologyView extends ToolHost {
@@ -15,8 +20,44 @@ export interface TopologyView extends ToolHost {
 	readonly scene: Scene;
 }
 
+/** What a tool or a menu acts on. */
+export function targetOf({ run }: TopologyView, hit: Hit | DrawnTarget | undefined): DrawnTarget | null {
+	if (hit === undefined || hit.kind === "toggle") return null;
+	if (hit.kind !== "region") return hit;
+	const group = groupsOf(run.plan).find(({ region }) => region === hit.region);
+	return group === undefined ? null : { kind: "group", group };
+}
+
+/** The frame of a group, and then those of its nodes that are drawn elsewhere. */
+export function boxesOfGroup(
+	{ flowView, regions, vertices }: TopologyLayout,
+	{ id, region, nodes }: NodeGroup,
+): readonly Box[] {
+	const wired = regions.find((box) => box.region === region);
+	if (wired !== undefined) return [wired];
+	const frame = flowView?.frames.find(({ group }) => group.id === id);
+	const members = new Set(nodes);
+	const others = nodes
+		.flatMap((node) => (frame?.nodes.includes(node) ? [] : (vertices[node] ?? [])))
+		.map((vertex) =>
+			vertex.item.vertices.every((node) => members.has(node)) ? vertex.item.body : symbolBoxOf(vertex),
+		);
+	return [...(frame === undefined ? [] : [frame.box]), ...new Set(others)];
+}
+
+/** The line of a target, in the layout's coordinates. A link inside a folded group joins its two beads. */
+export function lineOf({ run, graph }: TopologyView, target: DrawnTarget): readonly Point[] {
+	if (target.kind === "links") return target.points ?? [];
+	if (target.kind !== "link") return [];
+	const { routeOf, vertices } = graph.layout;
+	const { a = -1, b = -1 } = run.plan.links[target.link] ?? {};
+	const route = routeOf(target.link);
+	return route.length > 0 ? route : [a, b].flatMap((vertex) => vertices[vertex] ?? []);
+}
+
 /** The centre of a target in the stage's pixels; undefined if it is not drawn. */
-export function stagePositionOf({ graph, scene }: TopologyView, target: DrawnTarget): Point | undefined {
+export function stagePositionOf(view: TopologyView, target: DrawnTarget): Point | undefined {
+	const { graph, scene } = view;
 	const { layout } = graph;
 	switch (target.kind) {
 		case "message":
@@ -25,13 +66,15 @@ export function stagePositionOf({ graph, scene }: TopologyView, target: DrawnTar
 			const vertex = layout.vertices[target.node];
 			return vertex && graph.toStage(vertex);
 		}
-		case "link": {
-			const route = layout.routeOf(target.link);
+		case "link":
+		case "links": {
+			const route = lineOf(view, target);
 			return route.length === 0 ? undefined : graph.toStage(pointAlong(route, 0.5));
 		}
-		case "group":
-		case "links":
-			return undefined;
+		case "group": {
+			const [box] = boxesOfGroup(layout, target.group);
+			return box && graph.toStage(centreOf(box));
+		}
 		case "wall":
 			return layout.boundary && graph.toStage(centreOf(layout.boundary.label));
 	}
@@ -55,5 +98,7 @@ export function aimAt({ run }: TopologyView, target: DrawnTarget | null): void {
 
 /** Expands or collapses the group of a node. */
 export function toggleGroupOf({ graph }: TopologyView, node: number): void {
-	graph.expand(toggleExpanded(graph.view.expanded, graph.layout.vertices[node]?.item.vertices ?? []));
+	const { flowView, vertices } = graph.layout;
+	const unfolded = flowView?.frames.find(({ group, nodes }) => group.isFolded && nodes.includes(node));
+	graph.expand(toggleExpanded(graph.view.expanded, unfolded?.nodes ?? vertices[node]?.item.vertices ?? []));
 }

@@ -5,7 +5,7 @@ import type { Point } from "../../../../application/drawing/message-path.ts";
 
 /** Relative to the fitted drawing, so that it applies to a stage of any size. */
 export interface Viewport {
-	/** 1 shows the whole drawing. */
+	/** 1 is the size at which the drawing opens. */
 	readonly zoomRatio: number;
 	/** The part of the drawing at the centre of the stage, 0..1. */
 	readonly centre: Point;
@@ -15,6 +15,7 @@ export interface SavedView {
 	readonly viewport: Viewport;
 	/** The members of the expanded groups, and the unused nodes that are shown. */
 	readonly expanded: ReadonlySet<number>;
+	readonly showsWiring: boolean;
 }
 
 export const fittedViewport: Viewport = { zoomRatio: 1, centre: { x: 0.5, y: 0.5 } };
@@ -23,7 +24,7 @@ const sessionsMax = 32;
 const views = new Map<string, SavedView>();
 
 export function savedView(session: string): SavedView {
-	return views.get(session) ?? { viewport: fittedViewport, expanded: new Set() };
+	return views.get(session) ?? { viewport: fittedViewport, expanded: new Set(), showsWiring: false };
 }
 
 export function saveView(session: string, view: SavedView): void {
