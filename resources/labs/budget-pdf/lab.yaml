@@ -136,3 +136,6 @@ variants:
       - 2700ms ask ireland-1 "transfer texas-1"
       - 2700ms ask tokyo-1 "transfer texas-1"
       - 3s ask laptop "save budget.pdf ${size}"
+
+drawing:
+  columns: [laptop, [texas-1, ireland-1, tokyo-1]]

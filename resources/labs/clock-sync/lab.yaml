@@ -95,3 +95,6 @@ variants:
     title: Slow answers not filtered out
     breaks: together
     parameters: { algorithm: ntp, mistake: no-filter, limit: 25ms }
+
+drawing:
+  columns: [server, [fast, slow, wandering]]

@@ -118,3 +118,6 @@ variants:
       - { nodes: balancer, service: balancer, config: { queueLimit: 100 } }
       - { nodes: "web-*", service: web-server, config: { shape: constant } }
     story: []
+
+drawing:
+  columns: [crowd, balancer, web-*]

@@ -161,3 +161,6 @@ variants:
     services:
       - { nodes: balancer, service: balancer, config: { retries: 0 } }
     story: []
+
+drawing:
+  columns: [crowd, balancer, web-*]

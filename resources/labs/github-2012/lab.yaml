@@ -92,3 +92,6 @@ variants:
   - id: no-faults
     title: No planned faults
     scenario: []
+
+drawing:
+  columns: [[ann, bob], server-*, [board-1, disk, board-2], power]

@@ -75,3 +75,6 @@ variants:
   - id: no-faults
     title: No planned faults
     scenario: []
+
+drawing:
+  columns: ["@east", db-3]

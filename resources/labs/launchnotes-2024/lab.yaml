@@ -72,3 +72,6 @@ variants:
   - id: no-faults
     title: No planned faults
     scenario: []
+
+drawing:
+  columns: [schedule, app, jobs, worker]

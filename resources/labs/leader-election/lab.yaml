@@ -232,3 +232,7 @@ variants:
       - 1s ask server-3 "transfer server-1"
       - 1s ask server-4 "transfer server-1"
       - 1s ask server-5 "transfer server-1"
+
+drawing:
+  columns: [clients-*, server-*]
+  groups: { Clients: clients-* }

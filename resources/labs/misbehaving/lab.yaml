@@ -94,3 +94,6 @@ variants:
   - id: no-faults
     title: No planned faults
     story: []
+
+drawing:
+  columns: [watcher, [good, bad]]

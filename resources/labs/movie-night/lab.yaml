@@ -250,3 +250,6 @@ variants:
     title: No planned faults
     story:
       - 3s ask laptop "play movie"
+
+drawing:
+  rows: [laptop, [viewers-*, ohio-*, texas-origin]]

@@ -144,3 +144,6 @@ variants:
     title: No planned faults
     parameters: { loss: 0 }
     story: []
+
+drawing:
+  columns: [box, lead]

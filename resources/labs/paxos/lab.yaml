@@ -114,3 +114,6 @@ variants:
   - id: no-faults
     title: No planned faults
     story: []
+
+drawing:
+  columns: [[ann, bob], acceptor-*]

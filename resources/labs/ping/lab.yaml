@@ -85,3 +85,6 @@ variants:
     story:
       - 3s cut client-1 server-1
       - 5s heal client-1 server-1
+
+drawing:
+  columns: [client-*, server-*]

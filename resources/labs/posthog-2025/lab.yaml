@@ -76,3 +76,6 @@ variants:
   - id: no-faults
     title: No planned faults
     scenario: []
+
+drawing:
+  columns: [customers, flag-service, db]

@@ -140,3 +140,6 @@ variants:
   - id: no-faults
     title: No planned faults
     story: []
+
+drawing:
+  rows: [[ann, shop], db-*]

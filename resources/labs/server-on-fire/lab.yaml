@@ -137,3 +137,6 @@ variants:
       - { between: ["machine-4", hall], latency: 4ms }
     story:
       - 3s ask laptop "run primes ${upTo}"
+
+drawing:
+  rows: [laptop, machine-*]

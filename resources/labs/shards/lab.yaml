@@ -122,3 +122,6 @@ variants:
     story: []
     services:
       - { nodes: shop, service: db-client, config: { readRatio: 1 } }
+
+drawing:
+  rows: [shop, "*-*"]

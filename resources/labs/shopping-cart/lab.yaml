@@ -156,3 +156,6 @@ variants:
   - id: no-faults
     title: No planned faults
     story: []
+
+drawing:
+  columns: [shoppers, door, web-*, db-*]

@@ -80,3 +80,6 @@ variants:
   - id: no-faults
     title: No planned faults
     scenario: []
+
+drawing:
+  columns: [users, app, [cache, db]]

@@ -181,3 +181,6 @@ variants:
       - { nodes: ann-*, service: pair-customer, config: { lasts: 24h } }
       - { nodes: bob-*, service: pair-customer, config: { lasts: 24h } }
     story: []
+
+drawing:
+  columns: [[ann-*, bob-*], server-*, [witness, database, power]]

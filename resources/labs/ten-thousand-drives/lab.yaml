@@ -378,3 +378,6 @@ variants:
   - id: no-faults
     title: No planned faults; drives still fail
     story: []
+
+drawing:
+  rows: [["@texas", "@ireland", "@tokyo"], coordinator, ["@chile", "@kenya"]]

@@ -256,3 +256,6 @@ variants:
     title: No planned faults
     story:
       - 4s ask laptop "save photo.jpg ${size} --layout ${layout}"
+
+drawing:
+  rows: [laptop, [texas-*, ireland-*, tokyo-*]]

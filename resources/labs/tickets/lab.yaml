@@ -76,3 +76,6 @@ variants:
   - id: no-faults
     title: No planned faults
     story: []
+
+drawing:
+  columns: [client-*, server]

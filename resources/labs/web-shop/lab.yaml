@@ -193,3 +193,7 @@ variants:
   - id: no-faults
     title: No planned faults
     story: []
+
+drawing:
+  columns: [[visitors, balancer, buyers], shop-*, [reviews, cache, db, orders]]
+  fold: { Workers: worker-* }

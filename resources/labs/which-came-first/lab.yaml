@@ -95,3 +95,6 @@ variants:
     title: Clock of node B 10 seconds fast
     breaks: close-to-the-wall
     parameters: { offset: 10s }
+
+drawing:
+  rows: [[A, B, C]]
