@@ -1,0 +1,155 @@
+/** The geometry of the flow view in every lab and in random ones, judged by what is painted. */
+import { describe, expect, test } from "vitest";
+import {
+	type Box,
+	boxAround,
+	centreOf,
+	inflate,
+	isWithin,
+	overlapArea,
+} from "../../../src/application/drawing/boxes.ts";
+import { type Point, pointAlong } from "../../../src/application/drawing/message-path.ts";
+import { undrawnEdges } from "../../../src/application/drawing/topology/link-lines.ts";
+import { type TopologyLayout, toCanvas } from "../../../src/application/drawing/topology/topology-layout.ts";
+import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { Choices } from "../../../src/engine/faults/choices.ts";
+import { hitTest } from "../../../src/renderer/features/explore/topology/hit-testing.ts";
+import { required } from "../../../src/shared/errors.ts";
+import type { Plan } from "../../../src/shared/plan/plan.ts";
+import { firstSeeds } from "../../support/depth.ts";
+import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/flow-picture.ts";
+import { labIds, labPlan } from "../../support/lab-run.ts";
+import { runsThrough, wallProblems } from "../../support/topology-geometry.ts";
+import { randomCluster, randomFaults, withRandomWork } from "./random-drawings.ts";
+
+const canvases = Object.values(flowCanvases);
+const linkHitPx = 14;
+/** Before the faults, with them, and with the partition too. */
+const timesUs = [500_000, 1_500_000, 2_000_000];
+
+const scenesOf = (plan: Plan, choices: Choices): readonly TopologyScene[] =>
+	snapshotsOf(plan, randomFaults(plan, choices), timesUs).map(({ scene }) => scene);
+const withoutHints = ({ drawing: _drawing, ...plan }: Plan): Plan => plan;
+const withoutPositions = (plan: Plan): Plan => ({
+	...plan,
+	nodes: plan.nodes.map(({ position: _position, ...node }) => node),
+});
+const overlap = (a: Box, b: Box): boolean => overlapArea(inflate(a, -0.1), b) > 0;
+
+function textProblems({ layout, texts }: ReturnType<typeof paintScene>): readonly string[] {
+	const symbols = layout.items.filter(({ kind, isBead }) => kind === "node" && !isBead);
+	return texts.flatMap(({ text, sizePx, box }, index) => [
+		...(sizePx < 13 ? [`"${text}" has ${sizePx} px`] : []),
+		...(isWithin(box, layout.size) ? [] : [`"${text}" is off the canvas`]),
+		...texts
+			.slice(0, index)
+			.filter((other) => overlap(box, other.box))
+			.map((other) => `"${text}" overlaps "${other.text}"`),
+		...symbols.filter(({ body }) => overlap(box, body)).map(({ name }) => `"${text}" covers ${name}`),
+	]);
+}
+
+function expectClear(layout: TopologyLayout, scenes: readonly TopologyScene[]): void {
+	const pictures = scenes.map((scene) => paintScene(layout, scene));
+	for (const [index, picture] of pictures.entries()) {
+		const { nodes, partition } = scenes[index] as TopologyScene;
+		expect(textProblems(picture)).toEqual([]);
+		expect(picture.symbols, "the places of the nodes").toEqual(pictures[0]?.symbols);
+		expect(wallProblems(picture.layout, partition ?? [], nodes.length)).toEqual([]);
+	}
+	for (const { nodes, box } of layout.flowView?.frames ?? []) {
+		const inside = layout.items.filter(({ kind, body }) => kind !== "switch" && overlap(body, box));
+		expect(new Set(inside.flatMap(({ vertices }) => vertices)), "the nodes in a frame").toEqual(new Set(nodes));
+	}
+	for (const [node, vertex] of layout.vertices.entries())
+		if (vertex !== undefined && vertex.item.kind !== "switch")
+			expect(hitTest(layout, vertex, linkHitPx)).toEqual({ kind: "node", node });
+}
+
+describe.each(labIds)("the flow view of %s", (lab) => {
+	const plan = labPlan(lab, { freePlay: true });
+
+	test("is clear at both sizes, also under faults, without its hints, and with its groups unfolded", () => {
+		const scenes = scenesOf(plan, new Choices(labIds.indexOf(lab)));
+		for (const size of canvases) {
+			expect(layOutRun(plan, size).size, "it needs no panning").toEqual(size);
+			for (const each of [plan, withoutHints(plan), withoutPositions(withoutHints(plan))])
+				expectClear(layOutRun(each, size), scenes);
+			expectClear(layOutRun(plan, size, { expanded: new Set(plan.nodes.keys()) }), scenes);
+		}
+	});
+
+	test("has lines that avoid other nodes and all labels, and a click reaches each line and frame", () => {
+		for (const size of canvases) {
+			const given = layOutRun(plan, size);
+			const { idleLanes, frames } = required(given.flowView, "the flow view");
+			const undrawn = undrawnEdges(given, describeStartingScene(plan, "up"));
+			const layout = { ...given, painted: { lanes: idleLanes, undrawnEdges: undrawn } };
+			const lines = [
+				...layout.edges.filter((_, edge) => !undrawn.has(edge)),
+				...idleLanes.map(({ points, routes }) => ({ points, links: routes.flatMap(({ links }) => links) })),
+			];
+			const linksAt = (point: Point): readonly number[] => {
+				const hit = hitTest(layout, point, linkHitPx, "link");
+				return hit?.kind === "link" ? [hit.link] : hit?.kind === "links" ? hit.links : [];
+			};
+			for (const { points, links } of lines) {
+				const { name } = required(plan.links[links[0] ?? -1], "a link");
+				const crossed = layout.items.filter(
+					(item) =>
+						item.kind !== "switch" &&
+						[item.label, boxAround(item, { width: 16, height: 16 })].some((box) => runsThrough(points, box)),
+				);
+				expect(
+					crossed.map((item) => item.name),
+					name,
+				).toEqual([]);
+				const hit = [0.5, 0.3, 0.7, 0.15, 0.85].flatMap((ratio) => linksAt(pointAlong(points, ratio)));
+				expect(hit, name).toEqual(expect.arrayContaining([...links]));
+			}
+			for (const { group, heading } of frames)
+				expect(hitTest(layout, { x: heading.left + 20, y: centreOf(heading).y }, linkHitPx)).toEqual({
+					kind: "group",
+					group,
+				});
+		}
+	});
+});
+
+test.each(firstSeeds(40, 600))("the random cluster of seed %i is clear at both sizes", (seed) => {
+	const choices = new Choices(seed);
+	const { plan, outline } = randomCluster(choices);
+	const scenes = scenesOf(plan, choices).map((scene) => withRandomWork(scene, outline, choices));
+	for (const size of canvases) expectClear(layOutRun(plan, size, { outline }), scenes);
+});
+
+describe("where a node stands", () => {
+	const size = flowCanvases["1280x720"];
+	const placeOf = (plan: Plan, name: string, layout = layOutRun(plan, size)): Point =>
+		required(layout.vertices[plan.nodes.findIndex((node) => node.name === name)], name);
+
+	test("without hints or positions, tiers run from the clients to the data, whatever the order of the file", () => {
+		const plan = withoutPositions(withoutHints(labPlan("quorum-of-three")));
+		const xs = ["ann-1", "server-1", "database"].map((name) => placeOf(plan, name).x);
+		expect(xs).toEqual([...new Set(xs)].sort((a, b) => a - b));
+	});
+
+	test("the lab's positions win over the tiers, its hints over those, and a dragged position over all", () => {
+		const hinted = labPlan("ping");
+		const mirrored = {
+			...hinted,
+			nodes: hinted.nodes.map((node, index) => ({ ...node, position: [1 - index, 0.5] as const })),
+		};
+		const isClientFirst = (plan: Plan): boolean => placeOf(plan, "client-1").x < placeOf(plan, "server-1").x;
+		expect([isClientFirst(withoutHints(mirrored)), isClientFirst(mirrored)]).toEqual([false, true]);
+		const dragged = layOutRun(mirrored, size).withPinned(new Map([[0, { x: 1, y: 0 }]]));
+		expect(placeOf(mirrored, "client-1", dragged).x).toBeCloseTo(toCanvas({ x: 1, y: 0 }, size).x);
+	});
+
+	test("a lab that cannot fit gets a larger canvas, and its text keeps its size", () => {
+		const plan = labPlan("web-shop");
+		const layout = layOutRun(plan, { width: 300, height: 200 });
+		expect(layout.size.width).toBeGreaterThan(300);
+		expectClear(layout, [describeStartingScene(plan, "up")]);
+	});
+});
