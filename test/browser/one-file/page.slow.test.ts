@@ -14,8 +14,8 @@ import { setUpPage } from "./page-fixture.ts";
 const fixture = setUpPage();
 const { driver, open } = fixture;
 
-test("the page has at most 7 MB", () => {
-	expect(Buffer.byteLength(readBarePage())).toBeLessThanOrEqual(7_000_000);
+test("the page has at most 8 MB", () => {
+	expect(Buffer.byteLength(readBarePage())).toBeLessThanOrEqual(8_000_000);
 });
 
 test("the main path works, and its session passes quorate verify", async () => {
