@@ -93,7 +93,7 @@ function takeGroups(cursor: Cursor, plan: Plan): TypedTargets["groups"] {
 }
 
 /** The groups that separate these nodes from the rest; null if either side is empty. */
-export function separateFromRest(plan: Plan, nodes: Iterable<number>): ResolvedTargets["groups"] | null {
+function separateFromRest(plan: Plan, nodes: Iterable<number>): ResolvedTargets["groups"] | null {
 	const selected = new Set(nodes);
 	const inside = [...plan.nodes.keys()].filter((node) => selected.has(node));
 	const outside = [...plan.nodes.keys()].filter((node) => !selected.has(node));
