@@ -71,6 +71,7 @@ test("a run, its menu and a dialog fit, and a tap on a node offers its faults", 
 		.locator(".side")
 		.getByRole("button", { name: /^Restart/ })
 		.waitFor();
+	await driver.command("crash web-2");
 	await page.locator(".lab-notices .notice").waitFor();
 	expect((await page.locator(".stage").boundingBox())?.height).toBeCloseTo(stage?.height ?? 0, 0);
 
