@@ -26,7 +26,7 @@ import { ToldRun } from "./told-run.ts";
 /** The drawing's room beside the tools and above the key. A browser test compares them with the window's. */
 export const flowCanvases = {
 	"1280x720": { width: 926, height: 529 },
-	"1024x768": { width: 715, height: 580 },
+	"1024x768": { width: 728, height: 584 },
 } as const;
 
 export function layOutRun(plan: Plan, size: Size, options: Partial<FlowLayoutRequest> = {}): TopologyLayout {

@@ -183,4 +183,4 @@ variants:
     story: []
 
 drawing:
-  columns: [[ann-*, bob-*], server-*, [witness, database, power]]
+  columns: [[ann-*, bob-*], server-*, [board-1, witness, database, board-2], power]

@@ -82,6 +82,7 @@ function captionOf({ state }: NodeLook, node: number, { byNode, whileStopped }: 
 	if (caption === undefined) return undefined;
 	// A caption replaces the word for the state, which must not hide a fault.
 	const text = isStopped || state === "slow" ? `${drawingLabels.nodeStates[state]}, ${caption.text}` : caption.text;
+	if (state === "slow" && caption.tone !== "bad") return { text, tone: "warning" };
 	return { text, tone: caption.tone === "plain" ? "soft" : caption.tone };
 }
 

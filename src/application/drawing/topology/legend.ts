@@ -19,7 +19,7 @@ import { drawnSwitches, linkLines } from "./link-lines.ts";
 import { bundleWidthPx, detourPaths } from "./link-painter.ts";
 import { paintArrow, paintDetourBand, paintLinkMark, paintStrand } from "./link-symbols.ts";
 import { hasSuspicionBadge, isTroubled, paintRings, suspicionStateOf } from "./node-painter.ts";
-import { paintAlertBadge, paintCross, paintNodeSymbol, paintStateBadge, roleSymbolKey } from "./node-symbol.ts";
+import { paintAlertBadge, paintNodeSymbol, paintStateBadge, roleSymbolKey } from "./node-symbol.ts";
 import { noGroup } from "./partition-groups.ts";
 import { paintFloor, paintGroupLetter, paintWall } from "./partition-painter.ts";
 import { paintClock, paintLoadBar, paintMessage, paintQueueBadge } from "./small-symbols.ts";
@@ -55,7 +55,7 @@ const messageEntry = (text: string, form: MessageForm, isCopy = false): LegendEn
 
 const stateEntry = (state: NodeState, text: string = drawingLabels.nodeStates[state]): LegendEntry =>
 	icon(text, (surface, palette) => {
-		if (state === "down") paintCross(surface, { ...origin, radius: 9 }, palette);
+		if (state === "down") paintNodeSymbol(surface, { ...origin, radius: 9, role: "server", state }, palette);
 		else paintStateBadge(surface, state, { ...origin, radius: 8 }, palette);
 	});
 

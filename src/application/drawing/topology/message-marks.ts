@@ -67,7 +67,8 @@ function styleOf<Flight extends FlightInfo>(
 	const isRoutine = flowView.outline.routineNames.includes(positions.nameOf(flight));
 	const [from, to] = [vertices[flight.from]?.item, vertices[flight.to]?.item];
 	if ((from?.kind === "folded" || to?.kind === "folded") && (isRoutine || from === to)) return undefined;
-	if (style.form === "lost") return style;
+	// The cross on a node that is down explains its lost heartbeats.
+	if (style.form === "lost") return isRoutine && flight.reason === "nodeDown" ? undefined : style;
 	const lane = flowView.laneOf(flight.from, flight.to);
 	if (lane !== undefined && (busyLanes?.has(lane) || isHousekeeping(layout, lane))) return undefined;
 	return isRoutine ? { ...style, isRoutine } : style;

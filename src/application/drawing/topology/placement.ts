@@ -14,7 +14,7 @@ export interface PlacedItem extends Item, Place {
 	readonly loadOffsetPx: ItemSize["loadOffsetPx"];
 	readonly isBead: boolean;
 	readonly isInRing?: boolean;
-	/** Off the way of the work, in a corner. */
+	/** Off the way of the work. */
 	readonly isAside?: boolean;
 	/** Of a node in the flow view. Its label then includes its bars and cells. */
 	readonly card?: Card;

@@ -22,6 +22,10 @@ import {
 export interface StoryBackdrop extends Backdrop {
 	/** Frames of groups: arrows may enter them, but texts stay outside. */
 	readonly groups: readonly Box[];
+	/** Frames of named nodes, which a bubble would rather not cover. */
+	readonly frames: readonly Box[];
+	/** What a bubble points at instead of its node, if anything. */
+	standInOf(node: number): Box | undefined;
 	/** Walls and faulty links, which texts avoid. */
 	readonly lines: readonly (readonly Point[])[];
 }
@@ -204,9 +208,11 @@ function wrap(text: string, widthEm: number): readonly string[] {
 	return lines;
 }
 
-function placeBubble(board: Board, owner: StoryReason, node: Box, labelPx: number): Bubble {
+function placeBubble(board: Board, owner: StoryReason, node: Box, backdrop: StoryBackdrop): Bubble {
+	const frameCost = (box: Box): number =>
+		backdrop.frames.some((frame) => overlapArea(frame, box) > 0) ? costs.line : 0;
 	const candidates = bubbleForms.flatMap(({ fontRatio, widthEm }, rank) => {
-		const fontPx = Math.max(bubbleFontPxMin, labelPx * fontRatio);
+		const fontPx = Math.max(bubbleFontPxMin, backdrop.fontPx * fontRatio);
 		const [headline, detail] = [wrap(owner.headline, widthEm), wrap(owner.detail, widthEm)];
 		const lines = [...headline, ...detail];
 		const widthsPx = lines.map(
@@ -219,7 +225,7 @@ function placeBubble(board: Board, owner: StoryReason, node: Box, labelPx: numbe
 		const form = { owner, lines, fontPx, headlineCount: headline.length };
 		return board
 			.around(inflate(node, 3), size, tailPx)
-			.map(({ box, target, cost }) => ({ box, target, form, cost: cost + rank * costs.form }));
+			.map(({ box, target, cost }) => ({ box, target, form, cost: cost + rank * costs.form + frameCost(box) }));
 	});
 	const { box, target, form } = board.take(candidates, costs.lineUnderBubble);
 	return { ...form, box, target };
@@ -272,8 +278,8 @@ export function layOutStory(backdrop: StoryBackdrop, parts: StoryParts): StoryLa
 		return { ...board.take([...beside, ...away], costs.line), lines };
 	});
 	const bubbles = parts.reasons.flatMap((reason) => {
-		const node = nodes.get(reason.node);
-		return node === undefined ? [] : [placeBubble(board, reason, node, fontPx)];
+		const node = backdrop.standInOf(reason.node) ?? nodes.get(reason.node);
+		return node === undefined ? [] : [placeBubble(board, reason, node, backdrop)];
 	});
 	const tags = parts.tags.flatMap((owner) => placeTag(board, owner, backdrop) ?? []);
 	return { arrows, badges, labels, bubbles, tags };

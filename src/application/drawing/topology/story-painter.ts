@@ -18,7 +18,7 @@ import {
 	type StoryLayout,
 	type StoryText,
 } from "./story-layout.ts";
-import { quietScene, storyTags, symbolBoxOf, toldArrows } from "./story-scene.ts";
+import { deadFrameOf, quietScene, storyTags, symbolBoxOf, toldArrows } from "./story-scene.ts";
 import { isGroupItem } from "./topology-model.ts";
 import { paintTopology } from "./topology-painter.ts";
 import type { TopologyScene } from "./topology-scene.ts";
@@ -76,6 +76,8 @@ function backdropOf(painter: Painter, quiet: TopologyScene): StoryBackdrop {
 		nodes: new Map(symbols),
 		obstacles: [...textBoxesOf(painter, quiet), ...marks, ...switches, ...(boundary ? [boundary.label] : [])],
 		groups: items.filter(isGroupItem).map(({ body }) => body),
+		frames: layout.flowView?.frames.flatMap(({ box, isOneTier }) => (isOneTier ? [box] : [])) ?? [],
+		standInOf: (node) => deadFrameOf(layout, quiet, node),
 		walls: boundary?.enclosures.map(({ outline }) => outline) ?? [],
 		lines: [...faulty, ...(boundary?.wallLines ?? [])].map(({ points }) => points),
 		fontPx: Math.max(labelPxMin, notePx(style)),

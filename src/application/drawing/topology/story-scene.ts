@@ -92,6 +92,17 @@ function faultMarkOf(layout: TopologyLayout, scene: TopologyScene, { from, to }:
 	return undefined;
 }
 
+/** The frame of a node's group, if all of the group is down. It then stands for the node, except to its own members. */
+export function deadFrameOf(
+	{ flowView }: TopologyLayout,
+	scene: TopologyScene,
+	node: number,
+	seenFrom = -1,
+): Box | undefined {
+	const frame = flowView?.frames.find(({ nodes }) => nodes.includes(node) && !nodes.includes(seenFrom));
+	return frame?.nodes.every((member) => scene.nodes[member]?.state === "down") ? frame.box : undefined;
+}
+
 const stopsAtLink = ({ fate, loss }: StoryArrow): boolean => fate === "held" || loss === "cut" || loss === "noRoute";
 
 /** Says what became of a message, unless the place of its cross does. */
@@ -109,7 +120,10 @@ export function toldArrows(layout: TopologyLayout, scene: TopologyScene, story: 
 	return story.arrows.map((arrow, position): ToldArrow => {
 		const { number, kind, strand, from, to, fate, loss } = arrow;
 		const receiver = layout.vertices[to];
-		const deadEnd = loss === "nodeDown" && receiver !== undefined ? symbolBoxOf(receiver) : undefined;
+		const deadEnd =
+			loss === "nodeDown" && receiver !== undefined
+				? (deadFrameOf(layout, scene, to, from) ?? symbolBoxOf(receiver))
+				: undefined;
 		return {
 			number,
 			kind,

@@ -24,6 +24,8 @@ export interface Structure {
 	readonly tiers: Tiers;
 	/** Supporting groups that are off the way of the work. They go into a free corner. */
 	readonly asides: readonly Block[];
+	/** Their nodes, even if they have to join a tier. */
+	readonly asideNodes: ReadonlySet<number>;
 	/** The pairs of nodes that a line may join. */
 	readonly connections: readonly Calls[];
 	readonly followsPositions: boolean;
@@ -153,7 +155,10 @@ export function findStructure(source: BlockSource, followsPositions: boolean): S
 	const { model, outline, homes } = source;
 	const calls = [...outline.calls, ...inferCalls(model, outline.calls)];
 	const blocks = blocksOf(source, calls, followsPositions ? hintedPositions(model) : undefined);
-	const working = new Set(callsBetween(blocks, outline.calls).flat());
+	// Without switches, a folded group's own links put it on the way of the work, if it has clients or is called.
+	const isOfClients = (block: Block | undefined): boolean => block?.kind === "item" && isClient(block.item);
+	const pairs = model.items.some(({ kind }) => kind === "switch") ? [] : callsBetween(blocks, outline.calls);
+	const working = new Set(pairs.flatMap(([from, to]) => (isOfClients(blocks[from]) ? [from, to] : [to])));
 	const isAside = ({ nodes }: Block, index: number): boolean =>
 		homes.get(nodes[0] ?? -1)?.isFolded === true &&
 		(outline.tiers === undefined ? !working.has(index) : hintedTierOf(outline, nodes) < 0);
@@ -164,5 +169,6 @@ export function findStructure(source: BlockSource, followsPositions: boolean): S
 		return from.kind === "folded" || to.kind === "folded" ? [] : [{ from: from.vertices, to: to.vertices }];
 	});
 	const tiers = followsPositions ? [main] : tiersOf(main, outline, calls);
-	return { tiers, asides, connections: [...calls, ...links], followsPositions };
+	const asideNodes = new Set(asides.flatMap(({ nodes }) => nodes));
+	return { tiers, asides, asideNodes, connections: [...calls, ...links], followsPositions };
 }

@@ -47,7 +47,7 @@ const origin = { x: 0, y: 0 };
 const radiusRatios = { crowd: 1.75, diamond: 1.25 };
 const radiusPxMin = 13;
 /** Leaves room for the rings of a selection and of a timer. */
-const labelGap = { px: 4, radiusRatio: 0.24 };
+const labelGap = { px: 6, radiusRatio: 0.26 };
 /** Room for a gauge's shortest text. */
 const gaugeTextEm = 7;
 const bar = { heightEm: 0.9, widthEmMax: 9.5 };

@@ -41,8 +41,6 @@ export interface Composition extends CardContext {
 	/** The direction from the clients to the data. */
 	readonly axis: Axis;
 	readonly members: MemberForm;
-	/** Keeps the text small beside large symbols, where the labels limit the drawing. */
-	readonly fontPxMax?: number;
 	/** Longer tiers are split. */
 	readonly tierLengthMax: number;
 	/** Spare room that rings, and the tiers inside frames, may take. */
@@ -60,7 +58,7 @@ const siblingGap = { boxPx: 4, corePx: 16, joinedPx: 56, pxMax: 190, framesPxMax
 const frame = { paddingPx: 8, headingGapPx: 8, besideTitleEm: 3.8, iconEm: 1.3, symbolRatio: 0.8, ringRatio: 1.45 };
 const hubLinesMin = 4;
 const scatterGaps = { boxPx: 6, corePx: 22 };
-const scatterGrowth = { startPx: 80, ratio: 1.15, pxMax: 3_000, aspectRatio: 1.3 };
+const scatterGrowth = { startPx: 80, ratio: 1.15, pxMax: 3_000, aspectRatio: 1.8 };
 
 const tierGapPx = ({ radius }: TopologyStyle): number => Math.min(tierGap.pxMin, radius * tierGap.radiusRatio);
 
@@ -118,7 +116,9 @@ function frameContent({ tiers, position }: Extract<Block, { kind: "frame" }>, ou
 		const place = positioner(tiers.flat(), composition);
 		for (let height = startPx; height < pxMax; height *= ratio) {
 			const content = place({ width: height * aspectRatio, height });
-			if (content !== undefined) return content;
+			if (content === undefined) continue;
+			const extraPx = tiers.length === 1 ? 0 : Math.min(innerGap.extraPxMax, composition.extraPx);
+			return place({ width: height * aspectRatio + extraPx * (tiers.length - 1), height }) ?? content;
 		}
 	}
 	if (tiers.length === 1) return memberGrid(tiers.flat(), composition);
@@ -157,9 +157,11 @@ function freeSide(sides: readonly LabelSide[], directions: readonly Point[]): La
 function tierPieces(tiers: Tiers, index: number, composition: Composition): readonly Piece[] {
 	const { axis, areJoined, isLow } = composition;
 	const tier = tiers[index] as readonly Block[];
-	const preferredSides = (): readonly LabelSide[] => {
+	const preferredSides = (block: Block): readonly LabelSide[] => {
 		if (axis === "y") return tier.length === 1 ? ["right", "left"] : ["below", "above", "right", "left"];
-		if (tier.length > 1 && index === tiers.length - 1) return ["right", "below", "above"];
+		const isLast = index === tiers.length - 1 && !composition.outwardsFrom?.(block).length;
+		if (tier.length === 2 && index > 0 && !isLast) return block === tier[0] ? ["above"] : ["below"];
+		if (tier.length > 1 && isLast) return ["right", "below", "above"];
 		return isLow && tier.length > 1 && index === 0 ? ["left"] : ["below", "above", "left", "right"];
 	};
 	return tier.map((block, place) => {
@@ -170,7 +172,10 @@ function tierPieces(tiers: Tiers, index: number, composition: Composition): read
 					return otherIndex === index ? pointOn(axis, 0, otherPlace - place) : pointOn(axis, otherIndex - index);
 				}),
 			);
-		const side = freeSide(preferredSides(), [...directionsFrom(block), ...(composition.outwardsFrom?.(block) ?? [])]);
+		const side = freeSide(preferredSides(block), [
+			...directionsFrom(block),
+			...(composition.outwardsFrom?.(block) ?? []),
+		]);
 		const facing = tiers.length === 1 ? undefined : pointOn(axis, index === 0 ? 1 : -1);
 		// A fan of flows has to get past the label.
 		const isHub =

@@ -1,9 +1,11 @@
 /** Searches for the clearest composition of a lab that fits its canvas. Text never shrinks to make it fit. Pure. */
+
 import type { LabOutline } from "../../../../shared/view/outline.ts";
-import { centreOf, inflate, type Size, segmentCrosses, sizeOf } from "../../boxes.ts";
+import { centreOf, inflate, overlapArea, type Size, segmentCrosses, sizeOf } from "../../boxes.ts";
 import { distance, type Point } from "../../message-path.ts";
 import { shapeForRole } from "../../node-state.ts";
 import type { TopologyStyle } from "../item-sizes.ts";
+import { boxesOfItem } from "../placement.ts";
 import { mean, type TopologyPlan } from "../topology-model.ts";
 import { type Block, type BlockSource, findStructure, isClient, type Structure } from "./blocks.ts";
 import { blockPiece, type Composition, composeTiers, joinTester, positioner } from "./compose.ts";
@@ -17,7 +19,7 @@ export interface Fit {
 	/** The requested size, or a larger one if the lab does not fit. */
 	readonly size: Size;
 	readonly composition: Composition;
-	readonly followsPositions: boolean;
+	readonly structure: Structure;
 }
 
 export interface FitRequest extends BlockSource {
@@ -40,6 +42,8 @@ const smallFontPx = 15;
 const asideGapPx = 14;
 /** How strongly an aside is drawn to the nodes that it serves, relative to the corners. */
 const partnerWeight = 0.7;
+/** Nodes that cover more of the canvas leave the flows too little room, and so stay small. */
+const crowding = { ratioMax: 0.28, radiusMax: 22 };
 const crowdRateMin = 10;
 const extraGrowth = { stepPx: 128, stepPxMin: 4 };
 /** The lab's positions are given up if they need a canvas that is more than this many times as wide. */
@@ -94,14 +98,15 @@ function choicesFor(structure: Structure, request: FitRequest): readonly (readon
 	const turned: Choice = [outline.tiers ? costs.againstHint : costs.otherAxis, along(axis === "x" ? "y" : "x")];
 	const longest = followsPositions ? 0 : Math.max(...tiers.map(({ length }) => length));
 	const lengths = longest < 4 ? [] : [...new Set([Math.ceil(longest / 2), Math.ceil(Math.sqrt(longest))])];
-	const hasFrames = !followsPositions && [...tiers.flat(), ...asides].some(({ kind }) => kind === "frame");
+	const hasFrames =
+		!followsPositions &&
+		[...tiers.flat(), ...asides].some(
+			(block) => block.kind === "frame" && block.tiers.length === 1 && block.nodes.length > 1,
+		);
 	const hasGrids = outline.places.some(({ kind }) => kind !== "bar");
 	return [
 		labelChoices,
-		[
-			[0, {}],
-			[costs.smallText, { fontPxMax: smallFontPx }],
-		],
+
 		hasGrids ? gaugeChoices : gaugeChoices.slice(0, 1),
 		hasFrames ? [...(axis === "x" ? [uprightMembers] : []), ...memberChoices] : memberChoices.slice(0, 1),
 		[[0, along(axis)], ...(followsPositions ? [] : [turned])],
@@ -133,8 +138,16 @@ function attemptsFor(structure: Structure, request: FitRequest): readonly Attemp
 		tierLengthMax: Number.POSITIVE_INFINITY,
 		areJoined: joinTester(structure.connections),
 	} as Composition;
-	const [first = [], ...later] = structure.tiers;
-	const withoutAsides = { ...structure, asides: [], tiers: [[...first, ...structure.asides], ...later] };
+	const tierOf = (aside: Block): number =>
+		Math.max(
+			0,
+			structure.tiers.findIndex((tier) => tier.some((block) => base.areJoined(aside, block))),
+		);
+	const tiers = structure.tiers.map((tier, index) => [
+		...tier,
+		...structure.asides.filter((aside) => tierOf(aside) === index),
+	]);
+	const withoutAsides = { ...structure, asides: [], tiers };
 	let attempts: readonly Attempt[] = [
 		{ cost: 0, structure, composition: base },
 		...(structure.asides.length > 0 ? [{ cost: costs.asideInTier, structure: withoutAsides, composition: base }] : []),
@@ -171,8 +184,13 @@ function withAside(piece: Piece, aside: Block, { structure, composition }: Attem
 			mean((clients.length > 0 ? clients : partners).map((partner) => distance(partner, { x, y }))) * partnerWeight,
 		accepts: (box) => !lines.some(([a, b]) => segmentCrosses(a as Point, b as Point, inflate(box, asideGapPx))),
 	});
-	const items = own.items.map((item) => ({ ...item, isAside: true }));
-	return spot && joinPieces([piece, centrePiece({ ...own, items }, spot)]);
+
+	return spot && joinPieces([piece, centrePiece(own, spot)]);
+}
+
+function coveredRatio({ items }: Piece, { width, height }: Size): number {
+	const boxes = items.filter(({ kind }) => kind === "node").flatMap(boxesOfItem);
+	return boxes.reduce((sum, box) => sum + overlapArea(box, box), 0) / (width * height);
 }
 
 /** @returns undefined if the attempt does not fit */
@@ -184,9 +202,10 @@ function place(attempt: Attempt, size: Size): Fit | undefined {
 	if (main === undefined) return undefined;
 	const { width, height } = sizeOf(main.box);
 	if (width > room.width + 0.01 || height > room.height + 0.01) return undefined;
+	if (composition.style.radius > crowding.radiusMax && coveredRatio(main, size) > crowding.ratioMax) return undefined;
 	let piece: Piece | undefined = centrePiece(main, { x: size.width / 2, y: size.height / 2 });
 	for (const aside of asides) piece = piece && withAside(piece, aside, attempt, size);
-	return piece && { piece, size, composition, followsPositions };
+	return piece && { piece, size, composition, structure };
 }
 
 const varied = (attempt: Attempt, values: Partial<Composition>): Attempt => ({
@@ -196,18 +215,23 @@ const varied = (attempt: Attempt, values: Partial<Composition>): Attempt => ({
 
 function search(attempts: readonly Attempt[], size: Size): Fit | undefined {
 	let best: { readonly attempt: Attempt; readonly fit: Fit; readonly cost: number } | undefined;
-	for (const given of attempts) {
-		if (best !== undefined && given.cost >= best.cost) break;
-		// From the smallest style that would be an improvement, up to the first that does not fit.
+	/** From the smallest style that would be an improvement, up to the first that does not fit, which it returns. */
+	const enlarge = (given: Attempt, fontPxMax: number): TopologyStyle | undefined => {
 		for (const [step, style] of [...styles.entries()].reverse()) {
 			if (best !== undefined && given.cost + step >= best.cost) continue;
-			const attempt = varied(given, {
-				style: { ...style, fontPx: Math.min(style.fontPx, given.composition.fontPxMax ?? style.fontPx) },
-			});
+			const attempt = varied(given, { style: { ...style, fontPx: Math.min(style.fontPx, fontPxMax) } });
 			const fit = place(attempt, size);
-			if (fit === undefined) break;
+			if (fit === undefined) return style;
 			best = { attempt, fit, cost: given.cost + step };
 		}
+		return undefined;
+	};
+	for (const given of attempts) {
+		if (best !== undefined && given.cost >= best.cost) break;
+		const tooLarge = enlarge(given, Number.POSITIVE_INFINITY);
+		// Where the labels set the limit, the symbols can still grow.
+		if (tooLarge !== undefined && tooLarge.fontPx > smallFontPx)
+			enlarge({ ...given, cost: given.cost + costs.smallText }, smallFontPx);
 	}
 	if (best === undefined) return undefined;
 	let { fit } = best;
@@ -228,11 +252,11 @@ function oversized(attempts: readonly Attempt[], canvas: Size): Fit {
 			const needed = sizeOf(inflate(piece.box, marginPx));
 			const size = { width: Math.max(canvas.width, needed.width), height: Math.max(canvas.height, needed.height) };
 			const growth = Math.max(size.width / canvas.width, size.height / canvas.height);
-			return { piece, size, composition, cost: cost + growth * oversizeCost };
+			return { piece, size, composition, structure, cost: cost + growth * oversizeCost };
 		});
-	const { piece, size, composition } = measured.reduce((a, b) => (a.cost <= b.cost ? a : b));
+	const { piece, size, composition, structure } = measured.reduce((a, b) => (a.cost <= b.cost ? a : b));
 	const centre = centreOf({ left: 0, top: 0, right: size.width, bottom: size.height });
-	return { piece: centrePiece(piece, centre), size, composition, followsPositions: false };
+	return { piece: centrePiece(piece, centre), size, composition, structure };
 }
 
 /** A lab's `drawing` hints come first, and then its positions. */

@@ -108,7 +108,8 @@ export function layOutFlowView(request: FlowLayoutRequest): TopologyLayout {
 	);
 	const model = buildModel(plan, { ...request, homes });
 	const fit = fitToCanvas({ plan, outline, model, homes, size: request.size });
-	const { size, composition, followsPositions } = fit;
+	const { size, composition } = fit;
+	const { followsPositions, asideNodes } = fit.structure;
 	const { style, axis } = composition;
 	const meshes = findMeshes(model).map((members) => members.flatMap((item) => model.items[item]?.vertices ?? []));
 	const peers = [...outline.peers, ...meshes];
@@ -119,7 +120,7 @@ export function layOutFlowView(request: FlowLayoutRequest): TopologyLayout {
 		inRings.has(b) ||
 		peers.some((nodes) => nodes.includes(a) && nodes.includes(b));
 	const place = (pins: ReadonlyMap<number, Point>): Geometry => {
-		const moved = pinItems(fit, pins);
+		const moved = pinItems(fit, pins).map((item) => ({ ...item, isAside: asideNodes.has(item.vertices[0]) }));
 		const frames = fit.piece.frames.map((frame) => {
 			const members = moved.filter(({ vertices }) => frame.nodes.includes(vertices[0]));
 			return { ...frame, ...frameAround(boundsOf(members.flatMap(boxesOfItem)), frame.group, style) };

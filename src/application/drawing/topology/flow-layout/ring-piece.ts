@@ -15,7 +15,7 @@ export interface RingOptions {
 
 const beadCountMin = 13;
 /** Between neighbours, in radii of a node. A link needs room for messages, and for a wall. */
-const spacingRatios = { named: 4.6, beads: 2.6 };
+const spacingRatios = { named: 5.6, beads: 2.6 };
 const growthRatio = 1.06;
 const growthStepsMax = 60;
 const gaps = { boxPx: 4, corePx: 16 };

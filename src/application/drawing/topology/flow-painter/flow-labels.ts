@@ -41,6 +41,9 @@ interface Request extends Pick<DrawnFlow, "points" | "widthPx"> {
 const lineEm = 1.2;
 const pillPadding = { width: 13, height: 5 };
 const besideGapPx = 5;
+/** A label that is nearer above a queue reads as a part of its heading. */
+const queueGapPx = 16;
+const labelGapPx = 8;
 const nearMiddle = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2];
 const nearEnd = [1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2];
 /** The flows of a larger fan show only their numbers. */
@@ -55,7 +58,8 @@ function requestFor(flow: DrawnFlow, flows: readonly DrawnFlow[]): Request {
 	const inCount = flows.filter((other) => other.lane.to.id === lane.to.id).length;
 	const phrases = flowPhrases(flow);
 	const number = count > (failure === undefined ? 0 : 1) ? [formatThousands(count)] : [];
-	const short = [...number, ...phrases.slice(number.length)].join(", ");
+	const short =
+		failure === undefined ? [...number, ...phrases.slice(1)].join(", ") : drawingLabels.flows.failures[failure];
 	const full = [[phrases.join(", ")], phrases.join(",\n").split("\n")].map((lines) => ({ lines, isPill: false }));
 	const isInFan = Math.max(outCount, inCount) > wordedFanMax;
 	const pills = [...new Set([short, ...number])].map((text) => ({ lines: [text], isPill: true }));
@@ -134,7 +138,12 @@ export function paintFlowLabels(painter: Painter, { scene, flows, taken }: FlowL
 	const isFree = (box: Box, { points }: Request, isPill: boolean): boolean =>
 		isWithin(box, layout.size) &&
 		[fixed, placed].every((boxes) => boxes.every((other) => overlapArea(inflate(box, 1), other) === 0)) &&
+		(isPill ||
+			layout.items.every(
+				({ queue }) => !queue || overlapArea(inflate(box, queueGapPx), queue) === 0 || box.bottom > queue.top + sizePx,
+			)) &&
 		!touchesWall(layout, box) &&
+		(isPill || placed.every((other) => overlapArea(inflate(box, labelGapPx), other) === 0)) &&
 		(isPill || !(isOnFrame(box) || faultyLines.some((line) => polylineCrosses(line.points, box)))) &&
 		flows.every(
 			(flow) =>

@@ -12,7 +12,7 @@ import { type DrawnFlow, isFading, openLanes } from "./flow-scene.ts";
 const head = { lengthPx: 9, lengthRatio: 0.6, halfWidthPx: 5, halfWidthRatio: 0.72, gapPx: 3 };
 const stripes = [3, 6];
 const fadingOpacity = 0.4;
-const tintOpacity = 0.52;
+const tintOpacity = 0.56;
 
 export const headLengthPx = (widthPx: number): number => head.gapPx + head.lengthPx + widthPx * head.lengthRatio;
 

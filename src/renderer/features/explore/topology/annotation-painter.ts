@@ -2,9 +2,14 @@
 
 import { areaOf, type Box, boxAround, centreOf, type Size } from "../../../../application/drawing/boxes.ts";
 import { isLost, looksLikeReply } from "../../../../application/drawing/flights.ts";
+import { shapeForRole } from "../../../../application/drawing/node-state.ts";
 import type { Lane } from "../../../../application/drawing/topology/flow-view.ts";
 import type { MessageMark } from "../../../../application/drawing/topology/message-marks.ts";
+import { isTroubled } from "../../../../application/drawing/topology/node-painter.ts";
+import { badgeAt } from "../../../../application/drawing/topology/node-symbol.ts";
 import { occupiedBoxes } from "../../../../application/drawing/topology/placement.ts";
+import type { TopologyLayout } from "../../../../application/drawing/topology/topology-layout.ts";
+import type { NodeLook } from "../../../../application/drawing/topology/topology-scene.ts";
 import type { Tag } from "../../../../application/drawing/topology/walkthrough-layout.ts";
 import { type Backdrop, layOutWalkthrough } from "../../../../application/drawing/topology/walkthrough-layout.ts";
 import { paintTimerRing, paintWalkthrough } from "../../../../application/drawing/topology/walkthrough-painter.ts";
@@ -41,6 +46,7 @@ export interface Annotations {
 	readonly linkLabels: readonly Box[];
 	/** Their flows have labels, so their messages need none. */
 	readonly busyLanes: ReadonlySet<Lane>;
+	readonly looks: readonly NodeLook[];
 	readonly timers: readonly NextTimer[];
 	readonly atUs: number;
 }
@@ -111,13 +117,31 @@ function paintLabels(surface: CanvasSurface, backdrop: Backdrop, annotations: An
 	}
 }
 
-function paintRings(surface: CanvasSurface, tags: readonly Tag[], graph: TopologyGraph): void {
-	for (const { node, timerRatio } of tags) {
-		const vertex = graph.layout.vertices[node];
-		if (vertex === undefined || timerRatio === null) continue;
-		const radius = (vertex.radius * timerRing.radiusRatio + timerRing.gapPx) * graph.core.zoom();
-		paintTimerRing(surface, { ...graph.toStage(vertex), radius }, timerRatio, readPalette());
+/** A ring round a balancer would cross its flows, and only time its health checks. */
+export function hasTimerRing({ flowView, vertices }: TopologyLayout, node: number): boolean {
+	return flowView !== undefined && shapeForRole(vertices[node]?.item.role ?? "") !== "diamond";
+}
+
+/** The node's badges are on the canvas below, so the ring leaves them out. */
+function paintRing(context: CanvasRenderingContext2D, { node, timerRatio }: Tag, annotations: Annotations): void {
+	const { graph, size, looks } = annotations;
+	const [vertex, look] = [graph.layout.vertices[node], looks[node]];
+	if (vertex === undefined || look === undefined || timerRatio === null || !hasTimerRing(graph.layout, node)) return;
+	const symbol = { ...graph.toStage(vertex), radius: vertex.radius * graph.core.zoom(), role: look.role };
+	const badges = [
+		...(look.state === "up" ? [] : [badgeAt(symbol, "right")]),
+		...(isTroubled(look) ? [badgeAt(symbol, "lowerRight")] : []),
+	];
+	context.save();
+	for (const { x, y, radius } of badges) {
+		context.beginPath();
+		context.arc(x, y, radius + 1, 0, Math.PI * 2);
+		context.rect(0, 0, size.width, size.height);
+		context.clip("evenodd");
 	}
+	const radius = symbol.radius * timerRing.radiusRatio + timerRing.gapPx;
+	paintTimerRing(new CanvasSurface(context, measureTextWidth), { ...symbol, radius }, timerRatio, readPalette());
+	context.restore();
 }
 
 export function paintAnnotations(context: CanvasRenderingContext2D, annotations: Annotations): void {
@@ -126,7 +150,7 @@ export function paintAnnotations(context: CanvasRenderingContext2D, annotations:
 	const running = timers.flatMap((timer) => timerTag(timer, state, atUs) ?? []);
 	const surface = new CanvasSurface(context, measureTextWidth);
 	const hasRings = graph.layout.flowView !== undefined;
-	if (hasRings) paintRings(surface, running, graph);
+	for (const tag of running) paintRing(context, tag, annotations);
 	// Beside its ring, only the selected node says how much time is left.
 	const isSelected = ({ node }: Tag): boolean => state.selection?.kind === "node" && state.selection.node === node;
 	const tags = running

@@ -110,7 +110,15 @@ export class MessageLayer {
 				if ((message.style.form === "lost") === isLost) this.#paintMessage(context, message, sizePx, palette);
 		if (!isAnnotated) return;
 		const drawing = { graph: this.#graph, size, symbolPx: sizePx, linkLabels: this.#linkLabels() };
-		paintAnnotations(context, { ...drawing, busyLanes: this.#busyLanes, state, messages: this.drawn, timers, atUs });
+		paintAnnotations(context, {
+			...drawing,
+			looks: this.scene?.nodes ?? [],
+			busyLanes: this.#busyLanes,
+			state,
+			messages: this.drawn,
+			timers,
+			atUs,
+		});
 	}
 
 	/** The nearest message under a point of the stage. */

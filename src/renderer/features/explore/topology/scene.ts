@@ -12,6 +12,7 @@ import type { Drawing } from "../../../drawing/frame-scheduler.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying } from "../state/run-state.ts";
 import type { NextTimer } from "../state/timer-feed.ts";
+import { hasTimerRing } from "./annotation-painter.ts";
 import { ClusterLayer } from "./cluster-layer.ts";
 import type { TopologyGraph } from "./graph.ts";
 import { MessageLayer } from "./message-layer.ts";
@@ -135,8 +136,9 @@ export class Scene implements Drawing {
 		const isConeNarrowed = state.causality?.rings.isNarrowed ?? false;
 		const hasKind = (kind: string): boolean => layout.items.some((item) => item.kind === kind);
 		const legend = legendOf({ layout, scene, messages: [...this.#messageStyles.values()], isConeNarrowed });
-		const timerNames = [...new Set(this.messages.timers.map((timer) => timerName(timer, state)))].sort();
-		const timers = layout.flowView !== undefined && timerNames.length > 0 ? [timerEntry(timerNames)] : [];
+		const rings = this.messages.timers.filter(({ node }) => hasTimerRing(layout, node));
+		const timerNames = [...new Set(rings.map((timer) => timerName(timer, state)))].sort();
+		const timers = timerNames.length > 0 ? [timerEntry(timerNames)] : [];
 		const isExpanded = hasKind("grid") || layout.flowView?.frames.some(({ group }) => group.isFolded);
 		const overlay: Overlay = {
 			legend: { ...legend, key: isTelling ? [] : [...legend.key, ...timers] },
