@@ -68,9 +68,20 @@ export function* snapshotsAt(
 	const captionNames = new Set(captionFactNames(plan, captionsByName));
 	const hasFacts = header.detail !== "summary";
 	const pending: PendingSnapshot[] = [];
+	const isLoadKnown = header.detail === "full";
+	const skewsByTime = timesUs.map((atUs) =>
+		new ClockHistory(plan, header.seed, source.commands(branch)).at(atUs).map(({ skewUs }) => skewUs),
+	);
 	const captionsOf = (cluster: ProjectionSnapshot): RunCaptions =>
 		readCaptions(
-			{ plan, facts: facts.entries(captionNames, queryEntriesMax), cluster, traffic: traffic?.at(cluster.virtualUs) },
+			{
+				plan,
+				facts: facts.entries(captionNames, queryEntriesMax),
+				cluster,
+				traffic: traffic?.at(cluster.virtualUs),
+				skewsUs: skewsByTime[pending.length],
+				isLoadKnown,
+			},
 			captionsByName,
 		);
 	const takeSnapshot = (): void => {
@@ -103,10 +114,8 @@ export function* snapshotsAt(
 	}
 	while (pending.length < timesUs.length) takeSnapshot();
 	return pending.map(({ list, captions, ...snapshot }, i) => {
-		const skewsUs = new ClockHistory(plan, header.seed, source.commands(branch))
-			.at(timesUs[i] as number)
-			.map(({ skewUs }) => skewUs);
-		const cluster = { ...snapshot, flights: list.flights, skewsUs, isLoadKnown: header.detail === "full" };
+		const skewsUs = skewsByTime[i] as readonly number[];
+		const cluster = { ...snapshot, flights: list.flights, skewsUs, isLoadKnown };
 		const scene = describeScene({ ...cluster, plan });
 		return { ...cluster, scene: captions === undefined ? scene : captionScene(scene, captions) };
 	});

@@ -12,7 +12,7 @@ import type { ServiceConclusion } from "../../shared/view/view.ts";
 import { ChangeDetector } from "../drawing/change-detector.ts";
 import { LatestFactsFeed } from "../features/explore/state/latest-facts-feed.ts";
 import type { RunController } from "../features/explore/state/run-controller.ts";
-import { isPlaying } from "../features/explore/state/run-state.ts";
+import { isLoadKnown, isPlaying } from "../features/explore/state/run-state.ts";
 import { Throttle } from "../features/explore/state/throttle.ts";
 import { Store, useStore } from "../state/store.ts";
 
@@ -85,7 +85,12 @@ class CaptionFeed {
 
 	#publish(state: Omit<CaptionedState, "plan">): void {
 		const startMs = performance.now();
-		const captions = readCaptions({ plan: this.#run.plan, ...state }, captionsByName);
+		const run = this.#run;
+		const skewsUs = run.state.shown?.clocks.map(({ skewUs }) => skewUs);
+		const captions = readCaptions(
+			{ plan: run.plan, skewsUs, isLoadKnown: isLoadKnown(run.state), ...state },
+			captionsByName,
+		);
 		this.#restUntilMs = startMs + (performance.now() - startMs) * restFactor;
 		const previous = this.get();
 		// An unchanged conclusion keeps its identity, so that the status sentence does not render again.

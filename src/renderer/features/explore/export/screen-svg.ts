@@ -124,7 +124,10 @@ export async function renderTopologySvg(
 	};
 	const svg = topologySvg({
 		...source,
-		scene: captionScene(describeScene(source), readCaptions({ plan, facts, cluster: view, traffic }, captionsByName)),
+		scene: captionScene(
+			describeScene(source),
+			readCaptions({ ...source, facts, cluster: view, traffic }, captionsByName),
+		),
 		layout,
 		flights,
 		told,
