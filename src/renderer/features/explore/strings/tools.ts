@@ -31,7 +31,7 @@ export const toolStrings = {
 	typeCommand: "Type a command…",
 	hints: {
 		crash: { title: "Click a node to crash it", text: "It loses its memory." },
-		cut: { title: "Click a link to cut it", text: "A node lists its links." },
+		cut: { title: "Click a link to cut it", text: "A node or a group lists its links." },
 		partition: { title: "Click nodes, or draw around them", text: "Then confirm." },
 		repair: { title: "Click what is broken", text: "A node, a group, a link or a partition." },
 		other: (label: string, target: TargetKind) => ({
