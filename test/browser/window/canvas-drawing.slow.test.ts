@@ -38,8 +38,9 @@ async function readNodeLabels(node: string): Promise<readonly string[]> {
 		.map(({ text }) => text);
 }
 
-test("the topology's canvas shows the states, clocks and loads of a run, and is repainted after a command", async () => {
+test("the wiring shows the states, clocks and loads of a run, and is repainted after a command", async () => {
 	await openFrontDoor({ commands: ["0s slow web-2 20x", "0s clock web-4 +2s", "0s cut balancer web-1"], time: "2s" });
+	await driver.chooseMenuItem("View", "Show wiring");
 	const cutLineCount = async (): Promise<number> => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`);
 	await expect.poll(() => readNodeLabels("web-2"), eventually).toContain("slow");
 	// The label has no room for the queue, so its length is a badge on the node.
@@ -255,6 +256,8 @@ test("Raft's timers have their textbook names, and rewinding shows them as they 
 	const readNames = async () => (await readTimers()).map((text) => text.replace(/ in .*/, "")).sort();
 	const names = [...Array.from({ length: 4 }, () => "election timeout"), "heartbeat"];
 	await openRun({ lab: "leader-election", time: "1500ms" });
+	await driver.page.locator(".topology-key", { hasText: "election timeout, heartbeat" }).waitFor();
+	await driver.chooseMenuItem("View", "Show wiring");
 	await expect.poll(readNames, eventually).toEqual(names);
 	const live = await readTimers();
 	await driver.runUntil("2s");

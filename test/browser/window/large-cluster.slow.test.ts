@@ -53,11 +53,18 @@ const visibleTexts = async (): Promise<readonly string[]> => (await visibleWords
 const visibleServerCount = async (): Promise<number> =>
 	(await visibleTexts()).filter((text) => /^\d+$/.test(text)).length;
 
+/** With their names at full size, they do not fit. */
+async function showAllServers(): Promise<void> {
+	await driver.page.getByText("Drag the background to see the rest.").waitFor();
+	await driver.chooseMenuItem("View", "Show all");
+	await expect.poll(visibleServerCount, eventually).toBe(serverCount);
+}
+
 async function expandServers(): Promise<void> {
 	await expect.poll(visibleTexts, eventually).toContain("web-*");
 	const position = (await visibleWords()).find(({ text }) => text === "web-*");
 	await driver.page.locator(".topology-graph").click({ position: { x: position?.x ?? 0, y: position?.y ?? 0 } });
-	await expect.poll(visibleServerCount, eventually).toBe(serverCount);
+	await showAllServers();
 }
 
 test("the servers are a summary that names the crashed one, and that expands on a click or on Enter", async () => {
@@ -70,7 +77,7 @@ test("the servers are a summary that names the crashed one, and that expands on 
 	await expect.poll(visibleServerCount, eventually).toBe(0);
 	// The first arrow key selects the hub, and the second a server.
 	for (const key of ["ArrowRight", "ArrowRight", "Enter"]) await driver.page.locator(".topology-graph").press(key);
-	await expect.poll(visibleServerCount, eventually).toBe(serverCount);
+	await showAllServers();
 });
 
 test("Show all shows all nodes again after zooming in", async () => {

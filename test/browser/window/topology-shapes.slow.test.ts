@@ -30,13 +30,14 @@ const contains = (
 	{ x, y }: { readonly x: number; readonly y: number },
 ): boolean => x > left && x < right && y > top && y < bottom;
 
-test("a region is drawn as a labelled frame that contains exactly its nodes", async () => {
+test("in the wiring, a region is drawn as a labelled frame that contains exactly its nodes", async () => {
 	const regions = {
 		chicago: ["laptop", "viewers-chicago", "chicago-door", "chicago-edge-1", "chicago-edge-2"],
 		ohio: ["viewers-ohio", "ohio-door", "ohio-edge-1", "ohio-edge-2", "names-ohio"],
 		texas: ["names-texas", "texas-origin"],
 	};
 	await openTopology("movie-night");
+	await driver.chooseMenuItem("View", "Show wiring");
 	const allNodes = Object.values(regions).flat();
 	const positions = await canvasPositionsOf(...allNodes);
 	const { outlines, words } = await staticLayer();

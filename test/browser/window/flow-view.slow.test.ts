@@ -1,0 +1,122 @@
+/** The flow view in the window: its Cytoscape graph, the tools on groups, folding, and the wiring. */
+import type { Core } from "cytoscape";
+import { expect, test } from "vitest";
+import type { Point } from "../../../src/application/drawing/message-path.ts";
+import { lastCanvasFrame } from "../../support/canvas-recorder.ts";
+import { flowCanvases } from "../../support/flow-picture.ts";
+import { eventually } from "../e2e/window-driver.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const { driver, openRun } = setUpWindow({ recordsCanvas: true });
+const keyHeightPx = 30;
+
+const words = async (): Promise<readonly string[]> =>
+	(await lastCanvasFrame(driver.page, ".topology-canvas", 0)).words.map(({ text }) => text);
+const countOf = (word: string) => async (): Promise<number> => (await words()).filter((text) => text === word).length;
+
+/** On the page, just inside the left end of a painted heading. */
+async function spotOf(heading: string): Promise<Point> {
+	await expect.poll(words, eventually).toContain(heading);
+	const frame = await lastCanvasFrame(driver.page, ".topology-canvas", 0);
+	const { x, y } = frame.words.find(({ text }) => text === heading) as Point;
+	const box = (await driver.page.locator(".topology-graph").boundingBox()) as Point;
+	return { x: box.x + x + 10, y: box.y + y - 3 };
+}
+
+async function useTool(tool: string, heading: string): Promise<void> {
+	await driver.page.locator(".topology-tools").getByRole("button", { name: tool, exact: true }).click();
+	const { x, y } = await spotOf(heading);
+	await driver.page.mouse.click(x, y);
+}
+
+const readGraph = () =>
+	driver.page.locator(".topology-graph").evaluate((element) => {
+		const { cy } = (element as unknown as { readonly _cyreg: { readonly cy: Core } })._cyreg;
+		return {
+			zoom: cy.zoom(),
+			size: { width: cy.width(), height: cy.height() },
+			groups: cy.nodes(":parent").map((group) => group.children().length),
+			linkCount: cy.edges().flatMap((edge) => edge.data("links")).length,
+			selected: cy.elements(":selected").map((selected) => selected.id()),
+			ys: Object.fromEntries(cy.nodes(":childless").map((node) => [node.id(), Math.round(node.position("y"))])),
+		};
+	});
+
+test("the drawing has the room that the layout tests assume, and is not scaled", async () => {
+	await openRun({ lab: "three-copies", time: "200ms" });
+	for (const [name, canvas] of Object.entries(flowCanvases).reverse()) {
+		const [width = 0, height = 0] = name.split("x").map(Number);
+		await driver.page.setViewportSize({ width, height });
+		const size = { ...canvas, height: canvas.height + keyHeightPx };
+		await expect.poll(readGraph, eventually).toMatchObject({ zoom: 1, size });
+	}
+});
+
+test("Cytoscape holds the groups and links, follows the selection, and drags a shard with its servers", async () => {
+	await openRun({ lab: "shards", time: "1s" });
+	const { x, y } = await spotOf("Shard B");
+	const before = await readGraph();
+	expect(before).toMatchObject({ groups: [2, 2, 2, 2, 2, 1], linkCount: 12, selected: [] });
+	const { mouse } = driver.page;
+	await mouse.move(x, y);
+	await mouse.down();
+	await mouse.move(x, y - 60, { steps: 4 });
+	await mouse.up();
+	await expect.poll(async () => (await spotOf("Shard B")).y, eventually).toBeCloseTo(y - 60, -0.5);
+	const { ys } = await readGraph();
+	const servers = Array.from({ length: 10 }, (_, index) => `n${index + 1}`);
+	expect(servers.filter((id) => ys[id] !== before.ys[id])).toEqual(["n3", "n4"]);
+	await useTool("Select", "shop");
+	await expect.poll(readGraph, eventually).toMatchObject({ selected: ["n0"] });
+});
+
+test("a click crashes a region with its folded name server, and one Undo takes it back", async () => {
+	await openRun({ lab: "three-copies", time: "1s" });
+	await useTool("Crash", "Texas");
+	await expect.poll(words, eventually).toContain("names-texas down");
+	expect(await countOf("down")()).toBe(4);
+	await driver.button(/^Undo/).click();
+	await expect
+		.poll(async () => (await words()).filter((text) => /down|Texas/.test(text)), eventually)
+		.toEqual(["Texas"]);
+});
+
+test("of two shards that are cut off, repairing one leaves the other", async () => {
+	await openRun({ lab: "shards", time: "1s" });
+	for (const [index, shard] of ["A", "D"].entries()) {
+		await useTool("Cut", `Shard ${shard}`);
+		await driver.menuItem(`Cut shard ${shard} off from everything`).click();
+		await expect.poll(countOf("cut off"), eventually).toBe(index + 1);
+	}
+	await useTool("Repair", "Shard A");
+	await expect.poll(countOf("cut off"), eventually).toBe(1);
+	const painted = await words();
+	expect(painted[painted.indexOf("cut off") - 1]).toBe("Shard D");
+});
+
+test("the keyboard reaches a hidden link, which appears with its switch", async () => {
+	await openRun({ lab: "shards", time: "1s" });
+	await spotOf("shop");
+	expect(await words()).not.toContain("network");
+	await driver.page.locator(".topology-graph").press("PageUp");
+	await expect.poll(words, eventually).toContain("network");
+	expect((await readGraph()).selected).toEqual(["l1"]);
+});
+
+test("a click unfolds a supporting service, and Show wiring gives the switches and latencies", async () => {
+	await openRun({ lab: "three-copies", time: "1s" });
+	await useTool("Select", "File names");
+	await expect.poll(words, eventually).toContain("names-sydney");
+	const latencies = async (): Promise<readonly string[]> => (await words()).filter((text) => /^\d+ ms$/.test(text));
+	expect(await latencies()).toEqual([]);
+	await driver.chooseMenuItem("View", "Show wiring");
+	await expect.poll(words, eventually).toContain("virginia");
+	expect(await latencies()).not.toEqual([]);
+});
+
+test("a screen reader gets the flows and gauges as text", async () => {
+	await openRun({ lab: "slack-2022", time: "12s" });
+	await driver.page
+		.getByRole("img", { name: /app to db: \d+ a second, all time out\..*db: \d+ queries in the queue/ })
+		.waitFor({ state: "attached" });
+});
