@@ -237,6 +237,7 @@ export const bundledPackages = new Set([
 	"@codemirror/search",
 	"@codemirror/state",
 	"@codemirror/view",
+	"@dagrejs/dagre",
 	"@fontsource-variable/ibm-plex-sans",
 	"@fontsource/ibm-plex-mono",
 	"@lezer/highlight",

@@ -1,8 +1,10 @@
 /** Merges the outlines of a lab's services with its regions and its own hints. Pure. */
+
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { GaugePlace, LabOutline, NodeGroup } from "../../shared/view/outline.ts";
 import { selectForPlan } from "../../shared/view/select-for-plan.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
+import { drawingLabels } from "./labels.ts";
 
 type Sources = ReadonlyMap<string, CaptionSource>;
 
@@ -27,7 +29,11 @@ function regionGroups({ regions, nodes }: Plan): readonly NodeGroup[] {
 
 /** The lab's own groups take their nodes out of those of the services. */
 function withOwnGroups({ drawing }: Plan, ofServices: readonly NodeGroup[]): readonly NodeGroup[] {
-	const own = (drawing?.groups ?? []).map((group, index) => ({ ...group, id: `lab:${index}`, name: group.title }));
+	const own = (drawing?.groups ?? []).map((group, index) => ({
+		...group,
+		id: `lab:${index}`,
+		name: drawingLabels.titledGroup(group.title),
+	}));
 	const taken = new Set(own.flatMap(({ nodes }) => nodes));
 	const rest = ofServices.map((group) => ({ ...group, nodes: group.nodes.filter((node) => !taken.has(node)) }));
 	return [...own, ...rest.filter(({ nodes }) => nodes.length > 0)];

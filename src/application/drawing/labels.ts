@@ -1,6 +1,5 @@
 /** All user-facing text of the drawings. */
 
-import type { CommandKind } from "../../shared/command/command.ts";
 import type { FlowFailure } from "../../shared/events/traffic.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { nodeStatusLabels } from "../../shared/projection/common-labels.ts";
@@ -33,19 +32,9 @@ export const drawingLabels = {
 	} satisfies {
 		readonly [state in LinkState]: string;
 	},
-	/** The faults that a node's state does not show. */
-	nodeFaults: {
-		slow: "speed changed",
-		failRequests: "returns errors",
-		failDrive: "drive failed",
-		fillDisk: "disk full",
-		slowDisk: "slow disk",
-		clockStep: "clock jumped",
-		clockDrift: "clock drifts",
-		wipe: "disk wiped",
-	} satisfies { readonly [kind in CommandKind]?: string },
-	faulty: "faulty",
 	failing: "failing",
+	/** A title may be a plural, but a sentence needs a singular. */
+	titledGroup: (title: string) => `the group “${title}”`,
 	cutOff: "cut off",
 	flows: {
 		rate: (count: number) => `${formatThousands(count)} a second`,

@@ -3,6 +3,7 @@
  * outcomes, node roles, captions and clock skew. Memory is bounded by the messages in flight.
  */
 
+import { outlineLab } from "../../application/drawing/lab-outline.ts";
 import {
 	captionFactNames,
 	captionScene,
@@ -19,10 +20,12 @@ import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import { isActiveAt } from "../../shared/overview/health.ts";
 import { outagePeriodText } from "../../shared/overview/outage-list.ts";
 import { TurningPointFold } from "../../shared/overview/turning-point-fold.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { type FlightList, FlightTracker } from "../../shared/projection/flight-tracker.ts";
 import { LatestFacts, queryEntriesMax } from "../../shared/projection/latest-facts.ts";
 import type { NodeRoles } from "../../shared/projection/node-roles.ts";
 import { Projection } from "../../shared/projection/projection.ts";
+import type { LabOutline } from "../../shared/view/outline.ts";
 import { createTrafficFold } from "../simulation/traffic-folds.ts";
 import type { ExportSource } from "./source.ts";
 
@@ -44,6 +47,9 @@ interface PendingSnapshot extends Pick<ClusterSnapshot, "view" | "nodeRoles" | "
 	readonly list: FlightList;
 	readonly captions: RunCaptions | undefined;
 }
+
+/** The places that the snapshots' gauges fill. */
+export const outlineOf = (plan: Plan): LabOutline => outlineLab(plan, captionsByName);
 
 function describeOutage({ health }: TurningPointFold, atUs: number): PictureSentence | undefined {
 	const outage = health.at({ atUs, reachedUs: atUs }).outages.find((candidate) => isActiveAt(candidate, atUs));

@@ -1,6 +1,5 @@
 /** SVG exports: the topology at a given time, and the timeline (space-time diagram). */
 
-import { outlineLab } from "../../application/drawing/lab-outline.ts";
 import { drawingLabels } from "../../application/drawing/labels.ts";
 import type { Point } from "../../application/drawing/message-path.ts";
 import { type DrawingTheme, palettes } from "../../application/drawing/palette.ts";
@@ -9,11 +8,10 @@ import { timelineSvg } from "../../application/drawing/timeline/timeline-svg.ts"
 import type { TimelineTimeBase } from "../../application/drawing/timeline/timeline-types.ts";
 import { layOutForExport, topologySvg } from "../../application/drawing/topology/topology-svg.ts";
 import { type ExportMetadata, serialiseMetadataAscii } from "../../application/session/export-metadata.ts";
-import { captionsByName } from "../../os/profiles.ts";
 import { branchLabel } from "../../shared/projection/common-labels.ts";
 import type { Story } from "../../shared/story/story.ts";
 import { formatAccountTime, formatTimeRange } from "../../shared/time-text.ts";
-import { snapshotAt } from "./cluster-snapshots.ts";
+import { outlineOf, snapshotAt } from "./cluster-snapshots.ts";
 import { buildMetadata, describeOmissions } from "./metadata.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
 import { readTimelineData } from "./timeline-data.ts";
@@ -62,7 +60,7 @@ export function* topologyFile(source: ExportSource, filter: ExportFilter, option
 	const { story } = options;
 	const atUs = story?.atUs ?? options.atUs ?? rangeEndUs(source, filter);
 	const snapshot = yield* snapshotAt(source, { branch: filter.branch ?? 0, atUs });
-	const layout = layOutForExport(source.plan, outlineLab(source.plan, captionsByName), options.positions);
+	const layout = layOutForExport(source.plan, outlineOf(source.plan), options.positions);
 	const heading = buildHeading(source, drawingLabels.at(formatAccountTime(atUs)), filter.branch ?? 0);
 	const svg = topologySvg({
 		...snapshot,

@@ -140,6 +140,8 @@ export type FaultFinders<Arguments> = {
 } & {
 	/** The label of the button that ends the same fault on many nodes. Default: "Reset all". */
 	readonly repairAllLabel?: string;
+	/** Two words under the node in the drawing: "disk full". Only a fault that changes the node's status needs none. */
+	readonly nodeLabel?: string;
 	/** Other faults of a node have no effect while it is down, and are listed again when it restarts. */
 	readonly isListedWhileDown?: true;
 };

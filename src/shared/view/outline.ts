@@ -27,6 +27,8 @@ export interface GaugePlace {
 	readonly slots: number;
 	/** Explains the mark below the drawing, such as "how busy, and the limit", "cached item" or "waiting query". */
 	readonly legend: string;
+	/** It shows the error of the node's clock, which the label then leaves out. */
+	readonly hidesSkew?: boolean;
 }
 
 /** Each node of `from` may send requests to each node of `to`, which is therefore drawn in a later tier. */

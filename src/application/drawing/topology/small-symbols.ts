@@ -104,3 +104,24 @@ export function paintClock(surface: Surface, at: SizedPoint, palette: DrawingPal
 		widthPx: Math.max(1.3, at.sizePx * 0.11),
 	});
 }
+
+export const fullTurn = 6.2832;
+/** A unit circle, clockwise from its top. */
+export const ringPath = "M0-1A1 1 0 0 1 0 1A1 1 0 0 1 0-1";
+
+/** A ring around a node, which runs out with its timer. */
+export function paintTimerRing(
+	surface: Surface,
+	{ x, y, radius }: Point & { readonly radius: number },
+	leftRatio: number,
+	palette: DrawingPalette,
+): void {
+	const lengthPx = radius * fullTurn;
+	const widthPx = Math.min(3.5, 2 + radius * 0.04);
+	surface.circle(x, y, radius, { stroke: palette.line, widthPx });
+	surface.path(
+		ringPath,
+		{ x, y, scale: radius },
+		{ stroke: palette.soft, widthPx, dash: [lengthPx * leftRatio, lengthPx] },
+	);
+}

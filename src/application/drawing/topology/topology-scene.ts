@@ -1,6 +1,6 @@
 /** What a topology shows at one time: the state of each node and link, independent of the layout. Plain data. Pure. */
 
-import { type CommandKind, commandKinds, descriptors } from "../../../shared/command/command.ts";
+import { commandKinds, descriptors } from "../../../shared/command/command.ts";
 import type { LinkSide, LinkView, NodeView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Flow } from "../../../shared/events/traffic.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -160,16 +160,12 @@ function suspecterText({ nodes }: Plan, { by, observerCount }: Suspicion): strin
 	return by.length === 1 ? (nodes[by[0] as number]?.name ?? "") : drawingLabels.someOf(by.length, observerCount);
 }
 
-const nodeFaultLabels: { readonly [kind in CommandKind]?: string } = drawingLabels.nodeFaults;
-/** These change a node's status, which always shows. */
-const statusKinds: readonly CommandKind[] = ["crash", "restart", "pause"];
-
 function otherFaults(plan: Plan, node: number, view: NodeView, state: NodeState): Pick<NodeLook, "faults"> {
 	const faults = commandKinds.flatMap((kind) => {
-		const { node: findOnNode, isListedWhileDown } = descriptors[kind].active ?? {};
-		if (findOnNode === undefined || statusKinds.includes(kind) || kind === state) return [];
+		const { node: findOnNode, nodeLabel, isListedWhileDown } = descriptors[kind].active ?? {};
+		if (findOnNode === undefined || nodeLabel === undefined || kind === state) return [];
 		if ((state === "down" && !isListedWhileDown) || findOnNode({ plan, node, view }).length === 0) return [];
-		return nodeFaultLabels[kind] ?? drawingLabels.faulty;
+		return nodeLabel;
 	});
 	return faults.length === 0 ? {} : { faults };
 }

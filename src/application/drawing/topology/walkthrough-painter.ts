@@ -1,9 +1,11 @@
 /** Paints the arrows, timers and labels of a lesson's walkthrough over a drawing, and lists their symbols. Pure. */
+
 import { areaOf, type Box, boundingBox, centreOf, inflate, overlapArea } from "../boxes.ts";
 import { distance, type Point } from "../message-path.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { crossStrokes, type Surface } from "../surface.ts";
 import { changedEntry, type LegendEntry } from "./legend.ts";
+import { fullTurn, ringPath } from "./small-symbols.ts";
 import {
 	type Arrow,
 	type Backdrop,
@@ -21,9 +23,6 @@ const headPx = 13;
 /** A text belongs to a node that covers more than this ratio of it. */
 const ownAreaRatioMin = 0.4;
 const frameGapPx = 6;
-const fullTurn = 6.2832;
-/** A unit circle, clockwise from its top. */
-const ringPath = "M0-1A1 1 0 0 1 0 1A1 1 0 0 1 0-1";
 const raysPath = "M-.8-.8l-.45-.45M.8-.8l.45-.45M0-1.1v-.4";
 
 interface Pen {
@@ -155,21 +154,4 @@ export function walkthroughLegend({ arrows, tags }: WalkthroughScene): readonly 
 		),
 		...(tags.some(isChange) ? [changedEntry] : []),
 	];
-}
-
-/** A ring around a node, which runs out with its timer. */
-export function paintTimerRing(
-	surface: Surface,
-	{ x, y, radius }: Point & { readonly radius: number },
-	leftRatio: number,
-	palette: DrawingPalette,
-): void {
-	const lengthPx = radius * fullTurn;
-	const widthPx = Math.min(3.5, 2 + radius * 0.04);
-	surface.circle(x, y, radius, { stroke: palette.line, widthPx });
-	surface.path(
-		ringPath,
-		{ x, y, scale: radius },
-		{ stroke: palette.soft, widthPx, dash: [lengthPx * leftRatio, lengthPx] },
-	);
 }

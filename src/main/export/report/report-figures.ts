@@ -1,16 +1,14 @@
 /** The drawings and charts of the report. */
 
 import { chartLinesMax, chartSvg } from "../../../application/drawing/chart-svg.ts";
-import { outlineLab } from "../../../application/drawing/lab-outline.ts";
 import { drawingLabels } from "../../../application/drawing/labels.ts";
 import { pagePalette } from "../../../application/drawing/palette.ts";
 import { timelineSvg } from "../../../application/drawing/timeline/timeline-svg.ts";
 import { layOutForExport, topologySvg } from "../../../application/drawing/topology/topology-svg.ts";
-import { captionsByName } from "../../../os/profiles.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import type { Story } from "../../../shared/story/story.ts";
 import { formatAccountTime, formatShortDuration, formatTimeRange } from "../../../shared/time-text.ts";
-import { type ClusterSnapshot, snapshotsAt } from "../cluster-snapshots.ts";
+import { type ClusterSnapshot, outlineOf, snapshotsAt } from "../cluster-snapshots.ts";
 import { buildHeading, type DrawingOptions, filteredNodes } from "../drawings.ts";
 import { computeSeries } from "../series.ts";
 import type { TimelineData } from "../timeline-data.ts";
@@ -67,7 +65,7 @@ export function* storyFigures(
 	const drawn = stories.slice(0, drawingsMax(plan.nodes.length)).sort((a, b) => a.atUs - b.atUs);
 	if (drawn.length === 0) return new Map();
 	const snapshots = yield* snapshotsAt(source, { branch, timesUs: drawn.map(({ atUs }) => atUs) });
-	const layout = layOutForExport(plan, outlineLab(plan, captionsByName), positions);
+	const layout = layOutForExport(plan, outlineOf(plan), positions);
 	return new Map(
 		drawn.map((story, i) => {
 			const svg = topologySvg({
@@ -89,7 +87,7 @@ export function* storyFigures(
 
 /** Topology drawings before, at and after the faults. */
 function snapshotFigures({ source, keySnapshots, undrawnFaultCount }: ReportData, options: DrawingOptions): string {
-	const layout = layOutForExport(source.plan, outlineLab(source.plan, captionsByName), options.positions);
+	const layout = layOutForExport(source.plan, outlineOf(source.plan), options.positions);
 	const figures = keySnapshots.map(({ atUs, title, description, snapshot }, i) => {
 		const heading = buildHeading(source, drawingLabels.at(formatAccountTime(atUs)));
 		const svg = topologySvg({

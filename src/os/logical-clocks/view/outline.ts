@@ -14,7 +14,7 @@ export function outline(plan: Plan): ServiceOutline {
 	return {
 		places: nodesWith(plan, "time-sync")
 			.slice(1)
-			.map((node) => placeGauge("clock", node, { legend: labels.legend })),
+			.map((node) => ({ ...placeGauge("clock", node, { legend: labels.legend }), hidesSkew: true })),
 	};
 }
 

@@ -56,6 +56,7 @@ const clockStep: CommandDescriptor<"nodes", Step, "clockStepped"> = {
 	},
 	inverse: { kind: "opposite", values: ({ deltaUs }) => ({ deltaUs: 0 - deltaUs }) },
 	active: {
+		nodeLabel: "clock jumped",
 		node({ view }) {
 			const hardware = view.hardware ?? unchangedHardware;
 			const stepUs = uncorrectedStepUs(hardware);
@@ -134,6 +135,7 @@ const clockDrift: CommandDescriptor<"nodes", Drift, "clockDriftChanged"> = {
 		},
 	},
 	active: {
+		nodeLabel: "clock drifts",
 		node({ plan, node, view }) {
 			const driftPpm = view.hardware?.driftPpm ?? null;
 			if (driftPpm === null || driftPpm === labDriftPpm(node, plan)) return [];

@@ -83,6 +83,7 @@ const failDrive: CommandDescriptor<"nodes", { readonly drive: number }, "driveFa
 	},
 	inverse: null,
 	active: {
+		nodeLabel: "drive failed",
 		node({ view }) {
 			const count = view.hardware?.failedDrives ?? 0;
 			if (count === 0) return [];
@@ -160,6 +161,7 @@ const fillDisk: CommandDescriptor<"nodes", NoArguments, "diskFilled"> = {
 	grammar: { verb: "fill", keyword: "disk", ...nodesGrammar, parse: takeNodesWithDrives },
 	inverse: { kind: "repair", command: freeDisk },
 	active: {
+		nodeLabel: "disk full",
 		node({ view }) {
 			if (view.faults?.isDiskFull !== true) return [];
 			const button = { label: "Free disk", icon: "drive" } as const;
@@ -227,6 +229,7 @@ const slowDisk: CommandDescriptor<"nodes", { readonly factor: number }, "diskSlo
 	},
 	inverse: { kind: "reset", label: "Reset disk speed", values: () => ({ factor: 1 }) },
 	active: {
+		nodeLabel: "slow disk",
 		node({ view }) {
 			const factor = view.faults?.diskFactor ?? 1;
 			if (factor === 1) return [];

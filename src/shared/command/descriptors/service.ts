@@ -45,6 +45,7 @@ const slow: CommandDescriptor<"nodes", { readonly factorMilli: number }, "nodeSl
 	},
 	inverse: { kind: "reset", label: "Reset speed", values: () => ({ factorMilli: normalFactorMilli }) },
 	active: {
+		nodeLabel: "speed changed",
 		node({ view: { factorMilli } }) {
 			if (factorMilli === normalFactorMilli) return [];
 			const repair = { button: { label: "Reset speed", icon: "turtle" }, fault: { factorMilli } } as const;
@@ -105,6 +106,7 @@ const failRequests: CommandDescriptor<"nodes", { readonly errorPpm: number }, "e
 	},
 	inverse: { kind: "reset", label: "Reset errors", values: () => ({ errorPpm: 0 }) },
 	active: {
+		nodeLabel: "returns errors",
 		node({ view }) {
 			const errorPpm = view.faults?.errorPpm ?? 0;
 			if (errorPpm === 0 || view.ignoresErrorRate === true) return [];

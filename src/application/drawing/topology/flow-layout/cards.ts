@@ -19,7 +19,7 @@ import { type Item, isGroupItem } from "../topology-model.ts";
 import { movePiece, type Piece, pieceOf } from "./pieces.ts";
 
 /** The room for a node's state and caption, from the most. */
-export const labelForms = {
+const labelForms = {
 	roomy: { widthEm: 12, noteCount: 2 },
 	wide: { widthEm: 12, noteCount: 1 },
 	wrapped: { widthEm: 7.7, noteCount: 2 },

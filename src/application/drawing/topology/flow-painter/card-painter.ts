@@ -29,7 +29,10 @@ export function paintCardLabel(painter: Painter, vertex: PlacedVertex, look: Nod
 		heightPx: linePx,
 		paint: (top) => line.paint(label, top + linePx / 2, side),
 	});
-	const { first, notes } = fillLabel(painter, vertex, look);
+	const hidesSkew = item.card?.gauges.some(
+		({ place }) => place.hidesSkew && gauges.some((gauge) => gauge.place === place.id),
+	);
+	const { first, notes } = fillLabel(painter, vertex, hidesSkew ? { ...look, skew: "" } : look);
 	const gaugeRows = (look.state === "down" ? [] : (item.card?.gauges ?? [])).flatMap((room, index): Row[] => {
 		const gauge = gauges.find(({ place }) => place === room.place.id);
 		if (gauge === undefined) return [];

@@ -1,8 +1,6 @@
 /** Words a situation in one line: a headline, the faults, and one finding. It names no cause. Pure. */
 
-import type { FailureCauses } from "../../../../application/contract/cause-calls.ts";
 import { capitalise } from "../../../../shared/check/check-sentence.ts";
-import type { Health } from "../../../../shared/overview/health.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { strings } from "../../../strings.ts";
 import type { Situation, Verdict } from "./situation.ts";
@@ -25,18 +23,6 @@ export interface StatusSentence {
 
 /** The clauses of one possible sentence. */
 type Draft = readonly string[];
-
-/** Why a failure has no fault to blame, for the Overview. */
-export function remarksWithoutCause(
-	{ failsWithoutFaults, settings: [setting], price }: FailureCauses,
-	unhandled: Health["unhandled"],
-): readonly string[] {
-	// The Overview then lists the run's problems, which often say why.
-	if (failsWithoutFaults && setting === undefined && unhandled === undefined) return [labels.withoutFaults];
-	const lastResort = unhandled === undefined ? labels.cannotTell : `${capitalise(unhandled)}.`;
-	const answer = setting === undefined ? lastResort : labels.setting(setting, price);
-	return failsWithoutFaults ? [labels.withoutFaults, answer] : [answer];
-}
 
 function headingOf(situation: Situation): Pick<StatusSentence, "tone" | "headline"> {
 	const { verdict, failedChecks, concerns, lostQuorum, ending } = situation;

@@ -8,11 +8,12 @@ import type { MessageMark } from "../../../../application/drawing/topology/messa
 import { isTroubled } from "../../../../application/drawing/topology/node-painter.ts";
 import { badgeAt } from "../../../../application/drawing/topology/node-symbol.ts";
 import { occupiedBoxes } from "../../../../application/drawing/topology/placement.ts";
+import { paintTimerRing } from "../../../../application/drawing/topology/small-symbols.ts";
 import type { TopologyLayout } from "../../../../application/drawing/topology/topology-layout.ts";
 import type { NodeLook } from "../../../../application/drawing/topology/topology-scene.ts";
 import type { Tag } from "../../../../application/drawing/topology/walkthrough-layout.ts";
 import { type Backdrop, layOutWalkthrough } from "../../../../application/drawing/topology/walkthrough-layout.ts";
-import { paintTimerRing, paintWalkthrough } from "../../../../application/drawing/topology/walkthrough-painter.ts";
+import { paintWalkthrough } from "../../../../application/drawing/topology/walkthrough-painter.ts";
 import { messageLabel } from "../../../../shared/events/program-messages.ts";
 import { measureTextWidth, sansFont } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";

@@ -2,12 +2,13 @@
 import { readableLine } from "../../../../../application/batch/cause-text.ts";
 import type { FailureCauses, FaultCommand } from "../../../../../application/contract/cause-calls.ts";
 import { isInvariantCheck } from "../../../../../shared/check/check.ts";
+import { capitalise } from "../../../../../shared/check/check-sentence.ts";
 import type { CommandOwner } from "../../../../../shared/command/command-owners.ts";
 import { withDisplayWords } from "../../../../../shared/command/command-verbs.ts";
 import { joinWithAnd } from "../../../../../shared/command/wording.ts";
 import type { ActiveFault } from "../../../../../shared/overview/active-faults.ts";
 import { checkLabel } from "../../../../../shared/overview/failure-text.ts";
-import type { FaultPeriod } from "../../../../../shared/overview/health.ts";
+import type { FaultPeriod, Health } from "../../../../../shared/overview/health.ts";
 import type { TurningPoint } from "../../../../../shared/overview/turning-point.ts";
 import { quoted } from "../../../../../shared/overview/turning-point-text.ts";
 import type { Plan } from "../../../../../shared/plan/plan.ts";
@@ -21,9 +22,20 @@ import {
 	singleFaults,
 	type TestedFault,
 } from "../../status/fault-groups.ts";
-import { remarksWithoutCause } from "../../status/status-sentence.ts";
 
 const labels = strings.overview.faults;
+
+/** Why a failure has no fault to blame. */
+function remarksWithoutCause(
+	{ failsWithoutFaults, settings: [setting], price }: FailureCauses,
+	unhandled: Health["unhandled"],
+): readonly string[] {
+	// The Overview then lists the run's problems, which often say why.
+	if (failsWithoutFaults && setting === undefined && unhandled === undefined) return [strings.runStatus.withoutFaults];
+	const lastResort = unhandled === undefined ? strings.runStatus.cannotTell : `${capitalise(unhandled)}.`;
+	const answer = setting === undefined ? lastResort : strings.runStatus.setting(setting, price);
+	return failsWithoutFaults ? [strings.runStatus.withoutFaults, answer] : [answer];
+}
 
 export interface Effect {
 	/** Null for the displayed time. */
