@@ -23,7 +23,7 @@ async function spotOf(heading: string): Promise<Point> {
 	return { x: box.x + x + 10, y: box.y + y - 3 };
 }
 
-async function useTool(tool: string, heading: string): Promise<void> {
+async function clickWith(tool: string, heading: string): Promise<void> {
 	await driver.page.locator(".topology-tools").getByRole("button", { name: tool, exact: true }).click();
 	const { x, y } = await spotOf(heading);
 	await driver.page.mouse.click(x, y);
@@ -66,13 +66,13 @@ test("Cytoscape holds the groups and links, follows the selection, and drags a s
 	const { ys } = await readGraph();
 	const servers = Array.from({ length: 10 }, (_, index) => `n${index + 1}`);
 	expect(servers.filter((id) => ys[id] !== before.ys[id])).toEqual(["n3", "n4"]);
-	await useTool("Select", "shop");
+	await clickWith("Select", "shop");
 	await expect.poll(readGraph, eventually).toMatchObject({ selected: ["n0"] });
 });
 
 test("a click crashes a region with its folded name server, and one Undo takes it back", async () => {
 	await openRun({ lab: "three-copies", time: "1s" });
-	await useTool("Crash", "Texas");
+	await clickWith("Crash", "Texas");
 	await expect.poll(words, eventually).toContain("names-texas down");
 	expect(await countOf("down")()).toBe(4);
 	await driver.button(/^Undo/).click();
@@ -84,11 +84,11 @@ test("a click crashes a region with its folded name server, and one Undo takes i
 test("of two shards that are cut off, repairing one leaves the other", async () => {
 	await openRun({ lab: "shards", time: "1s" });
 	for (const [index, shard] of ["A", "D"].entries()) {
-		await useTool("Cut", `Shard ${shard}`);
+		await clickWith("Cut", `Shard ${shard}`);
 		await driver.menuItem(`Cut shard ${shard} off from everything`).click();
 		await expect.poll(countOf("cut off"), eventually).toBe(index + 1);
 	}
-	await useTool("Repair", "Shard A");
+	await clickWith("Repair", "Shard A");
 	await expect.poll(countOf("cut off"), eventually).toBe(1);
 	const painted = await words();
 	expect(painted[painted.indexOf("cut off") - 1]).toBe("Shard D");
@@ -105,7 +105,7 @@ test("the keyboard reaches a hidden link, which appears with its switch", async 
 
 test("a click unfolds a supporting service, and Show wiring gives the switches and latencies", async () => {
 	await openRun({ lab: "three-copies", time: "1s" });
-	await useTool("Select", "File names");
+	await clickWith("Select", "File names");
 	await expect.poll(words, eventually).toContain("names-sydney");
 	const latencies = async (): Promise<readonly string[]> => (await words()).filter((text) => /^\d+ ms$/.test(text));
 	expect(await latencies()).toEqual([]);
