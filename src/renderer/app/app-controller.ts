@@ -250,7 +250,10 @@ export class AppController implements AppHost {
 	/** Opens a side panel of a run that has just started, unless the user has left it meanwhile. */
 	showSide(run: RunView | undefined, side: "guide" | "checks"): void {
 		const { current } = this.state;
-		if (current?.id === run?.id) current?.panels.setSide(side);
+		if (current === null || current.id !== run?.id) return;
+		// Only the guide fits the narrow column.
+		if (side === "guide") current.panels.setSide(side);
+		else current.panels.openDetails(side);
 	}
 
 	/** Does nothing while another run opens, so that a double click starts only one. */

@@ -38,7 +38,7 @@ const components: { readonly [tab in Exclude<SidePanelTab, "service">]: Componen
 };
 
 /** The others need more than the narrow column, and lie over the edge of the drawing instead of resizing it. */
-const narrowPanels: readonly SidePanelTab[] = ["overview", "inspect", "guide", "checks"];
+const narrowPanels: readonly SidePanelTab[] = ["overview", "inspect", "guide"];
 
 export function SidePanel(): ReactElement {
 	const { plan, panels, story, causes } = useRun();
@@ -47,6 +47,8 @@ export function SidePanel(): ReactElement {
 	const hasTabs = useRunState(showsDetails);
 	// The previous run may have left a service tab that this lab does not have.
 	const side = useRunState((state) => (state.side === "service" && services.length === 0 ? "overview" : state.side));
+	// The evidence of a check has a chart.
+	const isCheckInspected = useRunState((state) => state.side === "inspect" && state.selection?.kind === "check");
 	const hasStory = useStore(story.store, ({ open }) => open !== null);
 	const isInChain = useStore(causes.store, ({ held }) => held !== null);
 	if (!hasTabs && side === "overview")
@@ -58,10 +60,11 @@ export function SidePanel(): ReactElement {
 			</div>
 		);
 	const service = services.find(({ title }) => title === serviceTitle) ?? services[0];
+	const fitsColumn = hasTabs || (narrowPanels.includes(side) && !isCheckInspected);
 	const Panel = side === "service" ? null : components[side];
 	return (
 		<Tabs.Root
-			className={hasTabs || narrowPanels.includes(side) ? "side has-bar" : "side has-bar is-overlay"}
+			className={fitsColumn ? "side has-bar" : "side has-bar is-overlay"}
 			value={side}
 			onValueChange={(tab) => panels.setSide(tab as SidePanelTab)}
 			activationMode="manual"
