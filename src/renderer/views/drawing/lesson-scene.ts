@@ -80,6 +80,8 @@ export function describeLessonScene({
 		loadRatio: hasLoad && !["circle", "diamond"].includes(shapeForRole(look.role)) ? look.loadRatio : null,
 		queueLength: 0,
 		suspicionCount: 0,
+		// A lesson names these in its own words, or asks the student to find them.
+		faults: undefined,
 		skew: captions?.hidesSkew ? "" : look.skew,
 		caption:
 			view.virtualUs === 0 ||
