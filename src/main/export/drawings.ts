@@ -60,7 +60,7 @@ export function* topologyFile(source: ExportSource, filter: ExportFilter, option
 	const { story } = options;
 	const atUs = story?.atUs ?? options.atUs ?? rangeEndUs(source, filter);
 	const snapshot = yield* snapshotAt(source, { branch: filter.branch ?? 0, atUs });
-	const layout = layOutForExport(source.plan, outlineOf(source.plan), options.positions);
+	const layout = layOutForExport(source.plan, outlineOf(source.plan), { positions: options.positions, story });
 	const heading = buildHeading(source, drawingLabels.at(formatAccountTime(atUs)), filter.branch ?? 0);
 	const svg = topologySvg({
 		...snapshot,

@@ -18,7 +18,7 @@ import {
 	type StoryLayout,
 	type StoryText,
 } from "./story-layout.ts";
-import { deadFrameOf, quietScene, storyTags, symbolBoxOf, toldArrows } from "./story-scene.ts";
+import { deadFrameOf, foldOf, quietScene, storyTags, symbolBoxOf, toldArrows } from "./story-scene.ts";
 import { isGroupItem } from "./topology-model.ts";
 import { paintTopology } from "./topology-painter.ts";
 import type { TopologyScene } from "./topology-scene.ts";
@@ -67,6 +67,8 @@ function backdropOf(painter: Painter, quiet: TopologyScene): StoryBackdrop {
 	// Arrows may cross the faded tiles of a collapsed group.
 	const symbols = quiet.nodes.flatMap(({ isDimmed }, node) => {
 		const vertex = vertices[node];
+		const fold = foldOf(layout, node);
+		if (fold !== undefined) return fold.vertices[0] === node ? [[node, fold.body] as const] : [];
 		return vertex === undefined || (isDimmed && vertex.item.kind === "summary")
 			? []
 			: [[node, symbolBoxOf(vertex)] as const];
@@ -77,7 +79,7 @@ function backdropOf(painter: Painter, quiet: TopologyScene): StoryBackdrop {
 		obstacles: [...textBoxesOf(painter, quiet), ...marks, ...switches, ...(boundary ? [boundary.label] : [])],
 		groups: items.filter(isGroupItem).map(({ body }) => body),
 		frames: layout.flowView?.frames.flatMap(({ box, isOneTier }) => (isOneTier ? [box] : [])) ?? [],
-		standInOf: (node) => deadFrameOf(layout, quiet, node),
+		standInOf: (node) => foldOf(layout, node)?.body ?? deadFrameOf(layout, quiet, node),
 		walls: boundary?.enclosures.map(({ outline }) => outline) ?? [],
 		lines: [...faulty, ...(boundary?.wallLines ?? [])].map(({ points }) => points),
 		fontPx: Math.max(labelPxMin, notePx(style)),
@@ -162,7 +164,7 @@ export function paintStory(painter: Painter, scene: TopologyScene, picture: Stor
 	const quiet = quietScene(layout, scene, story);
 	const backdrop = backdropOf(painter, quiet);
 	const { fontPx } = backdrop;
-	const tags = [...storyTags(layout, quiet, story), ...timers];
+	const tags = [...storyTags(layout, quiet, story), ...timers].filter(({ node }) => foldOf(layout, node) === undefined);
 	const placed = layOutStory(backdrop, { arrows: toldArrows(layout, quiet, story), reasons: story.reasons, tags });
 	const isShown = ({ step }: DrawnArrow): boolean => untilNumber === null || step <= untilNumber;
 	paintTopology(painter, quiet);

@@ -6,8 +6,9 @@ import { drawingLabels } from "../labels.ts";
 import { estimateWidth, lineHeight, notePx } from "./item-sizes.ts";
 import { markSizePx, placeLinkMarks } from "./link-annotations.ts";
 import { edgeLines } from "./link-lines.ts";
+import type { PlacedItem } from "./placement.ts";
 import type { PlacedVertex, TopologyLayout } from "./topology-layout.ts";
-import { hasNamelessMembers, isGroupItem } from "./topology-model.ts";
+import { isGroupItem } from "./topology-model.ts";
 import { hasOwnFault, type NodeLook, type TopologyScene } from "./topology-scene.ts";
 import type { Arrow, Tag } from "./walkthrough-layout.ts";
 
@@ -21,6 +22,12 @@ const squareAround = (centre: { readonly x: number; readonly y: number }, radius
 
 export const symbolBoxOf = (vertex: PlacedVertex): Box =>
 	isGroupItem(vertex.item) ? squareAround(vertex, vertex.radius) : vertex.item.body;
+
+/** A folded group stands for its nodes. The story's sentences tell what happens inside it. */
+export function foldOf({ vertices }: Pick<TopologyLayout, "vertices">, node: number): PlacedItem | undefined {
+	const item = vertices[node]?.item;
+	return item?.kind === "folded" ? item : undefined;
+}
 
 /** The number with which each arrow appears. A reply without a number appears with its call. */
 export function stepsOfArrows({ arrows }: Story): readonly number[] {
@@ -70,7 +77,7 @@ export function storyTags({ vertices }: TopologyLayout, quiet: TopologyScene, st
 	const actors = actorsOf(story);
 	return quiet.nodes.flatMap(({ name, caption }, node) => {
 		const note = caption === undefined ? story.notes.find((each) => each.node === node)?.text : undefined;
-		const isNameless = hasNamelessMembers(vertices[node]?.item) && (actors.has(node) || note !== undefined);
+		const isNameless = vertices[node]?.item.kind === "summary" && (actors.has(node) || note !== undefined);
 		const label = [isNameless ? name : undefined, note].filter((part) => part !== undefined).join(": ");
 		return label === "" ? [] : [{ node, label, timerRatio: null }];
 	});
@@ -117,12 +124,17 @@ function labelOf(arrow: StoryArrow): string {
 
 export function toldArrows(layout: TopologyLayout, scene: TopologyScene, story: Story): readonly ToldArrow[] {
 	const steps = stepsOfArrows(story);
-	return story.arrows.map((arrow, position): ToldArrow => {
-		const { number, kind, strand, from, to, fate, loss } = arrow;
+	return story.arrows.flatMap((arrow, position): ToldArrow | [] => {
+		const { number, kind, strand, fate, loss } = arrow;
+		const [from, to] = [
+			foldOf(layout, arrow.from)?.vertices[0] ?? arrow.from,
+			foldOf(layout, arrow.to)?.vertices[0] ?? arrow.to,
+		];
+		if (from === to && foldOf(layout, from) !== undefined) return [];
 		const receiver = layout.vertices[to];
 		const deadEnd =
 			loss === "nodeDown" && receiver !== undefined
-				? (deadFrameOf(layout, scene, to, from) ?? symbolBoxOf(receiver))
+				? (deadFrameOf(layout, scene, to, from) ?? foldOf(layout, to)?.body ?? symbolBoxOf(receiver))
 				: undefined;
 		return {
 			number,

@@ -4,7 +4,7 @@
  */
 
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { reasonText } from "../../../shared/story/story.ts";
+import { reasonText, type Story } from "../../../shared/story/story.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
 import { type FlightInfo, InFlightPositions } from "../flights.ts";
 import { drawingLabels } from "../labels.ts";
@@ -61,16 +61,21 @@ const sentenceFont = { sizePx: 14, weight: 600 };
 const sentenceRowPx = 20;
 const flightsDrawnMax = 400;
 
-/**
- * The layout for a file. Large groups are expanded, because nobody can click them there.
- * @param positions as saved with a session
- */
+export interface ExportLayoutOptions {
+	/** As saved with a session. */
+	readonly positions?: ReadonlyMap<number, Point> | undefined;
+	readonly story?: Story | undefined;
+}
+
+/** The layout for a file, which cannot be clicked. So large groups are expanded, and those inside which a story plays. */
 export function layOutForExport(
 	plan: Plan,
 	outline: LabOutline,
-	positions: ReadonlyMap<number, Point> = new Map(),
+	{ positions = new Map(), story }: ExportLayoutOptions = {},
 ): TopologyLayout {
-	const folded = new Set(outline.groups.flatMap(({ nodes, isFolded }) => (isFolded ? nodes : [])));
+	const hasStory = (nodes: readonly number[]): boolean =>
+		story?.arrows.some(({ from, to }) => nodes.includes(from) && nodes.includes(to)) === true;
+	const folded = new Set(outline.groups.flatMap(({ nodes, isFolded }) => (isFolded && !hasStory(nodes) ? nodes : [])));
 	return layOutFlowView({
 		plan,
 		outline,

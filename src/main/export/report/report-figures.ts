@@ -65,13 +65,12 @@ export function* storyFigures(
 	const drawn = stories.slice(0, drawingsMax(plan.nodes.length)).sort((a, b) => a.atUs - b.atUs);
 	if (drawn.length === 0) return new Map();
 	const snapshots = yield* snapshotsAt(source, { branch, timesUs: drawn.map(({ atUs }) => atUs) });
-	const layout = layOutForExport(plan, outlineOf(plan), positions);
 	return new Map(
 		drawn.map((story, i) => {
 			const svg = topologySvg({
 				...(snapshots[i] as ClusterSnapshot),
 				plan,
-				layout,
+				layout: layOutForExport(plan, outlineOf(plan), { positions, story }),
 				told: { story },
 				// The failure's heading is just above.
 				sentence: undefined,
@@ -87,7 +86,7 @@ export function* storyFigures(
 
 /** Topology drawings before, at and after the faults. */
 function snapshotFigures({ source, keySnapshots, undrawnFaultCount }: ReportData, options: DrawingOptions): string {
-	const layout = layOutForExport(source.plan, outlineOf(source.plan), options.positions);
+	const layout = layOutForExport(source.plan, outlineOf(source.plan), { positions: options.positions });
 	const figures = keySnapshots.map(({ atUs, title, description, snapshot }, i) => {
 		const heading = buildHeading(source, drawingLabels.at(formatAccountTime(atUs)));
 		const svg = topologySvg({

@@ -98,7 +98,8 @@ export async function renderTopologySvg(
 ): Promise<string> {
 	const { plan, state } = run;
 	const layout =
-		layoutRegistry.read(run.id) ?? layOutForExport(plan, outlineLab(plan, captionsByName), state.positions);
+		layoutRegistry.read(run.id) ??
+		layOutForExport(plan, outlineLab(plan, captionsByName), { positions: state.positions });
 	const screenUs = loaded?.view.virtualUs ?? Math.floor(shownUs(state));
 	const told = storyChoice === null ? undefined : await loadStory(run, storyChoice, screenUs);
 	// While the user steps through a story, the clock is at the latest arrow.
