@@ -35,6 +35,7 @@ export const drawingLabels = {
 	failing: "failing",
 	/** A title may be a plural, but a sentence needs a singular. */
 	titledGroup: (title: string) => `the group “${title}”`,
+	ownLink: (fault: string) => `link ${fault}`,
 	cutOff: "cut off",
 	flows: {
 		rate: (count: number) => `${formatThousands(count)} a second`,
@@ -74,7 +75,7 @@ export const drawingLabels = {
 		},
 		flow: "requests in the last second",
 		failingFlow: "failing",
-		abandoned: "its sender has given up",
+		abandoned: "given up on",
 		routine: "heartbeat or health check",
 		timer: (name: string) => `timer: ${name}`,
 		troubled: "running, but failing or faulty",

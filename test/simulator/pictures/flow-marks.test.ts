@@ -1,8 +1,9 @@
 /** What the flow view paints for a run's traffic and faults. The counts themselves are compared with the log elsewhere. */
+
 import { describe, expect, test } from "vitest";
 import { contains } from "../../../src/application/drawing/boxes.ts";
 import { type FlightInfo, InFlightPositions } from "../../../src/application/drawing/flights.ts";
-import { distance, type Point } from "../../../src/application/drawing/message-path.ts";
+import { distance, nearestOnPolyline, type Point, pointAlong } from "../../../src/application/drawing/message-path.ts";
 import { palettes } from "../../../src/application/drawing/palette.ts";
 import {
 	busyLanes,
@@ -12,6 +13,7 @@ import {
 import { linkPaths } from "../../../src/application/drawing/topology/link-lines.ts";
 import { placeMessages } from "../../../src/application/drawing/topology/message-marks.ts";
 import { describeScene, describeStartingScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { layOutForExport } from "../../../src/application/drawing/topology/topology-svg.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { listActiveFaults } from "../../../src/shared/overview/active-faults.ts";
@@ -19,6 +21,8 @@ import { Routes } from "../../../src/shared/projection/routes.ts";
 import { sample } from "../../support/depth.ts";
 import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/flow-picture.ts";
 import { labIds, labPlan } from "../../support/lab-run.ts";
+import { drawStory } from "../../support/story-picture.ts";
+import { ToldRun } from "../../support/told-run.ts";
 import { linkFaults, nodeFaults } from "./random-drawings.ts";
 
 const size = flowCanvases["1280x720"];
@@ -80,6 +84,41 @@ test("a group has one flow, which adds up those of its nodes", () => {
 test("a cut link does not make the server behind it look broken", () => {
 	const { flows, failing } = draw("ping", 3, "1s cut client-1 server-1");
 	expect([flows.get("server-1")?.failure, failing]).toEqual(["lost", ["client-1"]]);
+});
+
+test("cut links between regions in a row have separate lines, and a node says that its own link is cut", () => {
+	const cuts = ["texas tokyo", "texas ireland", "ireland-1 ireland"].map((ends) => `100ms cut ${ends}`);
+	const { layout, scene, words } = draw("three-copies", 0.2, ...cuts);
+	const lines = scene.links.flatMap(({ state }, link) => (state === "cut" ? [layout.routeOf(link)] : []));
+	expect(lines).toHaveLength(3);
+	for (const line of lines) {
+		const point = pointAlong(line, 0.7);
+		for (const other of lines.filter((each) => each !== line))
+			expect(distance(point, nearestOnPolyline(point, other))).toBeGreaterThan(12);
+	}
+	expect(words[words.indexOf("ireland-1") + 1]).toBe("link cut");
+});
+
+test("a story's arrows end at a folded group, which a file unfolds to show the votes inside", () => {
+	const plan = labPlan("three-copies", { freePlay: true });
+	const run = new ToldRun(plan, {
+		seed: 42,
+		commands: ["6s crash names-texas names-ireland names-tokyo"],
+		untilUs: 30_000_000,
+	});
+	const story = required(
+		run.tell({ subject: { kind: "outage", fromUs: required(run.outagesUs[0], "an outage") } }),
+		"a story",
+	);
+	const { layout, placed } = drawStory(run, { story }, size);
+	const { body } = required(
+		layout.items.find(({ kind }) => kind === "folded"),
+		"the name servers",
+	);
+	expect(placed.arrows).toHaveLength(story.arrows.filter(({ from, to }) => from === 0 || to === 0).length);
+	expect(placed.arrows.flatMap(({ points }) => points).filter((point) => contains(body, point))).toEqual([]);
+	const exported = layOutForExport(plan, required(layout.flowView, "the flow view").outline, { story });
+	expect(exported.items.filter(({ kind }) => kind === "folded")).toEqual([]);
 });
 
 /** With regions, a switch, folded groups, beads and tiles. */

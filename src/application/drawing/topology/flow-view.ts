@@ -70,7 +70,7 @@ export interface FlowView {
 	readonly frames: readonly Frame[];
 	/** Edges to switches and into groups. They are drawn only while there is something to see on them. */
 	readonly hiddenEdges: ReadonlySet<number>;
-	/** From a node to the switch on its own frame. A detour is drawn without them. */
+	/** From a node to the switch on its own frame. Each is drawn as a stub, and a detour without them. */
 	readonly innerLinks: ReadonlySet<number>;
 	/** The hairlines that stand for the hidden edges. */
 	readonly idleLanes: readonly Lane[];

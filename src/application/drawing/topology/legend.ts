@@ -179,6 +179,7 @@ export function legendOf(source: LegendSource): TopologyLegend {
 	const hasBundle = lines.some(
 		({ kind, strands }) => kind === "edge" && strands.some(({ linkCount }) => linkCount > 1),
 	);
+	const detours = when(detourPaths(layout, scene).length > 0, entries.detour);
 	const notable = [
 		...basicForms.filter((form) => forms.includes(form)).map((form) => entries[form]),
 		...when(
@@ -201,7 +202,7 @@ export function legendOf(source: LegendSource): TopologyLegend {
 			strands.some(({ isOneWay }) => isOneWay),
 			entries.oneWay,
 		),
-		...when(detourPaths(layout, scene).length > 0, entries.detour),
+		...(layout.flowView === undefined ? detours : []),
 		...when(hasCone("past"), ringEntry(isConeNarrowed ? labels.nearestCauses : labels.causes, { cone: "past" })),
 		...when(hasCone("future"), ringEntry(isConeNarrowed ? labels.nearestEffects : labels.effects, { cone: "future" })),
 		...nodeStates
@@ -238,5 +239,6 @@ export function legendOf(source: LegendSource): TopologyLegend {
 			entries.marked,
 		),
 	];
-	return { key: flowKey(layout, scene), notable, ordinary };
+	const key = layout.flowView === undefined ? [] : [...detours, ...flowKey(layout, scene)];
+	return { key, notable, ordinary };
 }

@@ -218,7 +218,11 @@ export const worstState = ({ strands }: LinkLine): DirectionState =>
 /** The flow view shows a switch only with one of its links. */
 export function drawnSwitches(layout: TopologyLayout, scene: TopologyScene): readonly PlacedItem[] {
 	const undrawn = undrawnEdges(layout, scene);
-	const ends = new Set(layout.edges.flatMap(({ a, b }, edge) => (undrawn.has(edge) ? [] : [a, b])));
+	const ends = new Set(
+		layout.edges.flatMap(({ a, b, links }, edge) =>
+			undrawn.has(edge) || layout.flowView?.innerLinks.has(links[0] ?? -1) ? [] : [a, b],
+		),
+	);
 	return layout.items.filter(
 		({ kind }, item) => kind === "switch" && (layout.flowView === undefined || ends.has(item)),
 	);

@@ -60,7 +60,9 @@ export function paintLinks(painter: Painter, scene: TopologyScene, paintBetween:
 	const hasFault = (line: LinkLine): boolean => line.strands.some(({ state }) => state !== "up" && state !== "blocked");
 	const lines = linkLines(layout, scene).filter((line) => !scene.isQuiet || hasFault(line));
 	const detours = detourPaths(layout, scene);
-	if (detours.length > 0) paintDetourBand(surface, detours, palette);
+	// Beside flows, a full band would look like one of them.
+	const bandOpacity = layout.flowView === undefined ? 1 : dimOpacity;
+	if (detours.length > 0) surface.faded(bandOpacity, () => paintDetourBand(surface, detours, palette));
 	// In a mesh, healthy and blocked links would cover the others.
 	const standsOut = (line: LinkLine): boolean =>
 		!["up", "blocked"].includes(worstState(line)) || line.isSelected === true;

@@ -117,11 +117,13 @@ export class Line {
 }
 
 /** From the longest: all fields, fewer fields, the first clause, and then its beginning. */
-function abbreviations(text: string): readonly string[] {
+function abbreviations(text: string, allowsStump = true): readonly string[] {
 	const fields = text.split(" · ");
 	const first = [...(fields[0] ?? "")];
 	const clause = /^[a-z ]+(?=, )/.exec(text)?.[0] ?? text;
-	const beginnings = [20, 18, 16, 12, 9, 7, 5].map((length) => `${first.slice(0, length).join("")}…`);
+	const beginnings = [20, 18, 16, ...(allowsStump ? [12, 9, 7, 5] : [])].map(
+		(length) => `${first.slice(0, length).join("")}…`,
+	);
 	return [...fields.map((_, omitted) => fields.slice(0, fields.length - omitted).join(" · ")), clause, ...beginnings];
 }
 
@@ -194,8 +196,9 @@ export function fillLabel(painter: Painter, { label, side, item }: PlacedVertex,
 	const stateWord = look.leaderTitle ?? drawingLabels.nodeStates[state];
 	// The skew comes first, because the badge also shows the state.
 	if (skew !== "" && !notes.add(() => skewRun(painter, skew, sizePx))) notes.addText([skew], "warning");
+	const isStumpUseful = item.card === undefined || caption?.tone === "bad" || caption?.tone === "warning";
 	// Beside a skew, too little of a shortened caption would be left.
-	const variantsOf = (text: string): readonly string[] => (skew === "" ? abbreviations(text) : [text]);
+	const variantsOf = (text: string): readonly string[] => (skew === "" ? abbreviations(text, isStumpUseful) : [text]);
 	if (skew === "" && state !== "down") for (const fault of look.faults ?? []) notes.addText([fault], "bad");
 	if (isDoubted) notes.addText([...suspicions, stateWord], "warning");
 	else if (caption !== undefined) notes.addText(variantsOf(caption.text), caption.tone);

@@ -103,6 +103,12 @@ function occupantsOf({ items, vertices, flowView }: Drawing, groupOf: readonly n
 	return [...frames, ...others];
 }
 
+/** The headings of the frames that the partition splits. Walls keep clear of them. */
+function headingsOf({ flowView }: Drawing, groupOf: readonly number[]): readonly Occupant[] {
+	const split = flowView?.frames.filter(({ nodes }) => new Set(nodes.map((node) => groupOf[node])).size > 1) ?? [];
+	return split.map(({ heading }) => ({ group: noGroup, vertices: [], body: cornersOf(heading), label: undefined }));
+}
+
 interface Spot {
 	readonly box: Box;
 	readonly shift: number;
@@ -187,7 +193,10 @@ function outsideGroupOf({ vertices }: Drawing, groups: readonly (readonly Occupa
 }
 
 /** @returns undefined if the drawing shows fewer than two groups */
-export function describeBoundary(drawing: Drawing, groupOf: readonly number[]): Boundary | undefined {
+export function describeBoundary(layout: Drawing, groupOf: readonly number[]): Boundary | undefined {
+	const { flowView } = layout;
+	const edges = [...layout.edges.filter((_, edge) => !flowView?.hiddenEdges.has(edge)), ...(flowView?.idleLanes ?? [])];
+	const drawing = { ...layout, edges };
 	const occupants = occupantsOf(drawing, groupOf);
 	const drawnGroups = [...new Set(occupants.map(({ group }) => group))].filter((group) => group >= 0);
 	if (drawnGroups.length < 2) return undefined;
@@ -196,7 +205,7 @@ export function describeBoundary(drawing: Drawing, groupOf: readonly number[]): 
 		groupBy(occupants, ({ group }) => group),
 	);
 	const walledGroups = drawnGroups.filter((group) => group !== outsideGroup);
-	const walls = findWalls(occupants, walledGroups);
+	const walls = findWalls([...occupants, ...headingsOf(drawing, groupOf)], walledGroups);
 	// On the tiles of a collapsed group, letters hide nodes.
 	const isOnTiles = ({ vertices }: Wall): boolean => hasNamelessMembers(drawing.vertices[vertices[0] ?? -1]?.item);
 	const corridors = walls.length > searchedWallsMax ? [] : findCorridors(walls, occupants, drawing.size);
@@ -214,8 +223,11 @@ export function describeBoundary(drawing: Drawing, groupOf: readonly number[]): 
 	const crosses = walls.map((wall) =>
 		take(walls.length > searchedWallsMax ? spotsOn(wall, letterSize) : facingSpots(wall, occupants)),
 	);
-	// The label would hide the messages on a link, or that the link is cut.
-	const clearSpots = labelSpots.filter(({ box }) => isClear(box, taken, drawing));
+	// The label would hide the messages on a link, or that the link is cut. Off its wall, it could seem to
+	// belong to another frame.
+	const clearSpots = labelSpots.filter(
+		({ box, shift }) => isClear(box, taken, drawing) && (shift <= 1 || !flowView?.frames.length),
+	);
 	const label = uncover(bestSpot(clearSpots.length > 0 ? clearSpots : labelSpots, taken, drawing), taken, drawing);
 	taken.push(label);
 	// A letter may stand between the members of an expanded group.
@@ -227,7 +239,7 @@ export function describeBoundary(drawing: Drawing, groupOf: readonly number[]): 
 	const placeLetter = (wall: Wall): Point => {
 		const onWall = bestSpot(spotsOn(wall, letterSize), covered, drawing);
 		const box =
-			drawing.flowView === undefined || isOnTiles(wall)
+			flowView === undefined || drawing.vertices[wall.vertices[0] ?? -1]?.item.kind === "summary"
 				? onWall
 				: uncover(inflate(onWall, -letterInsetPx), covered, drawing);
 		covered.push(box);

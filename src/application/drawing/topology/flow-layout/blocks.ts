@@ -44,6 +44,12 @@ const fanSizeMax = 8;
 
 export const isClient = ({ role }: Pick<Item, "role">): boolean => shapeForRole(role) === "circle" || role === "laptop";
 
+/** A short tier of different nodes stays whole, because each has lines of its own that would cross the other half. */
+export function canSplit(tier: readonly Block[]): boolean {
+	const roles = tier.flatMap((block) => (block.kind === "item" && block.item.kind === "node" ? block.item.role : []));
+	return tier.length > fanSizeMax || new Set(roles).size <= 1;
+}
+
 /** Where the services declare no calls, the work is taken to spread from the clients along the links. */
 function inferCalls({ items, neighbours }: TopologyModel, declared: readonly Calls[]): readonly Calls[] {
 	const known = new Set(declared.flatMap(({ from, to }) => [...from, ...to]));
@@ -88,7 +94,7 @@ function ringsOf({ model, outline, homes }: BlockSource, positions: readonly Poi
 	for (const items of candidates) {
 		const spots = items.map(({ vertices }) => `${homes.get(vertices[0])?.id} ${hintedTierOf(outline, vertices)}`);
 		const home = homes.get(items[0]?.vertices[0] ?? -1);
-		const hasRoom = home === undefined || (isOnlyFrame && !home.isFolded);
+		const hasRoom = home === undefined || isOnlyFrame || home.isFolded;
 		const isFree = !rings.flat().some((item) => items.includes(item));
 		if (items.length >= ringSizeMin && new Set(spots).size === 1 && hasRoom && isFree) rings.push(items);
 	}

@@ -13,7 +13,7 @@ import {
 	type TopologyStyle,
 } from "../item-sizes.ts";
 import { centroid } from "../topology-model.ts";
-import type { Block, Tiers } from "./blocks.ts";
+import { type Block, canSplit, type Tiers } from "./blocks.ts";
 import { type CardContext, itemPiece, type LabelForm } from "./cards.ts";
 import {
 	type Axis,
@@ -136,7 +136,7 @@ export function blockPiece(block: Block, side: LabelSide, facing: Point | undefi
 			const { group, nodes, tiers } = block;
 			const content = frameContent(block, composition);
 			const { box, heading } = frameAround(content.box, group, composition.style);
-			const isOneTier = tiers.length === 1 && tiers.flat().every(({ kind }) => kind === "item");
+			const isOneTier = tiers.length === 1 && (group.isFolded || tiers.flat().every(({ kind }) => kind === "item"));
 			return centrePiece({ ...content, frames: [{ group, nodes, box, heading, isOneTier }], box, core: box });
 		}
 	}
@@ -190,7 +190,9 @@ export function composeTiers(given: Tiers, composition: Composition, room: Size 
 	const { axis, style, areJoined, tierLengthMax } = composition;
 	const { across } = axes[axis];
 	const { start, end, length } = axes[across];
-	const tiers = given.flatMap((tier) => splitEvenly(tier, Math.max(1, Math.ceil(tier.length / tierLengthMax))));
+	const tiers = given.flatMap((tier) =>
+		splitEvenly(tier, tier.length > tierLengthMax && canSplit(tier) ? Math.ceil(tier.length / tierLengthMax) : 1),
+	);
 	const extraPx = room === undefined ? Math.min(innerGap.extraPxMax, composition.extraPx) : 0;
 	const lines = tiers.map((tier, index) => {
 		const hasFrames = tier.every(({ kind }) => kind === "frame");

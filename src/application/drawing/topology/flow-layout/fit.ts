@@ -7,7 +7,7 @@ import { shapeForRole } from "../../node-state.ts";
 import type { TopologyStyle } from "../item-sizes.ts";
 import { boxesOfItem } from "../placement.ts";
 import { mean, type TopologyPlan } from "../topology-model.ts";
-import { type Block, type BlockSource, findStructure, isClient, type Structure } from "./blocks.ts";
+import { type Block, type BlockSource, canSplit, findStructure, isClient, type Structure } from "./blocks.ts";
 import { blockPiece, type Composition, composeTiers, joinTester, positioner } from "./compose.ts";
 import { findFreeSpot } from "./free-spot.ts";
 import { type Axis, centrePiece, joinPieces, type Piece, solidBoxes } from "./pieces.ts";
@@ -43,7 +43,7 @@ const asideGapPx = 14;
 /** How strongly an aside is drawn to the nodes that it serves, relative to the corners. */
 const partnerWeight = 0.7;
 /** Nodes that cover more of the canvas leave the flows too little room, and so stay small. */
-const crowding = { ratioMax: 0.28, radiusMax: 22 };
+const crowding = { itemsMin: 8, ratioMax: 0.28, radiusMax: 22 };
 const crowdRateMin = 10;
 const extraGrowth = { stepPx: 128, stepPxMin: 4 };
 /** The lab's positions are given up if they need a canvas that is more than this many times as wide. */
@@ -96,7 +96,7 @@ function choicesFor(structure: Structure, request: FitRequest): readonly (readon
 	const along = (each: Axis): Choice[1] =>
 		each === "x" ? { axis: each, hasQueues: true, crowd: crowdOf(request) } : { axis: each, hasQueues: false };
 	const turned: Choice = [outline.tiers ? costs.againstHint : costs.otherAxis, along(axis === "x" ? "y" : "x")];
-	const longest = followsPositions ? 0 : Math.max(...tiers.map(({ length }) => length));
+	const longest = followsPositions ? 0 : Math.max(0, ...tiers.filter(canSplit).map(({ length }) => length));
 	const lengths = longest < 4 ? [] : [...new Set([Math.ceil(longest / 2), Math.ceil(Math.sqrt(longest))])];
 	const hasFrames =
 		!followsPositions &&
@@ -188,9 +188,10 @@ function withAside(piece: Piece, aside: Block, { structure, composition }: Attem
 	return spot && joinPieces([piece, centrePiece(own, spot)]);
 }
 
-function coveredRatio({ items }: Piece, { width, height }: Size): number {
+function isCrowded({ items }: Piece, { width, height }: Size): boolean {
+	if (items.length < crowding.itemsMin) return false;
 	const boxes = items.filter(({ kind }) => kind === "node").flatMap(boxesOfItem);
-	return boxes.reduce((sum, box) => sum + overlapArea(box, box), 0) / (width * height);
+	return boxes.reduce((sum, box) => sum + overlapArea(box, box), 0) > width * height * crowding.ratioMax;
 }
 
 /** @returns undefined if the attempt does not fit */
@@ -202,7 +203,7 @@ function place(attempt: Attempt, size: Size): Fit | undefined {
 	if (main === undefined) return undefined;
 	const { width, height } = sizeOf(main.box);
 	if (width > room.width + 0.01 || height > room.height + 0.01) return undefined;
-	if (composition.style.radius > crowding.radiusMax && coveredRatio(main, size) > crowding.ratioMax) return undefined;
+	if (composition.style.radius > crowding.radiusMax && isCrowded(main, size)) return undefined;
 	let piece: Piece | undefined = centrePiece(main, { x: size.width / 2, y: size.height / 2 });
 	for (const aside of asides) piece = piece && withAside(piece, aside, attempt, size);
 	return piece && { piece, size, composition, structure };

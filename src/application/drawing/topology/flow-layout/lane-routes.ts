@@ -1,7 +1,7 @@
 /** Routes the lines of the flow view: as smooth curves from tier to tier, and otherwise like links. Pure. */
 
 import { type Box, boxAround, centreOf, contains, inflate, polylineCrosses, type Size } from "../../boxes.ts";
-import { distance, interpolate, type Point } from "../../message-path.ts";
+import { distance, interpolate, offsetFromLine, type Point } from "../../message-path.ts";
 import { shapeForRole } from "../../node-state.ts";
 import type { Frame } from "../flow-view.ts";
 import { createRouter, type Obstacle, trimStart } from "../link-routes.ts";
@@ -48,6 +48,8 @@ const turns = [
 	[0, 0.3],
 ] as const;
 const lead = { ratio: 0.75, ratioMax: 0.45, fanSizeMin: 3 };
+const arcBendRatio = 0.22;
+const stubPx = 20;
 const clearancePx = 7;
 
 const isFrame = (end: End): end is Frame => "heading" in end;
@@ -93,13 +95,32 @@ function levelAt(axis: Axis, { box, partners }: Junction, other: Point): number 
 	const isOnThatSide = (partner: Point): boolean =>
 		other[axis] > box[end] ? partner[axis] > box[end] : partner[axis] < box[start];
 	const levels = partners.filter(isOnThatSide).map((partner) => partner[across]);
-	const offsetPx = levels.length === 0 ? 0 : (other[across] - mean(levels)) * fanning.ratio;
+	const offsetPx = !levels.some((level) => Math.abs(level - other[across]) < 1)
+		? 0
+		: (other[across] - mean(levels)) * fanning.ratio;
 	const limitPx = (box[axes[across].end] - middle) * fanning.extentRatioMax;
 	return middle + Math.max(-limitPx, Math.min(limitPx, offsetPx));
 }
 
 const sample = (controls: readonly Point[]): readonly Point[] =>
 	Array.from({ length: curveSegments + 1 }, (_, step) => bezier(controls, step / curveSegments));
+
+/** Switches often stand in a line, where straight links would merge. A longer link bends more, upwards if it can. */
+function arcsBetween(from: Point, to: Point): readonly (readonly Point[])[] {
+	const controls = [1, -1].map((side) =>
+		offsetFromLine(from, to, interpolate(from, to, 0.5), side * distance(from, to) * arcBendRatio),
+	);
+	return controls.sort((a, b) => a.y - b.y).map((control) => sample([from, control, to]));
+}
+
+/** Stands for the link from a node to the switch of its own frame, which would have to wind past the other nodes. */
+export function stubOf({ body, side, y }: PlacedItem): readonly Point[] {
+	const x = side === "left" ? body.right : body.left;
+	return [
+		{ x, y },
+		{ x: x + (side === "left" ? stubPx : -stubPx), y },
+	];
+}
 
 /** Curves with one quarter turn. */
 function* elbows(from: Box, to: Box): Generator<readonly Point[]> {
@@ -166,6 +187,13 @@ export function routeLine(board: RoutingBoard, from: End, to: End): readonly Poi
 		trimStart(trimStart(points, ports[0].isInside).toReversed(), ports[1].isInside).toReversed();
 	if (!board.avoidsObstacles) return trim(ports.map(({ box }) => centreOf(box)));
 	const obstacles = obstaclesFor(board, [from, to], ports);
+	if ([from, to].every((end) => !isFrame(end) && end.kind === "switch")) {
+		const isFree = (arc: readonly Point[]): boolean =>
+			arc.every(({ x, y }) => x > 0 && y > 0 && x < board.size.width && y < board.size.height) &&
+			!obstacles.some((box) => polylineCrosses(arc, box));
+		const arc = arcsBetween(centreOf(ports[0].box), centreOf(ports[1].box)).find(isFree);
+		if (arc !== undefined) return trim(arc);
+	}
 	const [a = -1, b = -1] = [nodesOf(from)[0], nodesOf(to)[0]];
 	const isInOneFrame = board.frames.some(({ nodes }) => nodes.includes(a) && nodes.includes(b));
 	const firstAxis = isInOneFrame ? "x" : board.axis;

@@ -7,7 +7,7 @@ import type { FlowView, Lane, NodeRoute, Terminal } from "../flow-view.ts";
 import type { PlacedItem } from "../placement.ts";
 import type { PlacedEdge } from "../topology-layout.ts";
 import type { Edge } from "../topology-model.ts";
-import { type End, nodesOf, type RoutingBoard, routeLine } from "./lane-routes.ts";
+import { type End, nodesOf, type RoutingBoard, routeLine, stubOf } from "./lane-routes.ts";
 import { callsBetween } from "./ranks.ts";
 
 /** More hairlines through switches would only be a tangle. */
@@ -86,6 +86,12 @@ export function layOutLanes(source: LaneSource): {
 		lanes.set(keyOf(from, to), lane);
 		return lane;
 	};
+	const innerLinks = new Set(
+		plan.links.flatMap(({ a, b }, link) => {
+			const region = plan.switches[Math.max(a, b) - plan.nodes.length]?.region;
+			return region !== undefined && frameOf.get(Math.min(a, b))?.group.region === region ? [link] : [];
+		}),
+	);
 	const hiddenEdges = new Set<number>();
 	const idleLanes = new Set<Lane>();
 	const linkedPairs = new Set<string>();
@@ -97,7 +103,8 @@ export function layOutLanes(source: LaneSource): {
 			hiddenEdges.add(index);
 			idleLanes.add(laneOf(first, second) as Lane);
 		} else linkedPairs.add(keyOf(a, b)).add(keyOf(b, a));
-		return { ...edge, points: lineOf(a, b) };
+		if (!innerLinks.has(edge.links[0] ?? -1)) return { ...edge, points: lineOf(a, b) };
+		return { ...edge, points: a.kind === "switch" ? stubOf(b).toReversed() : stubOf(a) };
 	});
 	const switched = new Set<Lane>();
 	for (const pair of calledPairs) {
@@ -108,11 +115,5 @@ export function layOutLanes(source: LaneSource): {
 		if (lane !== undefined && lane.routes.length > 0) switched.add(lane);
 	}
 	if (switched.size <= switchedLanesMax) for (const lane of switched) idleLanes.add(lane);
-	const innerLinks = new Set(
-		plan.links.flatMap(({ a, b }, link) => {
-			const region = plan.switches[Math.max(a, b) - plan.nodes.length]?.region;
-			return region !== undefined && frameOf.get(Math.min(a, b))?.group.region === region ? [link] : [];
-		}),
-	);
 	return { edges, flowView: { outline, innerLinks, frames, hiddenEdges, idleLanes: [...idleLanes], laneOf } };
 }

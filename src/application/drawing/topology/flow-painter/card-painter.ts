@@ -66,10 +66,8 @@ export function paintQueue(painter: Painter, { card, queue: box }: PlacedItem, g
 	paintGauge(painter, { x: box.right - room.width, y: box.top + linePx + gaugeGapPx }, room, gauge ?? emptyAmount);
 	if (gauge === undefined) return;
 	const heading = new Line(box.right - box.left, style);
-	heading.add(
-		...(gauge.tone === "plain" ? [] : runsOf(painter, gauge, style.fontPx)),
-		...runsOf(painter, gauge, notePx(style)),
-	);
+	const large = gauge.tone === "plain" ? undefined : runsOf(painter, gauge, style.fontPx)[0];
+	heading.add(large, ...runsOf(painter, gauge, notePx(style)));
 	heading.paint(box, box.top + linePx / 2, "right");
 	const note = new Line(box.right - box.left, style);
 	if (gauge.note !== undefined) note.add(textRun(painter, gauge.note, notePx(style), "soft"));

@@ -61,14 +61,17 @@ export function flowKey(layout: TopologyLayout, scene: TopologyScene): readonly 
 	const rooms = layout.items
 		.flatMap(({ card }) => [card?.gauges ?? [], card?.queue ?? []].flat())
 		.filter(({ place, form }) => gauges.has(place.id) && form === place.kind);
+	const entriesOf = (some: readonly GaugeRoom[]): readonly LegendEntry[] =>
+		groupBy(some, ({ place }) => place.legend)
+			.map(([room]) => room as GaugeRoom)
+			.map((room) => gaugeEntry(room, gauges.get(room.place.id)?.limit !== undefined));
 	const hasAbandoned = rooms.some(({ form, place }) => form === "queue" && gauges.get(place.id)?.abandoned);
 	return [
 		...(flows.length > 0 ? [flowEntry(labels.flow, undefined)] : []),
 		...(flows.some(({ failure }) => failure !== undefined) ? [flowEntry(labels.failingFlow, "error")] : []),
-		...groupBy(rooms, ({ place }) => place.legend)
-			.map(([room]) => room as GaugeRoom)
-			.sort((a, b) => Number(a.form === "queue") - Number(b.form === "queue"))
-			.map((room) => gaugeEntry(room, gauges.get(room.place.id)?.limit !== undefined)),
+		// The end of a long key is cut off, and the other gauges have texts of their own.
+		...entriesOf(rooms.filter(({ form }) => form === "queue")),
 		...(hasAbandoned ? [dotEntry(labels.abandoned, true)] : []),
+		...entriesOf(rooms.filter(({ form }) => form !== "queue")),
 	];
 }

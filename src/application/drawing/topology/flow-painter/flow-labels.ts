@@ -13,7 +13,7 @@ import {
 	type Size,
 } from "../../boxes.ts";
 import { drawingLabels } from "../../labels.ts";
-import { distance, offsetFromLine, type Point, pointAlong } from "../../message-path.ts";
+import { distance, nearestOnPolyline, offsetFromLine, type Point, pointAlong } from "../../message-path.ts";
 import { estimateWidth, notePx } from "../item-sizes.ts";
 import { boundaryBoxes, touchesWall } from "../link-annotations.ts";
 import { linkLines, worstState } from "../link-lines.ts";
@@ -58,8 +58,7 @@ function requestFor(flow: DrawnFlow, flows: readonly DrawnFlow[]): Request {
 	const inCount = flows.filter((other) => other.lane.to.id === lane.to.id).length;
 	const phrases = flowPhrases(flow);
 	const number = count > (failure === undefined ? 0 : 1) ? [formatThousands(count)] : [];
-	const short =
-		failure === undefined ? [...number, ...phrases.slice(1)].join(", ") : drawingLabels.flows.failures[failure];
+	const short = failure === undefined ? (phrases[1] ?? formatThousands(count)) : drawingLabels.flows.failures[failure];
 	const full = [[phrases.join(", ")], phrases.join(",\n").split("\n")].map((lines) => ({ lines, isPill: false }));
 	const isInFan = Math.max(outCount, inCount) > wordedFanMax;
 	const pills = [...new Set([short, ...number])].map((text) => ({ lines: [text], isPill: true }));
@@ -135,6 +134,11 @@ export function paintFlowLabels(painter: Painter, { scene, flows, taken }: FlowL
 			const sharedPx2 = overlapArea(box, frame.box);
 			return sharedPx2 > 0 && sharedPx2 < overlapArea(box, box) - 1;
 		}) === true;
+	const isNearestTo = (points: readonly Point[], box: Box): boolean => {
+		const gapTo = (line: readonly Point[]): number => distance(centreOf(box), nearestOnPolyline(centreOf(box), line));
+		const ownPx = gapTo(points);
+		return flows.every((flow) => gapTo(flow.points) >= ownPx);
+	};
 	const isFree = (box: Box, { points }: Request, isPill: boolean): boolean =>
 		isWithin(box, layout.size) &&
 		[fixed, placed].every((boxes) => boxes.every((other) => overlapArea(inflate(box, 1), other) === 0)) &&
@@ -144,6 +148,7 @@ export function paintFlowLabels(painter: Painter, { scene, flows, taken }: FlowL
 			)) &&
 		!touchesWall(layout, box) &&
 		(isPill || placed.every((other) => overlapArea(inflate(box, labelGapPx), other) === 0)) &&
+		(isPill || isNearestTo(points, box)) &&
 		(isPill || !(isOnFrame(box) || faultyLines.some((line) => polylineCrosses(line.points, box)))) &&
 		flows.every(
 			(flow) =>

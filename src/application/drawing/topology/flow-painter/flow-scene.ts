@@ -7,7 +7,7 @@ import { isClient } from "../flow-layout/blocks.ts";
 import type { Lane, NodeRoute } from "../flow-view.ts";
 import { offsetLine } from "../link-lines.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
-import type { NodeLook, TopologyScene } from "../topology-scene.ts";
+import type { LinkLook, NodeLook, TopologyScene } from "../topology-scene.ts";
 
 export interface DrawnFlow {
 	readonly lane: Lane;
@@ -86,10 +86,17 @@ export function openLanes({ flowView }: TopologyLayout, { links, partition, isQu
 	return isQuiet ? [] : (flowView?.idleLanes.filter(({ routes }) => routes.some(isOpen)) ?? []);
 }
 
+function stubFaultOf(look: LinkLook | undefined): readonly string[] {
+	const state = look?.state ?? "up";
+	return state === "up" || state === "blocked" ? [] : [drawingLabels.ownLink(drawingLabels.linkStates[state])];
+}
+
 /** In the flow view, gauges replace the estimates of load and queue, and a node whose requests fail is marked. */
-export function sceneForLayout({ flowView, vertices }: TopologyLayout, scene: TopologyScene): TopologyScene {
+export function sceneForLayout({ flowView, vertices, linksOf }: TopologyLayout, scene: TopologyScene): TopologyScene {
 	if (flowView === undefined) return scene;
-	const { flows = [] } = scene;
+	const isInFold = ({ from, to }: Flow): boolean =>
+		vertices[to]?.item.kind === "folded" && vertices[from]?.item === vertices[to].item;
+	const flows = scene.flows?.filter((flow) => !isInFold(flow)) ?? [];
 	const sent = Map.groupBy(flows, ({ from }) => from);
 	// A request that was lost on the way says nothing about its receiver.
 	const arriving = flows.filter(({ failure, count, failedCount }) => failure !== "lost" && count + failedCount > 0);
@@ -99,7 +106,17 @@ export function sceneForLayout({ flowView, vertices }: TopologyLayout, scene: To
 		const own = (isClient(look) ? sent : received).get(node) ?? [];
 		const kind = vertices[node]?.item.kind;
 		const loadRatio = kind === "summary" || kind === "grid" ? look.loadRatio : null;
-		return { ...look, loadRatio, queueLength: 0, isFailing: isRunning && failureOf(own) !== undefined };
+		// A stub has no room for a label.
+		const stubFaults = linksOf(node).flatMap((link) =>
+			flowView.innerLinks.has(link) ? stubFaultOf(scene.links[link]) : [],
+		);
+		return {
+			...look,
+			...(stubFaults.length > 0 && { faults: [...stubFaults, ...(look.faults ?? [])] }),
+			loadRatio,
+			queueLength: 0,
+			isFailing: isRunning && failureOf(own) !== undefined,
+		};
 	});
 	return { ...scene, nodes };
 }
