@@ -33,6 +33,8 @@ export interface ActiveFault {
 	readonly slots: readonly string[];
 	/** "web-3 is down" */
 	readonly text: string;
+	/** "is down". With `members`, that of the first. */
+	readonly predicate: string;
 	/** Null if no command ends the fault; `text` then says why. */
 	readonly repair: Repair | null;
 	/** A sentence about the detour that messages take because of the fault; empty if there is none. */
@@ -160,7 +162,8 @@ function toSingleFault(finding: Finding, state: FaultState, plan: Plan): ActiveF
 			? null
 			: { ...condition.repair.button, line: formatCommand(command, plan) };
 	const target = { node: nodeOf(finding) ?? null, link: linkOf(finding), slots: slotsOf(finding) };
-	return { key: text, kind, ...target, text, repair, detour: describeDetour(finding, state, plan), members: [] };
+	const detour = describeDetour(finding, state, plan);
+	return { key: text, kind, ...target, text, predicate: condition.one, repair, detour, members: [] };
 }
 
 /** One command for all of the findings. No command takes a list of links, so these heal the whole network. */
@@ -198,7 +201,8 @@ function fold(key: string, findings: readonly Finding[], state: FaultState, plan
 	const text = `${formatThousands(count)} ${pluralNoun(findings, plan)} ${condition.many}`;
 	const detourCount = members.filter((member) => member.detour !== "").length;
 	const detour = detourCount === 0 ? "" : `Messages take a detour round ${formatThousands(detourCount)} of them`;
-	return [{ key, kind, node: null, link: null, slots: [], text, repair: repairOfAll(findings, plan), detour, members }];
+	const repair = repairOfAll(findings, plan);
+	return [{ key, kind, node: null, link: null, slots: [], text, predicate: condition.one, repair, detour, members }];
 }
 
 /** Faults are alike if they read the same and one command ends them all. */

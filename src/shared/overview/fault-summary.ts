@@ -5,7 +5,6 @@ import { joinWithAnd } from "../command/wording.ts";
 import { required } from "../errors.ts";
 import { groupBy } from "../group-by.ts";
 import type { Plan } from "../plan/plan.ts";
-import { pluralise } from "../plural.ts";
 import { formatThousands } from "../units.ts";
 import {
 	describeLink,
@@ -21,6 +20,8 @@ import {
 const namesMax = 3;
 /** More kinds of faults are only counted. */
 const clausesMax = 2;
+
+type Sides = NonNullable<FaultState["partition"]>;
 
 interface Lab {
 	readonly plan: Plan;
@@ -60,17 +61,22 @@ function describeNodes(nodes: readonly number[], { one, many }: Predicate, lab: 
 }
 
 /** All sides but one are cut off. Not so if a node is on no side, because it reaches them all. */
-function describePartition(sides: NonNullable<FaultState["partition"]>, lab: Lab): Wording {
+export function cutOffSides(sides: Sides, lab: Lab): Sides {
+	if (sides.flat().length < lab.plan.nodes.length) return [];
+	return sides.toSorted((a, b) => namesOf(b, lab).length - namesOf(a, lab).length || b.length - a.length).slice(1);
+}
+
+/** "Tokyo is cut off"; null if there are no nodes, or too many to name. */
+export function describeCutOff(nodes: readonly number[], lab: Lab): string | null {
+	if (nodes.length === 0 || namesOf(nodes, lab).length > namesMax) return null;
+	return describeNodes(nodes, { one: "is cut off", many: "are cut off" }, lab).named;
+}
+
+function describePartition(sides: Sides, lab: Lab): Wording {
 	const plain = "the network is partitioned";
-	const [, ...others] = sides.toSorted(
-		(a, b) => namesOf(b, lab).length - namesOf(a, lab).length || b.length - a.length,
-	);
-	const nodes = others.flat();
-	const nameCount = namesOf(nodes, lab).length;
-	if (sides.flat().length < lab.plan.nodes.length || nameCount === 0 || nameCount > namesMax)
-		return { named: plain, counted: plain };
-	const { named } = describeNodes(nodes, { one: "is cut off", many: "are cut off" }, lab);
-	return { named, counted: nameCount === 1 ? named : plain };
+	const nodes = cutOffSides(sides, lab).flat();
+	const named = describeCutOff(nodes, lab) ?? plain;
+	return { named, counted: namesOf(nodes, lab).length === 1 ? named : plain };
 }
 
 function describeAlike(findings: readonly Finding[], state: FaultState, lab: Lab): Wording {
@@ -90,15 +96,14 @@ function describeAlike(findings: readonly Finding[], state: FaultState, lab: Lab
 
 /**
  * Leaves out the nodes that are starting again, because they have been repaired.
- * @returns clauses that each cover all faults, the most detailed first; none if there is no fault
+ * @returns clauses that each cover all faults, the most detailed first; none if there is no fault, or too many kinds
  */
 export function summariseFaults(state: FaultState, lab: Lab): readonly string[] {
 	const findings = findConditions(state, lab.plan).filter(({ kind }) => kind !== "restart");
 	if (findings.length === 0) return [];
-	const total = `${pluralise(findings.length, "fault is", "faults are")} active`;
 	const kinds = groupBy(findings, ({ kind, condition }) => `${kind} ${condition.many}`);
-	if (kinds.length > clausesMax) return [total];
+	if (kinds.length > clausesMax) return [];
 	const wordings = kinds.map((alike) => describeAlike(alike, state, lab));
 	const join = (form: keyof Wording): string => wordings.map((wording) => wording[form]).join(", and ");
-	return [join("named"), join("counted"), total];
+	return [join("named"), join("counted")];
 }

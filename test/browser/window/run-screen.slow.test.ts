@@ -135,6 +135,25 @@ test("the summary repairs a whole shard at once, and keeps the outage and its ch
 	await page.locator(".status-sentence", { hasText: /^(Partly|Not) working/ }).waitFor();
 });
 
+test("four faults and their repairs stay in view between a long Try this and a notice", async () => {
+	const { page } = driver;
+	const commands = ["1s crash @texas", "1s partition {@ireland} {@tokyo} {@sydney} {*}"];
+	await openRun({ lab: "three-copies", freePlay: true, commands, time: "2s" });
+	await driver.button("Repair: Tokyo is cut off").click();
+	await expect.poll(() => page.locator(".run-summary .fault-row").count(), eventually).toBe(3);
+	await driver.button("Undo").click();
+	await driver.button("Repair: Tokyo is cut off").waitFor();
+	await page.locator(".lab-notices .notice").hover();
+	for (const size of sizes) {
+		await page.setViewportSize(size);
+		const faults = await boxOf(".run-summary-faults");
+		const room = await boxOf(".run-summary > .scroll");
+		const bar = await boxOf(".transport");
+		expect(faults.height).toBeLessThanOrEqual(room.height + 1);
+		expect(bar.y + bar.height).toBeCloseTo(size.height, 0);
+	}
+});
+
 test("the drawer is resized by pointer and keyboard, holds a second view, and closes to the topology's first size", async () => {
 	const { page, keyboard } = driver;
 	await openRun({ lab: "ping" });

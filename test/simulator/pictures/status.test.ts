@@ -7,6 +7,7 @@ import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { listFaultSections } from "../../../src/renderer/features/explore/panels/overview/fault-sections.ts";
 import { activeFaultsOf } from "../../../src/renderer/features/explore/status/fault-groups.ts";
+import { listFaultRows } from "../../../src/renderer/features/explore/status/fault-rows.ts";
 import { assessSituation, type SituationInput } from "../../../src/renderer/features/explore/status/situation.ts";
 import { describeSituation } from "../../../src/renderer/features/explore/status/status-sentence.ts";
 import { parseHiddenFault } from "../../../src/shared/command/hidden-fault.ts";
@@ -157,6 +158,47 @@ test("a whole group is named as such, and a part of it by its nodes", () => {
 	expect(sentenceOf(freePlayAt("shards", 6, [1, "crash b-*"]))).toMatch(/^Partly working: shard B is down\./);
 	expect(sentenceOf(freePlayAt("shards", 1.1, [1, "crash b-2"]))).toContain(": b-2 is down.");
 	expect(sentenceOf(inputAt("three-copies", 0.6, [0.5, "partition {*} {@tokyo}"]))).toContain(": Tokyo is cut off.");
+});
+
+const rowsOf = ({ snapshot, health, plan }: SituationInput) => listFaultRows(snapshot!.view, health.faults, plan);
+
+test("in an outage, faults are named rather than counted", () => {
+	const input = freePlayAt("shards", 6, [1, "crash b-*"], [2, "partition {c-*} {*}"]);
+	const conclusion = { text: "8 keys are out of reach", isProblem: true };
+	expect(sentenceOf({ ...input, conclusion })).toBe("Partly working: shard B is down, and shard C is cut off.");
+	expect(rowsOf(input).map(({ text }) => text)).toEqual(["Shard B is down", "Shard C is cut off"]);
+});
+
+test.each([
+	["crash", "down"],
+	["pause", "paused"],
+])("after a %s and a partition, each region is one fault with its own repair", (verb, state) => {
+	const faults: LabCase["faults"] = [
+		[0.3, `${verb} @texas`],
+		[0.4, "partition {@ireland} {@tokyo} {*}"],
+	];
+	const input = freePlayAt("three-copies", 0.6, ...faults);
+	const rows = rowsOf(input);
+	const texts = [`Texas is ${state}`, "Ireland is cut off", "Tokyo is cut off"];
+	expect(rows.map(({ text }) => text)).toEqual(texts);
+	expect(sentenceOf(input)).toContain(": 3 faults are active.");
+	for (const [position, { repair }] of rows.entries()) {
+		const left = rowsOf(freePlayAt("three-copies", 0.6, ...faults, [0.5, repair!.line]));
+		expect(left.filter(({ kind }) => kind !== "restart").map(({ text }) => text)).toEqual(texts.toSpliced(position, 1));
+	}
+});
+
+test("the summary keeps a hidden fault secret, also if it completes a group", () => {
+	const base = labPlan("shards", { freePlay: true });
+	const plan = { ...base, hiddenFaults: [parseHiddenFault("1s to 1s crash one of b-1", base)] };
+	const account = new RunAccount(plan, registry);
+	const atUs = 1_200_000;
+	runPlan(plan, 1, { untilUs: atUs, observers: [account] });
+	const hidden = account.healthAt({ atUs, reachedUs: atUs }).faults;
+	const input = freePlayAt("shards", 1.2, [0.5, "crash b-2"], [1, "crash b-1"]);
+	expect(rowsOf(input)).toMatchObject([{ text: "Shard B is down" }]);
+	const health = { ...input.health, faults: [input.health.faults[0]!, ...hidden] };
+	expect(rowsOf({ ...input, plan, health })).toMatchObject([{ text: "b-2 is down" }]);
 });
 
 test("a total overload is “Not working”, although no fault is active", () => {

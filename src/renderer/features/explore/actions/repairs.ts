@@ -8,7 +8,7 @@ import type { DrawnTarget } from "../state/tool.ts";
 import type { ClusterState } from "./actions.ts";
 import { endsOf, isSwitch, verticesOf } from "./link-lists.ts";
 import { reconnect } from "./partition-sides.ts";
-import { groupsOf, isSameTarget, type NodesTarget, nodesOf } from "./targets.ts";
+import { groupsOf, isSameTarget, nodesOf } from "./targets.ts";
 
 export function singleFaults({ view, plan }: ClusterState): readonly ActiveFault[] {
 	return listActiveFaults(view, plan).flatMap((fault) => (fault.members.length > 0 ? fault.members : [fault]));
@@ -39,11 +39,14 @@ export function faultsAt(target: DrawnTarget, state: ClusterState): readonly Act
 export const repairsOf = (faults: readonly ActiveFault[]): readonly Repair[] =>
 	faults.flatMap(({ repair }) => repair ?? []);
 
-function reconnection(target: NodesTarget, { plan, view }: ClusterState): readonly Repair[] {
+export function reconnection(
+	nodes: readonly number[],
+	{ plan, view }: Pick<ClusterState, "plan" | "view">,
+): readonly Repair[] {
 	const groups = reconnect(
-		nodesOf(target),
+		nodes,
 		view.partition ?? [],
-		groupsOf(plan).map(({ nodes }) => nodes),
+		groupsOf(plan).map((group) => group.nodes),
 	);
 	if (groups === null) return [];
 	const line = formatCommand(groups.length > 1 ? { kind: "partition", groups } : { kind: "healPartition" }, plan);
@@ -56,9 +59,9 @@ function reconnection(target: NodesTarget, { plan, view }: ClusterState): readon
  */
 export function repairsAt(target: DrawnTarget, state: ClusterState): readonly Repair[] {
 	const own = repairsOf(faultsAt(target, state));
-	if (target.kind === "node") return own.length > 0 ? own : reconnection(target, state);
+	if (target.kind === "node") return own.length > 0 ? own : reconnection(nodesOf(target), state);
 	if (target.kind !== "group") return own;
-	const repairs = [...reconnection(target, state), ...own];
+	const repairs = [...reconnection(nodesOf(target), state), ...own];
 	if (repairs.length > 0) return repairs;
 	const inside = verticesOf(target, state.plan);
 	const leadsOut = ({ link }: ActiveFault): boolean =>

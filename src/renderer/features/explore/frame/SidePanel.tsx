@@ -51,11 +51,12 @@ export function SidePanel(): ReactElement {
 	const isCheckInspected = useRunState((state) => state.side === "inspect" && state.selection?.kind === "check");
 	const hasStory = useStore(story.store, ({ open }) => open !== null);
 	const isInChain = useStore(causes.store, ({ held }) => held !== null);
+	const showsCauses = hasStory || isInChain;
 	if (!hasTabs && side === "overview")
 		return (
-			<div className="side">
+			<div className={showsCauses ? "side" : "side is-summary"}>
 				<div className="panel" data-state="active">
-					{hasStory || isInChain ? <Overview isCausesOnly /> : <Summary />}
+					{showsCauses ? <Overview isCausesOnly /> : <Summary />}
 				</div>
 			</div>
 		);

@@ -18,6 +18,7 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { ServiceConclusion } from "../../../../shared/view/view.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
 import { activeFaultsOf, groupFaults } from "./fault-groups.ts";
+import { listFaultRows } from "./fault-rows.ts";
 
 export interface SituationInput {
 	readonly plan: Plan;
@@ -54,8 +55,10 @@ export type Verdict =
 
 export interface Situation {
 	readonly verdict: Verdict;
-	/** One clause for all active faults, in several wordings, the most detailed first. Empty without a fault. */
+	/** One clause for all active faults, in several wordings, the most detailed first. Empty if none covers them. */
 	readonly faults: readonly string[];
+	/** As the side column lists them. */
+	readonly faultCount: number;
 	/** A clause: "a leader needs 3 of the 5 servers". */
 	readonly lostQuorum: string | null;
 	/** Clauses about what else is wrong with the service, the most telling first. */
@@ -172,11 +175,12 @@ export function assessSituation(input: SituationInput): Situation {
 	const symptoms = symptomsOf(input, failedChecks, isHindered ? reason : undefined);
 	const measured = { verdict, failedChecks, ending: endingOf(input), symptoms };
 	if (isSecret || snapshot === null)
-		return { ...measured, faults: [], lostQuorum: null, concerns: [], conclusion: null };
+		return { ...measured, faults: [], faultCount: 0, lostQuorum: null, concerns: [], conclusion: null };
 	const problem = conclusion?.isProblem ? conclusion.text : undefined;
 	return {
 		...measured,
 		faults: summariseFaults(snapshot.view, { plan, groups: outlineLab(plan, captionsByName).groups }),
+		faultCount: listFaultRows(snapshot.view, health.faults, plan).filter(({ kind }) => kind !== "restart").length,
 		lostQuorum: lostQuorum?.text ?? null,
 		concerns: [problem, reason?.text, health.unhandled].filter((clause) => clause !== undefined),
 		conclusion: conclusion?.isProblem ? null : (conclusion?.text ?? null),

@@ -63,25 +63,29 @@ function urgentFindings({ verdict, failedChecks, lostQuorum, concerns, ending }:
 	const unsafe = violations.length === 0 ? [] : [...violations, labels.violation];
 	const quorum = lostQuorum === null ? [] : [lostQuorum];
 	// The finding must match the headline.
-	if (verdict.kind === "blocked" || verdict.kind === "outage") return [...quorum, ...unsafe, ...concerns];
+	if (verdict.kind === "blocked" || verdict.kind === "outage") return [...quorum, ...unsafe];
 	if (verdict.kind === "starting" || verdict.kind === "unreadable") return unsafe;
 	const result = ending !== null && failedChecks.length > 0 ? [labels.checksFailed(failedChecks.length)] : [];
 	return [...unsafe, ...quorum, ...concerns, ...result];
 }
 
 /** Findings that are given only if there is room beside the faults. */
-function otherFindings({ verdict, conclusion, ending, faults }: Situation): readonly string[] {
+function otherFindings({ verdict, conclusion, concerns, ending, faultCount }: Situation): readonly string[] {
 	const work = describeWork(verdict);
 	// Good news from the service would seem to contradict these.
-	if (["outage", "blocked", "starting", "unreadable"].includes(verdict.kind)) return [work];
+	if (verdict.kind === "outage" || verdict.kind === "blocked") return [...concerns, work];
+	if (verdict.kind === "starting" || verdict.kind === "unreadable") return [work];
 	if (ending === "passed") return [labels.checksPassed];
-	const isFiller = faults.length > 0 && (verdict.kind === "checking" || verdict.kind === "unmeasured");
+	const isFiller = faultCount > 0 && (verdict.kind === "checking" || verdict.kind === "unmeasured");
 	return [...(conclusion === null ? [] : [conclusion]), ...(isFiller ? [] : [work])];
 }
 
+const faultWordings = ({ faults, faultCount }: Situation): readonly string[] =>
+	faultCount === 0 ? [] : [...faults, labels.faultCount(faultCount)];
+
 /** In order of preference. */
 function draftsOf(situation: Situation): readonly Draft[] {
-	const faults: readonly Draft[] = [...situation.faults.map((wording) => [wording]), []];
+	const faults: readonly Draft[] = [...faultWordings(situation).map((wording) => [wording]), []];
 	const others = otherFindings(situation);
 	return [
 		...urgentFindings(situation).flatMap((finding) => faults.map((fault) => [...fault, finding])),
@@ -106,8 +110,8 @@ export function describeSituation(situation: Situation, plan: Plan): StatusSente
 		const sentence = `${headline}: ${draft.join(". ")}.`;
 		return sentence.length <= charsMax && sentence.split(" ").length <= wordsMax;
 	};
-	const { verdict, faults, lostQuorum } = situation;
+	const { verdict, lostQuorum } = situation;
 	const text = toText(draftsOf(situation).find(fits) ?? [describeWork(verdict)], plan);
-	const news = [faults[0], lostQuorum].flatMap((clause) => clause ?? []);
+	const news = [faultWordings(situation)[0], lostQuorum].flatMap((clause) => clause ?? []);
 	return { tone, headline, text, announcement: news.length === 0 ? headline : `${headline}: ${toText(news, plan)}` };
 }

@@ -25,6 +25,7 @@ export const statusStrings = {
 		idle: ({ one }: Noun) => `no ${one} has finished recently`,
 		working: ({ many }: Noun) => `${many} are succeeding`,
 	},
+	faultCount: (count: number) => `${pluralise(count, "fault is", "faults are")} active`,
 	violation: "an invariant was violated",
 	checksFailed: (count: number) => `${pluralise(count, "check")} failed during the run`,
 	checksPassed: "all checks passed",

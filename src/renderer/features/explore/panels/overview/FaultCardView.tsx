@@ -7,11 +7,12 @@ import { useApp, useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import { canOmitFaults } from "../../state/run-commands.ts";
 import { shownUs } from "../../state/run-state.ts";
+import { mergeWholeGroups } from "../../status/fault-rows.ts";
 import type { Effect, FaultCard, FaultSection } from "./fault-sections.ts";
 import { goTo, goToStep } from "./go-to.ts";
 import { OwnerBadge } from "./OwnerBadge.tsx";
 import { Sentence } from "./Sentence.tsx";
-import { useOwnState, useWholeGroups } from "./use-fault-sections.ts";
+import { useOwnState } from "./use-fault-sections.ts";
 
 const labels = strings.overview.faults;
 /** Rows in one list. Repairs make room for the others. */
@@ -36,7 +37,7 @@ export function FaultCardView({ card, kind, isBrief, isOneOfSeveral }: FaultCard
 	const app = useApp();
 	const canOmit = useRunState(canOmitFaults) && run.plan.hiddenFaults === undefined;
 	const { title, atUs, index, owner, command, effects, verdict } = card;
-	const active = useWholeGroups(card.active);
+	const active = mergeWholeGroups(card.active, run.plan);
 	const [only] = active.length === 1 ? active : [];
 	const isOneLine = isBrief && isOneOfSeveral;
 	const withoutLabel = isBrief ? labels.runWithoutIt : labels.runWithout;

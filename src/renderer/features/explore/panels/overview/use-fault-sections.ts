@@ -1,8 +1,4 @@
 /** The Overview's faults at the user's own time. A story moves the clock, but its faults and repairs stay there. */
-import { useMemo } from "react";
-import { outlineLab } from "../../../../../application/drawing/lab-outline.ts";
-import { captionsByName } from "../../../../../os/profiles.ts";
-import type { ActiveFault } from "../../../../../shared/overview/active-faults.ts";
 import { isActiveAt } from "../../../../../shared/overview/health.ts";
 import type { StorySubject } from "../../../../../shared/story/story.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
@@ -11,18 +7,11 @@ import type { RunState } from "../../state/run-state.ts";
 import { type Account, accountFeedOf } from "../../state/turning-point-feed.ts";
 import { activeFaultsOf } from "../../status/fault-groups.ts";
 import { type FaultSection, listFaultSections } from "./fault-sections.ts";
-import { mergeWholeGroups } from "./whole-groups.ts";
 
 /** Like `useRunState`, for the time at which a command would be given. */
 export function useOwnState<Part>(select: (state: RunState) => Part): Part {
 	const origin = useStore(useRun().story.store, (state) => state.origin);
 	return useRunState((state) => select(origin?.state ?? state));
-}
-
-export function useWholeGroups(faults: readonly ActiveFault[]): readonly ActiveFault[] {
-	const { plan } = useRun();
-	const { groups } = useMemo(() => outlineLab(plan, captionsByName), [plan]);
-	return mergeWholeGroups(faults, groups, plan);
 }
 
 function useOwnAccount<Part>(select: (account: Account) => Part): Part {

@@ -1,4 +1,4 @@
-/** The short form of the Overview: the work so far, the active faults, what has gone wrong, and what is planned. */
+/** The short form of the Overview: the active faults, the work so far, what has gone wrong, and what is planned. */
 import { History } from "lucide-react";
 import type { ReactElement } from "react";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
@@ -9,12 +9,11 @@ import { strings } from "../../../../strings.ts";
 import { commandDestination } from "../../state/run-commands.ts";
 import { isAtEnd, listedUs } from "../../state/run-state.ts";
 import { accountFeedOf } from "../../state/turning-point-feed.ts";
-import { activeFaultsOf, groupFaults } from "../../status/fault-groups.ts";
+import { listFaultRows } from "../../status/fault-rows.ts";
 import { LabLinks } from "../LabLinks.tsx";
 import { FaultRows, useCanRepair } from "../overview/FaultCardView.tsx";
 import { PlannedFaults } from "../overview/PlannedFaults.tsx";
 import { Sentence } from "../overview/Sentence.tsx";
-import { useWholeGroups } from "../overview/use-fault-sections.ts";
 import { useCheckSummary } from "../use-check-summary.ts";
 import { WorkSummary } from "./WorkSummary.tsx";
 import "./summary.css";
@@ -28,12 +27,14 @@ export function Summary(): ReactElement {
 		<div className="run-summary" tabIndex={-1}>
 			<Scroll label={labels.summary.label}>
 				<div className="run-summary-part free-play-buttons">{plan.freePlay === undefined && <LabLinks />}</div>
-				<WorkSummary />
 				<div className="run-summary-part run-summary-faults">
 					<ActiveFaults />
 				</div>
-				{areCausesOff && <p className="run-summary-part soft">{strings.solvers.noCauses}</p>}
-				<PlannedFaults />
+				<div className="run-summary-rest">
+					<WorkSummary />
+					{areCausesOff && <p className="run-summary-part soft">{strings.solvers.noCauses}</p>}
+					<PlannedFaults />
+				</div>
 			</Scroll>
 			<div className="overview-foot">
 				<PastOutages />
@@ -48,19 +49,11 @@ function ActiveFaults(): ReactElement | null {
 	const { plan } = run;
 	const hasSecrets = plan.hiddenFaults !== undefined;
 	const periods = useStore(accountFeedOf(run), ({ health }) => health.faults);
-	const listed = useDerived(
+	const faults = useDerived(
 		run.store,
 		(state) => state.listed?.view,
-		(view) => {
-			if (view === undefined) return [];
-			const all = activeFaultsOf(view, plan);
-			if (!hasSecrets) return all;
-			return groupFaults(all, periods, view.virtualUs).flatMap(({ period, active }) =>
-				period?.owner === "user" ? active : [],
-			);
-		},
+		(view) => (view === undefined ? [] : listFaultRows(view, periods, plan)),
 	);
-	const faults = useWholeGroups(listed);
 	const latest = useRunState((state) => periods.findLast(({ atUs }) => atUs <= listedUs(state)));
 	const startsBranch = useRunState((state) => commandDestination(state) === "branch");
 	const canRepair = useCanRepair() && faults.some(({ repair }) => repair !== null);
