@@ -66,7 +66,7 @@ export class StatusOracle {
 			.verdicts(atUs)
 			.some(({ result, expression }) => result === "failed" && expression.startsWith("holds"));
 		expect(tone === "bad", context).toBe(isUnsafe || headline === "Not working");
-		if (tone === "good") expect(headline, context).toBe("Working");
+		expect(tone === "good", context).toBe(headline === "Working");
 		if (isMajorityStopped(moment) && headline !== "Check failed") expect(claimsLostQuorum, context).toBe(true);
 
 		const servers = inspectAll(moment, "store");
@@ -82,7 +82,7 @@ export class StatusOracle {
 			this.#units.filter(({ outcome, endUs }) => outcome === wanted && endUs !== null && endUs >= sinceUs).length;
 		const hasRequests = window.view.nodes.some(({ requests }) => requests !== undefined);
 		const sinceUs = hasRequests ? atUs - recentUs : 0;
-		if (sentence.startsWith("Working")) expect(countSince("served", sinceUs), context).toBeGreaterThan(0);
+		if (/^(?:Working|Unhealthy)/.test(sentence)) expect(countSince("served", sinceUs), context).toBeGreaterThan(0);
 		// Only for requests: whether a lost delivery has failed or still waits is a matter of opinion.
 		if (hasRequests && /(?:are failing|has failed)\.$/.test(sentence))
 			expect(countSince("failed", sinceUs), context).toBeGreaterThan(0);

@@ -246,20 +246,20 @@ test("an outage is not called partial because of work that was served before the
 	expect(sentenceOf(freePlayAt("leader-election", 18.5, ...faults))).toMatch(/^Not working: /);
 });
 
-test("a view's problem changes the colour, but not the headline", () => {
+test("a view's problem rules out “Working”, but is no outage", () => {
 	const input = { ...inputAt("ping", 2.5), conclusion: { text: "both servers are active", isProblem: true } };
-	expect([sentenceOf(input), toneOf(input)]).toEqual(["Working: both servers are active.", "warning"]);
+	expect([sentenceOf(input), toneOf(input)]).toEqual(["Unhealthy: both servers are active.", "warning"]);
 });
 
 test("a conclusion that cannot fit is left out", () => {
 	const conclusion = { text: "very ".repeat(20), isProblem: true };
-	expect(sentenceOf({ ...inputAt("ping", 2.5), conclusion })).toBe("Working: pings are succeeding.");
+	expect(sentenceOf({ ...inputAt("ping", 2.5), conclusion })).toBe("Unhealthy: pings are succeeding.");
 });
 
 test("without served work the headline claims nothing, whatever the view concludes", () => {
 	const input = inputAt("ping", 2.5);
 	const health = { ...input.health, work: unknownHealth.work, lastServedUs: null };
-	expect(sentenceOf({ ...input, health, conclusion: { text: "all is well" } })).toBe("Running: all is well.");
+	expect(sentenceOf({ ...input, health, conclusion: { text: "all is well" } })).toBe("Status: all is well.");
 });
 
 test("a run whose only units are void is never called working", () => {
@@ -269,7 +269,7 @@ test("a run whose only units are void is never called working", () => {
 	runPlan(plan, 1, { untilUs: atUs, observers: [account] });
 	const input = inputAt("two-phase-commit", 0.5);
 	const health = { ...input.health, ...account.healthAt({ atUs, reachedUs: atUs }) };
-	expect(sentenceOf({ ...input, health })).toMatch(/^Running: /);
+	expect(sentenceOf({ ...input, health })).toMatch(/^Status: /);
 });
 
 test("without a fault to blame, the Overview names the setting, or says that Quorate cannot tell", () => {
@@ -291,18 +291,18 @@ test("without a fault to blame, the Overview names the setting, or says that Quo
 test("an account that lags behind the drawing never gives “Working”", () => {
 	const healthy = inputAt("ping", 0.5);
 	expect(sentenceOf(healthy)).toMatch(/^Working: /);
-	expect(sentenceOf({ ...healthy, account: "behind" })).toBe("Running: Quorate is reading the events.");
-	expect(sentenceOf({ ...healthy, account: "failed" })).toMatch(/^Running: .* could not be read/);
+	expect(sentenceOf({ ...healthy, account: "behind" })).toBe("Status: Quorate is reading the events.");
+	expect(sentenceOf({ ...healthy, account: "failed" })).toMatch(/^Status: .* could not be read/);
 	expect(sentenceOf({ ...healthy, snapshot: null, health: unknownHealth })).toBe(
-		"Running: Quorate is reading the events.",
+		"Status: Quorate is reading the events.",
 	);
 	const { snapshot } = inputAt("ping", 0.7, [0.6, "crash server-1"]);
-	expect(sentenceOf({ ...healthy, snapshot })).toBe("Running: server-1 is down. No new ping has succeeded yet.");
+	expect(sentenceOf({ ...healthy, snapshot })).toBe("Status: server-1 is down. No new ping has succeeded yet.");
 });
 
 test("after a fault, “Working” needs a new request that has succeeded", () => {
 	expect(sentenceOf(inputAt("ping", 0.7, [0.6, "pause client-1"]))).toBe(
-		"Running: client-1 is paused. No new ping has succeeded yet.",
+		"Status: client-1 is paused. No new ping has succeeded yet.",
 	);
 	expect(sentenceOf(inputAt("ping", 1.5, [0.6, "clock server-1 +1s"]))).toMatch(/^Working: server-1 has its clock /);
 });
@@ -320,16 +320,16 @@ function atEnd({ plan, snapshot, ...input }: SituationInput, result: "passed" | 
 	return { ...input, plan: { ...plan, untilUs: view.virtualUs }, snapshot: { view, checks: decided } };
 }
 
-test("a finished run is not “Running”, and gives the result of its checks", () => {
+test("a finished run says so, and gives the result of its checks", () => {
 	const input = inputAt("two-phase-commit", 20, [5, "crash participant-2 for 5s"]);
-	expect(sentenceOf(input)).toMatch(/^Running: /);
+	expect(sentenceOf(input)).toMatch(/^Status: /);
 	expect(sentenceOf(atEnd(input, "passed"))).toBe("Finished: all checks passed.");
 	expect(sentenceOf(atEnd(inputAt("ping", 2.5), "failed"))).toBe("Working: 1 check failed during the run.");
 });
 
 test("“Working” needs a recent success", () => {
 	expect(sentenceOf(inputAt("shopping-cart", 15))).toMatch(/^Working: /);
-	expect(sentenceOf(inputAt("shopping-cart", 30))).toMatch(/^Running: /);
+	expect(sentenceOf(inputAt("shopping-cart", 30))).toMatch(/^Status: /);
 });
 
 test("until the causes are known, all faults are “Broken now”, with only what they did by themselves", () => {

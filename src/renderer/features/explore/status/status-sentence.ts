@@ -33,8 +33,11 @@ function headingOf(situation: Situation): Pick<StatusSentence, "tone" | "headlin
 	if (isUnsafe) return { tone: "bad", headline: headlines.checkFailed };
 	if (verdict.kind === "starting") return { tone: "quiet", headline: headlines.starting };
 	const isTroubled = concerns.length > 0 || lostQuorum !== null || verdict.kind === "unreadable";
-	if (verdict.kind === "working") return { tone: isTroubled ? "warning" : "good", headline: headlines.working };
-	return { tone: isTroubled ? "warning" : "quiet", headline: ending === null ? headlines.running : headlines.finished };
+	if (verdict.kind === "working")
+		return isTroubled
+			? { tone: "warning", headline: headlines.unhealthy }
+			: { tone: "good", headline: headlines.working };
+	return { tone: isTroubled ? "warning" : "quiet", headline: ending === null ? headlines.neutral : headlines.finished };
 }
 
 /** What the work shows, for a service that has nothing better to say. */

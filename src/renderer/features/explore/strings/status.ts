@@ -6,11 +6,12 @@ export const statusStrings = {
 	label: "Status",
 	headlines: {
 		working: "Working",
+		unhealthy: "Unhealthy",
 		partlyWorking: "Partly working",
 		notWorking: "Not working",
 		checkFailed: "Check failed",
 		starting: "Starting",
-		running: "Running",
+		neutral: "Status",
 		finished: "Finished",
 	},
 	work: {
