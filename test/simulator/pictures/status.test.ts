@@ -201,6 +201,14 @@ test("the summary keeps a hidden fault secret, also if it completes a group", ()
 	expect(rowsOf({ ...input, plan, health })).toMatchObject([{ text: "b-2 is down" }]);
 });
 
+test.each(["partition {c-*} {*}", "crash c-1"])(
+	"the keys of a crashed shard are not given as the total after %s",
+	(line) => {
+		expect(freePlayAt("shards", 1.1, [1, "crash b-*"]).conclusion?.text).toMatch(/keys are out of reach/);
+		expect(freePlayAt("shards", 1.1, [1, "crash b-*"], [1, line]).conclusion).toBeUndefined();
+	},
+);
+
 test("a total overload is “Not working”, although no fault is active", () => {
 	const input = freePlayAt("slack-2022", 12, [3, "crash cache for 100ms"]);
 	expect(assessSituation(input).faults).toEqual([]);

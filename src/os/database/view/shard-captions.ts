@@ -1,8 +1,19 @@
 /** Captions for a database with several shards: the keys on each server. Pure. */
 import { captionEach, plain } from "../../../shared/view/captions.ts";
+import { findSeparations } from "../../../shared/view/reachability.ts";
 import type { CaptionProps, Captions, ServiceConclusion } from "../../../shared/view/view.ts";
-import { readKeyMap, readNewestMap, readShards, type Shard } from "./shard-model.ts";
+import { readKeyMap, readNewestMap, readShards, type Shard, type ShardServer } from "./shard-model.ts";
 import { shardStrings as labels } from "./shard-strings.ts";
+
+/** Other keys than those of the stopped shards may be out of reach too, for some clients or for all. */
+function isCountUncertain(props: CaptionProps, shards: readonly Shard[]): boolean {
+	const others = shards.filter(({ state }) => state !== "down");
+	if (others.length === shards.length) return false;
+	const isSeparated = findSeparations(props);
+	const isCutOff = ({ node, isPrimary }: ShardServer): boolean =>
+		isPrimary && props.plan.nodes.some((_, other) => isSeparated(node, other));
+	return others.some(({ state, servers }) => state === "noPrimary" || servers.some(isCutOff));
+}
 
 function findProblem(props: CaptionProps, shards: readonly Shard[]): ServiceConclusion | undefined {
 	const keyCount = shards.some(({ state }) => state === "down") ? readKeyMap(props)?.unavailableCount : 0;
@@ -28,6 +39,8 @@ export function captionShards(props: CaptionProps): Captions {
 			servers,
 			({ held, isSpare }) => held && plain(isSpare ? labels.spare : labels.keys(held.value.count)),
 		),
-		conclusion: findProblem(props, needed) ?? { text: labels.inUse(inUse.length) },
+		conclusion: isCountUncertain(props, needed)
+			? undefined
+			: (findProblem(props, needed) ?? { text: labels.inUse(inUse.length) }),
 	};
 }
