@@ -4,7 +4,7 @@ import { pluralise } from "../plural.ts";
 export const clientsCaptionStrings = {
 	waiting: (count: number) => pluralise(count, "request waits", "requests wait"),
 	errors: (count: number) => `${pluralise(count, "error")} a second`,
-	noneFails: (noun: string) => `no ${noun} fails`,
+	allServed: "all served",
 	allFail: (noun: string) => `every ${noun} fails`,
 	request: "request",
 } as const;
