@@ -121,7 +121,9 @@ const browserKeyNames: { readonly [shown: string]: string } = {
 const listedShortcuts: readonly string[] = windowActions.flatMap((action) => ("keys" in action ? action.keys : []));
 
 test("no key is listed twice", () => {
-	const all = [...listedShortcuts, ...listKeys.flatMap(({ keys = [] }) => keys)];
+	// The drawing takes these over to step through the targets of a tool.
+	const shared = ["PgDn", "PgUp"];
+	const all = [...listedShortcuts, ...listKeys.flatMap(({ keys = [] }) => keys).filter((key) => !shared.includes(key))];
 	expect(new Set(all).size).toBe(all.length);
 });
 
