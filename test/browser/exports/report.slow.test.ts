@@ -12,6 +12,7 @@ import { readGuideQuestions } from "../../../src/main/export/report/report-answe
 import { rerunCommand } from "../../../src/main/export/report/rerun-command.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
+import { withoutDrawing } from "../../../src/shared/lab/drawing-text.ts";
 import { openBrowser } from "../../support/browser.ts";
 import { quorate } from "../../support/cli-process.ts";
 import { exportText, recordFaultySession, withSession } from "../../support/export-helpers.ts";
@@ -236,6 +237,11 @@ describe("the report", () => {
 				});
 			const hasRerunCommand = (source: ExportSource): boolean => rerunCommand(source, 0) !== null;
 			expect(hasRerunCommand(withOverrides({}))).toBe(true);
+			// A session from before the lab had drawing hints keeps its command.
+			const labText = withoutDrawing(readLab("front-door").text);
+			expect(labText).not.toBe(session.labText);
+			const { drawing: _drawing, ...plan } = session.plan;
+			expect(rerunCommand(withOverrides({ labText, plan }), 0)).toBe(rerunCommand(session, 0));
 			expect(
 				hasRerunCommand(
 					withOverrides({ commands: () => [{ sequence: 0, atUs: 1, origin: "user", line: "heal all" }] }),
