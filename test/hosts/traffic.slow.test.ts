@@ -15,26 +15,30 @@ shareLab((given) => {
 });
 
 const timesUs = [900_001, 4_000_001, 9_000_001];
-const trafficAt = async (runId: string, atUs: number | null): Promise<Traffic | undefined> =>
-	(await client.call("log.facts", { runId, atUs, names: [], withTraffic: true })).traffic;
+const factsAt = (runId: string, atUs: number | null) =>
+	client.call("log.facts", { runId, atUs, names: [], withTraffic: true });
 
 async function playSlack(detail: "full" | "messages" | "summary") {
 	const request = startRequest("slack-2022", { detail, startPaused: true, story: ["1s crash cache for 100ms"] });
 	const { run } = await client.call("runs.start", request);
 	await client.call("runs.watch", { runId: run.id });
 	const live: (Traffic | undefined)[] = [];
+	// An answer from the file is for the time of its last event.
+	const liveTimesUs: number[] = [];
 	for (const untilUs of timesUs) {
 		const paused = nextPush(client, "paused", ({ virtualUs }) => virtualUs === untilUs);
 		await client.call("runs.runUntil", { runId: run.id, untilUs, waitFor: null, isFullSpeed: true });
 		await paused;
-		live.push(await trafficAt(run.id, null));
+		const { atUs, traffic } = await factsAt(run.id, null);
+		live.push(traffic);
+		liveTimesUs.push(atUs);
 	}
-	return { run, live };
+	return { run, live, liveTimesUs };
 }
 
-async function rewind(runId: string): Promise<readonly (Traffic | undefined)[]> {
+async function rewind(runId: string, stopsUs = timesUs): Promise<readonly (Traffic | undefined)[]> {
 	const found: (Traffic | undefined)[] = [];
-	for (const atUs of timesUs.toReversed()) found.unshift(await trafficAt(runId, atUs));
+	for (const atUs of stopsUs.toReversed()) found.unshift((await factsAt(runId, atUs)).traffic);
 	return found;
 }
 
@@ -52,9 +56,9 @@ test("live, rewound and saved runs agree with an independent count", async () =>
 });
 
 test("a recording without timers finds timeouts by their spans, the same live and rewound", async () => {
-	const { run, live } = await playSlack("messages");
+	const { run, live, liveTimesUs } = await playSlack("messages");
 	expect(live.at(-1)?.flows.map(({ failure }) => failure)).toContain("timeout");
-	expect(await rewind(run.id)).toEqual(live);
+	expect(await rewind(run.id, liveTimesUs)).toEqual(live);
 });
 
 test("a summary has no traffic", async () => {
