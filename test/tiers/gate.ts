@@ -111,8 +111,13 @@ const savedWork = [
 	"test/teaching/progress/processes.slow.test.ts",
 ];
 
-/** In every lab, what the product says of a run's health is true, and so are the stories of its failures. */
-const health = ["test/simulator/health/sample.slow.test.ts"];
+/** In every lab, what the product says of a run's health and load is true, and so are the stories of its failures. */
+const health = [
+	"test/hosts/traffic.slow.test.ts",
+	"test/simulator/health/sample.slow.test.ts",
+	"test/simulator/pictures/gauges.slow.test.ts",
+	"test/simulator/pictures/status.slow.test.ts",
+];
 
 /** The main workflows in Chromium, above all those that end in a mark or a saved file. */
 const workflows = [
