@@ -98,9 +98,9 @@ test("the keyboard reaches a hidden link, which appears with its switch", async 
 	await openRun({ lab: "shards", time: "1s" });
 	await spotOf("shop");
 	expect(await words()).not.toContain("network");
-	await driver.page.locator(".topology-graph").press("PageUp");
+	await driver.page.locator(".topology-tools").getByRole("button", { name: "Cut", exact: true }).press("Enter");
 	await expect.poll(words, eventually).toContain("network");
-	expect((await readGraph()).selected).toEqual(["l1"]);
+	expect((await readGraph()).selected).toEqual(["l0"]);
 });
 
 test("a click unfolds a supporting service, and Show wiring gives the switches and latencies", async () => {

@@ -6,8 +6,8 @@ import { hasNamelessMembers } from "../../../../application/drawing/topology/top
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
 import type { Target } from "../state/run-state.ts";
-import type { DrawnTarget, Tool } from "../state/tool.ts";
-import { acceptsTarget, cutTool, isSelectable } from "../state/tool.ts";
+import type { DrawnTarget } from "../state/tool.ts";
+import { acceptsTarget, isSelectable } from "../state/tool.ts";
 import { applyTool } from "../tools/apply-tool.ts";
 import { toolContextOf } from "../tools/tool-effect.ts";
 import { stepTarget, type TargetStep, targetsOf } from "../tools/tool-targets.ts";
@@ -60,13 +60,11 @@ function isDrawn({ run, graph }: TopologyView, target: DrawnTarget): boolean {
 	return target.kind !== "node" || vertices[target.node] !== undefined;
 }
 
-/** Steps through all targets of the armed tool, beginning at the selection. Without one, through nodes and links. */
+/** Steps through all targets of the armed tool, beginning at the selection. */
 export function stepAim(view: TopologyView, step: TargetStep["step"]): void {
 	const { app, run } = view;
 	const { tool } = run.selection;
-	const targetsFor = (each: Tool): readonly DrawnTarget[] =>
-		targetsOf(each, toolContextOf(run.state), run.state.shown?.flights ?? []);
-	const targets = tool.kind === "select" ? [tool, cutTool].flatMap(targetsFor).filter(isSelectable) : targetsFor(tool);
+	const targets = targetsOf(tool, toolContextOf(run.state), run.state.shown?.flights ?? []);
 	const drawn = targets.filter((target) => isDrawn(view, target));
 	const target = stepTarget(drawn, { from: currentAim(view) ?? selectedTarget(view), step }, run.plan);
 	if (target !== undefined) {
@@ -109,7 +107,8 @@ export function handleKey(view: TopologyView, { key, shiftKey, ctrlKey, metaKey,
 	const zoomRatio = ctrlKey || metaKey ? undefined : zoomRatios[key];
 	const target = selectedTarget(view);
 	if (direction !== undefined) move(view, direction);
-	else if (key === "PageDown" || key === "PageUp") stepAim(view, key === "PageDown" ? 1 : -1);
+	else if ((key === "PageDown" || key === "PageUp") && view.run.selection.tool.kind !== "select")
+		stepAim(view, key === "PageDown" ? 1 : -1);
 	else if (zoomRatio !== undefined) view.graph.zoomBy(zoomRatio);
 	// The Enter that armed a tool may still be held down.
 	else if (key === "Enter" && !repeat) activate(view, shiftKey);
