@@ -43,11 +43,7 @@ test("the wiring shows the states, clocks and loads of a run, and is repainted a
 	await driver.chooseMenuItem("View", "Show wiring");
 	const cutLineCount = async (): Promise<number> => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`);
 	await expect.poll(() => readNodeLabels("web-2"), eventually).toContain("slow");
-	// The label has no room for the queue, so its length is a badge on the node.
-	const { words } = await staticLayer();
-	const name = words.find(({ text }) => text === "web-2")!;
-	const nearby = words.filter(({ x, y }) => x < name.x && name.x - x < 100 && Math.abs(y - name.y) < 60);
-	expect(nearby.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^[1-9]\d*$/));
+	expect(await readNodeLabels("web-2")).toContainEqual(expect.stringMatching(/^queue [1-9]/));
 	await expect.poll(() => readNodeLabels("web-4"), eventually).toContain("+2 s");
 	await expect.poll(async () => (await staticLayer()).fills, eventually).toContain(colours.bad);
 	await expect.poll(cutLineCount, eventually).toBe(1);

@@ -49,9 +49,9 @@ async function visibleWords(): Promise<readonly PaintedText[]> {
 }
 
 const visibleTexts = async (): Promise<readonly string[]> => (await visibleWords()).map(({ text }) => text);
-/** The members of an expanded group are labelled with their numbers. */
+/** The members of an expanded group are labelled with their numbers. The count of their flow is larger. */
 const visibleServerCount = async (): Promise<number> =>
-	(await visibleTexts()).filter((text) => /^\d+$/.test(text)).length;
+	(await visibleTexts()).filter((text) => /^\d+$/.test(text) && Number(text) <= serverCount).length;
 
 /** With their names at full size, they do not fit. */
 async function showAllServers(): Promise<void> {
@@ -76,7 +76,7 @@ test("the servers are a summary that names the crashed one, and that expands on 
 	await driver.chooseMenuItem("View", "Collapse groups");
 	await expect.poll(visibleServerCount, eventually).toBe(0);
 	// The first arrow key selects the hub, and the second a server.
-	for (const key of ["ArrowRight", "ArrowRight", "Enter"]) await driver.page.locator(".topology-graph").press(key);
+	for (const key of ["ArrowLeft", "ArrowLeft", "Enter"]) await driver.page.locator(".topology-graph").press(key);
 	await showAllServers();
 });
 
