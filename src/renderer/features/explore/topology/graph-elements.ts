@@ -22,7 +22,7 @@ export const elementStyles = [
 		},
 	},
 	{ selector: ".passive", style: { events: "no" } },
-	{ selector: "edge", style: { events: "no", visibility: "hidden", "curve-style": "haystack" } },
+	{ selector: "edge", style: { display: "none" } },
 ] as unknown as StylesheetJson;
 
 export const vertexId = (vertex: number): string => `n${vertex}`;

@@ -59,6 +59,7 @@ export class TopologyGraph {
 	/** The stage's size above its controls, when it was last visible. */
 	#stage = defaultSize;
 	#layout: TopologyLayout;
+	#syncedItems: TopologyLayout["items"] = [];
 	#laidOutSizeKey = "";
 	#partition: PartitionGroups | null = null;
 	/** Incremented whenever the layout or the viewport changes. */
@@ -244,7 +245,7 @@ export class TopologyGraph {
 	}
 
 	#show({ zoomRatio, centre }: Viewport): void {
-		this.#syncElements();
+		if (this.#layout.items !== this.#syncedItems) this.#syncElements();
 		const zoom = this.#fittedZoom * zoomRatio;
 		const { size } = this.#layout;
 		this.core.viewport({
@@ -258,6 +259,7 @@ export class TopologyGraph {
 	}
 
 	#syncElements(): void {
+		this.#syncedItems = this.#layout.items;
 		syncElements(this.core, this.#layout);
 		selectElements(this.core, this.#selection);
 	}
