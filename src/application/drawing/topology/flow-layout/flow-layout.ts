@@ -2,10 +2,12 @@
  * The layout of the flow view: tiers from the clients to the data, rings of peers, and frames around groups. It reads
  * only the plan and its outline, so no state of a run moves a node. Pure.
  */
+
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { LabOutline } from "../../../../shared/view/outline.ts";
 import { type Box, centreOf, inflate, overlapArea, type Size, sizeOf } from "../../boxes.ts";
 import { distance, type Point } from "../../message-path.ts";
+import { searchedItemsMax } from "../arrange.ts";
 import type { Frame } from "../flow-view.ts";
 import { boxesOfItem, type PlacedItem } from "../placement.ts";
 import { findMeshes } from "../rings.ts";
@@ -126,7 +128,14 @@ export function layOutFlowView(request: FlowLayoutRequest): TopologyLayout {
 			return { ...frame, ...frameAround(boundsOf(members.flatMap(boxesOfItem)), frame.group, style) };
 		});
 		const items = withSwitches(model, { items: moved, frames }, size);
-		const board = { items, frames, size, axis, isStraight, avoidsObstacles: model.edges.length <= routedEdgesMax };
+		const board = {
+			items,
+			frames,
+			size,
+			axis,
+			isStraight,
+			avoidsObstacles: model.edges.length <= routedEdgesMax && items.length <= searchedItemsMax,
+		};
 		const { edges, flowView } = layOutLanes({ ...board, plan, outline, edges: model.edges });
 		return {
 			size,

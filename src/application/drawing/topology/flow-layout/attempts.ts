@@ -1,0 +1,150 @@
+/** The ways in which a lab can be composed, each with a cost for the clarity that it gives up. Pure. */
+
+import type { LabOutline } from "../../../../shared/view/outline.ts";
+import type { Size } from "../../boxes.ts";
+import { shapeForRole } from "../../node-state.ts";
+import { searchedItemsMax } from "../arrange.ts";
+import type { TopologyStyle } from "../item-sizes.ts";
+import type { TopologyPlan } from "../topology-model.ts";
+import { type Block, type BlockSource, canSplit, type Structure } from "./blocks.ts";
+import { type Composition, joinTester } from "./compose.ts";
+import type { Axis } from "./pieces.ts";
+
+export interface FitRequest extends BlockSource {
+	readonly plan: TopologyPlan;
+	readonly size: Size;
+}
+
+/** From the largest. */
+export const styles: readonly TopologyStyle[] = [
+	{ radius: 34, fontPx: 18 },
+	{ radius: 30, fontPx: 17 },
+	{ radius: 26, fontPx: 16 },
+	{ radius: 22, fontPx: 15 },
+	{ radius: 18, fontPx: 14 },
+	{ radius: 14, fontPx: 13.5 },
+].map((style) => ({ ...style, fontPxMin: 13 }));
+
+const crowdRateMin = 10;
+
+/** One way to set a part of the composition. Its cost is in steps of `styles`. */
+type Choice = readonly [cost: number, values: Partial<Composition>];
+
+const labelChoices: readonly Choice[] = [
+	[0, { labels: "roomy" }],
+	[0.1, { labels: "wide" }],
+	[0.7, { labels: "wrapped" }],
+	[9, { labels: "brief" }],
+];
+const gaugeChoices: readonly Choice[] = [
+	[0, { gaugeScale: 1 }],
+	[1.2, { gaugeScale: 0.75 }],
+	[5.5, { gaugeScale: 0 }],
+];
+const memberChoices: readonly Choice[] = [
+	[0, { members: { shape: "row", side: "below", labels: "wrapped" } }],
+	[0.2, { members: { shape: "column", side: "right", labels: "wide" } }],
+	[0.5, { members: { shape: "column", side: "right", labels: "wrapped" } }],
+	[0.6, { members: { shape: "grid", side: "right", labels: "wide" } }],
+	[0.9, { members: { shape: "grid", side: "right", labels: "wrapped" } }],
+	[1, { members: { shape: "row", side: "below", labels: "narrow" } }],
+	[5.5, { members: { shape: "column", side: "below", labels: "wrapped" } }],
+	[7, { members: { shape: "grid", side: "right", labels: "brief" } }],
+];
+/** Between tiers that stand side by side, the width is scarce. */
+const uprightMembers: Choice = [-0.2, { members: { shape: "column", side: "below", labels: "wrapped" } }];
+const compact: Choice[1] = {
+	labels: "wrapped",
+	gaugeScale: 0,
+	isLow: false,
+	members: { shape: "grid", side: "right", labels: "wrapped" },
+};
+const costs = { otherAxis: 4.5, againstHint: 12, low: 0.6, splitTier: 7, asideInTier: 3 };
+
+/** Groups stand side by side under their clients. Other labs read from left to right. */
+function preferredAxis({ tiers }: Structure, outline: LabOutline): Axis {
+	if (outline.tiers !== undefined) return outline.tiers.kind === "rows" ? "y" : "x";
+	return tiers.length === 1 || tiers.some((tier) => tier.filter(({ kind }) => kind === "frame").length > 2) ? "y" : "x";
+}
+
+function crowdOf({ model, outline }: FitRequest): number | undefined {
+	const [client, other] = model.items.filter(({ role }) => shapeForRole(role) === "circle");
+	return other === undefined && outline.usualRate >= crowdRateMin ? client?.vertices[0] : undefined;
+}
+
+/** Those that make a difference to this lab. One of each list is taken. */
+function choicesFor(structure: Structure, request: FitRequest): readonly (readonly Choice[])[] {
+	const { outline } = request;
+	const { tiers, asides, followsPositions } = structure;
+	const axis = followsPositions ? "x" : preferredAxis(structure, outline);
+	const along = (each: Axis): Choice[1] =>
+		each === "x" ? { axis: each, hasQueues: true, crowd: crowdOf(request) } : { axis: each, hasQueues: false };
+	const turned: Choice = [outline.tiers ? costs.againstHint : costs.otherAxis, along(axis === "x" ? "y" : "x")];
+	const longest = followsPositions ? 0 : Math.max(0, ...tiers.filter(canSplit).map(({ length }) => length));
+	const lengths = longest < 4 ? [] : [...new Set([Math.ceil(longest / 2), Math.ceil(Math.sqrt(longest))])];
+	const hasFrames =
+		!followsPositions &&
+		[...tiers.flat(), ...asides].some(
+			(block) => block.kind === "frame" && block.tiers.length === 1 && block.nodes.length > 1,
+		);
+	// So many items need panning in any case, and a search would take too long.
+	if (request.model.items.length > searchedItemsMax)
+		return [[[0, { ...along(axis), ...compact, tierLengthMax: lengths.at(-1) ?? Number.POSITIVE_INFINITY }]]];
+	const hasGrids = outline.places.some(({ kind }) => kind !== "bar");
+	return [
+		labelChoices,
+		hasGrids ? gaugeChoices : gaugeChoices.slice(0, 1),
+		hasFrames ? [...(axis === "x" ? [uprightMembers] : []), ...memberChoices] : memberChoices.slice(0, 1),
+		[[0, along(axis)], ...(followsPositions ? [] : [turned])],
+		[
+			[0, { isLow: false }],
+			[costs.low, { isLow: true }],
+		],
+		[[0, {}], ...lengths.map((tierLengthMax, index): Choice => [costs.splitTier + index, { tierLengthMax }])],
+	];
+}
+
+export interface Attempt {
+	readonly cost: number;
+	readonly structure: Structure;
+	/** In the smallest style. */
+	readonly composition: Composition;
+}
+
+/** From the cheapest. */
+export function attemptsFor(structure: Structure, request: FitRequest): readonly Attempt[] {
+	const base = {
+		plan: request.plan,
+		canvas: request.size,
+		style: styles.at(-1),
+		noteWidthEm: 0,
+		places: request.outline.places,
+		symbolRatio: 1,
+		extraPx: 0,
+		tierLengthMax: Number.POSITIVE_INFINITY,
+		areJoined: joinTester(structure.connections),
+	} as Composition;
+	const tierOf = (aside: Block): number =>
+		Math.max(
+			0,
+			structure.tiers.findIndex((tier) => tier.some((block) => base.areJoined(aside, block))),
+		);
+	const tiers = structure.tiers.map((tier, index) => [
+		...tier,
+		...structure.asides.filter((aside) => tierOf(aside) === index),
+	]);
+	const withoutAsides = { ...structure, asides: [], tiers };
+	let attempts: readonly Attempt[] = [
+		{ cost: 0, structure, composition: base },
+		...(structure.asides.length > 0 ? [{ cost: costs.asideInTier, structure: withoutAsides, composition: base }] : []),
+	];
+	for (const choices of choicesFor(structure, request))
+		attempts = attempts.flatMap((attempt) =>
+			choices.map(([cost, values]) => ({
+				...attempt,
+				cost: attempt.cost + cost,
+				composition: { ...attempt.composition, ...values },
+			})),
+		);
+	return attempts.toSorted((a, b) => a.cost - b.cost);
+}
