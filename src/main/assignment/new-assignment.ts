@@ -174,7 +174,7 @@ export function embedLabs(lesson: Lesson): Lesson {
 	const embeddedLabs = new Map(Object.entries(lesson.labs ?? {}));
 	return {
 		...lesson,
-		// Students with release 0.7.0 could not read the hints of a built-in lab.
+		// Students with release 0.6.0 could not read the hints of a built-in lab.
 		labs: Object.fromEntries(
 			[...usedLabs(lesson)].map((lab) => [lab, embeddedLabs.get(lab) ?? withoutDrawing(readLab(lab).text)]),
 		),
