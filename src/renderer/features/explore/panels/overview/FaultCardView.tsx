@@ -162,7 +162,7 @@ function FaultRow({ fault, hasRepair }: { readonly fault: ActiveFault; readonly 
 						</button>
 					)}
 					{hasRepair && detour !== "" && (
-						<p className="soft">
+						<p className="soft fault-detour">
 							<Sentence text={detour} />
 						</p>
 					)}
