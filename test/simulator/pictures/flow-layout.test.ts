@@ -72,7 +72,8 @@ describe.each(labIds)("the flow view of %s", (lab) => {
 	test("is clear at both sizes, also under faults, without its hints, and with its groups unfolded", () => {
 		const scenes = scenesOf(plan, new Choices(labIds.indexOf(lab)));
 		for (const size of canvases) {
-			expect(layOutRun(plan, size).size, "it needs no panning").toEqual(size);
+			for (const each of [plan, withoutHints(plan)])
+				expect(layOutRun(each, size).size, "it needs no panning").toEqual(size);
 			for (const each of [plan, withoutHints(plan), withoutPositions(withoutHints(plan))])
 				expectClear(layOutRun(each, size), scenes);
 			expectClear(layOutRun(plan, size, { expanded: new Set(plan.nodes.keys()) }), scenes);
@@ -144,6 +145,19 @@ describe("where a node stands", () => {
 		expect([isClientFirst(withoutHints(mirrored)), isClientFirst(mirrored)]).toEqual([false, true]);
 		const dragged = layOutRun(mirrored, size).withPinned(new Map([[0, { x: 1, y: 0 }]]));
 		expect(placeOf(mirrored, "client-1", dragged).x).toBeCloseTo(toCanvas({ x: 1, y: 0 }, size).x);
+	});
+
+	test("regions whose positions are too close move apart, and need no panning", () => {
+		const given = withoutHints(labPlan("three-copies"));
+		const nodes = given.nodes.map((node) => {
+			const [, y = 0] = node.position ?? [];
+			return /^(ireland|tokyo)/.test(node.name) ? { ...node, position: [1, y * 0.7] as const } : node;
+		});
+		const plan = { ...given, nodes };
+		const layout = layOutRun(plan, size);
+		expect(layout).toMatchObject({ size, followsPositions: true });
+		expect(placeOf(plan, "ireland-1").y).toBeLessThan(placeOf(plan, "tokyo-1").y);
+		expectClear(layout, [describeStartingScene(plan, "up")]);
 	});
 
 	test("a lab that cannot fit gets a larger canvas, and its text keeps its size", () => {

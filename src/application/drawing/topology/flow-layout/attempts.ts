@@ -1,17 +1,18 @@
 /** The ways in which a lab can be composed, each with a cost for the clarity that it gives up. Pure. */
 
+import type { Plan } from "../../../../shared/plan/plan.ts";
+import { programNodesOf } from "../../../../shared/projection/program-nodes.ts";
 import type { LabOutline } from "../../../../shared/view/outline.ts";
 import type { Size } from "../../boxes.ts";
 import { shapeForRole } from "../../node-state.ts";
 import { searchedItemsMax } from "../arrange.ts";
 import type { TopologyStyle } from "../item-sizes.ts";
-import type { TopologyPlan } from "../topology-model.ts";
 import { type Block, type BlockSource, canSplit, type Structure } from "./blocks.ts";
 import { type Composition, joinTester } from "./compose.ts";
 import type { Axis } from "./pieces.ts";
 
 export interface FitRequest extends BlockSource {
-	readonly plan: TopologyPlan;
+	readonly plan: Plan;
 	readonly size: Size;
 }
 
@@ -53,13 +54,14 @@ const memberChoices: readonly Choice[] = [
 ];
 /** Between tiers that stand side by side, the width is scarce. */
 const uprightMembers: Choice = [-0.2, { members: { shape: "column", side: "below", labels: "wrapped" } }];
-const compact: Choice[1] = {
+/** The defaults, which the choices replace. */
+const compact: Pick<Composition, "labels" | "gaugeScale" | "isLow" | "members"> = {
 	labels: "wrapped",
 	gaugeScale: 0,
 	isLow: false,
 	members: { shape: "grid", side: "right", labels: "wrapped" },
 };
-const costs = { otherAxis: 4.5, againstHint: 12, low: 0.6, splitTier: 7, asideInTier: 3 };
+const costs = { otherAxis: 4.5, againstHint: 12, low: 0.6, nudge: 5, splitTier: 7, asideInTier: 3 };
 
 /** Groups stand side by side under their clients. Other labs read from left to right. */
 function preferredAxis({ tiers }: Structure, outline: LabOutline): Axis {
@@ -89,13 +91,13 @@ function choicesFor(structure: Structure, request: FitRequest): readonly (readon
 		);
 	// So many items need panning in any case, and a search would take too long.
 	if (request.model.items.length > searchedItemsMax)
-		return [[[0, { ...along(axis), ...compact, tierLengthMax: lengths.at(-1) ?? Number.POSITIVE_INFINITY }]]];
+		return [[[0, { ...along(axis), tierLengthMax: lengths.at(-1) ?? Number.POSITIVE_INFINITY }]]];
 	const hasGrids = outline.places.some(({ kind }) => kind !== "bar");
 	return [
 		labelChoices,
 		hasGrids ? gaugeChoices : gaugeChoices.slice(0, 1),
 		hasFrames ? [...(axis === "x" ? [uprightMembers] : []), ...memberChoices] : memberChoices.slice(0, 1),
-		[[0, along(axis)], ...(followsPositions ? [] : [turned])],
+		[[0, along(axis)], followsPositions ? [costs.nudge, { ...along(axis), mayNudge: true }] : turned],
 		[
 			[0, { isLow: false }],
 			[costs.low, { isLow: true }],
@@ -113,17 +115,22 @@ export interface Attempt {
 
 /** From the cheapest. */
 export function attemptsFor(structure: Structure, request: FitRequest): readonly Attempt[] {
-	const base = {
+	const base: Composition = {
+		...compact,
+		axis: "x",
+		hasQueues: false,
+		crowd: undefined,
 		plan: request.plan,
 		canvas: request.size,
-		style: styles.at(-1),
+		style: styles.at(-1) as TopologyStyle,
 		noteWidthEm: 0,
 		places: request.outline.places,
+		programNodes: new Set(programNodesOf(request.plan)),
 		symbolRatio: 1,
 		extraPx: 0,
 		tierLengthMax: Number.POSITIVE_INFINITY,
 		areJoined: joinTester(structure.connections),
-	} as Composition;
+	};
 	const tierOf = (aside: Block): number =>
 		Math.max(
 			0,

@@ -31,6 +31,8 @@ export type LabelForm = keyof typeof labelForms;
 export interface CardContext extends SizeContext {
 	readonly places: readonly GaugePlace[];
 	readonly labels: LabelForm;
+	/** Their labels keep room for the state that their programs show. */
+	readonly programNodes: ReadonlySet<number>;
 	/** Makes cells and queues smaller and narrower. 0 turns them into bars. */
 	readonly gaugeScale: number;
 	/** Whether requests come from the left, where a queue would stand. */
@@ -84,8 +86,10 @@ function measureCard(item: Item, context: CardContext): { readonly card: Card; r
 		Math.max(nameWidth, em * labelForms[form].widthEm, places.length > 0 ? em * gaugeTextEm : 0);
 	const rooms = places.map((place) => gaugeRoom(place, textWidthFor(context.labels), context));
 	const queue = rooms.find(({ form }) => form === "queue");
+	const isTooNarrow =
+		context.programNodes.has(item.vertices[0]) && labelForms[context.labels].widthEm < labelForms.wrapped.widthEm;
 	// A wide label would keep the queue away from its node.
-	const form = queue !== undefined && context.labels !== "brief" ? "wrapped" : context.labels;
+	const form = isTooNarrow || (queue !== undefined && context.labels !== "brief") ? "wrapped" : context.labels;
 	const gauges = places
 		.filter((place) => place !== queue?.place)
 		.map((place) => gaugeRoom(place, textWidthFor(form), { ...context, hasQueues: false }));

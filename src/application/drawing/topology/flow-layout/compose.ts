@@ -23,6 +23,7 @@ import {
 	joinPieces,
 	lineUp,
 	movePiece,
+	nudgeApart,
 	type Piece,
 	pointOn,
 	scatter,
@@ -41,6 +42,8 @@ export interface Composition extends CardContext {
 	/** The direction from the clients to the data. */
 	readonly axis: Axis;
 	readonly members: MemberForm;
+	/** Blocks that overlap at the lab's positions may move a little. */
+	readonly mayNudge?: boolean;
 	/** Longer tiers are split. */
 	readonly tierLengthMax: number;
 	/** Spare room that rings, and the tiers inside frames, may take. */
@@ -110,7 +113,12 @@ function memberGrid(blocks: readonly Block[], composition: Composition): Piece {
 }
 
 function frameContent({ tiers, position }: Extract<Block, { kind: "frame" }>, outer: Composition): Piece {
-	const composition = { ...outer, crowd: undefined, symbolRatio: frame.symbolRatio };
+	const composition = {
+		...outer,
+		crowd: undefined,
+		mayNudge: false,
+		symbolRatio: tiers.length === 1 ? frame.symbolRatio : 1,
+	};
 	if (position !== undefined) {
 		const { startPx, ratio, pxMax, aspectRatio } = scatterGrowth;
 		const place = positioner(tiers.flat(), composition);
@@ -223,7 +231,9 @@ export function composeTiers(given: Tiers, composition: Composition, room: Size 
 		(axis === "x" && tiers.some(({ length }) => length >= hubLinesMin) ? tierGap.fanBoxRatio : tierGap.boxRatio);
 	if (room === undefined) return lineUp(aligned, axis, { boxPx, corePx: tierGapPx(style) * innerGap.ratio + extraPx });
 	const stretch = { corePxMax: tierGap.pxMax[axis], lengthPx: room[axes[axis].length] };
-	return lineUp(aligned, axis, { boxPx, corePx: tierGapPx(style), stretch });
+	// Flows go on inside a frame with several tiers, and need less room outside it.
+	const areFramesOpen = tiers.every((tier) => tier.some((block) => block.kind === "frame" && block.tiers.length > 1));
+	return lineUp(aligned, axis, { boxPx, corePx: areFramesOpen ? boxPx : tierGapPx(style), stretch });
 }
 
 /** @returns a function that puts the blocks at their positions in a room; it gives undefined if they overlap there */
@@ -241,7 +251,8 @@ export function positioner(blocks: readonly Block[], composition: Composition): 
 		return blockPiece(block, side, directions.length === 0 ? undefined : centroid(directions), composition);
 	});
 	return (room) => {
-		const placed = scatter(pieces, positions, room);
+		const exact = scatter(pieces, positions, room);
+		const placed = composition.mayNudge ? nudgeApart(exact, room, scatterGaps.corePx + scatterGaps.boxPx) : exact;
 		return areApart(placed, scatterGaps) ? joinPieces(placed) : undefined;
 	};
 }

@@ -1,5 +1,5 @@
 /** Measured parts of a drawing, and the ways to put them together. Each is built around the origin. Pure. */
-import { type Box, boundingBox, centreOf, inflate, moveBox, overlapArea, type Size } from "../../boxes.ts";
+import { type Box, boundingBox, boxAround, centreOf, inflate, moveBox, overlapArea, type Size } from "../../boxes.ts";
 import type { Point } from "../../message-path.ts";
 import type { Frame } from "../flow-view.ts";
 import { boxesOfItem, type PlacedItem } from "../placement.ts";
@@ -132,4 +132,34 @@ export function scatter(pieces: readonly Piece[], positions: readonly Point[], r
 	};
 	const scale = { x: scaleOn("x"), y: scaleOn("y") };
 	return positions.map(({ x, y }, index) => movePiece(pieces[index] as Piece, { x: x * scale.x, y: y * scale.y }));
+}
+
+const nudgeRoundsMax = 24;
+
+/** Pushes overlapping pieces apart by the shortest way, within a room around their middle. Some may still overlap. */
+export function nudgeApart(given: readonly Piece[], room: Size, gapPx: number): readonly Piece[] {
+	const bounds = boxAround(centreOf(boundsOf(given.map(({ box }) => box))), room);
+	const boxes = given.map(({ box }) => box);
+	const push = (index: number, axis: Axis, px: number): void => {
+		const { start, end } = axes[axis];
+		const box = boxes[index] as Box;
+		boxes[index] = moveBox(
+			box,
+			pointOn(axis, Math.max(bounds[start] - box[start], Math.min(bounds[end] - box[end], px))),
+		);
+	};
+	for (let round = 0; round < nudgeRoundsMax; round++)
+		for (const a of boxes.keys())
+			for (let b = 0; b < a; b++) {
+				const [one, other] = [inflate(boxes[a] as Box, gapPx), boxes[b] as Box];
+				if (overlapArea(one, other) === 0) continue;
+				const wayOn = (axis: Axis): number => {
+					const { start, end } = axes[axis];
+					return centreOf(one)[axis] < centreOf(other)[axis] ? other[start] - one[end] : other[end] - one[start];
+				};
+				const axis = Math.abs(wayOn("x")) < Math.abs(wayOn("y")) ? "x" : "y";
+				push(a, axis, wayOn(axis) / 2);
+				push(b, axis, -wayOn(axis) / 2);
+			}
+	return given.map((piece, index) => centrePiece(piece, centreOf(boxes[index] as Box)));
 }
