@@ -36,6 +36,7 @@ export const drawingLabels = {
 	/** A title may be a plural, but a sentence needs a singular. */
 	titledGroup: (title: string) => `the group “${title}”`,
 	ownLink: (fault: string) => `link ${fault}`,
+	stepsInFold: "unfold it to see the steps inside",
 	cutOff: "cut off",
 	flows: {
 		rate: (count: number) => `${formatThousands(count)} a second`,

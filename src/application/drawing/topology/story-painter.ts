@@ -18,7 +18,7 @@ import {
 	type StoryLayout,
 	type StoryText,
 } from "./story-layout.ts";
-import { deadFrameOf, foldOf, quietScene, storyTags, symbolBoxOf, toldArrows } from "./story-scene.ts";
+import { deadFrameOf, foldOf, foldTags, quietScene, storyTags, symbolBoxOf, toldArrows } from "./story-scene.ts";
 import { isGroupItem } from "./topology-model.ts";
 import { paintTopology } from "./topology-painter.ts";
 import type { TopologyScene } from "./topology-scene.ts";
@@ -57,6 +57,12 @@ function textBoxesOf(painter: Painter, scene: TopologyScene): readonly Box[] {
 	return boxes;
 }
 
+/** The part of a folded group's frame above and below one bead. */
+function columnInFold(layout: Painter["layout"], node: number): Box | undefined {
+	const [fold, bead] = [foldOf(layout, node), layout.vertices[node]];
+	return fold && bead && { ...fold.body, left: bead.x - 1, right: bead.x + 1 };
+}
+
 function backdropOf(painter: Painter, quiet: TopologyScene): StoryBackdrop {
 	const { layout } = painter;
 	const { size, vertices, items, boundary, style } = layout;
@@ -79,7 +85,7 @@ function backdropOf(painter: Painter, quiet: TopologyScene): StoryBackdrop {
 		obstacles: [...textBoxesOf(painter, quiet), ...marks, ...switches, ...(boundary ? [boundary.label] : [])],
 		groups: items.filter(isGroupItem).map(({ body }) => body),
 		frames: layout.flowView?.frames.flatMap(({ box, isOneTier }) => (isOneTier ? [box] : [])) ?? [],
-		standInOf: (node) => foldOf(layout, node)?.body ?? deadFrameOf(layout, quiet, node),
+		standInOf: (node) => columnInFold(layout, node) ?? deadFrameOf(layout, quiet, node),
 		walls: boundary?.enclosures.map(({ outline }) => outline) ?? [],
 		lines: [...faulty, ...(boundary?.wallLines ?? [])].map(({ points }) => points),
 		fontPx: Math.max(labelPxMin, notePx(style)),
@@ -165,7 +171,11 @@ export function paintStory(painter: Painter, scene: TopologyScene, picture: Stor
 	const backdrop = backdropOf(painter, quiet);
 	const { fontPx } = backdrop;
 	const tags = [...storyTags(layout, quiet, story), ...timers].filter(({ node }) => foldOf(layout, node) === undefined);
-	const placed = layOutStory(backdrop, { arrows: toldArrows(layout, quiet, story), reasons: story.reasons, tags });
+	const placed = layOutStory(backdrop, {
+		arrows: toldArrows(layout, quiet, story),
+		reasons: story.reasons,
+		tags: [...tags, ...foldTags(layout, story)],
+	});
 	const isShown = ({ step }: DrawnArrow): boolean => untilNumber === null || step <= untilNumber;
 	paintTopology(painter, quiet);
 	for (const arrow of placed.arrows.filter(isShown))

@@ -83,6 +83,16 @@ export function storyTags({ vertices }: TopologyLayout, quiet: TopologyScene, st
 	});
 }
 
+/** Says which folded groups hide some of the story's arrows. */
+export function foldTags({ items }: TopologyLayout, { arrows }: Story): readonly Tag[] {
+	return items
+		.filter(
+			({ kind, vertices }) =>
+				kind === "folded" && arrows.some(({ from, to }) => vertices.includes(from) && vertices.includes(to)),
+		)
+		.map(({ vertices }) => ({ node: vertices[0], label: drawingLabels.stepsInFold, timerRatio: null }));
+}
+
 /** The mark of a faulty link that joins the two nodes, or else of one on their way through the switches. */
 function faultMarkOf(layout: TopologyLayout, scene: TopologyScene, { from, to }: StoryArrow): Box | undefined {
 	const ownLinks = [from, to].map((node) => layout.linksOf(node));
