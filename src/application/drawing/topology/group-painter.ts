@@ -11,7 +11,8 @@ import { linkTones, loadTone, type NodeState, nodeTones } from "../node-state.ts
 import { groupPaddingPx, groupTitle, legibleFontPxMin, lineHeight, memberName, notePx } from "./item-sizes.ts";
 import { dimOpacity, isTroubled, Line, loadRun, type Painter, paintNode, textRun } from "./node-painter.ts";
 import { paintAlertBadge, paintCross, paintIcon, paintNodeSymbol } from "./node-symbol.ts";
-import { letterRadiusPx } from "./partition-boundary.ts";
+import { isInFold, letterRadiusPx } from "./partition-boundary.ts";
+import { paintGroupLetter } from "./partition-painter.ts";
 import type { PlacedItem } from "./placement.ts";
 import type { SizedPoint } from "./small-symbols.ts";
 import type { PlacedVertex } from "./topology-layout.ts";
@@ -23,6 +24,7 @@ const icons = {
 	collapse: "M20 10h-6V4M14 10l6-6M4 14h6v6M10 14l-6 6",
 };
 const numberedCellRadiusMin = 11;
+const beadLetterRadiusPx = 7.5;
 const quietTileOpacity = 0.25;
 /** The worst first. */
 const notableStates: readonly NodeState[] = [
@@ -202,6 +204,14 @@ function paintFolded(painter: Painter, item: PlacedItem, scene: TopologyScene): 
 	for (const node of item.vertices) {
 		const look = scene.nodes[node];
 		if (look !== undefined) paintNode(painter, vertices[node] as PlacedVertex, look, () => true);
+	}
+	for (const wall of painter.layout.boundary?.enclosures ?? []) {
+		const [node = -1] = wall.vertices;
+		// A cross matters more than the side of a node that is down.
+		const hasLetter =
+			item.vertices.includes(node) && isInFold(wall, painter.layout) && scene.nodes[node]?.state !== "down";
+		if (hasLetter && wall.letterAt)
+			paintGroupLetter(painter.surface, wall.group, { ...wall.letterAt, radius: beadLetterRadiusPx }, painter.palette);
 	}
 	const notes = summariseGroup(item, scene).filter(({ tone }) => tone !== "good" && tone !== "accent");
 	const line = new Line(box.right - box.left, style);

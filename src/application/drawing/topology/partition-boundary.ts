@@ -162,6 +162,10 @@ function bestSpot(spots: readonly Spot[], taken: readonly Box[], { size, edges }
 	return (spots[spotCosts.indexOf(Math.min(...spotCosts))] as Spot).box;
 }
 
+/** Such a wall has no room for a letter, which stands on its first bead instead. */
+export const isInFold = (wall: Wall, { vertices }: Pick<Drawing, "vertices">): boolean =>
+	wall.vertices.every((node) => vertices[node]?.item.kind === "folded");
+
 /** Its header, and its members with their names. */
 function partsOfGrid({ body, vertices }: PlacedItem, drawing: Drawing): readonly Box[] {
 	const members = vertices.map((node) => drawing.vertices[node] as Vertex);
@@ -237,6 +241,8 @@ export function describeBoundary(layout: Drawing, groupOf: readonly number[]): B
 		...grids.flatMap((item) => partsOfGrid(item, drawing)),
 	];
 	const placeLetter = (wall: Wall): Point => {
+		const first = drawing.vertices[wall.vertices[0] ?? -1];
+		if (first !== undefined && isInFold(wall, drawing)) return { x: first.x, y: first.y };
 		const onWall = bestSpot(spotsOn(wall, letterSize), covered, drawing);
 		const box =
 			flowView === undefined || drawing.vertices[wall.vertices[0] ?? -1]?.item.kind === "summary"

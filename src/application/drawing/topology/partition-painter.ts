@@ -9,7 +9,7 @@ import type { WallLine } from "./corridors.ts";
 import { estimateWidth } from "./item-sizes.ts";
 import { toStroke } from "./link-symbols.ts";
 import type { Painter } from "./node-painter.ts";
-import { type Boundary, letterRadiusPx } from "./partition-boundary.ts";
+import { type Boundary, isInFold, letterRadiusPx } from "./partition-boundary.ts";
 import { groupLetter } from "./partition-groups.ts";
 
 const labelFontPx = 13;
@@ -40,9 +40,9 @@ export function paintGroupLetter(
 	surface.text(letter, { x, y: y + 4.5, sizePx: labelFontPx, weight: 700, anchor: "middle", fill: palette.raised });
 }
 
-export function paintBoundary({ surface, palette }: Painter, { enclosures, wallLines }: Boundary): void {
+export function paintBoundary({ surface, palette, layout }: Painter, { enclosures, wallLines }: Boundary): void {
 	for (const line of wallLines) paintWall(surface, line, palette);
-	for (const { group, letterAt, outline } of enclosures) {
+	for (const { group, letterAt, outline } of enclosures.filter((wall) => !isInFold(wall, layout))) {
 		if (letterAt === undefined) continue;
 		const nearest = nearestOnPolyline(letterAt, closed(outline));
 		if (distance(nearest, letterAt) > letterRadiusPx)
