@@ -5,6 +5,7 @@ import type { Traffic } from "../../shared/events/traffic.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
 import { captionEach } from "../../shared/view/captions.ts";
+import { longQueueMin } from "../../shared/view/gauges.ts";
 import { selectForPlan } from "../../shared/view/select-for-plan.ts";
 import type { Caption, CaptionProps, CaptionSource, Captions } from "../../shared/view/view.ts";
 import { outlineLab } from "./lab-outline.ts";
@@ -14,6 +15,8 @@ import type { NodeLook, TopologyScene } from "./topology/topology-scene.ts";
 export interface RunCaptions
 	extends Pick<Captions, "byNode" | "whileStopped" | "linkNames" | "fill" | "conclusion" | "gauges"> {
 	readonly flows?: Traffic["flows"] | undefined;
+	/** Only the long ones. */
+	readonly backlogs?: Traffic["backlogs"] | undefined;
 }
 
 type CaptionsByName = ReadonlyMap<string, CaptionSource>;
@@ -68,6 +71,7 @@ export function readCaptions(state: CaptionedState, sources: CaptionsByName): Ru
 		fill: all[0]?.fill,
 		gauges: places.flatMap(({ id }) => gauges.get(id) ?? []),
 		flows: traffic?.flows,
+		backlogs: traffic?.backlogs.filter(({ length }) => length >= longQueueMin),
 		conclusion:
 			conclusions.find(({ isProblem }) => isProblem) ??
 			all[0]?.conclusion ??
@@ -97,5 +101,13 @@ export function captionScene(scene: TopologyScene, captions: RunCaptions): Topol
 		const text = captions.linkNames?.get(link);
 		return look.state === "up" && text !== undefined ? { ...look, text, isNamed: true } : look;
 	});
-	return { ...scene, nodes, links, legend: fill?.legend, flows: captions.flows, gauges: captions.gauges };
+	return {
+		...scene,
+		nodes,
+		links,
+		legend: fill?.legend,
+		flows: captions.flows,
+		backlogs: captions.backlogs,
+		gauges: captions.gauges,
+	};
 }

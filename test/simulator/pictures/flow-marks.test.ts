@@ -70,6 +70,15 @@ test("each flow shows its count, its width grows with the count's square root, a
 	}
 });
 
+test("an overloaded server without a box for its queue gives the queue's length", () => {
+	const { scene, words } = draw("stack-overflow-2016", 3, "1s slow home-page 100x");
+	const backlog = required(
+		scene.backlogs?.find(({ node }) => scene.nodes[node]?.name === "home-page"),
+		"its backlog",
+	);
+	expect(words.filter((word) => word.startsWith("queue"))).toEqual([`queue ${backlog.length}`]);
+});
+
 test("a group has one flow, which adds up those of its nodes", () => {
 	const { flows, scene } = draw("shards", 5, "2s crash b-*");
 	const toShardB = scene.flows?.filter(({ from, to }) => from === 0 && scene.nodes[to]?.name.startsWith("b-")) ?? [];

@@ -213,10 +213,7 @@ export function legendOf(source: LegendSource): TopologyLegend {
 			nodes.some(({ loadRatio }) => loadRatio !== null),
 			entries.load,
 		),
-		...when(
-			nodes.some(({ queueLength }) => queueLength > 0),
-			entries.queue,
-		),
+		...when(layout.flowView === undefined && nodes.some(({ queueLength }) => queueLength > 0), entries.queue),
 		...when(
 			nodes.some(({ skew }) => skew !== ""),
 			entries.clock,

@@ -2,7 +2,7 @@
 
 import { commandKinds, descriptors } from "../../../shared/command/command.ts";
 import type { LinkSide, LinkView, NodeView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
-import type { Flow } from "../../../shared/events/traffic.ts";
+import type { Backlog, Flow } from "../../../shared/events/traffic.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import type { ConeSide } from "../../../shared/projection/causal-cone.ts";
@@ -106,6 +106,7 @@ export interface TopologyScene {
 	readonly partition: ProjectionSnapshot["partition"];
 	/** Undefined if the recording has no messages. */
 	readonly flows?: readonly Flow[] | undefined;
+	readonly backlogs?: readonly Backlog[] | undefined;
 	readonly gauges?: readonly Gauge[] | undefined;
 	/** Painted under a drawing whose nodes are too small for captions. */
 	readonly legend?: readonly LegendEntry[] | undefined;

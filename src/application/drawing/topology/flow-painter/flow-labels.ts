@@ -65,7 +65,7 @@ function requestFor(flow: DrawnFlow, flows: readonly DrawnFlow[]): Request {
 	const besides = number.map((text) => ({ lines: [text], isPill: false }));
 	const wordings = isInFan && failure === undefined ? [...pills, ...besides] : [...full, ...pills, ...besides];
 	const ratios = isInFan && outCount >= inCount ? nearEnd : nearMiddle;
-	return { ...flow, wordings, ratios, colour: failure === undefined ? "message" : "bad" };
+	return { ...flow, wordings, ratios, colour: failure === undefined && flow.failedCount === 0 ? "message" : "bad" };
 }
 
 /** The idle lanes of a sender that spreads its requests over most of its equal receivers. */

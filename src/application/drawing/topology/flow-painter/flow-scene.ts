@@ -1,6 +1,8 @@
 /** What the flow view makes of a scene's traffic: one flow for each lane, and the nodes that fail. Plain data. Pure. */
+
 import type { Flow, FlowFailure } from "../../../../shared/events/traffic.ts";
 import { groupBy } from "../../../../shared/group-by.ts";
+import type { LabOutline } from "../../../../shared/view/outline.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { Point } from "../../message-path.ts";
 import { isClient } from "../flow-layout/blocks.ts";
@@ -86,6 +88,14 @@ export function openLanes({ flowView }: TopologyLayout, { links, partition, isQu
 	return isQuiet ? [] : (flowView?.idleLanes.filter(({ routes }) => routes.some(isOpen)) ?? []);
 }
 
+/** The queue of a server that has only a bar. The backlog of one that calls others is mostly theirs. */
+function unboxedQueueOf(node: number, { places, calls }: LabOutline, { backlogs }: TopologyScene): number {
+	const length = backlogs?.find((backlog) => backlog.node === node)?.length ?? 0;
+	if (length === 0 || calls.some(({ from }) => from.includes(node))) return 0;
+	const own = places.filter((place) => place.node === node);
+	return own.length > 0 && own.every(({ kind }) => kind === "bar") ? length : 0;
+}
+
 function stubFaultOf(look: LinkLook | undefined): readonly string[] {
 	const state = look?.state ?? "up";
 	return state === "up" || state === "blocked" ? [] : [drawingLabels.ownLink(drawingLabels.linkStates[state])];
@@ -114,7 +124,7 @@ export function sceneForLayout({ flowView, vertices, linksOf }: TopologyLayout, 
 			...look,
 			...(stubFaults.length > 0 && { faults: [...stubFaults, ...(look.faults ?? [])] }),
 			loadRatio,
-			queueLength: 0,
+			queueLength: kind === "node" && !vertices[node]?.item.isBead ? unboxedQueueOf(node, flowView.outline, scene) : 0,
 			isFailing: isRunning && failureOf(own) !== undefined,
 		};
 	});
