@@ -1,17 +1,14 @@
 /** Presses every key and checks that the keys with an effect are exactly the listed shortcuts. */
+
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { tinyPlan } from "../../test/support/tiny-plan.ts";
 import { listKeys, windowActions } from "../application/contract/window-actions.ts";
-import type { LinkView, NodeView } from "../shared/events/snapshot.ts";
+import { Projection } from "../shared/projection/projection.ts";
 
 const idleNode = { services: [] };
 const plan = tinyPlan({ nodes: { a: idleNode, b: idleNode }, links: [{ a: "a", b: "b" }] }, new Map());
-const shown = {
-	view: {
-		nodes: [0, 1].map(() => ({ status: "up", factorMilli: 1_000 }) as NodeView),
-		links: [{ forward: "up", backward: "up", changes: [] } as unknown as LinkView],
-	},
-};
+const starting = new Projection(plan).snapshot();
+const shown = { view: { ...starting, nodes: starting.nodes.map((view) => ({ ...view, status: "up" })) } };
 
 class Element {}
 
@@ -75,7 +72,7 @@ function press(
 	{ selection = null, isCtrl = false, isCmd = false, isRunOpen = true, isInWorkbench = false }: PressOptions = {},
 ): KeyResult {
 	const calls: string[] = [];
-	const state = { selection, speed: 1, picked: new Set([0]), shown, cursorUs: null, run: { virtualUs: 5 } };
+	const state = { plan, selection, speed: 1, picked: new Set([0]), shown, cursorUs: null, run: { virtualUs: 5 } };
 	const parts = {
 		commands: spyOn(calls, {}),
 		selection: spyOn(calls, {}),
