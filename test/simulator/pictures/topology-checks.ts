@@ -55,7 +55,7 @@ function legendWord(svg: Element, { colour, dash }: Outline): string {
 
 function checkLinkLines(svg: Element, drawing: Element, layout: Layout, plan: Plan, moment: Moment): void {
 	const outlines = outlinesOf(drawing).filter(({ widthPx }) => widthPx < strandDistancePxMax);
-	for (const [link, { name }] of plan.links.entries()) {
+	for (const [link, { name, a, b }] of plan.links.entries()) {
 		const route = layout.routeOf(link);
 		const ends = [required(route[0], `the line of ${name}`), route.at(-1) as Point] as const;
 		const words = [ends, ends.toReversed()].map(([from, to]) => {
@@ -68,8 +68,13 @@ function checkLinkLines(svg: Element, drawing: Element, layout: Layout, plan: Pl
 			});
 			return covering.map((outline) => legendWord(svg, outline)).join(" and ");
 		});
+		// A link to a switch may be left out, but only while it has no fault of its own.
+		const isLeftOut = Math.max(a, b) >= plan.nodes.length && words.every((word) => word === "");
+		const meaningsOf = (word: string): readonly string[] => (isLeftOut ? ["link", "blocked"] : [word]);
 		expect(
-			words.every((word, side) => isTrueOfDirection(word, moment, link * 2 + side)),
+			words.every((word, side) =>
+				meaningsOf(word).some((meaning) => isTrueOfDirection(meaning, moment, link * 2 + side)),
+			),
 			`${name} is drawn as "${words.join('", and back "')}", but is ${describeLink(moment, link)}`,
 		).toBe(true);
 	}

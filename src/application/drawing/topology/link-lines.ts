@@ -160,8 +160,9 @@ function withOneMeshLabel(lines: readonly LinkLine[]): readonly LinkLine[] {
 export function undrawnEdges({ edges, flowView }: TopologyLayout, scene: TopologyScene): ReadonlySet<number> {
 	const detourLinks = new Set(scene.detours.map(({ link }) => link).filter((link) => !flowView?.innerLinks.has(link)));
 	const isPlain = (link: number): boolean => {
-		const { state, isSelected, isAimedAt } = scene.links[link] ?? healthy;
-		return (state === "up" || state === "blocked") && !isSelected && !isAimedAt && !detourLinks.has(link);
+		const { forward, backward, isSelected, isAimedAt } = scene.links[link] ?? healthy;
+		const isIntact = [forward, backward].every((state) => state === "up" || state === "blocked");
+		return isIntact && !isSelected && !isAimedAt && !detourLinks.has(link);
 	};
 	return new Set([...(flowView?.hiddenEdges ?? [])].filter((edge) => edges[edge]?.links.every(isPlain)));
 }
