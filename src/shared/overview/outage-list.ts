@@ -21,7 +21,7 @@ const clausesMax = 2;
 const scopeNamesMax = 2;
 /** A reason that begins or ends within this time of its outage counts as lasting as long. */
 const slackUs = 300_000;
-/** An older failure is told in the past tense. */
+/** An older failure is described in the past tense. */
 const recentUs = 5_000_000;
 
 /** @param periods disjoint, in order of time */

@@ -168,7 +168,7 @@ export function paintFlowLabels(painter: Painter, { scene, flows, taken }: FlowL
 			}
 		}
 	};
-	// Between peers, a few requests are told by their envelopes.
+	// A slow flow between peers needs no label, because its messages are drawn.
 	const isBetweenPeers = ({ lane }: DrawnFlow): boolean =>
 		[lane.from, lane.to].every(({ nodes }) => layout.vertices[nodes[0] ?? -1]?.item.isInRing);
 	const ranked = flows
