@@ -4,6 +4,7 @@ import { ClockSteps } from "../events/clock-steps.ts";
 import type { ControlMark } from "../events/control-mark.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import { faultChangeOf, type NodeFaults, noNodeFaults } from "../events/node-faults.ts";
+import { PartitionChanges } from "../events/partition-changes.ts";
 import { decodeOrNull } from "../events/preview.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { Command, CommandTemplate } from "./command.ts";
@@ -19,17 +20,19 @@ interface Change extends Omit<ControlEvent, "body"> {
 	readonly linkChange: LinkChange;
 }
 
-/** Marks the events of a log, which must be fed in order. Unlike `controlMarkOf`, it knows when a clock is reset. */
+/** Marks the events of a log, which must be fed in order. Unlike `controlMarkOf`, it knows the earlier faults. */
 export class ControlMarkFold {
 	readonly #plan: Plan;
 	readonly #clockSteps = new ClockSteps();
+	readonly #partitions = new PartitionChanges();
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
 	}
 
 	take(event: Required<ControlEvent>): ControlMark | null {
-		return this.#clockSteps.take(event) ? "repair" : controlMarkOf(event, this.#plan);
+		const isUndoing = this.#clockSteps.take(event) || this.#partitions.take(event);
+		return isUndoing ? "repair" : controlMarkOf(event, this.#plan);
 	}
 }
 

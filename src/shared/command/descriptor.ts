@@ -176,7 +176,7 @@ export interface RecountedEvent extends Pick<EventTexts, "number" | "text"> {
 	readonly atUs: number;
 	/** Not validated. */
 	readonly body: PlainValue;
-	/** The event takes back an earlier step of a clock, or releases a link that held its messages. */
+	/** The event takes back a clock's step or a part of a partition, or releases a link that held its messages. */
 	readonly isUndoing: boolean;
 	/** The word that agrees with the subject. */
 	agree(singular: string, plural: string): string;

@@ -1,4 +1,5 @@
 /** Tells the faults and repairs of a run in the words of their descriptors. Pure. */
+
 import type { CommandOwner } from "../command/command-owners.ts";
 import { controlMarkOf } from "../command/control-marks.ts";
 import type { RecountedEvent } from "../command/descriptor.ts";
@@ -7,6 +8,7 @@ import { FaultSettings } from "../command/fault-settings.ts";
 import { ClockSteps } from "../events/clock-steps.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import type { EventKind } from "../events/event-schema.ts";
+import { PartitionChanges } from "../events/partition-changes.ts";
 import { decodeOrNull } from "../events/preview.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import { formatAccountDuration } from "../time-text.ts";
@@ -61,9 +63,12 @@ export function narrateFaults(run: Narration, commands: CommandNarration, period
 	const settings = new FaultSettings(run.plan);
 	const restartOwners = new Map<number, CommandOwner | null>();
 	const clockSteps = new ClockSteps();
+	const partitions = new PartitionChanges();
 	for (const [kind, wording] of faultEvents)
 		run.onEvent(kind as EventKind, (event, source) => {
-			const isUndoing = kind === "linkHealed" ? run.faults.isHolding(event) : clockSteps.take(event);
+			// The rest of the partition is still a fault, so it begins a period.
+			const isPartlyHealed = partitions.take(event);
+			const isUndoing = kind === "linkHealed" ? run.faults.isHolding(event) : isPartlyHealed || clockSteps.take(event);
 			const recount = wording.recount(recountedEvent(run, event, { isPlural: false, isUndoing }));
 			run.faults.apply(event);
 			if (!settings.apply(event)) return;
@@ -78,7 +83,7 @@ export function narrateFaults(run: Narration, commands: CommandNarration, period
 				...subjectOf(run, event, source),
 				...recount,
 				pluralText: wording.recount(recountedEvent(run, event, { isPlural: true, isUndoing }))?.text ?? recount.text,
-				tone: isRepair ? "repair" : isConsequence ? "problem" : "fault",
+				tone: isRepair || isPartlyHealed ? "repair" : isConsequence ? "problem" : "fault",
 				importance: isConsequence ? "minor" : isRepair ? "normal" : "major",
 				owner: kind === "nodeBooted" ? (restartOwners.get(event.node) ?? null) : owner,
 			} as const;

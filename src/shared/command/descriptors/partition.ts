@@ -14,6 +14,7 @@ import {
 import { joinWithAnd } from "../wording.ts";
 
 const namedGroupsMax = 3;
+const partlyHealed = "partition partly healed";
 
 const healGrammar = { verb: "heal", ...noArguments, examples: [""], parse: () => ({}) } as const;
 
@@ -134,7 +135,7 @@ const partition: CommandDescriptor<"groups", NoArguments, "networkPartitioned"> 
 			order: 120,
 			noun: ["partition", "partitions"],
 			text: (event) => `network partitioned: ${event.groups()}`,
-			recount({ body, nodeList }) {
+			recount({ body, nodeList, isUndoing }) {
 				const groups = (Array.isArray(body) ? body : []).filter((group) => Array.isArray(group));
 				const [first = "nodes", ...others] = groups.slice(0, namedGroupsMax).map(nodeList);
 				const text =
@@ -143,9 +144,12 @@ const partition: CommandDescriptor<"groups", NoArguments, "networkPartitioned"> 
 						: `a partition separated ${first} from ${others.join(", and both from ")}`;
 				const [smallest = []] = groups.toSorted((a, b) => a.length - b.length);
 				const title = groups.length === 2 ? `a partition cut off ${nodeList(smallest)}` : text;
+				if (isUndoing)
+					return { topic: "healed partitions", text: "the partition was partly healed", title, label: partlyHealed };
 				return { topic: "partitions", text, title, label: "partition" };
 			},
 			mark: () => "partition",
+			repairMark: () => partlyHealed,
 		},
 	},
 	menu: {
