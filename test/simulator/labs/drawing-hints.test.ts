@@ -1,9 +1,11 @@
 /** A lab's `drawing` section: its compilation, its survival in the editor and in sessions, and all that it leaves alone. */
+
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
 import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
 import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
+import { embedLabs } from "../../../src/main/assignment/new-assignment.ts";
 import { identifyBatch } from "../../../src/main/batch/identity.ts";
 import { completePlan } from "../../../src/main/run/complete-plan.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
@@ -11,6 +13,7 @@ import { registry } from "../../../src/os/registry.ts";
 import { compileLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { withoutDrawing } from "../../../src/shared/lab/drawing-text.ts";
 import { toStoredPlan } from "../../../src/shared/plan/plan.ts";
+import { readCachedLesson } from "../../support/cached-lessons.ts";
 import { labIds, labText } from "../../support/lab-run.ts";
 
 const plainLab = `id: hints
@@ -102,6 +105,14 @@ test("batches continue wherever the section is inserted, but not after another c
 test.each(labIds)("the text of %s loses exactly its hints", (lab) => {
 	const { drawing: _drawing, ...rest } = parse(labText(lab));
 	expect(parse(withoutDrawing(labText(lab)))).toEqual(rest);
+});
+
+test("an assignment holds a built-in lab without its hints, and a teacher's lab as written", () => {
+	const { lesson } = readCachedLesson("load-balancer");
+	const { drawing, ...released } = parse(labText("front-door"));
+	expect(drawing).toBeDefined();
+	expect(parse(embedLabs(lesson).labs?.["front-door"] ?? "")).toEqual(released);
+	expect(embedLabs({ ...lesson, labs: { "front-door": hintedLab } }).labs?.["front-door"]).toBe(hintedLab);
 });
 
 const rows = ["@new-york", ["web-spare", "web-3"], "web-*"];

@@ -1,4 +1,5 @@
 /** The geometry of the flow view in every lab and in random ones, judged by what is painted. */
+
 import { describe, expect, test } from "vitest";
 import {
 	type Box,
@@ -19,7 +20,9 @@ import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/flow-picture.ts";
 import { labIds, labPlan } from "../../support/lab-run.ts";
+import { programPlan } from "../../support/program-plan.ts";
 import { runsThrough, wallProblems } from "../../support/topology-geometry.ts";
+import { kafkaPlan } from "../../support/workload-plans.ts";
 import { randomCluster, randomFaults, withRandomWork } from "./random-drawings.ts";
 
 const canvases = Object.values(flowCanvases);
@@ -122,6 +125,17 @@ test.each(firstSeeds(40, 600))("the random cluster of seed %i is clear at both s
 	const { plan, outline } = randomCluster(choices);
 	const scenes = scenesOf(plan, choices).map((scene) => withRandomWork(scene, outline, choices));
 	for (const size of canvases) expectClear(layOutRun(plan, size, { outline }), scenes);
+});
+
+test.each([programPlan(), kafkaPlan()])("the programs of $labId do not fold, and show their state", (plan) => {
+	const scene = describeStartingScene(plan, "up");
+	const nodes = scene.nodes.map((look) => ({ ...look, programState: "term: 12 · role: candidate · votes: 2" }));
+	for (const size of canvases) {
+		const layout = layOutRun(plan, size);
+		expectClear(layout, [{ ...scene, nodes }]);
+		const { texts } = paintScene(layout, { ...scene, nodes });
+		expect(texts.filter(({ text }) => text.startsWith("term: 12"))).toHaveLength(nodes.length);
+	}
 });
 
 describe("where a node stands", () => {
