@@ -3,6 +3,7 @@
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { GaugePlace, LabOutline, NodeGroup } from "../../shared/view/outline.ts";
 import { selectForPlan } from "../../shared/view/select-for-plan.ts";
+import type { ShelfPlace } from "../../shared/view/shelves.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { drawingLabels } from "./labels.ts";
 
@@ -47,6 +48,14 @@ function limitPlaces(places: readonly GaugePlace[]): readonly GaugePlace[] {
 	);
 }
 
+function limitShelves(shelves: readonly ShelfPlace[]): readonly ShelfPlace[] {
+	const byOwner = Map.groupBy(
+		shelves.filter(({ slots }) => slots > 0),
+		({ owner, nodes }) => `${owner} ${nodes[0]}`,
+	);
+	return [...byOwner.values()].flatMap((ofOwner) => ofOwner.slice(0, placesPerNodeMax));
+}
+
 function mergeOutlines(plan: Plan, sources: Sources): LabOutline {
 	const subjectFirst = new Set([...selectForPlan(plan, sources.values()), ...sources.values()]);
 	const parts = [...subjectFirst].flatMap((source) => source.outline?.(plan) ?? []);
@@ -58,9 +67,11 @@ function mergeOutlines(plan: Plan, sources: Sources): LabOutline {
 		...(plan.drawing?.tiers && { tiers: plan.drawing.tiers }),
 		groups: [...groups.toSorted((a, b) => Number(b.isFolded) - Number(a.isFolded)), ...regionGroups(plan)],
 		places: limitPlaces(parts.flatMap(({ places = [] }) => places)),
+		shelves: limitShelves(parts.flatMap(({ shelves = [] }) => shelves)),
 		calls: parts.flatMap(({ calls = [] }) => calls),
 		peers: parts.flatMap(({ peers = [] }) => peers),
 		routineNames: parts.flatMap(({ routineNames = [] }) => routineNames),
+		markedNames: parts.flatMap(({ markedNames = [] }) => markedNames),
 		usualRate: Math.max(0, ...parts.map(({ usualRate = 0 }) => usualRate)),
 	};
 }

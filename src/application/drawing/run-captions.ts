@@ -13,7 +13,8 @@ import { drawingLabels } from "./labels.ts";
 import type { NodeLook, TopologyScene } from "./topology/topology-scene.ts";
 
 export interface RunCaptions
-	extends Pick<Captions, "byNode" | "whileStopped" | "linkNames" | "fill" | "conclusion" | "gauges"> {
+	extends Pick<Captions, "byNode" | "whileStopped" | "linkNames" | "fill" | "conclusion" | "gauges">,
+		Pick<Captions, "shelves" | "arrows" | "tiles" | "detailsOf"> {
 	readonly flows?: Traffic["flows"] | undefined;
 	/** Only the long ones. */
 	readonly backlogs?: Traffic["backlogs"] | undefined;
@@ -60,6 +61,7 @@ export function readCaptions(state: CaptionedState, sources: CaptionsByName): Ru
 			.flatMap((each) => each.gauges ?? [])
 			.map((gauge) => [gauge.place, gauge]),
 	);
+	const shelves = new Map(all.flatMap((each) => each.shelves ?? []).map((shelf) => [shelf.place, shelf]));
 	const places = outlineLab(plan, sources).places.filter(({ node }) => ["up", "paused"].includes(props.statusOf(node)));
 	return {
 		byNode: captionEach(upNodes, ({ node }) => {
@@ -70,6 +72,10 @@ export function readCaptions(state: CaptionedState, sources: CaptionsByName): Ru
 		linkNames: new Map(all.flatMap(({ linkNames = [] }) => [...linkNames])),
 		fill: all[0]?.fill,
 		gauges: places.flatMap(({ id }) => gauges.get(id) ?? []),
+		shelves: outlineLab(plan, sources).shelves.flatMap(({ id }) => shelves.get(id) ?? []),
+		arrows: all.flatMap(({ arrows = [] }) => arrows),
+		tiles: all.find(({ tiles }) => tiles !== undefined)?.tiles,
+		detailsOf: (node) => all.flatMap((each) => each.detailsOf?.(node) ?? []),
 		flows: traffic?.flows,
 		backlogs: traffic?.backlogs.filter(({ length }) => length >= longQueueMin),
 		conclusion:
@@ -95,6 +101,7 @@ export function captionScene(scene: TopologyScene, captions: RunCaptions): Topol
 	const nodes = scene.nodes.map((look, node) => ({
 		...look,
 		caption: captionOf(look, node, captions),
+		tile: captions.tiles?.get(node),
 		isFilled: look.state === "down" ? undefined : fill?.nodes.includes(node),
 	}));
 	const links = scene.links.map((look, link) => {
@@ -109,5 +116,7 @@ export function captionScene(scene: TopologyScene, captions: RunCaptions): Topol
 		flows: captions.flows,
 		backlogs: captions.backlogs,
 		gauges: captions.gauges,
+		shelves: captions.shelves,
+		arrows: captions.arrows,
 	};
 }

@@ -1,4 +1,5 @@
 /** What a lab's drawing has room for. It derives from the plan alone, so no state of a run moves a node. Pure. */
+import type { ShelfPlace } from "./shelves.ts";
 
 /** Nodes that are drawn in one frame, and that a tool can take at once. */
 export interface NodeGroup {
@@ -41,11 +42,14 @@ export interface Calls {
 export interface ServiceOutline {
 	readonly groups?: readonly NodeGroup[];
 	readonly places?: readonly GaugePlace[];
+	readonly shelves?: readonly ShelfPlace[];
 	readonly calls?: readonly Calls[];
 	/** Sets of equal nodes that talk to each other. Three or more form a ring. */
 	readonly peers?: readonly (readonly number[])[];
 	/** The names of messages that are sent all the time, such as heartbeats. They are drawn as dots. */
 	readonly routineNames?: readonly string[];
+	/** The names of messages that are the lab's subject, such as a snapshot's markers. They have their own colour. */
+	readonly markedNames?: readonly string[];
 	/** Requests a second that its clients usually send. It sets the scale of the flows' widths. */
 	readonly usualRate?: number;
 }

@@ -6,6 +6,7 @@ import type { Plan } from "../plan/plan.ts";
 import type { FactEntry } from "../projection/latest-facts.ts";
 import type { Gauge, ServiceOutline } from "./outline.ts";
 import type { LabCondition } from "./select-for-plan.ts";
+import type { Arrow, Detail, Shelf, Token } from "./shelves.ts";
 
 export interface ViewProps {
 	readonly plan: Plan;
@@ -72,6 +73,13 @@ export interface Captions {
 	readonly conclusion?: ServiceConclusion | undefined;
 	/** Those without a place in the outline, and those of nodes that are down, are not drawn. */
 	readonly gauges?: readonly Gauge[] | undefined;
+	/** Those without a place in the outline are not drawn. */
+	readonly shelves?: readonly Shelf[] | undefined;
+	readonly arrows?: readonly Arrow[] | undefined;
+	/** By node: the look of its tile, in a group that is too large for shelves. */
+	readonly tiles?: ReadonlyMap<number, Pick<Token, "state" | "hue" | "legend">> | undefined;
+	/** Called only for the selected node. */
+	detailsOf?(node: number): readonly Detail[];
 	/** Replaces `byNode` on the run screen, if that has amounts which only a lesson's picture needs in words. */
 	readonly besideGauges?: ReadonlyMap<number, Caption>;
 }

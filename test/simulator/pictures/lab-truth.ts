@@ -23,6 +23,7 @@ export interface LabCase {
 	readonly lab: string;
 	readonly variant: string | undefined;
 	readonly freePlay?: boolean;
+	readonly parameters?: { readonly [name: string]: string };
 	readonly untilSeconds: number;
 	readonly faults: readonly (readonly [atSeconds: number, line: string])[];
 	/** Labels that must occur, so that no comparison stays unused. */
@@ -164,10 +165,14 @@ function trackDeliveries(kernel: Kernel): LabMoment["deliveredUs"] {
 
 /** @param onStart called before the first event */
 export function* observeLab(
-	{ lab, variant, freePlay, untilSeconds, faults }: LabCase,
+	{ lab, variant, freePlay, parameters, untilSeconds, faults }: LabCase,
 	onStart?: (kernel: Kernel) => void,
 ): Generator<LabMoment> {
-	const plan = labPlan(lab, { parameters: reducedParameters[lab] ?? {}, freePlay, ...(variant && { variant }) });
+	const plan = labPlan(lab, {
+		parameters: { ...reducedParameters[lab], ...parameters },
+		freePlay,
+		...(variant && { variant }),
+	});
 	const kernel = new Kernel({ plan, seed: 42, executor: new InlineExecutor(registry) });
 	const projection = new Projection(plan, serviceProfiles);
 	const facts = new LatestFacts();

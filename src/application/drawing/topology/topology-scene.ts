@@ -18,6 +18,7 @@ import { Projection } from "../../../shared/projection/projection.ts";
 import { linksOfRoute } from "../../../shared/projection/routes.ts";
 import { skewText } from "../../../shared/time-text.ts";
 import type { Gauge } from "../../../shared/view/outline.ts";
+import type { Arrow, Shelf, Token } from "../../../shared/view/shelves.ts";
 import type { LegendEntry, Tone } from "../../../shared/view/view.ts";
 import { drawingLabels } from "../labels.ts";
 import {
@@ -60,6 +61,8 @@ export interface NodeLook extends Emphasis {
 	readonly skew: string;
 	/** Of a node that is too small for a caption: solid or hollow. The scene's legend says what that means. */
 	readonly isFilled?: boolean | undefined;
+	/** Of a node that is drawn as a tile. */
+	readonly tile?: Pick<Token, "state" | "hue" | "legend"> | undefined;
 	/** A running client that gets no answers. Its caption says so, and it has no badge. */
 	readonly isUnserved?: boolean;
 	/** It is running, but most of the requests that it gets or makes fail. */
@@ -108,6 +111,10 @@ export interface TopologyScene {
 	readonly flows?: readonly Flow[] | undefined;
 	readonly backlogs?: readonly Backlog[] | undefined;
 	readonly gauges?: readonly Gauge[] | undefined;
+	readonly shelves?: readonly Shelf[] | undefined;
+	readonly arrows?: readonly Arrow[] | undefined;
+	/** The tokens of this event have a ring. */
+	readonly selectedEvent?: number | undefined;
 	/** Painted under a drawing whose nodes are too small for captions. */
 	readonly legend?: readonly LegendEntry[] | undefined;
 	/** Under a story: only links with a fault of their own are drawn, and the names of dimmed nodes fade too. */
