@@ -290,6 +290,7 @@ export const factEntryView = z.strictObject({
 	atUs: timeUs,
 	/** Plain data. */
 	value: z.unknown(),
+	removed: z.strictObject({ index, atUs: timeUs, value: z.unknown() }).optional(),
 }) as unknown as z.ZodType<FactEntry>;
 
 export const lineView = z.strictObject({

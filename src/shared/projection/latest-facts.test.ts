@@ -2,7 +2,13 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LogBuilder } from "../../../test/support/records.ts";
 import type { PlainValue } from "../codec.ts";
-import { type FactEntry, LatestFacts, latestFactsBytesMax, latestFactsMax } from "./latest-facts.ts";
+import {
+	type FactEntry,
+	LatestFacts,
+	latestFactsBytesMax,
+	latestFactsMax,
+	removalsPerNameMax,
+} from "./latest-facts.ts";
 
 interface PublishedFact {
 	readonly node: number;
@@ -20,7 +26,7 @@ function buildTable(facts: readonly PublishedFact[]): LatestFacts {
 }
 
 const toRows = (entries: readonly FactEntry[]): unknown[] =>
-	entries.map(({ node, name, key, value }) => [node, name, key, value]);
+	entries.filter(({ removed }) => removed === undefined).map(({ node, name, key, value }) => [node, name, key, value]);
 const allNames = new Set([0, 1, 2, 3]);
 
 describe("the fact table", () => {
@@ -53,6 +59,23 @@ describe("the fact table", () => {
 			[0, 1, "b", { key: "b" }],
 			[1, 1, "a", { key: "a" }],
 		]);
+	});
+
+	test("the latest tombstones of each name keep the removed entry, until it is published again", () => {
+		const addAndRemove = (name: number, key: string): PublishedFact[] => [
+			{ node: 0, name, value: { key, from: "b" } },
+			{ node: 0, name, value: { key, gone: true } },
+		];
+		const table = buildTable([
+			...addAndRemove(0, "a"),
+			...Array.from({ length: removalsPerNameMax + 5 }, (_, i) => addAndRemove(1, `k${i}`)).flat(),
+			...addAndRemove(2, "a"),
+			{ node: 0, name: 2, value: { key: "a" } },
+		]).clone();
+		const entriesOf = (name: number) => table.query(new Set([name])).entries;
+		expect(entriesOf(0)).toMatchObject([{ atUs: 10, removed: { index: 0, atUs: 0, value: { key: "a", from: "b" } } }]);
+		expect([entriesOf(1).length, entriesOf(1)[0]?.key]).toEqual([removalsPerNameMax, "k5"]);
+		expect(entriesOf(2).map(({ value }) => value)).toEqual([{ key: "a" }]);
 	});
 
 	test("returns the newest matching entries and the number omitted", () => {

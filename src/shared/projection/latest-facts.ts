@@ -1,8 +1,9 @@
 /**
  * The fact table that service views show: the latest published value per node, fact name and key. The key is the string
  * `key` field of the value, if any; `gone: true` removes that entry. A removal that gives a reason (`why`) stays as a
- * tombstone, because it can cancel an item of another fact's list. Bounded: the least recently published entries are
- * evicted. Pure.
+ * tombstone, because it can cancel an item of another fact's list. So do the last few other removals of each name, with
+ * the entry that they removed, which may have been too short-lived to be seen. Bounded: the least recently published
+ * entries are evicted. Pure.
  */
 
 import type { PlainValue } from "../codec.ts";
@@ -22,6 +23,8 @@ export interface FactEntry {
 	/** Simulation time. */
 	readonly atUs: number;
 	readonly value: PlainValue;
+	/** Of a tombstone without a reason: the entry that it removed. */
+	readonly removed?: Pick<FactEntry, "index" | "atUs" | "value">;
 }
 
 export const latestFactsMax = 20_000;
@@ -31,6 +34,7 @@ export const latestFactsBytesMax = 16_777_216;
 export const queryEntriesMax = 4_000;
 const queryBytesMax = 8_388_608;
 const tombstonesMax = 4_000;
+export const removalsPerNameMax = 100;
 const tombstoneBytesMax = 512;
 const keyCharsMax = 256;
 const factKindId = kindId("factStated");
@@ -55,6 +59,8 @@ export class LatestFacts {
 	readonly #stored = new Map<string, StoredFact>();
 	/** Ordered likewise. Kept apart, so that they never displace an entry. */
 	readonly #tombstones = new Map<string, StoredFact>();
+	/** The tombstones without a reason, by name, so that a busy fact does not displace those of another. */
+	readonly #removals = new Map<number, Map<string, StoredFact>>();
 	#bytes = 0;
 
 	onEvent(words: Int32Array, start: number, index: number): void {
@@ -64,13 +70,15 @@ export class LatestFacts {
 		const value = decodeOrNull(body) ?? null;
 		const { key, isGone, hasReason } = readKeyAndTombstone(value);
 		const id = `${node} ${name} ${key}`;
+		const previous = this.#stored.get(id);
 		this.#remove(id);
+		this.#removals.get(name)?.delete(id);
 		this.#tombstones.delete(id);
 		const entry = { node, name, key, index, atUs: readUs(words, start + recordAtWord), value };
 		if (isGone) {
-			if (hasReason && body.length <= tombstoneBytesMax) this.#tombstones.set(id, { entry, bytes: body.length });
-			if (this.#tombstones.size > tombstonesMax)
-				this.#tombstones.delete(this.#tombstones.keys().next().value as string);
+			const tombstone = { entry, bytes: body.length };
+			if (hasReason) keepTombstone(this.#tombstones, id, tombstone, tombstonesMax);
+			else if (previous !== undefined) this.#keepRemoval(id, tombstone, previous);
 			return;
 		}
 		this.#stored.set(id, { entry, bytes: body.length });
@@ -86,7 +94,8 @@ export class LatestFacts {
 
 	query(names: ReadonlySet<number>, { entriesMax = queryEntriesMax, bytesMax = queryBytesMax } = {}): FactQueryResult {
 		const isRequested = ({ entry }: StoredFact): boolean => names.has(entry.name);
-		const tombstones = [...this.#tombstones.values()].filter(isRequested);
+		const removals = [...names].flatMap((name) => [...(this.#removals.get(name)?.values() ?? [])]);
+		const tombstones = [...removals, ...[...this.#tombstones.values()].filter(isRequested)];
 		// Tombstones come first, so that they are the first to be left out.
 		const matching = [...tombstones, ...[...this.#stored.values()].filter(isRequested)];
 		let firstIndex = matching.length;
@@ -104,8 +113,17 @@ export class LatestFacts {
 		const copy = new LatestFacts();
 		for (const [id, stored] of this.#stored) copy.#stored.set(id, stored);
 		for (const [id, stored] of this.#tombstones) copy.#tombstones.set(id, stored);
+		for (const [name, removals] of this.#removals) copy.#removals.set(name, new Map(removals));
 		copy.#bytes = this.#bytes;
 		return copy;
+	}
+
+	#keepRemoval(id: string, { entry, bytes }: StoredFact, previous: StoredFact): void {
+		const { index, atUs, value } = previous.entry;
+		const removals = this.#removals.get(entry.name) ?? new Map<string, StoredFact>();
+		this.#removals.set(entry.name, removals);
+		const tombstone = { entry: { ...entry, removed: { index, atUs, value } }, bytes: bytes + previous.bytes };
+		keepTombstone(removals, id, tombstone, removalsPerNameMax);
 	}
 
 	#remove(id: string): void {
@@ -114,6 +132,11 @@ export class LatestFacts {
 		this.#stored.delete(id);
 		this.#bytes -= stored.bytes;
 	}
+}
+
+function keepTombstone(kept: Map<string, StoredFact>, id: string, tombstone: StoredFact, countMax: number): void {
+	if (tombstone.bytes <= tombstoneBytesMax) kept.set(id, tombstone);
+	if (kept.size > countMax) kept.delete(kept.keys().next().value as string);
 }
 
 function readKeyAndTombstone(value: PlainValue): {

@@ -65,12 +65,22 @@ export function isWipedSince(
 	return atUs <= (cluster?.nodes[node]?.hardware?.wiped?.lastUs ?? -1);
 }
 
-/** The removals of a fact that gave a reason; see `LatestFacts`. */
+/** The removals of a fact that `LatestFacts` has kept. */
 export function selectTombstones(
 	{ facts, nameOf }: Pick<ViewProps, "facts" | "nameOf">,
 	fact: string,
 ): readonly FactEntry[] {
 	return facts.filter((entry) => nameOf(entry) === fact && isTombstone(entry));
+}
+
+/** The last few facts with this name that were removed without a reason, in the order of their removal. */
+export function selectRemovedFacts<Name extends string>(
+	props: Pick<ViewProps, "facts" | "nameOf">,
+	fact: Name,
+): readonly { readonly entry: TypedEntry<Name>; readonly tombstone: FactEntry }[] {
+	return selectTombstones(props, fact).flatMap(({ removed, ...tombstone }) =>
+		selectFacts({ ...props, facts: [{ ...tombstone, ...removed }] }, fact).map((entry) => ({ entry, tombstone })),
+	);
 }
 
 function isTombstone({ value }: FactEntry): boolean {
