@@ -48,6 +48,12 @@ export const drawingLabels = {
 		none: "gets none",
 		between: (from: string, to: string) => `${from} to ${to}`,
 	},
+	shelves: {
+		unreachable: "out of reach",
+		more: (count: number) => `${formatThousands(count)} more`,
+		/** From the longest. */
+		omitted: (count: number) => [`+${formatThousands(count)} more`, `+${count}`],
+	},
 	request: "message",
 	reply: "reply",
 	lost: "lost",

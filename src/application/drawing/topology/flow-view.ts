@@ -3,6 +3,7 @@
  * produces it, and `flow-painter` paints it. Pure.
  */
 import type { GaugePlace, LabOutline, NodeGroup } from "../../../shared/view/outline.ts";
+import type { ShelfPlace } from "../../../shared/view/shelves.ts";
 import type { Box, Size } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
 
@@ -15,6 +16,25 @@ export interface GaugeRoom extends Size {
 	readonly rows: number;
 	/** From one cell or dot to the next. */
 	readonly pitchPx: number;
+}
+
+/** The size of a shelf, with its title, the names of its rows and its note. */
+export interface ShelfRoom extends Size {
+	readonly place: ShelfPlace;
+	/** Its slots have no room, so a bar counts its tokens. */
+	readonly isBar: boolean;
+	readonly columns: number;
+	readonly rows: number;
+	/** From one slot to the next. */
+	readonly pitch: Size;
+	/** From its upper left corner to that of the first slot. */
+	readonly inset: Point;
+}
+
+export interface PlacedShelf extends ShelfRoom {
+	readonly box: Box;
+	/** Where its texts stand: 0 at the left, 0.5 in the middle, 1 at the right. */
+	readonly alignment: number;
 }
 
 /** What a node has beside its name. */
@@ -40,6 +60,8 @@ export interface Frame {
 	readonly heading: Box;
 	/** Its nodes are one tier, so flows from outside end at the frame. */
 	readonly isOneTier: boolean;
+	/** Below its nodes. */
+	readonly shelves: readonly PlacedShelf[];
 }
 
 export interface NodeRoute {
@@ -68,6 +90,8 @@ export interface Lane {
 export interface FlowView {
 	readonly outline: LabOutline;
 	readonly frames: readonly Frame[];
+	/** The shelves that belong to no item or frame. */
+	readonly freeShelves: readonly PlacedShelf[];
 	/** Edges to switches and into groups. They are drawn only while there is something to see on them. */
 	readonly hiddenEdges: ReadonlySet<number>;
 	/** From a node to the switch on its own frame. Each is drawn as a stub, and a detour without them. */

@@ -8,6 +8,7 @@ import { areaOf, boxAround, contains, inflate } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { nodeIcons } from "../node-icons.ts";
 import { linkTones, loadTone, type NodeState, nodeTones } from "../node-state.ts";
+import { paintTokenMark, tokenTextColourOf } from "./flow-painter/token-marks.ts";
 import { groupPaddingPx, groupTitle, legibleFontPxMin, lineHeight, memberName, notePx } from "./item-sizes.ts";
 import { dimOpacity, isTroubled, Line, loadRun, type Painter, paintNode, textRun } from "./node-painter.ts";
 import { paintAlertBadge, paintCross, paintIcon, paintNodeSymbol } from "./node-symbol.ts";
@@ -136,12 +137,15 @@ function paintCell(painter: Painter, vertex: PlacedVertex, look: NodeLook): void
 	const { name, state, isSelected, isMarked, isDimmed, cone } = look;
 	const { x, y, radius, item } = vertex;
 	const box = boxAround(vertex, { width: radius * 2, height: radius * 2 });
-	surface.faded(isDimmed && state === "up" ? dimOpacity : 1, () => paintTile(painter, vertex, look));
+	const tile = state === "up" && painter.layout.flowView !== undefined ? look.tile : undefined;
+	surface.faded(isDimmed && state === "up" ? dimOpacity : 1, () =>
+		tile === undefined ? paintTile(painter, vertex, look) : paintTokenMark(painter, box, tile),
+	);
 	const number = textRun(
 		painter,
 		memberName(item, name),
 		Math.max(painter.layout.style.fontPxMin ?? legibleFontPxMin, radius * 0.85),
-		"ink",
+		tile === undefined ? "ink" : tokenTextColourOf(tile),
 	);
 	const isUnderLetter = painter.layout.boundary?.enclosures.some(
 		({ letterAt }) => letterAt && contains(inflate(box, letterRadiusPx / 2), letterAt),

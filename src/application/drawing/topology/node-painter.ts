@@ -7,7 +7,7 @@ import type { Box } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import type { Point } from "../message-path.ts";
 import { loadLimitRatio, nodeTones } from "../node-state.ts";
-import type { DrawingPalette } from "../palette.ts";
+import type { DrawingColour, DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
 import {
 	displayName,
@@ -46,7 +46,7 @@ export interface Run {
 export const dimOpacity = 0.42;
 const runGapEm = 0.4;
 
-export function textRun({ surface, palette }: Painter, text: string, sizePx: number, tone: Tone | "ink" | "soft"): Run {
+export function textRun({ surface, palette }: Painter, text: string, sizePx: number, tone: DrawingColour): Run {
 	const style = { sizePx, weight: tone === "soft" ? 400 : 600, fill: palette[tone] };
 	const widthPx = estimateWidth(text, sizePx);
 	return {

@@ -4,7 +4,7 @@ import { groupBy } from "../../../shared/group-by.ts";
 import { type Box, boundingBox, boxAround, inflate, overlapArea, type Size, segmentCrosses } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
 import { regionPaddingPx } from "./facing-columns.ts";
-import type { Card, FlowView } from "./flow-view.ts";
+import type { Card, FlowView, PlacedShelf } from "./flow-view.ts";
 import { type ItemSize, type LabelSide, labelBox, labelSides, type Place } from "./item-sizes.ts";
 import type { Item, TopologyModel } from "./topology-model.ts";
 
@@ -18,6 +18,8 @@ export interface PlacedItem extends Item, Place {
 	readonly isAside?: boolean;
 	/** Of a node in the flow view. Its label then includes its bars and cells. */
 	readonly card?: Card;
+	/** Inside the label of a node, or the body of a group. */
+	readonly shelves?: readonly PlacedShelf[] | undefined;
 	/** In front of the node, with a line of text above and below. */
 	readonly queue?: Box | undefined;
 }
@@ -25,10 +27,12 @@ export interface PlacedItem extends Item, Place {
 export const boxesOfItem = ({ body, label, queue }: PlacedItem): readonly Box[] =>
 	queue === undefined ? [body, label] : [body, label, queue];
 
-/** The room that a layout reserves for symbols, labels, gauges and headings. */
+/** The room that a layout reserves for symbols, labels, gauges, shelves and headings. */
 export function occupiedBoxes(layout: { readonly items: readonly PlacedItem[]; readonly flowView?: FlowView }): Box[] {
 	const { items, flowView } = layout;
-	return [...items.flatMap(boxesOfItem), ...(flowView?.frames.map(({ heading }) => heading) ?? [])];
+	const { frames = [], freeShelves = [] } = flowView ?? {};
+	const shelves = [...frames.flatMap((frame) => frame.shelves), ...freeShelves];
+	return [...items.flatMap(boxesOfItem), ...frames.map(({ heading }) => heading), ...shelves.map(({ box }) => box)];
 }
 
 export interface RegionBox extends Box {

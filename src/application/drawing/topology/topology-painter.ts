@@ -1,15 +1,19 @@
 /**
- * Paints a scene in a layout, on any surface: frames, partition, links, flows, nodes and gauges. It knows no service.
- * Messages are the caller's. Pure.
+ * Paints a scene in a layout, on any surface: frames, partition, links, flows, nodes, gauges, shelves and arrows. It
+ * knows no service. Messages are the caller's. Pure.
  */
 
 import { areaOf, type Box, centreOf } from "../boxes.ts";
 import { paintBeads } from "./bead-painter.ts";
+import { paintArrow } from "./flow-painter/arrow-painter.ts";
+import { drawnArrows } from "./flow-painter/arrow-routes.ts";
 import { paintCardLabel, paintQueue } from "./flow-painter/card-painter.ts";
 import { paintFlowLabels } from "./flow-painter/flow-labels.ts";
 import { paintFlows, paintIdleLanes } from "./flow-painter/flow-painter.ts";
 import { drawnFlows, sceneForLayout } from "./flow-painter/flow-scene.ts";
 import { paintFrame, paintRevealedSwitches } from "./flow-painter/frame-painter.ts";
+import { paintShelf } from "./flow-painter/shelf-painter.ts";
+import { drawnShelves } from "./flow-painter/shelf-scene.ts";
 import { paintGroup, paintGroupFrame } from "./group-painter.ts";
 import { displayName, notePx } from "./item-sizes.ts";
 import { paintLinks } from "./link-painter.ts";
@@ -48,7 +52,7 @@ function paintSingleNode(painter: Painter, item: PlacedItem, scene: TopologyScen
 	const gauges = scene.gauges ?? [];
 	painter.surface.faded(isFaded ? dimOpacity : 1, () => {
 		if (!scene.isQuiet) paintQueue(painter, item, gauges);
-		paintNode(painter, vertex, look, item.card && (() => paintCardLabel(painter, vertex, look, gauges)));
+		paintNode(painter, vertex, look, item.card && (() => paintCardLabel(painter, vertex, look, scene)));
 	});
 }
 
@@ -80,6 +84,10 @@ export function paintTopology(painter: Painter, given: TopologyScene): readonly 
 	}
 	const taken = [...linkBoxes, ...paintBeads(painter, scene, linkBoxes)];
 	if (layout.flowView === undefined) return [];
+	const shelves = drawnShelves(layout, scene);
+	const arrows = drawnArrows(layout, scene, shelves);
+	for (const shelf of shelves) paintShelf(painter, shelf, scene);
+	for (const arrow of arrows) paintArrow(painter, arrow);
 	taken.push(...paintRevealedSwitches(painter, scene, taken));
-	return [...taken, ...paintFlowLabels(painter, { scene, flows, taken })];
+	return [...taken, ...paintFlowLabels(painter, { scene, flows, arrows, taken })];
 }

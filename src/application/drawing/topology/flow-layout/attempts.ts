@@ -27,6 +27,7 @@ export const styles: readonly TopologyStyle[] = [
 ].map((style) => ({ ...style, fontPxMin: 13 }));
 
 const crowdRateMin = 10;
+const cornerBlocksMax = 2;
 
 /** One way to set a part of the composition. Its cost is in steps of `styles`. */
 type Choice = readonly [cost: number, values: Partial<Composition>];
@@ -42,6 +43,13 @@ const gaugeChoices: readonly Choice[] = [
 	[1.2, { gaugeScale: 0.75 }],
 	[5.5, { gaugeScale: 0 }],
 ];
+const shelfChoices: readonly Choice[] = [
+	[0, { shelfForm: "large" }],
+	[0.8, { shelfForm: "long" }],
+	[2.6, { shelfForm: "wrapped" }],
+	[3.6, { shelfForm: "narrow" }],
+	[24, { shelfForm: "bar" }],
+];
 const memberChoices: readonly Choice[] = [
 	[0, { members: { shape: "row", side: "below", labels: "wrapped" } }],
 	[0.2, { members: { shape: "column", side: "right", labels: "wide" } }],
@@ -55,13 +63,14 @@ const memberChoices: readonly Choice[] = [
 /** Between tiers that stand side by side, the width is scarce. */
 const uprightMembers: Choice = [-0.2, { members: { shape: "column", side: "below", labels: "wrapped" } }];
 /** The defaults, which the choices replace. */
-const compact: Pick<Composition, "labels" | "gaugeScale" | "isLow" | "members"> = {
+const compact: Pick<Composition, "labels" | "gaugeScale" | "shelfForm" | "isLow" | "members"> = {
 	labels: "wrapped",
 	gaugeScale: 0,
+	shelfForm: "bar",
 	isLow: false,
 	members: { shape: "grid", side: "right", labels: "wrapped" },
 };
-const costs = { otherAxis: 4.5, againstHint: 12, low: 0.6, nudge: 5, splitTier: 7, asideInTier: 3 };
+const costs = { otherAxis: 4.5, againstHint: 12, low: 0.6, nudge: 5, splitTier: 7, asideInTier: 3, cornerClients: 1 };
 
 /** Groups stand side by side under their clients. Other labs read from left to right. */
 function preferredAxis({ tiers }: Structure, outline: LabOutline): Axis {
@@ -96,6 +105,7 @@ function choicesFor(structure: Structure, request: FitRequest): readonly (readon
 	return [
 		labelChoices,
 		hasGrids ? gaugeChoices : gaugeChoices.slice(0, 1),
+		outline.shelves.length > 0 ? shelfChoices : shelfChoices.slice(0, 1),
 		hasFrames ? [...(axis === "x" ? [uprightMembers] : []), ...memberChoices] : memberChoices.slice(0, 1),
 		[[0, along(axis)], followsPositions ? [costs.nudge, { ...along(axis), mayNudge: true }] : turned],
 		[
@@ -113,6 +123,17 @@ export interface Attempt {
 	readonly composition: Composition;
 }
 
+/** Shelves make a ring so wide that its clients fit better into a corner than into a tier. */
+function withClientsInCorner(structure: Structure, { shelves }: LabOutline): readonly Structure[] {
+	const blocks = structure.tiers.flat();
+	const [ring, otherRing] = blocks.filter(({ kind }) => kind === "ring");
+	if (ring === undefined || otherRing !== undefined || structure.followsPositions) return [];
+	const others = blocks.filter((block) => block !== ring);
+	const hasShelves = shelves.some(({ nodes }) => nodes.some((node) => ring.nodes.includes(node)));
+	if (!hasShelves || others.length === 0 || others.length > cornerBlocksMax) return [];
+	return [{ ...structure, tiers: [[ring]], asides: [...others, ...structure.asides] }];
+}
+
 /** From the cheapest. */
 export function attemptsFor(structure: Structure, request: FitRequest): readonly Attempt[] {
 	const base: Composition = {
@@ -125,6 +146,7 @@ export function attemptsFor(structure: Structure, request: FitRequest): readonly
 		style: styles.at(-1) as TopologyStyle,
 		noteWidthEm: 0,
 		places: request.outline.places,
+		shelves: request.outline.shelves,
 		programNodes: new Set(programNodesOf(request.plan)),
 		symbolRatio: 1,
 		extraPx: 0,
@@ -143,6 +165,11 @@ export function attemptsFor(structure: Structure, request: FitRequest): readonly
 	const withoutAsides = { ...structure, asides: [], tiers };
 	let attempts: readonly Attempt[] = [
 		{ cost: 0, structure, composition: base },
+		...withClientsInCorner(structure, request.outline).map((cornered) => ({
+			cost: costs.cornerClients,
+			structure: cornered,
+			composition: base,
+		})),
 		...(structure.asides.length > 0 ? [{ cost: costs.asideInTier, structure: withoutAsides, composition: base }] : []),
 	];
 	for (const choices of choicesFor(structure, request))

@@ -1,12 +1,14 @@
 /** Divides a lab into the blocks that the flow view places: single items, rings and frames. It knows no sizes. Pure. */
 import { groupBy } from "../../../../shared/group-by.ts";
 import type { Calls, LabOutline, NodeGroup } from "../../../../shared/view/outline.ts";
+import type { ShelfPlace } from "../../../../shared/view/shelves.ts";
 import type { Point } from "../../message-path.ts";
 import { shapeForRole } from "../../node-state.ts";
 import { families, findMeshes, findRings } from "../rings.ts";
 import { centroid, globOf, type Item, isGroupItem, type TopologyModel } from "../topology-model.ts";
 import { hintedPositions } from "../unit-positions.ts";
 import { callsBetween, rankInTiers } from "./ranks.ts";
+import { isShelfOfGroup } from "./shelf-rooms.ts";
 
 export type Block = {
 	readonly nodes: readonly number[];
@@ -16,13 +18,14 @@ export type Block = {
 	| { readonly kind: "item"; readonly item: Item }
 	| { readonly kind: "ring"; readonly items: readonly Item[] }
 	| { readonly kind: "frame"; readonly group: NodeGroup; readonly tiers: Tiers }
+	| { readonly kind: "shelves"; readonly places: readonly ShelfPlace[] }
 );
 
 export type Tiers = readonly (readonly Block[])[];
 
 export interface Structure {
 	readonly tiers: Tiers;
-	/** Supporting groups that are off the way of the work. They go into a free corner. */
+	/** Free shelves, and supporting groups that are off the way of the work. They go into a free corner. */
 	readonly asides: readonly Block[];
 	/** Their nodes, even if they have to join a tier. */
 	readonly asideNodes: ReadonlySet<number>;
@@ -157,6 +160,17 @@ function tiersOf(blocks: readonly Block[], outline: LabOutline, calls: readonly 
 	return [...hinted, ...rankInTiers(others, calls)].filter(({ length }) => length > 0);
 }
 
+/** The lab's shelves, and those of drawn groups that have no frame. */
+function freeShelvesOf({ shelves }: LabOutline, blocks: readonly Block[]): readonly Block[] {
+	const frameless = blocks.filter(
+		(block) => block.kind === "ring" || (block.kind === "item" && !isGroupItem(block.item)),
+	);
+	const places = shelves.filter(
+		(place) => place.owner === "lab" || frameless.some(({ nodes }) => isShelfOfGroup(place, nodes)),
+	);
+	return places.length === 0 ? [] : [{ kind: "shelves", places, nodes: [], position: { x: 0, y: 0 } }];
+}
+
 export function findStructure(source: BlockSource, followsPositions: boolean): Structure {
 	const { model, outline, homes } = source;
 	const calls = [...outline.calls, ...inferCalls(model, outline.calls)];
@@ -176,5 +190,11 @@ export function findStructure(source: BlockSource, followsPositions: boolean): S
 	});
 	const tiers = followsPositions ? [main] : tiersOf(main, outline, calls);
 	const asideNodes = new Set(asides.flatMap(({ nodes }) => nodes));
-	return { tiers, asides, asideNodes, connections: [...calls, ...links], followsPositions };
+	return {
+		tiers,
+		asides: [...freeShelvesOf(outline, blocks), ...asides],
+		asideNodes,
+		connections: [...calls, ...links],
+		followsPositions,
+	};
 }

@@ -1,12 +1,13 @@
-/** Measures an item of the flow view: a node with its label and gauges, or a group of small nodes. Pure. */
+/** Measures an item of the flow view: a node with its label, gauges and shelves, or a group of small nodes. Pure. */
 import type { GaugePlace } from "../../../../shared/view/outline.ts";
-import { type Box, boxAround, type Size } from "../../boxes.ts";
+import { type Box, boxAround, inflate, type Size } from "../../boxes.ts";
 import { shapeForRole } from "../../node-state.ts";
-import type { Card, GaugeRoom } from "../flow-view.ts";
+import type { Card, GaugeRoom, ShelfRoom } from "../flow-view.ts";
 import {
 	displayName,
 	estimateWidth,
 	groupGrid,
+	groupPaddingPx,
 	type LabelSide,
 	labelSides,
 	lineHeight,
@@ -17,6 +18,7 @@ import { symbolExtent } from "../node-symbol.ts";
 import type { PlacedItem } from "../placement.ts";
 import { type Item, isGroupItem } from "../topology-model.ts";
 import { movePiece, type Piece, pieceOf } from "./pieces.ts";
+import { groupShelfRooms, type ShelfContext, shelfRoom, stackShelves, stackSize } from "./shelf-rooms.ts";
 
 /** The room for a node's state and caption, from the most. */
 const labelForms = {
@@ -28,7 +30,7 @@ const labelForms = {
 } as const;
 export type LabelForm = keyof typeof labelForms;
 
-export interface CardContext extends SizeContext {
+export interface CardContext extends SizeContext, ShelfContext {
 	readonly places: readonly GaugePlace[];
 	readonly labels: LabelForm;
 	/** Their labels keep room for the state that their programs show. */
@@ -77,7 +79,13 @@ function gaugeRoom(place: GaugePlace, labelWidthPx: number, { style, gaugeScale,
 	return { place, form: "bar", columns: 1, rows: 1, pitchPx: width, width, height: em * bar.heightEm };
 }
 
-function measureCard(item: Item, context: CardContext): { readonly card: Card; readonly label: Size } {
+interface MeasuredCard {
+	readonly card: Card;
+	readonly label: Size;
+	readonly shelves: readonly ShelfRoom[];
+}
+
+function measureCard(item: Item, context: CardContext): MeasuredCard {
 	const { style } = context;
 	const em = notePx(style);
 	const places = context.places.filter(({ node }) => node === item.vertices[0]);
@@ -93,15 +101,23 @@ function measureCard(item: Item, context: CardContext): { readonly card: Card; r
 	const gauges = places
 		.filter((place) => place !== queue?.place)
 		.map((place) => gaugeRoom(place, textWidthFor(form), { ...context, hasQueues: false }));
-	const width = Math.max(textWidthFor(form), ...gauges.map((gauge) => gauge.width));
-	const isTextBesideName = gauges.length > 0 && nameWidth + em * (gaugeTextEm + 0.4) <= width;
+	const shelves = context.shelves
+		.filter(({ owner, nodes }) => owner === "node" && nodes[0] === item.vertices[0])
+		.map((place) => shelfRoom(place, context, textWidthFor(form)));
+	const stack = stackSize(shelves);
+	const width = Math.max(textWidthFor(form), stack.width, ...gauges.map((gauge) => gauge.width));
+	const isTextBesideName = gauges.length > 0 && shelves.length === 0 && nameWidth + em * (gaugeTextEm + 0.4) <= width;
 	const { noteCount } = labelForms[form];
 	const lineCount = 1 + noteCount + gauges.length - Number(isTextBesideName);
 	const height = gauges.reduce((sum, gauge) => sum + gauge.height + gaugeGapPx * 2, lineCount * lineHeight(style));
 	const isCrowd = item.vertices[0] === context.crowd;
 	const ratio = isCrowd ? radiusRatios.crowd : shapeForRole(item.role) === "diamond" ? radiusRatios.diamond : 1;
 	const radius = Math.max(radiusPxMin, style.radius * ratio * context.symbolRatio);
-	return { card: { radius, isCrowd, noteCount, gauges, isTextBesideName, queue }, label: { width, height } };
+	return {
+		card: { radius, isCrowd, noteCount, gauges, isTextBesideName, queue },
+		label: { width, height: height + stack.height },
+		shelves,
+	};
 }
 
 /** An item without a label, around the origin. */
@@ -111,11 +127,24 @@ export function bareItem(item: Item, size: Size): PlacedItem {
 	return { ...item, ...origin, side: "below", body, label, loadOffsetPx: undefined, isBead: false };
 }
 
+/** Its shelves lie below its members, and above the note of a folded group. */
+function groupPiece(item: Item, context: CardContext): Piece {
+	const grid = groupGrid(item, context);
+	const rooms = groupShelfRooms(item.vertices, context, grid.width - groupPaddingPx * 2);
+	const { width, height } = stackSize(rooms);
+	const placed = bareItem(item, {
+		width: Math.max(grid.width, width + groupPaddingPx * 2),
+		height: grid.height + height,
+	});
+	const top = placed.body.top + grid.headerPx + Math.ceil(item.vertices.length / grid.columns) * grid.cell.height;
+	return pieceOf({ ...placed, shelves: stackShelves(rooms, { ...inflate(placed.body, -groupPaddingPx), top }, 0) });
+}
+
 /** The origin is at the symbol, or where it would be without its queue. */
 export function itemPiece(item: Item, wantedSide: LabelSide, context: CardContext): Piece {
-	if (isGroupItem(item)) return pieceOf(bareItem(item, groupGrid(item, context)));
+	if (isGroupItem(item)) return groupPiece(item, context);
 	const { style } = context;
-	const { card, label: size } = measureCard(item, context);
+	const { card, label: size, shelves: rooms } = measureCard(item, context);
 	const side =
 		card.queue === undefined || wantedSide === "above" || (wantedSide === "right" && context.isLow)
 			? wantedSide
@@ -124,8 +153,12 @@ export function itemPiece(item: Item, wantedSide: LabelSide, context: CardContex
 	const direction = labelSides[side];
 	const reachPx = extent + labelGap.px + Math.min(style.radius, card.radius) * labelGap.radiusRatio;
 	const centre = { x: direction.x * (reachPx + 2 + size.width / 2), y: direction.y * (reachPx - 2 + size.height / 2) };
-	const label = boxAround(centre, size);
-	const placed = { ...bareItem(item, { width: extent * 2, height: extent * 2 }), side, label, card };
+	// The notes follow the shelves, and are often empty. Above a node they come first, so that they leave no gap.
+	const notesPx = rooms.length === 0 || side === "above" ? 0 : card.noteCount * lineHeight(style);
+	const label = boxAround(direction.y === 0 ? { ...centre, y: notesPx / 2 } : centre, size);
+	const top = label.bottom - notesPx - stackSize(rooms).height;
+	const shelves = stackShelves(rooms, { ...label, top }, (1 - direction.x) / 2);
+	const placed = { ...bareItem(item, { width: extent * 2, height: extent * 2 }), side, label, card, shelves };
 	if (card.queue === undefined) return pieceOf(placed);
 	const right = Math.min(label.left, -extent - queueGapPx);
 	const halfPx = card.queue.height / 2 + gaugeGapPx + lineHeight(style);

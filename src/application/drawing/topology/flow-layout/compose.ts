@@ -1,6 +1,6 @@
 /** Puts the blocks of a lab together in one given way, in tiers or at the lab's positions. Pure. */
-import type { Calls, NodeGroup } from "../../../../shared/view/outline.ts";
-import { type Box, centreOf, inflate, type Size, sizeOf } from "../../boxes.ts";
+import type { Calls } from "../../../../shared/view/outline.ts";
+import { type Box, boxAround, centreOf, inflate, type Size, sizeOf } from "../../boxes.ts";
 import { distance, type Point } from "../../message-path.ts";
 import type { Frame } from "../flow-view.ts";
 import {
@@ -30,6 +30,7 @@ import {
 	splitEvenly,
 } from "./pieces.ts";
 import { ringPiece } from "./ring-piece.ts";
+import { groupShelfRooms, type ShelfContext, shelfRoom, stackShelves, stackSize } from "./shelf-rooms.ts";
 
 /** How the nodes of a frame with one tier are set. */
 export interface MemberForm {
@@ -82,15 +83,24 @@ export function joinTester(connections: readonly Calls[]): Composition["areJoine
 	};
 }
 
-export function frameAround(content: Box, group: NodeGroup, style: TopologyStyle): Pick<Frame, "box" | "heading"> {
+export function frameAround(
+	content: Box,
+	{ group, nodes }: Pick<Frame, "group" | "nodes">,
+	context: ShelfContext,
+): Pick<Frame, "box" | "heading" | "shelves"> {
+	const { style } = context;
 	const titlePx =
 		estimateWidth(displayName(group.title), style.fontPx) +
 		notePx(style) * (frame.besideTitleEm + (group.isFolded ? frame.iconEm : 0));
-	const halfPx = Math.max(titlePx, sizeOf(content).width) / 2;
+	const widthPx = Math.max(titlePx, sizeOf(content).width);
+	const rooms = groupShelfRooms(nodes, context, widthPx);
+	const stack = stackSize(rooms);
+	const halfPx = Math.max(widthPx, stack.width) / 2;
 	const { x } = centreOf(content);
 	const bottom = content.top - frame.headingGapPx;
 	const heading = { left: x - halfPx, right: x + halfPx, top: bottom - lineHeight(style), bottom };
-	return { heading, box: inflate({ ...heading, bottom: content.bottom }, frame.paddingPx) };
+	const box = inflate({ ...heading, bottom: content.bottom + stack.height }, frame.paddingPx);
+	return { heading, box, shelves: stackShelves(rooms, { ...heading, top: content.bottom }, 0) };
 }
 
 function memberGrid(blocks: readonly Block[], composition: Composition): Piece {
@@ -117,6 +127,8 @@ function frameContent({ tiers, position }: Extract<Block, { kind: "frame" }>, ou
 		...outer,
 		crowd: undefined,
 		mayNudge: false,
+		// The frame has the shelves of its groups.
+		shelves: outer.shelves.filter(({ owner }) => owner === "node"),
 		symbolRatio: tiers.length === 1 ? frame.symbolRatio : 1,
 	};
 	if (position !== undefined) {
@@ -140,12 +152,17 @@ export function blockPiece(block: Block, side: LabelSide, facing: Point | undefi
 			return itemPiece(block.item, side, composition);
 		case "ring":
 			return ringPiece(block.items, { facing, extraPx: composition.extraPx }, composition);
+		case "shelves": {
+			const rooms = block.places.map((place) => shelfRoom(place, composition));
+			const box = boxAround({ x: 0, y: 0 }, stackSize(rooms));
+			return { items: [], frames: [], freeShelves: stackShelves(rooms, box, 0), box, core: box };
+		}
 		case "frame": {
 			const { group, nodes, tiers } = block;
 			const content = frameContent(block, composition);
-			const { box, heading } = frameAround(content.box, group, composition.style);
+			const { box, heading, shelves } = frameAround(content.box, block, composition);
 			const isOneTier = tiers.length === 1 && (group.isFolded || tiers.flat().every(({ kind }) => kind === "item"));
-			return centrePiece({ ...content, frames: [{ group, nodes, box, heading, isOneTier }], box, core: box });
+			return centrePiece({ ...content, frames: [{ group, nodes, box, heading, shelves, isOneTier }], box, core: box });
 		}
 	}
 }

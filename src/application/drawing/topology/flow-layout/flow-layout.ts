@@ -8,7 +8,6 @@ import type { LabOutline } from "../../../../shared/view/outline.ts";
 import { type Box, centreOf, inflate, overlapArea, type Size, sizeOf } from "../../boxes.ts";
 import { distance, type Point } from "../../message-path.ts";
 import { searchedItemsMax } from "../arrange.ts";
-import type { Frame } from "../flow-view.ts";
 import { boxesOfItem, type PlacedItem } from "../placement.ts";
 import { findMeshes } from "../rings.ts";
 import {
@@ -24,7 +23,7 @@ import { frameAround } from "./compose.ts";
 import { type Fit, fitToCanvas } from "./fit.ts";
 import { findFreeSpot } from "./free-spot.ts";
 import { layOutLanes } from "./lanes.ts";
-import { boundsOf, moveItem, solidBoxes } from "./pieces.ts";
+import { boundsOf, moveItem, type Piece, solidBoxes } from "./pieces.ts";
 
 export interface FlowLayoutRequest extends Pick<ModelOptions, "hidden" | "expanded"> {
 	readonly plan: Plan;
@@ -70,11 +69,7 @@ function pinItems({ piece, size }: Fit, pinned: ReadonlyMap<number, Point>): rea
  * All items in the model's order. A switch is seen only while one of its links is drawn. That of a region is on the
  * region's frame, and any other at a free spot among its nodes.
  */
-function withSwitches(
-	model: TopologyModel,
-	drawn: { readonly items: readonly PlacedItem[]; readonly frames: readonly Frame[] },
-	size: Size,
-): readonly PlacedItem[] {
+function withSwitches(model: TopologyModel, drawn: Omit<Piece, "box" | "core">, size: Size): readonly PlacedItem[] {
 	const placed = new Map(drawn.items.map((item) => [item.vertices[0], item]));
 	const taken = [...solidBoxes(drawn)];
 	const freeFrames = new Set(drawn.frames);
@@ -125,12 +120,14 @@ export function layOutFlowView(request: FlowLayoutRequest): TopologyLayout {
 		const moved = pinItems(fit, pins).map((item) => ({ ...item, isAside: asideNodes.has(item.vertices[0]) }));
 		const frames = fit.piece.frames.map((frame) => {
 			const members = moved.filter(({ vertices }) => frame.nodes.includes(vertices[0]));
-			return { ...frame, ...frameAround(boundsOf(members.flatMap(boxesOfItem)), frame.group, style) };
+			return { ...frame, ...frameAround(boundsOf(members.flatMap(boxesOfItem)), frame, composition) };
 		});
-		const items = withSwitches(model, { items: moved, frames }, size);
+		const { freeShelves } = fit.piece;
+		const items = withSwitches(model, { items: moved, frames, freeShelves }, size);
 		const board = {
 			items,
 			frames,
+			freeShelves,
 			size,
 			axis,
 			isStraight,

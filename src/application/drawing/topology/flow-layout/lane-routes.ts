@@ -3,7 +3,7 @@
 import { type Box, boxAround, centreOf, contains, inflate, polylineCrosses, type Size } from "../../boxes.ts";
 import { distance, interpolate, offsetFromLine, type Point } from "../../message-path.ts";
 import { shapeForRole } from "../../node-state.ts";
-import type { Frame } from "../flow-view.ts";
+import type { Frame, PlacedShelf } from "../flow-view.ts";
 import { createRouter, type Obstacle, trimStart } from "../link-routes.ts";
 import type { PlacedItem } from "../placement.ts";
 import { mean } from "../topology-model.ts";
@@ -14,6 +14,7 @@ export type End = PlacedItem | Frame;
 export interface RoutingBoard {
 	readonly items: readonly PlacedItem[];
 	readonly frames: readonly Frame[];
+	readonly freeShelves: readonly PlacedShelf[];
 	readonly size: Size;
 	readonly axis: Axis;
 	/** The ends that each end usually has a line to. */
@@ -102,7 +103,7 @@ function levelAt(axis: Axis, { box, partners }: Junction, other: Point): number 
 	return middle + Math.max(-limitPx, Math.min(limitPx, offsetPx));
 }
 
-const sample = (controls: readonly Point[]): readonly Point[] =>
+export const sampleCurve = (controls: readonly Point[]): readonly Point[] =>
 	Array.from({ length: curveSegments + 1 }, (_, step) => bezier(controls, step / curveSegments));
 
 /** Switches often stand in a line, where straight links would merge. A longer link bends more, upwards if it can. */
@@ -110,7 +111,7 @@ function arcsBetween(from: Point, to: Point): readonly (readonly Point[])[] {
 	const controls = [1, -1].map((side) =>
 		offsetFromLine(from, to, interpolate(from, to, 0.5), side * distance(from, to) * arcBendRatio),
 	);
-	return controls.sort((a, b) => a.y - b.y).map((control) => sample([from, control, to]));
+	return controls.sort((a, b) => a.y - b.y).map((control) => sampleCurve([from, control, to]));
 }
 
 /** Stands for the link from a node to the switch of its own frame, which would have to wind past the other nodes. */
@@ -129,7 +130,8 @@ function* elbows(from: Box, to: Box): Generator<readonly Point[]> {
 		{ x: a.x, y: b.y },
 		{ x: b.x, y: a.y },
 	])
-		if ([from, to].every((box) => !contains(inflate(box, curveGapPxMin), corner))) yield sample([a, corner, corner, b]);
+		if ([from, to].every((box) => !contains(inflate(box, curveGapPxMin), corner)))
+			yield sampleCurve([a, corner, corner, b]);
 }
 
 /** Curves that leave one box and enter the other along the axis. There are none if the boxes are too close. */
@@ -149,7 +151,7 @@ function* curvesAlong(axis: Axis, source: Junction, target: Junction): Generator
 		const controls = [at(first, fromLevel), at(middle, fromLevel), at(middle, toLevel), at(last, toLevel)];
 		yield [
 			pointOn(axis, centreOf(from)[axis], fromLevel),
-			...sample(controls),
+			...sampleCurve(controls),
 			pointOn(axis, centreOf(to)[axis], toLevel),
 		];
 	}
@@ -161,7 +163,11 @@ function obstacleOf(body: Box): Obstacle {
 }
 
 /** Everything but the ends themselves, and the frames that the line has to enter. */
-function obstaclesFor({ items, frames }: RoutingBoard, ends: readonly End[], ports: readonly Port[]): readonly Box[] {
+function obstaclesFor(
+	{ items, frames, freeShelves }: RoutingBoard,
+	ends: readonly End[],
+	ports: readonly Port[],
+): readonly Box[] {
 	const centres = ports.map(({ box }) => centreOf(box));
 	const hasEnd = (box: Box): boolean => centres.some((centre) => contains(box, centre));
 	const closed = frames.filter((frame) => ends.includes(frame) || !hasEnd(frame.box));
@@ -169,6 +175,9 @@ function obstaclesFor({ items, frames }: RoutingBoard, ends: readonly End[], por
 	const open = items.filter(({ kind, vertices }) => kind !== "switch" && !covered.has(vertices[0]));
 	return [
 		...frames.map((frame) => (closed.includes(frame) ? frame.box : titleBoxOf(frame))),
+		...[...frames.flatMap((frame) => (closed.includes(frame) ? [] : frame.shelves)), ...freeShelves].map(
+			({ box }) => box,
+		),
 		...open.flatMap(({ body, label, queue }) => [body, label, queue ?? []].flat()),
 	].filter((box) => box.right > box.left && !hasEnd(box));
 }

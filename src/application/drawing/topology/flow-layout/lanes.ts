@@ -47,7 +47,7 @@ export function layOutLanes(source: LaneSource): {
 	readonly edges: readonly PlacedEdge[];
 	readonly flowView: FlowView;
 } {
-	const { plan, outline, items, frames } = source;
+	const { plan, outline, items, frames, freeShelves } = source;
 	const itemOf = new Map(items.flatMap((item) => item.vertices.map((vertex) => [vertex, item] as const)));
 	const frameOf = new Map(frames.flatMap((frame) => frame.nodes.map((node) => [node, frame] as const)));
 	const endOf = (node: number, other: number): End | undefined => {
@@ -115,5 +115,8 @@ export function layOutLanes(source: LaneSource): {
 		if (lane !== undefined && lane.routes.length > 0) switched.add(lane);
 	}
 	if (switched.size <= switchedLanesMax) for (const lane of switched) idleLanes.add(lane);
-	return { edges, flowView: { outline, innerLinks, frames, hiddenEdges, idleLanes: [...idleLanes], laneOf } };
+	return {
+		edges,
+		flowView: { outline, innerLinks, frames, freeShelves, hiddenEdges, idleLanes: [...idleLanes], laneOf },
+	};
 }

@@ -1,8 +1,9 @@
 /** Measured parts of a drawing, and the ways to put them together. Each is built around the origin. Pure. */
 import { type Box, boundingBox, boxAround, centreOf, inflate, moveBox, overlapArea, type Size } from "../../boxes.ts";
 import type { Point } from "../../message-path.ts";
-import type { Frame } from "../flow-view.ts";
+import type { Frame, PlacedShelf } from "../flow-view.ts";
 import { boxesOfItem, type PlacedItem } from "../placement.ts";
+import { moveShelves } from "./shelf-rooms.ts";
 
 export type Axis = "x" | "y";
 
@@ -17,6 +18,7 @@ export const pointOn = (axis: Axis, along: number, across = 0): Point =>
 export interface Piece {
 	readonly items: readonly PlacedItem[];
 	readonly frames: readonly Frame[];
+	readonly freeShelves: readonly PlacedShelf[];
 	/** Around everything. */
 	readonly box: Box;
 	/** Around the parts where flows begin and end, without labels. */
@@ -27,19 +29,25 @@ export const boundsOf = (boxes: readonly Box[]): Box => boundingBox(boxes) ?? { 
 
 export function pieceOf(item: PlacedItem): Piece {
 	const core = boundsOf([item.body, item.queue ?? item.body]);
-	return { items: [item], frames: [], box: boundsOf(boxesOfItem(item)), core };
+	return { items: [item], frames: [], freeShelves: [], box: boundsOf(boxesOfItem(item)), core };
 }
 
 export function moveItem(item: PlacedItem, by: Point): PlacedItem {
-	const { x, y, body, label, queue } = item;
+	const { x, y, body, label, queue, shelves } = item;
 	const boxes = { body: moveBox(body, by), label: moveBox(label, by), queue: queue && moveBox(queue, by) };
-	return { ...item, ...boxes, x: x + by.x, y: y + by.y };
+	return { ...item, ...boxes, shelves: shelves && moveShelves(shelves, by), x: x + by.x, y: y + by.y };
 }
 
-export function movePiece({ items, frames, box, core }: Piece, by: Point): Piece {
+export function movePiece({ items, frames, freeShelves, box, core }: Piece, by: Point): Piece {
 	return {
 		items: items.map((item) => moveItem(item, by)),
-		frames: frames.map((frame) => ({ ...frame, box: moveBox(frame.box, by), heading: moveBox(frame.heading, by) })),
+		frames: frames.map((frame) => ({
+			...frame,
+			box: moveBox(frame.box, by),
+			heading: moveBox(frame.heading, by),
+			shelves: moveShelves(frame.shelves, by),
+		})),
+		freeShelves: moveShelves(freeShelves, by),
 		box: moveBox(box, by),
 		core: moveBox(core, by),
 	};
@@ -49,6 +57,7 @@ export function joinPieces(pieces: readonly Piece[]): Piece {
 	return {
 		items: pieces.flatMap(({ items }) => items),
 		frames: pieces.flatMap(({ frames }) => frames),
+		freeShelves: pieces.flatMap(({ freeShelves }) => freeShelves),
 		box: boundsOf(pieces.map(({ box }) => box)),
 		core: boundsOf(pieces.map(({ core }) => core)),
 	};
@@ -60,9 +69,9 @@ export function centrePiece(piece: Piece, at: Point = { x: 0, y: 0 }): Piece {
 }
 
 /** The parts that nothing else may cover. */
-export const solidBoxes = ({ items, frames }: Pick<Piece, "items" | "frames">): readonly Box[] => [
+export const solidBoxes = ({ items, frames, freeShelves }: Omit<Piece, "box" | "core">): readonly Box[] => [
 	...items.flatMap(boxesOfItem),
-	...frames.map(({ box }) => box),
+	...[...frames, ...freeShelves].map(({ box }) => box),
 ];
 
 export interface Gaps {

@@ -1,11 +1,14 @@
 /** Paints what stands around a node in the flow view: its label with its gauges, and its queue. Pure. */
 import type { Gauge } from "../../../../shared/view/outline.ts";
+import type { Shelf } from "../../../../shared/view/shelves.ts";
+import type { Box } from "../../boxes.ts";
 import { gaugeGapPx } from "../flow-layout/cards.ts";
+import type { PlacedShelf } from "../flow-view.ts";
 import { labelSides, lineHeight, notePx } from "../item-sizes.ts";
 import { fillLabel, Line, type Painter, type Run, textRun } from "../node-painter.ts";
 import type { PlacedItem } from "../placement.ts";
 import type { PlacedVertex } from "../topology-layout.ts";
-import type { NodeLook } from "../topology-scene.ts";
+import type { NodeLook, TopologyScene } from "../topology-scene.ts";
 import { type Amount, paintGauge } from "./gauge-marks.ts";
 
 interface Row {
@@ -18,8 +21,29 @@ const emptyAmount: Amount = { value: 0, max: 1, tone: "plain" };
 const runsOf = (painter: Painter, { texts, tone }: Gauge, sizePx: number): readonly Run[] =>
 	texts.map((text) => textRun(painter, text, sizePx, tone === "plain" ? "soft" : tone));
 
+const heightOf = (rows: readonly Row[]): number => rows.reduce((sum, { heightPx }) => sum + heightPx, 0);
+
+function paintRows(rows: readonly Row[], top: number): void {
+	for (const [index, row] of rows.entries()) row.paint(top + heightOf(rows.slice(0, index)));
+}
+
+/** The part of a label that its shelves take now; undefined if the scene has none. */
+function spanOfShelves(
+	{ shelves = [] }: PlacedItem,
+	scene: TopologyScene,
+	linePx: number,
+): Pick<Box, "top" | "bottom"> | undefined {
+	const contentOf = (room: PlacedShelf): Shelf | undefined =>
+		scene.shelves?.find(({ place }) => place === room.place.id);
+	const [first, last] = [shelves.find(contentOf), shelves.findLast(contentOf)];
+	if (first === undefined || last === undefined) return undefined;
+	const hasFreeLine = last.place.hasNote && !last.isBar && contentOf(last)?.note === undefined;
+	return { top: first.box.top, bottom: last.box.bottom - (hasFreeLine ? linePx : 0) };
+}
+
 /** @returns true, because the node's queue needs no badge */
-export function paintCardLabel(painter: Painter, vertex: PlacedVertex, look: NodeLook, gauges: readonly Gauge[]): true {
+export function paintCardLabel(painter: Painter, vertex: PlacedVertex, look: NodeLook, scene: TopologyScene): true {
+	const { gauges = [] } = scene;
 	const { style } = painter.layout;
 	const { label, side, item } = vertex;
 	const direction = labelSides[side];
@@ -45,13 +69,19 @@ export function paintCardLabel(painter: Painter, vertex: PlacedVertex, look: Nod
 		};
 		return line === first ? [mark] : [textRow(line), mark];
 	});
-	const rows = [textRow(first), ...gaugeRows, ...notes.map(textRow)];
+	const shelves = spanOfShelves(item, scene, linePx);
+	const [note, ...otherRuns] = notes.flatMap(({ runs }) => runs);
+	const isNoteBesideName = shelves !== undefined && otherRuns.length === 0 && first.add(note);
+	const upper = [textRow(first), ...gaugeRows];
+	const lower = isNoteBesideName ? [] : notes.map(textRow);
+	const rows = [...upper, ...lower];
 	// Fewer rows stay next to the symbol.
-	const sparePx = rows.reduce((px, { heightPx }) => px - heightPx, label.bottom - label.top);
-	let top = label.top + (sparePx * (1 - direction.y)) / 2;
-	for (const row of rows) {
-		row.paint(top);
-		top += row.heightPx;
+	if (shelves === undefined)
+		paintRows(rows, label.top + ((label.bottom - label.top - heightOf(rows)) * (1 - direction.y)) / 2);
+	else if (side === "above") paintRows(rows, Math.max(label.top, shelves.top - gaugeGapPx - heightOf(rows)));
+	else {
+		paintRows(upper, label.top);
+		paintRows(lower, shelves.bottom);
 	}
 	return true;
 }

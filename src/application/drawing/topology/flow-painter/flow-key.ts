@@ -1,14 +1,19 @@
-/** The legend's entries for flows, gauges and timers. Pure. */
+/** The legend's entries for tokens, arrows, flows, gauges and timers. Pure. */
 import { groupBy } from "../../../../shared/group-by.ts";
+import type { Arrow, Token } from "../../../../shared/view/shelves.ts";
+import { boxAround } from "../../boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { GaugeRoom } from "../flow-view.ts";
 import type { LegendEntry } from "../legend-entry.ts";
 import { paintTimerRing } from "../small-symbols.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
+import { paintArrow } from "./arrow-painter.ts";
 import { paintFlowArrow } from "./flow-painter.ts";
 import { type DrawnFlow, drawnFlows } from "./flow-scene.ts";
 import { paintBar, paintCell, paintDot } from "./gauge-marks.ts";
+import { drawnTokens } from "./shelf-scene.ts";
+import { paintTokenMark, tokenColourOf } from "./token-marks.ts";
 
 const labels = drawingLabels.topologyLegend;
 const origin = { x: 0, y: 0 };
@@ -54,6 +59,57 @@ export const timerEntry = (names: readonly string[]): LegendEntry => ({
 	paint: (surface, palette) => paintTimerRing(surface, { ...origin, radius: smallSymbolPx / 2 }, 0.7, palette),
 });
 
+type KeyedLook = Pick<Token, "state" | "hue" | "legend">;
+
+/** The end of a long key is cut off, so trouble comes before the states that pass. */
+const stateOrder: readonly Token["state"][] = ["held", "bad", "missing", "new", "unreachable", "pending", "moved"];
+const marksPerEntryMax = 2;
+const markPitchPx = smallSymbolPx + 3;
+
+function tokenEntry(text: string, looks: readonly KeyedLook[]): LegendEntry {
+	const marks = [...new Map(looks.map((look) => [`${look.state} ${tokenColourOf(look)}`, look])).values()].slice(
+		0,
+		marksPerEntryMax,
+	);
+	const size = { width: smallSymbolPx, height: smallSymbolPx };
+	return {
+		text,
+		widthPx: marks.length * markPitchPx,
+		paint(surface, palette) {
+			for (const [index, look] of marks.entries())
+				paintTokenMark(
+					{ surface, palette },
+					boxAround({ x: (index - (marks.length - 1) / 2) * markPitchPx, y: 0 }, size),
+					look,
+				);
+		},
+	};
+}
+
+function arrowEntry({ legend: text, kind }: Arrow): LegendEntry {
+	const points = [-smallSymbolPx, smallSymbolPx].map((x) => ({ x, y: 0 }));
+	return {
+		text,
+		widthPx: smallSymbolPx * 2,
+		paint: (surface, palette) => paintArrow({ surface, palette }, { kind, points }),
+	};
+}
+
+function shelfKey(layout: TopologyLayout, scene: TopologyScene): readonly LegendEntry[] {
+	const tiles = scene.nodes.flatMap(({ tile, state }, node) =>
+		state === "up" && layout.vertices[node]?.item.kind === "summary" ? (tile ?? []) : [],
+	);
+	const looks = [...drawnTokens(layout, scene), ...tiles].sort(
+		(a, b) => stateOrder.indexOf(a.state) - stateOrder.indexOf(b.state),
+	);
+	const byLegend = Map.groupBy(looks, ({ legend }) => legend);
+	const arrows = new Map(scene.arrows?.map((arrow) => [arrow.legend, arrow]));
+	return [
+		...[...byLegend].map(([text, alike]) => tokenEntry(text, alike)),
+		...[...arrows.values()].filter(({ legend }) => !byLegend.has(legend)).map(arrowEntry),
+	];
+}
+
 export function flowKey(layout: TopologyLayout, scene: TopologyScene): readonly LegendEntry[] {
 	const flows = drawnFlows(layout, scene);
 	const gauges = new Map(scene.gauges?.map((gauge) => [gauge.place, gauge]));
@@ -67,6 +123,7 @@ export function flowKey(layout: TopologyLayout, scene: TopologyScene): readonly 
 			.map((room) => gaugeEntry(room, gauges.get(room.place.id)?.limit !== undefined));
 	const hasAbandoned = rooms.some(({ form, place }) => form === "queue" && gauges.get(place.id)?.abandoned);
 	return [
+		...shelfKey(layout, scene),
 		...(flows.length > 0 ? [flowEntry(labels.flow, undefined)] : []),
 		...(flows.some(({ failure }) => failure !== undefined) ? [flowEntry(labels.failingFlow, "error")] : []),
 		// The end of a long key is cut off, and the other gauges have texts of their own.

@@ -1,4 +1,4 @@
-/** Labels flows with their counts, where a label covers nothing else. Pure. */
+/** Labels flows with their counts and arrows with their meaning, where a label covers nothing else. Pure. */
 
 import { formatThousands } from "../../../../shared/units.ts";
 import {
@@ -14,6 +14,7 @@ import {
 } from "../../boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { distance, nearestOnPolyline, offsetFromLine, type Point, pointAlong } from "../../message-path.ts";
+import type { DrawingColour } from "../../palette.ts";
 import { estimateWidth, notePx } from "../item-sizes.ts";
 import { boundaryBoxes, touchesWall } from "../link-annotations.ts";
 import { linkLines, worstState } from "../link-lines.ts";
@@ -21,6 +22,8 @@ import type { Painter } from "../node-painter.ts";
 import { occupiedBoxes } from "../placement.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
+import { arrowStyles } from "./arrow-painter.ts";
+import type { DrawnArrow } from "./arrow-routes.ts";
 import { headLengthPx } from "./flow-painter.ts";
 import { type DrawnFlow, envelopeRateMax, flowPhrases, isFading } from "./flow-scene.ts";
 
@@ -35,7 +38,7 @@ interface Request extends Pick<DrawnFlow, "points" | "widthPx"> {
 	readonly wordings: readonly Wording[];
 	/** Positions along the line, the preferred first. */
 	readonly ratios: readonly number[];
-	readonly colour: "message" | "bad" | "soft";
+	readonly colour: DrawingColour;
 }
 
 const lineEm = 1.2;
@@ -113,12 +116,13 @@ function paintLabel({ surface, palette, layout }: Painter, box: Box, { lines, is
 export interface FlowLabelSource {
 	readonly scene: TopologyScene;
 	readonly flows: readonly DrawnFlow[];
+	readonly arrows: readonly DrawnArrow[];
 	/** Other labels and marks. */
 	readonly taken: readonly Box[];
 }
 
 /** Failing and busy flows choose first. @returns the room of the labels */
-export function paintFlowLabels(painter: Painter, { scene, flows, taken }: FlowLabelSource): readonly Box[] {
+export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken }: FlowLabelSource): readonly Box[] {
 	const { layout, palette } = painter;
 	const sizePx = notePx(layout.style);
 	const hiddenSwitches = new Set(layout.items.flatMap(({ kind, body }) => (kind === "switch" ? [body] : [])));
@@ -155,7 +159,7 @@ export function paintFlowLabels(painter: Painter, { scene, flows, taken }: FlowL
 				(isPill && (flow.points === points || isFading(flow))) ||
 				!polylineCrosses(flow.points, inflate(box, flow.widthPx / 2)),
 		);
-	const place = (request: Request): void => {
+	const place = (request: Request): boolean => {
 		for (const wording of request.wordings) {
 			const { lines, isPill } = wording;
 			const padding = isPill ? pillPadding : { width: 0, height: 0 };
@@ -164,9 +168,10 @@ export function paintFlowLabels(painter: Painter, { scene, flows, taken }: FlowL
 				if (!isFree(box, request, isPill)) continue;
 				placed.push(box);
 				paintLabel(painter, box, wording, palette[request.colour]);
-				return;
+				return true;
 			}
 		}
+		return false;
 	};
 	// A slow flow between peers needs no label, because its messages are drawn.
 	const isBetweenPeers = ({ lane }: DrawnFlow): boolean =>
@@ -176,5 +181,12 @@ export function paintFlowLabels(painter: Painter, { scene, flows, taken }: FlowL
 		.sort((a, b) => Number(a.failure === undefined) - Number(b.failure === undefined) || b.count - a.count);
 	for (const flow of ranked.slice(0, labelledFlowsMax)) place(requestFor(flow, flows));
 	for (const request of starvedRequests(layout, scene, flows)) place(request);
+	// One label explains all arrows of a kind.
+	const explained = new Set<string>();
+	for (const { kind, legend, points } of arrows) {
+		const wordings = [{ lines: [legend], isPill: true }];
+		if (!explained.has(legend) && place({ ...arrowStyles[kind], points, wordings, ratios: nearMiddle }))
+			explained.add(legend);
+	}
 	return placed;
 }

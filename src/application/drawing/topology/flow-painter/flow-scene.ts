@@ -10,6 +10,7 @@ import type { Lane, NodeRoute } from "../flow-view.ts";
 import { offsetLine } from "../link-lines.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { LinkLook, NodeLook, TopologyScene } from "../topology-scene.ts";
+import { describeShelves } from "./shelf-scene.ts";
 
 export interface DrawnFlow {
 	readonly lane: Lane;
@@ -140,7 +141,7 @@ export function flowPhrases({ count, servedCount, failedCount, failure }: DrawnF
 	return failedCount > 0 ? [...rate, labels.failedCount(failedCount)] : rate;
 }
 
-/** The flows and gauges as text, for screen readers. */
+/** The flows, gauges, shelves and arrows as text, for screen readers. */
 export function describeWork(layout: TopologyLayout, scene: TopologyScene): readonly string[] {
 	const flows = drawnFlows(layout, scene).map(
 		(flow) => `${drawingLabels.flows.between(flow.lane.from.name, flow.lane.to.name)}: ${flowPhrases(flow).join(", ")}`,
@@ -150,5 +151,6 @@ export function describeWork(layout: TopologyLayout, scene: TopologyScene): read
 	const gauges = groupBy(filled, ({ node }) => node).map(
 		(places) => `${scene.nodes[places[0]?.node ?? -1]?.name}: ${places.map(({ id }) => texts.get(id)).join(", ")}`,
 	);
-	return [...flows, ...gauges];
+	const arrows = scene.arrows?.map(({ description }) => description) ?? [];
+	return [...flows, ...gauges, ...describeShelves(layout, scene), ...arrows];
 }
