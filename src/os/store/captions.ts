@@ -8,6 +8,7 @@ import { leaderElected } from "../raft/fact-names.ts";
 import { explainLeadership, type Leadership } from "./view/leadership.ts";
 import { findLeader, raftFacts, readServerRows, type ServerRow } from "./view/model.ts";
 import { outline } from "./view/outline.ts";
+import { readLogs } from "./view/shelves.ts";
 import { raftCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -27,13 +28,14 @@ export const captions: CaptionSource = {
 			selectFacts(props, leaderElected).length === 0 && (isBooting || leadership.kind === "electing");
 		if (isFirstElection) {
 			const byNode = captionEach(rows, ({ role }) => (role === "" ? null : plain(describeRole(role))));
-			return { byNode, conclusion: { text: leaderLabels.firstElection } };
+			return { byNode, shelves: readLogs(rows), conclusion: { text: leaderLabels.firstElection } };
 		}
 		return {
 			byNode: captionEach(rows, (row) => describeServer(row, leadership)),
 			whileStopped: captionEach(rows, ({ wasLeader, status }) =>
 				wasLeader && status === "down" ? bad(leaderLabels.formerLeader) : null,
 			),
+			shelves: readLogs(rows),
 			conclusion: conclude(rows, leadership),
 		};
 	},
@@ -46,7 +48,7 @@ function describeServer(row: ServerRow, { kind, cutOff }: Leadership): Caption |
 	if (row.isOldLeader) return warning(labels.oldLeader);
 	if (row.role === "leader") {
 		if (kind === "blocked") return warning(labels.blockedLeader);
-		return kind === "contested" ? bad(leaderLabels.leader) : good(leaderLabels.leader);
+		return kind === "contested" ? bad(leaderLabels.leader) : good(labels.leaderOf(row.term));
 	}
 	if (kind !== "working" && kind !== "contested")
 		return warning(row.noVoteReason === null ? labels.votesInReach(row.votesInReach) : labels.noVote);

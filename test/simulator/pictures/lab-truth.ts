@@ -63,7 +63,7 @@ function labCase(
 
 export const labCases: readonly LabCase[] = [
 	labCase("bank-snapshot", 4, [], [2, "crash branch-2"], [3, "restart branch-2"]),
-	labCase("budget-pdf", 26, [/^leader$/, /waits for “save”/, /failed/], [22, 'ask laptop "open nothing.pdf"']),
+	labCase("budget-pdf", 26, [/^leader of/, /waits for “save”/, /failed/], [22, 'ask laptop "open nothing.pdf"']),
 	labCase("causal-broadcast", 3, [/has \d+ messages/], [1, "cut node-1 node-2"]),
 	labCase(
 		"clock-sync",
@@ -98,7 +98,7 @@ export const labCases: readonly LabCase[] = [
 	labCase(
 		"leader-election",
 		26,
-		[/^leader$/, /get 1 vote/, /get 2 votes/, /was the leader/, /requests wait/, /cut off/],
+		[/^leader of/, /get 1 vote/, /get 2 votes/, /was the leader/, /requests wait/, /cut off/],
 		[15, "cut server-1 server-2"],
 		[16.8, "crash server-3"],
 		[21, "restart server-3"],
@@ -123,7 +123,7 @@ export const labCases: readonly LabCase[] = [
 	labCase("slowest-answer", 2, [/^all served$/], [1, "pause server-7"]),
 	labCase("split-brain/naive-pair", 14, [/active/]),
 	labCase("ten-thousand-drives", 3 * 86_400, [/no known data loss/], [2 * 86_400, "crash coordinator"]),
-	labCase("three-copies", 24, [/replicas/, /^leader$/]),
+	labCase("three-copies", 24, [/replicas/, /^leader of/]),
 	labCase("tickets", 7, [/got ticket/]),
 	labCase("two-phase-commit", 3, [/blocked/, /committed/]),
 	labCase("web-shop", 12, [/^waits up to \d/, /pool full/, /breaker open/]),

@@ -36,10 +36,10 @@ const raftTruth: Truth = (own, all, moment) => {
 		own.state.role === "starting" ||
 		moment.atUs - (moment.window.view.nodes[own.node]?.restartedUs ?? 0) < recoveryUs
 	)
-		return /^(?!.*leader$)|^cut off/;
+		return /^(?!.*leader( of term \d+)?$)|^cut off/;
 	const role = own.state.role === "follower" ? "follower" : "candidate";
 	if (all.every(({ state }) => state.lastIndex === 0 && state.role !== "leader")) return exactly(role);
-	if (own === leader) return /^leader$/;
+	if (own === leader) return exactly(`leader of term ${own.state.term}`);
 	if (own.state.role === "leader") return /^(outdated leader|leader, no quorum)$/;
 	if (leader === undefined) return exactly(`can get ${countReach(own, all, moment)} votes?`);
 	if (!moment.canTalk(own.node, leader.node)) return /^cut off from leader$/;

@@ -259,7 +259,7 @@ function progressOf(
 }
 
 /** Undefined outside the published tail. */
-function termAt({ terms, lastIndex }: ServerRow, logIndex: number): number | undefined {
+export function termAt({ terms, lastIndex }: ServerRow, logIndex: number): number | undefined {
 	return terms[terms.length - 1 - (lastIndex - logIndex)];
 }
 

@@ -94,6 +94,7 @@ export const raftStrings = {
 export const raftCaptionStrings = {
 	follower: "follower",
 	candidate: "candidate",
+	leaderOf: (term: number) => `leader of term ${term}`,
 	oldLeader: "outdated leader",
 	blockedLeader: "leader, no quorum",
 	cutOff: "cut off from leader",
@@ -106,4 +107,17 @@ export const raftCaptionStrings = {
 export const storeOutlineStrings = {
 	database: { title: "Database", name: "the database" },
 	fileNames: { title: "File names", name: "the name service" },
+} as const;
+
+export const raftShelfStrings = {
+	noun: ["log entry", "log entries"],
+	committed: "log entry, with its term",
+	uncommitted: "not committed yet",
+	compacted: "entry in a snapshot",
+	inSnapshot: (index: number) => `entry ${index}, in a snapshot`,
+	copies: (count: number, quorum: number) => [
+		`on ${pluralise(count, "server")}, needs ${quorum}`,
+		`on ${count}, needs ${quorum}`,
+	],
+	behind: (count: number) => [raftStrings.behind(count), `${count} behind`],
 } as const;
