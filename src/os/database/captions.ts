@@ -6,17 +6,19 @@ import { instancesOf } from "../../shared/view/plan-nodes.ts";
 import type { CaptionProps, CaptionSource, Captions } from "../../shared/view/view.ts";
 import { monitorService, serverService } from "./fact-names.ts";
 import { captionLogs } from "./view/log-captions.ts";
-import { readShardLogs, roleFacts } from "./view/log-model.ts";
-import { describeCapacity, outline, readGauges } from "./view/outline.ts";
+import { logFacts, readShardLogs } from "./view/log-model.ts";
+import { readLogs } from "./view/log-shelves.ts";
+import { describeCapacity, hasShelves, outline, readGauges } from "./view/outline.ts";
 import { databaseOutlineStrings as labels } from "./view/outline-strings.ts";
 import { captionShards } from "./view/shard-captions.ts";
 import { hasSeveralShards, shardFactNames } from "./view/shard-model.ts";
+import { readKeys } from "./view/shard-shelves.ts";
 
 export { profiles } from "./profile.ts";
 
 export const captions: CaptionSource = {
 	services: [serverService, monitorService],
-	factNames: [...new Set([...roleFacts, ...shardFactNames])],
+	factNames: [...new Set([...logFacts, ...shardFactNames])],
 	outline,
 	read(props) {
 		const roles = captionRoles(props);
@@ -27,8 +29,16 @@ export const captions: CaptionSource = {
 };
 
 function captionRoles(props: CaptionProps): Captions {
-	if (hasSeveralShards(props.plan)) return captionShards(props);
-	const roles = captionLogs(props, readShardLogs(props)[0]?.rows ?? []);
+	const isShelved = hasShelves(props.plan);
+	if (hasSeveralShards(props.plan))
+		return { ...captionShards(props), ...(isShelved && { ...readKeys(props), besideGauges: new Map() }) };
+	const [shard] = readShardLogs(props);
+	const roles = captionLogs(props, shard?.rows ?? []);
+	if (shard !== undefined && isShelved) {
+		// The shelves tell the lag.
+		const withoutLag = shard.rows.map((row) => ({ ...row, behindCount: 0 }));
+		return { ...roles, shelves: readLogs(props, shard), besideGauges: captionLogs(props, withoutLag).byNode };
+	}
 	const servers = instancesOf(props.plan, serverService);
 	if (servers.length > 1 || roles.conclusion?.isProblem) return roles;
 	// It goes without saying that the only server is the primary.

@@ -30,8 +30,15 @@ import {
 	writeAcknowledged,
 } from "../fact-names.ts";
 
-export const roleFacts = [roleChanged, logChanged, viewStored, fullCopy];
-export const logFacts = [...roleFacts, entriesDropped, writeAcknowledged, requestEnded];
+export const logFacts = [
+	roleChanged,
+	logChanged,
+	viewStored,
+	fullCopy,
+	entriesDropped,
+	writeAcknowledged,
+	requestEnded,
+];
 
 /** What a server has published. A crash keeps it, because it is on disk, and a wipe does not. */
 interface Published extends Member {

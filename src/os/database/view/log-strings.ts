@@ -2,6 +2,7 @@
 import { pluralise } from "../../../shared/plural.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
+import type { Position } from "../fact-names.ts";
 
 const entries = (count: number): string => pluralise(count, "entry", "entries");
 /** A client without a list of keys writes each value under that value. */
@@ -55,4 +56,36 @@ export const logCaptionStrings = {
 	isPaused: "the primary is paused",
 	isRefusing: "the primary refuses writes",
 	isWaiting: (names: readonly string[]) => `the primary waits for ${replicasNamed(names)}`,
+} as const;
+
+const entryFates = {
+	held: "acknowledged",
+	pending: "not acknowledged",
+	bad: "acknowledged, but not on the new primary",
+	missing: "acknowledged, but lost",
+} as const;
+
+export const logShelfStrings = {
+	entryNoun: ["log entry", "log entries"],
+	lostNoun: ["lost write", "lost writes"],
+	lostTitle: "Lost writes",
+	legends: { ...entryFates, held: "write in the log", bad: "not on the new primary" },
+	laterEpoch: "entry of a new primary",
+	/** The last digits tell neighbours apart. */
+	number: (index: number) => (index < 1_000 ? String(index) : `’${String(index).slice(-2)}`),
+	entry: ({ index, epoch }: Position, state: keyof typeof entryFates) =>
+		`entry ${index} of epoch ${epoch}, ${entryFates[state]}`,
+	none: "none",
+	lost: (count: number, isExact: boolean) =>
+		[
+			pluralise(count, "acknowledged write is lost", "acknowledged writes are lost"),
+			pluralise(count, "write is lost", "writes are lost"),
+			`${formatThousands(count)} lost`,
+		].map((text) => (isExact ? text : `at least ${text}`)),
+	diverged: (count: number, newest: string) => [
+		logStrings.diverged(count, newest),
+		`${formatThousands(count)} not on ${newest}`,
+	],
+	dropped: (count: number) => [`dropped ${entries(count)}`, `dropped ${formatThousands(count)}`],
+	behind: (count: number) => [logStrings.behind(count), `${formatThousands(count)} behind`],
 } as const;

@@ -1,4 +1,4 @@
-/** A database's shards, and the queue and load of servers that a website can overload. Pure. */
+/** A database's shards and shelves, and the queue and load of servers that a website can overload. Pure. */
 
 import { required } from "../../../shared/errors.ts";
 import type { Traffic } from "../../../shared/events/traffic.ts";
@@ -9,10 +9,13 @@ import { busyPlace, longQueueMin, placeGauge, readBusy } from "../../../shared/v
 import type { Gauge, GaugePlace, NodeGroup, ServiceOutline } from "../../../shared/view/outline.ts";
 import type { Instance } from "../../../shared/view/plan-nodes.ts";
 import { foldServices, instancesOf, nodesWith, runsAny } from "../../../shared/view/plan-nodes.ts";
+import type { ShelfPlace } from "../../../shared/view/shelves.ts";
 import { readDurationUs, readString } from "../../../shared/view/values.ts";
 import type { Caption, CaptionProps } from "../../../shared/view/view.ts";
 import { layoutDefaults, monitorService, serverDefaults, serverService } from "../fact-names.ts";
+import { placeLogs } from "./log-shelves.ts";
 import { databaseOutlineStrings as labels } from "./outline-strings.ts";
+import { placeKeys } from "./shard-shelves.ts";
 
 /** A server with faster queries keeps up with a website's usual visitors, so a queue would only take up room. */
 const queueingWorkUsMin = 5_000;
@@ -21,17 +24,27 @@ const queueSlots = { onlyServer: 300, oneOfSeveral: 30 } as const;
 const servesWebsite = (plan: Plan): boolean =>
 	instancesOf(plan, "web-server").some(({ config }) => readString(config, "database", "none") !== "none");
 
-function groupShards(plan: Plan): readonly NodeGroup[] {
+function listShards(plan: Plan): ReadonlyMap<string, readonly number[]> {
 	const shards = Map.groupBy(instancesOf(plan, serverService), ({ config }) =>
 		readString(config, "shard", layoutDefaults.shard),
 	);
+	return new Map([...shards].map(([name, servers]) => [name, servers.map(({ node }) => node)]));
+}
+
+function groupShards(plan: Plan): readonly NodeGroup[] {
+	const shards = listShards(plan);
 	if (shards.size < 2) return [];
-	return [...shards].map(([name, servers]) => ({
-		id: `shard:${name}`,
-		...labels.shard(name),
-		nodes: servers.map(({ node }) => node),
-		isFolded: false,
-	}));
+	return [...shards].map(([name, nodes]) => ({ id: `shard:${name}`, ...labels.shard(name), nodes, isFolded: false }));
+}
+
+/** Behind a website or a queue, the room goes to their gauges and shelves. */
+export const hasShelves = (plan: Plan): boolean =>
+	nodesWith(plan, serverService).length > 1 && !servesWebsite(plan) && !runsAny(plan, "queue", "cart-server");
+
+function listShelves(plan: Plan): readonly ShelfPlace[] {
+	if (!hasShelves(plan)) return [];
+	const shards = listShards(plan);
+	return shards.size > 1 ? placeKeys(plan, shards) : placeLogs(plan);
 }
 
 /** With several servers, their failover is a subject of the lab. */
@@ -51,7 +64,11 @@ function listPlaces(plan: Plan): readonly GaugePlace[] {
 
 export function outline(plan: Plan): ServiceOutline {
 	const servers = onlySupports(plan) ? foldServices(plan, [serverService], labels.database) : groupShards(plan);
-	return { groups: [...foldServices(plan, [monitorService], labels.monitor), ...servers], places: listPlaces(plan) };
+	return {
+		groups: [...foldServices(plan, [monitorService], labels.monitor), ...servers],
+		places: listPlaces(plan),
+		shelves: listShelves(plan),
+	};
 }
 
 const noBacklog = { length: 0, abandonedCount: 0, oldestWaitUs: 0 } as const;

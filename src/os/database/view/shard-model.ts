@@ -68,7 +68,7 @@ export interface KeyMap {
 	readonly movedCount: number;
 }
 
-export const shardFactNames = [keysHeld, roleChanged, mapStored];
+export const shardFactNames = [keysHeld, keyArrived, roleChanged, mapStored];
 
 const configsOf = ({ nodes }: Plan, name: string) =>
 	nodes.flatMap(({ services }) => services.filter(({ service }) => service === name).map(({ config }) => config));

@@ -28,3 +28,24 @@ export const shardStrings = {
 	shardWithoutPrimary: (name: string) => `shard ${name} has no primary`,
 	shardWiped: (name: string) => `shard ${name} lost its data`,
 } as const;
+
+export const keyShelfStrings = {
+	noun: ["key", "keys"],
+	legends: { stays: "key", arrived: "moved here", lost: "lost key", leaving: "about to move", left: "moved away" },
+	/** Between a key and the name of the other shard, if there is one. */
+	fates: {
+		stays: "",
+		arrived: ", moved here from shard ",
+		lost: ", lost",
+		leaving: ", about to move to shard ",
+		left: ", moved to shard ",
+	},
+	from: (key: string, shard: string) => `${key} from ${shard}`,
+	count: (count: number, fate: string) => [`${pluralise(count, "key")} ${fate}`, `${count} ${fate}`],
+	lost: "lost",
+	wiped: "wiped",
+	outOfReach: "out of reach",
+	movedTo: "moved to",
+	move: ({ count, from, to }: { readonly count: number; readonly from: string; readonly to: string }) =>
+		`${pluralise(count, "key")} moved from shard ${from} to shard ${to}`,
+} as const;
