@@ -4,9 +4,10 @@ import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { bad, captionEach, good, plain } from "../../shared/view/captions.ts";
 import { findSeparations } from "../../shared/view/reachability.ts";
 import type { CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
-import { roleChanged } from "./fact-names.ts";
+import { recordWritten, roleChanged, writeRefused } from "./fact-names.ts";
 import { type PairServer, readPair } from "./view/model.ts";
 import { outline } from "./view/outline.ts";
+import { readDetails, readShelves } from "./view/shelves.ts";
 import { pairCaptionStrings, pairStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -17,10 +18,11 @@ const isActive = ({ role, status }: PairServer): boolean => role === "active" &&
 
 export const captions: CaptionSource = {
 	services: ["pair"],
-	factNames: [roleChanged],
+	factNames: [roleChanged, recordWritten, writeRefused],
 	outline,
 	read(props) {
-		const { servers } = readPair(props);
+		const pair = readPair(props);
+		const { servers } = pair;
 		const activeCount = servers.filter(isActive).length;
 		const byNode = captionEach(servers, ({ role }) => {
 			const text = pairStrings.roles[role];
@@ -31,7 +33,13 @@ export const captions: CaptionSource = {
 		const [first, second] = servers;
 		const link = first && second && planIndexOf(props.plan).linkBetween(first.node, second.node);
 		const linkNames = new Map(link === undefined ? [] : [[link, labels.heartbeats]]);
-		return { byNode, linkNames, conclusion: conclude(servers, props) };
+		return {
+			byNode,
+			linkNames,
+			conclusion: conclude(servers, props),
+			shelves: readShelves(props, pair),
+			detailsOf: (node) => readDetails(props.plan, pair, node),
+		};
 	},
 };
 

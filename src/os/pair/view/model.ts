@@ -1,7 +1,13 @@
 /** View model for the failover pair: server roles, database records and fenced writes. Pure. */
 
 import type { FactValue } from "../../../shared/fact.ts";
-import { latestByNode, listMembers, selectFacts, selectMemoryFacts } from "../../../shared/view/members.ts";
+import {
+	isWipedSince,
+	latestByNode,
+	listMembers,
+	selectFacts,
+	selectMemoryFacts,
+} from "../../../shared/view/members.ts";
 import { findSeparations } from "../../../shared/view/reachability.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import { type Content, orderAcknowledged, recordWritten, roleChanged, writeRefused } from "../fact-names.ts";
@@ -24,6 +30,8 @@ export interface PairRecord extends Content {
 	readonly number: number;
 	/** The content that was overwritten. */
 	readonly overwritten: Content | null;
+	/** The database's disk has been wiped since the write. */
+	readonly isWiped: boolean;
 	/** Orders that were acknowledged for this record but are not stored in it. */
 	readonly lostOrders: readonly string[];
 	/** Indexes of all acknowledgement events for this record. */
@@ -57,7 +65,8 @@ export function readPair(props: ModelInput): PairModel {
 function readRecords(props: ModelInput): readonly PairRecord[] {
 	const acksByRecord = Map.groupBy(selectFacts(props, orderAcknowledged), ({ value }) => value.record);
 	const latestWrites = new Map(selectFacts(props, recordWritten).map((entry) => [entry.key, entry]));
-	const records = [...latestWrites].map(([name, { value, index: eventIndex }]): PairRecord => {
+	const records = [...latestWrites].map(([name, entry]): PairRecord => {
+		const { value, index: eventIndex } = entry;
 		const acks = acksByRecord.get(name) ?? [];
 		return {
 			name,
@@ -66,6 +75,7 @@ function readRecords(props: ModelInput): readonly PairRecord[] {
 			by: value.by,
 			token: value.token,
 			overwritten: value.was,
+			isWiped: isWipedSince(props, entry),
 			lostOrders: acks.map(({ key }) => key).filter((order) => order !== value.order),
 			ackEventIndexes: acks.map(({ index }) => index),
 			eventIndex,

@@ -4,6 +4,7 @@ import type { Plan } from "../../../shared/plan/plan.ts";
 import type { ServiceOutline } from "../../../shared/view/outline.ts";
 import { foldServices, instancesOf, nodesWith } from "../../../shared/view/plan-nodes.ts";
 import { readString } from "../../../shared/view/values.ts";
+import { placeShelves } from "./shelves.ts";
 import { pairOutlineStrings as labels } from "./strings.ts";
 
 const separateCustomersMax = 2;
@@ -13,5 +14,5 @@ export function outline(plan: Plan): ServiceOutline {
 	const usesPower = instancesOf(plan, "pair").some(({ config }) => readString(config, "guard") === "stonith");
 	const customers = hasManyCustomers ? foldServices(plan, ["pair-customer"], labels.customers) : [];
 	const power = usesPower ? [] : foldServices(plan, ["power-switch", "bmc"], labels.power);
-	return { groups: [...customers, ...power] };
+	return { groups: [...customers, ...power], shelves: placeShelves(plan) };
 }

@@ -1,6 +1,7 @@
 /** UI strings for the view of two servers that share a database. */
 import { pluralise } from "../../../shared/plural.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
+import type { Content } from "../fact-names.ts";
 import type { PairModel } from "./model.ts";
 
 export const pairStrings = {
@@ -80,4 +81,38 @@ export const pairCaptionStrings = {
 export const pairOutlineStrings = {
 	customers: { title: "Customers", name: "the group of customers" },
 	power: { title: "Power control", name: "the power control" },
+} as const;
+
+const orderFates = { saved: "", overwritten: " and then overwritten", wiped: " and lost with the disk" } as const;
+const standings = { majority: "a majority", minority: "no majority", lease: "lease running out" } as const;
+
+type Refusal = NonNullable<PairModel["fenced"]>;
+
+export const pairShelfStrings = {
+	records: { title: "Orders saved by", sample: "#999", noun: ["order", "orders"] },
+	record: (number: number) => (number < 1_000 ? `#${number}` : String(number)),
+	orderLegends: { saved: "order in its record", overwritten: "overwritten order", wiped: "lost with the disk" },
+	order: (record: number, { order, by }: Content, fate: keyof typeof orderFates) =>
+		`record ${record}: order ${order}, saved by ${by}${orderFates[fate]}`,
+	overwritten: (count: number) => [`${pluralise(count, "order")} overwritten`, `${count} lost`],
+	refused: ({ by, token }: Refusal) => [`refused ${by}’s old token ${token}`, `refused token ${token}`],
+	votes: { sample: "server-2", noun: ["vote", "votes"] },
+	vote: (voter: string) => ({ legend: "vote in reach", description: `the vote of ${voter}` }),
+	voteCount(count: number, voters: number, standing: keyof typeof standings): readonly string[] {
+		const share = `${count} of ${pluralise(voters, "vote")}`;
+		return count === 0 ? [share] : [`${share}: ${standings[standing]}`, share];
+	},
+	tokens: { sample: "token 99", noun: ["fencing token", "fencing tokens"] },
+	token: (token: number, isOutdated: boolean) => ({
+		text: `token ${token}`,
+		legend: isOutdated ? "outdated token" : "fencing token",
+		description: `fencing token ${token}${isOutdated ? ", which is outdated" : ""}`,
+	}),
+	details: {
+		token: "Token",
+		term: "Term",
+		refused: "Last refused write",
+		refusal: ({ by, token, newest, atUs }: Refusal) =>
+			`from ${by} at ${formatAccountTime(atUs)}: token ${token} is older than ${newest}`,
+	},
 } as const;

@@ -2,16 +2,15 @@
  * View model for the failover pair lesson drawing: which server writes, who votes for it, and which customer owns each
  * record. Pure.
  */
-import { orderAcknowledged, roleChanged } from "../../../os/pair/fact-names.ts";
+import { orderAcknowledged } from "../../../os/pair/fact-names.ts";
 import { type ModelInput, type PairRecord, type PairServer, readPair } from "../../../os/pair/view/model.ts";
+import { deriveVotes, listVoters, type Votes } from "../../../os/pair/view/votes.ts";
 import type { LinkStatusView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { selectFacts } from "../../../shared/view/members.ts";
 import { findSeparations } from "../../../shared/view/reachability.ts";
-import { readNumber, readString } from "../../../shared/view/values.ts";
-import { deriveVotes, findLeader } from "./votes.ts";
 
 /** A customer's order as one server wrote it to a record. */
 export interface RecordWrite {
@@ -198,39 +197,22 @@ function chooseArrow(server: PairServer, { incident, isSplit, roleSinceUs }: Arr
 	return usual && timed("tookOver", roleSinceUs);
 }
 
-interface Voting extends Pick<PairDrawingModel, "voterCount" | "witness"> {
-	readonly votes: ReadonlyMap<number, number>;
-	/** The server that holds a majority's lease. A running server steps down as soon as its lease ends. */
-	readonly leaseHolder?: number | undefined;
-}
+type Voting = Votes & Pick<PairDrawingModel, "voterCount" | "witness">;
 
 function readVoting(input: ModelInput, servers: readonly PairServer[], isHidden: PairInput["isHidden"]): Voting {
 	const { plan, statusOf } = input;
 	const node = plan.nodes.findIndex(({ name, role }) => role === "witness" && !isHidden(name));
 	const name = plan.nodes[node]?.name;
 	if (name === undefined) return { votes: new Map(), voterCount: 0, witness: null };
-	const quorum = plan.nodes
-		.flatMap(({ services }) => services)
-		.find(({ service, config }) => service === "pair" && readString(config, "guard", "") === "quorum");
-	const usesQuorum = quorum !== undefined;
-	const needsMajority = usesQuorum && readNumber(quorum.config, "votes") !== 1;
 	const isSeparated = findSeparations(input);
-	const newestTerm = Math.max(0, ...selectFacts(input, roleChanged).map(({ value }) => value.term));
 	const status = statusOf(node);
-	const votes = usesQuorum
-		? deriveVotes({ servers, witness: { node, status }, newestTerm, isSeparated })
-		: new Map<number, number>();
+	const { votes, leaseHolder } = deriveVotes(input, servers);
 	const votesFor = servers.find((server) => server.node === votes.get(node))?.name ?? null;
 	const links = servers.flatMap((server) => {
 		const link = planIndexOf(plan).linkBetween(node, server.node);
 		return link === undefined ? [] : [{ link, server: server.name, isSeparated: isSeparated(node, server.node) }];
 	});
-	return {
-		votes,
-		leaseHolder: needsMajority ? findLeader(servers, newestTerm)?.node : undefined,
-		voterCount: usesQuorum ? servers.length + 1 : 0,
-		witness: { node, name, status, votesFor, links },
-	};
+	return { votes, leaseHolder, voterCount: listVoters(plan).length, witness: { node, name, status, votesFor, links } };
 }
 
 function readLink(
