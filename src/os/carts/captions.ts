@@ -2,7 +2,9 @@
 
 import { captionEach, plain } from "../../shared/view/captions.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
+import { databaseFacts } from "./view/database.ts";
 import { cartFacts, readCarts } from "./view/model.ts";
+import { placeShelves, readDetails, readShelves } from "./view/shelves.ts";
 import { cartsCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -11,11 +13,13 @@ const labels = cartsCaptionStrings;
 
 export const captions: CaptionSource = {
 	services: ["cart-server"],
-	factNames: cartFacts,
+	factNames: [...cartFacts, ...databaseFacts],
+	outline: (plan) => ({ shelves: placeShelves(plan) }),
 	read(props) {
-		const byNode = captionEach(readCarts(props).servers, ({ location, carts }) =>
+		const shop = readCarts(props);
+		const byNode = captionEach(shop.servers, ({ location, carts }) =>
 			plain(location === "memory" ? labels.inMemory(carts.length) : labels.stateless),
 		);
-		return { byNode };
+		return { byNode, shelves: readShelves(props, shop), detailsOf: (node) => readDetails(shop, node) };
 	},
 };

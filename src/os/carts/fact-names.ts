@@ -29,3 +29,6 @@ export const cartKept = factName("carts.kept", is.union({ key: is.string, items:
 
 /** Where a web server stores carts. It publishes this at each start. */
 export const cartShelf = factName("carts.shelf", { where: is.literal("memory", "database") });
+
+/** The default of the setting `shoppers`, for which the drawing reserves room. */
+export const shoppersDefault = 12;

@@ -22,7 +22,7 @@ import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { requestMessage } from "../common/http/contract.ts";
 import { Targets } from "../common/http/targets.ts";
 import { type CartAnswer, CartClient, cartClientNames } from "./client.ts";
-import { cartAnswered } from "./fact-names.ts";
+import { cartAnswered, shoppersDefault } from "./fact-names.ts";
 import { cartInvariants } from "./invariants.ts";
 
 const startTimer = "shoppers.start";
@@ -81,7 +81,7 @@ const settings = [
 		label: "Shoppers",
 		help: "The number of shoppers.",
 		type: { kind: "integer", from: 1, to: 1_000, unit: "shoppers" },
-		default: 12,
+		default: shoppersDefault,
 		isBasic: true,
 	},
 	{

@@ -1,5 +1,6 @@
 /** Service views after crashes and partitions in real runs, compared with the state of the services themselves. */
 import { expect, test } from "vitest";
+import { readDatabaseAccess } from "../../../src/os/carts/view/database.ts";
 import { readCarts } from "../../../src/os/carts/view/model.ts";
 import { readCommit, summariseCommit } from "../../../src/os/commit/view/model.ts";
 import { readWorkloadRuns } from "../../../src/os/coupling/view/model.ts";
@@ -16,7 +17,6 @@ import { listMissingVoters, readContenders } from "../../../src/os/mutual-exclus
 import { readPair } from "../../../src/os/pair/view/model.ts";
 import { readQuorum } from "../../../src/os/quorum-store/view/model.ts";
 import { readBank } from "../../../src/os/snapshot/view/model.ts";
-import { readDatabaseAccess } from "../../../src/renderer/views/carts/database.ts";
 import { buildShopModel } from "../../../src/renderer/views/carts/drawing-model.ts";
 import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
 import { labPlan, reducedParameters } from "../../support/lab-run.ts";

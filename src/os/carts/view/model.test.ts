@@ -39,7 +39,7 @@ test("a server's memory holds the carts stored since its last start, and none wh
 	const started = fact(0, cartShelf, { where: "memory" });
 	const late = fact(0, cartKept, { key: "s-2", items: ["lamp", "kite"] });
 	expect(read([early, started, late]).servers).toMatchObject([
-		{ name: "web-1", carts: [{ cart: "s-2", itemCount: 2 }], lostCarts: [{ cart: "s-1", itemCount: 1 }] },
+		{ name: "web-1", carts: [{ cart: "s-2", items: ["lamp", "kite"] }], lostCarts: [{ cart: "s-1", items: ["lamp"] }] },
 	]);
 	expect(read([early, started, late], 0).servers).toMatchObject([
 		{ carts: [], lostCarts: [{ cart: "s-1" }, { cart: "s-2" }] },
@@ -56,8 +56,8 @@ test("in database mode the last write wins and servers hold no carts", () => {
 	] as const;
 	const { servers, database } = read([...storageFacts, ...latest]);
 	expect(database).toEqual([
-		{ cart: "s-2", itemCount: 0, eventIndex: latest[2].index },
-		{ cart: "s-10", itemCount: 2, eventIndex: latest[1].index },
+		{ cart: "s-2", items: [], eventIndex: latest[2].index },
+		{ cart: "s-10", items: ["a", "b"], eventIndex: latest[1].index },
 	]);
 	expect(servers.map(({ carts, lostCarts }) => [...carts, ...lostCarts])).toEqual([[], []]);
 });

@@ -10,6 +10,8 @@ import { cartAnswered, cartKept, cartShelf } from "../fact-names.ts";
 export const cartFacts = [cartAnswered, cartKept, cartShelf];
 
 export interface CartRow {
+	/** The node of its shopper. */
+	readonly node: number;
 	readonly cart: string;
 	readonly items: readonly string[];
 	/** Items confirmed to the shopper that later disappeared. */
@@ -21,7 +23,7 @@ export interface CartRow {
 
 export interface StoredCart {
 	readonly cart: string;
-	readonly itemCount: number;
+	readonly items: readonly string[];
 	/** Index of the source event. */
 	readonly eventIndex: number;
 }
@@ -115,8 +117,8 @@ function readServerStorage(
 	};
 }
 
-function toCartRow({ key, value, index: eventIndex }: TypedEntry<typeof cartAnswered>): CartRow {
-	return { cart: key, items: value.items, lost: value.lost, servedBy: value.by, eventIndex };
+function toCartRow({ node, key, value, index: eventIndex }: TypedEntry<typeof cartAnswered>): CartRow {
+	return { node, cart: key, items: value.items, lost: value.lost, servedBy: value.by, eventIndex };
 }
 
 /** The last write of each cart. Relies on entries being oldest first. */
@@ -125,7 +127,7 @@ function latestCarts(stored: readonly StoredEntry[]): readonly StoredCart[] {
 }
 
 function toStoredCart({ key, value, index: eventIndex }: StoredEntry): StoredCart {
-	return { cart: key, itemCount: value.items.length, eventIndex };
+	return { cart: key, items: value.items, eventIndex };
 }
 
 /** Sorts `shoppers-2` before `shoppers-10`. */

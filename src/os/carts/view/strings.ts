@@ -1,5 +1,6 @@
 /** UI strings for the shopping cart view. */
 import { pluralise } from "../../../shared/plural.ts";
+import type { CartRow } from "./model.ts";
 
 export const cartsStrings = {
 	title: "Carts",
@@ -40,4 +41,39 @@ export const cartsStrings = {
 export const cartsCaptionStrings = {
 	inMemory: (count: number) => `${pluralise(count, "cart")} in memory`,
 	stateless: "keeps no carts",
+} as const;
+
+type Items = readonly string[];
+
+const listItems = (items: Items): string => (items.length === 0 ? "nothing" : items.join(", "));
+const listLacking = (items: Items): string => (items.length === 0 ? "" : `; it lacks ${listItems(items)}`);
+const stops = { noLeader: "no leader", blocked: "cannot commit", noPrimary: "no primary" } as const;
+
+export const cartsShelfStrings = {
+	carts: { sample: "cart 99: 8 items", noun: ["cart", "carts"] },
+	items: { sample: "telescope", noun: ["lost item", "lost items"] },
+	/** A failover may since have lost these writes. */
+	written: "As last written",
+	cart: (number: string, { items, lacking }: { readonly items: Items; readonly lacking: Items }) => ({
+		text: `cart ${number}: ${pluralise(items.length, "item")}`,
+		legend: lacking.length === 0 ? "shopping cart" : "cart without its old items",
+		description: `cart ${number} with ${listItems(items)}${listLacking(lacking)}`,
+	}),
+	lostCart: (number: string, items: Items) => ({
+		text: `cart ${number}: ${items.length} lost`,
+		legend: "lost items",
+		description: `cart ${number} with ${listItems(items)}, lost in the crash`,
+	}),
+	missed: (item: string, number: string) => ({
+		text: item,
+		legend: "lost items",
+		description: `${item}, confirmed and then missing from cart ${number}`,
+	}),
+	outOfReach: "out of reach",
+	stopped: (reason: keyof typeof stops) => [`stopped: ${stops[reason]}`, stops[reason]],
+	cutOff: (count: number) => [`${pluralise(count, "server")} cannot reach it`, `${count} cut off`],
+	answer: (number: string, { items, lost, servedBy }: CartRow) => ({
+		label: `Cart ${number}`,
+		text: `${servedBy} showed ${listItems(items)}${listLacking(lost)}`,
+	}),
 } as const;

@@ -1,5 +1,6 @@
 /** Lesson drawing of a shop: its servers with their carts, and the database if it stores them. */
 import { type ReactElement, useMemo, useState } from "react";
+import { databaseFacts } from "../../../os/carts/view/database.ts";
 import { cartFacts } from "../../../os/carts/view/model.ts";
 import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
@@ -7,7 +8,6 @@ import { NodeButton } from "../drawing/NodeButton.tsx";
 import { nodesRunning } from "../drawing/node-models.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../service-view.ts";
-import { databaseFacts } from "./database.ts";
 import { buildShopModel, type CartModel, type DatabaseModel, type ShopModel } from "./drawing-model.ts";
 import { lessonCartsStrings as labels } from "./lesson-strings.ts";
 import "../drawing/boxes.css";

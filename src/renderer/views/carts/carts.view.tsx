@@ -4,6 +4,7 @@
  */
 
 import type { ReactElement } from "react";
+import { type DatabaseAccess, databaseFacts, readDatabaseAccess } from "../../../os/carts/view/database.ts";
 import {
 	type CartRow,
 	cartFacts,
@@ -13,7 +14,6 @@ import {
 } from "../../../os/carts/view/model.ts";
 import { cartsStrings as labels } from "../../../os/carts/view/strings.ts";
 import { CartsDrawing } from "./CartsDrawing.tsx";
-import { type DatabaseAccess, databaseFacts, readDatabaseAccess } from "./database.ts";
 import "./carts.css";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
@@ -131,7 +131,7 @@ function Chips({
 	if (carts.length === 0) return null;
 	return (
 		<ul className={`carts-chips ${modifier}`}>
-			{carts.slice(0, rowsMax).map(({ cart, itemCount, eventIndex }) => (
+			{carts.slice(0, rowsMax).map(({ cart, items: { length: itemCount }, eventIndex }) => (
 				<li key={cart}>
 					<FactLink sourceEvents={eventIndex} className="carts-chip number" title={labels.cartChip(cart, itemCount)}>
 						<span className="hidden-visually">{labels.cartChip(cart, itemCount)}</span>

@@ -1,5 +1,6 @@
 /** View model for the carts lesson drawing: where each cart is stored, its items and its losses. Pure. */
 
+import { databaseServiceOf, readDatabaseAccess } from "../../../os/carts/view/database.ts";
 import { type CartRow, type CartsModel, readCarts, type StoredCart } from "../../../os/carts/view/model.ts";
 import { hasQuorumInReach, readServerRows } from "../../../os/store/view/model.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
@@ -7,7 +8,6 @@ import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import { type NodeModel, nodesRunning } from "../drawing/node-models.ts";
-import { databaseServiceOf, readDatabaseAccess } from "./database.ts";
 
 export interface CartModel {
 	readonly number: string;
@@ -58,13 +58,13 @@ export function buildShopModel({ plan, facts, view }: ShopInput): ShopModel {
 	const { rows, servers, database, losses } = readCarts(props);
 	const answers = new Map(rows.map((row) => [row.cart, row]));
 	const lostCartNames = new Set(servers.flatMap(({ lostCarts }) => lostCarts.map(({ cart }) => cart)));
-	const toLiveCart = ({ cart, itemCount, eventIndex }: StoredCart, serverName: string | null): CartModel => {
+	const toLiveCart = ({ cart, items, eventIndex }: StoredCart, serverName: string | null): CartModel => {
 		const answer = answers.get(cart);
 		const isNew = lostCartNames.has(cart);
 		const showsLoss = !isNew && answer !== undefined && (serverName === null || answer.servedBy === serverName);
 		return {
 			number: cartNumber(cart),
-			itemCount,
+			itemCount: items.length,
 			lostCount: showsLoss ? answer.lost.length : 0,
 			state: isNew ? "new" : "kept",
 			eventIndex: answer?.eventIndex ?? eventIndex,
@@ -98,7 +98,7 @@ function toLostCarts(carts: readonly StoredCart[], answers: ReadonlyMap<string, 
 	return carts.map((cart) => ({
 		number: cartNumber(cart.cart),
 		itemCount: 0,
-		lostCount: cart.itemCount,
+		lostCount: cart.items.length,
 		state: "lost",
 		eventIndex: lossEventOf(cart) ?? anyLossEvent ?? cart.eventIndex,
 	}));

@@ -1,13 +1,14 @@
 /** Whether the shop's web servers can use the database that stores the carts. Pure. */
-import { roleChanged, serverService } from "../../../os/database/fact-names.ts";
-import { leaderSilent, logRecovered, serverState } from "../../../os/raft/fact-names.ts";
-import { explainLeadership } from "../../../os/store/view/leadership.ts";
-import { findLeader, readServerRows } from "../../../os/store/view/model.ts";
+
 import { providerOf } from "../../../shared/lab/service-needs.ts";
 import { listInstances, type Plan } from "../../../shared/plan/plan.ts";
 import { listMembers, selectMemoryFacts } from "../../../shared/view/members.ts";
 import { findSeparations } from "../../../shared/view/reachability.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
+import { roleChanged, serverService } from "../../database/fact-names.ts";
+import { leaderSilent, logRecovered, serverState } from "../../raft/fact-names.ts";
+import { explainLeadership } from "../../store/view/leadership.ts";
+import { findLeader, readServerRows } from "../../store/view/model.ts";
 
 /** Enough to tell who leads and who votes; the logs are left out. */
 export const databaseFacts = [serverState, logRecovered, leaderSilent, roleChanged];
