@@ -3,8 +3,10 @@
 import { bad, captionEach, plain } from "../../shared/view/captions.ts";
 import { listMembers } from "../../shared/view/members.ts";
 import type { Caption, CaptionSource, Captions } from "../../shared/view/view.ts";
+import { partDone, partUnanswered } from "./fact-names.ts";
 import { couplingFacts, readWorkloadRuns, type WorkloadRun } from "./view/model.ts";
 import { outline } from "./view/outline.ts";
+import { readDetails, readShelves } from "./view/shelves.ts";
 import { couplingCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -13,12 +15,16 @@ const labels = couplingCaptionStrings;
 
 export const captions: CaptionSource = {
 	services: ["coupling-box", "coupling-lead"],
-	factNames: couplingFacts,
+	factNames: [...couplingFacts, partDone, partUnanswered],
 	outline,
 	read(props) {
 		const captionWorld = (service: string, world: string): Captions["byNode"] =>
 			captionEach(listMembers(props, service), () => describeRuns(readWorkloadRuns(props, world)));
-		return { byNode: new Map([...captionWorld("coupling-box", "box"), ...captionWorld("coupling-lead", "many")]) };
+		return {
+			byNode: new Map([...captionWorld("coupling-box", "box"), ...captionWorld("coupling-lead", "many")]),
+			shelves: readShelves(props),
+			detailsOf: (node) => readDetails(props, node),
+		};
 	},
 };
 

@@ -3,6 +3,7 @@
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { ServiceOutline } from "../../../shared/view/outline.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
+import { placeShelves } from "./shelves.ts";
 import { couplingOutlineStrings as labels } from "./strings.ts";
 
 export function outline(plan: Plan): ServiceOutline {
@@ -15,5 +16,5 @@ export function outline(plan: Plan): ServiceOutline {
 			isFolded: false,
 		},
 	];
-	return groups.every(({ nodes }) => nodes.length > 0) ? { groups } : {};
+	return { groups: groups.every(({ nodes }) => nodes.length > 0) ? groups : [], shelves: placeShelves(plan) };
 }

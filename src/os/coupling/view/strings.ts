@@ -1,5 +1,7 @@
 /** UI strings for the view that compares shared memory with messages. */
 import { pluralise } from "../../../shared/plural.ts";
+import { formatShortDuration } from "../../../shared/time-text.ts";
+import type { WorkloadRun } from "./model.ts";
 
 const formatRatio = (ratio: number): string => String(Number(ratio.toPrecision(ratio < 100 ? 2 : 3)));
 
@@ -67,4 +69,46 @@ export const couplingCaptionStrings = {
 export const couplingOutlineStrings = {
 	box: { title: "Shared memory", name: "the big node" },
 	many: { title: "Message passing", name: "the cluster" },
+} as const;
+
+type Part = { readonly work: string; readonly part: number };
+
+export const couplingShelfStrings = {
+	results: { title: "Time for each job", sample: "running", noun: ["job", "jobs"] },
+	finished: ({ workload, durationUs }: WorkloadRun) => ({
+		text: formatShortDuration(durationUs),
+		legend: "finished job",
+		description: `the ${workload}, finished correctly in ${formatShortDuration(durationUs)}`,
+	}),
+	wrong: ({ workload, actual, expected }: WorkloadRun) => ({
+		text: "wrong",
+		legend: "wrong result",
+		description: `the ${workload}, which came to ${actual} instead of ${expected}`,
+	}),
+	running: ({ workload }: WorkloadRun) => ({
+		text: "running",
+		legend: "running job",
+		description: `the ${workload}, still running`,
+	}),
+	lost: ({ workload }: WorkloadRun) => ({
+		text: "lost",
+		legend: "lost in the crash",
+		description: `the ${workload}, lost in the crash`,
+	}),
+	parts: { sample: "part 16", noun: ["part", "parts"] },
+	computed: ({ work, part }: Part) => ({
+		text: `part ${part + 1}`,
+		legend: "last part computed",
+		description: `part ${part + 1} of the ${work}, computed here`,
+	}),
+	unanswered: ({ work, part }: Part) => ({
+		text: `part ${part + 1}`,
+		legend: "unanswered part",
+		description: `part ${part + 1} of the ${work}, not answered in time`,
+	}),
+	cost: (world: string, { workload, accessCount }: WorkloadRun) => ({
+		label: couplingStrings.workloadNames[workload] ?? workload,
+		text:
+			world === "box" ? pluralise(accessCount, "memory access", "memory accesses") : pluralise(accessCount, "message"),
+	}),
 } as const;
