@@ -3,8 +3,9 @@
 import { captionEach, warning } from "../../shared/view/captions.ts";
 import { listMembers } from "../../shared/view/members.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
-import { queryAnswered } from "./fact-names.ts";
+import { queriesCounted, queryAnswered } from "./fact-names.ts";
 import { readSearch } from "./view/model.ts";
+import { placeShelves, readShelves } from "./view/shelves.ts";
 import { searchCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -13,12 +14,13 @@ const labels = searchCaptionStrings;
 
 export const captions: CaptionSource = {
 	services: ["search-server"],
-	factNames: [queryAnswered],
+	factNames: [queryAnswered, queriesCounted],
+	outline: (plan) => ({ shelves: placeShelves(plan) }),
 	read(props) {
 		const cells = readSearch(props)?.cells ?? [];
 		const byNode = captionEach(listMembers(props, "search-server"), (_, index) =>
 			cells[index]?.icon === "late" ? warning(labels.late) : null,
 		);
-		return { byNode };
+		return { byNode, ...readShelves(props) };
 	},
 };

@@ -1,5 +1,9 @@
 /** UI strings for the search view. */
+
+import type { FactValue } from "../../../shared/fact.ts";
 import { pluralise } from "../../../shared/plural.ts";
+import { formatShortDuration } from "../../../shared/time-text.ts";
+import type { queriesCounted, queryAnswered } from "../fact-names.ts";
 
 export const searchStrings = {
 	title: "Search",
@@ -19,3 +23,28 @@ export const searchStrings = {
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const searchCaptionStrings = { late: "answered late" } as const;
+
+type Totals = FactValue<typeof queriesCounted>;
+
+export const searchShelfStrings = {
+	latest: { title: "Last finished search", sample: "took 999 ms", noun: ["search", "searches"] },
+	parts: { sample: "part 100", noun: ["part of the index", "parts of the index"] },
+	quick: { state: "held", legend: "answered in time" },
+	late: { state: "bad", legend: "answered late" },
+	absent: { state: "missing", legend: "out of reach" },
+	copy: { state: "new", legend: "copy on the next server" },
+	query: ({ query, durationUs, parts }: FactValue<typeof queryAnswered>) => ({
+		text: `took ${formatShortDuration(durationUs)}`,
+		description: `search ${query}, which took ${formatShortDuration(durationUs)} for ${pluralise(parts, "part")}`,
+	}),
+	slowCount: ({ slow, queries }: Totals) => [searchStrings.slowCount(slow, queries), `${slow} of ${queries} slow`],
+	part: (number: number, copy: string | undefined) => ({
+		text: `part ${number}`,
+		description: `part ${number} of the index, ${copy === undefined ? "out of reach" : `of which ${copy} has a copy`}`,
+	}),
+	partsInReach: (count: number, total: number) => [
+		`${count} of ${pluralise(total, "part")} in reach`,
+		`${count} of ${pluralise(total, "part")}`,
+	],
+	resent: ({ repeatedPercent }: Totals) => ({ label: "Requests sent again", text: `${repeatedPercent}%` }),
+} as const;
