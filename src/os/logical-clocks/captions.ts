@@ -7,6 +7,7 @@ import type { CaptionSource } from "../../shared/view/view.ts";
 import { clockSet } from "../time-sync/fact-names.ts";
 import { clockFacts, readLogicalClocks, readNoteWrites } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
+import { readShelves } from "./view/shelves.ts";
 import { clocksCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -24,10 +25,11 @@ export const captions: CaptionSource = {
 			if (correctionUs !== undefined) return plain(labels.corrects(skewText(correctionUs)));
 			return plain(index === 0 ? labels.server : labels.notSet);
 		});
-		const writers = captionEach(readLogicalClocks(props, readNoteWrites(props)), ({ lastWrite }) => {
+		const writes = readNoteWrites(props);
+		const writers = captionEach(readLogicalClocks(props, writes), ({ lastWrite }) => {
 			if (lastWrite === null) return null;
 			return lastWrite.lostTo.length > 0 ? bad(labels.lostWrite) : plain(labels.wrote(lastWrite.text));
 		});
-		return { byNode: new Map([...synced, ...writers]), gauges: readGauges(props) };
+		return { byNode: new Map([...synced, ...writers]), gauges: readGauges(props), shelves: readShelves(props, writes) };
 	},
 };

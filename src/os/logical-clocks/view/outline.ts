@@ -8,10 +8,12 @@ import { readDurationUs } from "../../../shared/view/values.ts";
 import type { CaptionProps } from "../../../shared/view/view.ts";
 import { comparisonDefaults } from "../../time-sync/fact-names.ts";
 import { readSyncedClocks } from "./model.ts";
+import { placeShelves } from "./shelves.ts";
 import { logicalClocksOutlineStrings as labels } from "./strings.ts";
 
 export function outline(plan: Plan): ServiceOutline {
 	return {
+		shelves: placeShelves(plan),
 		places: nodesWith(plan, "time-sync")
 			.slice(1)
 			.map((node) => ({ ...placeGauge("clock", node, { legend: labels.legend }), hidesSkew: true })),

@@ -1,7 +1,8 @@
 /** UI strings for the clock view. */
 import { pluralise } from "../../../shared/plural.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
-import type { ClockGap } from "./model.ts";
+import { usPerSecond } from "../../../shared/units.ts";
+import type { ClockGap, NoteWrite } from "./model.ts";
 
 export const clockStrings = {
 	title: "Clocks",
@@ -70,4 +71,35 @@ export const logicalClocksOutlineStrings = {
 		const amount = formatShortDuration(Math.abs(us));
 		return [`${amount} ${us < 0 ? "behind" : "ahead"}`, amount];
 	},
+} as const;
+
+const seconds = (us: number): string => `${(us / usPerSecond).toFixed(2)} s`;
+
+export const noteShelfStrings = {
+	notes: { sample: "keeps “question”", noun: ["note", "notes"] },
+	writes: {
+		title: "Latest writes of the shared note",
+		rowNames: ["text", "real time", "timestamp"],
+		sample: "99.99 s + 1",
+		noun: ["entry", "entries"],
+	},
+	time: seconds,
+	hybridTime: ({ hybridUs, hybridCount }: NoteWrite) =>
+		hybridCount === 0 ? seconds(hybridUs) : clockStrings.hybridTime(seconds(hybridUs), hybridCount),
+	kept: ({ text, writer, atUs }: NoteWrite, stamp: string) => ({
+		text: `keeps “${text}”`,
+		legend: "text with the highest timestamp",
+		description: `“${text}”, written by ${writer} at ${seconds(atUs)} with the timestamp ${stamp}`,
+	}),
+	column: ({ text, writer, atUs, lostTo }: NoteWrite, stamp: string) => [
+		{
+			text: `“${text}”`,
+			description: `${writer} wrote “${text}”${lostTo.length === 0 ? "" : `, which ${clockStrings.lost(lostTo)}`}`,
+		},
+		{ text: seconds(atUs), description: `“${text}” was written at ${seconds(atUs)}` },
+		{ text: stamp, description: `“${text}” has the timestamp ${stamp}` },
+	],
+	writeLegend: "write",
+	lostLegend: "lost to an older write",
+	lostCount: (count: number) => [clockStrings.lostCount(count), `${count} lost`],
 } as const;
