@@ -58,11 +58,12 @@ export function placeShelves(plan: Plan): readonly ShelfPlace[] {
 
 export function readShelves(props: CaptionProps, { rows, servers, database }: CartsModel): readonly Shelf[] {
 	const answers = new Map(rows.map((row) => [row.cart, row]));
+	const damaged = rows.filter(({ lost }) => lost.length > 0);
 	const slots = countMemorySlots(props.plan);
 	return [
 		...servers.map((server) => shelveMemory(server, answers, slots)),
 		...(database === null ? [] : [shelveDatabase(props, database, answers)]),
-		...[...Map.groupBy(rows, ({ node }) => node)].map(([node, own]) => shelveMissed(node, own)),
+		...[...Map.groupBy(damaged, ({ node }) => node)].map(([node, own]) => shelveMissed(node, own)),
 	];
 }
 

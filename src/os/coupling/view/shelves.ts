@@ -59,7 +59,7 @@ function shelveParts(props: CaptionProps): readonly Shelf[] {
 				tokens: [{ slot: 0, state: "moved", ...labels.unanswered(timeout.value), event: timeout.index }],
 			};
 		if (done === undefined) return { place, tokens: [] };
-		return { place, tokens: [{ slot: 0, state: "held", hue: 1, ...labels.computed(done.value), event: done.index }] };
+		return { place, tokens: [{ slot: 0, state: "held", ...labels.computed(done.value), event: done.index }] };
 	});
 }
 

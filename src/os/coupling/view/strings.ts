@@ -77,7 +77,7 @@ export const couplingShelfStrings = {
 	results: { title: "Time for each job", sample: "running", noun: ["job", "jobs"] },
 	finished: ({ workload, durationUs }: WorkloadRun) => ({
 		text: formatShortDuration(durationUs),
-		legend: "finished job",
+		legend: "finished",
 		description: `the ${workload}, finished correctly in ${formatShortDuration(durationUs)}`,
 	}),
 	wrong: ({ workload, actual, expected }: WorkloadRun) => ({
@@ -87,7 +87,7 @@ export const couplingShelfStrings = {
 	}),
 	running: ({ workload }: WorkloadRun) => ({
 		text: "running",
-		legend: "running job",
+		legend: "running",
 		description: `the ${workload}, still running`,
 	}),
 	lost: ({ workload }: WorkloadRun) => ({
@@ -98,7 +98,7 @@ export const couplingShelfStrings = {
 	parts: { sample: "part 16", noun: ["part", "parts"] },
 	computed: ({ work, part }: Part) => ({
 		text: `part ${part + 1}`,
-		legend: "last part computed",
+		legend: "finished",
 		description: `part ${part + 1} of the ${work}, computed here`,
 	}),
 	unanswered: ({ work, part }: Part) => ({

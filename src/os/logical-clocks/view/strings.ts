@@ -76,10 +76,10 @@ export const logicalClocksOutlineStrings = {
 const seconds = (us: number): string => `${(us / usPerSecond).toFixed(2)} s`;
 
 export const noteShelfStrings = {
-	notes: { sample: "keeps “question”", noun: ["note", "notes"] },
+	notes: { sample: "keeps B’s “question”", noun: ["note", "notes"] },
 	writes: {
 		title: "Latest writes of the shared note",
-		rowNames: ["text", "real time", "timestamp"],
+		rowNames: ["writer", "text", "written at", "timestamp"],
 		sample: "99.99 s + 1",
 		noun: ["entry", "entries"],
 	},
@@ -87,11 +87,12 @@ export const noteShelfStrings = {
 	hybridTime: ({ hybridUs, hybridCount }: NoteWrite) =>
 		hybridCount === 0 ? seconds(hybridUs) : clockStrings.hybridTime(seconds(hybridUs), hybridCount),
 	kept: ({ text, writer, atUs }: NoteWrite, stamp: string) => ({
-		text: `keeps “${text}”`,
+		text: `keeps ${writer}’s “${text}”`,
 		legend: "text with the highest timestamp",
 		description: `“${text}”, written by ${writer} at ${seconds(atUs)} with the timestamp ${stamp}`,
 	}),
 	column: ({ text, writer, atUs, lostTo }: NoteWrite, stamp: string) => [
+		{ text: writer, description: `a write by ${writer}` },
 		{
 			text: `“${text}”`,
 			description: `${writer} wrote “${text}”${lostTo.length === 0 ? "" : `, which ${clockStrings.lost(lostTo)}`}`,

@@ -54,7 +54,7 @@ export function readShelves(props: CaptionProps): Pick<Captions, "shelves" | "ti
 		return [{ number: part + 1, server, copy: isHedging && canAnswer(next) ? next : undefined }];
 	});
 	return {
-		shelves: [shelveQuery(query, totals), shelveParts(plan, absent, servers.length)],
+		shelves: [shelveQuery(query, totals), ...(absent.length === 0 ? [] : [shelveParts(plan, absent, servers.length)])],
 		tiles: new Map([...(query === undefined ? [] : tileAnswers(plan, servers, query)), ...tileAbsences(absent)]),
 		detailsOf: (node): readonly Detail[] =>
 			node === front.node && totals !== undefined ? [{ ...labels.resent(totals.value), event: totals.index }] : [],
@@ -78,8 +78,7 @@ function shelveParts(plan: Plan, absent: readonly AbsentPart[], partCount: numbe
 	});
 	const missingCount = absent.filter(({ copy }) => copy === undefined).length;
 	const texts = labels.partsInReach(partCount - missingCount, partCount);
-	const note = absent.length === 0 ? undefined : ({ texts, tone: missingCount > 0 ? "bad" : "plain" } as const);
-	return { place: partsPlace, tokens, note };
+	return { place: partsPlace, tokens, note: { texts, tone: missingCount > 0 ? "bad" : "plain" } };
 }
 
 function tileAnswers(plan: Plan, servers: readonly number[], query: Query): ReadonlyMap<number, Tile> {
