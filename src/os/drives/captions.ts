@@ -5,6 +5,7 @@ import { listMembers } from "../../shared/view/members.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { drivesFacts, readDriveYear } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
+import { readCounts, readTiles } from "./view/shelves.ts";
 import { drivesCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -26,6 +27,8 @@ export const captions: CaptionSource = {
 		return {
 			byNode: captionEach(listMembers(props, "drives-coordinator"), () => caption),
 			gauges: readGauges(props.plan, year),
+			shelves: [readCounts(year)],
+			tiles: readTiles(props),
 			conclusion: { text: isProblem ? labels.areLost(year.lostStripes) : withoutLoss, isProblem },
 		};
 	},

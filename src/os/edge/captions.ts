@@ -2,11 +2,16 @@
 
 import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { captionEach, plain, warning } from "../../shared/view/captions.ts";
+import { selectMemoryFacts } from "../../shared/view/members.ts";
+import { instancesOf, runsAny } from "../../shared/view/plan-nodes.ts";
 import { findSeparations } from "../../shared/view/reachability.ts";
-import type { CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
-import { audienceStated, cacheStated, playerStated } from "./fact-names.ts";
-import { type PlayerState, readAudiences, readCaches, readPlayers } from "./view/model.ts";
+import { readNames } from "../../shared/view/values.ts";
+import type { Caption, CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
+import { cacheStated, segmentPlayed } from "./fact-names.ts";
+import { readDetails } from "./view/details.ts";
+import { type PlayerState, readAudiences, readCaches, readPlayers, streamingFacts } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
+import { readFilmShelf } from "./view/shelves.ts";
 import { streamingCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -15,7 +20,7 @@ const labels = streamingCaptionStrings;
 
 export const captions: CaptionSource = {
 	services: ["player", "audience", "edge"],
-	factNames: [playerStated, cacheStated, audienceStated],
+	factNames: [...streamingFacts, segmentPlayed],
 	outline,
 	read(props) {
 		const { vertexNames } = planIndexOf(props.plan);
@@ -25,9 +30,7 @@ export const captions: CaptionSource = {
 		}));
 		const players = readPlayers(props);
 		const byNode = new Map([
-			...captionEach(readCaches(props), ({ hitRatio }) =>
-				hitRatio === null ? null : plain(labels.hits(Math.round(hitRatio * 100))),
-			),
+			...describeServers(props),
 			...captionEach(audiences, ({ playing, stalled }) =>
 				stalled > 0 ? warning(labels.stalled(stalled)) : plain(labels.playing(playing)),
 			),
@@ -36,9 +39,30 @@ export const captions: CaptionSource = {
 				tone: phase === "stalled" || phase === "failed" ? "bad" : "plain",
 			})),
 		]);
-		return { byNode, gauges: readGauges(players), conclusion: conclude(players, props) };
+		return {
+			byNode,
+			gauges: readGauges(players),
+			shelves: players.map((player) => readFilmShelf(props, player)),
+			detailsOf: (node) => readDetails(props, node),
+			conclusion: conclude(players, props),
+		};
 	},
 };
+
+/** Beside a player they tell where the film is. Otherwise the caches themselves are the subject. */
+function describeServers(props: CaptionProps): ReadonlyMap<number, Caption> {
+	if (!runsAny(props.plan, "player"))
+		return captionEach(readCaches(props), ({ hitRatio }) =>
+			hitRatio === null ? null : plain(labels.hits(Math.round(hitRatio * 100))),
+		);
+	return new Map([
+		...captionEach(selectMemoryFacts(props, cacheStated), ({ value }) => plain(labels.cached(value.things))),
+		...captionEach(instancesOf(props.plan, "origin"), ({ config }) => {
+			const { length } = readNames(config, "films");
+			return length === 0 ? null : plain(labels.films(length));
+		}),
+	]);
+}
 
 function conclude(players: readonly PlayerState[], props: CaptionProps): ServiceConclusion | undefined {
 	const stalled = players.find(({ phase }) => phase === "stalled");

@@ -2,7 +2,10 @@
 
 import { bad, captionEach, plain } from "../../shared/view/captions.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
-import { filesFacts, readFilesMap } from "./view/model.ts";
+import { readDetails } from "./view/details.ts";
+import { outline, planGrid } from "./view/outline.ts";
+import { filesFacts, isOnDisk, readMachines } from "./view/replicas.ts";
+import { readShelves } from "./view/shelves.ts";
 import { filesCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -12,14 +15,17 @@ const labels = filesCaptionStrings;
 export const captions: CaptionSource = {
 	services: ["files-blocks"],
 	factNames: filesFacts,
+	outline,
 	read(props) {
-		const machines = readFilesMap(props).regions.flatMap((region) => region.machines);
-		const byNode = captionEach(machines, ({ drives, transfers }) => {
-			const replicas = drives.flatMap((drive) => (drive.hasFailed ? [] : drive.replicas));
-			const corruptedCount = replicas.filter(({ isCorrupted }) => isCorrupted).length;
-			if (corruptedCount > 0) return bad(labels.corrupted(corruptedCount));
-			return plain(transfers.length > 0 ? labels.copying(transfers.length) : labels.replicas(replicas.length));
+		const machines = readMachines(props);
+		const detailsOf = (node: number) => readDetails(props, machines, node);
+		const grid = planGrid(props.plan);
+		if (grid !== undefined) return { byNode: new Map(), ...readShelves(props, machines, grid), detailsOf };
+		const byNode = captionEach(machines, ({ replicas }) => {
+			const { corrupted, incoming } = Object.groupBy(replicas, ({ state }) => state);
+			if (corrupted !== undefined) return bad(labels.corrupted(corrupted.length));
+			return plain(incoming ? labels.copying(incoming.length) : labels.replicas(replicas.filter(isOnDisk).length));
 		});
-		return { byNode };
+		return { byNode, detailsOf };
 	},
 };

@@ -5,6 +5,7 @@ import { listMembers } from "../../shared/view/members.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { jobFacts, readJobs } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
+import { readDetails, readShelves } from "./view/shelves.ts";
 import { jobsCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -16,7 +17,8 @@ export const captions: CaptionSource = {
 	factNames: jobFacts,
 	outline,
 	read(props) {
-		const running = readJobs(props).filter(({ state }) => state === "running");
+		const jobs = readJobs(props);
+		const running = jobs.filter(({ state }) => state === "running");
 		const owners = listMembers(props, "jobs").flatMap((member) => {
 			const job = running.find(({ owner }) => owner === member.name);
 			return job === undefined ? [] : [{ ...member, job }];
@@ -26,6 +28,8 @@ export const captions: CaptionSource = {
 		return {
 			byNode: captionEach(owners, ({ job }) => good(labels.owns(job.id))),
 			gauges: readGauges(owners),
+			...readShelves(props, jobs),
+			detailsOf: (node) => readDetails(props, jobs, node),
 			conclusion: owner && { text: describe(owner.name, owner.job.id) },
 		};
 	},

@@ -2,26 +2,41 @@
 
 import { bad, captionEach, plain } from "../../shared/view/captions.ts";
 import { isInMemory } from "../../shared/view/members.ts";
-import type { CaptionSource } from "../../shared/view/view.ts";
-import { readLaptops, shellFacts } from "./view/model.ts";
+import type { Caption, CaptionSource } from "../../shared/view/view.ts";
+import { copyStored } from "../store/fact-names.ts";
+import { fileUseOf, type Laptop, readLaptops, shellFacts } from "./view/model.ts";
+import { outline, readStoredFiles, readUsedFile } from "./view/shelves.ts";
 import { shellCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
 
 const labels = shellCaptionStrings;
+/** A longer name does not fit into a caption. */
+const nameCharsMax = 10;
 
 export const captions: CaptionSource = {
 	services: ["shell"],
-	factNames: shellFacts,
+	factNames: [...shellFacts, copyStored],
+	outline,
 	read(props) {
-		const byNode = captionEach(readLaptops(props), ({ node, history }) => {
-			const entries = history.filter(({ atUs }) => isInMemory(props, { node, atUs }));
-			const entry = entries.find(({ output }) => output === null) ?? entries.at(-1);
-			if (entry === undefined) return null;
-			const [command = ""] = entry.line.trim().split(/\s+/);
-			if (entry.output === null) return plain(labels.running(command));
-			return entry.ok ? plain(labels.succeeded(command)) : bad(labels.failed(command));
-		});
-		return { byNode };
+		const laptops = readLaptops(props).map((laptop) => ({
+			...laptop,
+			history: laptop.history.filter(({ atUs }) => isInMemory(props, { node: laptop.node, atUs })),
+		}));
+		return {
+			byNode: captionEach(laptops, describe),
+			shelves: [...laptops.map(readUsedFile), ...readStoredFiles(props)],
+		};
 	},
 };
+
+function describe({ history }: Laptop): Caption | null {
+	const entry = history.find(({ output }) => output === null) ?? history.at(-1);
+	if (entry === undefined) return null;
+	const outcome = entry.output === null ? "running" : entry.ok ? "succeeded" : "failed";
+	const [command = ""] = entry.line.trim().split(/\s+/);
+	const use = fileUseOf(entry);
+	const isNamed = use !== undefined && use.name.length <= nameCharsMax;
+	const text = isNamed ? `${labels.verbs[use.word][outcome]} ${use.name}` : labels[outcome](command);
+	return outcome === "failed" ? bad(text) : plain(text);
+}

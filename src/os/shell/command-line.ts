@@ -3,6 +3,7 @@
  * Pure.
  */
 import { suggestionHint } from "../../shared/text/nearest.ts";
+import { splitWords, type Token } from "../../shared/text/shell-words.ts";
 import { formatThousands } from "../../shared/units.ts";
 import type { Command, Option, Options } from "./command.ts";
 
@@ -14,36 +15,9 @@ const lineLengthMax = 4_096;
 export const nameLengthMax = 255;
 const shownMax = 40;
 
-interface Token {
-	readonly text: string;
-	/** Text in quotes is never an option. */
-	readonly isQuoted: boolean;
-}
-
 function isPrintable(character: string): boolean {
 	const code = character.charCodeAt(0);
 	return code >= 0x20 && code !== 0x7f;
-}
-
-/** @returns the words of a line, `"two words"` being one; undefined when a closing quotation mark is missing */
-function split(line: string): Token[] | undefined {
-	if ((line.split('"').length - 1) % 2 === 1) return undefined;
-	return [...line.matchAll(/"([^"]*)"|([^\s"]+)/g)].map(([, quoted, plain]) => ({
-		text: quoted ?? plain ?? "",
-		isQuoted: quoted !== undefined,
-	}));
-}
-
-/** The command and the arguments of a valid line, without its options. */
-export function plainWordsOf(line: string): readonly string[] {
-	const words: string[] = [];
-	let isValueNext = false;
-	for (const { text, isQuoted } of split(line) ?? []) {
-		const isOption = !isQuoted && text.startsWith("--");
-		if (!isOption && !isValueNext) words.push(text);
-		isValueNext = isOption && !text.includes("=");
-	}
-	return words;
 }
 
 /** @returns what is wrong with a file's name, or null */
@@ -59,7 +33,7 @@ export function parseLine(line: string, words: readonly Command[]): Parsed {
 	const refuse = (why: string): Parsed => ({ ok: false, why });
 	if (line.length > lineLengthMax)
 		return refuse(`the line is too long: the maximum is ${formatThousands(lineLengthMax)} characters`);
-	const tokens = split(line);
+	const tokens = splitWords(line);
 	if (tokens === undefined) return refuse("a closing quotation mark is missing");
 	const [first, ...rest] = tokens;
 	if (first === undefined) return refuse("type help to list the commands");

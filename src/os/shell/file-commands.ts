@@ -1,7 +1,7 @@
 /** The commands for files: save, open, ls, rm, whereis. */
 import type { Task } from "../../core/node-api.ts";
+import { notASize, parseSize, sizeText } from "../../shared/text/sizes.ts";
 import { contentFor, contentSum } from "../common/content.ts";
-import { notASize, parseSize, sizeText } from "../common/sizes.ts";
 import type { SaveOptions } from "../files/contract.ts";
 import { type Answer, bad, type Command, good, type Options, unavailable } from "./command.ts";
 import { findNameProblem, nameLengthMax } from "./command-line.ts";

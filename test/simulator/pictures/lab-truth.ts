@@ -63,7 +63,7 @@ function labCase(
 
 export const labCases: readonly LabCase[] = [
 	labCase("bank-snapshot", 4, [], [2, "crash branch-2"], [3, "restart branch-2"]),
-	labCase("budget-pdf", 26, [/^leader of/, /waits for “save”/, /failed/], [22, 'ask laptop "open nothing.pdf"']),
+	labCase("budget-pdf", 26, [/^leader of/, /saving budget.pdf/, /failed/], [22, 'ask laptop "open nothing.pdf"']),
 	labCase("causal-broadcast", 3, [/has \d+ messages/], [1, "cut node-1 node-2"]),
 	labCase(
 		"clock-sync",
@@ -106,7 +106,12 @@ export const labCases: readonly LabCase[] = [
 	),
 	labCase("leaderless", 30, [/stores/, /lacks/]),
 	labCase("misbehaving", 8, [/^all served$/]),
-	labCase("movie-night", 30, [/film playing/, /watching/, /cache hits/, /\d stalled/], [18, "cut texas texas-origin"]),
+	labCase(
+		"movie-night",
+		30,
+		[/film playing/, /watching/, /items cached/, /\d stalled/],
+		[18, "cut texas texas-origin"],
+	),
 	labCase("mutual-exclusion", 3, [/critical section/, /waits for/], [2, "crash node-2"]),
 	labCase("one-box-or-many", 5, [/works on/, /finished/]),
 	labCase("paxos", 10, [/^promised/, /^accepted/, /^learned/], [3, "crash acceptor-2"], [5, "wipe acceptor-1"]),
@@ -123,7 +128,7 @@ export const labCases: readonly LabCase[] = [
 	labCase("slowest-answer", 2, [/^all served$/], [1, "pause server-7"]),
 	labCase("split-brain/naive-pair", 14, [/active/]),
 	labCase("ten-thousand-drives", 3 * 86_400, [/no known data loss/], [2 * 86_400, "crash coordinator"]),
-	labCase("three-copies", 24, [/replicas/, /^leader of/]),
+	labCase("three-copies", 24, [/opened photo.jpg/, /^leader of/]),
 	labCase("tickets", 7, [/got ticket/]),
 	labCase("two-phase-commit", 3, [/blocked/, /committed/]),
 	labCase("web-shop", 12, [/^waits up to \d/, /pool full/, /breaker open/]),

@@ -82,7 +82,7 @@ const truths: { readonly [service: string]: Truth } = {
 	"cart-server": ({ state }) =>
 		exactly(state.keeps === "memory" ? `${state.cartsInMemory} carts? in memory` : "keeps no carts"),
 	"quorum-store": ({ state }) => new RegExp(`^(lacks|holds|stores ${sizeOf(state.keys)} key)`),
-	"files-blocks": ({ state }) => new RegExp(`^(has job|copies|${sizeOf(state.copies)} replica)`),
+	"files-blocks": ({ state }) => new RegExp(`^($|has job|copies|${sizeOf(state.copies)} replica)`),
 	player: ({ state }) => exactly(state.film === "" ? "" : `film ${state.phase}`),
 	"paxos-acceptor": ({ node, state }, _all, { atUs, deliveredUs }) => {
 		if (atUs - (deliveredUs.get(node) ?? -syncUs) < syncUs) return /^(promised|accepted|$)/;

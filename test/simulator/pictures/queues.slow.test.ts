@@ -240,5 +240,5 @@ test("the facts of the picture do not grow with the number of messages that took
 	expect(queue?.effects[0]?.boxes.map(({ number }) => number)).toEqual(
 		Array.from({ length: 16 }, (_, index) => 65 + index),
 	);
-	expect(props.facts.filter((fact) => props.nameOf(fact) === "queue.effect")).toHaveLength(32);
+	expect(props.facts.filter((fact) => props.nameOf(fact) === "queue.effect" && !fact.removed)).toHaveLength(32);
 });

@@ -3,13 +3,15 @@
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { placeGauge, placeId } from "../../../shared/view/gauges.ts";
 import type { Gauge, ServiceOutline } from "../../../shared/view/outline.ts";
-import { nodesWith } from "../../../shared/view/plan-nodes.ts";
+import { nodesWith, runsAny } from "../../../shared/view/plan-nodes.ts";
 import type { DriveYear } from "./model.ts";
+import { countsPlace } from "./shelves.ts";
 import { drivesOutlineStrings as labels } from "./strings.ts";
 
 export function outline(plan: Plan): ServiceOutline {
 	return {
 		places: nodesWith(plan, "drives-coordinator").map((node) => placeGauge("repairs", node, { legend: labels.legend })),
+		shelves: runsAny(plan, "drives-coordinator") ? [countsPlace] : [],
 	};
 }
 

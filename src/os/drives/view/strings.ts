@@ -56,3 +56,12 @@ export const drivesOutlineStrings = {
 		formatThousands(count),
 	],
 } as const;
+
+export const drivesShelfStrings = {
+	title: "Stripes to repair, over time",
+	noun: ["count", "counts"],
+	legend: { held: "no copy missing", missing: "copies missing", bad: "data lost" },
+	copied: (amount: string) => [`repairs have copied ${amount}`, `${amount} copied`],
+	intact: "all drives work",
+	failed: "a drive has failed",
+} as const;

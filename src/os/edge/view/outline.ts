@@ -6,6 +6,7 @@ import { placeGauge, placeId } from "../../../shared/view/gauges.ts";
 import type { Gauge, ServiceOutline } from "../../../shared/view/outline.ts";
 import { foldServices, nodesWith } from "../../../shared/view/plan-nodes.ts";
 import type { PlayerState } from "./model.ts";
+import { filmPlace } from "./shelves.ts";
 import { edgeOutlineStrings as labels } from "./strings.ts";
 
 export function outline(plan: Plan): ServiceOutline {
@@ -17,6 +18,7 @@ export function outline(plan: Plan): ServiceOutline {
 			...foldServices(plan, ["audience"], labels.viewers),
 		],
 		places: players.map((node) => placeGauge("buffer", node, { legend: labels.legend })),
+		shelves: players.map(filmPlace),
 	};
 }
 

@@ -1,8 +1,11 @@
 /** UI strings for the video streaming view. */
 
+import type { FactValue } from "../../../shared/fact.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { formatRunningTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
+import type { audienceStated, cacheStated } from "../fact-names.ts";
+import type { Hop, LoadedSegment, PlayerState } from "./model.ts";
 
 const formatPosition = (us: number): string => {
 	const wholeSeconds = Math.floor(us / 1_000_000);
@@ -102,6 +105,8 @@ export const streamingCaptionStrings = {
 	film: (phase: string) => `film ${phase}`,
 	playing: (count: number) => `${formatThousands(count)} watching`,
 	stalled: (count: number) => `${formatThousands(count)} stalled`,
+	cached: (count: number) => `${pluralise(count, "item")} cached`,
+	films: (count: number) => pluralise(count, "film"),
 	hits: (percent: number) => `${percent}% cache hits`,
 	source: ({ name, server }: { readonly name: string; readonly server: string }) =>
 		`${name} gets the film from ${server}`,
@@ -114,4 +119,51 @@ export const edgeOutlineStrings = {
 	viewers: { title: "Other viewers", name: "the audience" },
 	legend: "film in the buffer",
 	buffered: (time: string) => [`${time} in the buffer`, `${time} left`, time],
+} as const;
+
+export const edgeShelfStrings = {
+	title: "Next in the film",
+	noun: ["piece", "pieces"],
+	from: (region: string | undefined) =>
+		region === undefined ? "piece of the film" : `piece from ${region.charAt(0).toUpperCase()}${region.slice(1)}`,
+	loaded: ({ segment, from, kilobitsPerSecond, rendition }: LoadedSegment) =>
+		`piece ${segment + 1} from ${from}, ${kilobitsPerSecond} kbit/s${rendition > 0 ? ", lower quality" : ""}`,
+	missing: "missing",
+	isMissing: (number: string) => `piece ${number} has not arrived`,
+	onScreen: (number: number) => `${number} is on screen`,
+	waitsFor: (number: number) => `waiting for ${number}`,
+} as const;
+
+const hopActions: { readonly [action: string]: string } = {
+	road: "network",
+	passed: "forwarded",
+	hit: "cache hit",
+	stale: "expired copy",
+	miss: "cache miss",
+	joined: "waited",
+	read: "disk read",
+};
+
+const describeHop = ({ nodeName, action, selfUs }: Hop): string =>
+	`${nodeName} (${hopActions[action]}${selfUs === null ? "" : `, ${formatThousands(Math.round(selfUs / 1_000))} ms`})`;
+
+export const edgeDetailStrings = {
+	film: "Film",
+	position: ({ film, positionUs, lengthUs }: PlayerState) =>
+		`“${film}”, ${formatPosition(positionUs)} of ${formatPosition(lengthUs)}`,
+	stalls: "Stalls",
+	stalled: ({ stalls, stalledUs }: PlayerState) =>
+		stalls === 0 ? "none" : `${formatThousands(stalls)}, for ${formatRunningTime(stalledUs)} in total`,
+	route: (number: number) => `Route of piece ${number}`,
+	hops: (hops: readonly Hop[]) => hops.map(describeHop).join(" → "),
+	cache: "Cache",
+	usage: ({ things, bytes, capacityBytes }: FactValue<typeof cacheStated>) =>
+		`${pluralise(things, "item")}, ${Math.round((100 * bytes) / Math.max(1, capacityBytes))}% full`,
+	requests: "Cache requests",
+	results: ({ hits, misses, joined }: FactValue<typeof cacheStated>) =>
+		`${pluralise(hits, "hit")}, ${pluralise(misses, "miss", "misses")}, ${formatThousands(joined)} waited for the same fetch`,
+	health: { unknown: "not checked yet", up: "believed up", down: "believed down" },
+	viewers: "Viewers",
+	audience: ({ playing, stalled, finished, stalls }: FactValue<typeof audienceStated>) =>
+		`${playing} watching, ${stalled} stalled, ${finished} finished; ${pluralise(stalls, "stall")} so far`,
 } as const;

@@ -1,7 +1,7 @@
 /** Commands for users. Any steward can execute them, because they only change the store. */
 import type { Task } from "../../../core/node-api.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
-import { notASize, parseSize, sizeText } from "../../common/sizes.ts";
+import { notASize, parseSize, sizeText } from "../../../shared/text/sizes.ts";
 import type { StoreClient, StoreResult } from "../../store/client.ts";
 import { afterPrefix, keys, type LeaderRecord, type MachineRecord } from "../records.ts";
 import { pageMax, readRemainingBlocks } from "./block-scan.ts";

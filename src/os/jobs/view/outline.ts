@@ -5,10 +5,15 @@ import { placeGauge, placeId } from "../../../shared/view/gauges.ts";
 import type { Gauge, ServiceOutline } from "../../../shared/view/outline.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import type { JobRow } from "./model.ts";
+import { stepsPlace } from "./shelves.ts";
 import { jobsOutlineStrings as labels } from "./strings.ts";
 
 export function outline(plan: Plan): ServiceOutline {
-	return { places: nodesWith(plan, "jobs").map((node) => placeGauge("job", node, { legend: labels.legend })) };
+	const workers = nodesWith(plan, "jobs");
+	return {
+		shelves: workers.map(stepsPlace),
+		places: workers.map((node) => placeGauge("job", node, { legend: labels.legend })),
+	};
 }
 
 export function readGauges(owners: readonly { readonly node: number; readonly job: JobRow }[]): readonly Gauge[] {

@@ -2,7 +2,7 @@
 
 import { pluralise } from "../../../shared/plural.ts";
 import { formatThousands } from "../../../shared/units.ts";
-import type { Stretch } from "./model.ts";
+import type { JobRow, Stretch, Takeover } from "./model.ts";
 
 export const jobsStrings = {
 	title: "Jobs",
@@ -70,4 +70,31 @@ export const jobsCaptionStrings = {
 export const jobsOutlineStrings = {
 	legend: "job’s progress, and its last checkpoint",
 	done: (percent: number) => `${percent}% done`,
+} as const;
+
+export const jobsShelfStrings = {
+	noun: ["range of steps", "ranges of steps"],
+	range: ({ first, last }: { readonly first: number; readonly last: number }) =>
+		first === last ? String(first) : `${first}–${last}`,
+	legend: { held: "saved steps", pending: "unsaved steps", missing: "lost steps" },
+	describe: ({ id }: JobRow, { legend, text }: { readonly legend: string; readonly text: string }) =>
+		`${legend} of job ${id}: ${text}`,
+	interrupted: (id: string) => [`job ${id} interrupted`, "interrupted"],
+	finished: (id: string) => [`finished job ${id}`, "finished"],
+	resumed: (step: number) => [`resumed at step ${step}`, `from step ${step}`],
+	takenOver: "job taken over",
+	takeover: ({ job, from, to, step }: Takeover) =>
+		`${to} took over job ${job} from ${from}, starting at step ${step + 1}`,
+	takeoverOf: (id: string) => `Takeover of job ${id}`,
+	job: (id: string) => `Job ${id}`,
+	summary: (job: JobRow, state: string) =>
+		[
+			`${job.program} ${formatThousands(job.argument)}: ${state}`,
+			`${job.completedSteps} of ${pluralise(job.steps, "step")}`,
+			job.backupNode && `also on ${job.backupNode}`,
+			job.migrationTarget && `moving to ${job.migrationTarget}`,
+			job.answer && `answer: ${job.answer}`,
+		]
+			.filter(Boolean)
+			.join(", "),
 } as const;

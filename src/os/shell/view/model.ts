@@ -1,5 +1,6 @@
 /** View model and tab completion for the laptops' shells. Pure. */
 
+import { plainWordsOf } from "../../../shared/text/shell-words.ts";
 import { selectFacts } from "../../../shared/view/members.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import { commandsKnown, type KnownCommand, lineTyped } from "../fact-names.ts";
@@ -56,6 +57,16 @@ export function readLaptops(props: Pick<ViewProps, "plan" | "facts" | "nameOf">)
 			},
 		];
 	});
+}
+
+export interface FileUse {
+	readonly word: "save" | "open" | "rm";
+	readonly name: string;
+}
+
+export function fileUseOf({ line }: HistoryEntry): FileUse | undefined {
+	const [word, name] = plainWordsOf(line);
+	return name !== undefined && (word === "save" || word === "open" || word === "rm") ? { word, name } : undefined;
 }
 
 /** A command name and its options. */

@@ -47,4 +47,21 @@ export const shellCaptionStrings = {
 	running: (command: string) => `waits for “${command}”`,
 	failed: (command: string) => `“${command}” failed`,
 	succeeded: (command: string) => `“${command}” worked`,
+	/** Each is followed by the name of a file. */
+	verbs: {
+		save: { running: "saving", failed: "cannot save", succeeded: "saved" },
+		open: { running: "opening", failed: "cannot open", succeeded: "opened" },
+		rm: { running: "deleting", failed: "failed: rm", succeeded: "deleted" },
+	},
+} as const;
+
+export const shellShelfStrings = {
+	noun: ["file", "files"],
+	versioned: (name: string, version: number) => `${name} v${version}`,
+	used: "saved or opened",
+	wasUsed: { save: (name: string) => `${name} was saved`, open: (name: string) => `${name} was opened` },
+	failed: { save: "could not be saved", open: "could not be opened" },
+	copy: "copy on disk",
+	oldCopy: "older version",
+	stored: (name: string, version: number) => `version ${version} of ${name}`,
 } as const;
