@@ -72,6 +72,19 @@ test("a planned fault lasts until the planned repair of its own node, and an act
 	]);
 });
 
+test("the rest of a partly healed partition continues", () => {
+	const plan = { nodes: [], switches: [], links: [] } as unknown as Plan;
+	const partition = { kind: "networkPartitioned", subject: "", owner: "user", slots: ["partition"] } as const;
+	const marks = [
+		{ ...partition, atUs: 1, mark: "fault", endUs: 2 },
+		{ ...partition, atUs: 2, mark: "repair", endUs: null },
+	] as const;
+	expect(listBarSpans(marks, marks as unknown as FaultPeriod[], plan)).toMatchObject([
+		{ fromUs: 2, toUs: null },
+		{ fromUs: 1, toUs: 2 },
+	]);
+});
+
 const noLeader: Reason = {
 	id: "leader",
 	fromUs: 2_000_000,

@@ -131,9 +131,12 @@ export function listBarSpans(
 		repair.kind === "networkHealed"
 			? /^(link|network)/.test(fault.kind)
 			: familyOf(repair) === familyOf(fault) && (repair.subject === fault.subject || !isNode(fault));
-	const faults = marks.filter((mark) => !endsFault(mark));
-	const firsts = new Map(faults.toReversed().map((mark) => [`${mark.atUs} ${mark.kind} ${mark.owner}`, mark]));
 	const periodsByTime = Map.groupBy(periods, ({ atUs }) => atUs);
+	// The repair of a part of a partition begins a period for the rest.
+	const beginsPeriod = ({ atUs, kind }: BarMark): boolean =>
+		periodsByTime.get(atUs)?.some((period) => period.kind === kind) === true;
+	const faults = marks.filter((mark) => !endsFault(mark) || beginsPeriod(mark));
+	const firsts = new Map(faults.toReversed().map((mark) => [`${mark.atUs} ${mark.kind} ${mark.owner}`, mark]));
 	return [...firsts.values()].flatMap((fault) => {
 		const { atUs: fromUs, owner = null, kind } = fault;
 		const own = periodsByTime.get(fromUs)?.filter((period) => period.kind === kind && period.owner === owner) ?? [];
