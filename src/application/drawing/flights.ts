@@ -50,6 +50,8 @@ export interface MessageStyle {
 	readonly isCopy: boolean;
 	/** Such as a heartbeat. It is drawn as a dot. */
 	readonly isRoutine?: boolean;
+	/** Such as a snapshot's marker. Its envelope has a colour of its own. */
+	readonly isMarked?: boolean;
 }
 
 export const isCopy = ({ copy }: { readonly copy?: number }): boolean => copy !== undefined && copy > 0;

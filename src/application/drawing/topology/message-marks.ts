@@ -63,6 +63,7 @@ function styleOf<Flight extends FlightInfo>(
 	const { layout, positions, busyLanes, isWanted } = placement;
 	const { flowView, vertices } = layout;
 	const style = positions.styleOf(flight);
+	if (flowView?.outline.markedNames.includes(positions.nameOf(flight))) return { ...style, isMarked: true };
 	if (flowView === undefined || style.form === "held" || isCopy(flight) || isWanted?.(flight)) return style;
 	const isRoutine = flowView.outline.routineNames.includes(positions.nameOf(flight));
 	const [from, to] = [vertices[flight.from]?.item, vertices[flight.to]?.item];

@@ -31,7 +31,7 @@ export const messageSizePx = ({ radius }: TopologyStyle): number => Math.min(10,
 /** @param at its `sizePx` is half an envelope's width */
 export function paintMessage(
 	surface: Surface,
-	{ form, isCopy, isRoutine }: MessageStyle,
+	{ form, isCopy, isRoutine, isMarked }: MessageStyle,
 	{ x, y, sizePx }: SizedPoint,
 	palette: DrawingPalette,
 ): void {
@@ -51,7 +51,7 @@ export function paintMessage(
 	switch (form) {
 		case "message":
 		case "held": {
-			const fill = form === "held" ? palette.warning : palette.message;
+			const fill = form === "held" ? palette.warning : palette[isMarked ? "future" : "message"];
 			const envelope = { ...placement, scale: form === "held" ? sizePx * heldEnvelopeRatio : sizePx };
 			surface.path(messagePaths.envelope, envelope, { fill, stroke: palette.paper, widthPx: 1 });
 			surface.path(messagePaths.flap, envelope, { stroke: palette.raised, widthPx: Math.max(1.3, sizePx * 0.2) });

@@ -5,7 +5,7 @@ import { boxAround } from "../../boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { GaugeRoom } from "../flow-view.ts";
 import type { LegendEntry } from "../legend-entry.ts";
-import { paintTimerRing } from "../small-symbols.ts";
+import { paintMessage, paintTimerRing } from "../small-symbols.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 import { paintArrow } from "./arrow-painter.ts";
@@ -57,6 +57,14 @@ export const timerEntry = (names: readonly string[]): LegendEntry => ({
 	text: labels.timer(names.join(", ")),
 	widthPx: smallSymbolPx + 2,
 	paint: (surface, palette) => paintTimerRing(surface, { ...origin, radius: smallSymbolPx / 2 }, 0.7, palette),
+});
+
+/** @param name with its service, as in `snapshot.marker` */
+const markedMessageEntry = (name: string): LegendEntry => ({
+	text: name.slice(name.indexOf(".") + 1),
+	widthPx: smallSymbolPx + 2,
+	paint: (surface, palette) =>
+		paintMessage(surface, { form: "message", isCopy: false, isMarked: true }, { ...origin, sizePx: 8 }, palette),
 });
 
 type KeyedLook = Pick<Token, "state" | "hue" | "legend">;
@@ -124,6 +132,7 @@ export function flowKey(layout: TopologyLayout, scene: TopologyScene): readonly 
 	const hasAbandoned = rooms.some(({ form, place }) => form === "queue" && gauges.get(place.id)?.abandoned);
 	return [
 		...shelfKey(layout, scene),
+		...(layout.flowView?.outline.markedNames.map(markedMessageEntry) ?? []),
 		...(flows.length > 0 ? [flowEntry(labels.flow, undefined)] : []),
 		...(flows.some(({ failure }) => failure !== undefined) ? [flowEntry(labels.failingFlow, "error")] : []),
 		// The end of a long key is cut off, and the other gauges have texts of their own.

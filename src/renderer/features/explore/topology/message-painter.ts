@@ -6,7 +6,8 @@ import { measureTextWidth } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import type { Palette } from "../../../state/theme.ts";
 
-export const messageStyleKey = ({ form, isCopy, isRoutine }: MessageStyle): string => `${form} ${isCopy} ${isRoutine}`;
+export const messageStyleKey = ({ form, isCopy, isRoutine, isMarked }: MessageStyle): string =>
+	`${form} ${isCopy} ${isRoutine} ${isMarked}`;
 
 /** Sprite cache for one size, palette and pixel ratio. */
 export class MessageSprites {
