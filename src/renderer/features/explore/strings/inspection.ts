@@ -37,6 +37,7 @@ export const inspectionStrings = {
 	inspect: {
 		nothing: "Nothing selected",
 		nothingHint: "Select a node, link, event or check in a drawing or a list.",
+		details: "Details",
 		ram: "Memory",
 		ramHint: "lost in a crash",
 		disk: "Disk",

@@ -1,4 +1,4 @@
-/** The line below the drawing that explains its flows, gauges and timers. */
+/** The line below the drawing that explains its tokens, flows, gauges and timers. */
 import type { ReactElement } from "react";
 import { LegendSymbol } from "../../../drawing/LegendSymbol.tsx";
 import { strings } from "../../../strings.ts";

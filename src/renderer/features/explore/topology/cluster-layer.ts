@@ -153,5 +153,6 @@ function describeCluster(run: RunController): TopologyScene | null {
 		isSelected: selection?.kind === "link" && selection.link === link,
 		...(link === aimedLink(run) && { isAimedAt: true }),
 	}));
-	return captionScene({ ...scene, nodes, links }, captionFeedOf(run).get());
+	const selectedEvent = selection?.kind === "event" ? selection.index : undefined;
+	return captionScene({ ...scene, nodes, links, selectedEvent }, captionFeedOf(run).get());
 }

@@ -2,6 +2,7 @@
 
 import type { EventObject } from "cytoscape";
 import { hasNamelessMembers } from "../../../../application/drawing/topology/topology-model.ts";
+import type { Token } from "../../../../shared/view/shelves.ts";
 import { strings } from "../../../strings.ts";
 import { isPlaying, type Target } from "../state/run-state.ts";
 import { acceptsTarget, isSelectable } from "../state/tool.ts";
@@ -30,13 +31,19 @@ function hitOf(view: TopologyView, event: EventObject): Hit | Target | undefined
 	return message === undefined ? hit : { kind: "message", flight: message.flight };
 }
 
+/** The other tools take a token for its holder. */
+const tokenOf = ({ run, scene }: TopologyView, { position }: EventObject): Token | undefined =>
+	run.selection.tool.kind === "select" ? scene.tokenAt(position) : undefined;
+
 function onTap(view: TopologyView, event: EventObject): void {
 	const { selection } = view.run;
 	const hit = hitOf(view, event);
 	const target = targetOf(view, hit);
 	const at = toScreen(view, event.renderedPosition);
 	pointAt(view, target);
-	if (hit?.kind === "toggle") toggleGroupOf(view, hit.first);
+	const index = tokenOf(view, event)?.event;
+	if (index !== undefined) selection.inspect({ kind: "event", index });
+	else if (hit?.kind === "toggle") toggleGroupOf(view, hit.first);
 	else if (selection.tool.kind !== "select") {
 		// A finger does not hover, so its last aim would stay.
 		if (event.originalEvent.type.startsWith("touch")) aimAt(view, null);
@@ -75,8 +82,11 @@ function onMove(view: TopologyView, event: EventObject): void {
 	aimAt(view, tool.kind === "select" ? null : target);
 	const toggles = hit?.kind === "toggle" || (hit?.kind === "group" && hit.first !== undefined);
 	const isInert = target === null || (tool.kind === "select" && target.kind === "group");
-	container.classList.toggle("is-over-target", isInert ? toggles : acceptsTarget(tool, target));
-	container.title = hit?.kind === "node" && tool.kind === "select" ? titleOf(view, hit.node) : "";
+	const token = tokenOf(view, event);
+	const isOverTarget = isInert ? toggles : acceptsTarget(tool, target);
+	container.classList.toggle("is-over-target", isOverTarget || token?.event !== undefined);
+	container.title =
+		token?.description ?? (hit?.kind === "node" && tool.kind === "select" ? titleOf(view, hit.node) : "");
 }
 
 export function onPointerLeft(view: TopologyView): void {

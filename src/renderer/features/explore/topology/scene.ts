@@ -1,10 +1,11 @@
 /** Paints the cluster and its messages on two stacked canvases over the graph. Driven by the shared frame loop. */
 
-import { centreOf } from "../../../../application/drawing/boxes.ts";
+import { centreOf, contains } from "../../../../application/drawing/boxes.ts";
 import type { MessageStyle } from "../../../../application/drawing/flights.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
 import { timerEntry } from "../../../../application/drawing/topology/flow-painter/flow-key.ts";
 import { describeWork } from "../../../../application/drawing/topology/flow-painter/flow-scene.ts";
+import { type DrawnToken, drawnTokens } from "../../../../application/drawing/topology/flow-painter/shelf-scene.ts";
 import { legendOf, type TopologyLegend } from "../../../../application/drawing/topology/legend.ts";
 import type { NodeLook } from "../../../../application/drawing/topology/topology-scene.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
@@ -29,7 +30,7 @@ export interface Overlay {
 	readonly hasHiddenNodes: boolean;
 	readonly showsWiring: boolean;
 	readonly isOversized: boolean;
-	/** The flows and gauges as text. Empty during play, when nobody could follow it. */
+	/** The flows, gauges and shelves as text. Empty during play, when nobody could follow it. */
 	readonly work: readonly string[];
 }
 
@@ -80,6 +81,13 @@ export class Scene implements Drawing {
 	/** As last painted. */
 	lookOf(node: number): NodeLook | undefined {
 		return this.#cluster.scene?.nodes[node];
+	}
+
+	/** As last painted. A story hides the shelves. @param point in the layout's coordinates */
+	tokenAt(point: Point): DrawnToken | undefined {
+		const { scene } = this.#cluster;
+		if (scene === null || this.#run.story.store.get().open !== null) return undefined;
+		return drawnTokens(this.#graph.layout, scene).find(({ box }) => contains(box, point));
 	}
 
 	/** Call before the graph's `resize`, which causes the repaint. */

@@ -22,6 +22,7 @@ import { ActionButtons } from "./ActionButtons.tsx";
 import { DataTree } from "./DataTree.tsx";
 import { Drives } from "./Drives.tsx";
 import { buildDataRows, countChanges } from "./data-rows.ts";
+import { Holdings } from "./Holdings.tsx";
 import { NodeThread } from "./NodeThread.tsx";
 import { ReplyOrder } from "./reply-order.ts";
 
@@ -157,6 +158,7 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 					<span className="chip">{view.role}</span>
 				</div>
 				<ActionButtons target={{ kind: "node", node }} />
+				<Holdings node={node} />
 				<KeyValue items={summaryItems} />
 				<section className="block ram">
 					<header>
