@@ -10,6 +10,7 @@ import type { TopologyStyle } from "../item-sizes.ts";
 import { type Block, type BlockSource, canSplit, type Structure } from "./blocks.ts";
 import { type Composition, joinTester } from "./compose.ts";
 import type { Axis } from "./pieces.ts";
+import { type ShelfForm, shelfRoom } from "./shelf-rooms.ts";
 
 export interface FitRequest extends BlockSource {
 	readonly plan: Plan;
@@ -43,12 +44,12 @@ const gaugeChoices: readonly Choice[] = [
 	[1.2, { gaugeScale: 0.75 }],
 	[5.5, { gaugeScale: 0 }],
 ];
-const shelfChoices: readonly Choice[] = [
-	[0, { shelfForm: "large" }],
-	[0.8, { shelfForm: "long" }],
-	[2.6, { shelfForm: "wrapped" }],
-	[3.6, { shelfForm: "narrow" }],
-	[24, { shelfForm: "bar" }],
+const shelfCosts: readonly (readonly [cost: number, form: ShelfForm])[] = [
+	[0, "large"],
+	[0.8, "long"],
+	[2, "wrapped"],
+	[3, "narrow"],
+	[26, "bar"],
 ];
 const memberChoices: readonly Choice[] = [
 	[0, { members: { shape: "row", side: "below", labels: "wrapped" } }],
@@ -70,7 +71,16 @@ const compact: Pick<Composition, "labels" | "gaugeScale" | "shelfForm" | "isLow"
 	isLow: false,
 	members: { shape: "grid", side: "right", labels: "wrapped" },
 };
-const costs = { otherAxis: 4.5, againstHint: 12, low: 0.6, nudge: 5, splitTier: 7, asideInTier: 3, cornerClients: 1 };
+const costs = {
+	otherAxis: 4.5,
+	againstHint: 12,
+	low: 0.6,
+	nudge: 5,
+	splitTier: 7,
+	asideInTier: 3,
+	cornerClients: 1,
+	wrappedSequence: 5,
+};
 
 /** Groups stand side by side under their clients. Other labs read from left to right. */
 function preferredAxis({ tiers }: Structure, outline: LabOutline): Axis {
@@ -81,6 +91,18 @@ function preferredAxis({ tiers }: Structure, outline: LabOutline): Axis {
 function crowdOf({ model, outline }: FitRequest): number | undefined {
 	const [client, other] = model.items.filter(({ role }) => shapeForRole(role) === "circle");
 	return other === undefined && outline.usualRate >= crowdRateMin ? client?.vertices[0] : undefined;
+}
+
+/** One for each set of sizes. A sequence, such as a log, is harder to compare once it wraps. */
+function shelfChoicesFor({ shelves }: LabOutline): readonly Choice[] {
+	const choices = new Map<string, Choice>();
+	for (const [cost, shelfForm] of shelfCosts) {
+		const rooms = shelves.map((place) => shelfRoom(place, { shelves, shelfForm, style: styles[0] as TopologyStyle }));
+		const wrapsSequence = rooms.some(({ place, rows }) => place.showsGaps && place.rowNames === undefined && rows > 1);
+		const key = rooms.map(({ width, height }) => `${width} ${height}`).join();
+		if (!choices.has(key)) choices.set(key, [cost + (wrapsSequence ? costs.wrappedSequence : 0), { shelfForm }]);
+	}
+	return [...choices.values()];
 }
 
 /** Those that make a difference to this lab. One of each list is taken. */
@@ -105,7 +127,7 @@ function choicesFor(structure: Structure, request: FitRequest): readonly (readon
 	return [
 		labelChoices,
 		hasGrids ? gaugeChoices : gaugeChoices.slice(0, 1),
-		outline.shelves.length > 0 ? shelfChoices : shelfChoices.slice(0, 1),
+		shelfChoicesFor(outline),
 		hasFrames ? [...(axis === "x" ? [uprightMembers] : []), ...memberChoices] : memberChoices.slice(0, 1),
 		[[0, along(axis)], followsPositions ? [costs.nudge, { ...along(axis), mayNudge: true }] : turned],
 		[

@@ -45,12 +45,14 @@ function withAside(piece: Piece, aside: Block, { structure, composition }: Attem
 		composition.areJoined(aside, { kind: "item", item, nodes: item.vertices, position: undefined }),
 	);
 	const clients = partners.filter(isClient);
+	// Clients come first, so they prefer the left.
+	const leftCostPx = own.items.some(isClient) ? -size.width : asideGapPx;
 	const spot = findFreeSpot({
 		size: sizeOf(own.box),
 		within: inflate({ left: 0, top: 0, right: size.width, bottom: size.height }, -marginPx),
 		taken: solidBoxes(piece).map((box) => inflate(box, asideGapPx)),
 		costOf: ({ x, y }) =>
-			Math.min(x + asideGapPx, size.width - x) +
+			Math.min(x + leftCostPx, size.width - x) +
 			Math.min(y, size.height - y + 2) +
 			mean((clients.length > 0 ? clients : partners).map((partner) => distance(partner, { x, y }))) * partnerWeight,
 		accepts: (box) => !lines.some(([a, b]) => segmentCrosses(a as Point, b as Point, inflate(box, asideGapPx))),

@@ -41,7 +41,10 @@ export function shelfRoom(place: ShelfPlace, { style, shelfForm }: ShelfContext,
 		return { place, isBar: true, columns: 1, rows: 1, pitch, inset: { x: 0, y: linePx }, ...size };
 	}
 	const neededPx = Math.max(sidePx, estimateWidth(displayName(sample), em) + paddingEm * em + tokenGapPx);
-	const columnsMax = Math.max(1, Math.floor(Math.max(givenPx, widthEm * em) / neededPx));
+	const columnsMax = Math.max(
+		1,
+		Math.floor(Math.max(givenPx, widthEm * em, owner === "lab" ? freeTextEm * em : 0) / neededPx),
+	);
 	const rows = rowNames.length > 0 ? rowNames.length : Math.ceil(slots / columnsMax);
 	const columns = Math.ceil(slots / rows);
 	const inset = {

@@ -8,7 +8,7 @@ import { trimStart } from "../link-routes.ts";
 import { occupiedBoxes, type PlacedItem } from "../placement.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
-import { type DrawnShelf, slotBox } from "./shelf-scene.ts";
+import { type DrawnShelf, holderOf, slotBox } from "./shelf-scene.ts";
 
 export interface DrawnArrow extends Arrow {
 	readonly points: readonly Point[];
@@ -36,8 +36,7 @@ function boxOfNode({ vertices }: TopologyLayout, node: number | undefined): Box 
 function boxOfEnd(layout: TopologyLayout, shelves: readonly DrawnShelf[], end: ArrowEnd): Box | undefined {
 	if ("node" in end) return boxOfNode(layout, end.node);
 	const drawn = shelves.find(({ room }) => room.place.id === end.place);
-	if (drawn === undefined)
-		return boxOfNode(layout, layout.flowView?.outline.shelves.find(({ id }) => id === end.place)?.nodes[0]);
+	if (drawn === undefined) return boxOfNode(layout, holderOf(layout, end));
 	const { room, tokens } = drawn;
 	if (room.isBar || room.place.owner === "group") return room.box;
 	return tokens.find(({ slot }) => slot === end.slot)?.box ?? slotBox(room, Math.min(end.slot, room.place.slots - 1));
@@ -55,16 +54,23 @@ function bypassAt(from: Point, to: Point, y: number): readonly Point[] {
 }
 
 /** The preferred first. */
-function candidatesFor(arrow: Arrow, from: Box, to: Box): readonly (readonly Point[])[] {
+function candidatesFor(
+	arrow: Arrow,
+	[from, to]: readonly [Box, Box],
+	areShelves: boolean,
+): readonly (readonly Point[])[] {
 	const [a, b] = [centreOf(from), centreOf(to)];
 	const arcs = bendRatios["node" in arrow.from && "node" in arrow.to ? "nodes" : "slots"].map((ratio) =>
 		sampleCurve([a, offsetFromLine(a, b, interpolate(a, b, 0.5), distance(a, b) * ratio), b]),
 	);
-	const levels = [Math.max(from.bottom, to.bottom) + bypass.gapPx, Math.min(from.top, to.top) - bypass.gapPx];
+	const levels = [Math.max(from.bottom, to.bottom) + bypass.gapPx, Math.min(from.top, to.top) - bypass.gapPx] as const;
 	const bypasses = Math.abs(a.x - b.x) > bypass.cornerPx * 2 ? levels.map((y) => bypassAt(a, b, y)) : [];
 	const leave = (points: readonly Point[], box: Box): readonly Point[] =>
 		trimStart(points, (point) => contains(box, point)).toReversed();
-	return [...arcs, ...bypasses].map((points) => leave(leave(points, from), to));
+	// Between shelves that stand side by side, a straight arrow would seem to leave whichever token is at its level.
+	const lines =
+		areShelves && from.top < to.bottom && to.top < from.bottom ? [bypassAt(a, b, levels[0])] : [...arcs, ...bypasses];
+	return lines.map((points) => leave(leave(points, from), to));
 }
 
 function nameBoxOf({ name, label, side }: PlacedItem, { style }: TopologyLayout): Box {
@@ -95,7 +101,8 @@ export function drawnArrows(
 		const others = obstacles.filter((box) =>
 			[from, to].every((end) => !contains(box, centreOf(end)) && !contains(end, centreOf(box))),
 		);
-		const routes = candidatesFor(arrow, from, to).map((points, rank) => {
+		const areShelves = [from, to].every((end) => shelves.some(({ room }) => room.box === end));
+		const routes = candidatesFor(arrow, [from, to], areShelves).map((points, rank) => {
 			const lengthPx = points.slice(1).reduce((sum, point, index) => sum + distance(points[index] as Point, point), 0);
 			const crossingCount = others.filter((box) => polylineCrosses(points, box)).length;
 			const isOnCanvas = points.every((point) => contains(canvas, point));

@@ -10,7 +10,7 @@ import type { Lane, NodeRoute } from "../flow-view.ts";
 import { offsetLine } from "../link-lines.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { LinkLook, NodeLook, TopologyScene } from "../topology-scene.ts";
-import { describeShelves } from "./shelf-scene.ts";
+import { describeShelves, holderOf } from "./shelf-scene.ts";
 
 export interface DrawnFlow {
 	readonly lane: Lane;
@@ -52,16 +52,31 @@ export function isHousekeeping({ vertices }: TopologyLayout, { from, to }: Lane)
 /** Nothing is sent on it any more. It only recalls a recent failure. */
 export const isFading = ({ count, failedCount }: DrawnFlow): boolean => count === 0 && failedCount === 0;
 
+/** The lanes between servers on which an arrow already shows what is being sent. */
+function transferLanes(layout: TopologyLayout, { arrows = [], nodes }: TopologyScene): ReadonlySet<Lane | undefined> {
+	const lanes = arrows.flatMap(({ kind, from, to }) => {
+		const [a = -1, b = -1] = [holderOf(layout, from), holderOf(layout, to)];
+		if (kind !== "transfer" || [nodes[a], nodes[b]].some((look) => look === undefined || isClient(look))) return [];
+		return [layout.flowView?.laneOf(a, b), layout.flowView?.laneOf(b, a)];
+	});
+	return new Set(lanes);
+}
+
 /** The failing ones come last, and are painted on top. */
-export function drawnFlows(layout: TopologyLayout, { flows = [] }: TopologyScene): readonly DrawnFlow[] {
+export function drawnFlows(layout: TopologyLayout, scene: TopologyScene): readonly DrawnFlow[] {
 	const { flowView, style } = layout;
 	if (flowView === undefined) return [];
 	const usualRate = Math.max(width.rateMin, flowView.outline.usualRate);
-	const byLane = Map.groupBy(flows, ({ from, to }) => flowView.laneOf(from, to));
+	const transfers = transferLanes(layout, scene);
+	const byLane = Map.groupBy(scene.flows ?? [], ({ from, to }) => flowView.laneOf(from, to));
 	const drawn = [...byLane].flatMap(([lane, parts]): DrawnFlow[] => {
 		const count = sumOf(parts, (flow) => flow.count);
 		const failure = failureOf(parts);
-		if (lane === undefined || (failure === undefined && (count === 0 || isHousekeeping(layout, lane)))) return [];
+		if (
+			lane === undefined ||
+			(failure === undefined && (count === 0 || transfers.has(lane) || isHousekeeping(layout, lane)))
+		)
+			return [];
 		const ratio = Math.min(width.ratioMax, width.usualRatio * Math.sqrt(count / usualRate));
 		// Stripes need some width.
 		const widthPx = Math.max(width.pxMin * (failure === undefined ? 1 : 2), style.radius * ratio);
@@ -115,6 +130,8 @@ export function sceneForLayout({ flowView, vertices, linksOf }: TopologyLayout, 
 	const nodes = scene.nodes.map((look, node): NodeLook => {
 		const isRunning = look.state !== "down" && look.state !== "booting" && look.state !== "paused";
 		const own = (isClient(look) ? sent : received).get(node) ?? [];
+		// A client whose retries succeed elsewhere does not fail.
+		const isServed = isClient(look) && look.caption?.tone === "good";
 		const kind = vertices[node]?.item.kind;
 		const loadRatio = kind === "summary" || kind === "grid" ? look.loadRatio : null;
 		// A stub has no room for a label.
@@ -126,7 +143,7 @@ export function sceneForLayout({ flowView, vertices, linksOf }: TopologyLayout, 
 			...(stubFaults.length > 0 && { faults: [...stubFaults, ...(look.faults ?? [])] }),
 			loadRatio,
 			queueLength: kind === "node" && !vertices[node]?.item.isBead ? unboxedQueueOf(node, flowView.outline, scene) : 0,
-			isFailing: isRunning && failureOf(own) !== undefined,
+			isFailing: isRunning && !isServed && failureOf(own) !== undefined,
 		};
 	});
 	return { ...scene, nodes };

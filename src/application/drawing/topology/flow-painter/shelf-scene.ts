@@ -1,6 +1,6 @@
 /** Puts a scene's tokens into the slots of a layout. Plain data. Pure. */
 import { pluralise } from "../../../../shared/plural.ts";
-import type { Shelf, ShelfPlace, Token } from "../../../../shared/view/shelves.ts";
+import type { ArrowEnd, Shelf, ShelfPlace, Token } from "../../../../shared/view/shelves.ts";
 import { type Box, inflate } from "../../boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { tokenGapPx } from "../flow-layout/shelf-rooms.ts";
@@ -29,6 +29,9 @@ const isPresent = ({ state }: Token): boolean => state !== "moved" && state !== 
 
 export const heldCountOf = ({ tokens, unlistedCount = 0 }: Shelf): number =>
 	tokens.filter(isPresent).length + unlistedCount;
+
+export const holderOf = ({ flowView }: TopologyLayout, end: ArrowEnd): number | undefined =>
+	"node" in end ? end.node : flowView?.outline.shelves.find(({ id }) => id === end.place)?.nodes[0];
 
 export function slotBox({ box, inset, pitch, columns }: PlacedShelf, slot: number): Box {
 	const left = box.left + inset.x + (slot % columns) * pitch.width;
@@ -74,11 +77,14 @@ function drawShelf(room: PlacedShelf, shelf: Shelf, scene: TopologyScene): Drawn
 	};
 }
 
-export function drawnShelves({ items, flowView }: TopologyLayout, scene: TopologyScene): readonly DrawnShelf[] {
+export function placedShelves({ items, flowView }: TopologyLayout): readonly PlacedShelf[] {
 	if (flowView === undefined) return [];
+	return [...[...items, ...flowView.frames].flatMap(({ shelves = [] }) => shelves), ...flowView.freeShelves];
+}
+
+export function drawnShelves(layout: TopologyLayout, scene: TopologyScene): readonly DrawnShelf[] {
 	const byPlace = new Map(scene.shelves?.map((shelf) => [shelf.place, shelf]));
-	const owned = [...items, ...flowView.frames].flatMap(({ shelves = [] }) => shelves);
-	return [...owned, ...flowView.freeShelves].flatMap((room) => {
+	return placedShelves(layout).flatMap((room) => {
 		const shelf = byPlace.get(room.place.id);
 		return shelf === undefined ? [] : drawShelf(room, shelf, scene);
 	});
