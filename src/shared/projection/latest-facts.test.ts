@@ -108,6 +108,13 @@ describe("the fact table", () => {
 		]);
 	});
 
+	test("an old keyless entry outlasts newer keyed ones", () => {
+		const data = new Uint8Array(latestFactsBytesMax / 4);
+		const keyed = Array.from({ length: 5 }, (_, i) => ({ node: 0, name: 1, value: { key: `k${i}`, data } }));
+		const table = buildTable([{ node: 0, name: 0, value: "active" }, ...keyed]);
+		expect(table.entries(allNames, 2).map(({ key }) => key)).toEqual(["", "k4"]);
+	});
+
 	test("truncates long keys, ignores non-string keys and accepts any value", () => {
 		const table = buildTable([
 			{ node: 0, name: 1, value: { key: "k".repeat(1_000) } },

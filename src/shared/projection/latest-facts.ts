@@ -3,7 +3,7 @@
  * `key` field of the value, if any; `gone: true` removes that entry. A removal that gives a reason (`why`) stays as a
  * tombstone, because it can cancel an item of another fact's list. So do the last few other removals of each name, with
  * the entry that they removed, which may have been too short-lived to be seen. Bounded: the least recently published
- * entries are evicted. Pure.
+ * entries are evicted, those with a key first. Pure.
  */
 
 import type { PlainValue } from "../codec.ts";
@@ -56,7 +56,9 @@ export interface FactQueryResult {
 export class LatestFacts {
 	readonly kindIds: ReadonlySet<number> = new Set([factKindId]);
 	/** Ordered from least to most recently published. */
-	readonly #stored = new Map<string, StoredFact>();
+	readonly #keyed = new Map<string, StoredFact>();
+	/** Ordered likewise. A node's role may be published only once, and must outlast a stream of keyed facts. */
+	readonly #keyless = new Map<string, StoredFact>();
 	/** Ordered likewise. Kept apart, so that they never displace an entry. */
 	readonly #tombstones = new Map<string, StoredFact>();
 	/** The tombstones without a reason, by name, so that a busy fact does not displace those of another. */
@@ -70,8 +72,9 @@ export class LatestFacts {
 		const value = decodeOrNull(body) ?? null;
 		const { key, isGone, hasReason } = readKeyAndTombstone(value);
 		const id = `${node} ${name} ${key}`;
-		const previous = this.#stored.get(id);
-		this.#remove(id);
+		const table = key === "" ? this.#keyless : this.#keyed;
+		const previous = table.get(id);
+		this.#remove(table, id);
 		this.#removals.get(name)?.delete(id);
 		this.#tombstones.delete(id);
 		const entry = { node, name, key, index, atUs: readUs(words, start + recordAtWord), value };
@@ -81,10 +84,12 @@ export class LatestFacts {
 			else if (previous !== undefined) this.#keepRemoval(id, tombstone, previous);
 			return;
 		}
-		this.#stored.set(id, { entry, bytes: body.length });
+		table.set(id, { entry, bytes: body.length });
 		this.#bytes += body.length;
-		while (this.#stored.size > latestFactsMax || this.#bytes > latestFactsBytesMax)
-			this.#remove(this.#stored.keys().next().value as string);
+		while (this.#keyed.size + this.#keyless.size > latestFactsMax || this.#bytes > latestFactsBytesMax) {
+			const victims = this.#keyed.size > 0 ? this.#keyed : this.#keyless;
+			this.#remove(victims, victims.keys().next().value as string);
+		}
 	}
 
 	/** The newest `entriesMax` entries with these names, oldest first. */
@@ -96,8 +101,8 @@ export class LatestFacts {
 		const isRequested = ({ entry }: StoredFact): boolean => names.has(entry.name);
 		const removals = [...names].flatMap((name) => [...(this.#removals.get(name)?.values() ?? [])]);
 		const tombstones = [...removals, ...[...this.#tombstones.values()].filter(isRequested)];
-		// Tombstones come first, so that they are the first to be left out.
-		const matching = [...tombstones, ...[...this.#stored.values()].filter(isRequested)];
+		// In the order in which they are left out.
+		const matching = [...tombstones, ...[...this.#keyed.values(), ...this.#keyless.values()].filter(isRequested)];
 		let firstIndex = matching.length;
 		let bytes = 0;
 		while (firstIndex > 0 && matching.length - firstIndex < entriesMax) {
@@ -111,7 +116,8 @@ export class LatestFacts {
 
 	clone(): LatestFacts {
 		const copy = new LatestFacts();
-		for (const [id, stored] of this.#stored) copy.#stored.set(id, stored);
+		for (const [id, stored] of this.#keyed) copy.#keyed.set(id, stored);
+		for (const [id, stored] of this.#keyless) copy.#keyless.set(id, stored);
 		for (const [id, stored] of this.#tombstones) copy.#tombstones.set(id, stored);
 		for (const [name, removals] of this.#removals) copy.#removals.set(name, new Map(removals));
 		copy.#bytes = this.#bytes;
@@ -126,10 +132,10 @@ export class LatestFacts {
 		keepTombstone(removals, id, tombstone, removalsPerNameMax);
 	}
 
-	#remove(id: string): void {
-		const stored = this.#stored.get(id);
+	#remove(table: Map<string, StoredFact>, id: string): void {
+		const stored = table.get(id);
 		if (stored === undefined) return;
-		this.#stored.delete(id);
+		table.delete(id);
 		this.#bytes -= stored.bytes;
 	}
 }
