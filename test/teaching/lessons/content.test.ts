@@ -152,6 +152,21 @@ describe("multiple-choice options", () => {
 		expect(options.filter(({ text }) => /\b(above|below|of these)\b|^(both|neither)$/i.test(text))).toEqual([]);
 	});
 
+	test("give a reason in every option of a question or in none, also in walkthroughs and exercises", () => {
+		const blocks = listLessons("en").lessons.flatMap(({ id }) =>
+			readCachedLesson(id).lesson.steps.flatMap((step) => step.blocks),
+		);
+		const inWalkthroughs = blocks.flatMap((block) =>
+			block.kind === "walkthrough" ? block.sentences.flatMap(({ question }) => question ?? []) : [],
+		);
+		const givesReason = (text: string): boolean => /\b(because|since)\b/i.test(text);
+		const mixed = [...blocks.filter(isQuestion), ...inWalkthroughs]
+			.map((question) => question.options.map(({ text }) => text))
+			.filter((texts) => texts.some(givesReason) && !texts.every(givesReason));
+		expect(inWalkthroughs).not.toEqual([]);
+		expect(mixed).toEqual([]);
+	});
+
 	test("have feedback if they are incorrect", () => {
 		expect(options.filter(({ isRight, feedback }) => !isRight && feedback === "")).toEqual([]);
 	});

@@ -1,5 +1,7 @@
-/** Saved progress still finds every step and option that the built-in lessons had in 0.5.0. */
+/** Saved progress still finds every step and option that the built-in lessons had in 0.5.0 and 0.6.0. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import type { Layout } from "../../../src/application/lesson/editions/history.ts";
 import { digestTexts, stampStep } from "../../../src/application/lesson/editions/layout.ts";
 import { findOptions, findStep } from "../../../src/application/lesson/editions/resolve-work.ts";
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
@@ -16,9 +18,10 @@ const shipped = (id: string): Lesson =>
 		id,
 	);
 
-function findLosses(present: Lesson, rewordings: Rewordings): readonly string[] {
+/** @param released by default, the layout of 0.5.0 */
+function findLosses(present: Lesson, rewordings: Rewordings, released?: Layout): readonly string[] {
 	const lesson = { ...present, history: shippedHistory(present, rewordings) };
-	const frozen = lesson.history.unstamped ?? { steps: [], questions: {} };
+	const frozen = released ?? lesson.history.unstamped ?? { steps: [], questions: {} };
 	const { headings, options = {} } = rewordings[lesson.id] ?? {};
 	const matches = frozen.steps.map((_, index) => findStep(lesson, required(stampStep(frozen, index), "a step")));
 	const steps = frozen.steps.flatMap(({ heading }, index) => {
@@ -39,6 +42,17 @@ function findLosses(present: Lesson, rewordings: Rewordings): readonly string[] 
 test.each(lessonIds())("%s has its steps and options of 0.5.0, or declares what became of them", (id) => {
 	expect(findLosses(shipped(id), readRewordings()), "see docs/development/change-a-lesson.md").toEqual([]);
 });
+
+const stampedLayouts: { readonly [id: string]: Layout } = JSON.parse(
+	readFileSync(new URL("../../fixtures/progress/release-7043e85d/layouts.json", import.meta.url), "utf8"),
+);
+
+test.each(Object.entries(stampedLayouts))(
+	"%s has its steps and options of 0.6.0, or declares what became of them",
+	(id, layout) => {
+		expect(findLosses(shipped(id), readRewordings(), layout), "see docs/development/change-a-lesson.md").toEqual([]);
+	},
+);
 
 test.each(["New", null])("a changed option or heading is a loss until it is declared as %s", (successor) => {
 	const lesson = shipped("raft");
