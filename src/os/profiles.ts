@@ -36,3 +36,9 @@ const clientCaptions: NamedCaptions = ["clients", clientCaptionsFor(serviceProfi
 export const captionsByName: ReadonlyMap<string, CaptionSource> = new Map(
 	[...serviceCaptions, clientCaptions].sort(([a], [b]) => (a < b ? -1 : 1)),
 );
+
+/** The views of one folder's services share its captions. */
+export function captionsOfView(name: string): CaptionSource | undefined {
+	const owner = modules.find(([, { profiles }]) => Object.values(profiles).some(({ view }) => view === name));
+	return captionsByName.get(name) ?? owner?.[1].captions;
+}

@@ -7,7 +7,7 @@ import { readTree, rootDirectory } from "./files.ts";
  * (loaded by the supervisor from the build). The page's build maps Node's modules to their replacements.
  */
 const isUsedImplicitly = (path: string, name: string): boolean =>
-	(path.endsWith(".view.tsx") && name === "view") ||
+	(/\.(view\.tsx|lesson\.ts)$/.test(path) && name === "view") ||
 	path.startsWith("test/support/setup/") ||
 	path.startsWith("src/main/browser/node/") ||
 	path === "src/main/threads/nodes/sandbox-part.ts";

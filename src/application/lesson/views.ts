@@ -16,7 +16,7 @@ const generalViews = [
 	"vectors",
 ];
 
-/** A view's own name selects its drawing for lessons, if it has one. A service's name selects the view's tab. */
+/** A view's own name selects its drawing for lessons. A service's name selects the view's tab, if it has one. */
 export function lessonViewsOf(services: readonly ViewedService[]): readonly string[] {
 	const shown = services.filter(({ view }) => view !== null);
 	return [...new Set([...generalViews, ...shown.flatMap(({ view }) => view ?? []), ...shown.map(({ name }) => name)])];

@@ -1,28 +1,52 @@
 import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { labIds, labPlan } from "../../../test/support/lab-run.ts";
-import { viewCases } from "../../../test/support/view-cases.ts";
 import { captionsForPlan } from "../../application/drawing/run-captions.ts";
 import { lessonViewsOf } from "../../application/lesson/views.ts";
 import { captionsByName, serviceProfiles } from "../../os/profiles.ts";
 import { registry } from "../../os/registry.ts";
 import { compileLab } from "../../shared/lab/compile.ts";
-import { lessonDrawingOf, viewsByName, viewsForPlan } from "./registry.ts";
+import { lessonPartsByName, resolveView, viewsByName, viewsForPlan } from "./registry.ts";
 
 vi.mock("uplot", () => ({ default: {} }));
 vi.hoisted(() => vi.stubGlobal("matchMedia", () => new EventTarget()));
 
-test("the profiles of services name exactly the folders of the views", () => {
-	const named = serviceProfiles.flatMap(({ view }) => view ?? []);
-	expect(new Set(named)).toEqual(new Set(viewsByName.keys()));
+test("the profile of a service names each folder of a view", () => {
+	expect(serviceProfiles.map(({ view }) => view)).toEqual(expect.arrayContaining([...lessonPartsByName.keys()]));
 });
 
-test("a lesson may name exactly the views that the page can draw", () => {
-	const drawn = [...viewsByName.values()].flatMap(({ name, services }) => [name, ...services]);
-	const named = lessonViewsOf(serviceProfiles);
-	expect(named).toEqual(expect.arrayContaining(drawn));
-	const undrawn = named.filter((name) => !drawn.includes(name) && lessonDrawingOf(name) === undefined);
-	expect(undrawn).toEqual(["topology", "timeline"]);
+/** Teachers' lessons, assignments and courses can have any of these. Never remove one. */
+const releasedNames = `
+	audience broadcast cache calls cart-server carts clocks commit coupling coupling-box coupling-lead database
+	db-monitor db-server deadlock drives drives-coordinator edge elections files files-blocks gossip history jobs
+	keys logical-clocks membership mutual-exclusion name-service pair paxos paxos-acceptor paxos-proposer player
+	processes queue queue-worker queues quorum-store raft replies ring search search-server shards shell shoppers
+	snapshot store streaming ticket-client tickets time-sync timeline topology vectors web-server
+`
+	.trim()
+	.split(/\s+/);
+
+test("a lesson may still name every released view", () => {
+	expect(lessonViewsOf(serviceProfiles)).toEqual(expect.arrayContaining(releasedNames));
+});
+
+test("every name but the topology selects more than the bare cluster", () => {
+	const bare = lessonViewsOf(serviceProfiles).filter((name) => {
+		const named = resolveView(name);
+		return named.kind === "cluster" && named.source === undefined;
+	});
+	expect(bare).toEqual(["topology"]);
+});
+
+test("a view's name selects a drawing, and a service's name the tab of its view, or else the same drawing", () => {
+	for (const { name, view } of serviceProfiles) {
+		if (view === null) continue;
+		const [drawing, tab] = [resolveView(view), viewsByName.get(view)];
+		expect(["own", "cluster"], view).toContain(drawing.kind);
+		// A general drawing has this name too.
+		if (name !== "queue")
+			expect(resolveView(name), name).toEqual(tab && name !== view ? { kind: "tab", view: tab } : drawing);
+	}
 });
 
 test("a lab with a cache but no viewers gets a panel about caches, not about a film", () => {
@@ -40,7 +64,33 @@ test("a database has the view of its keys exactly if it has several shards, even
 
 /** The view of each lab's subject; undefined for a lab without a view. */
 const subjects: ReadonlyMap<string, string | undefined> = new Map([
-	...viewCases.map(({ lab, view }) => [lab, view] as const),
+	["causal-broadcast", "broadcast"],
+	["web-shop", "cache"],
+	["web-shop", "calls"],
+	["shopping-cart", "carts"],
+	["clock-sync", "clocks"],
+	["two-phase-commit", "commit"],
+	["one-box-or-many", "coupling"],
+	["primary-replicas", "database"],
+	["deadlock", "deadlock"],
+	["ten-thousand-drives", "drives"],
+	["elections", "elections"],
+	["three-copies", "files"],
+	["gossip", "gossip"],
+	["server-on-fire", "jobs"],
+	["shards", "keys"],
+	["failure-detectors", "membership"],
+	["mutual-exclusion", "mutual-exclusion"],
+	["split-brain", "pair"],
+	["paxos", "paxos"],
+	["tickets", "tickets"],
+	["web-shop", "queues"],
+	["leaderless", "quorum-store"],
+	["leader-election", "raft"],
+	["slowest-answer", "search"],
+	["budget-pdf", "shell"],
+	["bank-snapshot", "snapshot"],
+	["movie-night", "streaming"],
 	["github-2012", "pair"],
 	["github-2018", "database"],
 	["launchnotes-2024", "queues"],
@@ -55,10 +105,11 @@ const subjects: ReadonlyMap<string, string | undefined> = new Map([
 
 test.each(labIds)("%s opens on the view of its own subject, which also labels the nodes first", (lab) => {
 	const plan = labPlan(lab);
-	const view = viewsByName.get(subjects.get(lab) ?? "");
+	const subject = subjects.get(lab);
+	const tab = viewsByName.get(subject ?? "");
 	expect(subjects.has(lab)).toBe(true);
-	expect(viewsForPlan(plan)[0]).toBe(view);
+	if (tab !== undefined || subject === undefined) expect(viewsForPlan(plan)[0]).toBe(tab);
 	const services = captionsForPlan(plan, captionsByName)[0]?.services ?? [];
-	if (view !== undefined) expect(services.filter((service) => view.services.includes(service))).not.toEqual([]);
-	else expect(services).toContain("crowd");
+	if (subject === undefined) expect(services).toContain("crowd");
+	else expect(serviceProfiles.filter(({ name }) => services.includes(name)).map(({ view }) => view)).toContain(subject);
 });

@@ -1,11 +1,12 @@
 /** Discovers service views by file name, so adding one needs no registration. */
-import { serviceProfiles } from "../../os/profiles.ts";
+import { captionsOfView, serviceProfiles } from "../../os/profiles.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { selectForPlan } from "../../shared/view/select-for-plan.ts";
+import type { CaptionSource } from "../../shared/view/view.ts";
 import { VectorsDrawing } from "./clocks/VectorsDrawing.tsx";
 import { HistoryDrawing } from "./history/HistoryDrawing.tsx";
 import { ProcessesDrawing } from "./processes/ProcessesDrawing.tsx";
-import type { ServiceView } from "./service-view.ts";
+import type { LessonParts, ServiceView } from "./service-view.ts";
 import { RepliesDrawing } from "./web/RepliesDrawing.tsx";
 import { RingDrawing } from "./web/RingDrawing.tsx";
 import { QueueDrawing, ShardsDrawing } from "./web/WebDrawings.tsx";
@@ -25,12 +26,18 @@ export interface RegisteredView extends ServiceView {
 
 const viewModules = byFolder(import.meta.glob<ServiceView>("./*/*.view.tsx", { eager: true, import: "view" }));
 
+/** The views that have a tab. */
 export const viewsByName: ReadonlyMap<string, RegisteredView> = new Map(
 	[...viewModules].map(([folder, module]) => {
 		const services = serviceProfiles.filter(({ view }) => view === folder).map(({ name }) => name);
 		return [folder, { ...module, name: folder, services }];
 	}),
 );
+
+export const lessonPartsByName: ReadonlyMap<string, LessonParts> = new Map([
+	...viewModules,
+	...byFolder(import.meta.glob<LessonParts>("./*/*.lesson.ts", { eager: true, import: "view" })),
+]);
 
 /** Lesson drawings that belong to no service's view. */
 const generalDrawings: ReadonlyMap<string, ServiceView["LessonDrawing"]> = new Map([
@@ -43,9 +50,22 @@ const generalDrawings: ReadonlyMap<string, ServiceView["LessonDrawing"]> = new M
 	["vectors", VectorsDrawing],
 ]);
 
-/** The drawing that `::show{view=NAME}` has instead of the cluster. */
-export const lessonDrawingOf = (name: string): ServiceView["LessonDrawing"] =>
-	generalDrawings.get(name) ?? viewsByName.get(name)?.LessonDrawing;
+export type NamedView =
+	| { readonly kind: "timeline" }
+	| { readonly kind: "tab"; readonly view: RegisteredView }
+	| { readonly kind: "own"; readonly Drawing: NonNullable<LessonParts["LessonDrawing"]> }
+	| { readonly kind: "cluster"; readonly source: CaptionSource | undefined };
+
+/** Resolves `::show{view=NAME}`. A service's name selects the tab of its view, or the view's drawing if it has no tab. */
+export function resolveView(name: string): NamedView {
+	if (name === "timeline") return { kind: "timeline" };
+	const Drawing = generalDrawings.get(name) ?? lessonPartsByName.get(name)?.LessonDrawing;
+	if (Drawing !== undefined) return { kind: "own", Drawing };
+	const viewName = serviceProfiles.find((profile) => profile.name === name)?.view ?? name;
+	if (viewName === name) return { kind: "cluster", source: captionsOfView(name) };
+	const view = viewsByName.get(viewName);
+	return view === undefined ? resolveView(viewName) : { kind: "tab", view };
+}
 
 export function viewsForPlan(plan: Plan): readonly RegisteredView[] {
 	return selectForPlan(plan, viewsByName.values()).map((view) => {

@@ -3,6 +3,9 @@
  * it, and the window shows it if a node of the lab runs a service whose profile names the view's folder. A view renders the facts published (`ctx.fact`)
  * up to the displayed time, so it looks the same live, in a replay and in a reopened session.
  *
+ * A view needs a tab only for what the shared drawing cannot show. Without one, `NAME.lesson.ts` can export its parts
+ * for lessons as `view`. Without those either, it needs no folder: the profile's name for it selects the shared drawing.
+ *
  * Use `raft.view.tsx` as a template:
  * - A pure, tested `model.ts` in the service's folder `view` (src/os/store/view) derives the view model from the facts,
  *   which `selectFacts` (src/shared/view/members.ts) validates against their schemas. State that a crash destroys is
@@ -46,7 +49,7 @@ export interface DrawingProps {
 	command(...lines: readonly string[]): void;
 }
 
-export interface ServiceView extends LabCondition {
+export interface ServiceView extends LabCondition, LessonParts {
 	readonly title: string;
 	/** One line shown below the view, even while it is empty. */
 	readonly description: string;
@@ -55,7 +58,10 @@ export interface ServiceView extends LabCondition {
 	/** Full names of the facts to subscribe to. */
 	readonly factNames: readonly string[];
 	readonly Component: ComponentType<ViewProps>;
-	/** Drawn for `::show{view=NAME}` in a lesson, where NAME is the view's folder. */
+}
+
+export interface LessonParts {
+	/** Replaces the shared drawing for `::show{view=NAME}`, where NAME is the view's folder. */
 	readonly LessonDrawing?: ComponentType<DrawingProps>;
 	/** The service's own numbers for a lesson's timeline, from every fact and message so far. */
 	listTimelineNotes?(history: FactHistory, messages: readonly DiagramArrow[]): readonly LaneNote[];

@@ -1,11 +1,10 @@
 /** Chooses the drawing that a `show` block or a walkthrough names. */
 import { type ReactElement, useMemo } from "react";
 import type { BlockOf } from "../../../application/lesson/lesson.ts";
-import { captionsByName } from "../../../os/profiles.ts";
 import { RunContext } from "../../parts/context.ts";
 import { CaptionedDrawing } from "../../views/drawing/CaptionedDrawing.tsx";
 import { ClusterDrawing } from "../../views/drawing/ClusterDrawing.tsx";
-import { lessonDrawingOf, viewsForPlan } from "../../views/registry.ts";
+import { resolveView, viewsForPlan } from "../../views/registry.ts";
 import { ServiceViewHost } from "../explore/panels/ServiceViewHost.tsx";
 import type { RunController } from "../explore/state/run-controller.ts";
 import { Timeline } from "../explore/timeline/Timeline.tsx";
@@ -14,11 +13,10 @@ import { needsRowChart, RowChart } from "./charts/RowChart.tsx";
 import { useLesson, useLessonState } from "./context.ts";
 import { canIssueCommands, canShowVerdicts } from "./state/lesson-state.ts";
 
-export const hasOwnDrawing = (view: string): boolean => lessonDrawingOf(view) !== undefined;
+export const hasOwnDrawing = (view: string): boolean => resolveView(view).kind === "own";
 
 /** Whether the view draws the nodes and links of the lab. */
-export const drawsCluster = (view: string): boolean =>
-	view === "topology" || (!hasOwnDrawing(view) && captionsByName.get(view)?.readForLesson !== undefined);
+export const drawsCluster = (view: string): boolean => view !== "chart" && resolveView(view).kind === "cluster";
 
 interface LessonViewProps {
 	readonly run: RunController;
@@ -44,16 +42,14 @@ export function LessonView({ block, isSelectable = false, ...props }: LessonView
 		showsVerdicts,
 		command: (...lines: readonly string[]) => void lesson.command(...lines),
 	};
-	const LessonDrawing = lessonDrawingOf(view);
-	const captions = captionsByName.get(view);
-	if (LessonDrawing !== undefined) return <LessonDrawing {...drawingProps} />;
+	const named = resolveView(view);
+	if (named.kind === "own") return <named.Drawing {...drawingProps} />;
+	if (named.kind === "cluster" && named.source) return <CaptionedDrawing {...drawingProps} source={named.source} />;
 	// Arrows need nodes, which a chart or a tab of the run screen does not have.
-	if (drawsCluster(view) || isWalkthrough)
-		return captions ? <CaptionedDrawing {...drawingProps} source={captions} /> : <ClusterDrawing {...drawingProps} />;
+	if (drawsCluster(view) || isWalkthrough) return <ClusterDrawing {...drawingProps} />;
 	if (needsRowChart({ view, series })) return <RowChart run={run} series={series} isSelectable={isSelectable} />;
 	if (view === "chart") return <BarChart run={run} series={series} heading={heading} legendList={legendList} />;
-	// Any other name is a service, or a view without a drawing for lessons. Show the tab of the run screen.
-	const service = serviceViews.find(({ name, services }) => name === view || services.includes(view));
+	const service = serviceViews.find(({ name }) => named.kind === "tab" && name === named.view.name);
 	return (
 		<RunContext value={run}>{service === undefined ? <Timeline /> : <ServiceViewHost view={service} />}</RunContext>
 	);

@@ -5,7 +5,7 @@ import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { strings } from "../../strings.ts";
 import { SpaceTimeDiagram, timelineQuery } from "../../views/drawing/SpaceTimeDiagram.tsx";
 import { useLogQuery } from "../../views/drawing/use-log-query.ts";
-import { viewsByName } from "../../views/registry.ts";
+import { lessonPartsByName } from "../../views/registry.ts";
 import type { RunController } from "../explore/state/run-controller.ts";
 import { type Walk, walkTimeUs } from "./state/walk.ts";
 import { selectLatest, selectWalked } from "./timeline-contents.ts";
@@ -22,7 +22,7 @@ export function TimelineFigure({ run, view, hide, walk }: TimelineFigureProps): 
 	const fromUs = walk?.startUs ?? 0;
 	const endUs = walk?.moments.at(-1)?.atUs;
 	const query = useMemo(
-		() => timelineQuery(viewsByName.get(view)?.listTimelineNotes ?? (() => []), { fromUs, endUs }),
+		() => timelineQuery(lessonPartsByName.get(view)?.listTimelineNotes ?? (() => []), { fromUs, endUs }),
 		[view, fromUs, endUs],
 	);
 	const { arrows = [], notes = [], shownUs = 0 } = useLogQuery(run, query) ?? {};
