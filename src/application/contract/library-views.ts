@@ -22,18 +22,17 @@ import { detail, errorView } from "./views.ts";
 export const thumbnailNodesMax = 128;
 export const thumbnailLinksMax = 300;
 
-const circle = { x: z.int(), y: z.int(), radius: count };
+const box = z.strictObject({ left: z.int(), top: z.int(), right: z.int(), bottom: z.int() });
 
 /** Data for a cluster thumbnail, in the pixels of the topology's layout. */
 const clusterView = {
-	/** A switch has the role `switch`. */
-	nodes: list(z.strictObject({ ...circle, role: text(64) }), thumbnailNodesMax),
+	nodes: list(z.strictObject({ x: z.int(), y: z.int(), radius: count, role: text(64) }), thumbnailNodesMax),
 	/** The `points` of SVG polylines. */
 	links: list(text(4_096), thumbnailLinksMax),
-	/** Around regions and collapsed groups. */
-	frames: list(z.strictObject({ left: z.int(), top: z.int(), right: z.int(), bottom: z.int() }), thumbnailNodesMax),
-	/** Behind round meshes. */
-	discs: list(z.strictObject(circle), thumbnailNodesMax),
+	/** Around groups. */
+	frames: list(box, thumbnailNodesMax),
+	/** Queues, and the slots of shelves. */
+	slots: list(box, thumbnailNodesMax),
 };
 
 export const labSummary = z.strictObject({

@@ -1,8 +1,6 @@
 import { expect, test } from "vitest";
+import { flowCanvases, layOutRun } from "../../../test/support/flow-picture.ts";
 import { labSummary } from "../../application/contract/library-views.ts";
-import { stateWidthEm } from "../../application/drawing/topology/item-sizes.ts";
-import { layOutTopology } from "../../application/drawing/topology/topology-layout.ts";
-import { findUnusedNodes } from "../../application/drawing/topology/unused-nodes.ts";
 import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { foldersWith } from "../run/catalog-folders.ts";
@@ -13,19 +11,24 @@ import { buildClusterThumbnail } from "./cluster-thumbnail.ts";
 test.each(foldersWith(labsFolder(), labFile))("the thumbnail of %s has each node where its run draws it", (id) => {
 	const { plan } = compile(readLab(id), registry, {});
 	const thumbnail = labSummary.shape.cluster.parse(buildClusterThumbnail(plan));
-	const options = { hasLoad: true, noteWidthEm: stateWidthEm, sharesLines: true, hidden: findUnusedNodes(plan) };
-	const drawn = layOutTopology({ plan, size: { width: 600, height: 520 }, ...options });
-	const expected = drawn.vertices.flatMap((vertex) =>
-		vertex === undefined ? [] : `${vertex.item.role} ${Math.round(vertex.x)} ${Math.round(vertex.y)}`,
-	);
+	const drawn = layOutRun(plan, flowCanvases["1024x768"]);
+	const expected = drawn.vertices
+		.slice(0, plan.nodes.length)
+		.flatMap((vertex) =>
+			vertex === undefined ? [] : `${vertex.item.role} ${Math.round(vertex.x)} ${Math.round(vertex.y)}`,
+		);
 	expect(thumbnail.nodes.map(({ role, x, y }) => `${role} ${x} ${y}`).sort()).toEqual(expected.sort());
-	expect(thumbnail.frames.length).toBeGreaterThanOrEqual(plan.regions.length);
+});
+
+test("the thumbnail of three-copies has its three regions, its name servers and the slots for its blocks", () => {
+	const { frames, slots } = buildClusterThumbnail(compile(readLab("three-copies"), registry, {}).plan);
+	expect([frames.length, slots.length]).toEqual([4, (9 + 3) * 6]);
 });
 
 test("a thumbnail is computed once for each topology", () => {
 	const cache = new FileSummaries();
 	const build = (overrides: Parameters<typeof compile>[2]) =>
 		buildClusterThumbnail(compile(readLab("front-door"), registry, overrides).plan, cache);
-	expect(build({ freePlay: true })).toBe(build({}));
+	expect(build({})).toBe(build({}));
 	expect(build({ parameters: { servers: "8" } }).nodes).toHaveLength(build({}).nodes.length + 3);
 });

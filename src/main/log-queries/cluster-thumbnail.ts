@@ -2,17 +2,21 @@
 import type { CallReply } from "../../application/contract/calls.ts";
 import { thumbnailLinksMax, thumbnailNodesMax } from "../../application/contract/library-views.ts";
 import type { Box } from "../../application/drawing/boxes.ts";
+import { outlineLab } from "../../application/drawing/lab-outline.ts";
 import type { Point } from "../../application/drawing/message-path.ts";
-import { stateWidthEm } from "../../application/drawing/topology/item-sizes.ts";
-import { type LayoutRequest, layOutTopology } from "../../application/drawing/topology/topology-layout.ts";
+import { type FlowLayoutRequest, layOutFlowView } from "../../application/drawing/topology/flow-layout/flow-layout.ts";
+import { placedShelves, slotBox } from "../../application/drawing/topology/flow-painter/shelf-scene.ts";
+import { isGroupItem } from "../../application/drawing/topology/topology-model.ts";
 import { findUnusedNodes } from "../../application/drawing/topology/unused-nodes.ts";
+import { captionsByName } from "../../os/profiles.ts";
+import { required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { FileSummaries } from "../run/file-summaries.ts";
 
 type ClusterThumbnail = CallReply<"labs.list">["labs"][number]["cluster"];
 
 /** The drawing of a run in a small window. */
-const runDrawing = { size: { width: 600, height: 520 }, hasLoad: true, noteWidthEm: stateWidthEm, sharesLines: true };
+const size = { width: 728, height: 584 };
 
 /** Single nodes grow into the room of their labels. The members of a group shrink, or they would merge. */
 const symbolScales = { single: 1.4, member: 0.75 };
@@ -25,47 +29,52 @@ const roundBox = ({ left, top, right, bottom }: Box): Box => ({
 	bottom: Math.round(bottom),
 });
 
-function layOutThumbnail(request: LayoutRequest): ClusterThumbnail {
-	const { vertices, items, edges, fans, discs, regions } = layOutTopology(request);
+function layOutThumbnail(request: FlowLayoutRequest): ClusterThumbnail {
+	const layout = layOutFlowView(request);
+	const { vertices, items, edges, flowView } = layout;
 	// If there are too many nodes, the largest groups lose members.
 	const nodes = vertices
+		.slice(0, request.plan.nodes.length)
 		.filter((vertex) => vertex !== undefined)
 		.sort((a, b) => a.item.vertices.length - b.item.vertices.length)
 		.slice(0, thumbnailNodesMax)
 		.map(({ item, radius, ...centre }) => ({
 			...roundPoint(centre),
 			role: item.role.slice(0, 64),
-			radius: Math.ceil(radius * (item.kind === "summary" ? symbolScales.member : symbolScales.single)),
+			radius: Math.ceil(radius * (isGroupItem(item) || item.isBead ? symbolScales.member : symbolScales.single)),
 		}));
-	const sharedEdges = new Set(fans.flatMap((fan) => fan.edges));
-	const lines = [
-		...edges.flatMap(({ points }, edge) => (sharedEdges.has(edge) ? [] : [points])),
-		...fans.map(({ trunk }) => trunk),
-	];
-	const groups = items.filter(({ kind }) => kind === "summary").map(({ body }) => body);
+	const { hiddenEdges, idleLanes, frames } = required(flowView, "the flow view");
+	const lines = [...edges.filter((_, edge) => !hiddenEdges.has(edge)), ...idleLanes];
+	const groups = [...frames.map(({ box }) => box), ...items.filter(isGroupItem).map(({ body }) => body)];
+	const slots = placedShelves(layout).flatMap((shelf) =>
+		Array.from({ length: shelf.isBar ? 1 : shelf.place.slots }, (_, slot) => slotBox(shelf, slot)),
+	);
+	const queues = items.flatMap(({ queue }) => queue ?? []);
 	return {
 		nodes,
-		links: lines.slice(0, thumbnailLinksMax).map((points) =>
+		links: lines.slice(0, thumbnailLinksMax).map(({ points }) =>
 			points
 				.map(roundPoint)
 				.map(({ x, y }) => `${x},${y}`)
 				.join(" "),
 		),
-		frames: [...regions, ...groups].slice(0, thumbnailNodesMax).map(roundBox),
-		discs: discs.slice(0, thumbnailNodesMax).map((disc) => ({ ...roundPoint(disc), radius: Math.round(disc.radius) })),
+		frames: groups.slice(0, thumbnailNodesMax).map(roundBox),
+		slots: [...queues, ...slots].slice(0, thumbnailNodesMax).map(roundBox),
 	};
 }
 
 /** A layout can take 0.3 s, so it is cached by topology: sessions of the same lab share it with that lab. */
 export function buildClusterThumbnail(plan: Plan, cache = new FileSummaries()): ClusterThumbnail {
 	const hidden = findUnusedNodes(plan);
+	const outline = outlineLab(plan, captionsByName);
 	const topology = {
+		outline,
 		regions: plan.regions,
 		nodes: plan.nodes.map(({ name, role, region, position }) => ({ name, role, region, position })),
 		switches: plan.switches,
 		links: plan.links.map(({ a, b }) => ({ a, b })),
 	};
 	return cache.getOrCompute({ kind: "topology", id: [...hidden].join(), text: JSON.stringify(topology) }, () =>
-		layOutThumbnail({ ...runDrawing, plan: topology, hidden }),
+		layOutThumbnail({ plan, outline, size, hidden }),
 	);
 }

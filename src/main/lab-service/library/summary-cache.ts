@@ -12,7 +12,7 @@ const noThumbnail: NonNullable<SessionView["content"]>["thumbnail"] = {
 	nodes: [],
 	links: [],
 	frames: [],
-	discs: [],
+	slots: [],
 	untilUs: 0,
 	counts: [],
 	marks: [],

@@ -1,6 +1,6 @@
 /** Thumbnails: a cluster as its run draws it, and for a session also a graph of event density with command markers. */
 import type { ReactElement, SVGProps } from "react";
-import { boundingBox, boxAround, inflate } from "../../../application/drawing/boxes.ts";
+import { type Box, boundingBox, boxAround, inflate } from "../../../application/drawing/boxes.ts";
 import { shapeForRole } from "../../../application/drawing/node-state.ts";
 import { nodeOutlines, outlineRadius } from "../../../application/drawing/topology/node-symbol.ts";
 import type { LabSummary, SessionView } from "../../state/contract-types.ts";
@@ -34,25 +34,17 @@ export function ClusterThumbnail({ cluster }: { readonly cluster: LabSummary["cl
 }
 
 function Cluster({
-	cluster: { nodes, links, frames, discs },
+	cluster: { nodes, links, frames, slots },
 	...area
 }: { readonly cluster: LabSummary["cluster"] } & SVGProps<SVGSVGElement>): ReactElement | null {
-	const circles = [...nodes, ...discs].map((circle) =>
-		inflate(boxAround(circle, { width: 0, height: 0 }), circle.radius),
-	);
-	const bounds = boundingBox([...circles, ...frames].map((box) => inflate(box, marginPx)));
+	const circles = nodes.map((circle) => inflate(boxAround(circle, { width: 0, height: 0 }), circle.radius));
+	const bounds = boundingBox([...circles, ...frames, ...slots].map((box) => inflate(box, marginPx)));
 	if (bounds === undefined) return null;
 	const viewBox = `${bounds.left} ${bounds.top} ${bounds.right - bounds.left} ${bounds.bottom - bounds.top}`;
 	return (
 		<svg {...area} viewBox={viewBox} aria-hidden="true">
-			<g className="cluster-frames">
-				{frames.map(({ left, top, right, bottom }) => (
-					<rect key={`${left} ${top} ${right}`} x={left} y={top} width={right - left} height={bottom - top} rx={14} />
-				))}
-				{discs.map(({ x, y, radius }) => (
-					<circle key={`${x} ${y}`} cx={x} cy={y} r={radius} />
-				))}
-			</g>
+			<Boxes className="cluster-frames" boxes={frames} cornerPx={14} />
+			<Boxes className="cluster-slots" boxes={slots} cornerPx={4} />
 			<path className="cluster-links" d={links.map((points) => `M${points}`).join("")} />
 			{nodes.map(({ role, x, y, radius }) => (
 				<path
@@ -63,6 +55,29 @@ function Cluster({
 				/>
 			))}
 		</svg>
+	);
+}
+
+interface BoxesProps {
+	readonly className: string;
+	readonly boxes: readonly Box[];
+	readonly cornerPx: number;
+}
+
+function Boxes({ className, boxes, cornerPx }: BoxesProps): ReactElement {
+	return (
+		<g className={className}>
+			{boxes.map(({ left, top, right, bottom }) => (
+				<rect
+					key={`${left} ${top} ${right}`}
+					x={left}
+					y={top}
+					width={right - left}
+					height={bottom - top}
+					rx={cornerPx}
+				/>
+			))}
+		</g>
 	);
 }
 
