@@ -120,3 +120,22 @@ test("a screen reader gets the flows and gauges as text", async () => {
 		.getByRole("img", { name: /app to db: \d+ a second, all time out\..*db: \d+ queries in the queue/ })
 		.waitFor({ state: "attached" });
 });
+
+test("a token leads to its event by mouse and by keyboard, and a tool takes it for its holder", async () => {
+	const { page } = driver;
+	await openRun({ lab: "shards", freePlay: true, time: "3s" });
+	await page.getByRole("img", { name: /b-1, b-2: [^.]*olives/ }).waitFor({ state: "attached" });
+	await clickWith("Select", "olives");
+	await page.locator(".side .panel-body", { hasText: "olives" }).waitFor();
+	const heading = page.locator(".inspect-head");
+	const eventTitle = await heading.innerText();
+	await clickWith("Select", "b-1");
+	await page
+		.locator(".holdings")
+		.getByRole("button", { name: /olives/ })
+		.press("Enter");
+	await page.locator(".holdings").first().waitFor({ state: "detached" });
+	await expect.poll(() => heading.innerText(), eventually).toBe(eventTitle);
+	await clickWith("Crash", "olives");
+	await page.getByRole("img", { name: /b-1, b-2, out of reach: [^.]*olives/ }).waitFor({ state: "attached" });
+});

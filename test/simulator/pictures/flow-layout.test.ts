@@ -10,6 +10,7 @@ import {
 	overlapArea,
 } from "../../../src/application/drawing/boxes.ts";
 import { type Point, pointAlong } from "../../../src/application/drawing/message-path.ts";
+import { placedShelves } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
 import { undrawnEdges } from "../../../src/application/drawing/topology/link-lines.ts";
 import { type TopologyLayout, toCanvas } from "../../../src/application/drawing/topology/topology-layout.ts";
 import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
@@ -57,6 +58,7 @@ function expectClear(layout: TopologyLayout, scenes: readonly TopologyScene[]): 
 	for (const [index, picture] of pictures.entries()) {
 		const { nodes, partition } = scenes[index] as TopologyScene;
 		expect(textProblems(picture)).toEqual([]);
+		expect(picture.markup).not.toContain("NaN");
 		expect(picture.symbols, "the places of the nodes").toEqual(pictures[0]?.symbols);
 		expect(wallProblems(picture.layout, partition ?? [], nodes.length)).toEqual([]);
 	}
@@ -75,6 +77,10 @@ describe.each(labIds)("the flow view of %s", (lab) => {
 	test("is clear at both sizes, also under faults, without its hints, and with its groups unfolded", () => {
 		const scenes = scenesOf(plan, new Choices(labIds.indexOf(lab)));
 		for (const size of canvases) {
+			expect(
+				placedShelves(layOutRun(plan, size)).filter(({ isBar }) => isBar),
+				"its shelves have room",
+			).toEqual([]);
 			for (const each of [plan, withoutHints(plan)])
 				expect(layOutRun(each, size).size, "it needs no panning").toEqual(size);
 			for (const each of [plan, withoutHints(plan), withoutPositions(withoutHints(plan))])

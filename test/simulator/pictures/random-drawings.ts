@@ -1,9 +1,11 @@
 /** Seeded random clusters with outlines, faults and traffic, for tests of the flow view's geometry. */
+
 import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
 import type { TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
 import type { Choices } from "../../../src/engine/faults/choices.ts";
 import type { LinkPlan, NodePlan, Plan } from "../../../src/shared/plan/plan.ts";
 import type { GaugePlace, LabOutline } from "../../../src/shared/view/outline.ts";
+import type { ShelfPlace, Token } from "../../../src/shared/view/shelves.ts";
 import { labPlan } from "../../support/lab-run.ts";
 
 const template = labPlan("ping");
@@ -67,11 +69,43 @@ export function randomCluster(choices: Choices): { readonly plan: Plan; readonly
 			] as const);
 			return members.map((node) => ({ id: `gauge ${node}`, node, kind, slots, legend: kind }));
 		});
-	return { plan, outline: { ...outlineLab(plan, new Map()), calls, peers, places, usualRate: choices.below(100) } };
+	const usualRate = choices.below(100);
+	const shelves = families.filter(() => choices.oneIn(2)).flatMap((members) => randomShelves(members, choices));
+	return { plan, outline: { ...outlineLab(plan, new Map()), calls, peers, places, shelves, usualRate } };
 }
 
-/** Flows on most of the outline's calls, full gauges and long captions. */
-export function withRandomWork(scene: TopologyScene, { calls, places }: LabOutline, choices: Choices): TopologyScene {
+function randomShelves(members: readonly number[], choices: Choices): readonly ShelfPlace[] {
+	const owner = choices.pick(["node", "node", "group", "lab"] as const);
+	const look = {
+		slots: choices.pick([1, 4, 9]),
+		sample: choices.pick(["9", "pepper"]),
+		showsGaps: choices.oneIn(2),
+		hasNote: choices.oneIn(2),
+		noun: ["thing", "things"] as const,
+		...(choices.oneIn(2) && { title: "Next in the film" }),
+	};
+	const holders = { node: members.map((node) => [node]), group: [members], lab: [[]] }[owner];
+	return holders.map((nodes) => ({ ...look, id: `shelf ${nodes[0] ?? members[0]}`, owner, nodes }));
+}
+
+/** Often more than fit, and with longer texts than their place expects. */
+function randomTokens({ slots, sample }: ShelfPlace, choices: Choices): readonly Token[] {
+	return Array.from({ length: choices.pick([0, slots, slots + 120]) }, (_, slot) => ({
+		slot,
+		text: choices.pick([sample, "12345", "WWW and more"]),
+		state: choices.pick(["held", "new", "missing"] as const),
+		legend: "thing",
+		description: `thing ${slot}`,
+		event: slot,
+	}));
+}
+
+/** Flows on most of the outline's calls, full gauges and shelves, arrows and long captions. */
+export function withRandomWork(
+	scene: TopologyScene,
+	{ calls, places, shelves: shelfPlaces }: LabOutline,
+	choices: Choices,
+): TopologyScene {
 	const pairs = calls.flatMap((call) => call.from.flatMap((from) => call.to.map((to) => ({ from, to }))));
 	const flows = pairs
 		.filter(() => !choices.oneIn(4))
@@ -92,7 +126,20 @@ export function withRandomWork(scene: TopologyScene, { calls, places }: LabOutli
 		tone: "bad" as const,
 	}));
 	const caption = { text: "believes web-3 is down", tone: "warning" } as const;
-	return { ...scene, flows, gauges, nodes: scene.nodes.map((look) => ({ ...look, caption })) };
+	const shelves = shelfPlaces.map((place) => ({
+		place: place.id,
+		tokens: randomTokens(place, choices),
+		note: { texts, tone: "bad" as const },
+	}));
+	const ends = [...scene.nodes.map((_, node) => ({ node })), ...shelves.map(({ place }) => ({ place, slot: 2 }))];
+	const arrows = (["transfer", "wait", "stuck"] as const).map((kind) => ({
+		kind,
+		from: choices.pick(ends),
+		to: choices.pick(ends),
+		legend: kind,
+		description: kind,
+	}));
+	return { ...scene, flows, gauges, shelves, arrows, nodes: scene.nodes.map((look) => ({ ...look, caption })) };
 }
 
 /** One command for each kind of fault that lasts. */
