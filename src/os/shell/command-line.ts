@@ -3,7 +3,7 @@
  * Pure.
  */
 import { suggestionHint } from "../../shared/text/nearest.ts";
-import { splitWords, type Token } from "../../shared/text/shell-words.ts";
+import { splitWords, type Token } from "../../shared/text/terminal-words.ts";
 import { formatThousands } from "../../shared/units.ts";
 import type { Command, Option, Options } from "./command.ts";
 

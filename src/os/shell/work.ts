@@ -3,7 +3,7 @@
 import type { RunEvents } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import type { WorkBook, WorkDeclaration } from "../../shared/overview/work.ts";
-import { plainWordsOf } from "../../shared/text/shell-words.ts";
+import { plainWordsOf } from "../../shared/text/terminal-words.ts";
 import { bulk } from "../common/work.ts";
 import { isOrdinaryError } from "../files/client/refusal.ts";
 import { jobRecorded } from "../jobs/fact-names.ts";

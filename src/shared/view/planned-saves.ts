@@ -1,8 +1,8 @@
 /** The files that a lab's shells are going to save, for which its drawing reserves room. Pure. */
 import { parseLoggedCommand } from "../command/logged-command.ts";
 import type { Plan } from "../plan/plan.ts";
-import { plainWordsOf } from "../text/shell-words.ts";
 import { parseSize } from "../text/sizes.ts";
+import { plainWordsOf } from "../text/terminal-words.ts";
 import { instancesOf } from "./plan-nodes.ts";
 import { readNames } from "./values.ts";
 

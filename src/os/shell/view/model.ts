@@ -1,6 +1,6 @@
 /** View model and tab completion for the laptops' shells. Pure. */
 
-import { plainWordsOf } from "../../../shared/text/shell-words.ts";
+import { plainWordsOf } from "../../../shared/text/terminal-words.ts";
 import { selectFacts } from "../../../shared/view/members.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import { commandsKnown, type KnownCommand, lineTyped } from "../fact-names.ts";
