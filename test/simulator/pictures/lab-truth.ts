@@ -113,7 +113,7 @@ export const labCases: readonly LabCase[] = [
 		[18, "cut texas texas-origin"],
 	),
 	labCase("mutual-exclusion", 3, [/critical section/, /waits for/], [2, "crash node-2"]),
-	labCase("one-box-or-many", 5, [/works on/, /finished/]),
+	labCase("one-box-or-many", 5, []),
 	labCase("paxos", 10, [/^promised/, /^accepted/, /^learned/], [3, "crash acceptor-2"], [5, "wipe acceptor-1"]),
 	labCase("ping", 6, [/^all served$/, /every ping fails/], [3, "crash server-1"]),
 	labCase(

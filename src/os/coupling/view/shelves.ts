@@ -3,7 +3,7 @@
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { isInMemory, latestByNode, listMembers, selectFacts, selectMemoryFacts } from "../../../shared/view/members.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
-import type { Detail, Shelf, ShelfPlace, Token } from "../../../shared/view/shelves.ts";
+import type { Shelf, ShelfPlace, Token } from "../../../shared/view/shelves.ts";
 import type { CaptionProps } from "../../../shared/view/view.ts";
 import { partDone, partUnanswered } from "../fact-names.ts";
 import { readWorkloadRuns, type WorkloadRun, workloads, worlds } from "./model.ts";
@@ -61,14 +61,4 @@ function shelveParts(props: CaptionProps): readonly Shelf[] {
 		if (done === undefined) return { place, tokens: [] };
 		return { place, tokens: [{ slot: 0, state: "held", ...labels.computed(done.value), event: done.index }] };
 	});
-}
-
-export function readDetails(props: CaptionProps, node: number): readonly Detail[] {
-	return worlds
-		.filter((world) => nodesWith(props.plan, serviceByWorld[world]).includes(node))
-		.flatMap((world) =>
-			readWorkloadRuns(props, world)
-				.filter(({ state }) => state === "right" || state === "wrong")
-				.map((run) => ({ ...labels.cost(world, run), event: run.eventIndex })),
-		);
 }

@@ -59,13 +59,6 @@ export const couplingStrings = {
 	},
 } as const;
 
-/** The labels of nodes on the run screen, and the conclusion for the status sentence. */
-export const couplingCaptionStrings = {
-	working: (workload: string) => `works on ${workload}`,
-	wrong: (count: number) => pluralise(count, "wrong result"),
-	finished: (count: number, total: number) => `${count} of ${total} finished`,
-} as const;
-
 export const couplingOutlineStrings = {
 	box: { title: "Shared memory", name: "the big node" },
 	many: { title: "Message passing", name: "the cluster" },
@@ -105,10 +98,5 @@ export const couplingShelfStrings = {
 		text: `part ${part + 1}`,
 		legend: "unanswered part",
 		description: `part ${part + 1} of the ${work}, not answered in time`,
-	}),
-	cost: (world: string, { workload, accessCount }: WorkloadRun) => ({
-		label: couplingStrings.workloadNames[workload] ?? workload,
-		text:
-			world === "box" ? pluralise(accessCount, "memory access", "memory accesses") : pluralise(accessCount, "message"),
 	}),
 } as const;
