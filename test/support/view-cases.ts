@@ -42,15 +42,6 @@ export const viewCases: readonly ViewCase[] = [
 		expectedElements: [".calls-breaker.is-open", 1],
 	},
 	{
-		view: "carts",
-		tab: "Carts",
-		lab: "shopping-cart",
-		variant: "in-memory",
-		until: "8s",
-		expectedText: [/\d+ items? lost from \d+ carts?/, /\d+ carts lost/, /lost: \w+/],
-		expectedElements: [".carts-cell.is-there", 12],
-	},
-	{
 		view: "clocks",
 		tab: "Clocks",
 		lab: "clock-sync",
@@ -174,15 +165,6 @@ export const viewCases: readonly ViewCase[] = [
 		expectedElements: [".view-grid tbody tr", 3],
 	},
 	{
-		view: "pair",
-		tab: "Pair",
-		lab: "split-brain",
-		variant: "naive-pair",
-		until: "12s",
-		expectedText: [/Both servers are active/, /\d+ records were overwritten/, /lost/],
-		expectedElements: [".pair-was", 3],
-	},
-	{
 		view: "paxos",
 		tab: "Paxos",
 		lab: "paxos",
@@ -224,15 +206,6 @@ export const viewCases: readonly ViewCase[] = [
 		until: "4100ms",
 		expectedText: [/server-\d is the leader in term \d/, /4 of 5 servers up/, /voted for server-\d/],
 		expectedElements: [".raft-cell.is-committed", 20],
-	},
-	{
-		view: "search",
-		tab: "Search",
-		lab: "slowest-answer",
-		variant: "no-second-request",
-		until: "12s",
-		expectedText: [/The latest search took/, /\d+ of 200 searches were slow/],
-		expectedElements: [".server-cell", 100],
 	},
 	{
 		view: "shell",

@@ -108,15 +108,6 @@ test("failure detectors conclude nothing once all nodes are down", () => {
 	expect(conclusionOf(run(1, "crash node-*"))).toBeUndefined();
 });
 
-test("the pair's records have no tick while the database is cut off", () => {
-	const run = freePlay("split-brain");
-	const props = run(3 * second);
-	expect(summary("pair", props).at(-1)).toMatch(/^good: \d+ records?, none overwritten$/);
-	const badges = summary("pair", run(1, separate(props, "database")));
-	expect(badges[0]).toBe("bad: The database is cut off, so no order can be stored");
-	expect(badges.at(-1)).toMatch(/^quiet: /);
-});
-
 test("a paused laptop plays no film, and a crashed server gets no tick from a name server that has not noticed", () => {
 	const run = freePlay("movie-night");
 	const playing = run(6 * second);

@@ -12,6 +12,7 @@ const { driver, openRun, openSession } = setUpWindow({
 	async prepare({ library }) {
 		await record(join(library, "votes.quorate"), ["leader-election", "--until", "700ms"]);
 		await record(join(library, "carts.quorate"), ["shopping-cart", "--variant", "in-memory", "--until", "8s"]);
+		await record(join(library, "clocks.quorate"), ["which-came-first", "--variant", "wall-clock-order"]);
 		await record(join(library, "stale.quorate"), [
 			"leader-election",
 			"--variant",
@@ -75,9 +76,9 @@ test("the inspector shows a message's receipt, its processing and the messages s
 });
 
 test("a failed check links to its event, which is highlighted in the service view and the charts", async () => {
-	await openAtEnd("carts");
+	await openAtEnd("clocks");
 	await driver.showPanel("Checks");
-	await driver.button("Every confirmed item is in the cart, whichever server answers.").click();
+	await driver.button("A write is replaced only by a newer one.").click();
 	await driver.page
 		.locator(".block", { hasText: "Event that caused the failure" })
 		.locator(".neighbour")
@@ -85,7 +86,7 @@ test("a failed check links to its event, which is highlighted in the service vie
 		.waitFor();
 	await driver.button("Go to this time").click();
 	await driver.page.locator(".inspect-event").waitFor();
-	await driver.showPanel("Carts");
+	await driver.showPanel("Clocks");
 	const view = driver.page.locator(".service-view[data-state=active]");
 	await view.locator(".view-cone", { hasText: "causes" }).waitFor();
 	for (const side of ["past", "self"]) await view.locator(`.cone-${side}`).first().waitFor();

@@ -2,41 +2,6 @@
 import { pluralise } from "../../../shared/plural.ts";
 import type { CartRow } from "./model.ts";
 
-export const cartsStrings = {
-	title: "Carts",
-	description: "Shows where the shop stores each cart, and what each shopper sees in it.",
-	noCarts: "No carts yet",
-	nothingLost: (carts: number) => `${pluralise(carts, "cart")}, no items lost`,
-	lossSummary: (items: number, carts: number) => `${pluralise(items, "item")} lost from ${pluralise(carts, "cart")}`,
-	storageTitle: "Where carts are stored",
-	storageHint: "cart number, number of items",
-	shoppersTitle: "What shoppers see",
-	inMemory: "in its memory",
-	noCartsOnServer: "no carts",
-	stateless: "stores no carts itself",
-	database: "Shared database",
-	/** A failover may since have lost these writes. */
-	written: "Last written to the database",
-	primaries: (names: readonly string[]) => `${names.length === 1 ? "primary" : "primaries"}: ${names.join(", ")}`,
-	databaseStopped: "The database cannot answer",
-	unusable: {
-		noLeader: "no leader: no server can use it",
-		blocked: "its leader cannot commit",
-		noPrimary: "no primary is running",
-	},
-	usable: (users: number, running: number) => `${users} of ${pluralise(running, "running server")} can use it`,
-	cartsLost: (carts: number) => `${pluralise(carts, "cart")} lost`,
-	cartChip: (cart: string, items: number) => `${cart}: ${pluralise(items, "item")}`,
-	cart: (number: string) => `cart ${number}`,
-	itemsServedBy: (server: string) => `in the cart, shown by ${server}`,
-	servedBy: (server: string) => `shown by ${server}`,
-	lostItems: (items: string) => `lost: ${items}`,
-	cellPresent: (item: string) => `${item}, in the cart`,
-	cellLost: (item: string) => `${item}, confirmed and then lost`,
-	itemListLabel: (cart: string) => `Items in ${cart}`,
-	legend: { present: "in the cart", lost: "confirmed and then lost" },
-} as const;
-
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const cartsCaptionStrings = {
 	inMemory: (count: number) => `${pluralise(count, "cart")} in memory`,

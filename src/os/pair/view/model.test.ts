@@ -1,7 +1,7 @@
 /** Tests the failover pair view model. */
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
-import { isConflict, readPair } from "./model.ts";
+import { readPair } from "./model.ts";
 
 const propsFor = factTableBuilder({ a: ["pair"], b: ["pair"], c: ["pair"] });
 const facts = [
@@ -20,19 +20,16 @@ const facts = [
 		},
 	],
 	["c", "pair.record", { key: "record-2", order: "bob#1", by: "b", token: 2, was: null }],
-	["c", "pair.acknowledged", { key: "ann#1", record: "record-1", by: "a" }],
-	["c", "pair.acknowledged", { key: "ann#7", record: "record-2", by: "a" }],
 	["c", "pair.fenced", { by: "a", token: 1, newest: 2 }, 11_400_000],
 ] as const;
 
-test("sorts records by number and flags conflicts", () => {
+test("sorts records by number and keeps the overwritten order", () => {
 	const { records, fenced } = readPair(propsFor(facts));
-	expect(records.map((record) => [record.name, isConflict(record)])).toEqual([
-		["record-1", false],
-		["record-2", true],
-		["record-10", true],
+	expect(records.map((record) => [record.name, record.overwritten?.order])).toEqual([
+		["record-1", undefined],
+		["record-2", undefined],
+		["record-10", "ann#9"],
 	]);
-	expect(records[1]?.lostOrders).toEqual(["ann#7"]);
 	expect(fenced).toMatchObject({ by: "a", token: 1, newest: 2, atUs: 11_400_000 });
 });
 

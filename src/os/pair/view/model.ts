@@ -8,7 +8,6 @@ import {
 	selectFacts,
 	selectMemoryFacts,
 } from "../../../shared/view/members.ts";
-import { findSeparations } from "../../../shared/view/reachability.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import { type Content, orderAcknowledged, recordWritten, roleChanged, writeRefused } from "../fact-names.ts";
 
@@ -32,10 +31,6 @@ export interface PairRecord extends Content {
 	readonly overwritten: Content | null;
 	/** The database's disk has been wiped since the write. */
 	readonly isWiped: boolean;
-	/** Orders that were acknowledged for this record but are not stored in it. */
-	readonly lostOrders: readonly string[];
-	/** Indexes of all acknowledgement events for this record. */
-	readonly ackEventIndexes: readonly number[];
 	readonly eventIndex: number;
 }
 
@@ -63,11 +58,9 @@ export function readPair(props: ModelInput): PairModel {
 }
 
 function readRecords(props: ModelInput): readonly PairRecord[] {
-	const acksByRecord = Map.groupBy(selectFacts(props, orderAcknowledged), ({ value }) => value.record);
 	const latestWrites = new Map(selectFacts(props, recordWritten).map((entry) => [entry.key, entry]));
 	const records = [...latestWrites].map(([name, entry]): PairRecord => {
 		const { value, index: eventIndex } = entry;
-		const acks = acksByRecord.get(name) ?? [];
 		return {
 			name,
 			number: Number(name.slice(name.lastIndexOf("-") + 1)) || 0,
@@ -76,25 +69,8 @@ function readRecords(props: ModelInput): readonly PairRecord[] {
 			token: value.token,
 			overwritten: value.was,
 			isWiped: isWipedSince(props, entry),
-			lostOrders: acks.map(({ key }) => key).filter((order) => order !== value.order),
-			ackEventIndexes: acks.map(({ index }) => index),
 			eventIndex,
 		};
 	});
 	return records.sort((a, b) => a.number - b.number);
-}
-
-/** `cutOff`: no active server reaches it. Null while it runs and is in reach, or no server is active. */
-export function findDatabaseStop(props: ModelInput, { servers }: PairModel): "down" | "paused" | "cutOff" | null {
-	const [database] = listMembers(props, "pair-database");
-	if (database === undefined) return null;
-	if (database.status === "down" || database.status === "paused") return database.status;
-	const isSeparated = findSeparations(props);
-	const active = servers.filter(({ role }) => role === "active");
-	return active.length > 0 && active.every(({ node }) => isSeparated(node, database.node)) ? "cutOff" : null;
-}
-
-/** Whether two orders claim the record: one overwrote the other, or an acknowledged order is missing. */
-export function isConflict({ overwritten, lostOrders }: PairRecord): boolean {
-	return overwritten !== null || lostOrders.length > 0;
 }

@@ -10,8 +10,6 @@ export interface SearchModel {
 	readonly cells: readonly ServerCell[];
 	readonly durationUs: number;
 	readonly isSlow: boolean;
-	/** Index of the event that published the latest query. */
-	readonly eventIndex: number;
 	/** Totals over all queries; undefined until they are published. */
 	readonly totals: TypedEntry<typeof queriesCounted> | undefined;
 }
@@ -24,7 +22,6 @@ export function readSearch(props: Pick<ViewProps, "plan" | "facts" | "statusOf" 
 	return {
 		durationUs: latest.value.durationUs,
 		isSlow: latest.value.isSlow,
-		eventIndex: latest.index,
 		totals: selectFacts(props, queriesCounted).at(-1),
 		cells: listMembers(props, "search-server").map(({ name, isAlive }): ServerCell => {
 			if (!isAlive) return { name, tone: "bad", fillRatio: 0, icon: "down", text: labels.down };

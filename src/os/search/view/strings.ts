@@ -7,7 +7,6 @@ import type { queriesCounted, queryAnswered } from "../fact-names.ts";
 
 export const searchStrings = {
 	title: "Search",
-	description: "The latest search. Servers that delayed it have an hourglass.",
 	latestDuration: (duration: string) => `The latest search took ${duration}`,
 	slowCount: (slow: number, queries: number) =>
 		`${slow} of ${pluralise(queries, "search", "searches")} ${slow === 1 ? "was" : "were"} slow`,
