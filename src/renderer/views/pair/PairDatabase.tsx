@@ -11,14 +11,18 @@ const labels = pairStrings.lesson;
 type RecordProps = PartProps & { readonly record: PairRecordModel };
 
 export function PairDatabase(props: PartProps): ReactElement {
-	const { record, records, lostCount } = props.model;
+	const { record, records, lostCount, hidesRecords } = props.model;
 	const [database] = nodesRunning("pair-database", props.run.plan, undefined);
 	return (
 		<article className="pair-database" data-nodes={database?.node}>
 			<p className="pair-database-name soft" data-solid>
 				{labels.database}
 			</p>
-			{record === null ? <p className="soft">{labels.empty}</p> : <FeaturedRecord {...props} record={record} />}
+			{record === null ? (
+				<p className="soft">{hidesRecords ? labels.hidden : labels.empty}</p>
+			) : (
+				<FeaturedRecord {...props} record={record} />
+			)}
 			{records.length > 1 && (
 				<ul className="pair-records" aria-label={labels.recent}>
 					{records.map((recent, position) => (

@@ -20,7 +20,12 @@ interface Moment {
 }
 
 /** Runs the lab quorum-of-three with another scenario, and draws it at each of the times. */
-function drawRun(scenario: readonly string[], timesUs: readonly number[], guard = "quorum"): readonly Moment[] {
+function drawRun(
+	scenario: readonly string[],
+	timesUs: readonly number[],
+	guard = "quorum",
+	hidden: readonly string[] = [],
+): readonly Moment[] {
 	const text = labText("quorum-of-three").replace(/^story:\n( .*\n)+/m, `story: ${JSON.stringify(scenario)}\n`);
 	const plan = labPlan("quorum-of-three", { parameters: { guard } }, text);
 	const kernel = new Kernel({ plan, seed: 42, executor: new InlineExecutor(registry) });
@@ -37,7 +42,13 @@ function drawRun(scenario: readonly string[], timesUs: readonly number[], guard 
 		projection.advanceTo(untilUs);
 		const facts = latest.query(names).entries;
 		return {
-			model: buildPairModel({ plan, facts, view: projection.snapshot(), selectedEvent: null, isHidden: () => false }),
+			model: buildPairModel({
+				plan,
+				facts,
+				view: projection.snapshot(),
+				selectedEvent: null,
+				isHidden: (name) => hidden.includes(name),
+			}),
 			activeServers: ["server-1", "server-2"].filter(
 				(name, node) => kernel.nodes[node]?.status === "up" && inspect(name)?.pair?.role === "active",
 			),
@@ -125,4 +136,11 @@ test("the link between servers in different partition groups is shown as cut", (
 	const statusIn = (view: ProjectionSnapshot): string =>
 		buildPairModel({ plan, facts: [], view, selectedEvent: null, isHidden: () => false }).linkStatus;
 	expect([statusIn(connected), statusIn({ ...connected, partition })]).toEqual(["up", "cut"]);
+});
+
+test("a hidden database tells nothing about overwritten orders", () => {
+	const draw = (...hidden: string[]) => drawRun(["1s cut server-1 server-2"], [4_000_000], "none", hidden)[0]?.model;
+	const writing = { arrow: { kind: "writes" }, write: null };
+	expect(draw()?.lostCount).toBeGreaterThan(0);
+	expect(draw("database")).toMatchObject({ record: null, records: [], lostCount: 0, servers: [writing, writing] });
 });

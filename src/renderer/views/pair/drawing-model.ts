@@ -9,7 +9,7 @@ import type { LinkStatusView, ProjectionSnapshot } from "../../../shared/events/
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { selectFacts } from "../../../shared/view/members.ts";
+import { listMembers, selectFacts } from "../../../shared/view/members.ts";
 import { findSeparations } from "../../../shared/view/reachability.ts";
 
 /** A customer's order as one server wrote it to a record. */
@@ -72,6 +72,8 @@ export interface PairDrawingModel {
 	/** The featured, the latest overwritten and the newest records, sorted by number. */
 	readonly records: readonly PairRecordModel[];
 	readonly lostCount: number;
+	/** The lesson hides the database, whose records could answer a question. Only its outline is drawn. */
+	readonly hidesRecords: boolean;
 }
 
 interface PairInput {
@@ -95,7 +97,8 @@ export function buildPairModel({ plan, facts, view, selectedEvent, isHidden }: P
 		view === undefined || view.virtualUs === 0 ? "up" : (view.nodes[node]?.status ?? "up");
 	const input: ModelInput = { plan, facts, statusOf, cluster: view, nameOf: ({ name }) => plan.names[name] ?? "" };
 	const pair = readPair(input);
-	const records = buildRecords(input, pair.records);
+	const hidesRecords = listMembers(input, "pair-database").some(({ name }) => isHidden(name));
+	const records = hidesRecords ? [] : buildRecords(input, pair.records);
 	const isRecent = ({ current }: PairRecordModel): boolean => (view?.virtualUs ?? 0) - (current.atUs ?? 0) <= recentUs;
 	const record =
 		records.find(({ eventIndex }) => eventIndex === selectedEvent) ??
@@ -127,6 +130,7 @@ export function buildPairModel({ plan, facts, view, selectedEvent, isHidden }: P
 		record,
 		records: pickVisibleRecords(records, record),
 		lostCount: records.filter(({ lost }) => lost !== null).length,
+		hidesRecords,
 	};
 }
 
