@@ -2,8 +2,10 @@
 import { bad, captionEach, plain, warning } from "../../shared/view/captions.ts";
 import type { Caption, CaptionSource } from "../../shared/view/view.ts";
 import { queueService, workerService } from "./fact-names.ts";
+import { listDetails } from "./view/details.ts";
 import { countOf, listConclusions, type QueueModel, queueFacts, readQueues, type WorkerModel } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
+import { hasShelves, readShelves } from "./view/shelves.ts";
 import { queueStrings as labels } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -27,8 +29,17 @@ export const captions: CaptionSource = {
 	read(props) {
 		const queues = readQueues(props);
 		const workers = queues.flatMap((queue) => queue.workers);
+		const byNode = new Map([...captionEach(workers, describeWorker), ...captionEach(queues, describeQueue)]);
+		const busyWorkers = captionEach(workers, ({ step, hasMessage }) =>
+			step !== undefined && hasMessage ? plain(labels.working(step.value.deliveries)) : null,
+		);
 		return {
-			byNode: new Map([...captionEach(workers, describeWorker), ...captionEach(queues, describeQueue)]),
+			byNode,
+			...(hasShelves(props.plan) && {
+				shelves: readShelves(queues),
+				besideGauges: new Map([...byNode, ...busyWorkers]),
+			}),
+			detailsOf: (node) => listDetails(queues, node),
 			whileStopped: captionEach(workers, ({ status, step, hasMessage }) =>
 				status === "down" && step !== undefined && hasMessage ? bad(labels.had(step.value.number)) : null,
 			),

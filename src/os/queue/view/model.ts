@@ -13,8 +13,13 @@ export interface Row {
 	readonly kind: keyof typeof labels.rows;
 	/** Of those with one effect, only the latest are known. */
 	readonly count: number;
-	/** `index` is that of the source event. */
-	readonly boxes: readonly { readonly index: number; readonly number: number; readonly note: string }[];
+	/** `index` is that of the source event. Only effects have `times`. */
+	readonly boxes: readonly {
+		readonly index: number;
+		readonly number: number;
+		readonly note: string;
+		readonly times?: number;
+	}[];
 }
 
 export interface WorkerModel extends Member {
@@ -78,6 +83,7 @@ function readEffects(props: CaptionProps, queue: string, workers: readonly Worke
 		const boxes = included.map(({ index, value }) => ({
 			index,
 			number: value.number,
+			times: value.times,
 			note: labels.times(value.times),
 		}));
 		return { kind, count: boxes.length, boxes };

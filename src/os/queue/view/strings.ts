@@ -14,6 +14,16 @@ export const queueStrings = {
 		repeated: "Repeated",
 		lost: "Lost",
 	},
+	details: {
+		capacity: "Capacity",
+		waiting: "Waiting",
+		delivered: "Delivered",
+		dead: "Dead letters",
+		once: "Done once",
+		repeated: "Done more than once",
+		lost: "Lost",
+		progress: "Progress",
+	},
 	used: (count: number, capacity: number) => `${formatThousands(count)} of ${formatThousands(capacity)} places used`,
 	more: (count: number) => `and ${formatThousands(count)} more`,
 	earlier: "and earlier ones",
@@ -25,6 +35,7 @@ export const queueStrings = {
 	beforeCrash: "as it was before the crash",
 	effects: "Effects in the database",
 	times: (count: number) => (count > 1 ? `(${count} times)` : ""),
+	working: (deliveries: number) => (deliveries > 1 ? `working, delivery ${deliveries}` : "working"),
 	idle: "idle",
 	message: (number: number) => `message ${number}`,
 	had: (number: number) => `had message ${number}`,
@@ -52,4 +63,26 @@ export const queueOutlineStrings = {
 		`${formatThousands(count)} waiting`,
 		formatThousands(count),
 	],
+} as const;
+
+export const queueShelfStrings = {
+	noun: ["message", "messages"],
+	title: "Latest work done",
+	titleOf: (queue: string) => `Done for ${queue}`,
+	legends: {
+		waiting: "waiting",
+		delivered: "not acknowledged yet",
+		dead: "dead letter",
+		once: "done once",
+		repeated: "done more than once",
+		lost: "never done",
+	},
+	inProgress: "being worked on",
+	number: (number: number) => `#${number}`,
+	effect: ({ number, times }: { readonly number: number; readonly times: number }) =>
+		times > 1 ? `#${number} ×${times}` : `#${number}`,
+	damage: ({ repeated, lost }: { readonly repeated: number; readonly lost: number }) =>
+		[repeated > 0 && `${formatThousands(repeated)} duplicated`, lost > 0 && `${formatThousands(lost)} lost`]
+			.filter(Boolean)
+			.join(", "),
 } as const;
