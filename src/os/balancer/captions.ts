@@ -8,6 +8,7 @@ import { bad, plain, warning } from "../../shared/view/captions.ts";
 import { instancesOf } from "../../shared/view/plan-nodes.ts";
 import { readNumber } from "../../shared/view/values.ts";
 import type { Caption, CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
+import { placeChecks, readChecks } from "./view/shelves.ts";
 
 export { profiles } from "./profile.ts";
 
@@ -29,6 +30,7 @@ const uncaptionedServices = new Set(["web-server", "balancer"]);
 export const captions: CaptionSource = {
 	services: ["balancer"],
 	factNames: [],
+	outline: (plan) => ({ shelves: placeChecks(plan) }),
 	read(props) {
 		const { plan, cluster } = props;
 		const nodes = cluster?.nodes ?? [];
@@ -50,7 +52,7 @@ export const captions: CaptionSource = {
 			// A balancer in a lower tier is also a server.
 			if (caption && byNode.get(node)?.tone !== "warning") byNode.set(node, caption);
 		}
-		return { byNode, whileStopped, conclusion: conclude(props) };
+		return { byNode, whileStopped, shelves: readChecks(props), conclusion: conclude(props) };
 	},
 };
 
