@@ -1,7 +1,13 @@
 /** The view model of look-aside caches: their counts, and their copies beside the database's versions. Pure. */
 import type { FactValue } from "../../../shared/fact.ts";
 import { queryEntriesMax } from "../../../shared/projection/latest-facts.ts";
-import { listMembers, type Member, selectFacts, selectMemoryFacts } from "../../../shared/view/members.ts";
+import {
+	listMembers,
+	type Member,
+	selectFacts,
+	selectMemoryFacts,
+	type TypedEntry,
+} from "../../../shared/view/members.ts";
 import type { CaptionProps } from "../../../shared/view/view.ts";
 import { cacheService, cacheUsed, firstVersion, itemWritten, listedItemsMax } from "../fact-names.ts";
 
@@ -42,20 +48,25 @@ export function readCaches(props: CaptionProps): readonly CacheModel[] {
 	});
 }
 
+/** The write with the highest version that the database has confirmed. */
+export function findLastWrite(props: CaptionProps, item: string): TypedEntry<typeof itemWritten> | undefined {
+	const writes = selectFacts(props, itemWritten).filter(({ value }) => value.key === item);
+	return writes.sort((a, b) => a.value.version - b.value.version).at(-1);
+}
+
 /** @param ageUs the time since the cache published `usage` */
 function listRows(props: CaptionProps, usage: Usage, ageUs: number): readonly ItemRow[] {
 	const items = new Set(usage.listed.map(({ item }) => item));
 	if (usage.item !== null) items.add(usage.item);
-	const writes = selectFacts(props, itemWritten);
 	// In a long run with many items, the oldest writes are left out.
 	const hasAllWrites = props.facts.length < queryEntriesMax;
 	const rows = [...items].map((item): ItemRow => {
 		const listed = usage.listed.find((entry) => entry.item === item && entry.leftUs > ageUs);
 		const copy = listed === undefined ? null : { version: listed.version, leftUs: listed.leftUs - ageUs };
-		const written = writes.filter(({ value }) => value.key === item).map(({ value }) => value.version);
+		const written = findLastWrite(props, item)?.value.version;
 		// A reader can store a version before its writer has the confirmation.
-		const highest = Math.max(copy?.version ?? firstVersion, ...written);
-		const databaseVersion = hasAllWrites || written.length > 0 ? highest : null;
+		const highest = Math.max(copy?.version ?? firstVersion, written ?? firstVersion);
+		const databaseVersion = hasAllWrites || written !== undefined ? highest : null;
 		return { item, copy, databaseVersion, isStale: copy !== null && copy.version < highest };
 	});
 	// item-9 comes before item-10.

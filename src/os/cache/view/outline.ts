@@ -1,4 +1,4 @@
-/** The gauge of the items in each cache. Pure. */
+/** The gauge of the items in each cache, unless they are few enough for shelves. Pure. */
 
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { placeGauge, placeId } from "../../../shared/view/gauges.ts";
@@ -9,6 +9,7 @@ import { readNames, readNumber } from "../../../shared/view/values.ts";
 import { webDefaults } from "../../web-server/fact-names.ts";
 import { cacheDefaults, cacheService } from "../fact-names.ts";
 import type { CacheModel } from "./model.ts";
+import { placeItems } from "./shelves.ts";
 import { cacheOutlineStrings as labels } from "./strings.ts";
 
 const cellsMax = 100;
@@ -23,6 +24,8 @@ function countRoom(plan: Plan, { node, config }: Instance): number {
 }
 
 export function outline(plan: Plan): ServiceOutline {
+	const shelves = placeItems(plan);
+	if (shelves.length > 0) return { shelves };
 	const places = instancesOf(plan, cacheService).map((cache) => {
 		const slots = countRoom(plan, cache);
 		if (slots > cellsMax) return placeGauge("items", cache.node, { legend: labels.barLegend });

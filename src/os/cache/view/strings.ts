@@ -1,7 +1,9 @@
 /** UI strings for the picture and the captions of look-aside caches. */
 import { pluralise } from "../../../shared/plural.ts";
+import { formatShortDuration } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import type { Gauge } from "../../../shared/view/outline.ts";
+import type { ItemRow } from "./model.ts";
 
 export interface Lookups {
 	readonly hits: number;
@@ -29,6 +31,16 @@ export const cacheStrings = {
 	columns: ["Item", "Cache", "Database", "TTL left"],
 	version: (version: number) => `version ${version}`,
 	stale: (version: number) => `version ${version}: stale`,
+	itemVersion: (item: string, version: number) => `${item} v${version}`,
+	noun: ["item", "items"],
+	legends: { latest: "latest version", stale: "stale copy" },
+	expires: (leftUs: number) => [`expires in ${formatShortDuration(leftUs)}`, `${formatShortDuration(leftUs)} left`],
+	copy({ copy, isStale, databaseVersion }: ItemRow): string {
+		if (copy === null) return "no copy";
+		const text = `version ${copy.version}, expires in ${formatShortDuration(copy.leftUs)}`;
+		return isStale ? `${text}; the database has version ${databaseVersion}` : text;
+	},
+	details: { size: "Cached", lookups: "Reads", refused: "Refused sets" },
 	noCopy: "no copy",
 	unknown: "not known",
 	empty: "empty",
