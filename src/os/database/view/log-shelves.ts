@@ -34,9 +34,11 @@ function listEntries(row: ServerRow, indexes: readonly number[]): readonly Token
 		if (epoch === undefined) return [];
 		const ifAcknowledged = index > row.length - row.divergedCount ? "bad" : "held";
 		const state = index <= row.acknowledgedLength ? ifAcknowledged : "pending";
+		// Numbers that jump would suggest that the entries between them are lost.
+		const endsJump = index > (indexes[slot - 1] ?? index) + 1 && indexes[slot + 1] === index + 1;
 		return {
 			slot,
-			text: labels.number(index),
+			text: endsJump ? labels.skipped : labels.number(index),
 			state,
 			hue: Math.max(0, epoch - 1),
 			legend: state === "held" && epoch > 1 ? labels.laterEpoch : labels.legends[state],

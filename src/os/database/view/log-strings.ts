@@ -75,6 +75,7 @@ export const logShelfStrings = {
 	number: (index: number) => (index < 1_000 ? String(index) : `’${String(index).slice(-2)}`),
 	entry: ({ index, epoch }: Position, state: keyof typeof entryFates) =>
 		`entry ${index} of epoch ${epoch}, ${entryFates[state]}`,
+	skipped: "…",
 	none: "none",
 	lost: (count: number, isExact: boolean) =>
 		[

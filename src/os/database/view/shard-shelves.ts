@@ -13,7 +13,7 @@ import { keyShelfStrings as labels, shardStrings } from "./shard-strings.ts";
 const slotsMin = 4;
 const slotsMax = 8;
 /** Beyond an even share of the keys, because hashing is uneven and some shards may be spare. */
-const extraSlots = 3;
+const extraSlots = 2;
 /** Modulo moves keys between nearly all pairs of shards. Only the keys then tell where they came from. */
 const arrowsMax = 6;
 
@@ -39,8 +39,8 @@ interface ShelvedKey extends Pick<PlacedKey, "key" | "other"> {
 	readonly state: PlacedKey["state"] | "left";
 }
 
-/** In the order in which they lie on a shelf. */
-const tokenStates = { stays: "held", arrived: "new", lost: "missing", leaving: "pending", left: "moved" } as const;
+/** In the order in which they lie on a shelf, whose end is cut off when it is full. */
+const tokenStates = { arrived: "new", lost: "missing", stays: "held", leaving: "pending", left: "moved" } as const;
 
 function listKeys({ keys }: KeyMap, { name, keys: held }: Shard): readonly ShelvedKey[] {
 	if (keys === null) return held.map((key) => ({ key, state: "stays", other: null }));

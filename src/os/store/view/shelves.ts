@@ -7,7 +7,7 @@ import type { Shelf, ShelfPlace, Token } from "../../../shared/view/shelves.ts";
 import { findLeader, type ServerRow, termAt } from "./model.ts";
 import { raftShelfStrings as labels, raftStrings } from "./strings.ts";
 
-const slots = 8;
+const slots = 7;
 
 export function placeLogs(plan: Plan): readonly ShelfPlace[] {
 	return nodesWith(plan, "store").map((node) => ({
