@@ -116,6 +116,17 @@ test.each(["on", "off"])("with leases %s, the counts, copies and stale marks are
 					stale.some(([staleItem]) => staleItem === item),
 				]);
 			expect(captions.read(props).byNode.get(node)?.tone === "bad").toBe(stale.length > 0);
+			const drawn = (place: string) =>
+				captions
+					.read(props)
+					.shelves?.find((shelf) => shelf.place.startsWith(place))
+					?.tokens.map(({ text, state }) => `${text} ${state}`);
+			expect(drawn(`copies:${node}`)).toEqual(
+				usable.map((copy) => `${copy[0]} v${copy[1].version} ${stale.includes(copy) ? "bad" : "held"}`).sort(),
+			);
+			expect(drawn("originals")).toEqual(
+				[1, 2, 3, 4, 5].map((number) => `item-${number} v${versionInDatabase(events, `item-${number}`)} held`),
+			);
 			if (stale.length > 0) seen.add("stale");
 		}
 	}

@@ -1,4 +1,4 @@
-/** Compares the picture of queues, and its captions, with the messages of runs under random faults. */
+/** Compares the picture of queues, its shelves and its captions, with the messages of runs under random faults. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
@@ -10,6 +10,7 @@ import { queueStrings as labels } from "../../../src/os/queue/view/strings.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
+import type { Shelf } from "../../../src/shared/view/shelves.ts";
 import type { CaptionProps } from "../../../src/shared/view/view.ts";
 import { type Config, type DatabaseSetup, databasePlan, nodeWith } from "../../support/database-run.ts";
 import { seedCount } from "../../support/depth.ts";
@@ -159,13 +160,35 @@ function checkEffects({ name, effects: [once, repeated, lost] }: QueueModel, tru
 	for (const id of truth.lostIds) expect(truth.database.has(`done ${id}`)).toBe(false);
 }
 
+function checkShelves({ node, name, workers, isLoaded }: QueueModel, shelves: readonly Shelf[], truth: Truth): void {
+	const tokensOf = (id: string) => shelves.find(({ place }) => place === id)?.tokens ?? [];
+	for (const worker of workers) {
+		const job = worker.isAlive ? truth.jobs.get(worker.name) : undefined;
+		expect(tokensOf(`job:${worker.node}`).map(({ text }) => text)).toEqual(job ? [`#${job.message.number}`] : []);
+	}
+	const delivered = [...truth.database]
+		.flatMap(([key, value]) => (isLoaded && key.startsWith(`${name} `) ? [value as Message] : []))
+		.filter(({ deliveries }) => deliveries > 0)
+		.map(({ number, isDead }) => `#${number} ${isDead ? "bad" : "pending"}`);
+	for (const { text, state } of tokensOf(`delivered:${node}`)) expect(delivered).toContain(`${text} ${state}`);
+	const effects = [...truth.confirmed, ...[...truth.lostIds].map((id) => [id, 0] as const)]
+		.filter(([id]) => id.startsWith(`${name}.`))
+		.map(([id, times]) => `#${truth.deliveries.get(id)?.number} ${["missing", "held"][times] ?? `×${times} bad`}`);
+	const drawn = tokensOf(`effects:${node}`).map(({ text, state }) => `${text} ${state}`);
+	expect(effects).toEqual(expect.arrayContaining(drawn));
+	const countTroubled = (texts: readonly string[]): number => texts.filter((text) => !text.endsWith("held")).length;
+	expect(countTroubled(drawn)).toBe(Math.min(3, countTroubled(effects)));
+	expect(drawn.length).toBeGreaterThanOrEqual(Math.min(3, effects.length));
+}
+
 /** @returns the texts that it has checked */
 function checkPicture(props: CaptionProps, truth: Truth): readonly string[] {
 	const queues = readQueues(props);
-	const { byNode, whileStopped = byNode } = captions.read(props);
+	const { byNode, whileStopped = byNode, shelves = [] } = captions.read(props);
 	for (const queue of queues) {
 		checkMessages(queue, props.atUs, truth);
 		checkEffects(queue, truth);
+		checkShelves(queue, shelves, truth);
 		for (const { node, name, status, step, hasMessage } of queue.workers) {
 			const job = truth.jobs.get(name);
 			expect(name.startsWith(queue.name)).toBe(true);
