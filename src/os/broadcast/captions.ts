@@ -3,6 +3,7 @@
 import { atLeast, bad, captionEach, plain } from "../../shared/view/captions.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { broadcastFacts, readBroadcast } from "./view/model.ts";
+import { outline, readShelves } from "./view/shelves.ts";
 import { broadcastCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -12,6 +13,7 @@ const labels = broadcastCaptionStrings;
 export const captions: CaptionSource = {
 	services: ["broadcast"],
 	factNames: broadcastFacts,
+	outline,
 	read(props) {
 		const { receivers, deliveryCount } = readBroadcast(props);
 		const total = receivers.reduce((sum, { violationCount }) => sum + violationCount, 0);
@@ -19,6 +21,7 @@ export const captions: CaptionSource = {
 			byNode: captionEach(receivers, ({ violationCount, deliveries }) =>
 				violationCount > 0 ? bad(labels.outOfOrder(violationCount)) : plain(labels.delivered(deliveries.length)),
 			),
+			shelves: readShelves(props, receivers),
 			conclusion:
 				total > 0
 					? { text: labels.violations(total), isProblem: true }

@@ -5,6 +5,7 @@ import { bad, captionEach, plain } from "../../shared/view/captions.ts";
 import type { Caption, CaptionProps, CaptionSource, Captions, ServiceConclusion } from "../../shared/view/view.ts";
 import { lessonCommitStrings as labels } from "./view/lesson-strings.ts";
 import { type CommitCell, type CommitModel, commitFacts, readCommit, summariseCommit } from "./view/model.ts";
+import { drawTransactions, outline } from "./view/shelves.ts";
 import { commitCaptionStrings, commitStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -71,12 +72,13 @@ function read(props: CaptionProps): Captions {
 		const state = latest?.cells[index]?.state;
 		return latest && state ? plain(describeState(latest.number, commitStrings.states[state])) : null;
 	});
-	return { byNode, conclusion: conclude(model) };
+	return { byNode, ...drawTransactions(props, model), conclusion: conclude(model) };
 }
 
 export const captions: CaptionSource = {
 	services: ["commit"],
 	factNames: commitFacts,
+	outline,
 	read,
 	readForLesson,
 };

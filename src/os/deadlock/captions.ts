@@ -9,6 +9,7 @@ import {
 	hasLastingCycle,
 	readDeadlockMembers,
 } from "./view/model.ts";
+import { drawLocks, outline } from "./view/shelves.ts";
 import { deadlockCaptionStrings, deadlockStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -20,13 +21,15 @@ const lastingUs = 1_000_000;
 export const captions: CaptionSource = {
 	services: ["deadlock"],
 	factNames: deadlockFacts,
+	outline,
 	read(props) {
 		const members = readDeadlockMembers(props);
 		const byNode = captionEach(members, (member) => describeMember(member, members));
+		const drawn = { byNode, ...drawLocks(members, props.atUs) };
 		const cycle = members.filter(({ isInCycle }) => isInCycle);
-		if (cycle.length === 0) return { byNode, conclusion: concludeWithoutCycle(members) };
+		if (cycle.length === 0) return { ...drawn, conclusion: concludeWithoutCycle(members) };
 		const isProblem = hasLastingCycle(members, props.atUs - lastingUs);
-		return { byNode, conclusion: { text: isProblem ? labels.deadlocked(cycle.length) : labels.recent, isProblem } };
+		return { ...drawn, conclusion: { text: isProblem ? labels.deadlocked(cycle.length) : labels.recent, isProblem } };
 	},
 };
 

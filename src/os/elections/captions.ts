@@ -8,6 +8,7 @@ import type { Caption, CaptionProps, CaptionSource, Captions, ServiceConclusion 
 import { electionWon, leaderFollowed } from "./fact-names.ts";
 import { lessonElectionStrings as labels } from "./view/lesson-strings.ts";
 import { type ElectionMember, electionFacts, readElectionMembers } from "./view/model.ts";
+import { drawFollowers } from "./view/shelves.ts";
 
 export { profiles } from "./profile.ts";
 
@@ -17,6 +18,7 @@ export function readForLesson(props: CaptionProps): Captions {
 	// A paused leader is drawn without its caption, so it does not make another leader look wrong.
 	const hasRivals = members.filter(({ isLeader, status }) => isLeader && status === "up").length > 1;
 	return {
+		...drawFollowers(props),
 		leaders,
 		byNode: new Map(
 			members.map(({ node, leader, isLeader, isElecting }): [number, Caption] => {
@@ -61,7 +63,7 @@ function read(props: CaptionProps): Captions {
 	});
 	const former = leaders.length === 0 ? findFormerLeader(props) : [];
 	const whileStopped = captionEach(former, () => bad(leadershipCaptionStrings.formerLeader));
-	return { byNode, whileStopped, conclusion: conclude(leaders, props) };
+	return { byNode, whileStopped, ...drawFollowers(props), conclusion: conclude(leaders, props) };
 }
 
 export const captions: CaptionSource = {

@@ -3,6 +3,7 @@
 import type { Caption, CaptionProps, CaptionSource, Captions, ServiceConclusion } from "../../shared/view/view.ts";
 import { lessonMembershipStrings as labels } from "./view/lesson-strings.ts";
 import { type Member, membershipFacts, readMembers, summariseMembership } from "./view/model.ts";
+import { outline, readShelves } from "./view/shelves.ts";
 import { membershipCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -11,7 +12,10 @@ export { profiles } from "./profile.ts";
 export function readForLesson(props: CaptionProps): Captions {
 	const members = readMembers(props);
 	const observers = members.filter(({ status, peerStates }) => status === "up" && peerStates.size > 0);
-	return { byNode: new Map(observers.map((observer) => [observer.node, describeOpinion(observer, members)])) };
+	return {
+		byNode: new Map(observers.map((observer) => [observer.node, describeOpinion(observer, members)])),
+		shelves: readShelves(props.plan, members),
+	};
 }
 
 function describeOpinion({ peerStates }: Member, members: readonly Member[]): Caption {
@@ -44,6 +48,7 @@ function read(props: CaptionProps): Captions {
 export const captions: CaptionSource = {
 	services: ["membership"],
 	factNames: membershipFacts,
+	outline,
 	read,
 	readForLesson,
 };

@@ -3,6 +3,7 @@
 import type { CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
 import { captionContenders, isBlocked } from "./view/lesson-captions.ts";
 import { type Contender, mutexFacts, readContenders } from "./view/model.ts";
+import { drawPermissions, outline } from "./view/shelves.ts";
 import { mutexCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -12,9 +13,14 @@ const labels = mutexCaptionStrings;
 export const captions: CaptionSource = {
 	services: ["mutual-exclusion"],
 	factNames: mutexFacts,
+	outline,
 	read(props) {
 		const contenders = readContenders(props);
-		return { ...captionContenders(contenders, labels.inside), conclusion: conclude(contenders, props) };
+		return {
+			...captionContenders(contenders, labels.inside),
+			...drawPermissions(props, contenders),
+			conclusion: conclude(contenders, props),
+		};
 	},
 };
 

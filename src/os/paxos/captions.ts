@@ -4,6 +4,7 @@ import { captionEach, plain } from "../../shared/view/captions.ts";
 import type { Caption, CaptionProps, CaptionSource, Captions } from "../../shared/view/view.ts";
 import { acceptorService, proposerService } from "./fact-names.ts";
 import { type AcceptorRow, captionProposers, paxosFacts, readPaxos } from "./view/model.ts";
+import { outline, readShelves } from "./view/shelves.ts";
 import { paxosStrings as labels } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -17,8 +18,15 @@ function read(props: CaptionProps): Captions {
 	const model = readPaxos(props);
 	return {
 		byNode: new Map([...captionEach(model.acceptors, captionAcceptor), ...captionProposers(model)]),
+		besideGauges: captionProposers(model),
+		shelves: readShelves(props.plan, model),
 		conclusion: { text: labels.chosen(model.chosen), isProblem: model.chosen.length > 1 },
 	};
 }
 
-export const captions: CaptionSource = { services: [acceptorService, proposerService], factNames: paxosFacts, read };
+export const captions: CaptionSource = {
+	services: [acceptorService, proposerService],
+	factNames: paxosFacts,
+	outline,
+	read,
+};

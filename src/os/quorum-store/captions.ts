@@ -5,6 +5,8 @@ import { listMembers } from "../../shared/view/members.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { cartFacts } from "./view/lesson-captions.ts";
 import { readQuorum } from "./view/model.ts";
+import { outline } from "./view/outline.ts";
+import { listDetails, readShelves } from "./view/shelves.ts";
 import { quorumCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -14,8 +16,10 @@ const labels = quorumCaptionStrings;
 export const captions: CaptionSource = {
 	services: ["quorum-store"],
 	factNames: cartFacts,
+	outline,
 	read(props) {
-		const { keys, hints } = readQuorum(props);
+		const model = readQuorum(props);
+		const { keys, hints } = model;
 		const byNode = captionEach(listMembers(props, "quorum-store"), ({ node, name }) => {
 			const own = keys.flatMap(({ replicas }) => replicas.filter((replica) => replica.node === node));
 			const missing = own.reduce((sum, { missingCount }) => sum + missingCount, 0);
@@ -23,6 +27,10 @@ export const captions: CaptionSource = {
 			if (missing > 0) return warning(labels.missing(missing));
 			return plain(hintCount > 0 ? labels.hints(hintCount) : labels.keys(own.length));
 		});
-		return { byNode };
+		return {
+			byNode,
+			shelves: readShelves(props.plan, model),
+			detailsOf: (node) => listDetails(props.plan, model, node),
+		};
 	},
 };

@@ -16,7 +16,7 @@ import {
 	quorumClientService,
 	quorumStoreService,
 } from "./contract.ts";
-import { itemAdded, readAnswered, readSent, type Vector } from "./fact-names.ts";
+import { cartsDefault, itemAdded, readAnswered, readSent, type Vector } from "./fact-names.ts";
 import { isReplaced, itemsOf, merged, replaceableItem } from "./versions.ts";
 
 const thinkTimer = "quorum-client.think";
@@ -41,7 +41,7 @@ const settings = [
 		label: "Carts",
 		help: "The carts that they share.",
 		type: { kind: "integer", from: 1, to: 1_000, unit: "carts" },
-		default: 2,
+		default: cartsDefault,
 		isBasic: true,
 	},
 	{

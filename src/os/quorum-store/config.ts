@@ -5,7 +5,7 @@ import type { Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { quorumStoreService } from "./contract.ts";
-import { quorumDefaults } from "./fact-names.ts";
+import { placesDefault, quorumDefaults } from "./fact-names.ts";
 import { reconciliations } from "./versions.ts";
 
 export const quorumSettings = [
@@ -85,7 +85,7 @@ export const quorumSettings = [
 		label: "Positions on the ring",
 		help: "The number of positions of each node on the ring.",
 		type: { kind: "integer", from: 1, to: 1_000, unit: "positions" },
-		default: 32,
+		default: placesDefault,
 	},
 	{
 		key: "sync",

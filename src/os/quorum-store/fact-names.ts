@@ -4,6 +4,9 @@ import { factName } from "../../shared/fact.ts";
 
 /** N, R and W if a lab does not set them. The view needs them, too. */
 export const quorumDefaults = { replicas: 3, read: 2, write: 2 } as const;
+/** Likewise, the positions of a node on the ring, and the carts of a client. */
+export const placesDefault = 32;
+export const cartsDefault = 2;
 
 /** Number of included writes for each writer. */
 export type Vector = SchemaType<typeof vector>;

@@ -4,6 +4,7 @@ import { atLeast } from "../../shared/view/captions.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { checkSnapshot, readBank, readSnapshots, snapshotFacts } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
+import { readShelves } from "./view/shelves.ts";
 import { snapshotCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -15,8 +16,9 @@ export const captions: CaptionSource = {
 	factNames: snapshotFacts,
 	outline,
 	read(props) {
-		const drawn = { byNode: new Map(), gauges: readGauges(readBank(props)) };
-		const { right, wrong } = Object.groupBy(readSnapshots(props), checkSnapshot);
+		const snapshots = readSnapshots(props);
+		const drawn = { byNode: new Map(), gauges: readGauges(readBank(props)), shelves: readShelves(props, snapshots) };
+		const { right, wrong } = Object.groupBy(snapshots, checkSnapshot);
 		if (wrong !== undefined) return { ...drawn, conclusion: { text: labels.wrong(wrong.length), isProblem: true } };
 		return { ...drawn, conclusion: right && { text: atLeast(props, labels.right(right.length)) } };
 	},

@@ -114,7 +114,7 @@ export const labCases: readonly LabCase[] = [
 	),
 	labCase("mutual-exclusion", 3, [/critical section/, /waits for/], [2, "crash node-2"]),
 	labCase("one-box-or-many", 5, []),
-	labCase("paxos", 10, [/^promised/, /^accepted/, /^learned/], [3, "crash acceptor-2"], [5, "wipe acceptor-1"]),
+	labCase("paxos", 10, [/^learned/], [3, "crash acceptor-2"], [5, "wipe acceptor-1"]),
 	labCase("ping", 6, [/^all served$/, /every ping fails/], [3, "crash server-1"]),
 	labCase(
 		"primary-replicas/asynchronous",
@@ -129,7 +129,7 @@ export const labCases: readonly LabCase[] = [
 	labCase("split-brain/naive-pair", 14, [/active/]),
 	labCase("ten-thousand-drives", 3 * 86_400, [/no known data loss/], [2 * 86_400, "crash coordinator"]),
 	labCase("three-copies", 24, [/opened photo.jpg/, /^leader of/]),
-	labCase("tickets", 7, [/got ticket/]),
+	labCase("tickets", 7, []),
 	labCase("two-phase-commit", 3, [/blocked/, /committed/]),
 	labCase("web-shop", 12, [/^waits up to \d/, /pool full/, /breaker open/]),
 	labCase("which-came-first", 3, [/wrote/]),

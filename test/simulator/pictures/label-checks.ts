@@ -15,8 +15,6 @@ import { countReach, findWorkingLeader, type Inspected, inspectAll } from "./ser
 const labelCharsMax = 22;
 /** A Raft server publishes its role once its log is synced. */
 const recoveryUs = 20_000;
-/** A Paxos acceptor publishes a change once it is synced. */
-const syncUs = 2_500;
 
 const stoppedLabels = new Map<string | undefined, RegExp>([
 	["down", /^(down, (was the leader|was the primary|believed up|had message \d+))?$/],
@@ -84,18 +82,10 @@ const truths: { readonly [service: string]: Truth } = {
 	"quorum-store": ({ state }) => new RegExp(`^(lacks|holds|stores ${sizeOf(state.keys)} key)`),
 	"files-blocks": ({ state }) => new RegExp(`^($|has job|copies|${sizeOf(state.copies)} replica)`),
 	player: ({ state }) => exactly(state.film === "" ? "" : `film ${state.phase}`),
-	"paxos-acceptor": ({ node, state }, _all, { atUs, deliveredUs }) => {
-		if (atUs - (deliveredUs.get(node) ?? -syncUs) < syncUs) return /^(promised|accepted|$)/;
-		const accepted = `accepted ${state.ballot}: ${state.value}`;
-		if (state.promised === 0) return /^$/;
-		return exactly(state.promised === state.ballot ? accepted : `promised ${state.promised}`);
-	},
 	"paxos-proposer": ({ state }) =>
 		state.phase === "done"
 			? exactly(`learned: ${state.value}`)
 			: new RegExp(`^wants ${state.own}$| ${state.ballot}\\b`),
-	"ticket-client": ({ state }) =>
-		new RegExp(`^$|request|error|second|^got ticket ${(state.tickets as string[]).at(-1)}$`),
 };
 
 /** A client's requests are its spans without a parent. */

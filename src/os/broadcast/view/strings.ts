@@ -31,3 +31,18 @@ export const broadcastCaptionStrings = {
 	violations: (count: number) => `${pluralise(count, "message")} came before a cause`,
 	inOrder: (count: number) => `${pluralise(count, "message")} arrived in causal order`,
 } as const;
+
+export const broadcastShelfStrings = {
+	noun: ["post", "posts"],
+	question: (number: number | "") => `Q${number}`,
+	answer: (number: number | "") => `A${number}`,
+	legend: {
+		question: "delivered question",
+		answer: "delivered answer",
+		early: "delivered before its cause",
+		cutOff: "sender is cut off",
+		heldUp: "waits for an earlier post",
+		expected: "not delivered yet",
+	},
+	describe: (text: string, sender: string, state: string) => `“${text}” from ${sender}: ${state}`,
+} as const;

@@ -52,3 +52,17 @@ export const commitCaptionStrings = {
 	stopped: "no new transaction can start",
 	notAtomic: (count: number) => `${pluralise(count, "transaction is", "transactions are")} not atomic`,
 } as const;
+
+export const commitShelfStrings = {
+	noun: ["transaction", "transactions"],
+	legend: {
+		committed: "committed transaction",
+		aborted: "aborted",
+		torn: "aborted, but committed elsewhere",
+		open: "not decided yet",
+		blocked: "voted yes, now blocked",
+		wait: "awaits the decision",
+		stuck: "gets no decision",
+	},
+	waitsFor: (participant: string, coordinator: string) => `${participant} waits for the decision of ${coordinator}`,
+} as const;

@@ -29,6 +29,8 @@ export interface DeadlockMember extends Member {
 	readonly sinceUs: number;
 	/** Indexes of the events that published its request and the holder of its own resource. */
 	readonly eventIndexes: readonly number[];
+	readonly requestEvent: number | undefined;
+	readonly grantEvent: number | undefined;
 }
 
 /** In member order: members identify each other by this index. A crash erases a request and a lock. */
@@ -52,6 +54,8 @@ export function readDeadlockMembers(props: ModelInput): readonly DeadlockMember[
 			waitsFor: edges[memberIndex]?.waitsFor ?? null,
 			isInCycle: inCycle.has(memberIndex),
 			sinceUs: requestFacts.get(member.node)?.atUs ?? 0,
+			requestEvent: requestFacts.get(member.node)?.index,
+			grantEvent: holderFacts.get(member.node)?.index,
 			eventIndexes: [requestFacts.get(member.node), holderFacts.get(member.node)].flatMap(
 				(entry) => entry?.index ?? [],
 			),

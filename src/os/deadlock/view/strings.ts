@@ -39,3 +39,18 @@ export const deadlockCaptionStrings = {
 	recent: "a deadlock has just formed",
 	none: "there is no deadlock",
 } as const;
+
+export const deadlockShelfStrings = {
+	noun: ["lock", "locks"],
+	legend: {
+		held: "holds this lock",
+		needed: "needs this lock",
+		wait: "waits for",
+		cycle: "waits in a cycle",
+		stopped: "waits for a stopped node",
+	},
+	holds: (lock: string, owner: string) => `holds lock ${lock}, which ${owner} manages`,
+	needs: (lock: string, owner: string) => `needs lock ${lock}, which ${owner} manages`,
+	waitsFor: (from: string, to: string) => `${from} waits for ${to}`,
+	waited: "Waiting time",
+} as const;

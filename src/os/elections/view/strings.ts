@@ -32,3 +32,9 @@ export const electionStrings = {
 	noWinner: "none yet",
 	twoWinners: (names: readonly string[]) => `${names.join(" and ")}`,
 } as const;
+
+export const electionArrowStrings = {
+	legend: { follow: "follows", stuck: "follows a silent leader" },
+	follows: (follower: string, leader: string) => `${follower} follows ${leader}`,
+	round: "Election round",
+} as const;

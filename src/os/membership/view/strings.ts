@@ -1,5 +1,7 @@
 /** UI strings for the membership view. */
+
 import { pluralise } from "../../../shared/plural.ts";
+import type { PeerState } from "./model.ts";
 
 export const membershipStrings = {
 	title: "Membership",
@@ -29,4 +31,18 @@ export const membershipCaptionStrings = {
 		`${pluralise(count, "node has", "nodes have")} not noticed ${name}’s crash`,
 	suspicions: (count: number) => `the nodes have ${pluralise(count, "suspicion")}`,
 	calm: "no running node is suspected",
+} as const;
+
+export const membershipShelfStrings = {
+	noun: ["other node", "other nodes"],
+	legend: {
+		alive: "node considered alive",
+		suspected: "suspected",
+		dead: "considered dead",
+		falselyDead: "wrongly considered dead",
+	},
+	describe(subject: string, { state, startCount, incarnation }: PeerState): string {
+		const opinion = state === "suspected" ? `suspects ${subject}` : `considers ${subject} ${state}`;
+		return `${opinion} (${startCount > 0 ? `start ${startCount}, incarnation ${incarnation}` : "never heard from"})`;
+	},
 } as const;

@@ -1,8 +1,9 @@
 /** What the drawings say about each node, and the lesson about its printer. Pure. */
 
+import { shortName } from "../../../shared/view/node-shelves.ts";
 import type { Caption, Captions } from "../../../shared/view/view.ts";
 import { lessonMutexStrings as labels } from "./lesson-strings.ts";
-import { type Contender, shortName } from "./model.ts";
+import { type Contender, hasAgreed } from "./model.ts";
 
 /** More missing voters than this are counted instead of listed. */
 const listedVotersMax = 4;
@@ -15,9 +16,7 @@ export function captionContenders(contenders: readonly Contender[], insideText: 
 	const insideCount = contenders.filter(({ state }) => state === "inside").length;
 	const captionOf = ({ state, voters }: Contender): Caption => {
 		if (state === "inside") return { text: insideText, tone: insideCount > 1 ? "bad" : "good" };
-		const missing = voters
-			.filter(({ consent }) => consent !== "given" && consent !== "asked-back")
-			.map(({ name }) => name);
+		const missing = voters.filter((voter) => !hasAgreed(voter)).map(({ name }) => name);
 		const tone = missing.some((name) => stopped.has(name)) ? "bad" : "plain";
 		if (missing.length === 0) return { text: labels.waiting, tone };
 		if (missing.length > listedVotersMax) return { text: labels.waitsForMany(missing.length), tone };

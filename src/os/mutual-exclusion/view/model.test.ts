@@ -1,7 +1,9 @@
 /** Tests the mutual exclusion view model. */
+
 import { expect, test } from "vitest";
 import { factTableBuilder } from "../../../../test/support/fact-table.ts";
-import { computeMessageCost, readContenders, shortName, waitingQueue } from "./model.ts";
+import { shortName } from "../../../shared/view/node-shelves.ts";
+import { computeMessageCost, readContenders, waitingQueue } from "./model.ts";
 
 const propsFor = factTableBuilder({ a: ["mutual-exclusion"], b: ["mutual-exclusion"], c: ["mutual-exclusion"] });
 const request = { algorithm: "ricart-agrawala", asks: ["x", "y"], request: 1 };

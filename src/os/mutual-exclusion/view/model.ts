@@ -33,6 +33,9 @@ export interface Voter {
 	readonly eventIndex: number;
 }
 
+/** A recalled vote counts until it is returned. */
+export const hasAgreed = ({ consent }: Voter): boolean => consent === "given" || consent === "asked-back";
+
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
 
 export interface Contender extends Member {
@@ -77,22 +80,18 @@ export function readContenders(props: ModelInput): readonly Contender[] {
 
 /** The members asked by the latest request, with their replies. Replies to earlier requests are ignored. */
 function readVoters(
-	{ value: { request, asks } }: TypedEntry<typeof entryWanted>,
+	{ value: { request, asks }, index: requestIndex }: TypedEntry<typeof entryWanted>,
 	replies: readonly TypedEntry<typeof consentChanged>[],
 ): readonly Voter[] {
 	const replyByName = new Map(
-		replies.filter(({ value }) => value.request === request).map((entry) => [entry.key, entry]),
+		replies
+			.filter(({ value, index }) => value.request === request && index > requestIndex)
+			.map((entry) => [entry.key, entry]),
 	);
 	return asks.map((name): Voter => {
 		const reply = replyByName.get(name);
 		return { name, consent: reply?.value.consent ?? "none", eventIndex: reply?.index ?? -1 };
 	});
-}
-
-/** Strips the prefix up to the last dash if all names share it: `node-1` becomes `1`. */
-export function shortName(name: string, names: readonly string[]): string {
-	const prefix = name.slice(0, name.lastIndexOf("-") + 1);
-	return prefix !== "" && names.every((other) => other.startsWith(prefix)) ? name.slice(prefix.length) : name;
 }
 
 export interface MessageCost {

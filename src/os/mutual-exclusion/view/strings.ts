@@ -44,3 +44,31 @@ export const mutexCaptionStrings = {
 	blocked: "every running node waits for the critical section",
 	violated: (count: number) => `${count} nodes are in the critical section`,
 } as const;
+
+export const mutexShelfStrings = {
+	noun: ["permission", "permissions"],
+	turnNoun: ["turn", "turns"],
+	turns: "The shared lock",
+	lockNote: (isTaken: boolean, waiting: number) =>
+		`${isTaken ? "in use" : "free"}${waiting > 0 ? `; ${pluralise(waiting, "node waits", "nodes wait")}` : ""}`,
+	legend: {
+		held: "permission from this node",
+		pending: "no permission yet",
+		missing: "cannot answer",
+		stuck: "waits for",
+		moved: "had the lock",
+		new: "has the lock",
+		bad: "has the lock, but not alone",
+	},
+	consents: {
+		given: (name: string) => `${name} has agreed`,
+		refused: (name: string) => `${name} voted for another node`,
+		"asked-back": (name: string) => `${name} asks for its vote back, because another node asked earlier`,
+		"given-back": (name: string) => `${name} has its vote back and will vote again later`,
+		none: (name: string) => `${name} has not answered`,
+	},
+	waitsFor: (from: string, to: string) => `${from} waits for ${to}, which cannot answer`,
+	waited: "Waiting time",
+	entries: "Entries",
+	lastMessages: "Messages for the last entry",
+} as const;

@@ -41,6 +41,8 @@ export interface PaxosModel {
 	readonly proposers: readonly ProposerRow[];
 	/** More than one violates the invariant. */
 	readonly chosen: readonly string[];
+	/** By chosen value: the latest event that shows it to be chosen. */
+	readonly choiceEvents: ReadonlyMap<string, number>;
 }
 
 /** An acceptor that is down has what its disk holds. */
@@ -57,12 +59,12 @@ function readAcceptors(props: CaptionProps): readonly AcceptorRow[] {
 	});
 }
 
-function readChosen(props: CaptionProps, acceptorCount: number): readonly string[] {
+function readChosen(props: CaptionProps, acceptorCount: number): PaxosModel["choiceEvents"] {
 	const byProposal = Map.groupBy(selectFacts(props, proposalAccepted), ({ value }) => `${value.ballot} ${value.value}`);
 	const majorities = [...byProposal.values()].filter((entries) => entries.length >= majorityOf(acceptorCount));
 	// A long run has more acceptances than a view gets, so it also counts what proposers have learned.
 	const entries = [...majorities.flat(), ...selectFacts(props, valueLearned)];
-	return [...new Set(entries.toSorted((a, b) => a.index - b.index).map(({ value }) => value.value))];
+	return new Map(entries.toSorted((a, b) => a.index - b.index).map(({ value, index }) => [value.value, index]));
 }
 
 export function readPaxos(props: CaptionProps): PaxosModel {
@@ -72,7 +74,8 @@ export function readPaxos(props: CaptionProps): PaxosModel {
 		const entry = states.get(member.node);
 		return { ...member, state: entry?.value, eventIndex: entry?.index };
 	});
-	return { acceptors, proposers, chosen: readChosen(props, acceptors.length) };
+	const choiceEvents = readChosen(props, acceptors.length);
+	return { acceptors, proposers, chosen: [...choiceEvents.keys()], choiceEvents };
 }
 
 export const describePromise = ({ promised }: AcceptorRow): string =>

@@ -34,3 +34,23 @@ export const paxosStrings = {
 		done: ({ value }) => `learned: ${value}`,
 	} satisfies Record<Phase, (proposal: { readonly ballot: number; readonly value: string }) => string>,
 } as const;
+
+export const paxosShelfStrings = {
+	noun: ["record", "records"],
+	valueNoun: ["value", "values"],
+	rows: ["promised", "accepted"],
+	ballot: (ballot: number) => `ballot ${ballot}`,
+	proposal: (ballot: number, value: string) => `${value}, ballot ${ballot}`,
+	chosenTitle: (needed: number, count: number) => `Chosen (needs ${needed} of ${count})`,
+	noneChosen: "no value yet",
+	onlyOne: "only one is allowed",
+	legend: {
+		promise: "refuses lower ballots",
+		accepted: "accepted proposal",
+		new: "chosen value",
+		bad: "conflicting chosen values",
+	},
+	promised: (ballot: number) => `has promised ballot ${ballot}`,
+	accepted: (ballot: number, value: string) => `has accepted ${value} in ballot ${ballot}`,
+	chosen: (value: string) => `${value} is chosen`,
+} as const;

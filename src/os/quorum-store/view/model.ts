@@ -49,6 +49,8 @@ export interface KeyReplicas {
 	/** Those of `replicas` that have a version, on a node that is up. */
 	readonly availableCount: number;
 	readonly areEqual: boolean;
+	/** The items of the versions that no replica has replaced. */
+	readonly items: readonly string[];
 }
 
 export interface Hint {
@@ -166,7 +168,7 @@ function compareReplicas(key: string, stored: readonly StoredReplica[]): KeyRepl
 			const missingCount = [...allItems].filter((item) => !ownItems.has(item)).length;
 			return { ...replica, missingCount, standing: standingOf(replica, missingCount) };
 		});
-	return { key, replicas, availableCount: available.length, areEqual };
+	return { key, replicas, availableCount: available.length, areEqual, items: [...allItems] };
 }
 
 function findLosses(

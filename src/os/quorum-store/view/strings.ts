@@ -1,5 +1,7 @@
 /** UI strings for the quorum store view. */
+
 import { pluralise } from "../../../shared/plural.ts";
+import type { Hint, Loss, VersionView } from "./model.ts";
 
 export const quorumStrings = {
 	title: "Quorum",
@@ -34,4 +36,21 @@ export const quorumCaptionStrings = {
 	missing: (count: number) => `lacks ${pluralise(count, "item")}`,
 	hints: (count: number) => `holds ${pluralise(count, "hint")}`,
 	keys: (count: number) => `stores ${pluralise(count, "key")}`,
+} as const;
+
+export const quorumShelfStrings = {
+	noun: ["item", "items"],
+	lostTitle: "Lost in conflicts",
+	legend: { held: "latest cart items, by shopper", missing: "missing on this replica", lost: "lost item" },
+	item: {
+		held: (item: string, key: string) => `has item ${item} of ${key}`,
+		missing: (item: string, key: string) => `lacks item ${item} of ${key}`,
+	},
+	lost: ({ item, key, winner, wasAcknowledged }: Loss) =>
+		`${wasAcknowledged ? "acknowledged item" : "item"} ${item} of ${key} was lost; the write of ${winner} was kept`,
+	sibling: (key: string, number: number) => `${key}, concurrent version ${number}`,
+	version: ({ writer, items, vector }: VersionView) =>
+		`${items.length > 0 ? `${pluralise(items.length, "item")}, ` : ""}written by ${writer}; vector clock ${vector}`,
+	hint: ({ key, owner }: Hint) => `${key} for ${owner}`,
+	hintedItems: (count: number) => `${pluralise(count, "item")}, not handed over yet`,
 } as const;

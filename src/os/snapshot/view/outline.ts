@@ -1,14 +1,20 @@
-/** The gauge of each branch's balance. Pure. */
+/** The bank's outline, and the gauge of each branch's balance. Pure. */
 
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { placeGauge, placeId } from "../../../shared/view/gauges.ts";
 import type { Gauge, ServiceOutline } from "../../../shared/view/outline.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import type { Bank } from "./model.ts";
+import { placeShelves } from "./shelves.ts";
 import { snapshotOutlineStrings as labels } from "./strings.ts";
 
 export function outline(plan: Plan): ServiceOutline {
-	return { places: nodesWith(plan, "snapshot").map((node) => placeGauge("coins", node, { legend: labels.legend })) };
+	const branches = nodesWith(plan, "snapshot");
+	return {
+		places: branches.map((node) => placeGauge("coins", node, { legend: labels.legend })),
+		shelves: placeShelves(branches),
+		markedNames: branches.length > 0 ? ["snapshot.marker"] : [],
+	};
 }
 
 /** Every bar starts half full. */

@@ -35,3 +35,26 @@ export const snapshotOutlineStrings = {
 	legend: "coins at the branch",
 	coins: (count: number) => [pluralise(count, "coin"), formatThousands(count)],
 } as const;
+
+export const snapshotShelfStrings = {
+	noun: ["snapshot", "snapshots"],
+	partNoun: ["count", "counts"],
+	totals: "Coins in each snapshot",
+	part: (balance: number, inTransit: number) =>
+		`counted ${formatThousands(balance)}${inTransit > 0 ? ` + ${formatThousands(inTransit)}` : ""}`,
+	noPart: "waits for a marker",
+	total: (snapshot: number, coins: number) => `#${snapshot}: ${formatThousands(coins)}`,
+	noTotal: (snapshot: number) => `#${snapshot}: no total`,
+	legend: {
+		part: "own coins + in transit",
+		pending: "in progress",
+		missing: "held up",
+		new: "correct total",
+		bad: "wrong total",
+	},
+	describePart: ({ snapshot, balance, underway }: Readonly<Record<"snapshot" | "balance" | "underway", number>>) =>
+		`counted ${pluralise(balance, "coin")} of its own and ${formatThousands(underway)} in transit for snapshot ${snapshot}`,
+	describeNoPart: (snapshot: number) => `has not finished its part of snapshot ${snapshot}`,
+	describeTotal: (snapshot: number, coins: number) => `snapshot ${snapshot} found ${pluralise(coins, "coin")}`,
+	describeNoTotal: (snapshot: number) => `snapshot ${snapshot} has not finished`,
+} as const;

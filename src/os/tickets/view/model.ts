@@ -1,8 +1,16 @@
 /** View model for tickets: each client's tickets, with duplicates marked. Pure. */
 
-import { listMembers, type Member, selectFacts } from "../../../shared/view/members.ts";
+import {
+	isInMemory,
+	isWipedSince,
+	latestByNode,
+	listMembers,
+	type Member,
+	selectFacts,
+} from "../../../shared/view/members.ts";
+import { readString } from "../../../shared/view/values.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
-import { ticketReceived } from "../fact-names.ts";
+import { ticketGiven, ticketReceived } from "../fact-names.ts";
 
 export interface Ticket {
 	readonly text: string;
@@ -32,4 +40,28 @@ export function readClients(props: Pick<ViewProps, "plan" | "facts" | "statusOf"
 				}),
 			),
 	}));
+}
+
+export const serverService = "ticket-server";
+
+export interface Counter extends Member {
+	readonly isVolatile: boolean;
+	readonly count: number;
+	/** Index of the event of the server's latest ticket. */
+	readonly eventIndex: number | undefined;
+}
+
+export function readCounters(
+	props: Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">,
+): readonly Counter[] {
+	const given = latestByNode(selectFacts(props, ticketGiven));
+	return listMembers(props, serverService).map((server) => {
+		const config = props.plan.nodes[server.node]?.services.find(({ service }) => service === serverService)?.config;
+		const isVolatile = readString(config, "storage") === "memory";
+		const latest = given.get(server.node);
+		const isKept = latest !== undefined && (isVolatile ? isInMemory(props, latest) : !isWipedSince(props, latest));
+		// A ticket is the generation of the disk and the count.
+		const count = isKept ? Number(latest.value.ticket.split("-")[1]) : 0;
+		return { ...server, isVolatile, count, eventIndex: latest?.index };
+	});
 }

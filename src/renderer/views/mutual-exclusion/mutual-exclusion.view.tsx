@@ -5,6 +5,7 @@
 import type { ReactElement } from "react";
 import { mutexStrings as labels } from "../../../os/mutual-exclusion/view/strings.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
+import { shortName } from "../../../shared/view/node-shelves.ts";
 import { PrinterDrawing } from "./PrinterDrawing.tsx";
 import "./mutual-exclusion.css";
 import {
@@ -13,7 +14,6 @@ import {
 	listMissingVoters,
 	mutexFacts,
 	readContenders,
-	shortName,
 	waitingQueue,
 } from "../../../os/mutual-exclusion/view/model.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
