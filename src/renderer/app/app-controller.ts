@@ -242,9 +242,9 @@ export class AppController implements AppHost {
 		await this.start({ ...defaultRunRequest(lab), ...overrides });
 	}
 
-	/** Plays the scenario of a real outage, beside the text that says what happened. */
+	/** Opens the scenario of a real outage beside the text that says what happened, paused so that there is time to read. */
 	async watchOutage(lab: StartableLab): Promise<void> {
-		this.showSide(await this.start(defaultRunRequest(lab)), "guide");
+		this.showSide(await this.start({ ...defaultRunRequest(lab), startPaused: true }), "guide");
 	}
 
 	/** Opens a side panel of a run that has just started, unless the user has left it meanwhile. */

@@ -80,13 +80,15 @@ test("the dialog shows no control before the lab's description, which would move
 	await modes.last().check();
 });
 
-test("a click on a real outage plays it beside its description, which links the report and offers the fix", async () => {
+test("a real outage waits for Play beside its description, which links the report and offers the fix", async () => {
 	const { page } = driver;
 	await driver.button(/^Real outages/).click();
 	await page.getByRole("navigation", { name: "Real outages" }).getByRole("button", { name: "GitHub 2018" }).click();
 	const link = page.getByRole("link", { name: "Read the report on blog.github.com" });
 	expect(await link.getAttribute("href")).toBe("https://blog.github.com/2018-10-30-oct21-post-incident-analysis/");
 	await page.getByRole("heading", { name: "What is simplified" }).waitFor();
+	expect(await page.getByRole("slider", { name: "Time in the run" }).inputValue()).toBe("0");
+	await driver.button(/^Play$/).click();
 	await page.locator(".status-why").waitFor();
 	expect(await driver.axe()).toEqual([]);
 	await driver.button(/GitHub's fix/).click();
