@@ -131,6 +131,10 @@ freePlay:
   checks:
     - { id: visits-succeed, expression: errors of visit == 0, shows: No visit fails. }
 
+card:
+  parameters: { ratePerSecond: 100 }
+  experiment: Crash two web servers, one after the other. The other three take over their visitors, and get much busier.
+
 variants:
   - id: no-health-checks
     title: No health checks

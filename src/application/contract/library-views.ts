@@ -42,6 +42,8 @@ export const labSummary = z.strictObject({
 	shows: text(65_536),
 	durationUs,
 	freePlaySpeed: z.union([z.number(), z.literal("max")]),
+	/** The parameters with which its card starts free play. */
+	cardValues: z.record(text(63), text(1_024)).optional(),
 	topic: z.enum(labTopics).nullable(),
 	/** Sort position within the topic. */
 	place: z.int().nullable(),

@@ -36,10 +36,13 @@ export function mapsAt(data: PlainValue, path: Path): readonly Located<RawMap>[]
 	return asList(rawAt(data, path)).map((item, index) => ({ value: asMap(item), path: [...path, index] }));
 }
 
-/** The variants and the section for free play: the maps that can replace parameters, settings and links. */
+/** The variants, free play and the card: the maps that can replace parameters, settings or links. */
 export function changeSets(data: PlainValue): readonly Located<RawMap>[] {
-	const freePlay = rawAt(data, ["freePlay"]);
-	return [...mapsAt(data, ["variants"]), ...(isRawMap(freePlay) ? [{ value: freePlay, path: ["freePlay"] }] : [])];
+	const sections = [["freePlay"], ["card"]].flatMap((path) => {
+		const value = rawAt(data, path);
+		return isRawMap(value) ? [{ value, path }] : [];
+	});
+	return [...mapsAt(data, ["variants"]), ...sections];
 }
 
 /** The string at `path`, or the strings of the list there. */

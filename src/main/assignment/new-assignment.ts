@@ -32,7 +32,7 @@ import { readNumberRows, substituteNumbers } from "../../application/lesson/numb
 import { formatWarnings, type ParsedLesson } from "../../application/lesson/parse-lesson.ts";
 import type { Finding } from "../../engine/lesson/lesson-walk.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { withoutDrawing } from "../../shared/lab/drawing-text.ts";
+import { withoutPresentation } from "../../shared/lab/presentation-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
@@ -174,9 +174,9 @@ export function embedLabs(lesson: Lesson): Lesson {
 	const embeddedLabs = new Map(Object.entries(lesson.labs ?? {}));
 	return {
 		...lesson,
-		// Students with release 0.6.0 could not read the hints of a built-in lab.
+		// Students with release 0.6.0 could not read the `drawing` or `card` of a built-in lab.
 		labs: Object.fromEntries(
-			[...usedLabs(lesson)].map((lab) => [lab, embeddedLabs.get(lab) ?? withoutDrawing(readLab(lab).text)]),
+			[...usedLabs(lesson)].map((lab) => [lab, embeddedLabs.get(lab) ?? withoutPresentation(readLab(lab).text)]),
 		),
 	};
 }

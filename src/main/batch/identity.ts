@@ -7,7 +7,7 @@ import { engineVersion } from "../../core/event-log.ts";
 import { registry } from "../../os/registry.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
-import { withoutDrawing } from "../../shared/lab/drawing-text.ts";
+import { withoutPresentation } from "../../shared/lab/presentation-text.ts";
 import { programVersion } from "../files/program-folder.ts";
 import { rewordedLabs } from "./reworded-labs.ts";
 
@@ -63,7 +63,7 @@ export function identifyBatch(
 	// Checks and measures have no version of their own, so the program's version counts too.
 	const version = programVersion();
 	// Sandboxes 2 to 4 differ only at limits and in corners of Python's asyncio, so a batch of programs continues.
-	const lab = hashJson(withoutDrawing(labText).replace(/\n# sandbox version [34]\n/, "\n# sandbox version 2\n"));
+	const lab = hashJson(withoutPresentation(labText).replace(/\n# sandbox version [34]\n/, "\n# sandbox version 2\n"));
 	return {
 		kind,
 		lab: Object.values(rewordedLabs).find(({ present }) => present === lab)?.released ?? lab,

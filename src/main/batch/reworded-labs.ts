@@ -1,7 +1,7 @@
 /**
  * Built-in labs whose scenario gives the results of their released file, with the hashes of both texts. They keep the
  * released identity, and so continue its batches. Remove a lab when its results change. The hashes leave out
- * the `drawing` section.
+ * the sections `drawing` and `card`.
  */
 export const rewordedLabs: { readonly [lab: string]: { readonly present: string; readonly released: string } } = {
 	"bank-snapshot": {

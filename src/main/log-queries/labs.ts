@@ -48,7 +48,7 @@ export function listLabs(
 ): CallReply<"labs.list"> {
 	const summariseLab = (lab: LabText, id: string) => {
 		const { plan, description } = compile(lab, registry, {});
-		const { title, shows, durationUs, freePlaySpeed, topic, place } = description;
+		const { title, shows, durationUs, freePlaySpeed, cardValues, topic, place } = description;
 		const cluster = buildClusterThumbnail(plan, summaries);
 		const nodeCount = plan.nodes.length;
 		return {
@@ -57,6 +57,7 @@ export function listLabs(
 			shows,
 			durationUs,
 			freePlaySpeed,
+			...(cardValues && { cardValues }),
 			topic,
 			place,
 			keywords: keywordsOf(plan),

@@ -8,7 +8,7 @@ import { serviceProfiles } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
-import { isSameExceptDrawing } from "../../shared/lab/drawing-text.ts";
+import { isSameExceptPresentation } from "../../shared/lab/presentation-text.ts";
 import { isEntryPath } from "../../shared/program/source-path.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
@@ -231,5 +231,5 @@ export function describeLabs(folders?: CatalogFolders): Catalogue<LabDescription
 export function guideOfIdenticalLab(lab: string, text: string, folder = labsFolder()): string {
 	if (!labIds(folder).includes(lab)) return "";
 	const installed = readLab(lab, folder);
-	return isSameExceptDrawing(installed.text, text) ? installed.guide : "";
+	return isSameExceptPresentation(installed.text, text) ? installed.guide : "";
 }

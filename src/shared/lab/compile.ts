@@ -20,6 +20,7 @@ import { suggestionHint } from "../text/nearest.ts";
 import { GrammarError } from "../text/scanner.ts";
 import { contentLines } from "../text/typed-text.ts";
 import { formatDurationUs } from "../units.ts";
+import { readCardValues } from "./card-section.ts";
 import { describeSections, type LabDescription } from "./describe.ts";
 import { planDrawing } from "./drawing-section.ts";
 import { planFreePlay, selectFreePlayChecks } from "./free-play-section.ts";
@@ -145,7 +146,11 @@ export function compileLab({
 	const scenario = topology.isComplete ? parseScenario(source, lines, draft) : [];
 	const checkEntries = isFreePlay ? selectFreePlayChecks(sections, draft, services) : sections.checks.entries;
 	const checks = topology.isComplete ? readChecks(source, checkEntries, { plan: draft, services, isSaved }) : [];
-	const freePlay = isFreePlay && topology.isComplete ? planFreePlay(source, sections, draft, services) : undefined;
+	const cardValues = readCardValues(source, sections, head);
+	const freePlay =
+		isFreePlay && topology.isComplete
+			? planFreePlay(source, sections, { plan: draft, cardValues }, services)
+			: undefined;
 	if (!isFreePlay && sections.search !== undefined && topology.isComplete && sections.checks.isComplete) {
 		const invariants = services
 			.flatMap((service) => (service.invariants ?? []).map(({ name }) => name))
@@ -245,13 +250,15 @@ export function readWithDefaults(text: string, fileName: string): DefaultLab {
 	return { source, data, sections: readSections(source, data) };
 }
 
-function buildDescription(source: LabSource, sections: LabSections, { parameters, variants }: LabHead): LabDescription {
+function buildDescription(source: LabSource, sections: LabSections, head: LabHead): LabDescription {
+	const { parameters, variants } = head;
 	const names = parameters.entries.map(({ value }) => value.name);
-	return describeSections(sections, parameters.entries, ({ value: { id } }) => {
+	const description = describeSections(sections, parameters.entries, ({ value: { id } }) => {
 		const raw = variants.find((variant) => variant.id === id);
 		const values = resolveVariantValues(source, parameters.entries, (raw?.parameters ?? {}) as ParameterValues, []);
 		return { values: Object.fromEntries(values), unused: findUnusedParameters(source.data, raw?.raw, names) };
 	});
+	return { ...description, ...(sections.card.parameters && { cardValues: readCardValues(source, sections, head) }) };
 }
 
 /**

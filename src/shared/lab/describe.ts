@@ -1,4 +1,5 @@
 /** The description of a lab for menus and `labs --json`. Needs neither services nor compilation. Pure. */
+import type { CardValues } from "./card-section.ts";
 import { freePlaySpeed } from "./free-play-section.ts";
 import type { IncidentFile } from "./incident-section.ts";
 import type { ParameterValues } from "./parameters.ts";
@@ -27,6 +28,8 @@ export interface LabDescription {
 	readonly freePlaySpeed: number | "max";
 	/** The parameters whose defaults free play replaces. */
 	readonly freePlayValues: ParameterValues;
+	/** The parameters with which its card starts free play, if there are any. */
+	readonly cardValues?: CardValues;
 	/** Absent if the lab has no `search` section. */
 	readonly search?: LabSearch;
 	/** Set if the lab has a `design` section. */

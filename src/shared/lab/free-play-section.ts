@@ -5,6 +5,7 @@ import { selectNodes } from "../check/check-nodes.ts";
 import { type FreePlayAction, type FreePlayPlan, freePlayLimits } from "../plan/free-play.ts";
 import type { CheckPlan, Plan } from "../plan/plan.ts";
 import { GrammarError } from "../text/scanner.ts";
+import { type CardValues, matchesCard } from "./card-section.ts";
 import { type LabSections, toEntries } from "./sections.ts";
 import type { ServiceInfo } from "./services.ts";
 import type { Entry } from "./shape.ts";
@@ -74,12 +75,13 @@ function readActions(source: LabSource, { freePlay }: LabSections, plan: Plan): 
 export function planFreePlay(
 	source: LabSource,
 	sections: LabSections,
-	plan: Plan,
+	{ plan, cardValues }: { readonly plan: Plan; readonly cardValues: CardValues },
 	services: readonly ServiceInfo[],
 ): FreePlayPlan {
-	const { freePlay, head } = sections;
+	const { freePlay, card, head } = sections;
+	const cardExperiment = matchesCard(plan, cardValues) ? card.experiment : undefined;
 	return {
-		experiment: freePlay.experiment ?? defaultExperiment,
+		experiment: cardExperiment ?? freePlay.experiment ?? defaultExperiment,
 		speed: freePlaySpeed(sections),
 		pauseAfterUs: freePlay.pauseAfter ?? Math.max(defaultPauseAfterUs, head.duration),
 		scenarioUs: head.duration,

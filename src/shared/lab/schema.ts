@@ -379,6 +379,12 @@ export const freePlaySchema = fields({
 }).describe("How the lab runs without its scenario and without an end.");
 export type FreePlayFile = z.output<typeof freePlaySchema>;
 
+export const cardSchema = fields({
+	parameters: changesShape.parameters.describe("The values that the card sets, as if the user had entered them."),
+	experiment: sentence.optional().describe("The experiment to suggest in a run with these values and no variant."),
+}).describe("How a click on the lab's card starts free play.");
+export type CardFile = z.output<typeof cardSchema>;
+
 export const designLimits = { machines: 24, faults: 10, placements: 600, randomRunsDefault: 10 } as const;
 
 function listOf<Schema extends z.ZodType>(schema: Schema, countMax: number) {
@@ -484,6 +490,7 @@ const sectionShape = {
 	variants: section(variantSchema, "variants").optional().describe("Versions of the lab with one change."),
 	search: searchSchema.optional(),
 	freePlay: freePlaySchema.optional(),
+	card: cardSchema.optional(),
 	design: designSchema.optional(),
 	incident: incidentSchema.optional(),
 	drawing: drawingSchema.optional(),

@@ -12,6 +12,8 @@ import { type IncidentFile, incidentSchema } from "./incident-section.ts";
 import { checkParameters } from "./parameters.ts";
 import type { Path } from "./problems.ts";
 import {
+	type CardFile,
+	cardSchema,
 	checkSchema,
 	type DesignFile,
 	designSchema,
@@ -70,6 +72,7 @@ export interface LabSections {
 	readonly search: LabSearch | undefined;
 	/** Empty if the section is absent or invalid. */
 	readonly freePlay: FreePlayFile;
+	readonly card: CardFile;
 	readonly design: DesignFile | undefined;
 	readonly incident: IncidentFile | undefined;
 	readonly drawing: DrawingFile | undefined;
@@ -152,6 +155,7 @@ export function readSections(source: LabSource, data: PlainValue): LabSections {
 		story: readEntries(source, scenarioLine, fields[scenarioKey], [scenarioKey], scenarioLinesMax).entries,
 		search: readSearch(source, fields.search),
 		freePlay: readShape(source, freePlaySchema, fields.freePlay ?? {}, ["freePlay"]) ?? {},
+		card: readShape(source, cardSchema, fields.card ?? {}, ["card"]) ?? {},
 		design: fields.design === undefined ? undefined : readShape(source, designSchema, fields.design, ["design"]),
 		incident:
 			fields.incident === undefined ? undefined : readShape(source, incidentSchema, fields.incident, ["incident"]),

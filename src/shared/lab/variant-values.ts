@@ -63,7 +63,16 @@ export function findUnusedParameters(
 	variant: PlainValue | undefined,
 	names: readonly string[],
 ): readonly string[] {
-	const { parameters: _, variants: _others, freePlay: _freePlay, nodes, scenario, story, ...rest } = asMap(data);
+	const {
+		parameters: _,
+		variants: _others,
+		freePlay: _freePlay,
+		card: _card,
+		nodes,
+		scenario,
+		story,
+		...rest
+	} = asMap(data);
 	const { parameters: _values, id: _id, title: _title, ...changes } = asMap(variant);
 	const used = new Set<string>();
 	for (const value of Object.values(rest)) collectReferences(value, used);

@@ -12,7 +12,7 @@ import { readGuideQuestions } from "../../../src/main/export/report/report-answe
 import { rerunCommand } from "../../../src/main/export/report/rerun-command.ts";
 import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
-import { withoutDrawing } from "../../../src/shared/lab/drawing-text.ts";
+import { withoutPresentation } from "../../../src/shared/lab/presentation-text.ts";
 import { openBrowser } from "../../support/browser.ts";
 import { quorate } from "../../support/cli-process.ts";
 import { exportText, recordFaultySession, withSession } from "../../support/export-helpers.ts";
@@ -238,7 +238,7 @@ describe("the report", () => {
 			const hasRerunCommand = (source: ExportSource): boolean => rerunCommand(source, 0) !== null;
 			expect(hasRerunCommand(withOverrides({}))).toBe(true);
 			// A session from before the lab had drawing hints keeps its command.
-			const labText = withoutDrawing(readLab("front-door").text);
+			const labText = withoutPresentation(readLab("front-door").text);
 			expect(labText).not.toBe(session.labText);
 			const { drawing: _drawing, ...plan } = session.plan;
 			expect(rerunCommand(withOverrides({ labText, plan }), 0)).toBe(rerunCommand(session, 0));

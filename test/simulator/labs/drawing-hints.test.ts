@@ -11,7 +11,7 @@ import { completePlan } from "../../../src/main/run/complete-plan.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { compileLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
-import { withoutDrawing } from "../../../src/shared/lab/drawing-text.ts";
+import { withoutPresentation } from "../../../src/shared/lab/presentation-text.ts";
 import { toStoredPlan } from "../../../src/shared/plan/plan.ts";
 import { readCachedLesson } from "../../support/cached-lessons.ts";
 import { labIds, labText } from "../../support/lab-run.ts";
@@ -62,7 +62,7 @@ test("a member that a smaller group lacks is left out without a warning", () => 
 });
 
 test("a lab's group unfolds the nodes that a service would fold", () => {
-	const text = withoutDrawing(labText("shopping-cart"));
+	const text = withoutPresentation(labText("shopping-cart"));
 	const groupsOf = (lab: string) => outlineLab(compile(lab).plan, captionsByName).groups;
 	expect(groupsOf(text)).toMatchObject([{ title: "Database", isFolded: true }]);
 	expect(groupsOf(`${text}drawing: { groups: { Raft: db-* } }`)).toMatchObject([{ title: "Raft", isFolded: false }]);
@@ -102,15 +102,15 @@ test("batches continue wherever the section is inserted, but not after another c
 	expect(identityOf(`${hintedLab}exploreRaces: true\n`)).not.toEqual(identityOf(plainLab));
 });
 
-test.each(labIds)("the text of %s loses exactly its hints", (lab) => {
-	const { drawing: _drawing, ...rest } = parse(labText(lab));
-	expect(parse(withoutDrawing(labText(lab)))).toEqual(rest);
+test.each(labIds)("the text of %s loses exactly its hints and its card", (lab) => {
+	const { drawing: _drawing, card: _card, ...rest } = parse(labText(lab));
+	expect(parse(withoutPresentation(labText(lab)))).toEqual(rest);
 });
 
-test("an assignment holds a built-in lab without its hints, and a teacher's lab as written", () => {
+test("an assignment holds a built-in lab without its hints and card, and a teacher's lab as written", () => {
 	const { lesson } = readCachedLesson("load-balancer");
-	const { drawing, ...released } = parse(labText("front-door"));
-	expect(drawing).toBeDefined();
+	const { drawing, card, ...released } = parse(labText("front-door"));
+	expect([drawing, card]).not.toContain(undefined);
 	expect(parse(embedLabs(lesson).labs?.["front-door"] ?? "")).toEqual(released);
 	expect(embedLabs({ ...lesson, labs: { "front-door": hintedLab } }).labs?.["front-door"]).toBe(hintedLab);
 });

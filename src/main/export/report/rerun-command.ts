@@ -7,7 +7,7 @@ import { compileLabText, recoverOverrides } from "../../../engine/run/recover-ov
 import { serviceTables } from "../../../os/registry.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { nullOnError } from "../../../shared/errors.ts";
-import { isSameExceptDrawing } from "../../../shared/lab/drawing-text.ts";
+import { isSameExceptPresentation } from "../../../shared/lab/presentation-text.ts";
 import { toStoredPlan } from "../../../shared/plan/plan.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { labIds, readLab } from "../../run/lab-catalog.ts";
@@ -20,7 +20,7 @@ export function rerunCommand(source: ExportSource, branch: number): string | nul
 	if (labText === undefined || !isReproducible(source, branch)) return null;
 	// The lab does not compile if the file is forged, or from another Quorate version.
 	return nullOnError(() => {
-		if (!labIds().includes(plan.labId) || !isSameExceptDrawing(readLab(plan.labId).text, labText)) return null;
+		if (!labIds().includes(plan.labId) || !isSameExceptPresentation(readLab(plan.labId).text, labText)) return null;
 		const setup = recoverOverrides(serviceTables, plan, labText);
 		return canonicalJson(toStoredPlan(compileLabText(serviceTables, labText, setup))) ===
 			canonicalJson(toStoredPlan(plan))

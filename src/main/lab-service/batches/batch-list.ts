@@ -7,7 +7,7 @@ import type { BatchJobView } from "../../../application/contract/batch-calls.ts"
 import type { LabText } from "../../../engine/run/lab-text.ts";
 import { isHiddenFault } from "../../../shared/command/hidden-fault.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { isSameExceptDrawing } from "../../../shared/lab/drawing-text.ts";
+import { isSameExceptPresentation } from "../../../shared/lab/presentation-text.ts";
 import { contentLines } from "../../../shared/text/typed-text.ts";
 import { BatchPool } from "../../batch/batch-pool.ts";
 import { hashJson, identifyBatch } from "../../batch/identity.ts";
@@ -127,7 +127,7 @@ export class BatchList<Setup extends SetupBase, State> {
 
 	#batchesOf({ text }: LabText): readonly Batch<Setup, State>[] {
 		return [...this.#batches.values()].filter(({ labText, setup }) =>
-			[labText, setup.lab.text].some((other) => isSameExceptDrawing(other, text)),
+			[labText, setup.lab.text].some((other) => isSameExceptPresentation(other, text)),
 		);
 	}
 

@@ -1,7 +1,7 @@
 /** Loads what both dialogs need before they can show their form. */
 import { useEffect, useState } from "react";
 import type { LabDescription } from "../../../shared/lab/describe.ts";
-import { isSameExceptDrawing } from "../../../shared/lab/drawing-text.ts";
+import { isSameExceptPresentation } from "../../../shared/lab/presentation-text.ts";
 import type { AppController } from "../../app/app-controller.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { reportUnless } from "../../state/ignore-rejection.ts";
@@ -19,7 +19,8 @@ export interface BatchLab {
 	readonly isInstalled: boolean;
 }
 
-async function loadLab({ client, state }: AppController, { id, plan }: RunController): Promise<BatchLab> {
+async function loadLab({ client, state, freePlay }: AppController, run: RunController): Promise<BatchLab> {
+	const { id, plan } = run;
 	const lab = plan.labId;
 	const [described, setup, installed] = await Promise.all([
 		client.call("labs.describe", { lab, sourceId: id }),
@@ -28,12 +29,13 @@ async function loadLab({ client, state }: AppController, { id, plan }: RunContro
 			? client.call("labs.describe", { lab }).catch(reportUnless("lab-not-found", "lab-invalid"))
 			: undefined,
 	]);
+	const parameters = await freePlay.userParameters(run, setup.parameters);
 	// The contract makes the reply deeply readonly, which the lab's own types are not.
 	return {
 		description: described.lab as LabDescription,
 		text: described.text,
-		setup: { ...setup, exploreRaces: plan.exploreRaces },
-		isInstalled: installed !== undefined && isSameExceptDrawing(installed.text, described.text),
+		setup: { ...setup, parameters, exploreRaces: plan.exploreRaces },
+		isInstalled: installed !== undefined && isSameExceptPresentation(installed.text, described.text),
 	};
 }
 

@@ -162,7 +162,7 @@ function LabRow({ lab }: { readonly lab: CourseItem }): ReactElement {
 					type="button"
 					className="button"
 					aria-label={strings.freePlay.startOf(lab.title)}
-					onClick={() => void app.freePlay.open({ lab: lab.id })}
+					onClick={() => void app.freePlay.openCard(lab.id)}
 				>
 					{strings.freePlay.title} <ArrowRight aria-hidden="true" />
 				</button>

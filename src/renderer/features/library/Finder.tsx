@@ -32,7 +32,7 @@ export const noFilter: Filter = { query: "" };
 function openEntry(app: AppController, { kind, id, lesson }: Entry): void {
 	const outage = kind === "outage" ? app.state.labs.find((lab) => lab.id === id) : undefined;
 	if (lesson !== undefined) app.lessons.choose(id, kind === "practice" ? "extra" : "required");
-	else void (outage === undefined ? app.freePlay.open({ lab: id }) : app.watchOutage(outage));
+	else void (outage === undefined ? app.freePlay.openCard(id) : app.watchOutage(outage));
 }
 
 const listOpenEntries = (app: AppController): readonly Entry[] =>

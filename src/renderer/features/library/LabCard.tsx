@@ -1,5 +1,5 @@
 /**
- * The card of a bundled lab. A click anywhere outside its other buttons opens the lab in free play, or plays its
+ * The card of a bundled lab. A click anywhere outside its other buttons opens the lab in free play, or opens its
  * real outage.
  */
 import { Columns2, Play } from "lucide-react";
@@ -34,7 +34,7 @@ export function LabCard({ lab }: { readonly lab: LabSummary }): ReactElement {
 					type="button"
 					className="card-go"
 					aria-label={isOutage ? `${watchOutage}: ${title}` : strings.freePlay.startOf(title)}
-					onClick={() => void (isOutage ? app.watchOutage(lab) : app.freePlay.open({ lab: id }))}
+					onClick={() => void (isOutage ? app.watchOutage(lab) : app.freePlay.openCard(id))}
 				>
 					<Play size={16} aria-hidden="true" /> {isOutage ? watchOutage : strings.freePlay.title}
 				</button>

@@ -13,7 +13,13 @@ import { variantEffect } from "../../parts/variant-effect.ts";
 import { ignoreRejection } from "../../state/ignore-rejection.ts";
 import { strings } from "../../strings.ts";
 import { ParameterField } from "./ParameterField.tsx";
-import { changesToSend, type ParameterChanges, resolveParameters, withFreePlayDefaults } from "./parameter-values.ts";
+import {
+	changesToSend,
+	type ParameterChanges,
+	resolveParameters,
+	withFreePlayDefaults,
+	withoutCardValues,
+} from "./parameter-values.ts";
 import { defaultSeed } from "./state/default-run.ts";
 
 const labels = strings.newRun;
@@ -80,6 +86,12 @@ export function NewRunDialog({
 	}, [description]);
 	// The description would move the controls when it arrives, so that a click could land on the wrong one.
 	if (description === undefined) return null;
+	const selectScenario = (): void => {
+		setFreePlay(false);
+		if (initial.freePlay !== true) return;
+		const entered = Object.entries(parameterChanges).filter(([name, text]) => initial.parameters?.[name] !== text);
+		setParameterChanges({ ...withoutCardValues(parameterChanges, description), ...Object.fromEntries(entered) });
+	};
 	const start = async (startPaused: boolean): Promise<void> => {
 		if (validation?.optionsKey !== optionsKey) {
 			// `app.start` reports invalid options
@@ -116,7 +128,7 @@ export function NewRunDialog({
 						<strong>{modes.title}:</strong> {modes.about}
 					</label>
 					<label>
-						<input type="radio" name="mode" checked={!freePlay} onChange={() => setFreePlay(false)} />{" "}
+						<input type="radio" name="mode" checked={!freePlay} onChange={selectScenario} />{" "}
 						<strong>{modes.scenario}:</strong> {modes.scenarioAbout(description.durationUs)}
 					</label>
 				</fieldset>

@@ -32,7 +32,7 @@ export function OwnLabs({ isHiddenIfEmpty = false }: { readonly isHiddenIfEmpty?
 								type="button"
 								className="shelf-row"
 								title={labels.runLab(lab.title)}
-								onClick={() => void app.freePlay.open({ lab: lab.id })}
+								onClick={() => void app.freePlay.openCard(lab.id)}
 							>
 								<ClusterThumbnail cluster={lab.cluster} />
 								<span>

@@ -96,7 +96,7 @@ function FreePlayLinks({ onList }: ListLinksProps): ReactElement {
 				{labs.some(({ id }) => id === firstLab) && (
 					<li className="shelf-play">
 						<small>{labels.freePlayAbout}</small>
-						<button type="button" className="button primary" onClick={() => void app.freePlay.open({ lab: firstLab })}>
+						<button type="button" className="button primary" onClick={() => void app.freePlay.openCard(firstLab)}>
 							{labels.freePlay} <ArrowRight aria-hidden="true" />
 						</button>
 					</li>

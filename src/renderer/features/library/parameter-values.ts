@@ -66,3 +66,11 @@ export function changesToSend(resolved: readonly ResolvedParameter[]): Parameter
 		resolved.flatMap(({ parameter, text, source }) => (source === "user" ? [[parameter.name, text]] : [])),
 	);
 }
+
+/**
+ * The parameters that pass from free play to the scenario. A session does not record who chose a value, so one that
+ * equals the card's counts as the card's.
+ */
+export function withoutCardValues(changes: ParameterChanges, { cardValues }: LabDescription): ParameterChanges {
+	return Object.fromEntries(Object.entries(changes).filter(([name, text]) => cardValues?.[name] !== text));
+}

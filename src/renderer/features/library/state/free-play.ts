@@ -7,6 +7,7 @@ import { strings } from "../../../strings.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
 import { hasUserCommands } from "../../explore/state/user-commands.ts";
+import { type ParameterChanges, withoutCardValues } from "../parameter-values.ts";
 import { defaultRunRequest } from "./default-run.ts";
 
 type StartRequest = CallRequest<"runs.start">;
@@ -26,6 +27,8 @@ export class FreePlay {
 	readonly #host: FreePlayHost;
 	/** Sessions that one click has started, and that one click would therefore bring back. */
 	readonly #repeatableSessions = new Set<string>();
+	/** Sessions whose parameters are known not to come from a card, even if they equal its values. */
+	readonly #sessionsWithoutCard = new Set<string>();
 	#isSwitching = false;
 
 	constructor(host: FreePlayHost) {
@@ -34,6 +37,21 @@ export class FreePlay {
 
 	/** Starts a lab in free play, at the lab's own speed, and shows it. */
 	async open(options: FreePlayOptions): Promise<RunView | undefined> {
+		const run = await this.#open(options);
+		if (run !== undefined) this.#sessionsWithoutCard.add(run.session);
+		return run;
+	}
+
+	/** Like `open`, with the starting values of the lab's card. */
+	async openCard(lab: string): Promise<RunView | undefined> {
+		const host = this.#host;
+		// The labs of courses are not listed.
+		const listed = host.state.labs.find(({ id }) => id === lab);
+		const found = listed ?? (await host.attempt(host.client.call("labs.describe", { lab })))?.lab;
+		return found && this.#open({ lab, parameters: found.cardValues ?? {} });
+	}
+
+	async #open(options: FreePlayOptions): Promise<RunView | undefined> {
 		const { lab: id } = options;
 		const { freePlaySpeed: speed = 1 } = this.#host.state.labs.find((lab) => lab.id === id) ?? {};
 		const run = await this.#start({ ...defaultRunRequest({ id, durationUs: 0 }), speed, ...options, freePlay: true });
@@ -44,7 +62,7 @@ export class FreePlay {
 		return run;
 	}
 
-	/** Replaces a run by a new one of the same lab, variant, parameters and seed. */
+	/** Replaces a run by a new one of the same lab, variant, parameters and seed, but without its card's values. */
 	async switchTo(mode: "freePlay" | "scenario", previous: RunController): Promise<void> {
 		if (this.#isSwitching) return;
 		this.#isSwitching = true;
@@ -52,10 +70,18 @@ export class FreePlay {
 		this.#isSwitching = false;
 	}
 
+	/** Those of a run's changed parameters that its card has not set. They also apply to the scenario. */
+	async userParameters({ plan, state: { run } }: RunController, changes: ParameterChanges): Promise<ParameterChanges> {
+		if (plan.freePlay === undefined || this.#sessionsWithoutCard.has(run.session)) return changes;
+		const { lab } = await this.#host.client.call("labs.describe", { lab: run.labId, sourceId: run.id });
+		return withoutCardValues(changes, lab);
+	}
+
 	async #switch(mode: "freePlay" | "scenario", previous: RunController): Promise<void> {
 		const { client } = this.#host;
 		const { id: runId, labId: lab, seed } = previous.state.run;
-		const { variant, parameters } = await client.call("runs.setup", { runId });
+		const { variant, parameters: all } = await client.call("runs.setup", { runId });
+		const parameters = await this.userParameters(previous, all);
 		const options = { lab, sourceId: runId, variant: variant === "" ? null : variant, parameters, seed };
 		const scenario = { ...defaultRunRequest({ id: lab, durationUs: timeScaleUs(previous.plan) }), ...options };
 		const isDisposable = await this.#isUntouched(previous.state.run);

@@ -1,4 +1,4 @@
-/** Takes the `drawing` section out of a lab's text, so that hints do not change the lab's identity. Pure. */
+/** Takes `drawing` and `card` out of a lab's text. They change no event, so they are not part of its identity. Pure. */
 
 const isBlank = (line: string | undefined): boolean => line?.trim() === "";
 const isIndented = (line: string | undefined): boolean => line?.startsWith(" ") === true;
@@ -7,9 +7,9 @@ const isIndented = (line: string | undefined): boolean => line?.startsWith(" ") 
  * The text as it was before the section was inserted as a paragraph, with any comment above it. It works on lines, to
  * keep all other bytes. A section in another style, such as JSON, stays.
  */
-export function withoutDrawing(labText: string): string {
+function withoutSection(labText: string, key: string): string {
 	const lines = labText.split("\n");
-	const keyLine = lines.findIndex((line) => line.startsWith("drawing:"));
+	const keyLine = lines.findIndex((line) => line.startsWith(`${key}:`));
 	if (keyLine < 0) return labText;
 	let end = keyLine + 1;
 	for (let line = end; isBlank(lines[line]) || isIndented(lines[line]); line++)
@@ -20,4 +20,7 @@ export function withoutDrawing(labText: string): string {
 	return lines.toSpliced(start, end - start).join("\n");
 }
 
-export const isSameExceptDrawing = (a: string, b: string): boolean => withoutDrawing(a) === withoutDrawing(b);
+export const withoutPresentation = (labText: string): string => ["card", "drawing"].reduce(withoutSection, labText);
+
+export const isSameExceptPresentation = (a: string, b: string): boolean =>
+	withoutPresentation(a) === withoutPresentation(b);

@@ -1,0 +1,85 @@
+/** A lab's `card` section: where its values and its suggestion apply, and all that it leaves alone. */
+import { expect, test } from "vitest";
+import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
+import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
+import { recoverOverrides } from "../../../src/engine/run/recover-overrides.ts";
+import { runArguments } from "../../../src/main/run/run-arguments.ts";
+import { serviceProfiles, serviceTables } from "../../../src/os/registry.ts";
+import { withoutCardValues } from "../../../src/renderer/features/library/parameter-values.ts";
+import { describeLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
+import { withoutPresentation } from "../../../src/shared/lab/presentation-text.ts";
+import { toStoredPlan } from "../../../src/shared/plan/plan.ts";
+import { labPlan } from "../../support/lab-run.ts";
+
+const plainLab = `id: cards
+title: Cards
+shows: Cards.
+duration: 1s
+parameters:
+  - { name: servers, title: Servers, type: integer, default: 3, min: 1, max: 5 }
+  - { name: latency, title: Latency, type: duration, default: 1ms, min: 1ms, max: 1s }
+nodes:
+  - { name: "web-{n}", count: "\${servers}", services: [{ service: echo }] }
+links:
+  - { between: [web-*, web-*], latency: "\${latency}" }
+variants:
+  - { id: other, title: Other }
+freePlay:
+  experiment: Crash any server.
+`;
+const cardLab = `${plainLab}
+card:
+  parameters: { servers: 2, latency: 0.5s }
+  experiment: Crash both servers.
+`;
+const values = { servers: "2", latency: "500ms" };
+
+const compile = (overrides: LabOverrides, text = cardLab) => labPlan("cards", overrides, text);
+const descriptionOf = (text: string) => describeLab(text, "lab.yaml", serviceProfiles);
+
+test("the section changes neither the scenario, nor plain free play, nor the lab's identity", () => {
+	for (const freePlay of [false, true]) expect(compile({ freePlay })).toEqual(compile({ freePlay }, plainLab));
+	expect(withoutPresentation(cardLab)).toBe(plainLab);
+});
+
+test("the values are described in their canonical spelling", () => {
+	expect(descriptionOf(cardLab.replace("{ servers: 2", "{ Servers: 2")).cardValues).toEqual(values);
+});
+
+test.each<[LabOverrides, string]>([
+	[{ parameters: values }, "Crash both servers."],
+	[{ parameters: { ...values, servers: "4" } }, "Crash any server."],
+	[{ parameters: values, variant: "other" }, "Crash any server."],
+])("free play with %j suggests: %s", (overrides, experiment) => {
+	expect(compile({ ...overrides, freePlay: true }).freePlay?.experiment).toBe(experiment);
+});
+
+test("a saved run is repeated with all its values, and its scenario gets only those that the user changed", () => {
+	const plan = toStoredPlan(compile({ freePlay: true, parameters: { ...values, servers: "4" } }));
+	const overrides = recoverOverrides(serviceTables, plan, cardLab);
+	expect(runArguments({ lab: "cards", seed: 1, overrides }).join(" ")).toBe(
+		"run cards --seed 1 --free-play --set servers=4 --set latency=500ms",
+	);
+	expect(withoutCardValues(overrides.parameters ?? {}, descriptionOf(cardLab))).toEqual({ servers: "4" });
+});
+
+test.each([
+	["{ parameters: { server: 2 } }", /unknown parameter: server.*servers/],
+	["{ parameters: { servers: 6 } }", /from 1 to 5 for servers/],
+	["{ servers: 2 }", /unknown key "servers"/],
+])("the section %s is refused", (card, message) => {
+	expect(() => compile({}, `${plainLab}card: ${card}`)).toThrow(message);
+});
+
+test.each<[LabEdit, object]>([
+	[
+		{ kind: "rename", path: ["parameters", 0], name: "size" },
+		{ size: "2", latency: "500ms" },
+	],
+	[{ kind: "remove", path: ["parameters", 0] }, { latency: "500ms" }],
+])("the values follow the edit %j", (edit, expected) => {
+	// The editor removes only a parameter that the cluster does not use.
+	const result = applyEdit(cardLab.replace(/count: ".*?"/, "count: 3"), edit);
+	if (!result.isApplied) throw new Error(result.message);
+	expect(descriptionOf(result.text).cardValues).toEqual(expected);
+});
