@@ -46,8 +46,14 @@ export function snapshotsOf(
 	timesUs: readonly number[],
 ): readonly ClusterSnapshot[] {
 	const seed = 42;
-	const { events } = new ToldRun(plan, { seed, commands, untilUs: Math.max(...timesUs) + 1 });
-	const source = { plan, header: { seed, detail: "full" }, events: () => events, commands: () => [] };
+	return snapshotsOfRun(new ToldRun(plan, { seed, commands, untilUs: Math.max(...timesUs) + 1 }), timesUs);
+}
+
+export function snapshotsOfRun(
+	{ plan, events, seed, commands }: ToldRun,
+	timesUs: readonly number[],
+): readonly ClusterSnapshot[] {
+	const source = { plan, header: { seed, detail: "full" }, events: () => events, commands: () => commands };
 	const reading = snapshotsAt(source as unknown as ExportSource, { timesUs });
 	let step = reading.next();
 	while (step.done !== true) step = reading.next();

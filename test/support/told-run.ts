@@ -33,14 +33,19 @@ export class ToldRun {
 	readonly events: RecordedEvent[] = [];
 	readonly failedChecks: readonly string[];
 	readonly verdicts: ReturnType<CheckSet["verdicts"]>;
-	readonly #options: ToldRunOptions;
+	readonly seed: number;
+	readonly commands: readonly { readonly atUs: number; readonly line: string }[];
 	#rerun: { readonly kernel: Kernel; atUs: number } | null = null;
 	/** For outages, by the displayed time. */
 	readonly #readings = new Map<number, RunReading>();
 
 	constructor(plan: Plan, options: ToldRunOptions = {}) {
 		this.plan = plan;
-		this.#options = options;
+		this.seed = options.seed ?? 1;
+		this.commands = (options.commands ?? []).map((command) => {
+			const [time = "", ...words] = command.split(" ");
+			return { atUs: parseDurationUs(time), line: words.join(" ") };
+		});
 		this.untilUs = options.untilUs ?? plan.untilUs;
 		const kernel = this.#start();
 		const checks = new CheckSet(plan, registry);
@@ -110,12 +115,8 @@ export class ToldRun {
 	}
 
 	#start(): Kernel {
-		const { seed = 1, commands = [] } = this.#options;
-		const kernel = new Kernel({ plan: this.plan, seed, executor: new InlineExecutor(registry) });
-		for (const command of commands) {
-			const [time = "", ...words] = command.split(" ");
-			kernel.command(words.join(" "), parseDurationUs(time));
-		}
+		const kernel = new Kernel({ plan: this.plan, seed: this.seed, executor: new InlineExecutor(registry) });
+		for (const { atUs, line } of this.commands) kernel.command(line, atUs);
 		return kernel;
 	}
 

@@ -65,6 +65,10 @@ freePlay:
       expression: answered 100% of snapshot within 5s
       shows: Every snapshot finishes within 5 seconds.
 
+card:
+  experiment: >-
+    Cut the link between branch-1 and branch-2, then take a snapshot. A marker is lost, so the snapshot never finishes.
+
 variants:
   - id: no-markers
     title: No markers

@@ -104,6 +104,9 @@ freePlay:
     - { title: Save the file, nodes: laptop, ask: "save budget.pdf ${size}" }
     - { title: Open the file, nodes: laptop, ask: open budget.pdf }
 
+card:
+  experiment: When the file has been saved, crash the leader. Another server takes over, and the file still opens.
+
 variants:
   - id: one-machine
     title: Only one server stores the file

@@ -69,6 +69,11 @@ freePlay:
       expression: highest broadcast.heldBack <= 30
       shows: No node has to hold back more than 30 messages.
 
+card:
+  experiment: >-
+    Cut the link between node-1 and node-2, then post a question. node-2 misses it, and holds back all later posts until
+    you repair the link.
+
 variants:
   - id: plain
     title: No message order

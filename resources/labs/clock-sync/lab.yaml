@@ -82,6 +82,11 @@ freePlay:
   actions:
     - { title: Synchronise a clock, nodes: fast, ask: sync }
 
+card:
+  experiment: >-
+    Cut the link to the node fast. Then right-click that node, and set its clock 2 s ahead. It stays wrong until you
+    repair the link.
+
 variants:
   - id: ignore-travel
     title: Latency ignored

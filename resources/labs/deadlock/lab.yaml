@@ -69,6 +69,12 @@ freePlay:
       expression: answered 100% of deadlock.work within 20s
       shows: Every task finishes within 20 seconds.
 
+card:
+  parameters: { patience: 500ms }
+  experiment: >-
+    Pause the run. Select three nodes in turn, and let each lock all resources. Press Play: they wait in a cycle, until
+    a probe finds it.
+
 variants:
   - id: nobody-looks
     title: No deadlock detection

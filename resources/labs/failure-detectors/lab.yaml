@@ -114,6 +114,10 @@ freePlay:
     - { between: [node-*, node-*], latency: 25ms }
   keepChecks: [none-buried-alive]
 
+card:
+  experiment: >-
+    Crash node-3. Then right-click node-5, and pause it. The others cannot tell the difference, and consider both dead.
+
 variants:
   - id: impatient
     title: Fixed timeout, too short for the network

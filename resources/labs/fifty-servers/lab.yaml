@@ -103,6 +103,10 @@ freePlay:
   actions:
     - { title: Send a rush of visitors, nodes: crowd, ask: rush 200 }
 
+card:
+  parameters: { ratePerSecond: 200 }
+  experiment: Crash three web servers. The balancer sends their visitors to the other 47, and no visit fails.
+
 variants:
   - id: no-reserve
     title: Two servers too few

@@ -84,6 +84,11 @@ checks:
 freePlay:
   experiment: Cut the link between power and board-1, and then the link between the two servers.
 
+card:
+  experiment: >-
+    Cut the link between power and board-1, and then the link between the two servers. Both become active, and write to
+    the same disk.
+
 variants:
   - id: maintenance-mode
     title: "GitHub's fix: no automatic takeover during the work"

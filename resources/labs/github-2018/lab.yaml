@@ -67,6 +67,11 @@ checks:
 freePlay:
   experiment: Cut the link between east and west, and heal it after a few seconds.
 
+card:
+  experiment: >-
+    Click East with the Cut tool, and cut it off. When db-3 has become the primary, repair the fault. How many writes
+    are lost?
+
 variants:
   - id: same-region
     title: "GitHub's fix: no promotion across regions"

@@ -79,6 +79,11 @@ freePlay:
       expression: holds gossip.spreadsInTime
       shows: Every running node learns each rumour within 30 rounds.
 
+card:
+  experiment: >-
+    Use Partition to separate node-7 and node-8 from the rest, then spread a rumour. It reaches all the others. Repair
+    the fault, and those two catch up.
+
 variants:
   - id: lost-interest
     title: Nodes stop after one useless call

@@ -64,6 +64,11 @@ checks:
 freePlay:
   experiment: Crash the worker just before it finishes a job, and restart it.
 
+card:
+  experiment: >-
+    Right-click the link between jobs and worker, and cut only worker → jobs. Repair it after a few seconds. One job was
+    never acknowledged, so its email goes out twice.
+
 variants:
   - id: skip-sent
     title: "LaunchNotes' fix: skip the emails that were sent"

@@ -102,6 +102,11 @@ freePlay:
   checks:
     - { id: writes-succeed, expression: errors of quorum-client.add == 0, shows: No write fails. }
 
+card:
+  experiment: >-
+    Crash store-2, and Ann and Bob can still shop. Then crash store-4 too. One cart has only one replica left, so its
+    requests fail.
+
 variants:
   - id: one-is-enough
     title: Reads and writes need only one replica

@@ -78,6 +78,11 @@ freePlay:
       expression: crashes of * == 0
       shows: No node stops.
 
+card:
+  experiment: >-
+    Let the program on bad throw an error. Only that node stops, and the pings go on. They fail only when you crash good
+    too.
+
 variants:
   - id: loops
     title: Endless loop

@@ -210,6 +210,11 @@ freePlay:
     - { between: [texas, [texas-origin, names-texas]], latency: 30ms }
   keepChecks: [never-stops, true-film, nobody-waits, origin-calm]
 
+card:
+  experiment: >-
+    When the film is playing, crash chicago-door. The buffer shrinks, but the laptop switches to Ohio before it runs
+    out.
+
 variants:
   - id: no-failover
     title: No failover to another server

@@ -114,6 +114,12 @@ freePlay:
       expression: answered 100% of coupling.sum at lead within 20s
       shows: The nodes finish every sum within 20 seconds.
 
+card:
+  parameters: { increments: 1 }
+  experiment: >-
+    Crash worker-2, and the other workers take over its parts. Then crash box. All its threads stop at once, and nothing
+    takes over.
+
 variants:
   - id: no-atomics
     title: No atomic increments

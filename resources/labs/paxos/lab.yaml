@@ -92,6 +92,12 @@ freePlay:
     - { title: Bob proposes, nodes: bob, ask: propose }
   keepChecks: [one-value]
 
+card:
+  parameters: { proposes: on-request }
+  experiment: >-
+    Let Ann propose pizza. When it is chosen, crash Ann and one acceptor, and let Bob propose. He wants sushi, but which
+    value does he get?
+
 variants:
   - id: own-value
     title: Proposers ignore the values in the promises

@@ -70,6 +70,10 @@ freePlay:
       expression: answered 100% of ping within 100ms
       shows: Every ping is answered within 100 ms.
 
+card:
+  experiment: >-
+    Cut the link, and the pings fail. Repair it, and crash the server instead. The client cannot tell the difference.
+
 variants:
   - id: lossy
     title: Link with 20% message loss

@@ -62,6 +62,11 @@ checks:
 freePlay:
   experiment: Pause db for a second. Does it recover when it resumes?
 
+card:
+  experiment: >-
+    Right-click db and pause it. Repair it after a few seconds. The retries keep it overloaded, although the fault is
+    over.
+
 variants:
   - id: longer-timeout
     title: "PostHog's first fix: a longer timeout"

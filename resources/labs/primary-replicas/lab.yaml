@@ -87,6 +87,12 @@ freePlay:
   checks:
     - { id: writes-succeed, expression: errors of db-client.write == 0, shows: No write fails. }
 
+card:
+  parameters: { acknowledge: primary }
+  experiment: >-
+    Use Partition to separate db-1 and shop from the rest. When there is a second primary, repair the fault. How many
+    acknowledged writes are lost?
+
 variants:
   - id: asynchronous
     title: The primary acknowledges alone

@@ -111,6 +111,11 @@ freePlay:
       expression: errors of pair-customer.order == 0
       shows: Every order is confirmed.
 
+card:
+  experiment: >-
+    Cut the link between the two servers, and server-1 stays active. Then cut its link to the witness too. Now server-2
+    gets the majority, and takes over.
+
 variants:
   - id: no-third-vote
     title: No votes

@@ -108,6 +108,10 @@ freePlay:
     - { title: List the jobs, nodes: laptop, ask: ps }
   keepChecks: [no-error, right, once]
 
+card:
+  experiment: >-
+    When the job is about half done, crash the machine that runs it. Another one continues from the last checkpoint.
+
 variants:
   - id: dies-with-it
     title: No other node takes over a job

@@ -99,6 +99,9 @@ freePlay:
     - { title: Add a shard, nodes: monitor, ask: add }
     - { title: Remove a shard, nodes: monitor, ask: remove }
 
+card:
+  experiment: Add a shard, and watch which keys move. Then crash shard B. Only the requests for its keys get no answer.
+
 variants:
   - id: no-replicas
     title: Each shard has only one server

@@ -128,6 +128,12 @@ freePlay:
     - { between: [db-*, db-*], latency: 45ms, jitter: uniform 2ms }
   keepChecks: [nothing-lost, everything-confirmed]
 
+card:
+  parameters: { carts: memory, shoppers: 6 }
+  experiment: >-
+    Each web server keeps its carts in memory. Crash one that has carts, and their items are lost. Would that happen
+    with the carts in the database?
+
 variants:
   - id: in-memory
     title: Carts in the memory of one web server

@@ -72,6 +72,9 @@ checks:
 freePlay:
   experiment: Crash the cache, and restart it. Does it fill again?
 
+card:
+  experiment: Crash the cache, and repair it. It comes back empty, and the database is too overloaded to fill it again.
+
 variants:
   - id: throttled
     title: "Slack's fix: throttle the requests"

@@ -71,6 +71,11 @@ freePlay:
       expression: answered 75% of query within 400ms before 20s
       shows: In the first 20 seconds, at least 75% of the queries are answered within 400 ms.
 
+card:
+  experiment: >-
+    Crash server-1, and server-2 answers for it. Then crash server-2 as well. One part is now missing, so every search
+    fails.
+
 variants:
   - id: no-second-request
     title: No request is sent again

@@ -120,6 +120,11 @@ freePlay:
       expression: errors of pair-customer.order == 0
       shows: Every order is confirmed.
 
+card:
+  parameters: { tokens: ignored, think: 1s }
+  experiment: >-
+    Cut the link between the two servers. Both become active, and overwrite each other's orders in the database.
+
 variants:
   - id: naive-pair
     title: "Fencing tokens ignored: orders are lost"

@@ -64,6 +64,10 @@ checks:
 freePlay:
   experiment: Pause home-page. The web servers could still answer, but do they get any visitors?
 
+card:
+  experiment: >-
+    Crash home-page, which the health checks depend on. The web servers are still running, but do they get any visitors?
+
 variants:
   - id: no-health-check
     title: "Stack Overflow's fix: disable the health check"

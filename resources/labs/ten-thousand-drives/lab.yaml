@@ -335,6 +335,11 @@ freePlay:
       expression: highest drives.lost <= 0
       shows: The coordinator never has to count a stripe as lost.
 
+card:
+  experiment: >-
+    Crash a storage node. After about eight simulated minutes, the coordinator gives it up, and the others rebuild its
+    replicas.
+
 variants:
   - id: one-copy
     title: Only one replica

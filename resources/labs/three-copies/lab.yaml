@@ -215,6 +215,10 @@ freePlay:
     - { title: Locate the replicas, nodes: laptop, ask: whereis photo.jpg }
     - { title: Corrupt a replica, nodes: texas-*, ask: rot 1 }
 
+card:
+  experiment: >-
+    When the photo has been saved, crash Texas. The photo still opens, and the other regions replace the missing copies.
+
 variants:
   - id: one-copy
     title: Only one replica

@@ -68,6 +68,11 @@ freePlay:
     - { between: [client-*, server], latency: 60ms, jitter: uniform 40ms }
   keepChecks: [no-ticket-twice]
 
+card:
+  parameters: { storage: memory }
+  experiment: >-
+    The server keeps its count only in memory. Crash it and repair it, and it hands out the same tickets again.
+
 variants:
   - id: in-memory
     title: The server keeps its count only in memory

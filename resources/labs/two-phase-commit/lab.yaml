@@ -100,6 +100,12 @@ freePlay:
     - { title: Start a transaction, nodes: coordinator, ask: begin }
   keepChecks: [atomic, votes-count, not-blocked]
 
+card:
+  parameters: { timeout: 5s, yesRatio: 1 }
+  experiment: >-
+    Crash participant-3. When the other two have voted yes, crash the coordinator. They may not decide alone, so they
+    stay blocked.
+
 variants:
   - id: coordinator-gone
     title: Late restart of the coordinator

@@ -82,6 +82,12 @@ freePlay:
     - { between: [[A, B, C], [A, B, C]], latency: 60ms }
   keepChecks: [no-update-lost, effects-after-causes, lamport, vectors, close-to-the-wall]
 
+card:
+  parameters: { stamp: wall, offset: 30s, period: 1min }
+  experiment: >-
+    B's clock is 30 seconds ahead. Select B and write the note, then do the same at A. A's write is newer, but it is
+    lost.
+
 variants:
   - id: wall-clock
     title: Node clocks decide which write wins

@@ -50,3 +50,37 @@ test("a tool at the end of the scenario offers free play, and switching leaves o
 		.poll(() => page.locator(".running-row").allInnerTexts(), eventually)
 		.toEqual([expect.stringContaining("paused")]);
 });
+
+const storageField = () =>
+	driver.page
+		.getByRole("dialog")
+		.getByRole("combobox")
+		.filter({ hasText: /^diskmemory$/ });
+
+async function switchMode(item: "Play the scenario" | "Free play"): Promise<void> {
+	await driver.chooseMenuItem("Menu", item);
+	await driver.page.locator(".free-play").waitFor({ state: item === "Free play" ? "visible" : "detached" });
+}
+
+test("a card's values stay out of the scenario, also after a reload", async () => {
+	const { page } = driver;
+	await driver.playFreely("tickets");
+	await page.getByText(/^The server keeps its count only in memory/).waitFor();
+	await driver.chooseMenuItem("Menu", "Run with another seed…");
+	expect(await storageField().inputValue()).toBe("memory");
+	await page.getByRole("radio", { name: /^Scenario/ }).check();
+	expect(await storageField().inputValue()).toBe("disk");
+	await page.reload();
+	await page.getByText(/^The server keeps its count only in memory/).waitFor();
+	await switchMode("Play the scenario");
+	await driver.chooseMenuItem("Menu", "Run with another seed…");
+	expect(await storageField().inputValue()).toBe("disk");
+});
+
+test("a value that the user chose for the scenario comes back from free play, even if it is the card's", async () => {
+	await openRun({ lab: "tickets", parameters: { storage: "memory" }, time: "1s" });
+	await switchMode("Free play");
+	await switchMode("Play the scenario");
+	await driver.chooseMenuItem("Menu", "Run with another seed…");
+	expect(await storageField().inputValue()).toBe("memory");
+});
