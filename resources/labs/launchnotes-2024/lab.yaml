@@ -80,3 +80,4 @@ variants:
 
 drawing:
   columns: [schedule, app, jobs, worker]
+  fold: { Sent emails: db }

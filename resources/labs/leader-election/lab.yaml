@@ -234,5 +234,5 @@ variants:
       - 1s ask server-5 "transfer server-1"
 
 drawing:
-  columns: [clients-*, server-*]
+  rows: [clients-*, server-*]
   groups: { Clients: clients-* }
