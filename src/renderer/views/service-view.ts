@@ -43,6 +43,10 @@ export interface DrawingProps {
 	readonly showsVerdicts?: boolean;
 	/** Arrows are drawn over it, so it leaves out its own symbols for messages. */
 	readonly isWalkthrough?: boolean;
+	/** The ends of a walkthrough's messages. */
+	readonly messages?: readonly (readonly [from: number, to: number])[] | undefined;
+	/** The open task or question is about a link, so even the links to switches and into groups are drawn. */
+	readonly needsLinks?: boolean;
 	/** The list under a drawing of the cluster, which the drawing fills with its legend. */
 	readonly legendList?: HTMLElement | null;
 	/** Submits commands in palette syntax as one turn of the student. */

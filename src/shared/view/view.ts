@@ -4,7 +4,7 @@ import type { ProjectionSnapshot } from "../events/snapshot.ts";
 import type { Traffic } from "../events/traffic.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { FactEntry } from "../projection/latest-facts.ts";
-import type { Gauge, ServiceOutline } from "./outline.ts";
+import type { Gauge, LabOutline, ServiceOutline } from "./outline.ts";
 import type { LabCondition } from "./select-for-plan.ts";
 import type { Arrow, Detail, Shelf, Token } from "./shelves.ts";
 
@@ -80,7 +80,7 @@ export interface Captions {
 	readonly tiles?: ReadonlyMap<number, Pick<Token, "state" | "hue" | "legend">> | undefined;
 	/** Called only for the selected node. */
 	detailsOf?(node: number): readonly Detail[];
-	/** Replaces `byNode` on the run screen, if that has amounts which only a lesson's picture needs in words. */
+	/** Replaces `byNode` in the drawing, if that has amounts which a gauge or a shelf already shows. */
 	readonly besideGauges?: ReadonlyMap<number, Caption>;
 }
 
@@ -89,6 +89,8 @@ export interface CaptionProps extends Omit<ViewProps, "command"> {
 	readonly traffic?: Traffic | undefined;
 	/** False if the recording lacks the work of processors. */
 	readonly isLoadKnown?: boolean | undefined;
+	/** False in a lesson while the result of a check could answer an open question. */
+	readonly showsVerdicts?: boolean | undefined;
 }
 
 export interface WalkthroughMessage {
@@ -108,7 +110,9 @@ export interface CaptionSource extends LabCondition {
 	outline?(plan: Plan): ServiceOutline;
 	/** For the run screen. A caption has at most about 20 characters. */
 	read(props: CaptionProps): Captions;
-	/** Captions in a lesson's words, if the view has no `LessonDrawing`. */
+	/** Adapts the lab's outline to a lesson that shows this view without a `LessonDrawing`. */
+	outlineForLesson?(outline: LabOutline, plan: Plan): LabOutline;
+	/** In such a lesson, replaces the lab's captions, and those of its gauges, shelves, arrows and tiles that it defines. */
 	readForLesson?(props: CaptionProps): Captions;
 	/** The ids of those messages of a walkthrough that told their receivers nothing new. */
 	findWasted?(props: CaptionProps, messages: readonly WalkthroughMessage[]): ReadonlySet<number>;

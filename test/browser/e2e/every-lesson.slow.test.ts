@@ -9,6 +9,7 @@ import type { AxeFinding } from "../../support/axe.ts";
 import { findClipped } from "../../support/clipping.ts";
 import { isDeep, sample } from "../../support/depth.ts";
 import { lessonsWithEveryDrawing, lessonsWithNewExtras, longLessons, pathLessonIds } from "../../support/lesson-ids.ts";
+import { watchArrangement } from "./arrangement-watch.ts";
 import { findHiddenInput } from "./open-question.ts";
 import { Student } from "./student.ts";
 import { setUpSuiteWindow } from "./suite-window-fixture.ts";
@@ -61,11 +62,13 @@ test.each(sample(pathLessonIds(), lessonsWithEveryDrawing))(
 	async (id) => {
 		const { lesson } = readLesson(id);
 		const problems: string[] = [];
+		const findRearranged = watchArrangement(driver.page);
 		const onState = async (state: string): Promise<void> => {
 			// A step opens at its top, so a long one has its question below the edge.
 			await driver.page.locator(".lesson-words").evaluateAll(scrollToEnd);
 			for (const hidden of await findHiddenInput(driver.page)) problems.push(`${state}: ${hidden}`);
 			for (const clipped of await findClipped(driver.page)) problems.push(`${state}: ${clipped}`);
+			for (const moved of await findRearranged()) problems.push(`${state}: ${moved}`);
 			if (await driver.page.locator(".lesson-step").evaluateAll(hasOverflow))
 				problems.push(`${state}: the step is wider than its column`);
 			const layout = await driver.page

@@ -2,14 +2,20 @@
 
 import { expect, test } from "vitest";
 import { type Box, boxAround, overlapArea } from "../../../src/application/drawing/boxes.ts";
+import { placedShelves } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
 import { layOutWalkthrough } from "../../../src/application/drawing/topology/walkthrough-layout.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
 import { resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
-import { describeMoment, uninvolvedNames } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
-import { layOutLesson } from "../../../src/renderer/views/drawing/lesson-layout.ts";
+import { captionsOfView } from "../../../src/os/profiles.ts";
+import {
+	describeMoment,
+	listMessageEnds,
+	uninvolvedNames,
+} from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
+import { layOutLesson, withoutShelves } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import { assert } from "../../../src/shared/errors.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { pathLessonIds } from "../../support/lesson-ids.ts";
@@ -30,18 +36,27 @@ const lessons = pathLessonIds()
 /** Over the cluster. A service's own drawing is laid out by the browser. */
 function listCoveredLabels({ block, plan, found: { moments } }: WalkedRun): readonly string[] {
 	const hide = block.drawsOnlyInvolved ? uninvolvedNames(plan, moments) : block.hide;
+	const messages = listMessageEnds(moments);
+	const outlineForLesson = block.view === "topology" ? withoutShelves : captionsOfView(block.view)?.outlineForLesson;
 	return stageSizes.flatMap((size) => {
-		const { vertices } = layOutLesson(plan, size, { hide, noteWidthEm: block.view === "topology" ? 0 : 10 });
+		const layout = layOutLesson(plan, size, { hide, messages, outlineForLesson });
+		const { vertices } = layout;
 		const nodes = new Map(
 			[...vertices.entries()].flatMap(([node, vertex]): readonly [number, Box][] =>
 				vertex ? [[node, boxAround(vertex, { width: vertex.radius * 2.3, height: vertex.radius * 2.3 })]] : [],
 			),
 		);
-		const obstacles = vertices.flatMap((vertex) => vertex?.label ?? []);
+		const obstacles = [
+			...vertices.flatMap((vertex) => vertex?.label ?? []),
+			...placedShelves(layout).map(({ box }) => box),
+		];
 		const nodeBoxes = [...nodes.values(), ...obstacles];
 		return moments.flatMap((_, index) => {
 			const scene = describeMoment(moments, index);
-			const { arrows, labels } = layOutWalkthrough({ size, nodes, obstacles, walls: [], fontPx: 15 }, scene);
+			const { arrows, labels } = layOutWalkthrough(
+				{ size: layout.size, nodes, obstacles, walls: [], fontPx: 15 },
+				scene,
+			);
 			expect(arrows, `${block.title}: every message has an arrow`).toHaveLength(scene.arrows.length);
 			return labels
 				.filter(({ box }) => {

@@ -4,21 +4,24 @@ import type { BlockOf } from "../../../application/lesson/lesson.ts";
 import { RunContext } from "../../parts/context.ts";
 import { CaptionedDrawing } from "../../views/drawing/CaptionedDrawing.tsx";
 import { ClusterDrawing } from "../../views/drawing/ClusterDrawing.tsx";
+import { withoutShelves } from "../../views/drawing/lesson-layout.ts";
+import { noCaptions } from "../../views/drawing/lesson-scene.ts";
 import { resolveView, viewsForPlan } from "../../views/registry.ts";
+import type { DrawingProps } from "../../views/service-view.ts";
 import { ServiceViewHost } from "../explore/panels/ServiceViewHost.tsx";
 import type { RunController } from "../explore/state/run-controller.ts";
 import { Timeline } from "../explore/timeline/Timeline.tsx";
 import { BarChart } from "./charts/BarChart.tsx";
 import { needsRowChart, RowChart } from "./charts/RowChart.tsx";
 import { useLesson, useLessonState } from "./context.ts";
-import { canIssueCommands, canShowVerdicts } from "./state/lesson-state.ts";
+import { canIssueCommands, canShowVerdicts, isAboutLinks } from "./state/lesson-state.ts";
 
 export const hasOwnDrawing = (view: string): boolean => resolveView(view).kind === "own";
 
 /** Whether the view draws the nodes and links of the lab. */
 export const drawsCluster = (view: string): boolean => view !== "chart" && resolveView(view).kind === "cluster";
 
-interface LessonViewProps {
+interface LessonViewProps extends Pick<DrawingProps, "messages"> {
 	readonly run: RunController;
 	readonly block: Omit<BlockOf<"show">, "kind">;
 	readonly isSelectable?: boolean;
@@ -32,6 +35,7 @@ export function LessonView({ block, isSelectable = false, ...props }: LessonView
 	const lesson = useLesson();
 	const acceptsCommands = useLessonState(canIssueCommands) && !isWalkthrough;
 	const showsVerdicts = useLessonState(canShowVerdicts);
+	const needsLinks = useLessonState(isAboutLinks) && isSelectable;
 	const serviceViews = useMemo(() => viewsForPlan(run.plan), [run.plan]);
 	const drawingProps = {
 		...props,
@@ -40,13 +44,15 @@ export function LessonView({ block, isSelectable = false, ...props }: LessonView
 		isInteractive: isSelectable,
 		acceptsCommands,
 		showsVerdicts,
+		needsLinks,
 		command: (...lines: readonly string[]) => void lesson.command(...lines),
 	};
 	const named = resolveView(view);
 	if (named.kind === "own") return <named.Drawing {...drawingProps} />;
 	if (named.kind === "cluster" && named.source) return <CaptionedDrawing {...drawingProps} source={named.source} />;
 	// Arrows need nodes, which a chart or a tab of the run screen does not have.
-	if (drawsCluster(view) || isWalkthrough) return <ClusterDrawing {...drawingProps} />;
+	if (drawsCluster(view) || isWalkthrough)
+		return <ClusterDrawing {...drawingProps} captions={noCaptions} outlineForLesson={withoutShelves} />;
 	if (needsRowChart({ view, series })) return <RowChart run={run} series={series} isSelectable={isSelectable} />;
 	if (view === "chart") return <BarChart run={run} series={series} heading={heading} legendList={legendList} />;
 	const service = serviceViews.find(({ name }) => named.kind === "tab" && name === named.view.name);

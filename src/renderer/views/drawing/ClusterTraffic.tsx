@@ -1,9 +1,11 @@
-/** The recent traffic in a lesson's cluster drawing: icons on the links, and crosses where messages were lost. */
+/** The recent messages that no flow of a lesson's drawing stands for: icons on the links, and crosses for losses. */
 import type { ReactElement } from "react";
 import type { MessageForm } from "../../../application/drawing/flights.ts";
 import type { Point } from "../../../application/drawing/message-path.ts";
+import { drawnFlows } from "../../../application/drawing/topology/flow-painter/flow-scene.ts";
 import { lossSpot } from "../../../application/drawing/topology/message-marks.ts";
 import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
+import type { TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
 import type { RunController } from "../../features/explore/state/run-controller.ts";
 import { isPlaying } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
@@ -24,18 +26,29 @@ export interface PlacedTraffic {
 	readonly forms: readonly MessageForm[];
 }
 
+/** The links that are drawn, and have no flow on them. */
+function findFreeLinks(layout: TopologyLayout, scene: TopologyScene): ReadonlySet<number> {
+	const drawn = layout.edges.filter((_, edge) => !layout.flowView?.hiddenEdges.has(edge));
+	const taken = new Set(drawnFlows(layout, scene).flatMap(({ lane }) => lane.routes.flatMap(({ links }) => links)));
+	return new Set(drawn.flatMap(({ links }) => links.slice(0, 1)).filter((link) => !taken.has(link)));
+}
+
 /** The traffic that the layout has a place for. */
-export function usePlacedTraffic(run: RunController, layout: TopologyLayout | null): PlacedTraffic {
+export function usePlacedTraffic(
+	run: RunController,
+	layout: TopologyLayout | null,
+	scene: TopologyScene,
+): PlacedTraffic {
 	const traffic = useTraffic(run);
 	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
 	const onLinks: LinkTraffic[] = [];
 	const crosses = new Map<string, Point>();
 	if (layout === null || layout.edges.length > animatedLinksMax) return { onLinks, crosses, forms: [] };
-	const drawnLinks = new Set(layout.edges.map(({ links }) => links[0]));
-	for (const entry of drawnLinks.size > 0 ? traffic : []) {
+	const freeLinks = findFreeLinks(layout, scene);
+	for (const entry of traffic.filter(({ link }) => freeLinks.has(link))) {
 		const spot = entry.loss && lossSpot(layout, nodes ?? [], entry.loss);
 		if (spot !== undefined) crosses.set(`${spot.x} ${spot.y}`, spot);
-		else if (entry.loss?.reason !== "partition" && drawnLinks.has(entry.link)) onLinks.push(entry);
+		else if (entry.loss?.reason !== "partition") onLinks.push(entry);
 	}
 	const forms = onLinks.map(({ kind }) => messageForms[kind]);
 	return { onLinks, crosses, forms: crosses.size > 0 ? [...forms, "lost"] : forms };

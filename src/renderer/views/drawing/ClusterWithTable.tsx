@@ -1,17 +1,16 @@
 /** The cluster drawing with its legend, above a table of figures that do not fit into captions. */
 import { type ReactElement, type ReactNode, useState } from "react";
 import type { Captions } from "../../../shared/view/view.ts";
-import type { DrawingProps } from "../service-view.ts";
-import { ClusterDrawing } from "./ClusterDrawing.tsx";
+import { ClusterDrawing, type ClusterDrawingProps } from "./ClusterDrawing.tsx";
+import { withOnlyNodes } from "./lesson-layout.ts";
 import "./cluster-with-table.css";
 
-interface ClusterWithTableProps extends DrawingProps {
+interface ClusterWithTableProps extends ClusterDrawingProps {
 	readonly captions: Captions;
 	/** The table's accessible name. */
 	readonly title: string;
 	readonly columns: readonly string[];
 	readonly className?: string;
-	readonly hidesLoad?: boolean;
 	/** Beside the legend. */
 	readonly summary?: ReactNode;
 	readonly footer?: ReactNode;
@@ -25,7 +24,12 @@ export function ClusterWithTable(props: ClusterWithTableProps): ReactElement {
 	return (
 		<div className={`cluster-with-table ${className}`}>
 			<div>
-				<ClusterDrawing {...props} legendList={legendList} />
+				<ClusterDrawing
+					outlineForLesson={withOnlyNodes}
+					{...props}
+					captions={{ arrows: [], ...props.captions }}
+					legendList={legendList}
+				/>
 			</div>
 			<div className="cluster-summary">
 				{summary}

@@ -1,8 +1,6 @@
 /** The frame of a drawing that has a summary above it and a legend below it. */
 import { type ReactElement, type ReactNode, useState } from "react";
-import type { Captions } from "../../../shared/view/view.ts";
-import type { DrawingProps } from "../service-view.ts";
-import { ClusterDrawing } from "./ClusterDrawing.tsx";
+import { ClusterDrawing, type ClusterDrawingProps } from "./ClusterDrawing.tsx";
 import "./summarised-drawing.css";
 
 interface FrameProps {
@@ -21,8 +19,7 @@ export function SummarisedDrawing({ summary, legend, children }: FrameProps): Re
 	);
 }
 
-interface ClusterProps extends DrawingProps {
-	readonly captions: Captions;
+interface ClusterProps extends ClusterDrawingProps {
 	/** The summary. */
 	readonly children: ReactNode;
 }

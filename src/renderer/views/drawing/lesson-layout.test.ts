@@ -2,8 +2,9 @@ import { assert, expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/lab-run.ts";
 import { contains, inflate } from "../../../application/drawing/boxes.ts";
 import { distance, type Point } from "../../../application/drawing/message-path.ts";
+import { placedShelves } from "../../../application/drawing/topology/flow-painter/shelf-scene.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
-import { layOutLesson } from "./lesson-layout.ts";
+import { layOutLesson, revealLinks } from "./lesson-layout.ts";
 
 test("a region is left out once all of its nodes are hidden", () => {
 	const plan = labPlan("movie-night");
@@ -21,7 +22,7 @@ const sizes = [
 ];
 
 test.each(sizes)("at $width x $height, a wall stays on the canvas, and its cross faces the other side", (size) => {
-	const layout = layOutLesson(labPlan("elections"), size, { noteWidthEm: 9 });
+	const layout = layOutLesson(labPlan("elections"), size);
 	for (const [node, item] of layout.items.entries()) {
 		const others = layout.items.filter((other) => other !== item);
 		const [wall] =
@@ -34,8 +35,30 @@ test.each(sizes)("at $width x $height, a wall stays on the canvas, and its cross
 	}
 });
 
-test.each(sizes)("at $width x $height, the links between two shoppers and three replicas are straight", (size) => {
-	const plan = labPlan("leaderless", { variant: "one-cart" });
-	const { edges } = layOutLesson(plan, size, { hide: ["store-1", "store-3"], noteWidthEm: 9 });
-	expect(edges.map(({ points }) => points.length)).toEqual(Array(9).fill(2));
+const stage = { width: 840, height: 540 };
+
+test("hidden nodes take their shelves with them", () => {
+	const plan = labPlan("shopping-cart");
+	const holders = (...hide: readonly string[]) =>
+		placedShelves(layOutLesson(plan, stage, { hide })).flatMap(({ place }) =>
+			place.nodes.map((node) => plan.nodes[node]?.name),
+		);
+	expect(holders()).toEqual(expect.arrayContaining(["db-1", "web-1"]));
+	expect(holders("db-*", "web-1")).toEqual(holders().filter((name) => !/^(db-|web-1)/.test(name ?? "")));
+});
+
+test("a group unfolds only for a walkthrough's messages between its own nodes", () => {
+	const plan = labPlan("three-copies");
+	const [first = -1, second = -1] = planIndexOf(plan).nodesMatching("names-*");
+	const [laptop = -1] = planIndexOf(plan).nodesMatching("laptop");
+	const kindWith = (from: number) =>
+		layOutLesson(plan, stage, { messages: [[from, first]] }).vertices[first]?.item.kind;
+	expect([kindWith(laptop), kindWith(second)]).toEqual(["folded", "node"]);
+});
+
+test("a link between switches can be revealed alone", () => {
+	const plan = labPlan("three-copies");
+	const trunk = plan.links.findIndex(({ a, b }) => Math.min(a, b) >= plan.nodes.length);
+	const { edges, flowView } = revealLinks(layOutLesson(plan, stage), (link) => link === trunk);
+	expect(edges.flatMap(({ links }, edge) => (flowView?.hiddenEdges.has(edge) ? [] : links))).toEqual([trunk]);
 });

@@ -1,5 +1,7 @@
-/** The topology's scene as a lesson shows it: with captions and highlights, and without latencies and queues. Pure. */
-import { type LinkState, shapeForRole } from "../../../application/drawing/node-state.ts";
+/** The topology's scene as a lesson shows it: with captions and highlights, and without latencies. Pure. */
+
+import type { LinkState } from "../../../application/drawing/node-state.ts";
+import { captionScene, type RunCaptions } from "../../../application/drawing/run-captions.ts";
 import {
 	describeScene,
 	hasOwnFault,
@@ -9,7 +11,6 @@ import {
 } from "../../../application/drawing/topology/topology-scene.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
-import { formatThousands } from "../../../shared/units.ts";
 import { describeUnserved } from "../../../shared/view/client-captions.ts";
 import type { Captions } from "../../../shared/view/view.ts";
 import type { RunState } from "../../features/explore/state/run-state.ts";
@@ -22,8 +23,6 @@ const linkStateLabels: { readonly [state in LinkState]?: string } = {
 	clogged: labels.held,
 	oneWay: labels.oneWay,
 };
-/** A client's message rate is shown from this many per second. */
-const shownRateMin = 10;
 
 /** The lesson's word for the state, followed by the detour if there is one. */
 function lessonFaultText({ state, text }: LinkLook): string {
@@ -36,62 +35,62 @@ export interface LessonSceneSource extends Pick<RunState, "nodeRoles" | "selecti
 	readonly shown: NonNullable<RunState["shown"]>;
 	/** Names and globs of nodes, and pairs of names for links. */
 	readonly highlight: readonly string[];
-	readonly captions: Captions | undefined;
-	readonly hasLoad: boolean;
-	/** Arrows are drawn over it, so working links are faint, and no rates are shown. */
+	/** As on the run screen. */
+	readonly labCaptions: RunCaptions;
+	readonly captions?: Captions | undefined;
+	readonly hidesLoad?: boolean;
+	/** Its messages are drawn over the scene, so working links are faint, and nothing else shows what is sent. */
 	readonly isWalkthrough?: boolean;
 }
 
-export function describeLessonScene({
-	plan,
-	shown,
-	nodeRoles,
-	selection,
-	highlight,
-	captions,
-	hasLoad,
-	isWalkthrough = false,
-}: LessonSceneSource): TopologyScene {
+/** For a drawing that says nothing about the state of services. */
+export const noCaptions: Captions = { byNode: new Map(), shelves: [], arrows: [], tiles: new Map() };
+
+function mergeCaptions({ labCaptions, captions, hidesLoad, isWalkthrough }: LessonSceneSource): RunCaptions {
+	const arrows = captions?.arrows ?? labCaptions.arrows;
+	return {
+		...labCaptions,
+		fill: (captions ?? labCaptions).fill,
+		gauges: captions?.gauges ?? labCaptions.gauges,
+		shelves: captions?.shelves ?? labCaptions.shelves,
+		tiles: captions?.tiles ?? labCaptions.tiles,
+		arrows: isWalkthrough ? arrows?.filter(({ kind }) => kind === "wait" || kind === "stuck") : arrows,
+		flows: isWalkthrough || hidesLoad ? undefined : labCaptions.flows,
+	};
+}
+
+export function describeLessonScene(source: LessonSceneSource): TopologyScene {
+	const { plan, shown, nodeRoles, selection, highlight, captions, isWalkthrough = false } = source;
 	const { view, clocks } = shown;
 	const { vertexNames, nodesMatching } = planIndexOf(plan);
 	const leaders = captions?.leaders ?? nodeRoles.leaders;
-	const scene = describeScene({
-		plan,
-		view,
-		nodeRoles: { ...nodeRoles, leaders },
-		skewsUs: clocks.map(({ skewUs }) => skewUs),
-	});
+	const skewsUs = clocks.map(({ skewUs }) => skewUs);
+	const bare = describeScene({ plan, view, nodeRoles: { ...nodeRoles, leaders }, skewsUs });
+	// Every node is still booting at time 0, which is not a fault.
+	const started = bare.nodes.map((look): NodeLook => (view.virtualUs === 0 ? { ...look, state: "up" } : look));
+	const scene = captionScene({ ...bare, nodes: started }, mergeCaptions(source));
 	const highlighted = new Set(highlight.flatMap((pattern) => nodesMatching(pattern)));
-	// The bar of a website's visitors counts finished visits. A second number for the same second would contradict it.
-	const showsRates = !hasVisitors(plan) && !isWalkthrough;
-	const unserved = view.nodes.map(({ requests }) => describeUnserved(requests));
-	const captionOf = (node: number, role: string): NodeLook["caption"] => {
-		const caption = captions?.byNode.get(node) ?? (showsRates ? unserved[node] : null);
-		const rate = view.nodes[node]?.messagesOutPerSecond ?? 0;
-		if (caption) return { text: caption.text, tone: caption.tone === "plain" ? "soft" : caption.tone };
-		return showsRates && shapeForRole(role) === "circle" && rate >= shownRateMin
-			? { text: labels.perSecond(formatThousands(rate)), tone: "soft" }
-			: undefined;
+	// The bar of a website's visitors counts their errors. A second number for the same second would contradict it.
+	const showsErrors = !hasVisitors(plan) && !isWalkthrough;
+	const captionOf = ({ state, caption: ofLab }: NodeLook, node: number): NodeLook["caption"] => {
+		if (captions === undefined) return ofLab;
+		const own = (captions.besideGauges ?? captions.byNode).get(node);
+		const caption = own ?? (showsErrors ? describeUnserved(view.nodes[node]?.requests) : null);
+		if (caption === null || !(state === "up" || state === "leader" || caption.outlastsCrash)) return undefined;
+		return { text: caption.text, tone: caption.tone === "plain" ? "soft" : caption.tone };
 	};
 	const nodes = scene.nodes.map((look, node) => ({
 		...look,
-		// Every node is still booting at time 0, which is not a fault.
-		state: view.virtualUs === 0 ? "up" : look.state,
-		loadRatio: hasLoad && !["circle", "diamond"].includes(shapeForRole(look.role)) ? look.loadRatio : null,
-		queueLength: 0,
 		suspicionCount: 0,
 		// A lesson names these in its own words, or asks the student to find them.
 		faults: undefined,
 		skew: captions?.hidesSkew ? "" : look.skew,
-		caption:
-			view.virtualUs === 0 ||
-			look.state === "up" ||
-			look.state === "leader" ||
-			captions?.byNode.get(node)?.outlastsCrash
-				? captionOf(node, look.role)
-				: undefined,
+		caption: captionOf(look, node),
 		// A service's own caption need not explain the warning.
-		isUnserved: look.state === "up" && unserved[node] !== null && !captions?.byNode.has(node),
+		isUnserved:
+			look.state === "up" &&
+			captions?.byNode.has(node) === false &&
+			describeUnserved(view.nodes[node]?.requests) !== null,
 		isSelected: selection?.kind === "node" && selection.node === node,
 		isMarked: highlighted.has(node),
 		isDimmed: captions?.dimmed?.has(node) ?? false,
@@ -101,10 +100,10 @@ export function describeLessonScene({
 		return {
 			...look,
 			...(isWalkthrough && { isBackground: true }),
-			text: hasOwnFault(look.state) && look.text !== "" ? lessonFaultText(look) : "",
+			text: hasOwnFault(look.state) && look.text !== "" ? lessonFaultText(look) : look.isNamed ? look.text : "",
 			isSelected: selection?.kind === "link" && selection.link === link,
 			isMarked: highlight.includes(ends.join(" ")) || highlight.includes(ends.toReversed().join(" ")),
 		};
 	});
-	return { ...scene, nodes, links };
+	return { ...scene, nodes, links, selectedEvent: selection?.kind === "event" ? selection.index : undefined };
 }

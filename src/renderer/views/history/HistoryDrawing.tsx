@@ -9,6 +9,7 @@ import { selectFacts } from "../../../shared/view/members.ts";
 import { Painted } from "../../drawing/Painted.tsx";
 import { useStore } from "../../state/store.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
+import { withOnlyNodes } from "../drawing/lesson-layout.ts";
 import { useDrawingSize } from "../drawing/use-drawing-size.ts";
 import { useFactHistory } from "../drawing/use-fact-history.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
@@ -36,7 +37,13 @@ export function HistoryDrawing(props: DrawingProps): ReactElement {
 	return (
 		<div className="history-drawing">
 			<div>
-				<ClusterDrawing {...props} legendList={null} captions={{ byNode }} />
+				<ClusterDrawing
+					{...props}
+					legendList={null}
+					captions={{ byNode, arrows: [] }}
+					outlineForLesson={withOnlyNodes}
+					hidesLoad
+				/>
 			</div>
 			<div ref={containerRef} data-solid>
 				{layout && (

@@ -160,6 +160,14 @@ export const playingComparison = ({ activity, compared }: LessonState): LessonRu
 /** Whether the open block is a task that has not used up its limit of simulation time or commands. */
 export const canIssueCommands = ({ step }: LessonState): boolean => findOpenBlock(step)?.clock?.isExhausted === false;
 
+/** Whether the open block may need a link to be selected. An assignment withholds conditions and solutions. */
+export function isAboutLinks({ step, isAssigned }: Pick<LessonState, "step" | "isAssigned">): boolean {
+	const block = findOpenBlock(step)?.block;
+	if (block?.kind === "select") return isAssigned || /\blink\s/.test(block.condition);
+	if (block?.kind !== "task" && block?.kind !== "wait") return false;
+	return block.solution.length === 0 || block.solution.some((line) => /\b(cut|heal|partition)\b/.test(line));
+}
+
 /** A check's result could answer a question: in an assignment, in this step, or in the step that a run leads to. */
 export const canShowVerdicts = ({ isAssigned, step, activity }: LessonState): boolean =>
 	!isAssigned &&

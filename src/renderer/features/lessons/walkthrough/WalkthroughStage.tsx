@@ -16,7 +16,7 @@ import { hasOwnDrawing, LessonView } from "../LessonView.tsx";
 import type { Walk } from "../state/walk.ts";
 import { walkthroughStrings as labels } from "../strings/walkthrough.ts";
 import { TimelineFigure } from "../TimelineFigure.tsx";
-import { describeMoment, uninvolvedNames } from "./scene.ts";
+import { describeMoment, listMessageEnds, uninvolvedNames } from "./scene.ts";
 import { useBackdrop } from "./use-backdrop.ts";
 import "./walkthrough-stage.css";
 
@@ -72,6 +72,7 @@ function WalkFigure({ run, walk: { block, moments }, hide, scene, legendList }: 
 	const backdrop = useBackdrop(drawingRef);
 	const cluster = useStore(run.store, ({ shown }) => shown?.view);
 	const uninvolved = useMemo(() => uninvolvedNames(run.plan, moments), [run, moments]);
+	const messages = useMemo(() => listMessageEnds(moments), [moments]);
 	// Nodes that take part, but have no place in the drawing, stand in a row above it.
 	const extraNodes = useRef(new Set<number>()).current;
 	const involved = listNodes(run.plan, cluster).filter(({ name }) => !uninvolved.includes(name));
@@ -90,6 +91,7 @@ function WalkFigure({ run, walk: { block, moments }, hide, scene, legendList }: 
 						run={run}
 						block={{ view: block.view, hide, heading: "", series: [], highlight: [] }}
 						isWalkthrough
+						messages={messages}
 						legendList={legendList}
 					/>
 				</div>

@@ -57,3 +57,8 @@ export function uninvolvedNames({ nodes }: Pick<Plan, "nodes">, moments: readonl
 	const involved = new Set(marks.flatMap((mark) => (mark.kind === "message" ? [mark.node, mark.to] : [mark.node])));
 	return nodes.flatMap(({ name }, node) => (involved.has(node) ? [] : [name]));
 }
+
+export function listMessageEnds(moments: readonly Moment[]): readonly (readonly [from: number, to: number])[] {
+	const marks = moments.flatMap((moment) => moment.marks);
+	return marks.filter((mark) => mark.kind === "message").map(({ node, to }) => [node, to]);
+}

@@ -1,0 +1,148 @@
+/** The invisible elements over a lesson's cluster drawing, for pointer, keyboard, screen reader and walkthrough. */
+import type { KeyboardEvent, ReactElement } from "react";
+import { type Box, boundingBox, boxAround, inflate } from "../../../application/drawing/boxes.ts";
+import { polylinePath } from "../../../application/drawing/svg.ts";
+import { drawnTokens, placedShelves } from "../../../application/drawing/topology/flow-painter/shelf-scene.ts";
+import { summariseGroup } from "../../../application/drawing/topology/group-painter.ts";
+import { undrawnEdges } from "../../../application/drawing/topology/link-lines.ts";
+import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
+import { isGroupItem } from "../../../application/drawing/topology/topology-model.ts";
+import type { TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
+import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import { strings } from "../../strings.ts";
+import type { DrawingProps } from "../service-view.ts";
+
+const labels = strings.lesson.drawing;
+
+/** Tells a walkthrough where the nodes, shelves, gauges and the walls of a partition are. */
+export function NodeAnchors({ layout }: { readonly layout: TopologyLayout }): ReactElement {
+	const anchors = [...layout.vertices.entries()].map(([node, vertex]) => {
+		if (vertex === undefined) return null;
+		const box = boxAround(vertex, { width: vertex.radius * 2.3, height: vertex.radius * 2.3 });
+		return <rect key={node} data-nodes={node} fill="none" {...rectProps(box)} />;
+	});
+	const walls = (layout.boundary?.enclosures ?? []).map(({ vertices, outline }) => (
+		<polygon key={`wall ${vertices[0]}`} data-wall fill="none" points={outline.flatMap(({ x, y }) => [x, y]).join()} />
+	));
+	const solids = [
+		...placedShelves(layout).map(({ box }) => box),
+		...layout.items.flatMap(({ card, label, queue = [] }) => [card?.gauges.length ? label : [], queue].flat()),
+	].map((box) => <rect key={Object.values(box).join()} data-solid fill="none" {...rectProps(box)} />);
+	return <>{[...anchors, ...walls, ...solids]}</>;
+}
+
+/** Props that make an SVG element a button. */
+function buttonProps(label: string, onPress: () => void): object {
+	const onKeyDown = (event: KeyboardEvent): void => {
+		if (event.key !== "Enter" && event.key !== " ") return;
+		event.preventDefault();
+		onPress();
+	};
+	return { role: "button", tabIndex: 0, "aria-label": label, onClick: onPress, onKeyDown };
+}
+
+const rectProps = ({ left, top, right, bottom }: Box): object => ({
+	x: left,
+	y: top,
+	width: right - left,
+	height: bottom - top,
+	rx: 10,
+});
+
+interface TargetsProps extends Pick<DrawingProps, "run" | "isInteractive" | "acceptsCommands"> {
+	readonly layout: TopologyLayout;
+	readonly scene: TopologyScene;
+	onToggleGroup(members: readonly number[]): void;
+}
+
+function GroupToggles({ layout, scene, onToggleGroup }: TargetsProps): ReactElement {
+	const toggle = (label: string, members: readonly number[], box: Box, isExpanded: boolean): ReactElement => (
+		<rect
+			key={label}
+			className="spot-hit"
+			{...rectProps(box)}
+			{...{ ...buttonProps(label, () => onToggleGroup(members)), "aria-expanded": isExpanded }}
+		/>
+	);
+	const items = layout.items.filter(isGroupItem).map((item) => {
+		const label = [item.name, ...summariseGroup(item, scene).map(({ texts }) => texts[0])].join(", ");
+		return toggle(label, item.vertices, item.body, item.kind === "grid");
+	});
+	const unfolded = layout.flowView?.frames.filter(({ group }) => group.isFolded) ?? [];
+	return <>{[...items, ...unfolded.map(({ group, nodes, heading }) => toggle(group.title, nodes, heading, true))]}</>;
+}
+
+export function ClusterTargets(props: TargetsProps): ReactElement {
+	const { run, isInteractive, acceptsCommands, layout, scene } = props;
+	const names = planIndexOf(run.plan).vertexNames;
+	const targetProps = (
+		className: string,
+		label: string,
+		isSelected: boolean | undefined,
+		select: () => unknown,
+	): object =>
+		isInteractive
+			? { className, "aria-pressed": isSelected === true, ...buttonProps(label, select) }
+			: { fill: "none", role: "img", "aria-label": label };
+	const undrawn = undrawnEdges(layout, scene);
+	const links = layout.edges.map(({ links: [link = -1, ...others], points }, edge) => {
+		const ends = run.plan.links[link];
+		const look = scene.links[link];
+		if (ends === undefined || look === undefined || others.length > 0) return null;
+		if (undrawn.has(edge)) return null;
+		const label = labels.link(names[ends.a] ?? "", names[ends.b] ?? "", strings.linkStates[look.state]);
+		return (
+			<path
+				key={link}
+				d={polylinePath(points)}
+				{...targetProps("link-hit", label, look.isSelected, () => run.selection.select({ kind: "link", link }))}
+			/>
+		);
+	});
+	const nodes = scene.nodes.map(({ name, state, loadRatio, caption, skew, isSelected }, node) => {
+		const vertex = layout.vertices[node];
+		const isTile = vertex?.item.kind === "summary";
+		if (vertex === undefined || (isTile && !isInteractive)) return null;
+		const centre = { left: vertex.x, right: vertex.x, top: vertex.y, bottom: vertex.y };
+		const box = boundingBox([
+			inflate(centre, vertex.radius * 1.15 + (isTile || vertex.item.kind === "folded" ? 0 : 4)),
+			vertex.label,
+		]) as Box;
+		const notes = [
+			state === "up" || state === "leader" ? (caption?.text ?? "") : "",
+			skew === "" ? "" : strings.workspace.skew(skew),
+		].filter((note) => note !== "");
+		const label = [
+			labels.node(name, strings.nodeStates[state], loadRatio === null ? "" : `${Math.round(loadRatio * 100)}%`),
+			...notes,
+		].join(", ");
+		return (
+			<rect
+				key={name}
+				{...rectProps(box)}
+				{...targetProps("spot-hit", label, isSelected, () => run.selection.select({ kind: "node", node }))}
+			/>
+		);
+	});
+	// In a task, a click on a token selects its node.
+	const tokens = (isInteractive && !acceptsCommands ? drawnTokens(layout, scene) : []).map(
+		({ box, description, event: index }) =>
+			index === undefined ? null : (
+				<rect
+					key={`${box.left} ${box.top}`}
+					{...rectProps(box)}
+					{...targetProps("spot-hit", description, scene.selectedEvent === index, () =>
+						run.selection.select({ kind: "event", index }),
+					)}
+				/>
+			),
+	);
+	return (
+		<>
+			{links}
+			<GroupToggles {...props} />
+			{nodes}
+			{tokens}
+		</>
+	);
+}

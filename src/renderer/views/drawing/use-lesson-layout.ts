@@ -1,0 +1,32 @@
+/** Hook for the layout of a lesson's drawing, which keeps its arrangement from step to step. */
+import { useMemo } from "react";
+import type { Size } from "../../../application/drawing/boxes.ts";
+import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
+import type { DrawingProps } from "../service-view.ts";
+import { type LessonLayoutOptions, layOutLesson } from "./lesson-layout.ts";
+import { isSameRoom, layOutSteadily, roomInTask } from "./steady-layout.ts";
+
+const referencesMax = 8;
+/** The sizes for which the latest drawings were arranged. Each step has a new drawing, and often a new run. */
+let references: readonly { readonly key: string; readonly size: Size }[] = [];
+
+function referenceFor(key: string, size: Size): Size {
+	const reference = references.find((each) => each.key === key && isSameRoom(each.size, size)) ?? { key, size };
+	references = [reference, ...references.filter((each) => each !== reference)].slice(0, referencesMax);
+	return reference.size;
+}
+
+export function useLessonLayout(
+	room: Size | null,
+	props: DrawingProps & LessonLayoutOptions & { readonly expanded: ReadonlySet<number> },
+): TopologyLayout | null {
+	const { run, hide, expanded, messages, outlineForLesson, acceptsCommands } = props;
+	const { plan } = run;
+	const key = [...plan.nodes.map(({ name }) => name), ...hide].join();
+	const reference = room && referenceFor(key, acceptsCommands ? room : roomInTask(room));
+	return useMemo(() => {
+		const layOut = (size: Size): TopologyLayout =>
+			layOutLesson(plan, size, { hide, expanded, messages, outlineForLesson });
+		return room && reference && layOutSteadily(layOut, { room, reference });
+	}, [plan, room, reference, hide, expanded, messages, outlineForLesson]);
+}
