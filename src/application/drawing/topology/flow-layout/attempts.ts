@@ -78,7 +78,8 @@ const costs = {
 	nudge: 5,
 	splitTier: 7,
 	asideInTier: 3,
-	cornerClients: 1,
+	oneCorner: 2,
+	twoCorners: 8,
 	wrappedSequence: 5,
 };
 
@@ -172,6 +173,7 @@ export function attemptsFor(structure: Structure, request: FitRequest): readonly
 		programNodes: new Set(programNodesOf(request.plan)),
 		symbolRatio: 1,
 		extraPx: 0,
+		ringExtraPx: { x: 0, y: 0 },
 		tierLengthMax: Number.POSITIVE_INFINITY,
 		areJoined: joinTester(structure.connections),
 	};
@@ -188,7 +190,7 @@ export function attemptsFor(structure: Structure, request: FitRequest): readonly
 	let attempts: readonly Attempt[] = [
 		{ cost: 0, structure, composition: base },
 		...withClientsInCorner(structure, request.outline).map((cornered) => ({
-			cost: costs.cornerClients,
+			cost: cornered.asides.length - structure.asides.length === 1 ? costs.oneCorner : costs.twoCorners,
 			structure: cornered,
 			composition: base,
 		})),

@@ -30,7 +30,14 @@ import {
 	splitEvenly,
 } from "./pieces.ts";
 import { ringPiece } from "./ring-piece.ts";
-import { groupShelfRooms, type ShelfContext, shelfRoom, stackShelves, stackSize } from "./shelf-rooms.ts";
+import {
+	freePaddingPx,
+	groupShelfRooms,
+	type ShelfContext,
+	shelfRoom,
+	stackShelves,
+	stackSize,
+} from "./shelf-rooms.ts";
 
 /** How the nodes of a frame with one tier are set. */
 export interface MemberForm {
@@ -49,6 +56,8 @@ export interface Composition extends CardContext {
 	readonly tierLengthMax: number;
 	/** Spare room that rings, and the tiers inside frames, may take. */
 	readonly extraPx: number;
+	/** Spare room on one axis only, which makes a ring an oval. */
+	readonly ringExtraPx: Point;
 	/** For a block in a frame: the directions of the blocks outside that it is joined to. */
 	outwardsFrom?(block: Block): readonly Point[];
 	areJoined(a: Block, b: Block): boolean;
@@ -151,11 +160,16 @@ export function blockPiece(block: Block, side: LabelSide, facing: Point | undefi
 		case "item":
 			return itemPiece(block.item, side, composition);
 		case "ring":
-			return ringPiece(block.items, { facing, extraPx: composition.extraPx }, composition);
+			return ringPiece(
+				block.items,
+				{ facing, extraPx: composition.extraPx, ovalPx: composition.ringExtraPx },
+				composition,
+			);
 		case "shelves": {
 			const rooms = block.places.map((place) => shelfRoom(place, composition));
-			const box = boxAround({ x: 0, y: 0 }, stackSize(rooms));
-			return { items: [], frames: [], freeShelves: stackShelves(rooms, box, 0), box, core: box };
+			const inner = boxAround({ x: 0, y: 0 }, stackSize(rooms));
+			const box = inflate(inner, freePaddingPx);
+			return { items: [], frames: [], freeShelves: stackShelves(rooms, inner, 0), box, core: box };
 		}
 		case "frame": {
 			const { group, nodes, tiers } = block;
@@ -186,8 +200,10 @@ function tierPieces(tiers: Tiers, index: number, composition: Composition): read
 		if (axis === "y") return tier.length === 1 ? ["right", "left"] : ["below", "above", "right", "left"];
 		const isLast = index === tiers.length - 1 && !composition.outwardsFrom?.(block).length;
 		if (tier.length === 2 && index > 0 && !isLast) return block === tier[0] ? ["above"] : ["below"];
-		if (tier.length > 1 && isLast) return ["right", "below", "above"];
-		return isLow && tier.length > 1 && index === 0 ? ["left"] : ["below", "above", "left", "right"];
+		const isTall = composition.shelves.some(({ nodes }) => nodes[0] === block.nodes[0]);
+		const prefersSide = tier.length > 1 || (isLow && isTall);
+		if (prefersSide && isLast) return ["right", "below", "above"];
+		return isLow && prefersSide && index === 0 ? ["left"] : ["below", "above", "left", "right"];
 	};
 	return tier.map((block, place) => {
 		const directionsFrom = (own: Block): readonly Point[] =>

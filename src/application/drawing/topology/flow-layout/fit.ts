@@ -77,9 +77,14 @@ function place(attempt: Attempt, size: Size): Fit | undefined {
 	const { width, height } = sizeOf(main.box);
 	if (width > room.width + 0.01 || height > room.height + 0.01) return undefined;
 	if (composition.style.radius > crowding.radiusMax && isCrowded(main, size)) return undefined;
-	let piece: Piece | undefined = centrePiece(main, { x: size.width / 2, y: size.height / 2 });
-	for (const aside of asides) piece = piece && withAside(piece, aside, attempt, size);
-	return piece && { piece, size, composition, structure };
+	// If the corners of a centred drawing are too small for its asides, it moves down.
+	const sparePx = (room.height - height) / 2;
+	for (const shiftPx of sparePx > asideGapPx ? [0, sparePx] : [0]) {
+		let piece: Piece | undefined = centrePiece(main, { x: size.width / 2, y: size.height / 2 + shiftPx });
+		for (const aside of asides) piece = piece && withAside(piece, aside, attempt, size);
+		if (piece !== undefined) return { piece, size, composition, structure };
+	}
+	return undefined;
 }
 
 const varied = (attempt: Attempt, values: Partial<Composition>): Attempt => ({
@@ -87,8 +92,26 @@ const varied = (attempt: Attempt, values: Partial<Composition>): Attempt => ({
 	composition: { ...attempt.composition, ...values },
 });
 
+type Growth = (composition: Composition, px: number) => Partial<Composition>;
+
+const growths: readonly Growth[] = [
+	({ extraPx }, px) => ({ extraPx: extraPx + px }),
+	({ ringExtraPx: { x, y } }, px) => ({ ringExtraPx: { x: x + px, y } }),
+	({ ringExtraPx: { x, y } }, px) => ({ ringExtraPx: { x, y: y + px } }),
+];
+
+/** Gives the spare room to rings and frames. */
+function spreadOut(given: Fit): Fit {
+	const hasRing = given.piece.items.some(({ isInRing }) => isInRing);
+	let fit = given;
+	for (const grow of hasRing ? growths : growths.slice(0, 1))
+		for (let { stepPx } = extraGrowth; stepPx >= extraGrowth.stepPxMin; stepPx /= 2)
+			fit = place(varied({ ...fit, cost: 0 }, grow(fit.composition, stepPx)), fit.size) ?? fit;
+	return fit;
+}
+
 function search(attempts: readonly Attempt[], size: Size): Fit | undefined {
-	let best: { readonly attempt: Attempt; readonly fit: Fit; readonly cost: number } | undefined;
+	let best: { readonly fit: Fit; readonly cost: number } | undefined;
 	/** From the smallest style that would be an improvement, up to the first that does not fit, which it returns. */
 	const enlarge = (given: Attempt, fontPxMax: number): TopologyStyle | undefined => {
 		for (const [step, style] of [...styles.entries()].reverse()) {
@@ -96,7 +119,7 @@ function search(attempts: readonly Attempt[], size: Size): Fit | undefined {
 			const attempt = varied(given, { style: { ...style, fontPx: Math.min(style.fontPx, fontPxMax) } });
 			const fit = place(attempt, size);
 			if (fit === undefined) return style;
-			best = { attempt, fit, cost: given.cost + step };
+			best = { fit, cost: given.cost + step };
 		}
 		return undefined;
 	};
@@ -107,11 +130,7 @@ function search(attempts: readonly Attempt[], size: Size): Fit | undefined {
 		if (tooLarge !== undefined && tooLarge.fontPx > smallText.fontPx)
 			enlarge({ ...given, cost: given.cost + smallText.cost }, smallText.fontPx);
 	}
-	if (best === undefined) return undefined;
-	let { fit } = best;
-	for (let { stepPx } = extraGrowth; stepPx >= extraGrowth.stepPxMin; stepPx /= 2)
-		fit = place(varied(best.attempt, { extraPx: fit.composition.extraPx + stepPx }), size) ?? fit;
-	return fit;
+	return best && spreadOut(best.fit);
 }
 
 /** In steps of `styles`, for each further canvas that the drawing needs. */

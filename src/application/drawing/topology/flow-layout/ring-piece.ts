@@ -11,6 +11,8 @@ export interface RingOptions {
 	readonly facing: Point | undefined;
 	/** Added to the smallest radius at which the members have room. */
 	readonly extraPx: number;
+	/** Added on each axis alone, if the members have shelves, which leave a round ring small. */
+	readonly ovalPx: Point;
 }
 
 const beadCountMin = 13;
@@ -19,6 +21,9 @@ const spacingRatios = { named: 5.6, beads: 2.6 };
 const growthRatio = 1.06;
 const growthStepsMax = 60;
 const gaps = { boxPx: 4, corePx: 16 };
+/** Two shelves that are any nearer read as one. */
+const shelfGaps = { ...gaps, boxPx: 18 };
+const ovalRatioMax = 0.5;
 
 function sideOf({ x, y }: Point, count: number, isLow: boolean): LabelSide {
 	const sidewaysMin = isLow ? 0.1 : count > 6 ? 0.5 : 0.9;
@@ -27,7 +32,7 @@ function sideOf({ x, y }: Point, count: number, isLow: boolean): LabelSide {
 }
 
 export function ringPiece(items: readonly Item[], options: RingOptions, context: CardContext): Piece {
-	const { facing, extraPx } = options;
+	const { facing, extraPx, ovalPx } = options;
 	const count = items.length;
 	const hasBeads =
 		count >= beadCountMin &&
@@ -40,13 +45,15 @@ export function ringPiece(items: readonly Item[], options: RingOptions, context:
 			? pieceOf({ ...bareItem(item, beadSize(context.style).body), side, isBead: true })
 			: itemPiece(item, side, { ...context, hasQueues: false });
 	});
-	const placeAt = (radiusPx: number): readonly Piece[] =>
-		offsets.map(({ x, y }, index) => movePiece(members[index] as Piece, { x: x * radiusPx, y: y * radiusPx }));
-	const isClear = (radiusPx: number): boolean => areApart(placeAt(radiusPx), gaps);
+	const hasShelves = members.some((member) => member.items[0]?.shelves?.length);
+	const placeAt = (radiusPx: number, verticalPx = radiusPx): readonly Piece[] =>
+		offsets.map(({ x, y }, index) => movePiece(members[index] as Piece, { x: x * radiusPx, y: y * verticalPx }));
+	const isClear = (radiusPx: number): boolean => areApart(placeAt(radiusPx), hasShelves ? shelfGaps : gaps);
 	const spacingPx = context.style.radius * spacingRatios[hasBeads ? "beads" : "named"];
 	let radiusPx = spacingPx / distance(offsets[0] as Point, offsets[1] as Point);
 	for (let step = 0; step < growthStepsMax && !hasBeads && !isClear(radiusPx); step++) radiusPx *= growthRatio;
-	const joined = joinPieces(placeAt(radiusPx + extraPx));
+	const grownBy = (px: number): number => radiusPx + extraPx + (hasShelves ? Math.min(px, radiusPx * ovalRatioMax) : 0);
+	const joined = joinPieces(placeAt(grownBy(ovalPx.x), grownBy(ovalPx.y)));
 	const ring = { ...joined, items: joined.items.map((item) => ({ ...item, isInRing: true })) };
 	return hasBeads ? { ...ring, box: { ...ring.box, bottom: ring.box.bottom + beadLegendPx } } : ring;
 }

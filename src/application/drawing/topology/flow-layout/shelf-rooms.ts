@@ -22,6 +22,8 @@ export interface ShelfContext {
 }
 
 export const tokenGapPx = 3;
+/** Inside the frame of the free shelves. */
+export const freePaddingPx = 7;
 /** Above each shelf. */
 const shelfGapPx = 3;
 const rowNameGapEm = 0.6;
@@ -52,7 +54,10 @@ export function shelfRoom(place: ShelfPlace, { style, shelfForm }: ShelfContext,
 		y: title === undefined ? 0 : linePx,
 	};
 	const pitchPx = owner === "group" ? Math.max(neededPx, (givenPx - inset.x) / columns) : neededPx;
-	const textPx = Math.max(estimateWidth(displayName(title ?? ""), em), owner === "lab" ? freeTextEm * em : 0);
+	const textPx = Math.max(
+		Math.min(estimateWidth(title ?? "", 1), shelfForms.large.widthEm) * em,
+		owner === "lab" ? freeTextEm * em : 0,
+	);
 	const width = Math.max(inset.x + columns * pitchPx, textPx);
 	const height = inset.y + rows * sidePx + (place.hasNote ? linePx : 0);
 	return { place, isBar: false, columns, rows, pitch: { width: pitchPx, height: sidePx }, inset, width, height };
