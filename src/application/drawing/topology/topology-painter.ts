@@ -12,7 +12,7 @@ import { paintFlowLabels } from "./flow-painter/flow-labels.ts";
 import { paintFlows, paintIdleLanes } from "./flow-painter/flow-painter.ts";
 import { drawnFlows, sceneForLayout } from "./flow-painter/flow-scene.ts";
 import { paintFrame, paintRevealedSwitches } from "./flow-painter/frame-painter.ts";
-import { paintShelf } from "./flow-painter/shelf-painter.ts";
+import { paintShelves } from "./flow-painter/shelf-painter.ts";
 import { drawnShelves } from "./flow-painter/shelf-scene.ts";
 import { paintGroup, paintGroupFrame } from "./group-painter.ts";
 import { displayName, notePx } from "./item-sizes.ts";
@@ -86,7 +86,7 @@ export function paintTopology(painter: Painter, given: TopologyScene): readonly 
 	if (layout.flowView === undefined) return [];
 	const shelves = drawnShelves(layout, scene);
 	const arrows = drawnArrows(layout, scene, shelves);
-	for (const shelf of shelves) paintShelf(painter, shelf, scene);
+	paintShelves(painter, shelves, scene);
 	for (const arrow of arrows) paintArrow(painter, arrow);
 	taken.push(...paintRevealedSwitches(painter, scene, taken));
 	return [...taken, ...paintFlowLabels(painter, { scene, flows, arrows, taken })];

@@ -1,5 +1,6 @@
 /** Paints the arrows between tokens and nodes: copied to, waits for, follows. Pure. */
 import type { Arrow } from "../../../../shared/view/shelves.ts";
+import { type Box, contains } from "../../boxes.ts";
 import { distance, offsetFromLine, type Point } from "../../message-path.ts";
 import type { DrawingColour } from "../../palette.ts";
 import { trimStart } from "../link-routes.ts";
@@ -21,15 +22,24 @@ export const arrowStyles: { readonly [kind in Arrow["kind"]]: ArrowStyle } = {
 };
 const head = { lengthPx: 10, halfWidthPx: 3.5 };
 
+function partsOutside(points: readonly Point[], gaps: readonly Box[]): readonly (readonly Point[])[] {
+	const parts: Point[][] = [[]];
+	for (const point of points) {
+		if (gaps.some((gap) => contains(gap, point))) parts.push([]);
+		else parts.at(-1)?.push(point);
+	}
+	return parts.filter(({ length }) => length > 1);
+}
+
 export function paintArrow(
 	{ surface, palette }: Omit<Painter, "layout">,
-	{ kind, points }: Pick<DrawnArrow, "kind" | "points">,
+	{ kind, points, gaps = [] }: Pick<DrawnArrow, "kind" | "points" | "gaps">,
 ): void {
 	const { colour, ...line } = arrowStyles[kind];
 	const tip = points.at(-1) as Point;
 	const shaft = trimStart(points.toReversed(), (point) => distance(point, tip) < head.lengthPx).toReversed();
 	const base = shaft.at(-1) as Point;
 	const cornerAt = (side: number): Point => offsetFromLine(base, tip, base, side * (head.halfWidthPx + line.widthPx));
-	surface.lines([toStroke(shaft)], { ...line, stroke: palette[colour] });
+	surface.lines(partsOutside(shaft, gaps).map(toStroke), { ...line, stroke: palette[colour] });
 	surface.lines([toStroke([cornerAt(1), tip, cornerAt(-1)])], { fill: palette[colour] }, true);
 }

@@ -12,6 +12,8 @@ import { type DrawnShelf, holderOf, slotBox } from "./shelf-scene.ts";
 
 export interface DrawnArrow extends Arrow {
 	readonly points: readonly Point[];
+	/** The names that it cannot avoid, and therefore passes behind. */
+	readonly gaps?: readonly Box[];
 }
 
 /** More would only be a tangle. */
@@ -86,9 +88,11 @@ export function drawnArrows(
 ): readonly DrawnArrow[] {
 	if (layout.flowView === undefined || arrows.length === 0) return [];
 	const nodes = layout.items.filter(({ kind, isBead }) => kind === "node" && !isBead);
+	const names = nodes.map((item) => nameBoxOf(item, layout));
 	const obstacles = [
 		...occupiedBoxes({ ...layout, items: layout.items.filter(({ kind }) => kind !== "switch") }),
-		...nodes.flatMap((item) => [item.body, nameBoxOf(item, layout)]),
+		...nodes.map(({ body }) => body),
+		...names,
 		...shelves.flatMap(({ tokens }) => tokens.map(({ box }) => box)),
 	];
 	const canvas = { left: 0, top: 0, right: layout.size.width, bottom: layout.size.height };
@@ -111,7 +115,8 @@ export function drawnArrows(
 				cost: isOnCanvas ? lengthPx + crossingCount * crossingPx + rank * preferencePx : Number.POSITIVE_INFINITY,
 			};
 		});
-		drawn.set(key, { ...arrow, points: routes.reduce((a, b) => (a.cost <= b.cost ? a : b)).points });
+		const { points } = routes.reduce((a, b) => (a.cost <= b.cost ? a : b));
+		drawn.set(key, { ...arrow, points, gaps: names.filter((box) => polylineCrosses(points, box)) });
 	}
 	return [...drawn.values()];
 }

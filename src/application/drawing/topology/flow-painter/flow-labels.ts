@@ -151,6 +151,10 @@ export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken 
 				({ queue }) => !queue || overlapArea(inflate(box, queueGapPx), queue) === 0 || box.bottom > queue.top + sizePx,
 			)) &&
 		!touchesWall(layout, box) &&
+		// Transfers to one shelf share their line.
+		arrows.every(
+			(arrow) => arrow.points === points || arrow.kind === "transfer" || !polylineCrosses(arrow.points, box),
+		) &&
 		(isPill || placed.every((other) => overlapArea(inflate(box, labelGapPx), other) === 0)) &&
 		(isPill || isNearestTo(points, box)) &&
 		(isPill || !(isOnFrame(box) || faultyLines.some((line) => polylineCrosses(line.points, box)))) &&

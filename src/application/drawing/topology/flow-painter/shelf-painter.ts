@@ -1,8 +1,10 @@
 /** Paints shelves: their slots and tokens, with a title above and a note below. Pure. */
+
 import { pluralise } from "../../../../shared/plural.ts";
 import { areaOf, type Box, centreOf, inflate } from "../../boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { boundsOf } from "../flow-layout/pieces.ts";
+import { freePaddingPx } from "../flow-layout/shelf-rooms.ts";
 import type { PlacedShelf } from "../flow-view.ts";
 import { displayName, estimateWidth, lineHeight, notePx } from "../item-sizes.ts";
 import { Line, type Painter, type Run, textRun } from "../node-painter.ts";
@@ -105,7 +107,7 @@ function paintTexts(painter: Painter, { room, shelf }: DrawnShelf): void {
 	paintLine(painter, room, "bottom", runs);
 }
 
-export function paintShelf(painter: Painter, drawn: DrawnShelf, { selectedEvent }: TopologyScene): void {
+function paintShelf(painter: Painter, drawn: DrawnShelf, { selectedEvent }: TopologyScene): void {
 	const { surface, palette } = painter;
 	const { room, tokens, omittedCount } = drawn;
 	if (room.isBar) {
@@ -127,4 +129,17 @@ export function paintShelf(painter: Painter, drawn: DrawnShelf, { selectedEvent 
 	const box = { ...last, right: last.right + rowNameGapPx };
 	const fitting = labels.omitted(omittedCount).find((text) => estimateWidth(text, 1) <= widthEmOf(painter, box));
 	paintSlotText(painter, box, { text: fitting ?? "…", fill: palette.soft });
+}
+
+/** The free shelves share a frame, so that they do not seem to belong to the nearest node. */
+export function paintShelves(painter: Painter, shelves: readonly DrawnShelf[], scene: TopologyScene): void {
+	const { surface, palette, layout } = painter;
+	const free = shelves.flatMap(({ room }) => (layout.flowView?.freeShelves.includes(room) ? room.box : []));
+	if (free.length > 0)
+		surface.rect(areaOf(inflate(boundsOf(free), freePaddingPx), freePaddingPx), {
+			fill: palette.surface,
+			stroke: palette.line,
+			widthPx: 1.5,
+		});
+	for (const shelf of shelves) paintShelf(painter, shelf, scene);
 }
