@@ -17,6 +17,8 @@ const filePrefix = "file/";
 const filesMax = 3;
 const nameCharsMax = 12;
 const sampleVersion = 99;
+const currentLook = { state: "new", legend: labels.copy } as const;
+const oldLook = { state: "held", hue: 2, legend: labels.oldCopy } as const;
 
 /** Only these publish their copies. */
 const serversOf = (plan: Plan): readonly number[] =>
@@ -52,7 +54,7 @@ export function readUsedFile({ node, history }: Laptop): Shelf {
 		slot: 0,
 		text: use.name,
 		state: entry.ok ? "new" : "missing",
-		legend: entry.ok ? labels.used : labels.failed[use.word],
+		legend: entry.ok ? labels.copy : labels.failed[use.word],
 		description: entry.ok ? labels.wasUsed[use.word](use.name) : `${use.name} ${labels.failed[use.word]}`,
 		event: entry.eventIndex,
 	};
@@ -73,8 +75,8 @@ export function readStoredFiles(props: CaptionProps): readonly Shelf[] {
 			const { version } = own.value;
 			const isOld = ofFile.some(({ value }) => value.version > version);
 			const text = props.plan.freePlay === undefined ? name : labels.versioned(name, version);
-			const look = isOld ? { hue: 1, legend: labels.oldCopy } : { legend: labels.copy };
-			return [{ ...look, slot, text, state: "held", description: labels.stored(name, version), event: own.index }];
+			const look = isOld ? oldLook : currentLook;
+			return [{ ...look, slot, text, description: labels.stored(name, version), event: own.index }];
 		}),
 	}));
 }

@@ -58,10 +58,9 @@ export const shellCaptionStrings = {
 export const shellShelfStrings = {
 	noun: ["file", "files"],
 	versioned: (name: string, version: number) => `${name} v${version}`,
-	used: "saved or opened",
 	wasUsed: { save: (name: string) => `${name} was saved`, open: (name: string) => `${name} was opened` },
 	failed: { save: "could not be saved", open: "could not be opened" },
-	copy: "copy on disk",
+	copy: "copy of the file",
 	oldCopy: "older version",
 	stored: (name: string, version: number) => `version ${version} of ${name}`,
 } as const;
