@@ -3,8 +3,8 @@
 import { bad, captionEach, plain } from "../../shared/view/captions.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { readDetails } from "./view/details.ts";
+import { filesFacts, isOnDisk, readMachines } from "./view/model.ts";
 import { outline, planGrid } from "./view/outline.ts";
-import { filesFacts, isOnDisk, readMachines } from "./view/replicas.ts";
 import { readShelves } from "./view/shelves.ts";
 import { filesCaptionStrings } from "./view/strings.ts";
 

@@ -1,11 +1,8 @@
-import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { labIds, labPlan } from "../../../test/support/lab-run.ts";
 import { captionsForPlan } from "../../application/drawing/run-captions.ts";
 import { lessonViewsOf } from "../../application/lesson/views.ts";
 import { captionsByName, serviceProfiles } from "../../os/profiles.ts";
-import { registry } from "../../os/registry.ts";
-import { compileLab } from "../../shared/lab/compile.ts";
 import { lessonPartsByName, resolveView, viewsByName, viewsForPlan } from "./registry.ts";
 
 vi.mock("uplot", () => ({ default: {} }));
@@ -47,12 +44,6 @@ test("a view's name selects a drawing, and a service's name the tab of its view,
 		if (name !== "queue")
 			expect(resolveView(name), name).toEqual(tab && name !== view ? { kind: "tab", view: tab } : drawing);
 	}
-});
-
-test("a lab with a cache but no viewers gets a panel about caches, not about a film", () => {
-	const text = readFileSync("resources/lessons/caches/news-page.yaml", "utf8");
-	const { plan } = compileLab({ text, fileName: "news-page.yaml", services: registry.values() });
-	expect(viewsForPlan(plan)).toMatchObject([{ title: "Caches", description: expect.not.stringContaining("film") }]);
 });
 
 test("a database has the view of its keys exactly if it has several shards, even without a monitor", () => {

@@ -30,7 +30,7 @@ test("a student finishes the first lesson despite a typo, a restart and reloads"
 	await nextButton.click();
 	await waitForNextLabel("Do the task first");
 	const drawing = page.getByRole("group", { name: /^The cluster/ });
-	await expect.poll(() => drawing.getByText("has budget.pdf").count(), eventually).toBe(3);
+	await expect.poll(() => drawing.locator("text", { hasText: "budget.pdf" }).count(), eventually).toBe(3);
 	await input.fill("whereis budget.pdf");
 	await input.press("Enter");
 	await transcript.getByText(/budget\.pdf is stored:/).waitFor();

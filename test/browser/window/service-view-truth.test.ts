@@ -8,7 +8,7 @@ import { countStranded, readDeadlockMembers } from "../../../src/os/deadlock/vie
 import { countDriveFaults, readDriveYear } from "../../../src/os/drives/view/model.ts";
 import { readAudiences, readPlayers } from "../../../src/os/edge/view/model.ts";
 import { countCutOffFollowers, findLeaderAbsence, readElectionMembers } from "../../../src/os/elections/view/model.ts";
-import { readFilesMap } from "../../../src/os/files/view/model.ts";
+import { readMachines } from "../../../src/os/files/view/model.ts";
 import { readRumour } from "../../../src/os/gossip/view/model.ts";
 import { currentStateOf, readJobs } from "../../../src/os/jobs/view/model.ts";
 import { countClocks, readSyncedClocks } from "../../../src/os/logical-clocks/view/model.ts";
@@ -35,29 +35,12 @@ test("a member that has restarted is neither in the critical section nor waiting
 test("a replica that a server found at its restart disappears with its file", () => {
 	const run = start(labPlan("three-copies"));
 	const countReplicas = (props: ReturnType<typeof run>): number =>
-		readFilesMap(props).regions.flatMap(({ machines }) =>
-			machines.flatMap(({ drives }) => drives.flatMap(({ replicas }) => replicas)),
-		).length;
+		readMachines(props).flatMap(({ replicas }) => replicas).length;
 	run(4_000_000);
 	const saved = run(4_000_000, 'ask laptop "save a.txt"');
-	const holders = readFilesMap(saved).regions.flatMap(({ machines }) =>
-		machines.filter(({ drives }) => drives.some(({ replicas }) => replicas.length > 0)),
-	);
+	const holders = readMachines(saved).filter(({ replicas }) => replicas.length > 0);
 	expect(countReplicas(run(3_000_000, `restart ${holders[0]?.name}`))).toBeGreaterThan(0);
 	expect(countReplicas(run(30_000_000, 'ask laptop "rm a.txt"'))).toBe(0);
-});
-
-test("replicas behind a partition count as missing until the steward notices", () => {
-	const run = start(labPlan("three-copies"));
-	run(4_000_000);
-	const props = run(4_000_000, 'ask laptop "save a.txt"');
-	const saved = readFilesMap(props);
-	const holder = saved.regions
-		.flatMap(({ machines }) => machines)
-		.find(({ drives }) => drives.some(({ replicas }) => replicas.length > 0));
-	const replicaCount = holder?.drives.flatMap(({ replicas }) => replicas).length;
-	expect(saved.undetectedLosses).toBe(0);
-	expect(readFilesMap(run(1, separate(props, holder?.name))).undetectedLosses).toBe(replicaCount);
 });
 
 test("a vote is blocked while its participant is cut off from the coordinator, or the coordinator is paused", () => {
@@ -175,19 +158,6 @@ test("nodes and drives count as down and failed at once, and a rack is destroyed
 	expect(readDriveYear(crashed.facts, crashed.nameOf)?.days.at(-1)?.consideredDead).toBe(0);
 	expect(firstRack(crashed)).toMatchObject({ liveNodes: 0, isWiped: false });
 	expect(firstRack(run(1, `wipe ${nodes.join(" ")}`))?.isWiped).toBe(true);
-});
-
-test("a paused server's replicas are missing, and a wiped server has none", () => {
-	const run = start(labPlan("three-copies"));
-	const listHolders = (props: Props) =>
-		readFilesMap(props)
-			.regions.flatMap(({ machines }) => machines)
-			.filter(({ drives }) => drives.some(({ replicas }) => replicas.length > 0));
-	run(4_000_000);
-	const [holder, ...others] = listHolders(run(4_000_000, 'ask laptop "save a.txt"'));
-	const replicaCount = holder?.drives.flatMap(({ replicas }) => replicas).length;
-	expect(readFilesMap(run(1, `pause ${holder?.name}`)).undetectedLosses).toBe(replicaCount);
-	expect(listHolders(run(1, `crash ${holder?.name}`, `wipe ${holder?.name}`))).toEqual(others);
 });
 
 test("a replica of the quorum store is empty once its node has crashed and lost its disk", () => {

@@ -10,7 +10,6 @@ import { captions as membershipCaptions } from "../../../src/os/membership/capti
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { buildShopModel } from "../../../src/renderer/views/carts/drawing-model.ts";
 import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
-import { buildFileLocations } from "../../../src/renderer/views/files/drawing-model.ts";
 import { buildPairModel } from "../../../src/renderer/views/pair/drawing-model.ts";
 import { readFilm } from "../../../src/renderer/views/streaming/drawing-model.ts";
 import { required } from "../../../src/shared/errors.ts";
@@ -119,23 +118,6 @@ describe("carts", () => {
 		expect(buildShopModel(input).database?.lacks).toBe(hasMajority ? null : "majority");
 		expect(numbers).toEqual([Number(hasMajority)]);
 	});
-});
-
-test("files: only a wiped region is drawn as rebuilt, and a crashed one keeps its copy", () => {
-	const { input } = observe({
-		lab: "three-copies",
-		parameters: { size: "1KB", repairs: "off" },
-		commands: ["crash texas-* ireland-* tokyo-*", "wipe texas-*", "restart texas-* ireland-*"].map((line) => [
-			10,
-			line,
-		]),
-		untilSeconds: 12,
-	});
-	expect(buildFileLocations(input).regions).toMatchObject([
-		{ name: "texas", isRebuilt: true, availableCount: 0, offlineCount: 0 },
-		{ name: "ireland", isRebuilt: false, availableCount: 1, offlineCount: 0 },
-		{ name: "tokyo", isRebuilt: false, availableCount: 0, offlineCount: 1 },
-	]);
 });
 
 test("drives: the racks show every failed drive", () => {

@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { cacheStated, filmStalled, playerStated, segmentLoaded, serverChecked } from "../fact-names.ts";
-import { buildRoute, type LoadedSegment, readCaches, readPlayers, readServerHealth, streamingFacts } from "./model.ts";
+import { readDetails } from "./details.ts";
+import { buildRoute, type LoadedSegment, readCaches, readPlayers, streamingFacts } from "./model.ts";
 
 const idle = { services: ["player"] };
 const plan = {
@@ -78,7 +79,6 @@ test("a player shows only the current film's segments and stalls, in playback or
 	expect(player).toMatchObject({
 		name: "laptop",
 		film: "movie",
-		servers: ["a", "b"],
 		stallHistory: [{ positionUs: 9, durationUs: 7 }],
 	});
 	expect(player?.segments).toMatchObject([
@@ -91,7 +91,6 @@ test("a segment's route lists the front door, edge and origin, each with its sel
 	const common: Omit<LoadedSegment, "edge" | "edgeUs" | "originUs" | "origin"> = {
 		segment: 0,
 		from: "door",
-		attempts: 1,
 		cacheResult: "miss",
 		attemptUs: 173_000,
 		rendition: 0,
@@ -129,14 +128,8 @@ test("name servers may disagree, and crashed ones are ignored", () => {
 		fact(2, serverChecked, { key: "door", state: "up" }, "door"),
 		fact(3, serverChecked, { key: "door", state: "down" }, "door"),
 	];
-	expect(readServerHealth(propsFor(facts))).toMatchObject([
-		{
-			server: "door",
-			healthy: ["names-1"],
-			healthyEventIndexes: [facts[0]?.index],
-			unhealthy: ["names-2"],
-			unhealthyEventIndexes: [facts[1]?.index],
-		},
-	]);
-	expect(readServerHealth(propsFor(facts, 2))).toMatchObject([{ server: "door", healthy: [], unhealthy: ["names-2"] }]);
+	const beliefsOf = (down: number) =>
+		[2, 3].map((node) => readDetails({ ...propsFor(facts, down), atUs: 0 }, node).map(({ text }) => text));
+	expect(beliefsOf(-1)).toEqual([["believed up"], ["believed down"]]);
+	expect(beliefsOf(2)).toEqual([[], ["believed down"]]);
 });

@@ -1,10 +1,9 @@
 /**
- * View model for streaming: players, edge caches, name servers and audiences. Covers only each player's current film.
+ * View model for streaming: players, edge caches and audiences. Covers only each player's current film.
  * Pure.
  */
 
 import type { FactValue } from "../../../shared/fact.ts";
-import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { isInMemory, selectFacts, type TypedEntry } from "../../../shared/view/members.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import { audienceStated, cacheStated, filmStalled, playerStated, segmentLoaded, serverChecked } from "../fact-names.ts";
@@ -14,7 +13,6 @@ export const streamingFacts = [playerStated, segmentLoaded, filmStalled, cacheSt
 export interface LoadedSegment {
 	readonly segment: number;
 	readonly from: string;
-	readonly attempts: number;
 	/** Duration of the successful attempt. */
 	readonly attemptUs: number;
 	/** The edge that answered, its cache result, and the time at the edge and origin; "" and 0 where not involved. */
@@ -53,8 +51,6 @@ export interface PlayerState extends FactValue<typeof playerStated> {
 	/** In playback order. */
 	readonly segments: readonly LoadedSegment[];
 	readonly stallHistory: readonly Stall[];
-	/** In order of first use. */
-	readonly servers: readonly string[];
 }
 
 export interface CacheState extends FactValue<typeof cacheStated> {
@@ -64,18 +60,6 @@ export interface CacheState extends FactValue<typeof cacheStated> {
 	/** Share of requests that did not reach the origin; null before the first request. */
 	readonly hitRatio: number | null;
 	readonly eventIndex: number;
-}
-
-export interface ServerHealth {
-	readonly server: string;
-	/** A name server takes a while to notice that it is not. */
-	readonly isUp: boolean;
-	/** Name servers that report the server as healthy or unhealthy. */
-	readonly healthy: readonly string[];
-	readonly unhealthy: readonly string[];
-	/** Indexes of the source events. */
-	readonly healthyEventIndexes: readonly number[];
-	readonly unhealthyEventIndexes: readonly number[];
 }
 
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
@@ -121,7 +105,6 @@ function readPlayer(
 			.map(
 				(stall): Stall => ({ eventIndex: stall.index, positionUs: stall.value.positionUs, durationUs: stall.value.us }),
 			),
-		servers: [...new Set(segments.map(({ from }) => from))],
 	};
 }
 
@@ -132,7 +115,6 @@ function toSegment({ value, index: eventIndex }: TypedEntry<typeof segmentLoaded
 	return {
 		segment: value.segment,
 		from: value.from,
-		attempts: value.tries,
 		attemptUs: value.tryUs,
 		edge: edge?.at ?? "",
 		cacheResult: edge?.did ?? "",
@@ -146,7 +128,7 @@ function toSegment({ value, index: eventIndex }: TypedEntry<typeof segmentLoaded
 }
 
 /** The part of a segment's successful attempt that no server accounts for. */
-export function networkUsOf({ attemptUs, edgeUs, originUs }: LoadedSegment): number {
+function networkUsOf({ attemptUs, edgeUs, originUs }: LoadedSegment): number {
 	return Math.max(0, attemptUs - Math.max(edgeUs, originUs));
 }
 
@@ -172,28 +154,6 @@ export function readCaches(props: ModelInput): readonly CacheState[] {
 			return { ...value, node, name, status: props.statusOf(node), hitRatio, eventIndex };
 		})
 		.sort((a, b) => a.node - b.node);
-}
-
-export function readServerHealth(props: ModelInput): readonly ServerHealth[] {
-	const reports = selectFacts(props, serverChecked).filter(({ node }) => props.statusOf(node) === "up");
-	const servers = [...new Set(reports.map(({ key }) => key))].sort();
-	const reportsFor = (server: string, isHealthy: boolean): readonly FactEntry[] =>
-		reports.filter(({ key, value }) => key === server && (value.state === "up") === isHealthy);
-	const namesOf = (entries: readonly FactEntry[]): readonly string[] =>
-		entries.map(({ node }) => props.plan.nodes[node]?.name ?? "");
-	const indexesOf = (entries: readonly FactEntry[]): readonly number[] => entries.map(({ index }) => index);
-	return servers.map((server): ServerHealth => {
-		const healthyReports = reportsFor(server, true);
-		const unhealthyReports = reportsFor(server, false);
-		return {
-			server,
-			isUp: props.statusOf(props.plan.nodes.findIndex(({ name }) => name === server)) === "up",
-			healthy: namesOf(healthyReports),
-			unhealthy: namesOf(unhealthyReports),
-			healthyEventIndexes: indexesOf(healthyReports),
-			unhealthyEventIndexes: indexesOf(unhealthyReports),
-		};
-	});
 }
 
 export interface AudienceState extends FactValue<typeof audienceStated> {

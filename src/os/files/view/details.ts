@@ -3,7 +3,7 @@
 import { isInMemory, isWipedSince } from "../../../shared/view/members.ts";
 import type { Detail } from "../../../shared/view/shelves.ts";
 import type { CaptionProps } from "../../../shared/view/view.ts";
-import { type Machine, readBlocks } from "./replicas.ts";
+import { type Machine, readBlocks } from "./model.ts";
 import { filesDetailStrings as labels } from "./strings.ts";
 
 const rowsMax = 12;

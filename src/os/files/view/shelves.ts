@@ -4,8 +4,8 @@ import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import { findSeparations } from "../../../shared/view/reachability.ts";
 import type { Arrow, Shelf, Token, TokenState } from "../../../shared/view/shelves.ts";
 import type { CaptionProps, Captions } from "../../../shared/view/view.ts";
+import { type Block, type Machine, type Replica, readBlocks } from "./model.ts";
 import { type BlockGrid, blocksPlace, copiesMax, summaryPlace } from "./outline.ts";
-import { type Block, type Machine, type Replica, readBlocks } from "./replicas.ts";
 import { filesShelfStrings as labels } from "./strings.ts";
 
 /** A copy takes a few milliseconds, so its arrow stays longer. */

@@ -34,7 +34,7 @@ test("a job shows its latest fact, regardless of the publisher", () => {
 	]);
 });
 
-test("each machine's segment ends at the checkpoint from which the next one resumed", () => {
+test("a job has its takeovers in order, and the user's answer", () => {
 	const answer = { key: "1", program: "primes", argument: 60, answer: "17" };
 	const [row] = readJobs(
 		propsFor([
@@ -44,18 +44,6 @@ test("each machine's segment ends at the checkpoint from which the next one resu
 			["b", answerReceived, answer],
 		]),
 	);
-	expect(row?.segments).toEqual([
-		{ machine: "a", fromStep: 0, toStep: 20 },
-		{ machine: "b", fromStep: 20, toStep: 50 },
-		{ machine: "c", fromStep: 50, toStep: 70 },
-	]);
 	expect(row?.takeovers.map(({ from, to }) => `${from} ${to}`)).toEqual(["a b", "b c"]);
 	expect(row?.answer).toBe("17");
-});
-
-test("a machine that crashed before its first checkpoint has no segment", () => {
-	const [row] = readJobs(
-		propsFor([["b", jobRecorded, { ...job, done: 10, owner: "b" }], takeover("1.1", "a", "b", 0)]),
-	);
-	expect(row?.segments).toEqual([{ machine: "b", fromStep: 0, toStep: 10 }]);
 });

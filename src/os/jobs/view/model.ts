@@ -1,4 +1,4 @@
-/** View model for jobs: each job's progress, the steps each machine contributed, and takeovers. Pure. */
+/** View model for jobs: each job's progress and takeovers. Pure. */
 
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { selectFacts } from "../../../shared/view/members.ts";
@@ -7,13 +7,6 @@ import { answerReceived, jobRecorded, jobTakenOver } from "../fact-names.ts";
 
 export const jobFacts = [jobRecorded, jobTakenOver, answerReceived];
 
-/** A range of steps run by one machine, excluding work lost in a crash. */
-export interface Segment {
-	readonly machine: string;
-	readonly fromStep: number;
-	readonly toStep: number;
-}
-
 export interface Takeover {
 	readonly job: string;
 	readonly from: string;
@@ -21,7 +14,6 @@ export interface Takeover {
 	/** The checkpoint from which the new owner resumed. */
 	readonly step: number;
 	readonly reason: string;
-	readonly atUs: number;
 	readonly eventIndex: number;
 }
 
@@ -40,13 +32,10 @@ export interface JobRow {
 	readonly backupNode: string;
 	/** Machine to which the job should migrate; empty if none. */
 	readonly migrationTarget: string;
-	readonly segments: readonly Segment[];
 	/** Oldest first. */
 	readonly takeovers: readonly Takeover[];
 	/** The result that the client received; null until then. */
 	readonly answer: string | null;
-	/** Index of the event that published `answer`, or -1. */
-	readonly answerEventIndex: number;
 	readonly eventIndex: number;
 }
 
@@ -78,44 +67,27 @@ export function readJobs(props: ModelInput): readonly JobRow[] {
 			owner,
 			backupNode: value.helper ?? "",
 			migrationTarget: value.wanted ?? "",
-			segments: buildSegments(jobTakeovers, owner, value.done),
 			takeovers: jobTakeovers,
 			answer: answer?.value.answer ?? null,
-			answerEventIndex: answer?.index ?? -1,
 			eventIndex,
 		};
 	});
 }
 
 /** All takeovers, oldest first. Deduplicated, because several nodes may publish the same one. */
-export function readTakeovers(props: ModelInput): readonly Takeover[] {
+function readTakeovers(props: ModelInput): readonly Takeover[] {
 	return latestByKey(selectFacts(props, jobTakenOver))
 		.map(
-			({ key, value, atUs, index: eventIndex }): Takeover => ({
+			({ key, value, index: eventIndex }): Takeover => ({
 				job: key.split(".")[0] ?? "",
 				from: value.from,
 				to: value.to,
 				step: value.step,
 				reason: value.why,
-				atUs,
 				eventIndex,
 			}),
 		)
 		.sort((a, b) => a.eventIndex - b.eventIndex);
-}
-
-/** Each segment ends at the checkpoint from which the next owner resumed; the last one ends at the current step. */
-function buildSegments(takeovers: readonly Takeover[], owner: string, done: number): readonly Segment[] {
-	let fromStep = 0;
-	const earlier = takeovers.map(({ from, step }) => {
-		const segment = { machine: from, fromStep, toStep: Math.max(fromStep, step) };
-		fromStep = segment.toStep;
-		return segment;
-	});
-	const lastOwner = owner === "" ? (takeovers.at(-1)?.to ?? "") : owner;
-	return [...earlier, { machine: lastOwner, fromStep, toStep: Math.max(fromStep, done) }].filter(
-		(segment) => segment.toStep > segment.fromStep,
-	);
 }
 
 /** The job's recorded state, or `interrupted` if it is recorded as running but none of its nodes is up. */

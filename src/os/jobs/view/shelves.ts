@@ -95,6 +95,13 @@ export function readDetails(props: CaptionProps, jobs: readonly JobRow[], node: 
 			event: job.eventIndex,
 		};
 		if (takeover === undefined) return [row];
-		return [row, { label: labels.takeoverOf(job.id), text: labels.takeover(takeover), event: takeover.eventIndex }];
+		return [
+			row,
+			{
+				label: labels.takeoverOf(job.id),
+				text: `${labels.takeover(takeover)} (${takeover.reason})`,
+				event: takeover.eventIndex,
+			},
+		];
 	});
 }

@@ -4,47 +4,6 @@ import { pluralise } from "../../../shared/plural.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import type { JobRow, Stretch, Takeover } from "./model.ts";
 
-export const jobsStrings = {
-	title: "Jobs",
-	description: "Each bar shows the steps of a job, its checkpoint and the nodes that ran it.",
-	table: "Jobs, newest first",
-	name: (id: string, program: string, argument: number) => `${id}: ${program} ${formatThousands(argument)}`,
-	older: (count: number) => `${count} older`,
-	counts: {
-		interrupted: (count: number) => `${pluralise(count, "job")} interrupted`,
-		running: (count: number) => `${pluralise(count, "job")} running`,
-		queued: (count: number) => `${pluralise(count, "job")} waiting`,
-		done: (count: number) => `${count} done`,
-		failed: (count: number) => `${count} failed`,
-		killed: (count: number) => `${count} killed`,
-	},
-	takeoverCount: (count: number) => pluralise(count, "takeover"),
-	states: {
-		queued: "waiting",
-		running: "running",
-		interrupted: "interrupted",
-		done: "done",
-		failed: "failed",
-		killed: "killed",
-	} as {
-		readonly [state: string]: string;
-	},
-	steps: (done: number, steps: number) => `${done} of ${pluralise(steps, "step")}`,
-	trackSummary: (segments: readonly string[]) => (segments.length === 0 ? "no steps done yet" : segments.join("; ")),
-	segment: (node: string, from: number, to: number) => `steps ${from + 1} to ${to} by ${node}`,
-	legend: { segment: "steps of one node", checkpoint: "checkpoint", takeover: "another node took over" },
-	runningOn: (node: string) => `on ${node}`,
-	checkpointAt: (step: number) => `checkpoint at step ${step}`,
-	unassigned: "not on a node yet",
-	backupNode: (name: string) => `also runs on ${name}`,
-	migratingTo: (name: string) => `moves to ${name}`,
-	takeovers: "Takeovers",
-	takeover: (job: string, from: string, to: string, step: number) =>
-		`job ${job}: ${to} took over from ${from} at step ${step}`,
-	noTakeovers: "No takeovers",
-	answer: (answer: string) => `answer to the user: ${answer}`,
-} as const;
-
 export const jobDrawingStrings = {
 	noJob: "The job has not started yet.",
 	progress: (done: number, steps: number) => `${done} of ${pluralise(steps, "step")}`,

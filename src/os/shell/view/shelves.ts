@@ -3,7 +3,7 @@
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { placeId } from "../../../shared/view/gauges.ts";
 import { isWipedSince, selectFacts } from "../../../shared/view/members.ts";
-import type { ServiceOutline } from "../../../shared/view/outline.ts";
+import type { LabOutline, ServiceOutline } from "../../../shared/view/outline.ts";
 import { instancesOf, nodesWith, runsAny } from "../../../shared/view/plan-nodes.ts";
 import { plannedSaves } from "../../../shared/view/planned-saves.ts";
 import type { Shelf, ShelfPlace, Token } from "../../../shared/view/shelves.ts";
@@ -42,6 +42,12 @@ export function outline(plan: Plan): ServiceOutline {
 			...serversOf(plan).map((node) => place("files", node, { slots: Math.min(saves.length, filesMax), sample })),
 		],
 	};
+}
+
+/** For a drawing beside a terminal, which tells what the laptop got. */
+export function withOnlyStoredFiles(lab: LabOutline, plan: Plan): LabOutline {
+	const ids = serversOf(plan).map((node) => placeId("files", node));
+	return { ...lab, shelves: lab.shelves.filter(({ id }) => ids.includes(id)) };
 }
 
 /** The outcome of the latest answered command stays while the next one waits. */

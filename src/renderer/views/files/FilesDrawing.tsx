@@ -1,108 +1,81 @@
 /**
- * Lesson drawing of a file replicated across regions: which servers hold it and whether the user can open it. The
- * student can destroy a region. A region whose servers are hidden does not tell what it stores.
+ * The cluster with buttons to destroy a region and to open the file. A lesson hides the block servers to conceal where
+ * the copies are, so these stay in the drawing, without their shelves.
  */
-import { Building2, Flame, FolderOpen, Image, ImageOff, Laptop } from "lucide-react";
-import { type ReactElement, useMemo } from "react";
-import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import { Flame, FolderOpen } from "lucide-react";
+import { type ReactElement, useState } from "react";
+import { outlineLab } from "../../../application/drawing/lab-outline.ts";
+import { captionsByName } from "../../../os/profiles.ts";
+import { fileUseOf, readLaptops, shellFacts } from "../../../os/shell/view/model.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import type { LabOutline } from "../../../shared/view/outline.ts";
+import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import { useStore } from "../../state/store.ts";
-import { NodeButton } from "../drawing/NodeButton.tsx";
+import { captionFeedOf } from "../caption-feed.ts";
+import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
+import { useConcealed } from "../drawing/use-concealed.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../service-view.ts";
-import { buildFileLocations, type FileLocations, fileLocationFacts, type RegionModel } from "./drawing-model.ts";
 import { lessonFilesStrings as labels } from "./lesson-strings.ts";
-import "../drawing/boxes.css";
 import "./files-drawing.css";
 
-export function FilesDrawing({ run, hide, isInteractive, acceptsCommands, command }: DrawingProps): ReactElement {
-	const facts = useRunFacts(run, fileLocationFacts);
-	const view = useStore(run.store, ({ shown }) => shown?.view);
-	const canAct = acceptsCommands && isInteractive;
-	const { plan } = run;
-	const { regions, user } = useMemo(() => buildFileLocations({ plan, facts, view }), [plan, facts, view]);
-	const hidden = new Set(hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)));
+function withNameServers(outline: LabOutline, plan: Plan): LabOutline {
+	const stewards = nodesWith(plan, "files-steward");
+	const groups = outline.groups.map((group) =>
+		group.isFolded && group.nodes.every((node) => stewards.includes(node)) ? { ...group, ...labels.names } : group,
+	);
+	return { ...outline, groups };
+}
+
+export function FilesDrawing(props: DrawingProps): ReactElement {
+	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
+	const { hide, isConcealed } = useConcealed(props, "files-blocks");
+	const byNode = useStore(captionFeedOf(props.run), (captions) => captions.byNode);
+	const captions = { byNode, leaders: new Set<number>(), ...(isConcealed && { shelves: [], arrows: [] }) };
 	return (
-		<section className="places" aria-label={labels.label}>
-			{user !== null && <User user={user} canAct={canAct} command={command} />}
-			<div className="places-regions">
-				{regions.map((region) =>
-					region.servers.every(({ node }) => hidden.has(node)) ? (
-						<article key={region.name} className="place is-empty">
-							<strong className="place-name">{labels.region(region.name)}</strong>
-							<Building2 className="places-picture" strokeWidth={1.6} aria-hidden="true" />
-							<span className="soft">{labels.dataCentre(region.servers.length)}</span>
-						</article>
-					) : (
-						<Region key={region.name} region={region} run={run} canAct={canAct} command={command} />
-					),
-				)}
+		<div className="files-drawing">
+			<div className="files-cluster">
+				<ClusterDrawing
+					{...props}
+					hide={hide}
+					captions={captions}
+					hidesLoad
+					outlineForLesson={withNameServers}
+					legendList={legendList}
+				/>
 			</div>
-		</section>
+			<ul ref={setLegendList} className="lesson-legend" />
+			<div className="files-actions">{props.acceptsCommands && props.isInteractive && <Actions {...props} />}</div>
+		</div>
 	);
 }
 
-interface RegionProps extends Pick<DrawingProps, "run" | "command"> {
-	readonly region: RegionModel;
-	readonly canAct: boolean;
-}
-
-function Region({ region, run, canAct, command }: RegionProps): ReactElement {
+function Actions({ run, command }: DrawingProps): ReactElement {
+	const { plan } = run;
+	const facts = useRunFacts(run, shellFacts);
+	const [laptop] = readLaptops({ plan, facts, nameOf: ({ name }) => plan.names[name] ?? "" });
+	const file = laptop?.history.map(fileUseOf).findLast((use) => use?.word === "save")?.name;
+	const servers = nodesWith(plan, "files-blocks");
+	const regions = outlineLab(plan, captionsByName).groups.flatMap(({ region, title, nodes }) => {
+		const names = nodes.filter((node) => servers.includes(node)).map((node) => plan.nodes[node]?.name);
+		return region === undefined || names.length === 0 ? [] : [{ title, targets: names.join(" ") }];
+	});
 	/** Simulates a fire: the servers restart with empty drives. */
-	const destroy = (): void => {
-		const names = region.servers.map(({ name }) => name).join(" ");
-		command(...["crash", "wipe", "restart"].map((verb) => `${verb} ${names}`));
-	};
+	const destroy = (targets: string): void =>
+		command(...["crash", "wipe", "restart"].map((verb) => `${verb} ${targets}`));
+	const open = (): void => command(`ask ${laptop?.name} ${JSON.stringify(`open ${file}`)}`);
 	return (
-		<article className={region.availableCount === 0 ? "place is-empty" : "place"}>
-			<p className="place-head">
-				<strong className="place-name">{labels.region(region.name)}</strong>{" "}
-				<span className="soft">{labels.replicaCount(region)}</span>
-			</p>
-			<ul className="place-servers">
-				{region.servers.map(({ replica, ...server }) => (
-					<li key={server.name} className="place-server">
-						<NodeButton model={server} run={run} isInteractive={canAct} />
-						{replica !== "none" && <ReplicaIcon replica={replica} />}
-					</li>
-				))}
-			</ul>
-			{canAct && (
-				<button type="button" className="button" onClick={destroy}>
-					<Flame aria-hidden="true" /> {labels.destroy(labels.region(region.name))}
+		<>
+			{regions.map(({ title, targets }) => (
+				<button key={title} type="button" className="button" onClick={() => destroy(targets)}>
+					<Flame aria-hidden="true" /> {labels.destroy(title)}
 				</button>
-			)}
-			{region.isRebuilt && (
-				<p className="place-note tone-bad">
-					<Flame aria-hidden="true" /> {labels.rebuilt}
-				</p>
-			)}
-		</article>
-	);
-}
-
-function ReplicaIcon({ replica }: { readonly replica: keyof typeof labels.replica }): ReactElement {
-	const Icon = replica === "destroyed" ? ImageOff : Image;
-	return <Icon className={`place-copy is-${replica}`} role="img" aria-label={labels.replica[replica]} />;
-}
-
-interface UserProps extends Pick<DrawingProps, "command"> {
-	readonly user: NonNullable<FileLocations["user"]>;
-	readonly canAct: boolean;
-}
-
-function User({ user: { laptop, file, state }, canAct, command }: UserProps): ReactElement {
-	const open = (): void => command(`ask ${laptop} ${JSON.stringify(`open ${file}`)}`);
-	const isBad = state === "lost" || state === "notSaved" || state === "unavailable";
-	const isGood = state === "saved" || state === "opened";
-	return (
-		<div className="places-laptop" role="status">
-			<Laptop className="places-picture" strokeWidth={1.6} aria-hidden="true" />
-			<strong className={isBad ? "tone-bad" : isGood ? "tone-good" : ""}>{labels.state(file)[state]}</strong>
-			{canAct && file !== "" && (
+			))}
+			{file !== undefined && (
 				<button type="button" className="button" onClick={open}>
 					<FolderOpen aria-hidden="true" /> {labels.open(file)}
 				</button>
 			)}
-		</div>
+		</>
 	);
 }

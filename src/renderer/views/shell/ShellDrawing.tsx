@@ -3,9 +3,11 @@
  * action.
  */
 
-import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
-import type { HistoryEntry } from "../../../os/shell/view/model.ts";
+import { type ReactElement, useEffect, useRef, useState } from "react";
+import { type HistoryEntry, readLaptops, shellFacts } from "../../../os/shell/view/model.ts";
+import { withOnlyStoredFiles } from "../../../os/shell/view/shelves.ts";
 import { formatCoarseTime, formatRunningTime } from "../../../shared/time-text.ts";
+import type { Captions } from "../../../shared/view/view.ts";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { scrollIntoView } from "../../parts/scroll-into-view.ts";
@@ -13,26 +15,29 @@ import { useStore } from "../../state/store.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../service-view.ts";
-import { buildShellModel, noLeaders, shellModelFacts } from "./drawing-model.ts";
 import { lessonShellStrings as labels } from "./lesson-strings.ts";
 import { Prompt } from "./Prompt.tsx";
 import "./shell-drawing.css";
 
 const waitStepUs = 100_000;
+/** Roles are left out, because they are invisible to the system's user. */
+const captions: Captions = { byNode: new Map(), leaders: new Set() };
 
 export function ShellDrawing(props: DrawingProps): ReactElement {
 	const { run, acceptsCommands, command } = props;
 	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
-	const facts = useRunFacts(run, shellModelFacts);
-	const nodes = useStore(run.store, ({ shown }) => shown?.view.nodes);
-	const { laptop, captions: byNode } = useMemo(
-		() => buildShellModel({ plan: run.plan, facts, isUp: (node) => nodes?.[node]?.status !== "down" }),
-		[run, facts, nodes],
-	);
+	const facts = useRunFacts(run, shellFacts);
+	const [laptop] = readLaptops({ plan: run.plan, facts, nameOf: ({ name }) => run.plan.names[name] ?? "" });
 	return (
 		<div className="shell-drawing">
 			<div className="shell-cluster">
-				<ClusterDrawing {...props} captions={{ byNode, leaders: noLeaders }} legendList={legendList} />
+				<ClusterDrawing
+					{...props}
+					captions={captions}
+					hidesLoad
+					outlineForLesson={withOnlyStoredFiles}
+					legendList={legendList}
+				/>
 			</div>
 			<ul ref={setLegendList} className="lesson-legend" />
 			{laptop !== undefined && (

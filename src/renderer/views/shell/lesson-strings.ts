@@ -2,8 +2,6 @@
 export const lessonShellStrings = {
 	terminal: (laptop: string) => `Command line of ${laptop}`,
 	historyLabel: "Commands and answers",
-	storesFile: (file: string) => `has ${file}`,
-	keepsFile: (file: string) => `down, has ${file}`,
 	prompt: "$",
 	emptyHistory: "No commands yet",
 	responseTime: (time: string) => `answer after ${time}`,

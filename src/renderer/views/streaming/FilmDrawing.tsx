@@ -1,102 +1,49 @@
-/** Lesson drawing of streaming from the viewer's side: the serving city, the screen and the buffer. */
-import { Pause, Play, X } from "lucide-react";
-import { type CSSProperties, type ReactElement, useMemo } from "react";
+/** The cluster above a timeline of the film, which keeps past stalls and switches in view. */
+import { X } from "lucide-react";
+import { type CSSProperties, type ReactElement, useState } from "react";
 import { streamingFacts } from "../../../os/edge/view/model.ts";
-import { streamingStrings } from "../../../os/edge/view/strings.ts";
-import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import { filmTimelineStrings as labels } from "../../../os/edge/view/strings.ts";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
-import { NodeIcon } from "../drawing/NodeIcon.tsx";
-import { nodesRunning } from "../drawing/node-models.ts";
+import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
+import { withOnlyNodes } from "../drawing/lesson-layout.ts";
+import { useConcealed } from "../drawing/use-concealed.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../service-view.ts";
-import { type FilmCity, type FilmModel, type FilmPart, readFilm } from "./drawing-model.ts";
+import { type FilmPart, readFilm } from "./drawing-model.ts";
 import "./film-drawing.css";
 
-const labels = streamingStrings.lesson;
 /** Visible range before and after the playhead. */
 const beforeUs = 16_000_000;
 const afterUs = 8_000_000;
 /** Shortest part that fits a label. */
 const labelledPartUsMin = 2_600_000;
 
-export function FilmDrawing({ run, hide }: DrawingProps): ReactElement {
-	const facts = useRunFacts(run, streamingFacts);
-	const view = useStore(run.store, ({ shown }) => shown?.view);
-	const nowUs = useStore(run.store, (state) => Math.floor(shownUs(state) / 100_000) * 100_000);
-	const { plan } = run;
-	const model = useMemo(
-		() => readFilm({ plan, facts, atUs: nowUs, nameOf: ({ name }) => plan.names[name] ?? "" }, view),
-		[plan, facts, view, nowUs],
-	);
+export function FilmDrawing(props: DrawingProps): ReactElement {
+	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
 	// A lesson hides the player to leave out its buffer, which would answer a prediction.
-	const hidesPlayer = hide
-		.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern))
-		.some((node) => plan.nodes[node]?.services.some(({ service }) => service === "player"));
+	const { hide, isConcealed } = useConcealed(props, "player");
 	return (
-		<section className="film-drawing" aria-label={labels.label}>
-			<div className="film-scene">
-				<ul className="film-cities" aria-label={labels.cities}>
-					{model.cities.map((city, position) => (
-						<City key={city.name} city={city} position={position} />
-					))}
-				</ul>
-				<Screen model={model} node={nodesRunning("player", plan, view)[0]?.node} />
+		<div className="film-drawing">
+			<div className="film-cluster">
+				<ClusterDrawing {...props} hide={hide} hidesVisitors outlineForLesson={withOnlyNodes} legendList={legendList} />
 			</div>
-			{!hidesPlayer && <Timeline model={model} />}
-		</section>
-	);
-}
-
-/** Cities differ by name and pattern as well as colour. */
-const cityClass = (position: number): string => `film-look-${position % 2}`;
-
-function City({
-	city: { name, nodes, isDown, isSource },
-	position,
-}: {
-	readonly city: FilmCity;
-	readonly position: number;
-}): ReactElement {
-	return (
-		<li
-			className={`film-city ${cityClass(position)} ${isDown ? "is-down" : ""} ${isSource && !isDown ? "is-source" : ""}`}
-		>
-			<svg viewBox="0 0 64 64" className="lesson-drawing film-face" aria-hidden="true" data-solid>
-				<NodeIcon x={29} y={35} radius={25} nodeRole="edge" state={isDown ? "down" : "up"} />
-			</svg>
-			<span data-nodes={nodes.join(" ")}>
-				<strong className="film-name">{name}</strong>
-				<span className={isDown ? "tone-bad" : "soft"}>
-					{isDown ? labels.down : isSource ? labels.serving : labels.ready}
-				</span>
-			</span>
-			<i className="film-arrow" aria-hidden="true" />
-		</li>
-	);
-}
-
-const icons = { starting: Pause, playing: Play, stopped: X, finished: Pause } as const;
-
-interface ScreenProps {
-	readonly model: FilmModel;
-	readonly node: number | undefined;
-}
-
-function Screen({ model: { screen, positionUs, stalledUs }, node }: ScreenProps): ReactElement {
-	const Icon = icons[screen];
-	return (
-		<div className={`film-screen is-${screen}`} data-nodes={node}>
-			<Icon className="film-sign" aria-hidden="true" />
-			<strong>{labels.screens[screen]}</strong>
-			<span className="number soft">{labels.position(positionUs)}</span>
-			{stalledUs > 0 && <span className="film-lost tone-bad">{labels.totalStall(stalledUs)}</span>}
+			<ul ref={setLegendList} className="lesson-legend" />
+			{!isConcealed && <Timeline run={props.run} />}
 		</div>
 	);
 }
 
-function Timeline({ model }: { readonly model: FilmModel }): ReactElement {
-	const { parts, playheadUs, crashUs, bufferedUs, cities } = model;
+/** Cities differ by name as well as colour. */
+const cityClass = (position: number): string => `film-look-${position % 2}`;
+
+function Timeline({ run }: Pick<DrawingProps, "run">): ReactElement {
+	const facts = useRunFacts(run, streamingFacts);
+	const view = useStore(run.store, ({ shown }) => shown?.view);
+	const atUs = useStore(run.store, (state) => Math.floor(shownUs(state) / 100_000) * 100_000);
+	const { plan } = run;
+	const model = readFilm({ plan, facts, atUs, nameOf: ({ name }) => plan.names[name] ?? "" }, view);
+	const { parts, playheadUs, crashUs, bufferedUs, stalledUs, cities } = model;
 	const fromUs = Math.max(0, playheadUs - beforeUs);
 	const lengthUs = beforeUs + afterUs;
 	const ratioAt = (us: number): number => Math.min(1, Math.max(0, (us - fromUs) / lengthUs));
@@ -124,6 +71,7 @@ function Timeline({ model }: { readonly model: FilmModel }): ReactElement {
 				</p>
 			)}
 			<p className="film-now">{labels.playhead}</p>
+			{stalledUs > 0 && <p className="film-lost tone-bad">{labels.stall(stalledUs)}</p>}
 		</div>
 	);
 }

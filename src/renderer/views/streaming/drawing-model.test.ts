@@ -8,7 +8,6 @@ const plan = labPlan("movie-night");
 const loaded = (segment: number, from: string): LoadedSegment => ({
 	segment,
 	from,
-	attempts: 1,
 	attemptUs: 0,
 	edge: "",
 	cacheResult: "",
@@ -38,7 +37,6 @@ const player: PlayerState = {
 		.map((segment) => loaded(segment, "chicago-door"))
 		.concat([4, 5].map((segment) => loaded(segment, "ohio-door"))),
 	stallHistory: [],
-	servers: [],
 };
 const second = 1_000_000;
 
@@ -57,8 +55,8 @@ test("labels played and buffered parts with their source city", () => {
 		{ fromUs: 4 * second, toUs: 6 * second, city: "Ohio", isPlayed: false },
 	]);
 	expect(model.cities).toMatchObject([
-		{ name: "Chicago", isDown: false, isSource: false },
-		{ name: "Ohio", isDown: false, isSource: true },
+		{ name: "Chicago", isDown: false },
+		{ name: "Ohio", isDown: false },
 	]);
 });
 

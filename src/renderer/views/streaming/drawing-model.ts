@@ -19,12 +19,8 @@ export interface FilmPart {
 
 export interface FilmCity {
 	readonly name: string;
-	/** Its edge servers and their load balancer. */
-	readonly nodes: readonly number[];
 	/** All of its servers are down. */
 	readonly isDown: boolean;
-	/** The latest segment came from this city. */
-	readonly isSource: boolean;
 }
 
 export interface FilmModel {
@@ -68,8 +64,7 @@ export function readFilm(
 }
 
 export function buildFilmModel({ plan, view, player, sinceUs }: FilmInput): FilmModel {
-	const source = player?.segments.at(-1)?.from ?? "";
-	const cities = listCities(plan, view, source);
+	const cities = listCities(plan, view);
 	if (player === undefined)
 		return {
 			screen: "starting",
@@ -113,20 +108,16 @@ function locateCrash(view: ProjectionSnapshot | undefined, playheadUs: number): 
 }
 
 /** The cities that have edge servers. */
-function listCities(plan: Plan, view: ProjectionSnapshot | undefined, source: string): readonly FilmCity[] {
+function listCities(plan: Plan, view: ProjectionSnapshot | undefined): readonly FilmCity[] {
 	const edges = plan.nodes.flatMap(({ services }, node) =>
 		services.some(({ service }) => service === "edge") ? [node] : [],
 	);
 	const names = [...new Set(edges.map((node) => cityName(plan, plan.nodes[node]?.name ?? "")))];
 	const isDown = (node: number): boolean =>
 		view !== undefined && view.virtualUs > 0 && view.nodes[node]?.status === "down";
-	const isSite = ({ services }: Plan["nodes"][number]): boolean =>
-		services.some(({ service }) => service === "edge" || service === "balancer");
 	return names.map((name) => ({
 		name,
-		nodes: plan.nodes.flatMap((server, node) => (isSite(server) && cityName(plan, server.name) === name ? [node] : [])),
 		isDown: edges.filter((node) => cityName(plan, plan.nodes[node]?.name ?? "") === name).every(isDown),
-		isSource: source !== "" && cityName(plan, source) === name,
 	}));
 }
 
