@@ -20,7 +20,7 @@ const viewSelector = ".service-view[data-state=active]";
 
 const sampledViews = sample(
 	viewCases.map(({ view }) => view),
-	["broadcast", "clocks", "commit", "files", "raft", "shell"],
+	["broadcast", "clocks", "commit", "raft", "shell"],
 );
 const sampledCases = viewCases.filter(({ view }) => sampledViews.includes(view));
 

@@ -19,12 +19,13 @@ import type { DrawingProps } from "../service-view.ts";
 import { lessonFilesStrings as labels } from "./lesson-strings.ts";
 import "./files-drawing.css";
 
-function withNameServers(outline: LabOutline, plan: Plan): LabOutline {
+function outlineForLesson(outline: LabOutline, plan: Plan): LabOutline {
 	const stewards = nodesWith(plan, "files-steward");
 	const groups = outline.groups.map((group) =>
 		group.isFolded && group.nodes.every((node) => stewards.includes(node)) ? { ...group, ...labels.names } : group,
 	);
-	return { ...outline, groups };
+	// Beside so few copies, their sum would look like further ones.
+	return { ...outline, groups, shelves: outline.shelves.filter(({ owner }) => owner !== "lab") };
 }
 
 export function FilesDrawing(props: DrawingProps): ReactElement {
@@ -40,7 +41,7 @@ export function FilesDrawing(props: DrawingProps): ReactElement {
 					hide={hide}
 					captions={captions}
 					hidesLoad
-					outlineForLesson={withNameServers}
+					outlineForLesson={outlineForLesson}
 					legendList={legendList}
 				/>
 			</div>

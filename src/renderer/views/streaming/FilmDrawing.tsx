@@ -3,6 +3,9 @@ import { X } from "lucide-react";
 import { type CSSProperties, type ReactElement, useState } from "react";
 import { streamingFacts } from "../../../os/edge/view/model.ts";
 import { filmTimelineStrings as labels } from "../../../os/edge/view/strings.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import type { LabOutline } from "../../../shared/view/outline.ts";
+import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
@@ -19,6 +22,13 @@ const afterUs = 8_000_000;
 /** Shortest part that fits a label. */
 const labelledPartUsMin = 2_600_000;
 
+/** Without frames, so that the arrows of a walkthrough have room. */
+function inColumns(outline: LabOutline, plan: Plan): LabOutline {
+	const columns = [["player", "audience"], ["balancer"], ["edge"], ["name-service", "origin"]];
+	const nodes = columns.map((services) => nodesWith(plan, ...services));
+	return { ...withOnlyNodes(outline), groups: [], tiers: { kind: "columns", nodes } };
+}
+
 export function FilmDrawing(props: DrawingProps): ReactElement {
 	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
 	// A lesson hides the player to leave out its buffer, which would answer a prediction.
@@ -26,7 +36,13 @@ export function FilmDrawing(props: DrawingProps): ReactElement {
 	return (
 		<div className="film-drawing">
 			<div className="film-cluster">
-				<ClusterDrawing {...props} hide={hide} hidesVisitors outlineForLesson={withOnlyNodes} legendList={legendList} />
+				<ClusterDrawing
+					{...props}
+					hide={hide}
+					hidesVisitors
+					outlineForLesson={props.isWalkthrough ? inColumns : withOnlyNodes}
+					legendList={legendList}
+				/>
 			</div>
 			<ul ref={setLegendList} className="lesson-legend" />
 			{!isConcealed && <Timeline run={props.run} />}
@@ -37,10 +53,11 @@ export function FilmDrawing(props: DrawingProps): ReactElement {
 /** Cities differ by name as well as colour. */
 const cityClass = (position: number): string => `film-look-${position % 2}`;
 
-function Timeline({ run }: Pick<DrawingProps, "run">): ReactElement {
+function Timeline({ run }: Pick<DrawingProps, "run">): ReactElement | null {
 	const facts = useRunFacts(run, streamingFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const atUs = useStore(run.store, (state) => Math.floor(shownUs(state) / 100_000) * 100_000);
+	if (facts.length === 0) return null;
 	const { plan } = run;
 	const model = readFilm({ plan, facts, atUs, nameOf: ({ name }) => plan.names[name] ?? "" }, view);
 	const { parts, playheadUs, crashUs, bufferedUs, stalledUs, cities } = model;
