@@ -71,8 +71,8 @@ freePlay:
 
 card:
   experiment: >-
-    Cut the link between node-1 and node-2, then post a question. node-2 misses it, and holds back all later posts until
-    you repair the link.
+    Cut the link between node-1 and node-2, then post a question. node-2 misses it, and holds back the posts that follow
+    it until you repair the link.
 
 variants:
   - id: plain

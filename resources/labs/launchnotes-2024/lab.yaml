@@ -66,8 +66,8 @@ freePlay:
 
 card:
   experiment: >-
-    Right-click the link between jobs and worker, and cut only worker → jobs. Repair it after a few seconds. One job was
-    never acknowledged, so its email goes out twice.
+    Right-click the arrow from worker to jobs. Under One way, cut that direction, and repair it a little later. An
+    acknowledgement is lost, so an email goes out twice.
 
 variants:
   - id: skip-sent

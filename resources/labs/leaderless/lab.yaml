@@ -155,3 +155,6 @@ variants:
       - { nodes: ann, service: quorum-client, config: { shoppers: 1, carts: 1 } }
       - { nodes: bob, service: quorum-client, config: { shoppers: 1, carts: 1 } }
     story: []
+
+drawing:
+  groups: { Shoppers: [ann, bob] }

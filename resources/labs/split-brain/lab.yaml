@@ -121,7 +121,7 @@ freePlay:
       shows: Every order is confirmed.
 
 card:
-  parameters: { tokens: ignored, think: 1s }
+  parameters: { tokens: ignored, think: 300ms }
   experiment: >-
     Cut the link between the two servers. Both become active, and overwrite each other's orders in the database.
 
