@@ -12,13 +12,15 @@ const hesitationUsMax = 4_000_000;
 /** Its multiples modulo 1 are spread evenly. */
 const goldenRatio = (1 + Math.sqrt(5)) / 2;
 
-function hesitate(plan: Plan, { commands, seconds, doneSeconds = seconds[1] }: FirstExperiment, seed: number) {
+function hesitate(plan: Plan, { commands, effects, seconds, doneSeconds = seconds[1] }: FirstExperiment, seed: number) {
 	const timeOf = (command: string): number => parseDurationUs(command.slice(0, command.indexOf(" ")));
 	const clickTimesUs = [...new Set(commands.map(timeOf))];
 	const hesitationUs = Math.round(((seed * goldenRatio) % 1) * hesitationUsMax * Number(plan.freePlay?.speed));
 	const delay = (atUs: number): number => atUs + hesitationUs * clickTimesUs.filter((us) => us <= atUs).length;
+	const delayText = (time: string): string => `${delay(parseDurationUs(time))}us`;
 	return {
-		commands: commands.map((command) => command.replace(/\S+/, `${delay(timeOf(command))}us`)),
+		commands: commands.map((command) => command.replace(/\S+/, delayText)),
+		effects: effects.map((effect) => effect.replaceAll(/(?<=(after|before|between|and) )\S+/g, delayText)),
 		shownUs: delay(Math.round(seconds[1] * 1_000_000)),
 		untilUs: delay(Math.round(doneSeconds * 1_000_000)),
 	};
@@ -46,8 +48,8 @@ function unmetEffects({ plan, verdicts }: ToldRun): readonly string[] {
 
 /** @returns how the experiment fell short of its promise; empty if it did not */
 export function tryExperiment(plan: Plan, experiment: FirstExperiment, seed: number): readonly string[] {
-	const { effects, victim, canHappenAnyway } = experiment;
-	const { commands, shownUs, untilUs } = hesitate(plan, experiment, seed);
+	const { victim, canHappenAnyway } = experiment;
+	const { commands, effects, shownUs, untilUs } = hesitate(plan, experiment, seed);
 	const run = (lines: readonly string[], conditions = effects): ToldRun => {
 		const checks = conditions.map((id) => ({ id, expression: id.replace(/^not /, ""), shows: id }));
 		return new ToldRun({ ...plan, untilUs, labUntilUs: untilUs, checks }, { seed, commands: lines });
