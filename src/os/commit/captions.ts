@@ -14,7 +14,8 @@ export { profiles } from "./profile.ts";
 const longWaitUs = 1_000_000;
 
 export function readForLesson(props: CaptionProps): Captions {
-	const { members, transactions } = readCommit(props);
+	const model = readCommit(props);
+	const { members, transactions } = model;
 	const cells = transactions[0]?.cells ?? [];
 	const lines = members.flatMap(({ node }, memberIndex): readonly [number, Caption][] => {
 		const caption =
@@ -23,7 +24,10 @@ export function readForLesson(props: CaptionProps): Captions {
 				: participantCaption(cells[memberIndex], labels.bookingItem(memberIndex - 1));
 		return caption === null ? [] : [[node, caption]];
 	});
-	return { byNode: new Map(lines) };
+	const { shelves, arrows } = drawTransactions(props, model);
+	// Earlier arrows would tell the student what the participants do without a decision.
+	const showsWaits = summariseCommit(model).blockedUs >= longWaitUs;
+	return { byNode: new Map(lines), shelves, arrows: showsWaits ? arrows : [] };
 }
 
 function coordinatorCaption(cell: CommitCell | undefined): Caption | null {

@@ -9,8 +9,8 @@ import {
 	hasLastingCycle,
 	readDeadlockMembers,
 } from "./view/model.ts";
-import { drawLocks, outline } from "./view/shelves.ts";
-import { deadlockCaptionStrings, deadlockStrings } from "./view/strings.ts";
+import { drawLocks, listDetails, outline } from "./view/shelves.ts";
+import { deadlockCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
 
@@ -25,7 +25,9 @@ export const captions: CaptionSource = {
 	read(props) {
 		const members = readDeadlockMembers(props);
 		const byNode = captionEach(members, (member) => describeMember(member, members));
-		const drawn = { byNode, ...drawLocks(members, props.atUs) };
+		const detailsOf = (node: number) =>
+			members.flatMap((member) => (member.node === node ? listDetails(props, member) : []));
+		const drawn = { byNode, ...drawLocks(members), detailsOf };
 		const cycle = members.filter(({ isInCycle }) => isInCycle);
 		if (cycle.length === 0) return { ...drawn, conclusion: concludeWithoutCycle(members) };
 		const isProblem = hasLastingCycle(members, props.atUs - lastingUs);
@@ -36,7 +38,7 @@ export const captions: CaptionSource = {
 function concludeWithoutCycle(members: readonly DeadlockMember[]): ServiceConclusion | undefined {
 	if (members.every(({ status }) => status !== "up")) return undefined;
 	const strandedCount = countStranded(members);
-	return { text: strandedCount > 0 ? deadlockStrings.stranded(strandedCount) : labels.none };
+	return { text: strandedCount > 0 ? labels.stranded(strandedCount) : labels.none };
 }
 
 function describeMember(member: DeadlockMember, members: readonly DeadlockMember[]): Caption | null {

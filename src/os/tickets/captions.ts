@@ -1,8 +1,7 @@
-/** Captions for tickets: each client's latest ticket. Pure. */
+/** What the drawing shows of tickets. The shelves say it all, so no node has a caption. Pure. */
 
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { ticketGiven, ticketReceived } from "./fact-names.ts";
-import { captionClients } from "./view/lesson-captions.ts";
 import { outline, readShelves } from "./view/shelves.ts";
 
 export { profiles } from "./profile.ts";
@@ -11,5 +10,5 @@ export const captions: CaptionSource = {
 	services: ["ticket-client"],
 	factNames: [ticketGiven, ticketReceived],
 	outline,
-	read: (props) => ({ byNode: captionClients(props), besideGauges: new Map(), shelves: readShelves(props) }),
+	read: (props) => ({ byNode: new Map(), shelves: readShelves(props) }),
 };

@@ -2,7 +2,7 @@
 import { createElement, type ReactElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test, vi } from "vitest";
-import { type Props, runUntil, separate, start } from "../../../test/browser/window/view-run.ts";
+import { type Props, separate, start } from "../../../test/browser/window/view-run.ts";
 import { labPlan } from "../../../test/support/lab-run.ts";
 import { readCaptions } from "../../application/drawing/run-captions.ts";
 import { readServerHealth } from "../../os/edge/view/model.ts";
@@ -39,25 +39,6 @@ function summaryOf(view: ReactElement): readonly string[] {
 }
 
 const summary = (name: string, props: Props): readonly string[] => summaryOf(viewOf(name, props));
-
-test("replicas are called equal only while all of them are available", () => {
-	const run = freePlay("leaderless");
-	const isTicked = (props: Props): boolean => summary("quorum-store", props).includes("good: All replicas are equal");
-	run(3 * second);
-	runUntil(run, isTicked);
-	const paused = run(1, "pause store-2 store-4");
-	expect(summary("quorum-store", paused)).toEqual(["warning: 2 keys with missing replicas"]);
-	expect(isTicked(run(1, "resume store-2 store-4"))).toBe(true);
-});
-
-test("a replica is not the same as others that are down, or never stored the key", () => {
-	const run = freePlay("leaderless");
-	run(3 * second, "crash store-2");
-	const props = run(second, "crash store-4");
-	expect(summary("quorum-store", props)[0]).toBe("warning: 2 keys with missing replicas");
-	expect(allBadges("quorum-store", props)).toContain("warning: the only one available");
-	expect(renderToStaticMarkup(viewOf("quorum-store", props))).toMatch(/Replicas of cart-1.*?1 of 3 available/);
-});
 
 test("a database is not called well while its primary waits, is outdated or is missing", () => {
 	const run = freePlay("primary-replicas");
@@ -97,7 +78,6 @@ test("the absence of a deadlock is no comfort while nodes wait for a crashed one
 	const run = freePlay("deadlock");
 	run(3 * second);
 	const props = run(5 * second, "crash node-1");
-	expect(summary("deadlock", props)[0]).toBe("quiet: No deadlock");
 	expect(conclusionOf(props)).toMatch(/^\d nodes wait for a node that is not up$/);
 	expect(conclusionOf(run(1, "crash node-2 node-3 node-4 node-5"))).toBeUndefined();
 });

@@ -1,6 +1,8 @@
 /** Helpers for services whose members all have the same shelf. Pure. */
+
 import type { Plan } from "../plan/plan.ts";
 import { placeId } from "./gauges.ts";
+import type { LabOutline } from "./outline.ts";
 import type { ShelfPlace } from "./shelves.ts";
 
 type Look = Omit<ShelfPlace, "id" | "owner" | "nodes">;
@@ -33,4 +35,9 @@ export const namesOf = (plan: Plan, nodes: readonly number[]): readonly string[]
 
 export function shortNamesOf(plan: Plan, nodes: readonly number[]): readonly string[] {
 	return namesOf(plan, nodes).map((name, _, names) => shortName(name, names));
+}
+
+/** For a lesson that says in a line of its own what the lab's shelf shows. */
+export function withoutLabShelves(outline: LabOutline): LabOutline {
+	return { ...outline, shelves: outline.shelves.filter(({ owner }) => owner !== "lab") };
 }

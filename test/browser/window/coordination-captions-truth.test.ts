@@ -6,7 +6,7 @@ import { Kernel } from "../../../src/core/kernel.ts";
 import { hasLastingCycle, readDeadlockMembers } from "../../../src/os/deadlock/view/model.ts";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { captionTickets } from "../../../src/os/tickets/view/lesson-captions.ts";
+import { readShelves } from "../../../src/os/tickets/view/shelves.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
@@ -38,12 +38,10 @@ function start(plan: Plan) {
 test.each([
 	["memory", "count in memory"],
 	["disk", "count on disk"],
-])("with storage in %s, the server's caption has its count, also after a restart and a wipe", (storage, label) => {
+])("with storage in %s, the server's shelf has its count, also after a restart and a wipe", (storage, label) => {
 	const { run, inspect } = start(labPlan("tickets", { variant: "no-faults", parameters: { storage } }));
 	const expectCount = (props: CaptionProps): void =>
-		expect([...captionTickets(props).byNode.values()].at(-1)?.text).toBe(
-			`${label}: ${inspect(3, "ticket-server").count}`,
-		);
+		expect(readShelves(props).at(-1)?.tokens[0]?.text).toBe(`${label}: ${inspect(3, "ticket-server").count}`);
 	expectCount(run(1_100_000));
 	expectCount(run(200_000, "crash server", "restart server"));
 	expectCount(run(800_000));

@@ -165,7 +165,7 @@ test("a replica of the quorum store is empty once its node has crashed and lost 
 	const firstReplica = (props: Props) => readQuorum(props).keys[0]?.replicas[0];
 	const name = firstReplica(run(4_000_000))?.name;
 	expect(firstReplica(run(1, `crash ${name}`))?.versions).not.toEqual([]);
-	expect(firstReplica(run(1, `wipe ${name}`))).toMatchObject({ versions: [], standing: "behind" });
+	expect(firstReplica(run(1, `wipe ${name}`))).toMatchObject({ versions: [] });
 });
 
 test("a paused leader does not lead, although the others still follow it", () => {

@@ -21,9 +21,10 @@ const undrawnFacts: { readonly [view: string]: readonly string[] } = {
 	coupling: ["coupling.begun"],
 	database: ["db.view", "db.acknowledged"],
 	keys: ["db.role", "db.map", "db.arrived"],
-	paxos: ["paxos.accepted", "paxos.learned"],
+	commit: ["commit.begun", "commit.voted", "commit.decided"],
+	elections: ["election.member"],
+	"mutual-exclusion": ["mutex.wanted", "mutex.entered", "mutex.consent"],
 	raft: ["raft.leader", "raft.recovered", "raft.waiting", "raft.installed"],
-	"quorum-store": ["quorum.added"],
 };
 
 const render = async (fixture: ViewFixture, highlight: ReturnType<typeof causality> | null): Promise<string> =>

@@ -4,7 +4,7 @@ import { pluralise } from "../../../shared/plural.ts";
 
 export const commitStrings = {
 	title: "Commit",
-	description: "Each row is a transaction. All nodes must commit it, or all must abort it.",
+	description: "All nodes must commit a transaction, or all must abort it.",
 	protocols: { "two-phase": "two-phase commit", "three-phase": "three-phase commit", paxos: "Paxos Commit" } as {
 		readonly [protocol: string]: string;
 	},
@@ -25,8 +25,6 @@ export const commitStrings = {
 		`Not atomic: some nodes committed ${numbers.map((number) => `T${number}`).join(", ")}, others aborted`,
 	allAtomic: "All transactions are atomic so far",
 	outcomeCounts: (committed: number, aborted: number) => `${committed} committed, ${aborted} aborted`,
-	transactions: "Transactions, latest first",
-	transactionColumn: "No.",
 	transactionId: (number: number) => `T${number}`,
 	states: {
 		none: "–",
@@ -60,7 +58,7 @@ export const commitShelfStrings = {
 		aborted: "aborted",
 		torn: "aborted, but committed elsewhere",
 		open: "not decided yet",
-		blocked: "voted yes, now blocked",
+		blocked: "voted yes, coordinator silent",
 		wait: "awaits the decision",
 		stuck: "gets no decision",
 	},

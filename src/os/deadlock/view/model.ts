@@ -28,7 +28,6 @@ export interface DeadlockMember extends Member {
 	/** Simulation time of the request. */
 	readonly sinceUs: number;
 	/** Indexes of the events that published its request and the holder of its own resource. */
-	readonly eventIndexes: readonly number[];
 	readonly requestEvent: number | undefined;
 	readonly grantEvent: number | undefined;
 }
@@ -56,9 +55,6 @@ export function readDeadlockMembers(props: ModelInput): readonly DeadlockMember[
 			sinceUs: requestFacts.get(member.node)?.atUs ?? 0,
 			requestEvent: requestFacts.get(member.node)?.index,
 			grantEvent: holderFacts.get(member.node)?.index,
-			eventIndexes: [requestFacts.get(member.node), holderFacts.get(member.node)].flatMap(
-				(entry) => entry?.index ?? [],
-			),
 		}),
 	);
 }

@@ -6,9 +6,9 @@ import { placeId } from "../../../shared/view/gauges.ts";
 import { placeOnEach } from "../../../shared/view/node-shelves.ts";
 import type { ServiceOutline } from "../../../shared/view/outline.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
-import type { Arrow, Token } from "../../../shared/view/shelves.ts";
-import type { Captions } from "../../../shared/view/view.ts";
-import type { DeadlockMember } from "./model.ts";
+import type { Arrow, Detail, Token } from "../../../shared/view/shelves.ts";
+import type { CaptionProps, Captions } from "../../../shared/view/view.ts";
+import { type DeadlockMember, readDetectedCycles } from "./model.ts";
 import { deadlockShelfStrings as labels } from "./strings.ts";
 
 const shelf = "locks";
@@ -77,20 +77,29 @@ function readWait(member: DeadlockMember, members: readonly DeadlockMember[]): r
 	];
 }
 
-export function drawLocks(
-	members: readonly DeadlockMember[],
-	atUs: number,
-): Pick<Captions, "shelves" | "arrows" | "detailsOf"> {
+export function drawLocks(members: readonly DeadlockMember[]): Pick<Captions, "shelves" | "arrows"> {
 	return {
 		shelves: members.map((member) => ({ place: placeId(shelf, member.node), tokens: readLocks(member, members) })),
 		arrows: members.flatMap((member) => readWait(member, members)),
-		detailsOf: (node) =>
-			members
-				.filter((member) => member.node === node && member.requestedResource !== null)
-				.map(({ sinceUs, requestEvent }) => ({
-					label: labels.waited,
-					text: formatShortDuration(Math.max(0, atUs - sinceUs)),
-					event: requestEvent,
-				})),
 	};
+}
+
+/** How long a member has waited, and the last deadlock that it detected. */
+export function listDetails(
+	props: CaptionProps,
+	{ name, requestedResource, sinceUs, requestEvent }: DeadlockMember,
+): readonly Detail[] {
+	const wait = {
+		label: labels.waited,
+		text: formatShortDuration(Math.max(0, props.atUs - sinceUs)),
+		event: requestEvent,
+	};
+	const detections = readDetectedCycles(props)
+		.cycles.filter(({ detectedBy }) => detectedBy === name)
+		.map((cycle) => ({
+			label: labels.lastDetection,
+			text: labels.detection(formatShortDuration(cycle.atUs), cycle),
+			event: cycle.eventIndex,
+		}));
+	return requestedResource === null ? detections : [wait, ...detections];
 }

@@ -1,34 +1,7 @@
-/** UI strings for the deadlock view. */
-import { pluralise } from "../../../shared/plural.ts";
+/** UI strings for the captions and shelves of deadlock detection. */
 
-export const deadlockStrings = {
-	title: "Deadlock",
-	description: "Arrows lead from waiting nodes to lock holders. A cycle is a deadlock.",
-	cycle: (names: readonly string[]) => `Deadlock: ${[...names, names[0] ?? ""].join(" → ")}`,
-	noCycle: "No deadlock",
-	stranded: (count: number) => `${pluralise(count, "node waits", "nodes wait")} for a node that is not up`,
-	waitingCount: (count: number) => `${pluralise(count, "node")} waiting`,
-	graph: "Wait-for graph",
-	graphText: (edges: readonly string[]) => (edges.length === 0 ? "No node waits" : edges.join("; ")),
-	edge: (from: string, to: string) => `${from} waits for ${to}`,
-	locksTitle: "Locks of each node",
-	node: "Node",
-	columns: { heldLocks: "holds", requestedLock: "requests", holder: "held by", state: "state" },
-	noHolder: {
-		granted: "itself: grant not received",
-		stopped: (owner: string) => `none: ${owner} is not up`,
-		free: "none",
-	},
-	running: "running",
-	waitingFor: (duration: string) => `waiting ${duration}`,
-	deadlockedFor: (duration: string) => `deadlocked ${duration}`,
-	detectionsTitle: "Detected deadlocks",
-	detectionCount: (count: number) => `${count} in total`,
-	detectedBy: "Detected by",
-	detectionColumns: { length: "nodes", probes: "probe messages", expected: "expected", at: "time" },
-	timeoutOnly: "none: only a timeout",
-	noDetections: "None yet",
-} as const;
+import { pluralise } from "../../../shared/plural.ts";
+import type { DetectedCycle } from "./model.ts";
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const deadlockCaptionStrings = {
@@ -36,6 +9,7 @@ export const deadlockCaptionStrings = {
 	waiting: "waits for a lock",
 	holds: (count: number) => `holds ${pluralise(count, "lock")}`,
 	deadlocked: (count: number) => `${count} nodes wait for each other`,
+	stranded: (count: number) => `${pluralise(count, "node waits", "nodes wait")} for a node that is not up`,
 	recent: "a deadlock has just formed",
 	none: "there is no deadlock",
 } as const;
@@ -52,5 +26,10 @@ export const deadlockShelfStrings = {
 	holds: (lock: string, owner: string) => `holds lock ${lock}, which ${owner} manages`,
 	needs: (lock: string, owner: string) => `needs lock ${lock}, which ${owner} manages`,
 	waitsFor: (from: string, to: string) => `${from} waits for ${to}`,
+	lastDetection: "Last detection",
+	detection: (time: string, { length, probeCount, expectedProbes }: DetectedCycle) =>
+		length === 0
+			? `only a timeout, at ${time}`
+			: `a cycle of ${length} nodes at ${time}, with ${pluralise(probeCount, "probe")} (${expectedProbes} expected)`,
 	waited: "Waiting time",
 } as const;

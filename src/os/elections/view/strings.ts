@@ -3,7 +3,7 @@ import { pluralise } from "../../../shared/plural.ts";
 
 export const electionStrings = {
 	title: "Election",
-	description: "Shows the leader that each node follows, and the messages of each election.",
+	description: "The winner of each election, and how many messages it took.",
 	leaderSummary: (name: string, followers: number, total: number) =>
 		`${name} is the leader for ${followers} of ${pluralise(total, "running node")}`,
 	multipleLeaders: (names: readonly string[]) => `${names.join(" and ")} are leaders at the same time`,
@@ -18,11 +18,6 @@ export const electionStrings = {
 		up: (name: string) => `Nodes follow ${name}, which does not lead now`,
 	},
 	cutOff: (count: number, leader: string) => `${pluralise(count, "follower")} cut off from ${leader}`,
-	leadersTitle: "Leader of each node",
-	node: "Node",
-	columns: { leader: "leader", round: "round", state: "state" },
-	states: { leader: "leader", follower: "follower", electing: "in an election", none: "no leader" },
-	noLeaderCell: "—",
 	rounds: "Rounds and their messages",
 	messages: (round: number) => `Messages of round ${round}`,
 	formulas: { bully: "n² − n − 1", ring: "n·Hₙ + n" } as { readonly [algorithm: string]: string },

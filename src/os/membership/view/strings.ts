@@ -1,27 +1,7 @@
-/** UI strings for the membership view. */
+/** UI strings for the captions and shelves of membership. */
 
 import { pluralise } from "../../../shared/plural.ts";
 import type { PeerState } from "./model.ts";
-
-export const membershipStrings = {
-	title: "Membership",
-	description: "Each row shows what one node thinks of the others. The first row is the truth.",
-	matrix: "State of each node, as other nodes see it",
-	observerColumn: "seen by",
-	actualStatus: "truth",
-	self: "itself",
-	states: { alive: "alive", suspected: "suspected", dead: "dead" } as { readonly [state: string]: string },
-	cellLabel: (observer: string, subject: string, state: string, startCount: number, incarnation: number) =>
-		`${observer} considers ${subject} ${state}${startCount > 0 ? `; last heard of: start ${startCount}, incarnation ${incarnation}` : "; never heard of it"}`,
-	falsePositive: (text: string) => `${text}; it is up`,
-	allAlive: "All running nodes consider each other alive",
-	tooFew: "Fewer than two nodes are running",
-	suspected: (count: number) => pluralise(count, "suspicion"),
-	falselyDead: (names: readonly string[]) => `Considered dead, but up: ${names.join(", ")}`,
-	undetected: (name: string, observerCount: number) =>
-		`${name} is down, but ${observerCount === 1 ? "1 node considers" : `${observerCount} nodes consider`} it alive`,
-	legend: { alive: "alive", suspected: "suspected", dead: "considered dead", falsePositive: "considered dead, but up" },
-} as const;
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const membershipCaptionStrings = {

@@ -49,8 +49,6 @@ export interface Contender extends Member {
 	readonly totalMessages: number;
 	/** Index of the event that published `state`, or -1. */
 	readonly eventIndex: number;
-	/** Indexes of the latest request, entry and exit events. */
-	readonly eventIndexes: readonly number[];
 }
 
 /** In plan order. A crash takes a member out of the queue and of the critical section. */
@@ -73,7 +71,6 @@ export function readContenders(props: ModelInput): readonly Contender[] {
 			lastMessages: lastExit?.value.messages ?? 0,
 			totalMessages: lastExit?.value.messagesInAll ?? 0,
 			eventIndex: latest?.index ?? -1,
-			eventIndexes: [request, lastEntry, lastExit].flatMap((entry) => entry?.index ?? []),
 		};
 	});
 }

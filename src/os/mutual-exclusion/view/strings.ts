@@ -15,22 +15,7 @@ export const mutexStrings = {
 	empty: "No node is inside",
 	queue: "Waiting, longest first",
 	emptyQueue: "no node waits",
-	members: "Nodes",
-	node: "Node",
-	columns: { state: "state", permissions: "permission from", entries: "entries", lastMessages: "last messages" },
-	states: { inside: "inside", waiting: (duration: string) => `waiting ${duration}`, outside: "outside" },
-	waitingForToken: "waits for the token",
-	hasToken: "has the token",
-	noPermissionNeeded: "no other node",
-	grantCount: (granted: number, requested: number) => `${granted} of ${requested}`,
-	consents: {
-		given: (name: string) => `${name} agreed`,
-		refused: (name: string) => `${name} voted for another node`,
-		"asked-back": (name: string) => `${name} asks for its vote back, because another node asked earlier`,
-		"given-back": (name: string) => `${name} has its vote back and will vote again later`,
-		none: (name: string) => `${name} has not answered yet`,
-		down: (name: string) => `${name} is down and will not answer`,
-	},
+	down: (name: string) => `${name} is down and will not answer`,
 	messages: "Messages per entry, on average",
 	formulas: { central: "3", "token-ring": "1 to ∞", "ricart-agrawala": "2(N − 1)", maekawa: "3√N to 5√N" } as {
 		readonly [algorithm: string]: string;

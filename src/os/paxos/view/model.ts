@@ -30,10 +30,9 @@ export interface AcceptorRow extends Member, FactValue<typeof acceptorState> {
 	readonly eventIndex: number | undefined;
 }
 
-export interface ProposerRow extends Member {
+interface ProposerRow extends Member {
 	/** Undefined while it is down. */
 	readonly state: FactValue<typeof proposerState> | undefined;
-	readonly eventIndex: number | undefined;
 }
 
 export interface PaxosModel {
@@ -72,19 +71,13 @@ export function readPaxos(props: CaptionProps): PaxosModel {
 	const states = latestByNode(selectMemoryFacts(props, proposerState));
 	const proposers = listMembers(props, proposerService).map((member) => {
 		const entry = states.get(member.node);
-		return { ...member, state: entry?.value, eventIndex: entry?.index };
+		return { ...member, state: entry?.value };
 	});
 	const choiceEvents = readChosen(props, acceptors.length);
 	return { acceptors, proposers, chosen: [...choiceEvents.keys()], choiceEvents };
 }
 
-export const describePromise = ({ promised }: AcceptorRow): string =>
-	promised === 0 ? labels.nothing : labels.ballot(promised);
-
-export const describeAcceptance = ({ ballot, value }: AcceptorRow): string =>
-	value === null ? labels.nothing : labels.proposal(ballot, value);
-
-export function describeProposer({ phase, ballot, own, value }: FactValue<typeof proposerState>): string {
+function describeProposer({ phase, ballot, own, value }: FactValue<typeof proposerState>): string {
 	return labels.proposerCaption[phase]({ ballot, value: value ?? own });
 }
 

@@ -1,29 +1,11 @@
-/** UI strings for the view, the captions and the lesson drawing of Paxos. */
+/** UI strings for the captions and the shelves of Paxos. */
 import { joinWithAnd } from "../../../shared/command/wording.ts";
 import type { Phase } from "../fact-names.ts";
 
 export const paxosStrings = {
-	title: "Paxos",
-	description: "What each acceptor has promised and accepted, and what each proposer is doing.",
 	chosen(values: readonly string[]): string {
 		if (values.length === 0) return "no value is chosen yet";
 		return `${joinWithAnd(values.map((value) => `“${value}”`))} ${values.length === 1 ? "is" : "are"} chosen`;
-	},
-	majority: (needed: number, count: number) => `A majority is ${needed} of ${count}.`,
-	acceptors: "Acceptors",
-	acceptor: "Acceptor",
-	promised: "Promised",
-	accepted: "Accepted",
-	proposers: "Proposers",
-	proposer: "Proposer",
-	wants: "Wants",
-	doing: "State",
-	nothing: "nothing",
-	ballot: (ballot: number) => `ballot ${ballot}`,
-	proposal: (ballot: number, value: string) => `${value}, in ballot ${ballot}`,
-	acceptorCaption: {
-		promised: (ballot: number) => `promised ${ballot}`,
-		accepted: (ballot: number, value: string) => `accepted ${ballot}: ${value}`,
 	},
 	proposerCaption: {
 		idle: ({ value }) => `wants ${value}`,
@@ -45,8 +27,8 @@ export const paxosShelfStrings = {
 	noneChosen: "no value yet",
 	onlyOne: "only one is allowed",
 	legend: {
-		promise: "refuses lower ballots",
-		accepted: "accepted proposal",
+		promise: "latest promise",
+		accepted: "latest accepted proposal",
 		new: "chosen value",
 		bad: "conflicting chosen values",
 	},

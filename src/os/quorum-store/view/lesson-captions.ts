@@ -8,6 +8,7 @@ import type { Caption, Captions, ViewProps } from "../../../shared/view/view.ts"
 import { itemAdded, readAnswered } from "../fact-names.ts";
 import { lessonLeaderlessStrings as labels } from "./lesson-strings.ts";
 import { configOf, quorumFacts, type Replica, readQuorum, readQuorums, storeService } from "./model.ts";
+import { readShelves } from "./shelves.ts";
 
 type ModelInput = Omit<ViewProps, "command">;
 
@@ -16,13 +17,14 @@ export const cartFacts: readonly string[] = [...quorumFacts, readAnswered];
 const clientService = "quorum-client";
 
 export function captionCart(props: ModelInput): Captions {
-	const replicas = readQuorum(props).keys[0]?.replicas ?? [];
+	const model = readQuorum(props);
+	const replicas = model.keys[0]?.replicas ?? [];
 	const byNode = new Map(replicas.map((replica) => [replica.node, captionReplica(replica)]));
 	for (const shopper of listMembers(props, clientService)) {
 		const caption = replicas.length === 0 ? null : captionShopper(props, shopper, replicas);
 		if (caption !== null) byNode.set(shopper.node, caption);
 	}
-	return { byNode };
+	return { byNode, shelves: readShelves(props.plan, model) };
 }
 
 function captionReplica({ versions, missingCount }: Replica): Caption {

@@ -23,10 +23,10 @@ const facts = [
 
 test("compares each replica with the others", () => {
 	const [cart] = readQuorum(propsFor(facts)).keys;
-	expect(cart?.replicas.map(({ name, standing, missingCount }) => [name, standing, missingCount])).toEqual([
-		["a", "complete", 0],
-		["b", "complete", 0],
-		["c", "behind", 1],
+	expect(cart?.replicas.map(({ name, missingCount }) => [name, missingCount])).toEqual([
+		["a", 0],
+		["b", 0],
+		["c", 1],
 	]);
 });
 
@@ -39,7 +39,7 @@ test("an item is lost if it was dropped and no replica has it", () => {
 test("a majority of replicas that lack an item is behind", () => {
 	const stale = ["b", "quorum.holds", { key: "cart", versions: [milk] }] as const;
 	const [cart] = readQuorum(propsFor([...facts, stale])).keys;
-	expect(cart?.replicas.map(({ standing }) => standing)).toEqual(["complete", "behind", "behind"]);
+	expect(cart?.replicas.map(({ missingCount }) => missingCount)).toEqual([0, 1, 1]);
 });
 
 test("a replica does not lack an item that a later version took out of the cart", () => {

@@ -2,7 +2,7 @@
 
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { isInMemory, isWipedSince, listMembers, selectFacts } from "../../../shared/view/members.ts";
+import { isInMemory, isWipedSince, selectFacts } from "../../../shared/view/members.ts";
 import { readNumber } from "../../../shared/view/values.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import {
@@ -30,15 +30,9 @@ export interface VersionView {
 export interface Replica {
 	readonly node: number;
 	readonly name: string;
-	readonly status: ReturnType<ViewProps["statusOf"]>;
 	readonly versions: readonly VersionView[];
 	/** Number of items that it lacks, of the versions that no replica has replaced. */
 	readonly missingCount: number;
-	/**
-	 * `behind`: it lacks items. `alone`: no other replica is available. `same`: all replicas have its versions.
-	 * `complete`: it has all items, but some replica differs. `different`: the same for a register, which has no items.
-	 */
-	readonly standing: "behind" | "alone" | "same" | "complete" | "different";
 	readonly eventIndex: number;
 }
 
@@ -46,9 +40,6 @@ export interface KeyReplicas {
 	readonly key: string;
 	/** Those that have stored the key. A node that has been down since the first write has none. */
 	readonly replicas: readonly Replica[];
-	/** Those of `replicas` that have a version, on a node that is up. */
-	readonly availableCount: number;
-	readonly areEqual: boolean;
 	/** The items of the versions that no replica has replaced. */
 	readonly items: readonly string[];
 }
@@ -72,8 +63,6 @@ export interface Loss {
 }
 
 export interface QuorumModel {
-	/** The number of replicas that each key should have. */
-	readonly replicaCount: number;
 	readonly keys: readonly KeyReplicas[];
 	readonly hints: readonly Hint[];
 	/** Dropped items that no replica has. */
@@ -81,7 +70,7 @@ export interface QuorumModel {
 }
 
 /** A replica before it is compared with the others. */
-type StoredReplica = Omit<Replica, "missingCount" | "standing">;
+type StoredReplica = Omit<Replica, "missingCount">;
 type Dropped = Omit<Loss, "wasAcknowledged" | "eventIndexes"> & { readonly eventIndex: number };
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
 
@@ -89,10 +78,6 @@ function describeVersion({ by: writer, items, vector }: Version): VersionView {
 	const pairs = Object.entries(vector).map(([name, count]) => `${name}: ${count}`);
 	return { writer, items, vector: pairs.sort().join(", "), counts: vector };
 }
-
-const fingerprint = (versions: readonly VersionView[]): string => versions.map(({ vector }) => vector).join("; ");
-
-const isAvailable = ({ status, versions }: StoredReplica): boolean => status === "up" && versions.length > 0;
 
 export function configOf(plan: Plan, service: string): PlainValue | undefined {
 	return plan.nodes.flatMap(({ services }) => services).find((used) => used.service === service)?.config;
@@ -109,7 +94,7 @@ export function readQuorums(plan: Plan): { readonly [setting in keyof typeof quo
 }
 
 export function readQuorum(props: ModelInput): QuorumModel {
-	const { plan, statusOf } = props;
+	const { plan } = props;
 	const nodeName = (node: number): string => plan.nodes[node]?.name ?? "";
 	const byKey = new Map<string, StoredReplica[]>();
 	for (const entry of selectFacts(props, versionsStored)) {
@@ -118,7 +103,6 @@ export function readQuorum(props: ModelInput): QuorumModel {
 		const replica: StoredReplica = {
 			node,
 			name: nodeName(node),
-			status: statusOf(node),
 			versions: isErased ? [] : value.versions.map(describeVersion),
 			eventIndex,
 		};
@@ -138,8 +122,7 @@ export function readQuorum(props: ModelInput): QuorumModel {
 	);
 	const added = new Map(selectFacts(props, itemAdded).map(({ key, index }) => [key, index]));
 	const keys = [...byKey.keys()].sort().map((key) => compareReplicas(key, byKey.get(key) ?? []));
-	const replicaCount = Math.min(readQuorums(plan).replicas, listMembers(props, storeService).length);
-	return { replicaCount, keys, hints, losses: findLosses(keys, dropped, added) };
+	return { keys, hints, losses: findLosses(keys, dropped, added) };
 }
 
 /** Whether the writer of one version had seen all of another. */
@@ -149,26 +132,18 @@ function replaces(newer: VersionView, older: VersionView): boolean {
 }
 
 function compareReplicas(key: string, stored: readonly StoredReplica[]): KeyReplicas {
-	const areEqual = new Set(stored.map(({ versions }) => fingerprint(versions))).size === 1;
 	const allVersions = stored.flatMap(({ versions }) => versions);
 	// A shopper can take an item out of the cart, and then only outdated replicas have it.
 	const latestVersions = allVersions.filter((version) => !allVersions.some((other) => replaces(other, version)));
 	const allItems = new Set(latestVersions.flatMap(({ items }) => items));
-	const available = stored.filter(isAvailable);
-	const standingOf = (replica: StoredReplica, missingCount: number): Replica["standing"] => {
-		if (missingCount > 0) return "behind";
-		if (available.every((other) => other === replica)) return "alone";
-		if (areEqual) return "same";
-		return allItems.size > 0 ? "complete" : "different";
-	};
 	const replicas = stored
 		.toSorted((a, b) => a.node - b.node)
 		.map((replica): Replica => {
 			const ownItems = new Set(replica.versions.flatMap(({ items }) => items));
 			const missingCount = [...allItems].filter((item) => !ownItems.has(item)).length;
-			return { ...replica, missingCount, standing: standingOf(replica, missingCount) };
+			return { ...replica, missingCount };
 		});
-	return { key, replicas, availableCount: available.length, areEqual, items: [...allItems] };
+	return { key, replicas, items: [...allItems] };
 }
 
 function findLosses(

@@ -5,7 +5,6 @@ export const snapshotStrings = {
 	title: "Bank",
 	description: "Bank branches send each other money. Each snapshot must find the correct total.",
 	totalMoney: (total: string) => `${total} at the start`,
-	unknown: "unknown",
 	unknownInFlight: "After a crash or a lost message, the money in transit is unknown.",
 	allCorrect: (count: number) =>
 		count === 1 ? "The snapshot has the correct total" : `All ${count} snapshots have the correct total`,

@@ -14,7 +14,7 @@ import { ticketShelfStrings as labels } from "./strings.ts";
 
 const ticketShelf = "tickets";
 const countShelf = "ticket-count";
-const ticketsMax = 6;
+const ticketsMax = 8;
 
 export function outline(plan: Plan): ServiceOutline {
 	return {

@@ -1,4 +1,4 @@
-/** Elections view: each member's leader, and each round's message count compared with the textbook formula. */
+/** Elections view: each round's message count compared with the textbook formula. */
 
 import type { ReactElement } from "react";
 import {
@@ -13,7 +13,7 @@ import {
 } from "../../../os/elections/view/model.ts";
 import { electionStrings as labels } from "../../../os/elections/view/strings.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
-import { Badge, StatusBadge } from "../parts/Badge.tsx";
+import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Grid } from "../parts/Grid.tsx";
@@ -31,9 +31,6 @@ function ElectionsView(props: ViewProps): ReactElement {
 	return (
 		<div className="view">
 			<StatusSummary props={props} members={members} latest={latest} />
-			<Section title={labels.leadersTitle}>
-				<MemberTable members={members} />
-			</Section>
 			{latest !== undefined && (
 				<Section title={labels.rounds}>
 					<FormulaComparison
@@ -85,43 +82,6 @@ function StatusSummary({
 			{electingCount > 0 && <Badge tone="warning" icon="vote" text={labels.electing(electingCount)} />}
 		</StatusLine>
 	);
-}
-
-function MemberTable({ members }: { readonly members: readonly ElectionMember[] }): ReactElement {
-	return (
-		<Grid
-			label={labels.leadersTitle}
-			rowHeaderTitle={labels.node}
-			columns={[
-				{ id: "state", title: labels.columns.state },
-				{ id: "leader", title: labels.columns.leader },
-				{ id: "round", title: labels.columns.round, isNumber: true },
-			]}
-			rows={members.map((member) => ({
-				id: member.name,
-				title: member.name,
-				cells: {
-					state: <StateBadge member={member} />,
-					leader: member.leader === "" ? labels.noLeaderCell : member.leader,
-					round: member.eventIndex < 0 ? "" : member.round,
-				},
-				...(member.isLeader ? { variant: "lit" as const } : member.isAlive ? {} : { variant: "dim" as const }),
-				sourceEvents: member.eventIndex,
-			}))}
-		/>
-	);
-}
-
-function StateBadge({
-	member: { status, isElecting, isLeader, leader },
-}: {
-	readonly member: ElectionMember;
-}): ReactElement {
-	if (status !== "up") return <StatusBadge status={status} />;
-	if (isElecting) return <Badge tone="warning" icon="vote" text={labels.states.electing} />;
-	if (isLeader) return <Badge tone="accent" icon="crown" text={labels.states.leader} />;
-	if (leader !== "") return <Badge tone="good" icon="person" text={labels.states.follower} />;
-	return <Badge tone="quiet" icon="question" text={labels.states.none} />;
 }
 
 function Rounds({ rounds }: { readonly rounds: readonly Round[] }): ReactElement {

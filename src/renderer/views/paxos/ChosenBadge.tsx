@@ -1,4 +1,4 @@
-/** The conclusion of the Paxos view and its lesson drawing. */
+/** The conclusion of the lesson drawing of Paxos. */
 import type { ReactElement } from "react";
 import { paxosStrings as labels } from "../../../os/paxos/view/strings.ts";
 import { capitalise } from "../../../shared/check/check-sentence.ts";

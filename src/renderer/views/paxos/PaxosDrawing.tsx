@@ -1,35 +1,19 @@
-/** Lesson drawing of Paxos: the cluster, above a table of what each acceptor has promised and accepted. */
+/** Lesson drawing of Paxos: what is chosen, above the cluster. The lesson follows single messages, so it has no flows. */
 import type { ReactElement } from "react";
-import {
-	captionProposers,
-	describeAcceptance,
-	describePromise,
-	paxosFacts,
-	readPaxos,
-} from "../../../os/paxos/view/model.ts";
-import { paxosStrings as labels } from "../../../os/paxos/view/strings.ts";
-import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
+import { captionProposers, paxosFacts, readPaxos } from "../../../os/paxos/view/model.ts";
+import { readShelves } from "../../../os/paxos/view/shelves.ts";
+import { withoutLabShelves } from "../../../shared/view/node-shelves.ts";
+import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { ChosenBadge } from "./ChosenBadge.tsx";
 
 export function PaxosDrawing(props: DrawingProps): ReactElement {
 	const model = readPaxos(useViewProps(props.run, paxosFacts));
+	const captions = { byNode: captionProposers(model), shelves: readShelves(props.run.plan, model) };
 	return (
-		<ClusterWithTable
-			{...props}
-			captions={{ byNode: captionProposers(model) }}
-			title={labels.acceptors}
-			columns={[labels.acceptor, labels.promised, labels.accepted]}
-			summary={<ChosenBadge chosen={model.chosen} />}
-		>
-			{model.acceptors.map((acceptor) => (
-				<tr key={acceptor.node}>
-					<th scope="row">{acceptor.name}</th>
-					<td>{describePromise(acceptor)}</td>
-					<td>{describeAcceptance(acceptor)}</td>
-				</tr>
-			))}
-		</ClusterWithTable>
+		<SummarisedCluster {...props} captions={captions} outlineForLesson={withoutLabShelves} hidesLoad>
+			<ChosenBadge chosen={model.chosen} />
+		</SummarisedCluster>
 	);
 }

@@ -11,7 +11,7 @@ export function CartDrawing(props: DrawingProps): ReactElement {
 	const viewProps = useViewProps(props.run, cartFacts);
 	const { read, write } = readQuorums(viewProps.plan);
 	return (
-		<SummarisedCluster {...props} captions={captionCart(viewProps)}>
+		<SummarisedCluster {...props} captions={captionCart(viewProps)} hidesLoad>
 			{labels.quorums(read, write)}
 		</SummarisedCluster>
 	);

@@ -1,4 +1,5 @@
 /** Lesson drawing of the bank: each branch's coins, and the latest count beside the true amounts. */
+
 import type { ReactElement } from "react";
 import { lessonBankStrings as labels } from "../../../os/snapshot/view/lesson-strings.ts";
 import { snapshotFacts } from "../../../os/snapshot/view/model.ts";
@@ -7,6 +8,7 @@ import { formatThousands } from "../../../shared/units.ts";
 import { plain } from "../../../shared/view/captions.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
+import { withOnlyNodes } from "../drawing/lesson-layout.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { type BankModel, buildBankModel } from "./drawing-model.ts";
@@ -23,7 +25,8 @@ export function BankDrawing(props: DrawingProps): ReactElement {
 	);
 	// Before the run, the column of the coins in transit would give away what a count misses.
 	// A walkthrough needs the room for its arrows.
-	if (viewProps.atUs === 0 || props.isWalkthrough) return <ClusterDrawing {...props} captions={{ byNode }} />;
+	if (viewProps.atUs === 0 || props.isWalkthrough)
+		return <ClusterDrawing {...props} captions={{ byNode }} outlineForLesson={withOnlyNodes} />;
 	return (
 		<ClusterWithTable {...props} captions={{ byNode }} title={labels.title} columns={labels.columns}>
 			<CurrentRow {...bank} />

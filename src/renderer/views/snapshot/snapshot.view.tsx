@@ -1,11 +1,11 @@
-/** Snapshot view: bank accounts, money in flight, and the totals that each snapshot recorded. */
+/** Snapshot view: the money in flight, and the totals that each snapshot recorded. */
 
-import type { CSSProperties, ReactElement } from "react";
+import type { ReactElement } from "react";
 import { snapshotStrings as labels } from "../../../os/snapshot/view/strings.ts";
 import { formatThousands } from "../../../shared/units.ts";
-import { Badge, StatusBadge } from "../parts/Badge.tsx";
+import { Badge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
-import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
+import { FactLink } from "../parts/FactLink.tsx";
 import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { Grid } from "../parts/Grid.tsx";
 import { Section } from "../parts/Section.tsx";
@@ -25,7 +25,6 @@ import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
 
 const snapshotsMax = 5;
-const hueCount = 6;
 
 const formatMoney = (amount: number): string => formatThousands(Math.round(amount));
 
@@ -79,70 +78,15 @@ function StatusSummary({
 	);
 }
 
-/** A stacked bar with one segment per account and a hatched one for money in flight, followed by the amounts. */
-function Accounts({ bank: { accounts, inFlight, totalBalance, openingTotal } }: { readonly bank: Bank }): ReactElement {
-	const styleFor = (amount: number): CSSProperties =>
-		({ "--share": Math.max(0, amount) / Math.max(1, openingTotal) }) as CSSProperties;
+function Accounts({ bank: { accounts, inFlight, totalBalance } }: { readonly bank: Bank }): ReactElement {
+	if (inFlight === null) return <p className="soft">{labels.unknownInFlight}</p>;
 	return (
-		<>
-			<div className="bank-bar" aria-hidden="true">
-				{accounts.map(({ node, balance, eventIndex }, position) => (
-					<Segment
-						key={node}
-						eventIndex={eventIndex}
-						className={`hue-${position % hueCount}`}
-						style={styleFor(balance ?? 0)}
-					>
-						{balance !== null && balance / openingTotal > 0.06 ? formatMoney(balance) : ""}
-					</Segment>
-				))}
-				<span className="bank-piece is-underway" style={styleFor(inFlight ?? 0)} />
-			</div>
-			<ul className="bank-accounts">
-				{accounts.map(({ node, name, status, balance, eventIndex }, position) => (
-					<li key={node}>
-						<span className={`bank-key hue-${position % hueCount}`} aria-hidden="true" />
-						<FactLink sourceEvents={eventIndex} className="view-link">
-							{name}
-						</FactLink>
-						{status === "up" ? (
-							<span className="number">{balance === null ? "" : formatMoney(balance)}</span>
-						) : (
-							<StatusBadge status={status} />
-						)}
-					</li>
-				))}
-				<li>
-					<span className="bank-key is-underway" aria-hidden="true" />
-					{labels.inFlight}
-					<span className="number">{inFlight === null ? labels.unknown : formatMoney(inFlight)}</span>
-				</li>
-			</ul>
-			{inFlight === null ? (
-				<p className="soft">{labels.unknownInFlight}</p>
-			) : (
-				<p className="bank-sum number">
-					{formatMoney(totalBalance)} {labels.inAccounts} + {formatMoney(inFlight)} {labels.inFlight} ={" "}
-					<strong>{formatMoney(totalBalance + inFlight)}</strong>
-				</p>
-			)}
-		</>
-	);
-}
-
-interface SegmentProps {
-	readonly eventIndex: number;
-	readonly className: string;
-	readonly style: CSSProperties;
-	readonly children: string;
-}
-
-/** A bar segment, highlighted like its account in the list. */
-function Segment({ eventIndex, className, style, children }: SegmentProps): ReactElement {
-	return (
-		<span className={`bank-piece ${className} ${highlightClass(useHighlight(eventIndex))}`} style={style}>
-			{children}
-		</span>
+		<p className="bank-sum number">
+			<FactLink sourceEvents={accounts.map(({ eventIndex }) => eventIndex)} className="view-link">
+				{formatMoney(totalBalance)} {labels.inAccounts}
+			</FactLink>{" "}
+			+ {formatMoney(inFlight)} {labels.inFlight} = <strong>{formatMoney(totalBalance + inFlight)}</strong>
+		</p>
 	);
 }
 

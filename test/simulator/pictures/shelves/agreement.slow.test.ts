@@ -19,7 +19,7 @@ test("clients show their latest tickets, with the duplicates red, and the server
 		const isTwiceIn = (list: readonly string[], text: string): boolean => list.indexOf(text) !== list.lastIndexOf(text);
 		for (const node of [0, 1, 2]) {
 			const own = (clients.find((client) => client.node === node)?.state.tickets ?? []) as string[];
-			expect(textsOf(tokensOf(node)), context).toEqual(own.slice(-6));
+			expect(textsOf(tokensOf(node)), context).toEqual(own.slice(-8));
 			// A restarted client's facts replace its earlier ones.
 			for (const { text, state } of tokensOf(node))
 				expect(isTwiceIn(state === "bad" ? received : kept, text), context).toBe(state === "bad");

@@ -1,0 +1,4 @@
+import type { LessonParts } from "../service-view.ts";
+import { CartDrawing } from "./CartDrawing.tsx";
+
+export const view: LessonParts = { LessonDrawing: CartDrawing };
