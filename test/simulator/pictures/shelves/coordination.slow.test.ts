@@ -79,7 +79,9 @@ test("the lock is drawn with those inside, and a waiting member lacks the permis
 		expect(textsOf(tokensOf(), "new", "bad"), context).toEqual(inside);
 		expect(textsOf(tokensOf(), "bad"), context).toEqual(inside.length > 1 ? inside : []);
 		for (const node of plan.nodes.keys()) {
-			const { state, awaiting } = all.find((member) => member.node === node)?.state ?? {};
+			const { state, awaiting, recoveryWaitsFor } = all.find((member) => member.node === node)?.state ?? {};
+			// A recovery discards the request without a fact, and repeats it when it ends.
+			if (recoveryWaitsFor !== undefined) continue;
 			const isContending = state === "waiting" || state === "inside";
 			const awaited = isContending ? (awaiting as number[]) : [];
 			const silent = awaited.filter((other) => kernel.nodes[other]?.status !== "up" || !moment.canTalk(node, other));
