@@ -39,6 +39,7 @@ test("withoutHiddenFault removes the marks and shows nodes and links as healthy"
 	const snapshot = {
 		view: { virtualUs: 9, nodes: [node], links: [link], partition: [[0]], faults: [{}] },
 		flights: [],
+		clocks: [],
 		checks: [{}],
 	};
 	const state = {

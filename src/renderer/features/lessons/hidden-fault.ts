@@ -1,6 +1,6 @@
 /**
- * Masks a fault that the student has to find: the run is drawn without fault marks, and with healthy nodes and links.
- * Symptoms, such as unanswered messages, stay visible.
+ * Masks a fault that the student has to find: the run is drawn without fault marks, and with healthy nodes, clocks and
+ * links. Symptoms, such as unanswered messages, stay visible.
  */
 
 import { hasOpenFaultQuestion } from "../../../application/lesson/fault-questions.ts";
@@ -55,7 +55,8 @@ function withoutFaults(snapshot: RunSnapshot | null): RunSnapshot | null {
 	const flights = snapshot.flights.flatMap(({ reason: _reason, waitsFor, ...flight }) =>
 		waitsFor === "resume" ? [] : [flight],
 	);
-	return { ...snapshot, flights, view: { ...view, nodes, links, partition: null, faults: [] }, checks: [] };
+	const clocks = snapshot.clocks.map(() => ({ wallUs: view.virtualUs, skewUs: 0 }));
+	return { ...snapshot, flights, clocks, view: { ...view, nodes, links, partition: null, faults: [] }, checks: [] };
 }
 
 /** Caches the last result, so that an unchanged input causes no re-render. */
@@ -82,7 +83,7 @@ export function withoutHiddenFault(controller: RunController): RunController {
 			present: maskPresent(state.present),
 			shown: maskShown(state.shown),
 			listed: maskListed(state.listed),
-			nodeRoles: { ...state.nodeRoles, suspicionCounts: new Map() },
+			nodeRoles: { ...state.nodeRoles, suspicionCounts: new Map(), clockCorrectionsUs: new Map() },
 			marks: [],
 			marksOmitted: 0,
 			lines: [],
