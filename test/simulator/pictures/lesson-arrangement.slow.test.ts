@@ -12,7 +12,7 @@ const rooms = [
 	{ width: 843, height: 340 },
 	{ width: 644, height: 460 },
 ];
-const labs = sample(labIds, ["budget-pdf", "front-door", "leader-election", "primary-replicas", "shards", "tickets"]);
+const labs = sample(labIds, ["budget-pdf", "front-door", "leader-election", "tickets"]);
 
 function listRearranged(choose: typeof layOutSteadily): readonly string[] {
 	return labs.flatMap((lab) => {

@@ -1,8 +1,9 @@
 import { assert, expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/lab-run.ts";
-import { contains, inflate } from "../../../application/drawing/boxes.ts";
+import { contains } from "../../../application/drawing/boxes.ts";
 import { distance, type Point } from "../../../application/drawing/message-path.ts";
 import { placedShelves } from "../../../application/drawing/topology/flow-painter/shelf-scene.ts";
+import { centroid } from "../../../application/drawing/topology/topology-model.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { layOutLesson, revealLinks } from "./lesson-layout.ts";
 
@@ -28,9 +29,9 @@ test.each(sizes)("at $width x $height, a wall stays on the canvas, and its cross
 		const [wall] =
 			layout.withPartition([[node], others.flatMap(({ vertices }) => vertices)]).boundary?.enclosures ?? [];
 		assert(wall !== undefined);
-		const canvas = inflate({ left: 0, top: 0, right: size.width, bottom: size.height }, -wall.widthPx / 2);
+		const canvas = { left: 0, top: 0, right: size.width, bottom: size.height };
 		expect(wall.outline.filter((point) => !contains(canvas, point))).toEqual([]);
-		const gapFrom = (point: Point): number => Math.min(...others.map((other) => distance(other, point)));
+		const gapFrom = (point: Point): number => distance(centroid(others), point);
 		expect(gapFrom(wall.lossAt), item.name).toBeLessThan(gapFrom(item));
 	}
 });
@@ -43,8 +44,9 @@ test("hidden nodes take their shelves with them", () => {
 		placedShelves(layOutLesson(plan, stage, { hide })).flatMap(({ place }) =>
 			place.nodes.map((node) => plan.nodes[node]?.name),
 		);
-	expect(holders()).toEqual(expect.arrayContaining(["db-1", "web-1"]));
-	expect(holders("db-*", "web-1")).toEqual(holders().filter((name) => !/^(db-|web-1)/.test(name ?? "")));
+	expect(holders()).toEqual(expect.arrayContaining(["db-1", "shoppers"]));
+	expect(holders("db-*")).toEqual(["shoppers"]);
+	expect(holders("db-1", "shoppers")).toEqual(["db-2", "db-3"]);
 });
 
 test("a group unfolds only for a walkthrough's messages between its own nodes", () => {

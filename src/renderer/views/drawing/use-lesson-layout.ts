@@ -2,6 +2,7 @@
 import { useMemo } from "react";
 import type { Size } from "../../../application/drawing/boxes.ts";
 import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { type LessonLayoutOptions, layOutLesson } from "./lesson-layout.ts";
 import { isSameRoom, layOutSteadily, roomInTask } from "./steady-layout.ts";
@@ -16,6 +17,26 @@ function referenceFor(key: string, size: Size): Size {
 	return reference.size;
 }
 
+interface CachedLayout extends Pick<LessonLayoutOptions, "outlineForLesson"> {
+	readonly key: string;
+	readonly layout: TopologyLayout;
+}
+
+const layoutsMax = 12;
+const layoutsByPlan = new WeakMap<Plan, readonly CachedLayout[]>();
+
+/** A layout is a search of tens of milliseconds, and the steps of a lesson ask for the same few. */
+function layOutCached(plan: Plan, size: Size, options: LessonLayoutOptions): TopologyLayout {
+	const { hide, expanded = [], messages, outlineForLesson } = options;
+	const key = JSON.stringify([size, hide, [...expanded], messages]);
+	const cached = layoutsByPlan.get(plan) ?? [];
+	const found = cached.find((each) => each.key === key && each.outlineForLesson === outlineForLesson);
+	if (found !== undefined) return found.layout;
+	const layout = layOutLesson(plan, size, options);
+	layoutsByPlan.set(plan, [{ key, outlineForLesson, layout }, ...cached].slice(0, layoutsMax));
+	return layout;
+}
+
 export function useLessonLayout(
 	room: Size | null,
 	props: DrawingProps & LessonLayoutOptions & { readonly expanded: ReadonlySet<number> },
@@ -26,7 +47,7 @@ export function useLessonLayout(
 	const reference = room && referenceFor(key, acceptsCommands ? room : roomInTask(room));
 	return useMemo(() => {
 		const layOut = (size: Size): TopologyLayout =>
-			layOutLesson(plan, size, { hide, expanded, messages, outlineForLesson });
+			layOutCached(plan, size, { hide, expanded, messages, outlineForLesson });
 		return room && reference && layOutSteadily(layOut, { room, reference });
 	}, [plan, room, reference, hide, expanded, messages, outlineForLesson]);
 }
