@@ -209,7 +209,6 @@ export const lessonStrings = {
 			cut: "link cut",
 			held: "link holds messages",
 			oneWay: "one direction only",
-			perSecond: (count: string) => `${count} per second`,
 			node: (name: string, state: string, load: string) => `${name}, ${state}${load === "" ? "" : `, ${load} busy`}`,
 			link: (a: string, b: string, state: string) => `Link ${a} – ${b}, ${state}`,
 			selected: (name: string) => `Selected: ${name}`,

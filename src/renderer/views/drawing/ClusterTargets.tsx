@@ -17,7 +17,7 @@ const labels = strings.lesson.drawing;
 /** Tells a walkthrough where the nodes, shelves, gauges and the walls of a partition are. */
 export function NodeAnchors({ layout }: { readonly layout: TopologyLayout }): ReactElement {
 	const anchors = [...layout.vertices.entries()].map(([node, vertex]) => {
-		if (vertex === undefined) return null;
+		if (vertex === undefined || vertex.item.kind === "switch") return null;
 		const box = boxAround(vertex, { width: vertex.radius * 2.3, height: vertex.radius * 2.3 });
 		return <rect key={node} data-nodes={node} fill="none" {...rectProps(box)} />;
 	});
