@@ -5,6 +5,7 @@ import { findOverload } from "../../shared/view/gauges.ts";
 import { instancesOf } from "../../shared/view/plan-nodes.ts";
 import type { CaptionProps, CaptionSource, Captions } from "../../shared/view/view.ts";
 import { monitorService, serverService } from "./fact-names.ts";
+import { listDetails } from "./view/details.ts";
 import { captionLogs } from "./view/log-captions.ts";
 import { logFacts, readShardLogs } from "./view/log-model.ts";
 import { readLogs } from "./view/log-shelves.ts";
@@ -24,7 +25,12 @@ export const captions: CaptionSource = {
 		const roles = captionRoles(props);
 		const overload = roles.conclusion?.isProblem ? undefined : findOverload(props, serverService);
 		const problem = overload && { text: labels.overloaded(overload.length, overload.name), isProblem: true };
-		return { ...roles, gauges: readGauges(props), conclusion: problem ?? roles.conclusion };
+		return {
+			...roles,
+			gauges: readGauges(props),
+			detailsOf: (node) => listDetails(props, node),
+			conclusion: problem ?? roles.conclusion,
+		};
 	},
 };
 
@@ -37,7 +43,7 @@ function captionRoles(props: CaptionProps): Captions {
 	if (shard !== undefined && isShelved) {
 		// The shelves tell the lag.
 		const withoutLag = shard.rows.map((row) => ({ ...row, behindCount: 0 }));
-		return { ...roles, shelves: readLogs(props, shard), besideGauges: captionLogs(props, withoutLag).byNode };
+		return { ...roles, shelves: readLogs(props, shard, "index"), besideGauges: captionLogs(props, withoutLag).byNode };
 	}
 	const servers = instancesOf(props.plan, serverService);
 	if (servers.length > 1 || roles.conclusion?.isProblem) return roles;

@@ -3,14 +3,16 @@
 import type { Plan } from "../../shared/plan/plan.ts";
 import { bad, captionEach, plain, warning } from "../../shared/view/captions.ts";
 import { runsAny } from "../../shared/view/plan-nodes.ts";
+import type { Detail } from "../../shared/view/shelves.ts";
 import { readDurationUs } from "../../shared/view/values.ts";
 import type { Caption, CaptionSource } from "../../shared/view/view.ts";
 import { webDefaults } from "./fact-names.ts";
 import {
 	callFactNames,
 	configOf,
+	type Dependency,
 	findWorstProblem,
-	labsWithCalls,
+	isAboutCalls,
 	readServers,
 	type Server,
 	webService,
@@ -21,7 +23,7 @@ import { callStrings as labels } from "./view/strings.ts";
 export { profiles } from "./profile.ts";
 
 export const captions: CaptionSource = {
-	isSubjectOf: labsWithCalls.isSubjectOf,
+	isSubjectOf: isAboutCalls,
 	isExtraIn: (plan) => runsAny(plan, webService),
 	services: [webService],
 	factNames: callFactNames,
@@ -38,6 +40,7 @@ export const captions: CaptionSource = {
 			byNode: captionEach(inUse, (server) => describeProblem(server) ?? describeWork(server)),
 			besideGauges: captionEach(inUse, (server) => describeProblem(server) ?? describePatience(props.plan, server)),
 			gauges: readGauges(props, servers),
+			detailsOf: (node) => servers.filter((server) => server.node === node).flatMap(listDetails),
 			conclusion: worst === null ? undefined : { text: labels.describeProblem(worst), isProblem: true },
 		};
 	},
@@ -51,10 +54,32 @@ function describeProblem(server: Server): Caption | null {
 
 function describePatience({ nodes }: Plan, { node, dependencies }: Server): Caption | null {
 	if (dependencies.length === 0) return null;
+	// Once it has stopped calls, it is news that the breaker lets them through again.
+	if (dependencies.some(({ breaker, refused }) => breaker === "closed" && refused > 0))
+		return plain(labels.breaker("closed"));
 	return plain(labels.patience(readDurationUs(configOf(nodes[node]), "callTimeout", webDefaults.callTimeout)));
 }
 
 function describeWork(server: Server): Caption | null {
 	if (server.workers > 0) return plain(labels.busyWorkers(server.working));
 	return server.waiting > 0 ? plain(labels.waiting(server.waiting)) : null;
+}
+
+function describeCalls(dependency: Dependency): Detail {
+	const { key, pool, busy, waiting, breaker, calls, attempts, failed, refused, event } = dependency;
+	const texts = [
+		labels.connections(busy, pool),
+		waiting > 0 && labels.waiting(waiting),
+		breaker !== null && labels.breaker(breaker),
+		labels.attempts(attempts, calls),
+		failed > 0 && labels.failed(failed),
+		refused > 0 && labels.refused(refused),
+	];
+	return { label: labels.details.calls(key), text: texts.filter(Boolean).join(", "), event };
+}
+
+function listDetails({ workers, working, waiting, dependencies, event }: Server): readonly Detail[] {
+	if (workers === 0) return [];
+	const text = `${labels.workers(working, workers)}, ${labels.waiting(waiting)}`;
+	return [{ label: labels.details.workers, text, event }, ...dependencies.map(describeCalls)];
 }

@@ -45,14 +45,9 @@ test("a database is not called well while its primary waits, is outdated or is m
 	expect(conclusionOf(run(3 * second))).toBe("db-1 is the primary");
 	const waiting = run(3 * second, "crash monitor db-3");
 	expect(conclusionOf(waiting)).toBe("the primary waits for db-3");
-	expect(renderToStaticMarkup(viewOf("database", waiting))).toContain("still counts as in sync");
+	const replica = waiting.plan.nodes.findIndex(({ name }) => name === "db-3");
+	expect(readCaptions(waiting, captionsByName).detailsOf?.(replica)[0]?.text).toContain("still counts as in sync");
 	const split = run(4 * second, "restart monitor db-3", separate(waiting, "db-1"));
-	expect(allBadges("database", split)).toEqual([
-		"bad: 2 servers act as the primary",
-		"warning: outdated primary",
-		"accent: primary",
-		"quiet: replica",
-	]);
 	expect(conclusionOf(split)).toBe("2 servers act as the primary");
 	expect(conclusionOf(run(1, "crash db-2"))).toBe("db-1 is an outdated primary");
 	expect(conclusionOf(run(1, "crash db-1"))).toBe("no primary is running");

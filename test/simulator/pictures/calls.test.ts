@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { captionsForPlan, readCaptions } from "../../../src/application/drawing/run-captions.ts";
 import { requestMessage } from "../../../src/os/common/http/contract.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
-import { listRows, readServers } from "../../../src/os/web-server/view/model.ts";
+import { captions } from "../../../src/os/web-server/captions.ts";
+import { readServers } from "../../../src/os/web-server/view/model.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { type Props, start } from "../../browser/window/view-run.ts";
 import { type Config, databasePlan, nodeWith } from "../../support/database-run.ts";
@@ -48,8 +49,8 @@ const captionsOf = (props: Props): { readonly [name: string]: string } =>
 		[...readCaptions(props, captionsByName).byNode].map(([node, { text }]) => [props.plan.nodes[node]?.name, text]),
 	);
 
-test.each([2, 20])("with %i front servers, each row agrees with the messages through faults and restarts", (count) => {
-	const plan = layersPlan(count, 40, { concurrency: 4, pool: 3, retries: 1 });
+test("each server's numbers, bar and details agree with the messages through faults and restarts", () => {
+	const plan = layersPlan(2, 40, { concurrency: 4, pool: 3, retries: 1 });
 	const events = new EventList(plan);
 	const run = start(plan, [events]);
 	const seen = new Set<string>();
@@ -64,18 +65,18 @@ test.each([2, 20])("with %i front servers, each row agrees with the messages thr
 	for (const fault of faults)
 		for (let step = 0; step < 5; step++) {
 			const props = run(130_007, ...(step === 0 ? [fault] : []));
-			const rows = listRows(readServers(props));
-			expect(rows.map(({ members }) => members.length)).toEqual(count === 2 ? [1, 1, 1, 1] : [20, 1, 1]);
-			for (const { members, workers, working, waiting, dependencies } of rows.slice(0, -1)) {
-				const truths = members.map(({ name }) => countMessages(events, name, props.atUs));
-				const total = (field: keyof (typeof truths)[0]): number => truths.reduce((sum, one) => sum + one[field], 0);
+			const rows = readServers(props);
+			const { gauges, detailsOf } = captions.read(props);
+			for (const { node, name, status, workers, working, waiting, dependencies } of rows.slice(0, -1)) {
+				const truth = countMessages(events, name, props.atUs);
 				const [{ attempts = 0, busy = 0 } = {}] = dependencies;
-				expect({ workers, requests: working + waiting, attempts, busy }, `${members[0].name}, ${fault}`).toEqual({
-					workers: 4 * members.filter(({ status }) => status === "up").length,
-					requests: total("requests"),
-					attempts: total("attempts"),
-					busy: total("busy"),
+				expect({ workers, requests: working + waiting, attempts, busy }, `${name}, ${fault}`).toEqual({
+					workers: status === "up" ? 4 : 0,
+					...truth,
 				});
+				expect(gauges?.find(({ place }) => place === `attempts:${node}`)?.value).toBe(truth.attempts);
+				if (status === "up")
+					expect(detailsOf?.(node)[1]?.text).toMatch(new RegExp(`^${truth.busy} of 3 .* ${truth.attempts} attempt`));
 				if (waiting > 0) seen.add("waiting");
 				if (workers === 0) seen.add("down");
 			}
@@ -109,7 +110,7 @@ test("nothing is sent while a breaker is shown as open, and only one trial while
 	for (let step = 0; step < 60; step++) {
 		const props = run(50_007);
 		const caption = /^breaker ([\w-]+)/.exec(captionsOf(props)["front-1"] ?? "")?.[1] ?? "closed";
-		const state = readServers(props)[0]?.dependencies[0]?.breakers[0] ?? "closed";
+		const state = readServers(props)[0]?.dependencies[0]?.breaker ?? "closed";
 		expect(caption).toBe(state);
 		const { attempts } = countMessages(events, "front-1", props.atUs);
 		const last = periods.at(-1);

@@ -159,7 +159,7 @@ function checkShard(shard: ShardLogs, { props, events, memories, canTalk }: Mome
 		if (row.awaited.length > 0 && !row.isOutdated) expect(row.acknowledgedLength).toBeLessThan(row.length);
 		if (row.length > 0) expect(indexes).toContain(row.length);
 		expect(byNode.get(row.node)?.text.length ?? 0).toBeLessThanOrEqual(22);
-		return listNotes(row, shard.newest.name).map(({ text }) => text);
+		return listNotes(row, shard.newest.name);
 	});
 	return [...texts, conclusion?.text ?? ""];
 }

@@ -14,7 +14,7 @@ import { type CacheModel, findLastWrite } from "./model.ts";
 import { cacheStrings as labels } from "./strings.ts";
 
 /** Empty if the lab has more items than a cache lists. */
-function listShelvedItems(plan: Plan): readonly string[] {
+export function listShelvedItems(plan: Plan): readonly string[] {
 	const used = instancesOf(plan, "web-server")
 		.filter(({ config }) => readNames(config, "cache").length > 0)
 		.map(({ config }) => readNumber(config, "items", webDefaults.items));

@@ -1,4 +1,4 @@
-/** UI strings for the picture and the captions of look-aside caches. */
+/** UI strings for the shelves and the captions of look-aside caches. */
 import { pluralise } from "../../../shared/plural.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
@@ -14,23 +14,12 @@ export interface Lookups {
 const hitPercentage = ({ hits, misses }: Lookups): string => `${Math.floor((100 * hits) / (hits + misses))}%`;
 
 export const cacheStrings = {
-	title: "Cache",
-	description:
-		"Counts each cache's hits and misses since it started. With up to six items, it also compares their versions with the latest confirmed writes. With more, the number of items can include expired ones.",
-	hitRatio: (lookups: Lookups) =>
-		lookups.hits + lookups.misses === 0 ? "No reads yet" : `${hitPercentage(lookups)} of the reads were hits`,
 	lookups: ({ hits, misses }: Lookups) => `${pluralise(hits, "hit")}, ${pluralise(misses, "miss", "misses")}`,
 	staleCopies: (count: number) => pluralise(count, "stale copy", "stale copies"),
-	notRunning: (names: readonly string[]) =>
-		names.length === 1 ? `${names[0]} is not running` : `${names.length} caches are not running`,
 	refusedCount: (count: number) => `${pluralise(count, "set")} refused`,
 	refused: (version: number) => `version ${version} refused`,
-	holds: "holds",
 	fill: (size: number, capacity: number) => `${formatThousands(size)} of ${pluralise(capacity, "item")}`,
-	copiesOf: (cache: string) => `Copies in ${cache}`,
-	columns: ["Item", "Cache", "Database", "TTL left"],
 	version: (version: number) => `version ${version}`,
-	stale: (version: number) => `version ${version}: stale`,
 	itemVersion: (item: string, version: number) => `${item} v${version}`,
 	noun: ["item", "items"],
 	legends: { latest: "latest version", stale: "stale copy" },
@@ -42,7 +31,6 @@ export const cacheStrings = {
 	},
 	details: { size: "Cached", lookups: "Reads", refused: "Refused sets" },
 	noCopy: "no copy",
-	unknown: "not known",
 	empty: "empty",
 	hitsSoFar: (lookups: Lookups) => `${hitPercentage(lookups)} hits so far`,
 	overloads: (count: number, database: string) =>

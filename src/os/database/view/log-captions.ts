@@ -50,21 +50,21 @@ function conclude(rows: readonly ServerRow[]): ServiceConclusion | undefined {
 	return { text: labels.isPrimary(primary.name) };
 }
 
-/** All that the picture says about a server after its role. */
-export function listNotes(row: ServerRow, newest: string): readonly Caption[] {
+/** All that the inspector says about a server besides its role. */
+export function listNotes(row: ServerRow, newest: string): readonly string[] {
 	const { standing, role, status, isWiped, cutOffFrom, awaited, behindCount, divergedCount } = row;
-	const notes = standing === undefined ? [] : [plain(logStrings.epoch(standing.value.epoch))];
+	const notes = standing === undefined ? [] : [logStrings.epoch(standing.value.epoch)];
 	const isFit = (status === "up" || status === "booting") && cutOffFrom === null && !isWiped && divergedCount === 0;
 	if (standing?.value.role !== "primary") {
-		if (!row.isInSync) notes.push(warning(logStrings.notInSync));
-		else notes.push(plain(isFit ? logStrings.inSync : logStrings.countedInSync));
+		if (!row.isInSync) notes.push(logStrings.notInSync);
+		else notes.push(isFit ? logStrings.inSync : logStrings.countedInSync);
 	}
-	if (cutOffFrom !== null) notes.push(bad(logStrings.cutOff(cutOffFrom)));
-	if (isWiped) notes.push(warning(logStrings.wiped));
-	if (row.isReceivingCopy) notes.push(warning(logStrings.receivesCopy));
-	if (role === "primary" && standing?.value.isRefusing) notes.push(bad(logStrings.refuses));
-	if (awaited.length > 0) notes.push(warning(logStrings.waits(awaited)));
-	if (divergedCount > 0) notes.push(bad(logStrings.diverged(divergedCount, newest)));
-	else if (behindCount > 0) notes.push(warning(logStrings.behind(behindCount)));
+	if (cutOffFrom !== null) notes.push(logStrings.cutOff(cutOffFrom));
+	if (isWiped) notes.push(logStrings.wiped);
+	if (row.isReceivingCopy) notes.push(logStrings.receivesCopy);
+	if (role === "primary" && standing?.value.isRefusing) notes.push(logStrings.refuses);
+	if (awaited.length > 0) notes.push(logStrings.waits(awaited));
+	if (divergedCount > 0) notes.push(logStrings.diverged(divergedCount, newest));
+	else if (behindCount > 0) notes.push(logStrings.behind(behindCount));
 	return notes;
 }

@@ -6,7 +6,7 @@ import { selectFacts } from "../../../shared/view/members.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import type { Shelf, ShelfPlace, Token } from "../../../shared/view/shelves.ts";
 import type { CaptionProps } from "../../../shared/view/view.ts";
-import { entriesDropped, includes, serverService, writeAcknowledged } from "../fact-names.ts";
+import { entriesDropped, includes, type Position, serverService, writeAcknowledged } from "../fact-names.ts";
 import { epochAt, latestOnDisk, type ServerRow, type ShardLogs, selectIndexes } from "./log-model.ts";
 import { logShelfStrings as labels } from "./log-strings.ts";
 
@@ -28,20 +28,22 @@ export function placeLogs(plan: Plan): readonly ShelfPlace[] {
 	return [...logs, { ...look, id: lostPlace, owner: "lab", nodes: [], title: labels.lostTitle, noun: labels.lostNoun }];
 }
 
-function listEntries(row: ServerRow, indexes: readonly number[]): readonly Token[] {
-	return indexes.flatMap((index, slot) => {
+function listEntries(row: ServerRow, indexes: readonly number[], shown: keyof Position): readonly Token[] {
+	return indexes.flatMap((selected, slot) => {
+		// Numbers that jump would suggest that the entries between them are lost. So the first of those stands for all.
+		const next = (indexes[slot - 1] ?? selected - 1) + 1;
+		const endsJump = selected > next && selected < row.length && indexes[slot + 1] === selected + 1;
+		const index = endsJump ? next : selected;
 		const epoch = epochAt(row.history, index);
 		if (epoch === undefined) return [];
 		const ifAcknowledged = index > row.length - row.divergedCount ? "bad" : "held";
 		const state = index <= row.acknowledgedLength ? ifAcknowledged : "pending";
-		// Numbers that jump would suggest that the entries between them are lost.
-		const endsJump = index > (indexes[slot - 1] ?? index) + 1 && indexes[slot + 1] === index + 1;
 		return {
 			slot,
-			text: endsJump ? labels.skipped : labels.number(index),
+			text: endsJump ? labels.skipped : labels.number({ index, epoch }[shown]),
 			state,
 			hue: Math.max(0, epoch - 1),
-			legend: state === "held" && epoch > 1 ? labels.laterEpoch : labels.legends[state],
+			legend: state === "held" ? labels.heldLegend(shown, epoch) : labels.legends[state],
 			description: labels.entry({ index, epoch }, state),
 			event: row.logEventIndex,
 		};
@@ -102,21 +104,22 @@ function readLost(ranges: readonly LostRange[]): Shelf {
 	};
 }
 
-export function readLogs(props: CaptionProps, shard: ShardLogs): readonly Shelf[] {
+/** @param shown the number that an entry shows */
+export function readLogs(props: CaptionProps, shard: ShardLogs, shown: keyof Position): readonly Shelf[] {
 	const indexes = selectIndexes(shard, slots);
 	const drops = latestOnDisk(props, entriesDropped);
 	const describe = ({ node, divergedCount, behindCount }: ServerRow): Shelf["note"] => {
 		if (divergedCount > 0) return { texts: labels.diverged(divergedCount, shard.newest.name), tone: "bad" };
 		const drop = drops.find((each) => each.node === node);
-		// A healthy replica is often one entry behind, which would make the two notes alternate.
-		if (drop !== undefined && behindCount <= 1) return { texts: labels.dropped(drop.value.count), tone: "warning" };
+		// A healthy replica is often a few entries behind, as its gaps show. The two notes would then alternate.
+		if (drop !== undefined && behindCount < slots) return { texts: labels.dropped(drop.value.count), tone: "warning" };
 		return behindCount > 0 ? { texts: labels.behind(behindCount), tone: "plain" } : undefined;
 	};
 	const logs = shard.rows.map((row) => ({
 		place: placeId("db-log", row.node),
-		tokens: listEntries(row, indexes),
+		tokens: listEntries(row, indexes, shown),
 		note: describe(row),
 	}));
 	// A recording can lack the facts, and "none" would then be a guess.
-	return props.facts.length === 0 ? [] : [...logs, readLost(findLostRanges(props, shard))];
+	return props.facts.length === 0 && props.atUs > 0 ? [] : [...logs, readLost(findLostRanges(props, shard))];
 }

@@ -1,8 +1,12 @@
-/** UI strings for the picture of a database's logs, and for the captions of its servers. */
+/** UI strings for a database's logs, and for the captions of its servers. */
+
+import type { FactValue } from "../../../shared/fact.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
-import type { Position } from "../fact-names.ts";
+import type { Position, requestEnded } from "../fact-names.ts";
+
+type Outcome = FactValue<typeof requestEnded>;
 
 const entries = (count: number): string => pluralise(count, "entry", "entries");
 /** A client without a list of keys writes each value under that value. */
@@ -11,11 +15,8 @@ const replicasNamed = (names: readonly string[]): string =>
 	names.length > 2 ? pluralise(names.length, "replica") : names.join(" and ");
 
 export const logStrings = {
-	title: "Logs",
-	description: "The primary adds each write to its log, and the replicas copy it. Each new primary has a later epoch.",
-	shard: (name: string) => `Shard ${name}`,
-	logOf: (name: string, length: number, acknowledged: number) =>
-		`The log of ${name}: ${entries(length)}, ${formatThousands(acknowledged)} acknowledged`,
+	details: { state: "Replication", log: "Log", dropped: "Dropped", read: "Last read", write: "Last write" },
+	log: (length: number, acknowledged: number) => `${entries(length)}, ${formatThousands(acknowledged)} acknowledged`,
 	roles: { primary: "primary", replica: "replica" },
 	outdated: "outdated primary",
 	epoch: (epoch: number) => `epoch ${epoch}`,
@@ -29,15 +30,20 @@ export const logStrings = {
 	waits: (names: readonly string[]) => `waits for ${replicasNamed(names)}`,
 	behind: (count: number) => `${entries(count)} behind`,
 	diverged: (count: number, newest: string) => `has ${entries(count)} that ${newest} lacks`,
-	dropped: (count: number, atUs: number) => `dropped ${entries(count)} at ${formatAccountTime(atUs)}`,
-	key: "Each entry shows its epoch.",
-	acknowledged: "acknowledged",
-	unacknowledged: "not acknowledged",
-	conflicting: "conflicting",
-	wrote: (key: string, value: string) => `wrote ${pair(key, value)}`,
-	read: (key: string, value: string | null) => (value === null ? `found no ${key}` : `read ${pair(key, value)}`),
-	failed: (operation: string, key: string) => `failed to ${operation} ${key}`,
-	later: (outcome: string) => `then ${outcome}`,
+	dropped: (count: number, atUs: number) => `${entries(count)} at ${formatAccountTime(atUs)}`,
+	outcome({ about, value, isOk }: Outcome): string {
+		if (!isOk) return `failed for ${about}`;
+		return value === null ? `found no ${about}` : pair(about, value);
+	},
+} as const;
+
+export const logLessonStrings = {
+	primary: (epoch: number) => `primary of epoch ${epoch}`,
+	inSync: "replica, in sync",
+	notInSync: "replica, not in sync",
+	droppedOut: "down, not in sync",
+	failed: (operation: string) => `a ${operation} failed`,
+	outcome: ({ key, value }: Outcome) => `${key === "write" ? "wrote" : "read"}\u00a0${value ?? "nothing"}`,
 } as const;
 
 export const logCaptionStrings = {
@@ -69,8 +75,11 @@ export const logShelfStrings = {
 	entryNoun: ["log entry", "log entries"],
 	lostNoun: ["lost write", "lost writes"],
 	lostTitle: "Lost writes",
-	legends: { ...entryFates, held: "write in the log", bad: "not on the new primary" },
-	laterEpoch: "entry of a new primary",
+	legends: { ...entryFates, bad: "not on the new primary" },
+	heldLegend(shown: keyof Position, epoch: number): string {
+		if (shown === "epoch") return "log entry, with its epoch";
+		return epoch > 1 ? "entry of a new primary" : "write in the log";
+	},
 	/** The last digits tell neighbours apart. */
 	number: (index: number) => (index < 1_000 ? String(index) : `’${String(index).slice(-2)}`),
 	entry: ({ index, epoch }: Position, state: keyof typeof entryFates) =>

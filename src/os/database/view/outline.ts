@@ -41,8 +41,7 @@ function groupShards(plan: Plan): readonly NodeGroup[] {
 export const hasShelves = (plan: Plan): boolean =>
 	nodesWith(plan, serverService).length > 1 && !servesWebsite(plan) && !runsAny(plan, "queue", "cart-server");
 
-function listShelves(plan: Plan): readonly ShelfPlace[] {
-	if (!hasShelves(plan)) return [];
+export function listShelves(plan: Plan): readonly ShelfPlace[] {
 	const shards = listShards(plan);
 	return shards.size > 1 ? placeKeys(plan, shards) : placeLogs(plan);
 }
@@ -67,7 +66,7 @@ export function outline(plan: Plan): ServiceOutline {
 	return {
 		groups: [...foldServices(plan, [monitorService], labels.monitor), ...servers],
 		places: listPlaces(plan),
-		shelves: listShelves(plan),
+		shelves: hasShelves(plan) ? listShelves(plan) : [],
 	};
 }
 

@@ -7,15 +7,15 @@ import { instancesOf } from "../../../shared/view/plan-nodes.ts";
 import type { Arrow, Shelf, ShelfPlace, Token } from "../../../shared/view/shelves.ts";
 import type { CaptionProps, Captions } from "../../../shared/view/view.ts";
 import { clientService, keyArrived } from "../fact-names.ts";
-import { type KeyMap, type PlacedKey, readKeyMap, type Shard } from "./shard-model.ts";
+import { type KeyMap, type PlacedKey, readKeyMap, readShards, type Shard } from "./shard-model.ts";
 import { keyShelfStrings as labels, shardStrings } from "./shard-strings.ts";
 
 const slotsMin = 4;
 const slotsMax = 8;
 /** Beyond an even share of the keys, because hashing is uneven and some shards may be spare. */
 const extraSlots = 2;
-/** Modulo moves keys between nearly all pairs of shards. Only the keys then tell where they came from. */
-const arrowsMax = 6;
+/** Modulo moves keys between nearly all pairs of shards. They then leave no trace and no arrow. */
+const tracedPairsMax = 6;
 
 const placeOf = (shard: string): string => `keys:${shard}`;
 
@@ -45,8 +45,10 @@ const tokenStates = { arrived: "new", lost: "missing", stays: "held", leaving: "
 function listKeys({ keys }: KeyMap, { name, keys: held }: Shard): readonly ShelvedKey[] {
 	if (keys === null) return held.map((key) => ({ key, state: "stays", other: null }));
 	const own = keys.filter(({ shard }) => shard === name);
-	const left = keys
-		.filter(({ key, state, other }) => state === "arrived" && other === name && !held.includes(key))
+	const arrived = keys.filter(({ state }) => state === "arrived");
+	const isTraced = new Set(arrived.map(({ other, shard }) => `${other} ${shard}`)).size <= tracedPairsMax;
+	const left = arrived
+		.filter(({ key, other }) => isTraced && other === name && !held.includes(key))
 		.map(({ key, shard }): ShelvedKey => ({ key, state: "left", other: shard }));
 	const order = Object.keys(tokenStates);
 	return [...own, ...left].sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state) || (a.key < b.key ? -1 : 1));
@@ -66,7 +68,7 @@ function describeShard(map: KeyMap, { name, count, state, wiped }: Shard): Shelf
 
 /** One for each pair of shards. */
 function listMoves(byShard: ReadonlyMap<string, readonly ShelvedKey[]>): readonly Arrow[] {
-	const arrows = [...byShard].flatMap(([from, keys]) => {
+	return [...byShard].flatMap(([from, keys]) => {
 		const left = keys.filter(({ state }) => state === "left");
 		return [...Map.groupBy(left, ({ other }) => other ?? "")].map(([to, moved]): Arrow => {
 			const arrivalSlot = (byShard.get(to) ?? []).findLastIndex(({ state }) => state === "arrived");
@@ -79,19 +81,19 @@ function listMoves(byShard: ReadonlyMap<string, readonly ShelvedKey[]>): readonl
 			};
 		});
 	});
-	return arrows.length > arrowsMax ? [] : arrows;
 }
 
-export function readKeys(props: CaptionProps): Pick<Captions, "shelves" | "arrows"> {
+/** With `namesSources`, a key that has arrived says from where, which takes twice the width. */
+export function readKeys(props: CaptionProps, { namesSources = true } = {}): Pick<Captions, "shelves" | "arrows"> {
 	const map = readKeyMap(props);
-	if (map === null) return {};
+	if (map === null) return { shelves: readShards(props).map(({ name }) => ({ place: placeOf(name), tokens: [] })) };
 	const arrivals = new Map(selectFacts(props, keyArrived).map(({ value, index }) => [value.key, index]));
 	const byShard = new Map(map.shards.map((shard) => [shard.name, listKeys(map, shard)]));
 	const shelves = map.shards.map((shard): Shelf => {
 		const tokens = (byShard.get(shard.name) ?? []).map(
 			({ key, state, other }, slot): Token => ({
 				slot,
-				text: state === "arrived" ? labels.from(key, other ?? "") : key,
+				text: state === "arrived" && namesSources ? labels.from(key, other ?? "") : key,
 				state: tokenStates[state],
 				legend: labels.legends[state],
 				description: `${key}${labels.fates[state]}${other ?? ""}`,

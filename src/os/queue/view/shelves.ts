@@ -5,7 +5,7 @@ import { placeId } from "../../../shared/view/gauges.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import type { Shelf, ShelfPlace, Token } from "../../../shared/view/shelves.ts";
 import { serverService } from "../../database/fact-names.ts";
-import { labsWithCalls } from "../../web-server/view/model.ts";
+import { isAboutCalls } from "../../web-server/view/model.ts";
 import { queueService, workerService } from "../fact-names.ts";
 import { countOf, type QueueModel, type Row, type WorkerModel } from "./model.ts";
 import { queueShelfStrings as labels, queueStrings } from "./strings.ts";
@@ -15,7 +15,7 @@ const effectSlots = 6;
 /** The other slots show that the work goes on. */
 const troubledEffectsMax = 3;
 
-export const hasShelves = (plan: Plan): boolean => !labsWithCalls.isSubjectOf(plan);
+export const hasShelves = (plan: Plan): boolean => !isAboutCalls(plan);
 
 export function placeMessages(plan: Plan): readonly ShelfPlace[] {
 	if (!hasShelves(plan)) return [];

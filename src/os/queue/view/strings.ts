@@ -3,9 +3,6 @@ import { pluralise } from "../../../shared/plural.ts";
 import { formatThousands } from "../../../shared/units.ts";
 
 export const queueStrings = {
-	title: "Queue",
-	description:
-		"Each numbered box is a message. Its effect, such as a payment, appears when a worker hears that it is saved.",
 	rows: {
 		waiting: "Waiting",
 		delivered: "Delivered",

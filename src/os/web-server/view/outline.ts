@@ -9,7 +9,7 @@ import { readDurationUs, readNames, readNumber, readString } from "../../../shar
 import type { CaptionProps } from "../../../shared/view/view.ts";
 import { balancerDefaults } from "../../balancer/fact-names.ts";
 import { webDefaults } from "../fact-names.ts";
-import { isPoolFull, listDependencyKeys, type Server, webService } from "./model.ts";
+import { callsServices, isPoolFull, listDependencyKeys, type Server, webService } from "./model.ts";
 import { webServerOutlineStrings as labels } from "./strings.ts";
 
 /** More workers or connections are rarely the bottleneck, and too many to count at a glance. */
@@ -44,7 +44,9 @@ function listPlaces({ node, config }: Instance, limitRatio: number | undefined):
 	});
 	const isLoadNotable =
 		limitRatio !== undefined || readDurationUs(config, "meanWork", webDefaults.meanWork) >= notableWorkUsMin;
-	return isLoadNotable ? [...cells, busy] : cells;
+	const mayRetry = callsServices(config) && readNumber(config, "retries") > 0;
+	const attempts = placeGauge("attempts", node, { legend: labels.legends.attempts });
+	return [...cells, ...(isLoadNotable ? [busy] : []), ...(mayRetry ? [attempts] : [])];
 }
 
 export function outline(plan: Plan): ServiceOutline {
@@ -90,6 +92,24 @@ function readPool({ node, dependencies }: Server): readonly Gauge[] {
 	];
 }
 
+/** All servers have one scale, which shows how retries multiply from layer to layer. */
+function readAttempts(servers: readonly Server[]): readonly Gauge[] {
+	const totals = servers.map(({ node, dependencies }) => ({
+		node,
+		attempts: dependencies.reduce((sum, { attempts }) => sum + attempts, 0),
+		calls: dependencies.reduce((sum, { calls }) => sum + calls, 0),
+	}));
+	const max = Math.max(1, ...totals.flatMap(({ attempts, calls }) => [attempts, calls]));
+	return totals.map(({ node, attempts, calls }) => ({
+		place: placeId("attempts", node),
+		value: attempts,
+		max,
+		limit: calls,
+		texts: labels.attempts({ attempts, calls }),
+		tone: attempts > calls ? "warning" : "plain",
+	}));
+}
+
 export function readGauges(props: CaptionProps, servers: readonly Server[]): readonly Gauge[] {
 	const limits = findLimits(props.plan);
 	// A recording can lack the facts, and an empty queue would then be a guess.
@@ -97,5 +117,6 @@ export function readGauges(props: CaptionProps, servers: readonly Server[]): rea
 	return [
 		...nodesWith(props.plan, webService).flatMap((node) => readBusy(props, node, limits.get(node))),
 		...known.flatMap((server) => [readQueue(server), ...readWorkers(server), ...readPool(server)]),
+		...readAttempts(known),
 	];
 }

@@ -1,9 +1,9 @@
-/** UI strings for the picture of calls, and for the captions of application servers. */
+/** UI strings for the captions, gauges and details of application servers. */
 import { pluralise } from "../../../shared/plural.ts";
 import { formatDurationText } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import type { Gauge } from "../../../shared/view/outline.ts";
-import type { BreakerState, Problem } from "./model.ts";
+import type { BreakerState, Dependency, Problem } from "./model.ts";
 
 const captionCharsMax = 18;
 const problemWords = { open: "breaker open", "half-open": "breaker half-open", pool: "pool full" } as const;
@@ -22,31 +22,33 @@ function captionProblem({ kind, key }: Problem, waiting: number): string {
 }
 
 export const callStrings = {
-	title: "Calls",
-	description:
-		"A request keeps its worker while it calls other services. Each attempt needs a connection from the pool, and an open breaker refuses it. A bar shows the attempts since the server's start, and its mark shows the calls.",
 	describeProblem,
 	captionProblem,
-	noProblem: "No pool is full, and no breaker is open",
-	retried: (key: string) => `Retries have added to the load on ${key}`,
-	noneRunning: "No application server is running",
-	group: (first: string, count: number) => `${first} and ${formatThousands(count - 1)} more`,
-	running: (count: number, total: number) => `${formatThousands(count)} of ${formatThousands(total)} running`,
+	details: { workers: "Busy", calls: (key: string) => `Calls to ${key}` },
 	workers: (busy: number, total: number) => `${formatThousands(busy)} of ${pluralise(total, "worker")}`,
 	patience: (us: number) => `waits up to ${formatDurationText(us)}`,
 	busyWorkers: (count: number) => `${pluralise(count, "worker")} busy`,
 	connections: (busy: number, pool: number) =>
 		pool === 0 ? pluralise(busy, "connection") : `${formatThousands(busy)} of ${pluralise(pool, "connection")}`,
 	waiting: (count: number) => `${formatThousands(count)} waiting`,
-	breaker: (state: BreakerState, count: number, total: number) =>
-		total === 1 ? `breaker ${state}` : `${formatThousands(count)} of ${formatThousands(total)} breakers ${state}`,
+	breaker: (state: BreakerState) => `breaker ${state}`,
 	attempts: (attempts: number, calls: number) => `${pluralise(attempts, "attempt")} for ${pluralise(calls, "call")}`,
 	failed: (count: number) => `${formatThousands(count)} failed`,
 	refused: (count: number) => `${formatThousands(count)} not sent`,
 } as const;
 
 export const webServerOutlineStrings = {
-	legends: { requests: "waiting request", concurrency: "busy worker or connection", pool: "busy worker or connection" },
+	attempts: ({ attempts, calls }: Pick<Dependency, "attempts" | "calls">) => [
+		callStrings.attempts(attempts, calls),
+		pluralise(attempts, "attempt"),
+		formatThousands(attempts),
+	],
+	legends: {
+		attempts: "attempts so far, with a mark for the calls",
+		requests: "waiting request",
+		concurrency: "busy worker or connection",
+		pool: "busy worker or connection",
+	},
 	requests: (count: number) => [
 		pluralise(count, "request waits", "requests wait"),
 		callStrings.waiting(count),
@@ -57,4 +59,10 @@ export const webServerOutlineStrings = {
 		pluralise(value, noun),
 		`${value} of ${max}`,
 	],
+} as const;
+
+export const pageStrings = {
+	title: (server: string) => `Pages from ${server} in the last second`,
+	complete: (count: number, service: string) => `${formatThousands(count)} with ${service}`,
+	lacking: (count: number, service: string) => `${formatThousands(count)} without ${service}`,
 } as const;

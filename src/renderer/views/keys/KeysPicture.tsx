@@ -19,7 +19,7 @@ import { StatusLine } from "../parts/StatusLine.tsx";
 import "./keys.css";
 
 interface PictureProps extends CaptionProps {
-	/** A lesson has no links to events. */
+	/** A lesson has no links to events, and no drawing of the servers beside this picture. */
 	readonly isLesson?: boolean;
 	/** Makes the servers buttons. */
 	readonly selection?: { readonly node: number | null; select(node: number): void } | undefined;
@@ -104,14 +104,15 @@ function ShardRow({ map, shard, share, cluster, isLesson, selection }: RowProps)
 			<strong>
 				{isLesson ? labels.shard(name) : <FactLink sourceEvents={shard.events}>{labels.shard(name)}</FactLink>}
 			</strong>
-			{servers.map((server) => (
-				<Server
-					key={server.node}
-					{...server}
-					isPrimary={server.isPrimary && servers.length > 1}
-					selection={selection}
-				/>
-			))}
+			{isLesson &&
+				servers.map((server) => (
+					<Server
+						key={server.node}
+						{...server}
+						isPrimary={server.isPrimary && servers.length > 1}
+						selection={selection}
+					/>
+				))}
 			<span className="soft">{isIdle ? share : `${labels.keys(count)}, ${share}`}</span>
 			{state !== "up" && !isIdle && <Badge tone="bad" icon="ban" text={labels.shardStates[state]} />}
 			{loads.length > 0 && !isIdle && <Bar label={name} ratio={load} tone="accent" text={labels.load(load)} />}

@@ -1,6 +1,5 @@
 /** Keys: where the keys of a database with several shards live. */
 import type { ReactElement } from "react";
-import { keyArrived } from "../../../os/database/fact-names.ts";
 import { hasSeveralShards, shardFactNames } from "../../../os/database/view/shard-model.ts";
 import { shardStrings as labels } from "../../../os/database/view/shard-strings.ts";
 import { useStore } from "../../state/store.ts";
@@ -8,15 +7,13 @@ import { useViewProps } from "../drawing/use-view-props.ts";
 import type { DrawingProps, ServiceView } from "../service-view.ts";
 import { KeysPicture } from "./KeysPicture.tsx";
 
-const factNames = [...shardFactNames, keyArrived];
-
 function KeysDrawing({ run, isInteractive }: DrawingProps): ReactElement {
 	const node = useStore(run.store, ({ selection }) => (selection?.kind === "node" ? selection.node : null));
 	const select = (chosen: number): void => void run.selection.select({ kind: "node", node: chosen });
 	return (
 		<div className="keys-drawing">
 			<KeysPicture
-				{...useViewProps(run, factNames)}
+				{...useViewProps(run, shardFactNames)}
 				isLesson
 				selection={isInteractive ? { node, select } : undefined}
 			/>
@@ -28,7 +25,7 @@ export const view: ServiceView = {
 	title: labels.title,
 	description: labels.description,
 	isSubjectOf: hasSeveralShards,
-	factNames,
+	factNames: shardFactNames,
 	Component: KeysPicture,
 	LessonDrawing: KeysDrawing,
 };

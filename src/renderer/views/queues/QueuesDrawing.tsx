@@ -1,25 +1,20 @@
-/** The picture of a queue, for the run screen and for lessons: its messages, its workers, and below them the effects. */
+/** The lesson drawing of a queue: its messages, its workers, and below them the effects. */
 import type { ReactElement, ReactNode } from "react";
 import { serverService } from "../../../os/database/fact-names.ts";
 import { listedMessagesMax } from "../../../os/queue/fact-names.ts";
-import { listConclusions, queueFacts, type Row, readQueues, type WorkerModel } from "../../../os/queue/view/model.ts";
+import { queueFacts, type Row, readQueues, type WorkerModel } from "../../../os/queue/view/model.ts";
 import { queueStrings as labels } from "../../../os/queue/view/strings.ts";
 import { listMembers, type Member } from "../../../shared/view/members.ts";
-import type { CaptionProps, ViewProps } from "../../../shared/view/view.ts";
+import type { CaptionProps } from "../../../shared/view/view.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import { Badge, StatusBadge } from "../parts/Badge.tsx";
 import { Bar } from "../parts/Bar.tsx";
-import { FactLink, UnlinkedFact } from "../parts/FactLink.tsx";
-import { StatusLine } from "../parts/StatusLine.tsx";
-import type { DrawingProps, ServiceView } from "../service-view.ts";
+import type { DrawingProps } from "../service-view.ts";
 import "./queues.css";
 
-/** A lesson has no selected event, and draws plain text instead of links. */
-type Linked<Props> = Props & { readonly Link: typeof FactLink };
-
-function Queues({ Link, ...props }: Linked<CaptionProps>): readonly ReactElement[] {
+function Queues(props: CaptionProps): readonly ReactElement[] {
 	const databaseNodes = listMembers(props, serverService).map(({ node }) => node);
-	const drawRow = (row: Row): ReactElement => <Messages key={row.kind} {...row} Link={Link} />;
+	const drawRow = (row: Row): ReactElement => <Messages key={row.kind} {...row} />;
 	return readQueues(props).map(({ used, capacity, ...queue }) => (
 		<section key={queue.node} className="queue-picture" aria-label={queue.name}>
 			<NodeBox {...queue}>
@@ -30,7 +25,7 @@ function Queues({ Link, ...props }: Linked<CaptionProps>): readonly ReactElement
 			<div className="queue-workers">
 				{queue.workers.map((worker) => (
 					<NodeBox key={worker.node} {...worker}>
-						<Job {...worker} Link={Link} />
+						<Job {...worker} />
 					</NodeBox>
 				))}
 			</div>
@@ -51,28 +46,28 @@ const NodeBox = ({ node, name, status, children }: Member & { readonly children:
 	</div>
 );
 
-const Messages = ({ kind, boxes, count, Link }: Linked<Row>): ReactElement => (
+const Messages = ({ kind, boxes, count }: Row): ReactElement => (
 	<p className="queue-row">
 		<span className="soft">{labels.rows[kind]}</span>
 		{boxes.slice(-listedMessagesMax).map(({ index, number, note }) => (
-			<Link key={`${index} ${number}`} sourceEvents={index} className={`queue-message is-${kind}`}>
+			<span key={`${index} ${number}`} className={`queue-message is-${kind}`}>
 				<b>{number}</b> {note}
-			</Link>
+			</span>
 		))}
 		{count > listedMessagesMax && (kind === "once" ? labels.earlier : labels.more(count - listedMessagesMax))}
 	</p>
 );
 
-function Job({ step, hasMessage, isAlive, Link }: Linked<WorkerModel>): ReactElement {
+function Job({ step, hasMessage, isAlive }: WorkerModel): ReactElement {
 	if (step?.value.step === "failed") return <span className="tone-bad">{labels.failed(step.value.number)}</span>;
 	if (step === undefined || !hasMessage) return <span className="soft">{labels.idle}</span>;
 	const { number, deliveries, step: stage, isAcknowledged } = step.value;
 	const isDone = stage === "saved" || stage === "skipped";
 	return (
 		<>
-			<Link sourceEvents={step.index} className={deliveries > 1 ? "tone-warning" : ""}>
+			<span className={deliveries > 1 ? "tone-warning" : ""}>
 				{isAlive ? labels.message(number) : labels.had(number)}, {labels.delivery(deliveries)}
-			</Link>
+			</span>
 			<Tick isDone={isDone} text={isDone || stage === "saving" ? labels[stage] : labels.unsaved} />
 			<Tick isDone={isAcknowledged} text={isAcknowledged ? labels.acknowledged : labels.unacknowledged} />
 		</>
@@ -83,27 +78,8 @@ const Tick = ({ isDone, text }: { readonly isDone: boolean; readonly text: strin
 	<Badge tone={isDone ? "accent" : "quiet"} icon={isDone ? "check" : "empty"} text={text} />
 );
 
-const QueuesView = (props: ViewProps): ReactElement => (
-	<div className="view">
-		<StatusLine>
-			{listConclusions(props).map(({ text, isProblem }) => (
-				<Badge key={text} tone={isProblem ? "bad" : "quiet"} icon={isProblem ? "cross" : "wait"} text={text} />
-			))}
-		</StatusLine>
-		<Queues {...props} Link={FactLink} />
-	</div>
-);
-
-const QueuesDrawing = ({ run }: DrawingProps): ReactElement => (
+export const QueuesDrawing = ({ run }: DrawingProps): ReactElement => (
 	<div className="queue-drawing">
-		<Queues {...useViewProps(run, queueFacts)} Link={UnlinkedFact} />
+		<Queues {...useViewProps(run, queueFacts)} />
 	</div>
 );
-
-export const view: ServiceView = {
-	title: labels.title,
-	description: labels.description,
-	factNames: queueFacts,
-	Component: QueuesView,
-	LessonDrawing: QueuesDrawing,
-};
