@@ -17,7 +17,6 @@ import { listMissingVoters, readContenders } from "../../../src/os/mutual-exclus
 import { readPair } from "../../../src/os/pair/view/model.ts";
 import { readQuorum } from "../../../src/os/quorum-store/view/model.ts";
 import { readBank } from "../../../src/os/snapshot/view/model.ts";
-import { buildShopModel } from "../../../src/renderer/views/carts/drawing-model.ts";
 import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
 import { labPlan, reducedParameters } from "../../support/lab-run.ts";
 import { type Props, restart, runUntil, separate, start } from "./view-run.ts";
@@ -121,12 +120,8 @@ test("the shop's database is usable only with a leader, and only by the servers 
 	expect(readDatabaseAccess(run(1, separate(working, "web-1")))).toMatchObject({ userCount: 2, runningCount: 3 });
 	const split = run(1, "partition {db-1} {db-2} {db-3}");
 	expect(readDatabaseAccess(split)).toEqual({ kind: "blocked" });
-	expect(buildShopModel({ ...split, view: split.cluster }).database).toMatchObject({
-		runningCount: 3,
-		lacks: "majority",
-	});
 	const stopped = run(1_000_000, "heal all", "crash db-1 db-3");
-	expect(readDatabaseAccess(stopped)).toEqual({ kind: "noLeader" });
+	expect(readDatabaseAccess(stopped)).toEqual({ kind: "noMajority" });
 	expect(lastWriteOf(run(2_000_000))).toBe(lastWriteOf(stopped));
 	const repaired = run(3_000_000, "restart db-1");
 	expect(readDatabaseAccess(repaired)).toMatchObject({ kind: "serving" });

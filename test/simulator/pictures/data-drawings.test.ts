@@ -1,14 +1,14 @@
 /** Compares the lesson drawings and captions of services with the check language, in real runs. */
 
 import { describe, expect, test } from "vitest";
+import { readCaptions } from "../../../src/application/drawing/run-captions.ts";
 import { matchesEvent, parseSelectionCondition } from "../../../src/application/lesson/selection.ts";
 import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { captions as gossipCaptions } from "../../../src/os/gossip/captions.ts";
 import { captions as membershipCaptions } from "../../../src/os/membership/captions.ts";
-import { serviceProfiles } from "../../../src/os/profiles.ts";
-import { buildShopModel } from "../../../src/renderer/views/carts/drawing-model.ts";
+import { captionsByName, serviceProfiles } from "../../../src/os/profiles.ts";
 import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
 import { buildPairModel } from "../../../src/renderer/views/pair/drawing-model.ts";
 import { readFilm } from "../../../src/renderer/views/streaming/drawing-model.ts";
@@ -81,6 +81,11 @@ function observe(scenario: Scenario) {
 }
 
 describe("carts", () => {
+	const drawCarts = ({ plan, facts, view }: ReturnType<typeof observe>["input"], place: string) =>
+		required(readCaptions({ plan, facts, cluster: view }, captionsByName).shelves, "shelves")
+			.filter((shelf) => shelf.place.startsWith(place))
+			.flatMap(({ tokens }) => tokens);
+
 	test.each([42, 1, 2])(
 		"seed %i: the total is the items that web-2 kept, and each lost cart is a right answer",
 		(seed) => {
@@ -93,13 +98,11 @@ describe("carts", () => {
 				expressions: ["facts carts.kept of web-2"],
 				selection: "fact carts.answered with lost",
 			});
-			const { servers, losses } = buildShopModel(input);
-			const carts = servers.flatMap((server) => server.carts);
-			const lostCarts = required(servers[1], "web-2").carts;
-			expect(losses).toEqual({ itemCount: numbers[0], cartCount: lostCarts.length });
-			expect(carts.filter(({ lostCount }) => lostCount > 0)).toEqual(lostCarts);
-			expect(carts.filter(({ eventIndex }) => rightEvents.has(eventIndex))).toEqual(
-				carts.filter(({ state }) => state !== "kept"),
+			const carts = drawCarts(input, "carts.memory");
+			const lostCounts = carts.map(({ text }) => Number(/(\d+) lost/.exec(text)?.[1] ?? 0));
+			expect([lostCounts.reduce((sum, count) => sum + count)]).toEqual(numbers);
+			expect(carts.filter(({ event = -1 }) => rightEvents.has(event))).toEqual(
+				carts.filter(({ state }) => state !== "held"),
 			);
 		},
 	);
@@ -115,7 +118,7 @@ describe("carts", () => {
 			untilSeconds: 7,
 			expressions: ["facts carts.kept >= 1 after 5s"],
 		});
-		expect(buildShopModel(input).database?.lacks).toBe(hasMajority ? null : "majority");
+		expect(drawCarts(input, "carts.database")[0]?.state).toBe(hasMajority ? "held" : "unreachable");
 		expect(numbers).toEqual([Number(hasMajority)]);
 	});
 });

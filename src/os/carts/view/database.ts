@@ -8,14 +8,14 @@ import type { ViewProps } from "../../../shared/view/view.ts";
 import { roleChanged, serverService } from "../../database/fact-names.ts";
 import { leaderSilent, logRecovered, serverState } from "../../raft/fact-names.ts";
 import { explainLeadership } from "../../store/view/leadership.ts";
-import { findLeader, readServerRows } from "../../store/view/model.ts";
+import { findLeader, hasQuorumInReach, readServerRows } from "../../store/view/model.ts";
 
 /** Enough to tell who leads and who votes; the logs are left out. */
 export const databaseFacts = [serverState, logRecovered, leaderSilent, roleChanged];
 
 export type DatabaseAccess =
-	/** `blocked`: the leader is paused or reaches no quorum. */
-	| { readonly kind: "noLeader" | "blocked" | "noPrimary" }
+	/** `noMajority`: no server could be elected. `blocked`: the leader is paused or reaches no quorum. */
+	| { readonly kind: "noMajority" | "noLeader" | "blocked" | "noPrimary" }
 	/** The running servers that act as primaries. Whether they can acknowledge a write depends on their settings. */
 	| { readonly kind: "primaries"; readonly names: readonly string[] }
 	/** `userCount`: how many of the `runningCount` web servers that are up reach the leader. */
@@ -35,7 +35,7 @@ export function readDatabaseAccess(props: Omit<ViewProps, "command">): DatabaseA
 	}
 	const rows = readServerRows(props);
 	const leader = findLeader(rows);
-	if (leader === undefined) return { kind: "noLeader" };
+	if (leader === undefined) return { kind: hasQuorumInReach(rows) ? "noLeader" : "noMajority" };
 	if (explainLeadership(rows).kind === "blocked") return { kind: "blocked" };
 	const isSeparated = findSeparations(props);
 	const running = listMembers(props, "cart-server").filter(({ status }) => status === "up");

@@ -34,8 +34,6 @@ export interface ServerStorage {
 	readonly name: string;
 	readonly status: ReturnType<ViewProps["statusOf"]>;
 	readonly location: "memory" | "database";
-	/** Index of the event that published `location`. */
-	readonly eventIndex: number;
 	readonly carts: readonly StoredCart[];
 	/** Carts lost in a crash or restart. */
 	readonly lostCarts: readonly StoredCart[];
@@ -46,8 +44,6 @@ export interface CartsModel {
 	readonly servers: readonly ServerStorage[];
 	/** Carts in the shared database; null if no server uses it. */
 	readonly database: readonly StoredCart[] | null;
-	/** Items that a shopper has missed or a crash has erased, even if their shopper has not come back. */
-	readonly losses: { readonly itemCount: number; readonly cartCount: number };
 }
 
 type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf">;
@@ -71,26 +67,10 @@ export function readCarts(props: ModelInput): CartsModel {
 			}),
 		)
 		.sort((a, b) => a.node - b.node);
-	const erasedIndexes = new Set(servers.flatMap(({ lostCarts }) => lostCarts.map(({ eventIndex }) => eventIndex)));
 	return {
 		rows,
 		servers,
-		losses: countLosses(
-			rows,
-			stored.filter(({ index }) => erasedIndexes.has(index)),
-		),
 		database: servers.some(({ location }) => location === "database") ? latestCarts(stored) : null,
-	};
-}
-
-function countLosses(rows: readonly CartRow[], erased: readonly StoredEntry[]): CartsModel["losses"] {
-	const lost = [
-		...rows.flatMap(({ cart, lost }) => lost.map((item) => ({ cart, item }))),
-		...erased.flatMap(({ key: cart, value }) => value.items.map((item) => ({ cart, item }))),
-	];
-	return {
-		itemCount: new Set(lost.map(({ cart, item }) => `${cart} ${item}`)).size,
-		cartCount: new Set(lost.map(({ cart }) => cart)).size,
 	};
 }
 
@@ -108,7 +88,6 @@ function readServerStorage(
 		name,
 		status,
 		location,
-		eventIndex: storageFact.index,
 		carts: storedHere.filter(isInMemory).map(toStoredCart).sort(byCart),
 		lostCarts: storedHere
 			.filter((entry) => !isInMemory(entry))

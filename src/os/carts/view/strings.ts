@@ -12,16 +12,21 @@ type Items = readonly string[];
 
 const listItems = (items: Items): string => (items.length === 0 ? "nothing" : items.join(", "));
 const listLacking = (items: Items): string => (items.length === 0 ? "" : `; it lacks ${listItems(items)}`);
-const stops = { noLeader: "no leader", blocked: "cannot commit", noPrimary: "no primary" } as const;
+const stops = {
+	noMajority: "no majority",
+	noLeader: "no leader",
+	blocked: "cannot commit",
+	noPrimary: "no primary",
+} as const;
 
 export const cartsShelfStrings = {
 	carts: { sample: "cart 99: 8 items", noun: ["cart", "carts"] },
-	items: { sample: "telescope", noun: ["lost item", "lost items"] },
+	items: { title: "Lost from carts", sample: "telescope", noun: ["lost item", "lost items"] },
 	/** A failover may since have lost these writes. */
 	written: "As last written",
 	cart: (number: string, { items, lacking }: { readonly items: Items; readonly lacking: Items }) => ({
 		text: `cart ${number}: ${pluralise(items.length, "item")}`,
-		legend: lacking.length === 0 ? "shopping cart" : "cart without its old items",
+		legend: lacking.length === 0 ? "shopping cart" : "incomplete cart",
 		description: `cart ${number} with ${listItems(items)}${listLacking(lacking)}`,
 	}),
 	lostCart: (number: string, items: Items) => ({
