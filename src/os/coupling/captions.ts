@@ -1,10 +1,13 @@
-/** The drawing of coupling. Its shelves show each node's progress, so it has no captions. Pure. */
+/** Captions for coupling: how each architecture exchanges data. Pure. */
 
+import { captionEach, plain } from "../../shared/view/captions.ts";
+import { listMembers } from "../../shared/view/members.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { partDone, partUnanswered } from "./fact-names.ts";
 import { couplingFacts } from "./view/model.ts";
 import { outline } from "./view/outline.ts";
 import { readShelves } from "./view/shelves.ts";
+import { couplingCaptionStrings as labels } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
 
@@ -12,5 +15,9 @@ export const captions: CaptionSource = {
 	services: ["coupling-box", "coupling-lead"],
 	factNames: [...couplingFacts, partDone, partUnanswered],
 	outline,
-	read: (props) => ({ byNode: new Map(), shelves: readShelves(props) }),
+	read(props) {
+		const boxes = captionEach(listMembers(props, "coupling-box"), () => plain(labels.box));
+		const leads = captionEach(listMembers(props, "coupling-lead"), () => plain(labels.lead));
+		return { byNode: new Map([...boxes, ...leads]), shelves: readShelves(props) };
+	},
 };

@@ -59,9 +59,12 @@ export const couplingStrings = {
 	},
 } as const;
 
+export const couplingCaptionStrings = { box: "threads share memory", lead: "sends messages" } as const;
+
+/** A lesson asks how each architecture exchanges data, beside a drawing that has these titles but no captions. */
 export const couplingOutlineStrings = {
-	box: { title: "Shared memory", name: "the big node" },
-	many: { title: "Message passing", name: "the cluster" },
+	box: { title: "Multiprocessor", name: "the big node" },
+	many: { title: "Cluster", name: "the cluster" },
 } as const;
 
 type Part = { readonly work: string; readonly part: number };
