@@ -65,7 +65,7 @@ type Refusal = NonNullable<PairModel["fenced"]>;
 export const pairShelfStrings = {
 	records: { title: "Orders saved by", sample: "#999", noun: ["order", "orders"] },
 	record: (number: number) => (number < 1_000 ? `#${number}` : String(number)),
-	orderLegends: { saved: "order in its record", overwritten: "overwritten order", wiped: "lost with the disk" },
+	orderLegends: { saved: "saved order", overwritten: "overwritten order", wiped: "lost with the disk" },
 	order: (record: number, { order, by }: Content, fate: keyof typeof orderFates) =>
 		`record ${record}: order ${order}, saved by ${by}${orderFates[fate]}`,
 	overwritten: (count: number) => [`${pluralise(count, "order")} overwritten`, `${count} lost`],

@@ -31,7 +31,7 @@ export const searchShelfStrings = {
 	quick: { state: "held", legend: "answered in time" },
 	late: { state: "bad", legend: "answered late" },
 	absent: { state: "missing", legend: "out of reach" },
-	copy: { state: "new", legend: "copy on the next server" },
+	copy: { state: "new", legend: "spare copy" },
 	query: ({ query, durationUs, parts }: FactValue<typeof queryAnswered>) => ({
 		text: `took ${formatShortDuration(durationUs)}`,
 		description: `search ${query}, which took ${formatShortDuration(durationUs)} for ${pluralise(parts, "part")}`,
