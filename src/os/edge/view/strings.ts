@@ -2,7 +2,7 @@
 
 import type { FactValue } from "../../../shared/fact.ts";
 import { pluralise } from "../../../shared/plural.ts";
-import { formatRunningTime } from "../../../shared/time-text.ts";
+import { formatMilliseconds, formatRunningTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import type { audienceStated, cacheStated } from "../fact-names.ts";
 import type { Hop, LoadedSegment, PlayerState } from "./model.ts";
@@ -67,7 +67,7 @@ const hopActions: { readonly [action: string]: string } = {
 };
 
 const describeHop = ({ nodeName, action, selfUs }: Hop): string =>
-	`${nodeName} (${hopActions[action]}${selfUs === null ? "" : `, ${formatThousands(Math.round(selfUs / 1_000))} ms`})`;
+	`${nodeName} (${hopActions[action]}${selfUs === null ? "" : `, ${formatMilliseconds(selfUs)}`})`;
 
 export const edgeDetailStrings = {
 	film: "Film",
