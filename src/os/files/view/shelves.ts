@@ -80,13 +80,14 @@ function toToken({ grid, paths, columns }: Picture, column: Column, copy: Copy |
 	const state = copy?.state ?? "missing";
 	const isWhole = grid.wholeFile !== undefined && columns.length === paths.length && !isCoded;
 	const number = isCoded ? labels.shard(block.number, shard) : String(block.number);
+	const name = state === "missing" ? labels.lost : block.path;
 	const isNamed = paths.length > 1 && paths.length <= namedFilesMax;
 	const heldLegend = isNamed ? labels.partOf(block.path) : labels.held({ isWhole, isCoded });
 	const subject = isWhole ? block.path : labels.part(number, { path: block.path, isCoded });
 	const place = copy && { name: copy.machine.name, drive: copy.replica.drive };
 	return {
 		slot,
-		text: isWhole ? block.path : number,
+		text: isWhole ? name : number,
 		state,
 		hue: isNamed ? paths.indexOf(block.path) : undefined,
 		legend: state === "held" ? heldLegend : labels.states[state],

@@ -45,6 +45,7 @@ export const filesShelfStrings = {
 		const drive = place?.drive === undefined ? "" : `, drive ${place.drive}`;
 		return `${subject}${place ? ` on ${place.name}` : ""}${drive}${state ? ` (${state})` : ""}`;
 	},
+	lost: "lost",
 	copied: "copied",
 	transfer: ({ path, number }: NamedBlock, { from, to }: { readonly from: string; readonly to: string }) =>
 		`${to} copies block ${number} of ${path} from ${from}`,
