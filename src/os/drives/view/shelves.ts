@@ -32,7 +32,8 @@ export function readCounts({ days }: DriveYear): Shelf {
 				slot,
 				text: String(incompleteStripes),
 				state,
-				hue: 2, legend: labels.legend[state],
+				hue: 2,
+				legend: labels.legend[state],
 				description,
 				event: eventIndex,
 			};
