@@ -84,3 +84,11 @@ function describeProposer({ phase, ballot, own, value }: FactValue<typeof propos
 export function captionProposers({ proposers }: PaxosModel): Captions["byNode"] {
 	return captionEach(proposers, ({ state }) => (state === undefined ? null : plain(describeProposer(state))));
 }
+
+/** Only what each proposer wants or has learned. Its phase would announce the next step of a walkthrough. */
+export function captionWishes({ proposers }: PaxosModel): Captions["byNode"] {
+	return captionEach(proposers, ({ state }) => {
+		if (state === undefined) return null;
+		return plain(describeProposer(state.phase === "done" ? state : { ...state, phase: "idle", value: null }));
+	});
+}
