@@ -11,4 +11,6 @@ export const captions: CaptionSource = {
 	factNames: [ticketGiven, ticketReceived],
 	outline,
 	read: (props) => ({ byNode: new Map(), shelves: readShelves(props) }),
+	// Lessons quote tickets as the log has them.
+	readForLesson: (props) => ({ byNode: new Map(), shelves: readShelves(props, (ticket) => ticket) }),
 };

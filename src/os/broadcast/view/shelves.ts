@@ -1,6 +1,6 @@
-/** The latest posts, in the same slots on every member: delivered, or not yet. Pure. */
+/** The latest posts, in the same slots on every member: delivered or held up. One in transit leaves a gap. Pure. */
 
-import { formatPost, parsePost } from "../../../shared/events/recorded-texts.ts";
+import { parsePost } from "../../../shared/events/recorded-texts.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { placeId } from "../../../shared/view/gauges.ts";
 import { latestByNode, selectFacts, type TypedEntry } from "../../../shared/view/members.ts";
@@ -24,36 +24,29 @@ type Posted = TypedEntry<typeof messagePosted>;
 type Look = Pick<Token, "state" | "hue" | "legend">;
 
 const looks = {
-	question: { state: "held", hue: 0, legend: labels.legend.question },
-	answer: { state: "held", hue: 1, legend: labels.legend.answer },
+	delivered: { state: "held", legend: labels.legend.delivered },
 	early: { state: "bad", legend: labels.legend.early },
 	cutOff: { state: "missing", legend: labels.legend.cutOff },
 	heldUp: { state: "pending", hue: 1, legend: labels.legend.heldUp },
-	expected: { state: "pending", hue: 0, legend: labels.legend.expected },
 } satisfies Record<string, Look>;
 
 export function outline(plan: Plan): ServiceOutline {
 	return {
 		shelves: placeOnEach(shelf, nodesWith(plan, "broadcast"), {
 			slots: postsMax,
+			showsGaps: true,
 			sample: labels.question(numberMax),
 			noun: labels.noun,
 		}),
 	};
 }
 
-/**
- * A question is numbered by its position among all posts, and its answers share that number. Positions are counted back
- * from the senders' totals, so that they stay the same when old facts are evicted.
- */
+/** Posts are numbered back from the senders' totals, so that the numbers stay when old facts are evicted. */
 function labelLatest(posts: readonly Posted[]): readonly { readonly post: Posted; readonly text: string }[] {
 	const total = [...latestByNode(posts).values()].reduce((sum, { value }) => sum + value.number, 0);
-	return posts.slice(-postsMax).map((post) => {
-		const parsed = parsePost(post.value.text);
-		const question = formatPost({ ...parsed, isAnswer: false });
-		const position = posts.findLastIndex(({ index, value }) => index <= post.index && value.text === question);
-		const number = position < 0 ? "" : ((total - posts.length + position) % numberMax) + 1;
-		return { post, text: parsed.isAnswer ? labels.answer(number) : labels.question(number) };
+	return posts.slice(-postsMax).map((post, position, { length }) => {
+		const number = ((total - length + position) % numberMax) + 1;
+		return { post, text: parsePost(post.value.text).isAnswer ? labels.answer(number) : labels.question(number) };
 	});
 }
 
@@ -67,15 +60,16 @@ export function readShelves(props: CaptionProps, receivers: readonly Receiver[])
 		.map(({ node, deliveries }) => {
 			const byId = new Map(deliveries.map((delivery) => [delivery.id, delivery]));
 			const undelivered = posts.filter(({ key }) => !byId.has(key));
-			const lookOf = (post: Posted): Look => {
+			const lookOf = (post: Posted): Look | null => {
 				const delivery = byId.get(post.key);
 				if (delivery?.missingCause) return looks.early;
-				if (delivery !== undefined) return delivery.isAnswer ? looks.answer : looks.question;
+				if (delivery !== undefined) return looks.delivered;
 				if (isSeparated(post.node, node)) return looks.cutOff;
-				return isCausal && undelivered.some((other) => isCauseOf(other, post)) ? looks.heldUp : looks.expected;
+				return isCausal && undelivered.some((other) => isCauseOf(other, post)) ? looks.heldUp : null;
 			};
-			const tokens = latest.map(({ post, text }, slot): Token => {
+			const tokens = latest.flatMap(({ post, text }, slot): Token | readonly Token[] => {
 				const look = lookOf(post);
+				if (look === null) return [];
 				const description = labels.describe(post.value.text, props.plan.nodes[post.node]?.name ?? "", look.legend);
 				return { slot, text, ...look, description, event: byId.get(post.key)?.eventIndex ?? post.index };
 			});

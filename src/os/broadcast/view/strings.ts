@@ -34,15 +34,13 @@ export const broadcastCaptionStrings = {
 
 export const broadcastShelfStrings = {
 	noun: ["post", "posts"],
-	question: (number: number | "") => `Q${number}`,
-	answer: (number: number | "") => `A${number}`,
+	question: (number: number) => `Q${number}`,
+	answer: (number: number) => `A${number}`,
 	legend: {
-		question: "delivered question",
-		answer: "delivered answer",
+		delivered: "delivered question or answer",
 		early: "delivered before its cause",
 		cutOff: "sender is cut off",
 		heldUp: "waits for an earlier post",
-		expected: "not delivered yet",
 	},
 	describe: (text: string, sender: string, state: string) => `“${text}” from ${sender}: ${state}`,
 } as const;

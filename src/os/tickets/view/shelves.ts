@@ -21,7 +21,7 @@ export function outline(plan: Plan): ServiceOutline {
 		shelves: [
 			...placeOnEach(ticketShelf, nodesWith(plan, "ticket-client"), {
 				slots: ticketsMax,
-				sample: "1-999",
+				sample: "#999",
 				noun: labels.noun,
 			}),
 			...placeOnEach(countShelf, nodesWith(plan, serverService), {
@@ -33,7 +33,9 @@ export function outline(plan: Plan): ServiceOutline {
 	};
 }
 
-function readTickets(props: CaptionProps): readonly Shelf[] {
+type Label = (ticket: string) => string;
+
+function readTickets(props: CaptionProps, label: Label): readonly Shelf[] {
 	const inMemory = new Set(selectMemoryFacts(props, ticketReceived).map(({ index }) => index));
 	return readClients(props).map(({ node, tickets }) => ({
 		place: placeId(ticketShelf, node),
@@ -44,7 +46,7 @@ function readTickets(props: CaptionProps): readonly Shelf[] {
 				const state = isDuplicate ? "bad" : "held";
 				return {
 					slot,
-					text,
+					text: label(text),
 					state,
 					legend: labels.legend[state],
 					description: labels.describe(text, isDuplicate),
@@ -54,7 +56,7 @@ function readTickets(props: CaptionProps): readonly Shelf[] {
 	}));
 }
 
-export function readShelves(props: CaptionProps): readonly Shelf[] {
+export function readShelves(props: CaptionProps, label: Label = labels.number): readonly Shelf[] {
 	const counters = readCounters(props).map(({ node, isAlive, isVolatile, count, eventIndex }): Shelf => {
 		const isLost = isVolatile && !isAlive;
 		const text = isLost ? labels.noCount : labels.count(count, isVolatile);
@@ -67,5 +69,5 @@ export function readShelves(props: CaptionProps): readonly Shelf[] {
 				isLost && eventIndex === undefined ? [] : [{ slot: 0, text, ...look, description: text, event: eventIndex }],
 		};
 	});
-	return [...readTickets(props), ...counters];
+	return [...readTickets(props, label), ...counters];
 }

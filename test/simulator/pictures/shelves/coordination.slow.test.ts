@@ -102,22 +102,24 @@ test("a post is drawn as delivered once the member's vector clock includes it", 
 	}));
 	const seen = compareShelves(cases, (moment) => {
 		const { context } = moment;
-		const posts = moment.published<{ number: number; text: string }>("broadcast.posted").slice(-6);
+		const posts = moment.published<{ number: number; text: string; vector: number[] }>("broadcast.posted");
 		for (const { node, state } of inspectAll(moment, "broadcast").filter((each) => moment.isSettled(each.node))) {
-			const tokens = moment.tokensOf(node);
-			const expected = posts.map(({ node: sender, value }) => {
-				if (((state.vector as number[])[sender] ?? 0) >= value.number) return "held";
-				return moment.canTalk(sender, node) ? "pending" : "missing";
-			});
-			const mayBeEarly = state.order !== "causal";
-			expect(
-				tokens.map((token) => (token.state === "bad" && mayBeEarly ? "held" : token.state)),
-				context,
-			).toEqual(expected);
-			expect(
-				tokens.map(({ text }) => text[0]),
-				context,
-			).toEqual(posts.map(({ value }) => (value.text.startsWith("re: ") ? "A" : "Q")));
+			const isCausal = state.order === "causal";
+			const countFrom = (sender: number): number => (state.vector as number[])[sender] ?? 0;
+			const expected = posts
+				.map(({ node: sender, value }, position) => ({ sender, value, position }))
+				.slice(-6)
+				.flatMap(({ sender, value, position }) => {
+					const text = `${value.text.startsWith("re: ") ? "A" : "Q"}${(position % 99) + 1}`;
+					if (countFrom(sender) >= value.number) return `${text} held`;
+					if (!moment.canTalk(sender, node)) return `${text} missing`;
+					const lacksCause = value.vector.some((count, other) => countFrom(other) < count - Number(other === sender));
+					return isCausal && lacksCause ? `${text} pending` : [];
+				});
+			const drawn = moment
+				.tokensOf(node)
+				.map((token) => `${token.text} ${token.state === "bad" && !isCausal ? "held" : token.state}`);
+			expect(drawn, context).toEqual(expected);
 		}
 	});
 	expect(seen).toEqual(["bad", "held", "missing", "pending"]);
