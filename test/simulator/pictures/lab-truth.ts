@@ -112,7 +112,7 @@ export const labCases: readonly LabCase[] = [
 		[/film playing/, /watching/, /items cached/, /\d stalled/],
 		[18, "cut texas texas-origin"],
 	),
-	labCase("mutual-exclusion", 3, [/critical section/, /waits for/], [2, "crash node-2"]),
+	labCase("mutual-exclusion", 3, [/critical section/, /^waiting/], [2, "crash node-2"]),
 	labCase("one-box-or-many", 5, []),
 	labCase("paxos", 10, [/^learned/], [3, "crash acceptor-2"], [5, "wipe acceptor-1"]),
 	labCase("ping", 6, [/^all served$/, /every ping fails/], [3, "crash server-1"]),

@@ -14,12 +14,12 @@ const asks = (node: string) =>
 	] as const;
 const enters = (node: string) => [node, sectionEntered, null] as const;
 
-test("waiting nodes name the missing voters, and a long wait of all nodes is reported as blocked", () => {
+test("waiting for a crashed voter is marked, and a long wait of all nodes is reported as blocked", () => {
 	const consent = ["node-1", consentChanged, { key: "node-3", consent: "given", request: 1 }] as const;
 	const contenders = readContenders(propsFor([asks("node-1"), asks("node-3"), consent], { down: ["node-2"] }));
 	expect([...captionContenders(contenders).byNode.values()]).toEqual([
-		{ text: "waits for node-2", tone: "bad" },
-		{ text: "waits for 1, 2", tone: "bad" },
+		{ text: "waiting", tone: "bad" },
+		{ text: "waiting", tone: "bad" },
 	]);
 	expect(captionPrinter(contenders, 10_000).text).toBe("The printer is idle");
 	expect(captionPrinter(contenders, 2_000_000).text).toMatch(/^Printing is blocked/);

@@ -1,27 +1,19 @@
 /** What the drawings say about each node, and the lesson about its printer. Pure. */
 
-import { shortName } from "../../../shared/view/node-shelves.ts";
 import type { Caption, Captions } from "../../../shared/view/view.ts";
 import { lessonMutexStrings as labels } from "./lesson-strings.ts";
 import { type Contender, hasAgreed } from "./model.ts";
 
-/** More missing voters than this are counted instead of listed. */
-const listedVotersMax = 4;
 /** While messages arrive, the critical section passes to the next node within milliseconds. */
 const blockedAfterUs = 1_000_000;
 
 export function captionContenders(contenders: readonly Contender[], insideText: string = labels.inside): Captions {
-	const names = contenders.map(({ name }) => name);
 	const stopped = new Set(contenders.filter(({ status }) => status !== "up").map(({ name }) => name));
 	const insideCount = contenders.filter(({ state }) => state === "inside").length;
 	const captionOf = ({ state, voters }: Contender): Caption => {
 		if (state === "inside") return { text: insideText, tone: insideCount > 1 ? "bad" : "good" };
-		const missing = voters.filter((voter) => !hasAgreed(voter)).map(({ name }) => name);
-		const tone = missing.some((name) => stopped.has(name)) ? "bad" : "plain";
-		if (missing.length === 0) return { text: labels.waiting, tone };
-		if (missing.length > listedVotersMax) return { text: labels.waitsForMany(missing.length), tone };
-		const listed = missing.length === 1 ? missing : missing.map((name) => shortName(name, names));
-		return { text: labels.waitsFor(listed), tone };
+		const isStuck = voters.some((voter) => !hasAgreed(voter) && stopped.has(voter.name));
+		return { text: labels.waiting, tone: isStuck ? "bad" : "plain" };
 	};
 	const contending = contenders.filter(({ state }) => state !== "outside");
 	return { byNode: new Map(contending.map((contender) => [contender.node, captionOf(contender)])) };

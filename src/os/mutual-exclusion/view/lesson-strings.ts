@@ -2,8 +2,6 @@
 export const lessonMutexStrings = {
 	inside: "printing",
 	waiting: "waiting",
-	waitsFor: (voters: readonly string[]) => `waits for ${voters.join(", ")}`,
-	waitsForMany: (count: number) => `waits for ${count} nodes`,
 	idle: "The printer is idle",
 	usedBy: (name: string) => `${name} has the printer`,
 	mixedUp: (count: number) => `${count} nodes print at once: the pages get mixed up`,

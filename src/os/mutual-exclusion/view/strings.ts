@@ -37,8 +37,8 @@ export const mutexShelfStrings = {
 	lockNote: (isTaken: boolean, waiting: number) =>
 		`${isTaken ? "in use" : "free"}${waiting > 0 ? `; ${pluralise(waiting, "node waits", "nodes wait")}` : ""}`,
 	legend: {
-		held: "permission from this node",
-		pending: "no permission yet",
+		held: "has its permission",
+		pending: "not yet",
 		missing: "cannot answer",
 		stuck: "waits for",
 		moved: "had the lock",
