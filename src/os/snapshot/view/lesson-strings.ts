@@ -5,8 +5,6 @@ import { formatThousands } from "../../../shared/units.ts";
 
 export const lessonBankStrings = {
 	balance: (coins: number) => pluralise(coins, "coin"),
-	balanceAndCount: (now: number, counted: number, inTransit: number) =>
-		`has ${formatThousands(now)}, counted ${formatThousands(counted)}${inTransit > 0 ? ` + ${formatThousands(inTransit)}` : ""}`,
 	records: (coins: number) => `counts ${formatThousands(coins)}`,
 	title: "The coins now, and in the latest count",
 	columns: ["Coins", "In branches", "In transit", "Total"],

@@ -5,7 +5,7 @@ import { placeGauge, placeId } from "../../../shared/view/gauges.ts";
 import type { Gauge, ServiceOutline } from "../../../shared/view/outline.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import type { Bank } from "./model.ts";
-import { placeShelves } from "./shelves.ts";
+import { placeShelves, usesMarkers } from "./shelves.ts";
 import { snapshotOutlineStrings as labels } from "./strings.ts";
 
 export function outline(plan: Plan): ServiceOutline {
@@ -13,7 +13,7 @@ export function outline(plan: Plan): ServiceOutline {
 	return {
 		places: branches.map((node) => placeGauge("coins", node, { legend: labels.legend })),
 		shelves: placeShelves(branches),
-		markedNames: branches.length > 0 ? ["snapshot.marker"] : [],
+		markedNames: usesMarkers(plan) ? ["snapshot.marker"] : [],
 	};
 }
 

@@ -1,10 +1,13 @@
 /** Each branch's part of the latest snapshot, and the totals of the latest snapshots. Pure. */
 
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { placeId } from "../../../shared/view/gauges.ts";
 import { latestByNode, listMembers, selectFacts, type TypedEntry } from "../../../shared/view/members.ts";
 import { placeOnEach, placeOnLab } from "../../../shared/view/node-shelves.ts";
+import { instancesOf } from "../../../shared/view/plan-nodes.ts";
 import { findSeparations } from "../../../shared/view/reachability.ts";
 import type { Shelf, ShelfPlace, Token } from "../../../shared/view/shelves.ts";
+import { readString } from "../../../shared/view/values.ts";
 import type { CaptionProps } from "../../../shared/view/view.ts";
 import { partFinished, snapshotBegun } from "../fact-names.ts";
 import { checkSnapshot, type SnapshotRow } from "./model.ts";
@@ -15,6 +18,10 @@ const totalsShelf = "snapshot-totals";
 const totalsMax = 3;
 
 type Begun = TypedEntry<typeof snapshotBegun>;
+
+export function usesMarkers(plan: Plan): boolean {
+	return instancesOf(plan, "snapshot").some(({ config }) => readString(config, "mistake") !== "no-markers");
+}
 
 export function placeShelves(branches: readonly number[]): readonly ShelfPlace[] {
 	return [
@@ -54,7 +61,7 @@ function readParts(props: CaptionProps, begun: Begun): readonly Shelf[] {
 		const state = isStuck ? "missing" : "pending";
 		return {
 			slot: 0,
-			text: labels.noPart,
+			text: usesMarkers(props.plan) ? labels.noPart : labels.notAsked,
 			state,
 			legend: labels.legend[state],
 			description: labels.describeNoPart(snapshot),
@@ -104,4 +111,10 @@ export function readShelves(props: CaptionProps, rows: readonly SnapshotRow[]): 
 	const parts = readParts(props, begun);
 	const isStuck = parts.some(({ tokens }) => tokens[0]?.state === "missing");
 	return [...parts, readTotals(rows, begun, isStuck)];
+}
+
+/** For the lesson, whose own words say what the other branches are doing. */
+export function readFinishedParts(props: CaptionProps): readonly Shelf[] {
+	const begun = selectFacts(props, snapshotBegun).at(-1);
+	return begun === undefined ? [] : readParts(props, begun).filter(({ tokens }) => tokens[0]?.state === "held");
 }

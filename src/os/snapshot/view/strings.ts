@@ -41,11 +41,12 @@ export const snapshotShelfStrings = {
 	totals: "Coins in each snapshot",
 	part: (balance: number, inTransit: number) =>
 		`counted ${formatThousands(balance)}${inTransit > 0 ? ` + ${formatThousands(inTransit)}` : ""}`,
+	notAsked: "has not counted",
 	noPart: "waits for a marker",
 	total: (snapshot: number, coins: number) => `#${snapshot}: ${formatThousands(coins)}`,
 	noTotal: (snapshot: number) => `#${snapshot}: no total`,
 	legend: {
-		part: "own coins + in transit",
+		part: "its part of the total",
 		pending: "in progress",
 		missing: "held up",
 		new: "correct total",

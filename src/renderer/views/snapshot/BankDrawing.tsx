@@ -3,32 +3,34 @@
 import type { ReactElement } from "react";
 import { lessonBankStrings as labels } from "../../../os/snapshot/view/lesson-strings.ts";
 import { snapshotFacts } from "../../../os/snapshot/view/model.ts";
+import { readFinishedParts } from "../../../os/snapshot/view/shelves.ts";
 import { formatRunningTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import { plain } from "../../../shared/view/captions.ts";
+import { withoutLabShelves } from "../../../shared/view/node-shelves.ts";
+import type { LabOutline } from "../../../shared/view/outline.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
-import { withOnlyNodes } from "../drawing/lesson-layout.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { type BankModel, buildBankModel } from "./drawing-model.ts";
 import "./snapshot.css";
 
+const withOnlyParts = (outline: LabOutline): LabOutline => ({ ...withoutLabShelves(outline), places: [] });
+
 export function BankDrawing(props: DrawingProps): ReactElement {
 	const viewProps = useViewProps(props.run, snapshotFacts);
 	const bank = buildBankModel(viewProps);
-	const byNode = new Map(
-		[...bank.balances].map(([node, coins]) => {
-			const part = bank.count?.parts.get(node);
-			return [node, plain(part ? labels.balanceAndCount(coins, part.balance, part.underway) : labels.balance(coins))];
-		}),
-	);
+	const captions = {
+		byNode: new Map([...bank.balances].map(([node, coins]) => [node, plain(labels.balance(coins))])),
+		shelves: readFinishedParts(viewProps),
+	};
+	const cluster = { ...props, captions, outlineForLesson: withOnlyParts };
 	// Before the run, the column of the coins in transit would give away what a count misses.
 	// A walkthrough needs the room for its arrows.
-	if (viewProps.atUs === 0 || props.isWalkthrough)
-		return <ClusterDrawing {...props} captions={{ byNode }} outlineForLesson={withOnlyNodes} />;
+	if (viewProps.atUs === 0 || props.isWalkthrough) return <ClusterDrawing {...cluster} />;
 	return (
-		<ClusterWithTable {...props} captions={{ byNode }} title={labels.title} columns={labels.columns}>
+		<ClusterWithTable {...cluster} title={labels.title} columns={labels.columns}>
 			<CurrentRow {...bank} />
 			<CountRow {...bank} />
 		</ClusterWithTable>
