@@ -10,6 +10,7 @@ import { EmptyView } from "../parts/EmptyView.tsx";
 import { FormulaComparison } from "../parts/FormulaComparison.tsx";
 import { StatusLine } from "../parts/StatusLine.tsx";
 import type { ServiceView } from "../service-view.ts";
+import { TripDrawing } from "./TripDrawing.tsx";
 
 function CommitView(props: ViewProps): ReactElement {
 	const model = readCommit(props);
@@ -68,4 +69,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: commitFacts,
 	Component: CommitView,
+	LessonDrawing: TripDrawing,
 };

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../test/support/fact-table.ts";
-import type { Captions } from "../../shared/view/view.ts";
-import { readForLesson } from "./captions.ts";
-import { transactionBegun, transactionDecided, transactionVoted } from "./fact-names.ts";
+import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import type { Captions } from "../../../shared/view/view.ts";
+import { transactionBegun, transactionDecided, transactionVoted } from "../fact-names.ts";
+import { readForLesson } from "./lesson-captions.ts";
 
 const textsOf = ({ byNode }: Captions): readonly string[] =>
 	[...byNode.values()].map(({ text, tone }) => `${text} ${tone}`);
