@@ -18,7 +18,8 @@ export function readForLesson(props: CaptionProps): Captions {
 	// A paused leader is drawn without its caption, so it does not make another leader look wrong.
 	const hasRivals = members.filter(({ isLeader, status }) => isLeader && status === "up").length > 1;
 	return {
-		...drawFollowers(props),
+		// Red arrows would look like the lost messages of a walkthrough.
+		arrows: drawFollowers(props).arrows?.filter(({ kind }) => kind === "follow"),
 		leaders,
 		byNode: new Map(
 			members.map(({ node, leader, isLeader, isElecting }): [number, Caption] => {

@@ -14,7 +14,7 @@ export function readForLesson(props: CaptionProps): Captions {
 	const observers = members.filter(({ status, peerStates }) => status === "up" && peerStates.size > 0);
 	return {
 		byNode: new Map(observers.map((observer) => [observer.node, describeOpinion(observer, members)])),
-		shelves: readShelves(props.plan, members),
+		shelves: readShelves(props.plan, members, props.showsVerdicts !== false),
 	};
 }
 

@@ -23,15 +23,15 @@ export function outline(plan: Plan): ServiceOutline {
 	};
 }
 
-function lookOf({ state }: PeerState, subject: Member): Pick<Token, "state" | "hue" | "legend"> {
+function lookOf({ state }: PeerState, isKnownAlive: boolean): Pick<Token, "state" | "hue" | "legend"> {
 	if (state === "alive") return { state: "held", legend: labels.legend.alive };
 	if (state === "suspected") return { state: "pending", hue: 1, legend: labels.legend.suspected };
-	return subject.isAlive
+	return isKnownAlive
 		? { state: "bad", legend: labels.legend.falselyDead }
 		: { state: "missing", legend: labels.legend.dead };
 }
 
-export function readShelves(plan: Plan, members: readonly Member[]): readonly Shelf[] {
+export function readShelves(plan: Plan, members: readonly Member[], marksMistakes: boolean): readonly Shelf[] {
 	const texts = shortNamesOf(
 		plan,
 		members.map(({ node }) => node),
@@ -45,7 +45,7 @@ export function readShelves(plan: Plan, members: readonly Member[]): readonly Sh
 				{
 					slot,
 					text: texts[slot] ?? subject.name,
-					...lookOf(opinion, subject),
+					...lookOf(opinion, marksMistakes && subject.isAlive),
 					description: labels.describe(subject.name, opinion),
 					event: opinion.eventIndex,
 				},

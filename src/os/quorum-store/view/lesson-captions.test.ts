@@ -35,7 +35,7 @@ function captionOfAnn(read: string, untilUs: number, down: readonly string[]): s
 
 test("a shopper's caption follows the lab's quorums and the replicas that are left", () => {
 	expect(captionOfAnn("2", 3_000_000, ["store-2"])).toMatch(/^last saw \d+ items?$/);
-	expect(captionOfAnn("2", 3_000_000, ["store-2", "store-4"])).toBe("reaches 1 replica: errors");
+	expect(captionOfAnn("2", 3_000_000, ["store-2", "store-4"])).toBe("reaches 1 replica");
 	expect(captionOfAnn("1", 3_000_000, ["store-2", "store-4"])).toMatch(/cannot add$/);
 });
 

@@ -3,7 +3,7 @@
 import { HashRing } from "../../../shared/hashing/hash-ring.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { namesOf, placeOnEach, placeOnLab } from "../../../shared/view/node-shelves.ts";
-import type { ServiceOutline } from "../../../shared/view/outline.ts";
+import type { LabOutline, ServiceOutline } from "../../../shared/view/outline.ts";
 import { instancesOf, nodesWith } from "../../../shared/view/plan-nodes.ts";
 import { readNumber, readString } from "../../../shared/view/values.ts";
 import { cartsDefault, placesDefault } from "../fact-names.ts";
@@ -70,4 +70,10 @@ export function outline(plan: Plan): ServiceOutline {
 			}),
 		],
 	};
+}
+
+/** Each shopper stands alone, because a lesson's partition separates them. */
+export function outlineForLesson(whole: LabOutline, plan: Plan): LabOutline {
+	const nodes = [nodesWith(plan, "quorum-client"), nodesWith(plan, storeService)];
+	return { ...whole, groups: [], ...(nodes[0]?.length !== 0 && { tiers: { kind: "columns", nodes } }) };
 }

@@ -12,8 +12,8 @@ export const quorumCaptionStrings = {
 
 export const quorumShelfStrings = {
 	noun: ["item", "items"],
-	lostTitle: "Lost in conflicts",
-	legend: { held: "latest cart items, by shopper", missing: "missing on this replica", lost: "lost item" },
+	lostTitle: "Latest losses",
+	legend: { held: "latest cart items", missing: "missing here", lost: "lost in a conflict" },
 	item: {
 		held: (item: string, key: string) => `has item ${item} of ${key}`,
 		missing: (item: string, key: string) => `lacks item ${item} of ${key}`,
