@@ -17,7 +17,8 @@ export function readForLesson(props: CaptionProps): Captions {
 		listMembers(props, "gossip").map(({ node }, index) => ({ node, round: index === 0 ? 0 : null }));
 	return {
 		byNode: new Map(liveMembers.map(({ node, round }) => [node, describeRound(round)])),
-		fill: fillInformed(liveMembers),
+		// The ring leaves no room for a legend.
+		fill: { nodes: liveMembers.flatMap(({ node, round }) => (round === null ? [] : [node])), legend: [] },
 	};
 }
 
@@ -26,30 +27,21 @@ function describeRound(round: number | null): Caption {
 	return { text: round === 0 ? labels.origin : labels.informed(round), tone: "good" };
 }
 
-function fillInformed(
-	members: readonly { readonly node: number; readonly round: number | null }[],
-	downCount = 0,
-): NonNullable<Captions["fill"]> {
-	const texts = gossipCaptionStrings;
-	const nodes = members.flatMap(({ node, round }) => (round === null ? [] : [node]));
-	const legend = [
-		{ mark: "filled", text: texts.filled(nodes.length) },
-		{ mark: "hollow", text: texts.hollow(members.length - nodes.length - downCount) },
-		...(downCount > 0 ? [{ mark: "down", text: texts.down(downCount) } as const] : []),
-	] as const;
-	return { nodes, legend };
-}
-
 function read(props: CaptionProps): Captions {
 	const members = readRumour(props)?.members;
 	if (members === undefined) return { byNode: new Map() };
 	const texts = gossipCaptionStrings;
+	const informed = members.flatMap(({ node, round }) => (round === null ? [] : [node]));
 	const downCount = members.filter(({ status }) => status === "down").length;
-	const fill = fillInformed(members, downCount);
+	const legend = [
+		{ mark: "filled", text: texts.filled(informed.length) },
+		{ mark: "hollow", text: texts.hollow(members.length - informed.length - downCount) },
+		...(downCount > 0 ? [{ mark: "down", text: texts.down(downCount) } as const] : []),
+	] as const;
 	return {
 		byNode: captionEach(members, ({ round }) => (round === null ? plain(texts.uninformed) : good(texts.informed))),
-		fill,
-		conclusion: { text: texts.spread(fill.nodes.length, members.length) },
+		fill: { nodes: informed, legend },
+		conclusion: { text: texts.spread(informed.length, members.length) },
 	};
 }
 

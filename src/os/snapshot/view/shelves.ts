@@ -25,7 +25,7 @@ export function usesMarkers(plan: Plan): boolean {
 
 export function placeShelves(branches: readonly number[]): readonly ShelfPlace[] {
 	return [
-		...placeOnEach(partShelf, branches, { slots: 1, sample: labels.part(9_999, 999), noun: labels.partNoun }),
+		...placeOnEach(partShelf, branches, { slots: 1, sample: labels.part(9_999, 9_999), noun: labels.partNoun }),
 		...placeOnLab(totalsShelf, branches, {
 			slots: totalsMax,
 			sample: labels.noTotal(9),

@@ -11,12 +11,19 @@ import { withoutLabShelves } from "../../../shared/view/node-shelves.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
+import { withOnlyNodes } from "../drawing/lesson-layout.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { type BankModel, buildBankModel } from "./drawing-model.ts";
 import "./snapshot.css";
 
-const withOnlyParts = (outline: LabOutline): LabOutline => ({ ...withoutLabShelves(outline), places: [] });
+/** More branches leave no room for their parts above the table. */
+const partsMax = 5;
+
+function withOnlyParts(outline: LabOutline): LabOutline {
+	const { shelves } = withoutLabShelves(outline);
+	return { ...outline, places: [], shelves: shelves.length > partsMax ? [] : shelves };
+}
 
 export function BankDrawing(props: DrawingProps): ReactElement {
 	const viewProps = useViewProps(props.run, snapshotFacts);
@@ -25,7 +32,7 @@ export function BankDrawing(props: DrawingProps): ReactElement {
 		byNode: new Map([...bank.balances].map(([node, coins]) => [node, plain(labels.balance(coins))])),
 		shelves: readFinishedParts(viewProps),
 	};
-	const cluster = { ...props, captions, outlineForLesson: withOnlyParts };
+	const cluster = { ...props, captions, outlineForLesson: props.isWalkthrough ? withOnlyNodes : withOnlyParts };
 	// Before the run, the column of the coins in transit would give away what a count misses.
 	// A walkthrough needs the room for its arrows.
 	if (viewProps.atUs === 0 || props.isWalkthrough) return <ClusterDrawing {...cluster} />;
