@@ -131,7 +131,9 @@ function memberGrid(blocks: readonly Block[], composition: Composition): Piece {
 	);
 }
 
-function frameContent({ tiers, position }: Extract<Block, { kind: "frame" }>, outer: Composition): Piece {
+type FrameBlock = Extract<Block, { kind: "frame" }>;
+
+function frameContent({ tiers, position }: FrameBlock, outer: Composition): Piece {
 	const composition = {
 		...outer,
 		crowd: undefined,
@@ -154,6 +156,35 @@ function frameContent({ tiers, position }: Extract<Block, { kind: "frame" }>, ou
 	return composeTiers(tiers, { ...composition, axis: "x" }, undefined);
 }
 
+function framePiece(block: FrameBlock, composition: Composition): Piece {
+	const { group, nodes, tiers } = block;
+	const content = frameContent(block, composition);
+	const { box, heading, shelves } = frameAround(content.box, block, composition);
+	const isOneTier = tiers.length === 1 && (group.isFolded || tiers.flat().every(({ kind }) => kind === "item"));
+	return centrePiece({
+		items: content.items,
+		freeShelves: [],
+		frames: [{ group, nodes, box, heading, shelves, isOneTier }],
+		box,
+		core: box,
+	});
+}
+
+/** Blocks live for one layout, in which thousands of attempts share a few forms of each frame. */
+const gridFrames = new WeakMap<Block, Map<string, Piece>>();
+
+function cachedFramePiece(block: FrameBlock, composition: Composition): Piece {
+	const { tiers, position } = block;
+	const isGrid = position === undefined && tiers.length === 1 && tiers[0]?.every(({ kind }) => kind === "item");
+	if (!isGrid) return framePiece(block, composition);
+	const { style, members, shelfForm, gaugeScale } = composition;
+	const key = [style.radius, style.fontPx, members.shape, members.side, members.labels, shelfForm, gaugeScale].join();
+	const pieces = gridFrames.get(block) ?? new Map<string, Piece>();
+	const piece = pieces.get(key) ?? framePiece(block, composition);
+	gridFrames.set(block, pieces.set(key, piece));
+	return piece;
+}
+
 /** @param facing the direction of the blocks that it is joined to */
 export function blockPiece(block: Block, side: LabelSide, facing: Point | undefined, composition: Composition): Piece {
 	switch (block.kind) {
@@ -171,13 +202,8 @@ export function blockPiece(block: Block, side: LabelSide, facing: Point | undefi
 			const box = inflate(inner, freePaddingPx);
 			return { items: [], frames: [], freeShelves: stackShelves(rooms, inner, 0), box, core: box };
 		}
-		case "frame": {
-			const { group, nodes, tiers } = block;
-			const content = frameContent(block, composition);
-			const { box, heading, shelves } = frameAround(content.box, block, composition);
-			const isOneTier = tiers.length === 1 && (group.isFolded || tiers.flat().every(({ kind }) => kind === "item"));
-			return centrePiece({ ...content, frames: [{ group, nodes, box, heading, shelves, isOneTier }], box, core: box });
-		}
+		case "frame":
+			return cachedFramePiece(block, composition);
 	}
 }
 

@@ -15,6 +15,7 @@ export const axes = {
 export const pointOn = (axis: Axis, along: number, across = 0): Point =>
 	axis === "x" ? { x: along, y: across } : { x: across, y: along };
 
+/** Do not spread one: its content may be getters. */
 export interface Piece {
 	readonly items: readonly PlacedItem[];
 	readonly frames: readonly Frame[];
@@ -38,29 +39,59 @@ export function moveItem(item: PlacedItem, by: Point): PlacedItem {
 	return { ...item, ...boxes, shelves: shelves && moveShelves(shelves, by), x: x + by.x, y: y + by.y };
 }
 
-export function movePiece({ items, frames, freeShelves, box, core }: Piece, by: Point): Piece {
-	return {
-		items: items.map((item) => moveItem(item, by)),
-		frames: frames.map((frame) => ({
+type Content = Omit<Piece, "box" | "core">;
+
+/** Most attempts at a layout are dropped for their size alone, so a piece's content is computed on first use. */
+class LazyPiece implements Piece {
+	readonly box: Box;
+	readonly core: Box;
+	readonly #compute: () => Content;
+	#computed: Content | undefined;
+
+	constructor({ box, core }: Pick<Piece, "box" | "core">, compute: () => Content) {
+		this.box = box;
+		this.core = core;
+		this.#compute = compute;
+	}
+
+	get #content(): Content {
+		this.#computed ??= this.#compute();
+		return this.#computed;
+	}
+
+	get items(): Content["items"] {
+		return this.#content.items;
+	}
+
+	get frames(): Content["frames"] {
+		return this.#content.frames;
+	}
+
+	get freeShelves(): Content["freeShelves"] {
+		return this.#content.freeShelves;
+	}
+}
+
+export function movePiece(piece: Piece, by: Point): Piece {
+	return new LazyPiece({ box: moveBox(piece.box, by), core: moveBox(piece.core, by) }, () => ({
+		items: piece.items.map((item) => moveItem(item, by)),
+		frames: piece.frames.map((frame) => ({
 			...frame,
 			box: moveBox(frame.box, by),
 			heading: moveBox(frame.heading, by),
 			shelves: moveShelves(frame.shelves, by),
 		})),
-		freeShelves: moveShelves(freeShelves, by),
-		box: moveBox(box, by),
-		core: moveBox(core, by),
-	};
+		freeShelves: moveShelves(piece.freeShelves, by),
+	}));
 }
 
 export function joinPieces(pieces: readonly Piece[]): Piece {
-	return {
+	const bounds = { box: boundsOf(pieces.map(({ box }) => box)), core: boundsOf(pieces.map(({ core }) => core)) };
+	return new LazyPiece(bounds, () => ({
 		items: pieces.flatMap(({ items }) => items),
 		frames: pieces.flatMap(({ frames }) => frames),
 		freeShelves: pieces.flatMap(({ freeShelves }) => freeShelves),
-		box: boundsOf(pieces.map(({ box }) => box)),
-		core: boundsOf(pieces.map(({ core }) => core)),
-	};
+	}));
 }
 
 export function centrePiece(piece: Piece, at: Point = { x: 0, y: 0 }): Piece {
@@ -69,7 +100,7 @@ export function centrePiece(piece: Piece, at: Point = { x: 0, y: 0 }): Piece {
 }
 
 /** The parts that nothing else may cover. */
-export const solidBoxes = ({ items, frames, freeShelves }: Omit<Piece, "box" | "core">): readonly Box[] => [
+export const solidBoxes = ({ items, frames, freeShelves }: Content): readonly Box[] => [
 	...items.flatMap(boxesOfItem),
 	...[...frames, ...freeShelves].map(({ box }) => box),
 ];

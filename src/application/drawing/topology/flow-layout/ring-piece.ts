@@ -54,6 +54,13 @@ export function ringPiece(items: readonly Item[], options: RingOptions, context:
 	for (let step = 0; step < growthStepsMax && !hasBeads && !isClear(radiusPx); step++) radiusPx *= growthRatio;
 	const grownBy = (px: number): number => radiusPx + extraPx + (hasShelves ? Math.min(px, radiusPx * ovalRatioMax) : 0);
 	const joined = joinPieces(placeAt(grownBy(ovalPx.x), grownBy(ovalPx.y)));
-	const ring = { ...joined, items: joined.items.map((item) => ({ ...item, isInRing: true })) };
+	const { box, core } = joined;
+	const ring = {
+		items: joined.items.map((item) => ({ ...item, isInRing: true })),
+		frames: [],
+		freeShelves: [],
+		box,
+		core,
+	};
 	return hasBeads ? { ...ring, box: { ...ring.box, bottom: ring.box.bottom + beadLegendPx } } : ring;
 }
