@@ -100,6 +100,9 @@ function orient({ links }: TopologyScene, link: number, isAlong: boolean): LinkL
 	return isAlong ? look : { ...look, forward: look.backward, backward: look.forward };
 }
 
+/** With no more lines than this, the flow view need not make any of them faint. */
+export const plainEdgesMax = 10;
+
 /** One for each of the layout's edges. */
 export function edgeLines(
 	{ edges, items, vertices, discs, startOf, flowView }: TopologyLayout,
@@ -110,7 +113,8 @@ export function edgeLines(
 		const isInMesh = discs.some(({ members }) => members.includes(a) && members.includes(b));
 		const line = { ...createLine("edge", points, looks), isInMesh };
 		if (flowView === undefined) return line;
-		const isBackground = line.isBackground || items[a]?.isInRing !== items[b]?.isInRing;
+		const isBackground =
+			line.isBackground || (edges.length > plainEdgesMax && items[a]?.isInRing !== items[b]?.isInRing);
 		const [text = "", other] = new Set(looks.flatMap((look) => (look.state !== "up" || look.isNamed ? look.text : [])));
 		return { ...line, isBackground, text: other === undefined ? text : "" };
 	});

@@ -3,7 +3,7 @@ import { areaOf, type Box, boxAround, centreOf, inflate } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
 import { linkTones } from "../node-state.ts";
 import { markSizePx, placeLinkLabels, placeLinkMarks } from "./link-annotations.ts";
-import { type LinkLine, linkLines, sharedLines, worstState } from "./link-lines.ts";
+import { type LinkLine, linkLines, plainEdgesMax, sharedLines, worstState } from "./link-lines.ts";
 import { paintArrow, paintDetourBand, paintLinkMark, paintStrand, strandColour, toStroke } from "./link-symbols.ts";
 import { dimOpacity, type Painter, textRun } from "./node-painter.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
@@ -29,9 +29,10 @@ function paintLine({ surface, palette, layout }: Painter, line: LinkLine): void 
 	if (cone !== undefined && cone !== "future")
 		surface.lines(strokes, { stroke: palette.past, widthPx: 5, dash: [3, cone === "past" ? 5 : 9] });
 	const isHairline = line.isInMesh === true || layout.flowView !== undefined;
+	const isFaint = isHairline && (line.isInMesh || layout.edges.length > plainEdgesMax);
 	const isThin = layout.edges.length >= thinEdgesMin;
 	const singleWidthPx = isThin || isHairline ? hairline.widthPx : Math.min(2.5, 1.2 + layout.style.radius * 0.04);
-	const upOpacity = isBackground ? backgroundOpacity : isHairline ? hairline.opacity : isThin ? thinOpacity : 1;
+	const upOpacity = isBackground ? backgroundOpacity : isFaint ? hairline.opacity : isThin ? thinOpacity : 1;
 	for (const { state, points, isOneWay, linkCount } of line.strands) {
 		const widthPx = kind === "edge" && linkCount > 1 ? bundleWidthPx : singleWidthPx;
 		const opacity = Math.min(isDimmed ? dimOpacity : 1, state === "up" ? upOpacity : 1);

@@ -40,8 +40,6 @@ export interface LayoutRequest extends ModelOptions {
 	readonly pinned?: ReadonlyMap<number, Point>;
 	/** Room for the line under each name, in multiples of its font size. */
 	readonly noteWidthEm?: number;
-	/** Chooses the shape for this size. Only for a drawing that the user never sees at another size. */
-	readonly adaptsShape?: boolean;
 	/** A client's links into a mesh share one line, as long as they are in the same state. */
 	readonly sharesLines?: boolean;
 	/** Reserves room for load bars on the line of the names, where possible. */
@@ -164,8 +162,8 @@ export function layOutTopology(request: LayoutRequest): TopologyLayout {
 	const pins = model.items.flatMap(({ vertices }) => pinned.get(vertices[0]) ?? []);
 	const fixed =
 		pins.length === model.items.length ? pins.map((pin) => shift(toCanvas(pin, size), -marginPx)) : undefined;
-	const shape = fixed !== undefined || request.adaptsShape ? undefined : referenceShape(model, plan);
-	const canWrap = !request.adaptsShape && noteWidthEm >= stateWidthEm;
+	const shape = fixed !== undefined ? undefined : referenceShape(model, plan);
+	const canWrap = noteWidthEm >= stateWidthEm;
 	const arrangement = arrange(model, { plan, canvas, noteWidthEm, hasLoad, canWrap, radiusMax, fixed, shape });
 	const place = (pins: ReadonlyMap<number, Point>): Geometry => describe(pin(arrangement, pins), request);
 	return createLayout(plan, place, fixed === undefined ? pinned : new Map());

@@ -27,7 +27,7 @@ export const styles: readonly TopologyStyle[] = [
 	{ radius: 14, fontPx: 13.5 },
 ].map((style) => ({ ...style, fontPxMin: 13 }));
 
-const crowdRateMin = 10;
+const crowdRateMin = 15;
 const cornerBlocksMax = 2;
 
 /** One way to set a part of the composition. Its cost is in steps of `styles`. */
