@@ -34,7 +34,17 @@ export interface Screenshot {
 	readonly scene: Scene | LessonScene | null;
 }
 
-export const raftFailure: Scene = {
+/** For the README. */
+export const lostRegion: Scene = {
+	lab: "three-copies",
+	isFreePlay: true,
+	seed: 42,
+	until: "17600ms",
+	commands: ["12s crash @texas"],
+	readyText: "Texas is down",
+};
+
+const raftFailure: Scene = {
 	lab: "leader-election",
 	isFreePlay: true,
 	seed: 42,

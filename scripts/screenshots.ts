@@ -19,7 +19,7 @@ import {
 	type ColourScheme,
 	colourSchemes,
 	type LessonScene,
-	raftFailure,
+	lostRegion,
 	type Scene,
 	type Screenshot,
 	screenshotFileName,
@@ -124,8 +124,8 @@ async function captureDesktop(colour: ColourScheme): Promise<void> {
 			await first.quit();
 		}
 		const app = await computer.start();
-		await setScene(app.driver, raftFailure);
-		await app.answerSave(computer.file("No majority"));
+		await setScene(app.driver, lostRegion);
+		await app.answerSave(computer.file("Texas fails"));
 		await app.clickMenu("File", "Save");
 		await app.page.locator(".notice", { hasText: "Saved as" }).getByRole("button", { name: "Dismiss" }).click();
 		await app.page.evaluate("document.activeElement?.blur()");
