@@ -40,7 +40,7 @@ extra: 1
 			'lab.yaml:12:41: expected at least 1us and at most 1d; found "0ms"',
 			"lab.yaml:12:52: expected a ratio from 0 to 1 (0% to 100%); found 1.5",
 			"lab.yaml:17:32: unknown check id: b; there is a",
-			'lab.yaml:18:1: unknown key "extra"; expected format, id, version, title, shows, topic, place, duration, exploreRaces, parameters, regions, switches, nodes, links, scenario, story, checks, variants, search, freePlay and 3 more',
+			'lab.yaml:18:1: unknown key "extra"; expected format, id, version, title, shows, topic, place, duration, exploreRaces, parameters, regions, switches, nodes, links, scenario, story, checks, variants, search, freePlay and 4 more',
 		]);
 	});
 
