@@ -70,6 +70,7 @@ freePlay:
       shows: No node has to hold back more than 30 messages.
 
 card:
+  parameters: { answerRatio: 1 }
   experiment: >-
     Cut the link between node-1 and node-2, then post a question. node-2 misses it, and holds back the posts that follow
     it until you repair the link.

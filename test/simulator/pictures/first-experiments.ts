@@ -46,10 +46,10 @@ export const firstExperiments: { readonly [lab: string]: FirstExperiment } = {
 		commands: ["3s cut node-1 node-2", '4s ask node-1 "Where do we meet?"', "8s heal node-1 node-2"],
 		seconds: [2.9, 7],
 		effects: [
-			"lowest broadcast.heldBack of node-2 >= 1 between 5s and 8s",
+			"lowest broadcast.heldBack of node-2 >= 1 between 4100ms and 8s",
 			"lowest broadcast.heldBack of node-2 == 0 after 8s",
 		],
-		doneSeconds: 12,
+		doneSeconds: 20,
 	},
 	"clock-sync": {
 		commands: ["2500ms cut server fast", "2800ms clock fast +2s", "4s heal server fast"],
