@@ -64,7 +64,9 @@ export class FlowWindow {
 	flowsAt(atUs: number): readonly Flow[] {
 		const recentFailures = new Map([...this.#lastFailures].filter(([, last]) => last.atUs > atUs - failureShownUs));
 		const countsByPair = new Map([...recentFailures.keys()].map((pair) => [pair, emptyCounts()]));
-		for (let i = this.#timesUs.length - 1; i >= this.#first && (this.#timesUs[i] as number) > atUs - windowUs; i--) {
+		// A run pauses before the events of its time. Without either end, ten requests a second would count as nine.
+		const fromUs = atUs - windowUs + (this.#timesUs.at(-1) === atUs ? 1 : 0);
+		for (let i = this.#timesUs.length - 1; i >= this.#first && (this.#timesUs[i] as number) >= fromUs; i--) {
 			const code = this.#codes[i] as number;
 			const pair = Math.floor(code / marks.length);
 			const counts = countsByPair.get(pair) ?? emptyCounts();
