@@ -68,8 +68,5 @@ export function resolveView(name: string): NamedView {
 }
 
 export function viewsForPlan(plan: Plan): readonly RegisteredView[] {
-	return selectForPlan(plan, viewsByName.values()).map((view) => {
-		const labels = view.labelsFor?.(plan);
-		return labels === undefined ? view : { ...view, ...labels };
-	});
+	return selectForPlan(plan, viewsByName.values());
 }

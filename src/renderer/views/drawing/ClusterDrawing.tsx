@@ -30,8 +30,6 @@ import { useLessonLayout } from "./use-lesson-layout.ts";
 import { useVisitors, VisitorsPanel } from "./VisitorsPanel.tsx";
 import { hasVisitors } from "./visitors.ts";
 
-export { NodeAnchors };
-
 const labels = strings.lesson.drawing;
 
 export interface ClusterDrawingProps extends DrawingProps, Pick<LessonLayoutOptions, "outlineForLesson"> {
