@@ -20,7 +20,6 @@
 import type { ComponentType } from "react";
 import type { LaneNote } from "../../application/drawing/timeline/lesson-timeline.ts";
 import type { DiagramArrow } from "../../application/drawing/timeline/timeline-types.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
 import type { LabCondition } from "../../shared/view/select-for-plan.ts";
 import type { FactHistory, ViewProps } from "../../shared/view/view.ts";
 import type { RunController } from "../features/explore/state/run-controller.ts";
@@ -41,6 +40,8 @@ export interface DrawingProps {
 	readonly acceptsCommands: boolean;
 	/** Whether the drawing may show the result of a check, which could answer an open question. */
 	readonly showsVerdicts?: boolean;
+	/** A question asks for a number, which the rate of a flow could give away. */
+	readonly hidesFlows?: boolean;
 	/** Arrows are drawn over it, so it leaves out its own symbols for messages. */
 	readonly isWalkthrough?: boolean;
 	/** The ends of a walkthrough's messages. */
@@ -57,8 +58,6 @@ export interface ServiceView extends LabCondition, LessonParts {
 	readonly title: string;
 	/** One line shown below the view, even while it is empty. */
 	readonly description: string;
-	/** Another title and description, for a lab that the usual ones do not fit. */
-	labelsFor?(plan: Plan): Pick<ServiceView, "title" | "description"> | undefined;
 	/** Full names of the facts to subscribe to. */
 	readonly factNames: readonly string[];
 	readonly Component: ComponentType<ViewProps>;

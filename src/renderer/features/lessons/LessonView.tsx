@@ -14,7 +14,7 @@ import { Timeline } from "../explore/timeline/Timeline.tsx";
 import { BarChart } from "./charts/BarChart.tsx";
 import { needsRowChart, RowChart } from "./charts/RowChart.tsx";
 import { useLesson, useLessonState } from "./context.ts";
-import { canIssueCommands, canShowVerdicts, isAboutLinks } from "./state/lesson-state.ts";
+import { asksForNumber, canIssueCommands, canShowVerdicts, isAboutLinks } from "./state/lesson-state.ts";
 
 export const hasOwnDrawing = (view: string): boolean => resolveView(view).kind === "own";
 
@@ -35,6 +35,7 @@ export function LessonView({ block, isSelectable = false, ...props }: LessonView
 	const lesson = useLesson();
 	const acceptsCommands = useLessonState(canIssueCommands) && !isWalkthrough;
 	const showsVerdicts = useLessonState(canShowVerdicts);
+	const hidesFlows = useLessonState(asksForNumber);
 	const needsLinks = useLessonState(isAboutLinks) && isSelectable;
 	const serviceViews = useMemo(() => viewsForPlan(run.plan), [run.plan]);
 	const drawingProps = {
@@ -45,6 +46,7 @@ export function LessonView({ block, isSelectable = false, ...props }: LessonView
 		acceptsCommands,
 		showsVerdicts,
 		needsLinks,
+		hidesFlows,
 		command: (...lines: readonly string[]) => void lesson.command(...lines),
 	};
 	const named = resolveView(view);

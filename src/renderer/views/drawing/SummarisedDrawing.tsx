@@ -21,7 +21,7 @@ export function SummarisedDrawing({ summary, legend, children }: FrameProps): Re
 
 interface ClusterProps extends ClusterDrawingProps {
 	/** The summary. */
-	readonly children: ReactNode;
+	readonly children?: ReactNode;
 }
 
 /** The cluster with captions, under a summary of the whole run. */

@@ -12,7 +12,7 @@ import {
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { describeUnserved } from "../../../shared/view/client-captions.ts";
-import type { Captions } from "../../../shared/view/view.ts";
+import type { Caption, Captions } from "../../../shared/view/view.ts";
 import type { RunState } from "../../features/explore/state/run-state.ts";
 import { strings } from "../../strings.ts";
 import { hasVisitors } from "./visitors.ts";
@@ -39,6 +39,7 @@ export interface LessonSceneSource extends Pick<RunState, "nodeRoles" | "selecti
 	readonly labCaptions: RunCaptions;
 	readonly captions?: Captions | undefined;
 	readonly hidesLoad?: boolean;
+	readonly hidesFlows?: boolean;
 	/** Its messages are drawn over the scene, so working links are faint, and nothing else shows what is sent. */
 	readonly isWalkthrough?: boolean;
 }
@@ -46,7 +47,13 @@ export interface LessonSceneSource extends Pick<RunState, "nodeRoles" | "selecti
 /** For a drawing that says nothing about the state of services. */
 export const noCaptions: Captions = { byNode: new Map(), shelves: [], arrows: [], tiles: new Map() };
 
-function mergeCaptions({ labCaptions, captions, hidesLoad, isWalkthrough }: LessonSceneSource): RunCaptions {
+function mergeCaptions({
+	labCaptions,
+	captions,
+	hidesLoad,
+	hidesFlows,
+	isWalkthrough,
+}: LessonSceneSource): RunCaptions {
 	const arrows = captions?.arrows ?? labCaptions.arrows;
 	return {
 		...labCaptions,
@@ -55,7 +62,7 @@ function mergeCaptions({ labCaptions, captions, hidesLoad, isWalkthrough }: Less
 		shelves: captions?.shelves ?? labCaptions.shelves,
 		tiles: captions?.tiles ?? labCaptions.tiles,
 		arrows: isWalkthrough ? arrows?.filter(({ kind }) => kind === "wait" || kind === "stuck") : arrows,
-		flows: isWalkthrough || hidesLoad ? undefined : labCaptions.flows,
+		flows: isWalkthrough || hidesLoad || hidesFlows ? undefined : labCaptions.flows,
 	};
 }
 
@@ -70,12 +77,14 @@ export function describeLessonScene(source: LessonSceneSource): TopologyScene {
 	const started = bare.nodes.map((look): NodeLook => (view.virtualUs === 0 ? { ...look, state: "up" } : look));
 	const scene = captionScene({ ...bare, nodes: started }, mergeCaptions(source));
 	const highlighted = new Set(highlight.flatMap((pattern) => nodesMatching(pattern)));
-	// The bar of a website's visitors counts their errors. A second number for the same second would contradict it.
+	// A flow counts a client's errors, as does the bar of a website's visitors. A second number would contradict them.
+	const troubleOf = (node: number): Caption | null =>
+		scene.flows?.some(({ from }) => from === node) ? null : describeUnserved(view.nodes[node]?.requests);
 	const showsErrors = !hasVisitors(plan) && !isWalkthrough;
 	const captionOf = ({ state, caption: ofLab }: NodeLook, node: number): NodeLook["caption"] => {
 		if (captions === undefined) return ofLab;
 		const own = (captions.besideGauges ?? captions.byNode).get(node);
-		const caption = own ?? (showsErrors ? describeUnserved(view.nodes[node]?.requests) : null);
+		const caption = own ?? (showsErrors ? troubleOf(node) : null);
 		if (caption === null || !(state === "up" || state === "leader" || caption.outlastsCrash)) return undefined;
 		return { text: caption.text, tone: caption.tone === "plain" ? "soft" : caption.tone };
 	};
@@ -87,10 +96,7 @@ export function describeLessonScene(source: LessonSceneSource): TopologyScene {
 		skew: captions?.hidesSkew ? "" : look.skew,
 		caption: captionOf(look, node),
 		// A service's own caption need not explain the warning.
-		isUnserved:
-			look.state === "up" &&
-			captions?.byNode.has(node) === false &&
-			describeUnserved(view.nodes[node]?.requests) !== null,
+		isUnserved: look.state === "up" && captions?.byNode.has(node) === false && troubleOf(node) !== null,
 		isSelected: selection?.kind === "node" && selection.node === node,
 		isMarked: highlighted.has(node),
 		isDimmed: captions?.dimmed?.has(node) ?? false,

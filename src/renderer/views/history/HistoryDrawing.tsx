@@ -4,8 +4,10 @@ import { type ReactElement, useRef } from "react";
 import { historyCallText, layOutHistory, paintHistory } from "../../../application/drawing/call-history.ts";
 import { pagePalette } from "../../../application/drawing/palette.ts";
 import { versionsStored } from "../../../os/quorum-store/fact-names.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { captionEach, plain } from "../../../shared/view/captions.ts";
 import { selectFacts } from "../../../shared/view/members.ts";
+import type { LabOutline } from "../../../shared/view/outline.ts";
 import { Painted } from "../../drawing/Painted.tsx";
 import { useStore } from "../../state/store.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
@@ -21,6 +23,12 @@ import "./history-drawing.css";
 const replicaFacts = [versionsStored];
 /** The bars are the subject here, not the background of a conflict. */
 const palette = { ...pagePalette, faint: pagePalette.ink, soft: pagePalette.ink };
+
+/** The links between peers are straight, which suits nodes that the lab has placed itself. */
+function outlineForHistory(outline: LabOutline, { nodes }: Plan): LabOutline {
+	const placed = nodes.flatMap(({ position }, node) => (position === undefined ? [] : [node]));
+	return { ...withOnlyNodes(outline), peers: [...outline.peers, placed] };
+}
 
 export function HistoryDrawing(props: DrawingProps): ReactElement {
 	const viewProps = useViewProps(props.run, replicaFacts);
@@ -41,7 +49,7 @@ export function HistoryDrawing(props: DrawingProps): ReactElement {
 					{...props}
 					legendList={null}
 					captions={{ byNode, arrows: [] }}
-					outlineForLesson={withOnlyNodes}
+					outlineForLesson={outlineForHistory}
 					hidesLoad
 				/>
 			</div>

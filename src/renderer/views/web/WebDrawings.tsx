@@ -1,4 +1,4 @@
-/** Lesson drawings that add one thing to the cluster: a server's queue, a cache's version, or the keys of shards. */
+/** Lesson drawings that add one thing to the cluster: a server's executions, a cache's version, or the keys of shards. */
 import type { ReactElement } from "react";
 import { keyPlaced } from "../../../os/balancer/fact-names.ts";
 import { cacheStrings, type Lookups } from "../../../os/cache/view/strings.ts";
@@ -36,18 +36,10 @@ const lookupsQuery: LogQuery<Lookups> = {
 export function QueueDrawing(props: DrawingProps): ReactElement {
 	const viewProps = useViewProps(props.run, queueFacts);
 	const queues = selectMemoryFacts(viewProps, queueChanged);
-	const waiting = queues.reduce((sum, { value }) => sum + value.waiting, 0);
 	const byNode = captionEach(listMembers(viewProps, "web-server"), ({ node }) =>
 		plain(labels.executions(queues.find((entry) => entry.node === node)?.value.executed ?? 0)),
 	);
-	return (
-		<SummarisedCluster {...props} captions={{ byNode, visitorsTitle: labels.calls }}>
-			{labels.queue(waiting)}
-			<span className="queue-cells" aria-hidden="true">
-				<span style={{ inlineSize: `${waiting / 2}em` }} />
-			</span>
-		</SummarisedCluster>
-	);
+	return <SummarisedCluster {...props} captions={{ byNode, visitorsTitle: labels.calls }} />;
 }
 
 export function EdgeCacheDrawing(props: DrawingProps): ReactElement {

@@ -6,7 +6,6 @@ import { formatThousands } from "../../../shared/units.ts";
 export const webStrings = {
 	calls: "Calls",
 	executions: (count: number) => `${formatThousands(count)} executed`,
-	queue: (count: number) => (count === 0 ? "The queue is empty" : `${pluralise(count, "request")} in the queue`),
 	executionsTotal: (count: number) => `${pluralise(count, "execution")} so far`,
 	replies: "The replies that the server remembers",
 	replyColumns: ["Call id", "Reply in the server's memory", "Retries recognised"],

@@ -168,6 +168,10 @@ export function isAboutLinks({ step, isAssigned }: Pick<LessonState, "step" | "i
 	return block.solution.length === 0 || block.solution.some((line) => /\b(cut|heal|partition)\b/.test(line));
 }
 
+/** Whether the step asks for a number that the student can still enter or, in an assignment, change. */
+export const asksForNumber = ({ step, isAssigned }: Pick<LessonState, "step" | "isAssigned">): boolean =>
+	step.blocks.some(({ block, status }) => block.kind === "number" && (isAssigned || status === "open"));
+
 /** A check's result could answer a question: in an assignment, in this step, or in the step that a run leads to. */
 export const canShowVerdicts = ({ isAssigned, step, activity }: LessonState): boolean =>
 	!isAssigned &&
