@@ -3,9 +3,9 @@
  * selected one. Highlights use an outline, a marker and text, so they do not depend on colour. Each view provides the
  * selection once, through context.
  */
-import { createContext, type KeyboardEvent, type ReactElement, type ReactNode, useContext } from "react";
+import { createContext, type ReactElement, type ReactNode, useContext } from "react";
 import type { Causality } from "../../features/explore/state/run-state.ts";
-import { ConeSign, coneSigns } from "../../parts/ConeSign.tsx";
+import { ConeSign } from "../../parts/ConeSign.tsx";
 import { strings } from "../../strings.ts";
 import { computeHighlight, type Highlight, type SourceEvents, toEventIndexes } from "./highlight.ts";
 
@@ -100,67 +100,3 @@ function LabelledText({ label, children }: { readonly label: string; readonly ch
 		</>
 	);
 }
-
-export interface SvgFactLinkProps {
-	readonly sourceEvents: SourceEvents;
-	readonly className?: string;
-	readonly label: string;
-	readonly transform?: string;
-	/** Marker position in local coordinates. */
-	readonly markerAt: { readonly x: number; readonly y: number };
-	readonly children: ReactNode;
-}
-
-/** SVG counterpart of `FactLink`. */
-export function SvgFactLink({
-	sourceEvents,
-	className = "",
-	label,
-	transform,
-	markerAt,
-	children,
-}: SvgFactLinkProps): ReactElement {
-	const { select, causality } = useSelection();
-	const events = toEventIndexes(sourceEvents);
-	const highlight = computeHighlight(causality, events);
-	if (events.length === 0)
-		return (
-			<g className={className} transform={transform}>
-				{children}
-			</g>
-		);
-	const press = (): void => select(Math.max(...events));
-	const onKey = (event: KeyboardEvent): void => {
-		if (event.key !== "Enter" && event.key !== " ") return;
-		press();
-		event.preventDefault();
-		event.stopPropagation();
-	};
-	return (
-		// biome-ignore lint/a11y/useSemanticElements: SVG has no button element
-		<g
-			className={`stated ${className} ${highlightClass(highlight)}`}
-			transform={transform}
-			role="button"
-			tabIndex={0}
-			aria-label={label + highlightSuffix(highlight)}
-			data-events={events.join(" ")}
-			onClick={press}
-			onKeyDown={onKey}
-		>
-			{children}
-			{highlight !== undefined && (
-				<text className={`cone-sign ${highlight}`} x={markerAt.x} y={markerAt.y} textAnchor="middle">
-					{coneSigns[highlight]}
-				</text>
-			)}
-		</g>
-	);
-}
-
-/** Takes the place of `FactLink` in a lesson's drawing, where no event can be selected. */
-export const UnlinkedFact = ({ className, label, children }: FactLinkProps): ReactElement => (
-	<span className={className} {...(label !== undefined && { role: "img", "aria-label": label })}>
-		{children}
-	</span>
-);
