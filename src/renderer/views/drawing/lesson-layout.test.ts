@@ -31,8 +31,8 @@ test.each(sizes)("at $width x $height, a wall stays on the canvas, and its cross
 		assert(wall !== undefined);
 		const canvas = { left: 0, top: 0, right: size.width, bottom: size.height };
 		expect(wall.outline.filter((point) => !contains(canvas, point))).toEqual([]);
-		const gapFrom = (point: Point): number => distance(centroid(others), point);
-		expect(gapFrom(wall.lossAt), item.name).toBeLessThan(gapFrom(item));
+		const gapFrom = (point: Point): number => Math.min(...others.map((other) => distance(other, point)));
+		expect(gapFrom(wall.lossAt), item.name).toBeLessThan(gapFrom(centroid(wall.outline)));
 	}
 });
 
