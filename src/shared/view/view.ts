@@ -58,8 +58,6 @@ export interface Captions {
 	readonly byNode: ReadonlyMap<number, Caption>;
 	/** Nodes that consider themselves leader, drawn with a crown. Defaults to the run's known leaders. */
 	readonly leaders?: ReadonlySet<number>;
-	/** Nodes drawn dimmed, e.g. because a rumour has not reached them. */
-	readonly dimmed?: ReadonlySet<number>;
 	/** Omits the nodes' clock offsets, because the captions describe their corrected clocks. */
 	readonly hidesSkew?: boolean;
 	/** What the bar above a website counts, if "Visitors" is the wrong word. */

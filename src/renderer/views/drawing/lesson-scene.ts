@@ -99,7 +99,6 @@ export function describeLessonScene(source: LessonSceneSource): TopologyScene {
 		isUnserved: look.state === "up" && captions?.byNode.has(node) === false && troubleOf(node) !== null,
 		isSelected: selection?.kind === "node" && selection.node === node,
 		isMarked: highlighted.has(node),
-		isDimmed: captions?.dimmed?.has(node) ?? false,
 	}));
 	const links = scene.links.map((look, link) => {
 		const ends = [plan.links[link]?.a, plan.links[link]?.b].map((vertex) => vertexNames[vertex ?? -1]);
