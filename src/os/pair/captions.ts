@@ -32,7 +32,8 @@ export const captions: CaptionSource = {
 		});
 		const [first, second] = servers;
 		const link = first && second && planIndexOf(props.plan).linkBetween(first.node, second.node);
-		const linkNames = new Map(link === undefined ? [] : [[link, labels.heartbeats]]);
+		const isExchanging = servers.every(({ status }) => status !== "down" && status !== "paused");
+		const linkNames = new Map(link === undefined || !isExchanging ? [] : [[link, labels.heartbeats]]);
 		return {
 			byNode,
 			linkNames,
