@@ -2,7 +2,8 @@
 
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { ServiceOutline } from "../../../shared/view/outline.ts";
-import { nodesWith } from "../../../shared/view/plan-nodes.ts";
+import { instancesOf, nodesWith } from "../../../shared/view/plan-nodes.ts";
+import { readNumber } from "../../../shared/view/values.ts";
 import { placeShelves } from "./shelves.ts";
 import { couplingOutlineStrings as labels } from "./strings.ts";
 
@@ -16,5 +17,11 @@ export function outline(plan: Plan): ServiceOutline {
 			isFolded: false,
 		},
 	];
-	return { groups: groups.every(({ nodes }) => nodes.length > 0) ? groups : [], shelves: placeShelves(plan) };
+	// The counter is the busiest workload: it sends all its increments in about a second.
+	const usualRate = readNumber(instancesOf(plan, "coupling-lead")[0]?.config, "increments");
+	return {
+		usualRate,
+		groups: groups.every(({ nodes }) => nodes.length > 0) ? groups : [],
+		shelves: placeShelves(plan),
+	};
 }

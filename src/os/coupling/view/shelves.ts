@@ -1,7 +1,7 @@
 /** The shelves of both architectures: the duration of each workload, and each worker's latest part. Pure. */
 
 import type { Plan } from "../../../shared/plan/plan.ts";
-import { isInMemory, latestByNode, listMembers, selectFacts, selectMemoryFacts } from "../../../shared/view/members.ts";
+import { isInMemory, latestByNode, listMembers, selectMemoryFacts } from "../../../shared/view/members.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import type { Shelf, ShelfPlace, Token } from "../../../shared/view/shelves.ts";
 import type { CaptionProps } from "../../../shared/view/view.ts";
