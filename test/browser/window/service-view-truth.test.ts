@@ -131,12 +131,11 @@ test("the shop's database is usable only with a leader, and only by the servers 
 test("items that a crash erased count as lost before a shopper misses them, and only once afterwards", () => {
 	const run = start(labPlan("shopping-cart", { variant: "no-faults", parameters: { carts: "memory" } }));
 	const carts = readCarts(run(5_000_000)).servers[1]?.carts ?? [];
-	const losses = { cartCount: carts.length, itemCount: carts.reduce((sum, { itemCount }) => sum + itemCount, 0) };
-	expect(losses.itemCount).toBeGreaterThan(0);
-	expect(readCarts(run(1, "crash web-2")).losses).toEqual(losses);
+	expect(carts).not.toEqual([]);
+	expect(readCarts(run(1, "crash web-2")).servers[1]?.lostCarts).toEqual(carts);
 	const noticed = readCarts(run(4_000_000));
 	expect(noticed.rows.some(({ lost }) => lost.length > 0)).toBe(true);
-	expect(noticed.losses).toEqual(losses);
+	expect(noticed.servers[1]?.lostCarts).toEqual(carts);
 });
 
 test("nodes and drives count as down and failed at once, and a rack is destroyed only by a wipe", () => {
