@@ -12,7 +12,7 @@ import { quorumShelfStrings as labels } from "./strings.ts";
 
 export const cartShelf = "cart-replica";
 export const lostShelf = "quorum-lost";
-export const lostItemsMax = 4;
+const lostItemsMax = 4;
 /** The inspector lists further carts. */
 const cartsMax = 2;
 const itemSample = "A99";
