@@ -31,7 +31,7 @@ export const mutexCaptionStrings = {
 } as const;
 
 export const mutexShelfStrings = {
-	noun: ["permission", "permissions"],
+	noun: ["request", "requests"],
 	turnNoun: ["turn", "turns"],
 	turns: "The shared lock",
 	lockNote: (isTaken: boolean, waiting: number) =>
