@@ -21,6 +21,7 @@ import { buildScene } from "../../../src/renderer/features/editor/plan-scene.ts"
 import { hitTest } from "../../../src/renderer/features/explore/topology/hit-testing.ts";
 import { placeLabels } from "../../../src/renderer/features/explore/topology/message-labels.ts";
 import { layOutLesson, withoutShelves } from "../../../src/renderer/views/drawing/lesson-layout.ts";
+import { hasManyServers } from "../../../src/renderer/views/drawing/server-loads.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { sample, seedCount } from "../../support/depth.ts";
 import { labIds, labPlan, labText } from "../../support/lab-run.ts";
@@ -167,7 +168,9 @@ describe.each([...labIds.map((lab) => [lab, {}] as const), ...sample(largerLabs,
 
 		test("is clear in a lesson, and in an export with its groups expanded", () => {
 			const inLesson = layOutLesson(plan, lessonCanvas, { outlineForLesson: withoutShelves });
-			expect([layoutProblems(withoutHiddenEdges(inLesson)), inLesson.size]).toEqual([[], lessonCanvas]);
+			expect(layoutProblems(withoutHiddenEdges(inLesson))).toEqual([]);
+			// Outside walkthroughs, a lesson draws many web servers as a grid.
+			if (!hasManyServers(plan)) expect(inLesson.size).toEqual(lessonCanvas);
 			const exported = layOutForExport(plan, outlineLab(plan, captionsByName));
 			expect(layoutProblems(withoutHiddenEdges(exported))).toEqual([]);
 			const isOmitted = (vertex: number): boolean => (exported.vertices[vertex]?.item.kind ?? "summary") === "summary";
