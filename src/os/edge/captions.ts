@@ -1,14 +1,13 @@
 /** Captions for streaming: the state of players and audiences, and the hit ratio of caches. Pure. */
 
-import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { captionEach, plain, warning } from "../../shared/view/captions.ts";
 import { selectMemoryFacts } from "../../shared/view/members.ts";
 import { instancesOf, runsAny } from "../../shared/view/plan-nodes.ts";
-import { findSeparations } from "../../shared/view/reachability.ts";
 import { readNames } from "../../shared/view/values.ts";
 import type { Caption, CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
 import { cacheStated, segmentPlayed } from "./fact-names.ts";
 import { readDetails } from "./view/details.ts";
+import { findSource } from "./view/film-source.ts";
 import { type PlayerState, readAudiences, readCaches, readPlayers, streamingFacts } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
 import { readFilmShelf } from "./view/shelves.ts";
@@ -68,9 +67,7 @@ function conclude(players: readonly PlayerState[], props: CaptionProps): Service
 	const stalled = players.find(({ phase }) => phase === "stalled");
 	if (stalled !== undefined) return { text: labels.hasStalled(stalled.name), isProblem: true };
 	const player = players.find(({ phase }) => phase === "playing");
-	const server = player && planIndexOf(props.plan).vertexOf(player.server);
-	if (player === undefined || server === undefined) return undefined;
-	const isFailing = props.traffic?.flows.find(({ from, to }) => from === player.node && to === server)?.isFailing;
-	const isServed = !isFailing && props.statusOf(server) === "up" && !findSeparations(props)(player.node, server);
+	if (player === undefined || player.server === "") return undefined;
+	const isServed = findSource(props, player) !== undefined;
 	return { text: isServed ? labels.source(player) : labels.fromBuffer(player.name) };
 }

@@ -15,6 +15,8 @@ const formatPosition = (us: number): string => {
 export const filmTimelineStrings = {
 	buffer: (us: number) => `Buffer: ${formatRunningTime(us)}`,
 	empty: "Buffer: empty",
+	playing: (positionUs: number) => `The film is playing: ${formatPosition(positionUs)}`,
+	stalled: (positionUs: number) => `The film has stopped at ${formatPosition(positionUs)}`,
 	timelineLabel: "The film, and where it came from",
 	playhead: "now",
 	crash: "crash",
@@ -32,6 +34,7 @@ export const streamingCaptionStrings = {
 	hits: (percent: number) => `${percent}% cache hits`,
 	source: ({ name, server }: { readonly name: string; readonly server: string }) =>
 		`${name} gets the film from ${server}`,
+	sends: "sends the film",
 	fromBuffer: (name: string) => `${name} plays from its buffer`,
 	hasStalled: (name: string) => `${name}’s buffer has run out`,
 } as const;

@@ -1,17 +1,20 @@
 /** The cluster above a timeline of the film, which keeps past stalls and switches in view. */
 import { X } from "lucide-react";
-import { type CSSProperties, type ReactElement, useState } from "react";
-import { streamingFacts } from "../../../os/edge/view/model.ts";
+import type { CSSProperties, ReactElement } from "react";
+import { drawSources } from "../../../os/edge/view/film-source.ts";
+import { readPlayers, streamingFacts } from "../../../os/edge/view/model.ts";
 import { filmTimelineStrings as labels } from "../../../os/edge/view/strings.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import { shownUs } from "../../features/explore/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
-import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import { withOnlyNodes } from "../drawing/lesson-layout.ts";
+import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";
 import { useConcealed } from "../drawing/use-concealed.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
+import { useViewProps } from "../drawing/use-view-props.ts";
+import { Badge } from "../parts/Badge.tsx";
 import type { DrawingProps } from "../service-view.ts";
 import { type FilmPart, readFilm } from "./drawing-model.ts";
 import "./film-drawing.css";
@@ -29,22 +32,25 @@ function inColumns(outline: LabOutline, plan: Plan): LabOutline {
 	return { ...withOnlyNodes(outline), groups: [], tiers: { kind: "columns", nodes } };
 }
 
+/** An arrow follows the player's film. Flows would mostly show the requests of other viewers. */
 export function FilmDrawing(props: DrawingProps): ReactElement {
-	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
 	// A lesson hides the player to leave out its buffer, which would answer a prediction.
 	const { hide, isConcealed } = useConcealed(props, "player");
+	const viewProps = useViewProps(props.run, streamingFacts);
+	const players = readPlayers(viewProps);
+	const [player] = players;
 	return (
 		<div className="film-drawing">
-			<div className="film-cluster">
-				<ClusterDrawing
-					{...props}
-					hide={hide}
-					hidesVisitors
-					outlineForLesson={props.isWalkthrough ? inColumns : withOnlyNodes}
-					legendList={legendList}
-				/>
-			</div>
-			<ul ref={setLegendList} className="lesson-legend" />
+			<SummarisedCluster
+				{...props}
+				hide={hide}
+				hidesLoad
+				captions={{ byNode: new Map(), arrows: drawSources(viewProps, players) }}
+				outlineForLesson={props.isWalkthrough ? inColumns : withOnlyNodes}
+			>
+				{player?.phase === "playing" && <Badge tone="good" icon="check" text={labels.playing(player.positionUs)} />}
+				{player?.phase === "stalled" && <Badge tone="bad" icon="warning" text={labels.stalled(player.positionUs)} />}
+			</SummarisedCluster>
 			{!isConcealed && <Timeline run={props.run} />}
 		</div>
 	);
