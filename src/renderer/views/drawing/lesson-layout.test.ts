@@ -64,3 +64,8 @@ test("a link between switches can be revealed alone", () => {
 	const { edges, flowView } = revealLinks(layOutLesson(plan, stage), (link) => link === trunk);
 	expect(edges.flatMap(({ links }, edge) => (flowView?.hiddenEdges.has(edge) ? [] : links))).toEqual([trunk]);
 });
+
+test("in a narrow window, a lesson keeps the tokens that a question may ask for", () => {
+	const layout = layOutLesson(labPlan("leader-election"), { width: 440, height: 380 });
+	expect(placedShelves(layout).map(({ isBar }) => isBar)).toEqual(Array(5).fill(false));
+});

@@ -82,7 +82,8 @@ export function layOutLesson(plan: Plan, size: Size, options: LessonLayoutOption
 		return nodes.length === 0 && place.nodes.length > 0 ? [] : { ...place, nodes };
 	});
 	const outline = { ...whole, groups, shelves, places: whole.places.filter(({ node }) => isShown(node)) };
-	return spread(layOutFlowView({ plan, outline, size, hidden, expanded }));
+	// A question can ask the student to select a token.
+	return spread(layOutFlowView({ plan, outline, size, hidden, expanded, keepsTokens: true }));
 }
 
 /** Draws these links even if they are healthy and lead to a switch or into a group. */

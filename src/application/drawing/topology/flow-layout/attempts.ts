@@ -15,6 +15,8 @@ import { type ShelfForm, shelfRoom } from "./shelf-rooms.ts";
 export interface FitRequest extends BlockSource {
 	readonly plan: Plan;
 	readonly size: Size;
+	/** No shelf becomes a bar, even if the canvas has to grow. */
+	readonly keepsTokens?: boolean | undefined;
 }
 
 /** From the largest. */
@@ -95,9 +97,10 @@ function crowdOf({ model, outline }: FitRequest): number | undefined {
 }
 
 /** One for each set of sizes. A sequence, such as a log, is harder to compare once it wraps. */
-function shelfChoicesFor({ shelves }: LabOutline): readonly Choice[] {
+function shelfChoicesFor({ outline: { shelves }, keepsTokens }: FitRequest): readonly Choice[] {
 	const choices = new Map<string, Choice>();
 	for (const [cost, shelfForm] of shelfCosts) {
+		if (keepsTokens && shelfForm === "bar") continue;
 		const rooms = shelves.map((place) => shelfRoom(place, { shelves, shelfForm, style: styles[0] as TopologyStyle }));
 		const wrapsSequence = rooms.some(({ place, rows }) => place.showsGaps && place.rowNames === undefined && rows > 1);
 		const key = rooms.map(({ width, height }) => `${width} ${height}`).join();
@@ -128,7 +131,7 @@ function choicesFor(structure: Structure, request: FitRequest): readonly (readon
 	return [
 		labelChoices,
 		hasGrids ? gaugeChoices : gaugeChoices.slice(0, 1),
-		shelfChoicesFor(outline),
+		shelfChoicesFor(request),
 		hasFrames ? [...(axis === "x" ? [uprightMembers] : []), ...memberChoices] : memberChoices.slice(0, 1),
 		[[0, along(axis)], followsPositions ? [costs.nudge, { ...along(axis), mayNudge: true }] : turned],
 		[

@@ -18,6 +18,7 @@ import {
 	toCanvas,
 } from "../topology-layout.ts";
 import { buildModel, centroid, type ModelOptions, type TopologyModel } from "../topology-model.ts";
+import type { FitRequest } from "./attempts.ts";
 import { bareItem } from "./cards.ts";
 import { frameAround } from "./compose.ts";
 import { type Fit, fitToCanvas } from "./fit.ts";
@@ -25,7 +26,7 @@ import { findFreeSpot } from "./free-spot.ts";
 import { layOutLanes } from "./lanes.ts";
 import { boundsOf, moveItem, type Piece, solidBoxes } from "./pieces.ts";
 
-export interface FlowLayoutRequest extends Pick<ModelOptions, "hidden" | "expanded"> {
+export interface FlowLayoutRequest extends Pick<ModelOptions, "hidden" | "expanded">, Pick<FitRequest, "keepsTokens"> {
 	readonly plan: Plan;
 	readonly outline: LabOutline;
 	readonly size: Size;
@@ -104,7 +105,7 @@ export function layOutFlowView(request: FlowLayoutRequest): TopologyLayout {
 		outline.groups.toReversed().flatMap((group) => group.nodes.map((node) => [node, group] as const)),
 	);
 	const model = buildModel(plan, { ...request, homes });
-	const fit = fitToCanvas({ plan, outline, model, homes, size: request.size });
+	const fit = fitToCanvas({ ...request, model, homes });
 	const { size, composition } = fit;
 	const { followsPositions, asideNodes } = fit.structure;
 	const { style, axis } = composition;
