@@ -86,7 +86,7 @@ export function captionProposers({ proposers }: PaxosModel): Captions["byNode"] 
 }
 
 /** Only what each proposer wants or has learned. Its phase would announce the next step of a walkthrough. */
-export function captionWishes({ proposers }: PaxosModel): Captions["byNode"] {
+export function captionOwnValues({ proposers }: PaxosModel): Captions["byNode"] {
 	return captionEach(proposers, ({ state }) => {
 		if (state === undefined) return null;
 		return plain(describeProposer(state.phase === "done" ? state : { ...state, phase: "idle", value: null }));

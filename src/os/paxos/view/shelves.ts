@@ -14,14 +14,14 @@ import { paxosShelfStrings as labels } from "./strings.ts";
 const acceptorShelf = "acceptor";
 const chosenShelf = "paxos-chosen";
 
-const listWishes = (plan: Plan): readonly string[] =>
+const listOwnValues = (plan: Plan): readonly string[] =>
 	instancesOf(plan, proposerService).map(
 		({ node, config }) => readString(config, "value") || (plan.nodes[node]?.name ?? ""),
 	);
 
 export function outline(plan: Plan): ServiceOutline {
 	const acceptors = nodesWith(plan, acceptorService);
-	const sample = sampleOf(listWishes(plan));
+	const sample = sampleOf(listOwnValues(plan));
 	return {
 		shelves: [
 			...placeOnEach(acceptorShelf, acceptors, {
@@ -44,7 +44,7 @@ export function outline(plan: Plan): ServiceOutline {
 
 function readAcceptor(
 	{ node, promised, ballot, value, eventIndex: event }: AcceptorRow,
-	wishes: readonly string[],
+	ownValues: readonly string[],
 ): Shelf {
 	const tokens: Token[] = [];
 	if (promised > 0)
@@ -58,7 +58,7 @@ function readAcceptor(
 			event,
 		});
 	if (value !== null) {
-		const hue = 1 + Math.max(0, wishes.indexOf(value));
+		const hue = 1 + Math.max(0, ownValues.indexOf(value));
 		tokens.push({
 			slot: 1,
 			text: labels.proposal(ballot, value),
@@ -94,6 +94,6 @@ function readChosen({ chosen, choiceEvents }: PaxosModel): Shelf {
 }
 
 export function readShelves(plan: Plan, model: PaxosModel): readonly Shelf[] {
-	const wishes = listWishes(plan);
-	return [...model.acceptors.map((acceptor) => readAcceptor(acceptor, wishes)), readChosen(model)];
+	const ownValues = listOwnValues(plan);
+	return [...model.acceptors.map((acceptor) => readAcceptor(acceptor, ownValues)), readChosen(model)];
 }
