@@ -25,13 +25,16 @@ const fullLoadPercent = 95;
 
 /** The load in the last whole second; empty while it is unknown. */
 export function readBusy(
-	{ cluster, isLoadKnown = true }: CaptionProps,
+	{ cluster, traffic, isLoadKnown = true }: CaptionProps,
 	node: number,
 	limitRatio?: number,
 ): readonly Gauge[] {
 	const view = cluster?.nodes[node];
 	if (!isLoadKnown || !view?.hasRates) return [];
 	const value = Math.round(view.utilisationRatio * 100);
+	// Work counts when it finishes, which can take a slowed node more than a second.
+	const isSlowed = view.factorMilli > 1_000;
+	if (value === 0 && isSlowed && traffic?.backlogs.some((backlog) => backlog.node === node)) return [];
 	const limit = limitRatio === undefined ? undefined : Math.round(limitRatio * 100);
 	const tone = value >= fullLoadPercent ? "bad" : value > (limit ?? highLoadPercent) ? "warning" : "plain";
 	return [{ place: placeId("busy", node), value, max: 100, limit, texts: [labels.busy(value)], tone }];
