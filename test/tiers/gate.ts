@@ -115,7 +115,15 @@ const savedWork = [
 const health = [
 	"test/hosts/traffic.slow.test.ts",
 	"test/simulator/health/sample.slow.test.ts",
+	"test/simulator/pictures/first-experiments.slow.test.ts",
 	"test/simulator/pictures/gauges.slow.test.ts",
+	"test/simulator/pictures/shelves/agreement.slow.test.ts",
+	"test/simulator/pictures/shelves/coordination.slow.test.ts",
+	"test/simulator/pictures/shelves/health-checks.slow.test.ts",
+	"test/simulator/pictures/shelves/logs-and-keys.slow.test.ts",
+	"test/simulator/pictures/shelves/pair-and-carts.slow.test.ts",
+	"test/simulator/pictures/shelves/storage.slow.test.ts",
+	"test/simulator/pictures/shelves/work-and-clocks.slow.test.ts",
 	"test/simulator/pictures/status.slow.test.ts",
 ];
 
