@@ -48,6 +48,9 @@ export const drawingLabels = {
 		none: "gets none",
 		between: (from: string, to: string) => `${from} to ${to}`,
 	},
+	/** Above a queue whose length is unknown. */
+	unreadQueue: "queue",
+	restarted: "restarted",
 	shelves: {
 		unreachable: "out of reach",
 		more: (count: number) => `${formatThousands(count)} more`,

@@ -2,6 +2,7 @@
 
 import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { bad, captionEach, good, plain } from "../../shared/view/captions.ts";
+import { listMembers } from "../../shared/view/members.ts";
 import { findSeparations } from "../../shared/view/reachability.ts";
 import type { CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
 import { recordWritten, roleChanged, writeRefused } from "./fact-names.ts";
@@ -34,8 +35,10 @@ export const captions: CaptionSource = {
 		const link = first && second && planIndexOf(props.plan).linkBetween(first.node, second.node);
 		const isExchanging = servers.every(({ status }) => status !== "down" && status !== "paused");
 		const linkNames = new Map(link === undefined || !isExchanging ? [] : [[link, labels.heartbeats]]);
+		const boards = captionEach(listMembers(props, "bmc"), () => plain(labels.board));
+		const switches = captionEach(listMembers(props, "power-switch"), () => plain(labels.powerSwitch));
 		return {
-			byNode,
+			byNode: new Map([...boards, ...switches, ...byNode]),
 			linkNames,
 			conclusion: conclude(servers, props),
 			shelves: readShelves(props, pair),

@@ -9,7 +9,7 @@ import { drawnShelves, drawnTokens } from "../../../src/application/drawing/topo
 import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { ShelfPlace, Token } from "../../../src/shared/view/shelves.ts";
-import { flowCanvases, layOutRun, paintScene } from "../../support/flow-picture.ts";
+import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/flow-picture.ts";
 import { labPlan } from "../../support/lab-run.ts";
 
 const plan = labPlan("ping");
@@ -99,4 +99,16 @@ test("an arrow runs from its token to the other, also after their node was dragg
 			"server-1",
 		]);
 	}
+});
+
+test("a node says for ten seconds that it has restarted", () => {
+	const tickets = labPlan("tickets", { freePlay: true });
+	const layout = layOutRun(tickets, flowCanvases["1280x720"]);
+	const snapshots = snapshotsOf(tickets, ["2s crash server for 1s"], [1_000_000, 2_500_000, 5_000_000, 15_000_000]);
+	expect(snapshots.map(({ scene }) => paintedWords(scene, layout).includes("restarted"))).toEqual([
+		false,
+		false,
+		true,
+		false,
+	]);
 });

@@ -208,6 +208,7 @@ export function fillLabel(painter: Painter, { label, side, item }: PlacedVertex,
 	const showsQueue = queueLength > 0 && notes.addText([drawingLabels.queue(queueLength)], "warning");
 	if (!isDoubted) notes.addText(suspicions, "soft");
 	if (look.programState) notes.addText(abbreviations(look.programState), "soft");
+	if (look.hasRestarted && item.card !== undefined) notes.addText([drawingLabels.restarted], "warning");
 	return { first, notes: notes.lines.filter(({ runs }) => runs.length > 0), showsQueue };
 }
 

@@ -69,6 +69,8 @@ export interface NodeLook extends Emphasis {
 	readonly isFailing?: boolean;
 	/** Its active faults that `state` does not show, such as "disk full"; absent if there are none. */
 	readonly faults?: readonly string[] | undefined;
+	/** It came back a short while ago, which may explain damage that has no other visible cause. */
+	readonly hasRestarted?: boolean;
 	/** For a drawing without a run. */
 	readonly hidesState?: boolean;
 	/** Replaces the word for the state. */
@@ -136,6 +138,7 @@ const shownLoadRatioMin = 0.02;
 /** With more faulty links, only their marks are drawn. */
 const namedFaultsMax = 3;
 const denseLinksMin = 24;
+const restartShownUs = 10_000_000;
 
 /** A fault of the link itself. The boundary explains the links that a partition blocks. */
 export const hasOwnFault = (state: LinkState): boolean => state !== "up" && state !== "changed" && state !== "blocked";
@@ -184,7 +187,7 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 		...view.nodes.flatMap(({ role, utilisationRatio }) => (utilisationRatio >= shownLoadRatioMin ? [role] : [])),
 	]);
 	const nodes = view.nodes.map((nodeView, node): NodeLook => {
-		const { name, role, utilisationRatio } = nodeView;
+		const { name, role, utilisationRatio, restartedUs } = nodeView;
 		const suspicionCount = nodeRoles.suspicionCounts.get(node) ?? 0;
 		const suspicion = suspicionCount === 0 ? undefined : nodeRoles.suspicions?.get(node);
 		const isDead = isConsideredDead(nodeRoles, node);
@@ -199,6 +202,8 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 			isLoadKnown &&
 			nodeView.hasRates &&
 			(shapeForRole(role) === "circle" ? utilisationRatio >= shownLoadRatioMin : busyRoles.has(role));
+		const hasRestarted =
+			nodeView.status === "up" && restartedUs !== undefined && view.virtualUs - restartedUs < restartShownUs;
 		return {
 			name,
 			role,
@@ -209,6 +214,7 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 			suspicionCount,
 			suspectedBy: suspicion && suspecterText(plan, suspicion),
 			...otherFaults(plan, node, nodeView, state),
+			...(hasRestarted && { hasRestarted }),
 			...(isDead && { isConsideredDead: true }),
 			skew: state === "down" ? "" : skewText(errorUs),
 		};

@@ -99,6 +99,8 @@ function readLost(ranges: readonly LostRange[]): Shelf {
 	return {
 		place: lostPlace,
 		tokens,
+		// The new log has other entries with the same numbers.
+		title: count === 0 ? undefined : labels.lostFromTitle,
 		unlistedCount: count - tokens.length,
 		note: count === 0 ? { texts: [labels.none], tone: "plain" } : { texts: labels.lost(count, isExact), tone: "bad" },
 	};

@@ -75,6 +75,7 @@ export const logShelfStrings = {
 	entryNoun: ["log entry", "log entries"],
 	lostNoun: ["lost write", "lost writes"],
 	lostTitle: "Lost writes",
+	lostFromTitle: "Lost from the old log",
 	legends: { ...entryFates, bad: "not on the new primary" },
 	heldLegend(shown: keyof Position, epoch: number): string {
 		if (shown === "epoch") return "log entry, with its epoch";

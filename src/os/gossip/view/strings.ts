@@ -34,7 +34,7 @@ export const gossipStrings = {
 export const gossipCaptionStrings = {
 	informed: "knows the rumour",
 	uninformed: "does not know it",
-	filled: (count: number) => pluralise(count, "knows the rumour", "know the rumour"),
+	filled: (count: number) => pluralise(count, "knows the latest rumour", "know the latest rumour"),
 	hollow: (count: number) => pluralise(count, "does not", "do not"),
 	down: (count: number) => `${count} down`,
 	spread: (count: number, total: number) =>

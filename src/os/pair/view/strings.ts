@@ -50,6 +50,8 @@ export const pairCaptionStrings = {
 	bothActive: "both servers are active",
 	noneActive: "no server is active",
 	heartbeats: "heartbeats",
+	board: "a server’s off switch",
+	powerSwitch: "turns a rival off",
 } as const;
 
 export const pairOutlineStrings = {

@@ -93,6 +93,7 @@ export function describeLessonScene(source: LessonSceneSource): TopologyScene {
 		suspicionCount: 0,
 		// A lesson names these in its own words, or asks the student to find them.
 		faults: undefined,
+		hasRestarted: false,
 		skew: captions?.hidesSkew ? "" : look.skew,
 		caption: captionOf(look, node),
 		// A service's own caption need not explain the warning.

@@ -1,7 +1,9 @@
 /** Paints what stands around a node in the flow view: its label with its gauges, and its queue. Pure. */
+
 import type { Gauge } from "../../../../shared/view/outline.ts";
 import type { Shelf } from "../../../../shared/view/shelves.ts";
 import type { Box } from "../../boxes.ts";
+import { drawingLabels } from "../../labels.ts";
 import { gaugeGapPx } from "../flow-layout/cards.ts";
 import type { PlacedShelf } from "../flow-view.ts";
 import { labelSides, lineHeight, notePx } from "../item-sizes.ts";
@@ -76,8 +78,10 @@ export function paintCardLabel(painter: Painter, vertex: PlacedVertex, look: Nod
 	const lower = isNoteBesideName ? [] : notes.map(textRow);
 	const rows = [...upper, ...lower];
 	// Fewer rows stay next to the symbol.
-	if (shelves === undefined)
-		paintRows(rows, label.top + ((label.bottom - label.top - heightOf(rows)) * (1 - direction.y)) / 2);
+	const sparePx = label.bottom - label.top - heightOf(rows);
+	const offsetPx =
+		direction.y === 0 ? Math.max(0, vertex.y - heightOf(rows) / 2 - label.top) : (sparePx * (1 - direction.y)) / 2;
+	if (shelves === undefined) paintRows(rows, label.top + offsetPx);
 	else if (side === "above") paintRows(rows, Math.max(label.top, shelves.top - gaugeGapPx - heightOf(rows)));
 	else {
 		paintRows(upper, label.top);
@@ -94,7 +98,10 @@ export function paintQueue(painter: Painter, { card, queue: box }: PlacedItem, g
 	const linePx = lineHeight(style);
 	const gauge = gauges.find(({ place }) => place === room.place.id);
 	paintGauge(painter, { x: box.right - room.width, y: box.top + linePx + gaugeGapPx }, room, gauge ?? emptyAmount);
-	if (gauge === undefined) return;
+	if (gauge === undefined) {
+		textRun(painter, drawingLabels.unreadQueue, notePx(style), "soft").paint({ x: box.left, y: box.top + linePx / 2 });
+		return;
+	}
 	const heading = new Line(box.right - box.left, style);
 	const large = gauge.tone === "plain" ? undefined : runsOf(painter, gauge, style.fontPx)[0];
 	heading.add(large, ...runsOf(painter, gauge, notePx(style)));

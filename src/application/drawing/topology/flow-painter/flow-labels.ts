@@ -64,7 +64,12 @@ function requestFor(flow: DrawnFlow, flows: readonly DrawnFlow[]): Request {
 	const short = failure === undefined ? (phrases[1] ?? formatThousands(count)) : drawingLabels.flows.failures[failure];
 	const full = [[phrases.join(", ")], phrases.join(",\n").split("\n")].map((lines) => ({ lines, isPill: false }));
 	const isInFan = Math.max(outCount, inCount) > wordedFanMax;
-	const pills = [...new Set([short, ...number])].map((text) => ({ lines: [text], isPill: true }));
+	// A bare word would hide how the rate grows from one tier to the next.
+	const counted =
+		failure !== undefined && flow.failedCount > envelopeRateMax
+			? [drawingLabels.flows.failedCount(flow.failedCount)]
+			: [];
+	const pills = [...new Set([...counted, short, ...number])].map((text) => ({ lines: [text], isPill: true }));
 	const besides = number.map((text) => ({ lines: [text], isPill: false }));
 	const wordings = isInFan && failure === undefined ? [...pills, ...besides] : [...full, ...pills, ...besides];
 	const ratios = isInFan && outCount >= inCount ? nearEnd : nearMiddle;

@@ -78,13 +78,11 @@ export function drawnFlows(layout: TopologyLayout, scene: TopologyScene): readon
 		)
 			return [];
 		const ratio = Math.min(width.ratioMax, width.usualRatio * Math.sqrt(count / usualRate));
-		// In a ring, flows that only recall a failure would make a tangle.
 		const failedCount = sumOf(parts, (flow) => flow.failedCount);
-		if (
-			count + failedCount === 0 &&
-			parts.every(({ from, to }) => [from, to].every((node) => layout.vertices[node]?.item.isInRing))
-		)
-			return [];
+		// Between peers, the flows that only recall a failure or point at a cross would make a tangle.
+		const isInRing = parts.every(({ from, to }) => [from, to].every((node) => layout.vertices[node]?.item.isInRing));
+		const isExplained = count <= envelopeRateMax && parts.every(({ to }) => scene.nodes[to]?.state === "down");
+		if (isInRing && (count + failedCount === 0 || isExplained)) return [];
 		// Stripes need some width.
 		const widthPx = Math.max(width.pxMin * (failure === undefined ? 1 : 2), style.radius * ratio);
 		const points = byLane.has(reverseOf(layout, lane)) ? offsetLine(lane.points, widthPx / 2 + 3) : lane.points;
