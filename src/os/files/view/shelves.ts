@@ -145,7 +145,7 @@ export function readShelves(
 	props: CaptionProps,
 	machines: readonly Machine[],
 	grid: BlockGrid,
-): Pick<Captions, "shelves" | "arrows"> {
+): Pick<Captions, "shelves" | "arrows" | "conclusion"> {
 	const byBlock = Map.groupBy(listCopies(props, machines), ({ replica }) => replica.block);
 	const blocks = readBlocks(props, machines);
 	const columns = blocks.map((block, slot) => toColumn(block, slot, byBlock.get(block.id) ?? [], grid));
@@ -157,7 +157,9 @@ export function readShelves(
 			return copy === undefined ? [] : [toToken(picture, column, copy, copy.replica.shard)];
 		}),
 	}));
+	const copiedCount = columns.filter(({ copies }) => copies.some(({ state }) => state === "pending")).length;
 	return {
+		conclusion: copiedCount === 0 ? undefined : { text: labels.beingCopied(copiedCount), isReaction: true },
 		shelves: [readSummary(picture), ...ofMachines],
 		arrows: columns.flatMap((column) => readArrows(column, props.atUs)),
 	};

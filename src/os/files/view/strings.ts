@@ -47,6 +47,7 @@ export const filesShelfStrings = {
 	},
 	lost: "lost",
 	copied: "copied",
+	beingCopied: (count: number) => `${pluralise(count, "block is", "blocks are")} being copied again`,
 	transfer: ({ path, number }: NamedBlock, { from, to }: { readonly from: string; readonly to: string }) =>
 		`${to} copies block ${number} of ${path} from ${from}`,
 } as const;
