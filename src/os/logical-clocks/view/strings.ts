@@ -1,7 +1,7 @@
 /** UI strings for the clock view. */
+import { formatTimestamp } from "../../../shared/time-text.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
-import { usPerSecond } from "../../../shared/units.ts";
 import type { ClockGap, NoteWrite } from "./model.ts";
 
 export const clockStrings = {
@@ -73,7 +73,7 @@ export const logicalClocksOutlineStrings = {
 	},
 } as const;
 
-const seconds = (us: number): string => `${(us / usPerSecond).toFixed(2)} s`;
+const seconds = (us: number): string => formatTimestamp(us, 2).replace(/s$/, " s");
 
 export const noteShelfStrings = {
 	notes: { sample: "keeps B’s “question”", noun: ["note", "notes"] },

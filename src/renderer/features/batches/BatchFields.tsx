@@ -4,7 +4,7 @@ import { formatDurationUs } from "../../../shared/units.ts";
 import { SelectOptions } from "../../parts/SelectOptions.tsx";
 import { strings } from "../../strings.ts";
 import { ParameterField } from "../library/ParameterField.tsx";
-import { resolveParameters } from "../library/parameter-values.ts";
+import { resolveParameters } from "../library/state/parameter-values.ts";
 import type { BatchForm, CommonForm } from "./state/batch-form.ts";
 import type { BatchLab } from "./use-batch-lab.ts";
 

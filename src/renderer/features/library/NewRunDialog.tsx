@@ -19,7 +19,7 @@ import {
 	resolveParameters,
 	withFreePlayDefaults,
 	withoutCardValues,
-} from "./parameter-values.ts";
+} from "./state/parameter-values.ts";
 import { defaultSeed } from "./state/default-run.ts";
 
 const labels = strings.newRun;

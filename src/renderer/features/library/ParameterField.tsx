@@ -3,7 +3,7 @@ import { RotateCcw } from "lucide-react";
 import type { ReactElement } from "react";
 import { IconButton } from "../../parts/IconButton.tsx";
 import { strings } from "../../strings.ts";
-import type { ResolvedParameter } from "./parameter-values.ts";
+import type { ResolvedParameter } from "./state/parameter-values.ts";
 
 const labels = strings.parameters;
 

@@ -1,3 +1,4 @@
+/** The view `quorum-store` has a lesson drawing, but no tab. */
 import type { LessonParts } from "../service-view.ts";
 import { CartDrawing } from "./CartDrawing.tsx";
 

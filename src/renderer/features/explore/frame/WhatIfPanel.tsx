@@ -8,7 +8,7 @@ import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { Scroll } from "../../../parts/Scroll.tsx";
 import { strings } from "../../../strings.ts";
 import { ParameterField } from "../../library/ParameterField.tsx";
-import { changesToSend, type ParameterChanges, type ResolvedParameter } from "../../library/parameter-values.ts";
+import { changesToSend, type ParameterChanges, type ResolvedParameter } from "../../library/state/parameter-values.ts";
 import { canOmitFaults } from "../state/run-commands.ts";
 import type { WhatIfSettings } from "../state/what-if.ts";
 import "./what-if.css";

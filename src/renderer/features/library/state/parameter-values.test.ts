@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { labPlan, labText } from "../../../../test/support/lab-run.ts";
-import { describeLab } from "../../../shared/lab/compile.ts";
+import { labPlan, labText } from "../../../../../test/support/lab-run.ts";
+import { describeLab } from "../../../../shared/lab/compile.ts";
 import { changesToSend, resolveParameters, withFreePlayDefaults } from "./parameter-values.ts";
 
 const leaderless = describeLab(labText("leaderless"));
