@@ -174,8 +174,10 @@ function paintMemberLabel(
 	const offset = textRun(painter, skew, fontPxMin ?? sizePx * 0.85, "warning");
 	// The group's header counts the clocks that are off.
 	const hasRoom = fontPxMin === undefined || offset.widthPx <= label.right - label.left;
-	const isUnderLetter = painter.layout.boundary?.enclosures.some(({ letterAt }) => letterAt && contains(inflate(label, letterRadiusPx), letterAt));
-const note = skew !== "" && hasRoom && !isUnderLetter ? offset : load;
+	const isUnderLetter = painter.layout.boundary?.enclosures.some(
+		({ letterAt }) => letterAt && contains(inflate(label, letterRadiusPx), letterAt),
+	);
+	const note = skew !== "" && hasRoom && !isUnderLetter ? offset : load;
 	textRun(painter, memberName(item, name), sizePx, state === "up" ? "ink" : nodeTones[state]).paint({
 		x: label.left,
 		y: note === undefined ? y : y - sizePx * 0.55,

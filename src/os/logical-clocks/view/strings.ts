@@ -1,7 +1,7 @@
 /** UI strings for the clock view. */
-import { formatTimestamp } from "../../../shared/time-text.ts";
+
 import { pluralise } from "../../../shared/plural.ts";
-import { formatShortDuration } from "../../../shared/time-text.ts";
+import { formatShortDuration, formatTimestamp } from "../../../shared/time-text.ts";
 import type { ClockGap, NoteWrite } from "./model.ts";
 
 export const clockStrings = {
@@ -73,7 +73,8 @@ export const logicalClocksOutlineStrings = {
 	},
 } as const;
 
-const seconds = (us: number): string => formatTimestamp(us, 2).replace(/s$/, " s");
+/** A slow clock reads less than zero at first. */
+const seconds = (us: number): string => `${us < 0 ? "-" : ""}${formatTimestamp(Math.abs(us), 2).replace(/s$/, " s")}`;
 
 export const noteShelfStrings = {
 	notes: { sample: "keeps B’s “question”", noun: ["note", "notes"] },

@@ -58,14 +58,12 @@ function readLock(props: CaptionProps, contenders: readonly Contender[]): Shelf 
 	const waitingCount = waitingQueue(contenders).length;
 	return {
 		place: lockShelf,
-		tokens: turns
-			.slice(-Math.max(turnsMax, inside.length))
-			.map((turn, slot) => ({
-				...turn,
-				slot,
-				legend: labels.legend[turn.state],
-				description: `${turn.text} ${labels.legend[turn.state]}`,
-			})),
+		tokens: turns.slice(-Math.max(turnsMax, inside.length)).map((turn, slot) => ({
+			...turn,
+			slot,
+			legend: labels.legend[turn.state],
+			description: `${turn.text} ${labels.legend[turn.state]}`,
+		})),
 		note: { texts: [labels.lockNote(inside.length > 0, waitingCount)], tone: "plain" },
 	};
 }

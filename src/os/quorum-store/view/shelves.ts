@@ -43,18 +43,16 @@ function selectLatest(ids: readonly string[], slots: number): readonly Item[] {
 }
 
 function readLosses({ losses }: QuorumModel): Shelf {
-	const tokens = losses
-		.slice(-listedMax)
-		.map(
-			(loss, slot): Token => ({
-				slot,
-				text: parseItem(loss.item).text,
-				state: "bad",
-				legend: labels.legend.lost,
-				description: labels.lost(loss),
-				event: loss.eventIndexes[0],
-			}),
-		);
+	const tokens = losses.slice(-listedMax).map(
+		(loss, slot): Token => ({
+			slot,
+			text: parseItem(loss.item).text,
+			state: "bad",
+			legend: labels.legend.lost,
+			description: labels.lost(loss),
+			event: loss.eventIndexes[0],
+		}),
+	);
 	return { place: lostShelf, tokens, unlistedCount: losses.length - tokens.length };
 }
 

@@ -13,6 +13,7 @@ import { variantEffect } from "../../parts/variant-effect.ts";
 import { ignoreRejection } from "../../state/ignore-rejection.ts";
 import { strings } from "../../strings.ts";
 import { ParameterField } from "./ParameterField.tsx";
+import { defaultSeed } from "./state/default-run.ts";
 import {
 	changesToSend,
 	type ParameterChanges,
@@ -20,7 +21,6 @@ import {
 	withFreePlayDefaults,
 	withoutCardValues,
 } from "./state/parameter-values.ts";
-import { defaultSeed } from "./state/default-run.ts";
 
 const labels = strings.newRun;
 const modes = strings.freePlay;

@@ -7,8 +7,8 @@ import { strings } from "../../../strings.ts";
 import type { RunController } from "../../explore/state/run-controller.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
 import { hasUserCommands } from "../../explore/state/user-commands.ts";
-import { type ParameterChanges, withoutCardValues } from "./parameter-values.ts";
 import { defaultRunRequest } from "./default-run.ts";
+import { type ParameterChanges, withoutCardValues } from "./parameter-values.ts";
 
 type StartRequest = CallRequest<"runs.start">;
 
