@@ -1,5 +1,6 @@
 /** Captions for streaming: the state of players and audiences, and the hit ratio of caches. Pure. */
 
+import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { captionEach, plain, warning } from "../../shared/view/captions.ts";
 import { selectMemoryFacts } from "../../shared/view/members.ts";
 import { instancesOf, runsAny } from "../../shared/view/plan-nodes.ts";

@@ -5,7 +5,6 @@ import { expect, test, vi } from "vitest";
 import { type Props, separate, start } from "../../../test/browser/window/view-run.ts";
 import { labPlan } from "../../../test/support/lab-run.ts";
 import { readCaptions } from "../../application/drawing/run-captions.ts";
-import { readServerHealth } from "../../os/edge/view/model.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import { required } from "../../shared/errors.ts";
 import { SelectionContext } from "./parts/FactLink.tsx";
@@ -30,9 +29,6 @@ function badgesIn(markup: string): readonly string[] {
 	const badges = markup.matchAll(/class="view-badge tone-(\w+)".*?<\/svg>([^<]*)/g);
 	return [...badges].map(([, tone, text]) => `${tone}: ${text}`);
 }
-
-const allBadges = (name: string, props: Props): readonly string[] =>
-	badgesIn(renderToStaticMarkup(viewOf(name, props)));
 
 function summaryOf(view: ReactElement): readonly string[] {
 	return badgesIn(/<p class="view-verdicts".*?<\/p>/.exec(renderToStaticMarkup(view))?.[0] ?? "");
@@ -83,14 +79,11 @@ test("failure detectors conclude nothing once all nodes are down", () => {
 	expect(conclusionOf(run(1, "crash node-*"))).toBeUndefined();
 });
 
-test("a paused laptop plays no film, and a crashed server gets no tick from a name server that has not noticed", () => {
+test("a laptop gets no film from a crashed server, and plays none while it is paused", () => {
 	const run = freePlay("movie-night");
-	const playing = run(6 * second);
-	expect(summary("streaming", playing).slice(0, 2)).toEqual(["good: playing", "good: no stalls"]);
-	const props = run(1, "pause laptop", "crash chicago-door");
-	expect(summary("streaming", props).slice(0, 2)).toEqual(["quiet: stopped", "quiet: no stalls"]);
-	expect(readServerHealth(props).map(({ isUp }) => isUp)).toEqual([false, true]);
-	expect(allBadges("streaming", props)).toContain("warning: chicago-door is not running, but still counts as healthy");
+	expect(conclusionOf(run(6 * second))).toBe("laptop gets the film from chicago-door");
+	expect(conclusionOf(run(1, "crash chicago-door"))).toBe("laptop plays from its buffer");
+	expect(conclusionOf(run(1, "pause laptop"))).toBeUndefined();
 });
 
 test("the keys of a crashed shard are unavailable, and lost only once its last copy is wiped", () => {
