@@ -41,7 +41,7 @@ export interface DrawingProps {
 	/** Whether the drawing may show the result of a check, which could answer an open question. */
 	readonly showsVerdicts?: boolean;
 	/** A question asks for a number, which the rate of a flow could give away. */
-	readonly hidesFlows?: boolean;
+	readonly hidesRates?: boolean;
 	/** Arrows are drawn over it, so it leaves out its own symbols for messages. */
 	readonly isWalkthrough?: boolean;
 	/** The ends of a walkthrough's messages. */

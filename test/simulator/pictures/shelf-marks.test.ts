@@ -112,3 +112,11 @@ test("a node says for ten seconds that it has restarted", () => {
 		false,
 	]);
 });
+
+test("a flow whose rate could answer a question is drawn without it", () => {
+	const flows = [{ from: 0, to: 1, count: 45, servedCount: 45, failedCount: 0, isFailing: false }];
+	const hidden = { ...healthy, flows, hidesRates: true };
+	expect(paintedWords({ ...healthy, flows })).toBe("45 a second");
+	expect([paintedWords(hidden), describeWork(layOut(), hidden)]).toEqual(["", []]);
+	expect(flowKey(layOut(), hidden)).toHaveLength(1);
+});

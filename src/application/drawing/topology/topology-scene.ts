@@ -111,6 +111,8 @@ export interface TopologyScene {
 	readonly partition: ProjectionSnapshot["partition"];
 	/** Undefined if the recording has no messages. */
 	readonly flows?: readonly Flow[] | undefined;
+	/** The flows have no numbers. */
+	readonly hidesRates?: boolean | undefined;
 	readonly backlogs?: readonly Backlog[] | undefined;
 	readonly gauges?: readonly Gauge[] | undefined;
 	readonly shelves?: readonly Shelf[] | undefined;

@@ -35,7 +35,7 @@ export function LessonView({ block, isSelectable = false, ...props }: LessonView
 	const lesson = useLesson();
 	const acceptsCommands = useLessonState(canIssueCommands) && !isWalkthrough;
 	const showsVerdicts = useLessonState(canShowVerdicts);
-	const hidesFlows = useLessonState(asksForNumber);
+	const hidesRates = useLessonState(asksForNumber);
 	const needsLinks = useLessonState(isAboutLinks) && isSelectable;
 	const serviceViews = useMemo(() => viewsForPlan(run.plan), [run.plan]);
 	const drawingProps = {
@@ -46,7 +46,7 @@ export function LessonView({ block, isSelectable = false, ...props }: LessonView
 		acceptsCommands,
 		showsVerdicts,
 		needsLinks,
-		hidesFlows,
+		hidesRates,
 		command: (...lines: readonly string[]) => void lesson.command(...lines),
 	};
 	const named = resolveView(view);

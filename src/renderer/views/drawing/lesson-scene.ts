@@ -39,7 +39,7 @@ export interface LessonSceneSource extends Pick<RunState, "nodeRoles" | "selecti
 	readonly labCaptions: RunCaptions;
 	readonly captions?: Captions | undefined;
 	readonly hidesLoad?: boolean;
-	readonly hidesFlows?: boolean;
+	readonly hidesRates?: boolean;
 	/** Its messages are drawn over the scene, so working links are faint, and nothing else shows what is sent. */
 	readonly isWalkthrough?: boolean;
 }
@@ -47,13 +47,7 @@ export interface LessonSceneSource extends Pick<RunState, "nodeRoles" | "selecti
 /** For a drawing that says nothing about the state of services. */
 export const noCaptions: Captions = { byNode: new Map(), shelves: [], arrows: [], tiles: new Map() };
 
-function mergeCaptions({
-	labCaptions,
-	captions,
-	hidesLoad,
-	hidesFlows,
-	isWalkthrough,
-}: LessonSceneSource): RunCaptions {
+function mergeCaptions({ labCaptions, captions, hidesLoad, isWalkthrough }: LessonSceneSource): RunCaptions {
 	const arrows = captions?.arrows ?? labCaptions.arrows;
 	return {
 		...labCaptions,
@@ -62,7 +56,7 @@ function mergeCaptions({
 		shelves: captions?.shelves ?? labCaptions.shelves,
 		tiles: captions?.tiles ?? labCaptions.tiles,
 		arrows: isWalkthrough ? arrows?.filter(({ kind }) => kind === "wait" || kind === "stuck") : arrows,
-		flows: isWalkthrough || hidesLoad || hidesFlows ? undefined : labCaptions.flows,
+		flows: isWalkthrough || hidesLoad ? undefined : labCaptions.flows,
 	};
 }
 
@@ -111,5 +105,11 @@ export function describeLessonScene(source: LessonSceneSource): TopologyScene {
 			isMarked: highlight.includes(ends.join(" ")) || highlight.includes(ends.toReversed().join(" ")),
 		};
 	});
-	return { ...scene, nodes, links, selectedEvent: selection?.kind === "event" ? selection.index : undefined };
+	return {
+		...scene,
+		nodes,
+		links,
+		hidesRates: source.hidesRates,
+		selectedEvent: selection?.kind === "event" ? selection.index : undefined,
+	};
 }

@@ -188,7 +188,7 @@ export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken 
 	const ranked = flows
 		.filter((flow) => !isFading(flow) && (flow.count > envelopeRateMax || !isBetweenPeers(flow)))
 		.sort((a, b) => Number(a.failure === undefined) - Number(b.failure === undefined) || b.count - a.count);
-	for (const flow of ranked.slice(0, labelledFlowsMax)) place(requestFor(flow, flows));
+	for (const flow of scene.hidesRates ? [] : ranked.slice(0, labelledFlowsMax)) place(requestFor(flow, flows));
 	for (const request of starvedRequests(layout, scene, flows)) place(request);
 	// One label explains all arrows of a kind.
 	const explained = new Set<string>();

@@ -163,7 +163,7 @@ export function flowPhrases({ count, servedCount, failedCount, failure }: DrawnF
 
 /** The flows, gauges, shelves and arrows as text, for screen readers. */
 export function describeWork(layout: TopologyLayout, scene: TopologyScene): readonly string[] {
-	const flows = drawnFlows(layout, scene).map(
+	const flows = (scene.hidesRates ? [] : drawnFlows(layout, scene)).map(
 		(flow) => `${drawingLabels.flows.between(flow.lane.from.name, flow.lane.to.name)}: ${flowPhrases(flow).join(", ")}`,
 	);
 	const texts = new Map(scene.gauges?.map((gauge) => [gauge.place, gauge.texts[0]]));
