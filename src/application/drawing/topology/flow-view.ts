@@ -44,6 +44,8 @@ export interface Card {
 	readonly isCrowd: boolean;
 	/** Lines for its state and caption. */
 	readonly noteCount: number;
+	/** Whether those lines come before its shelves. */
+	readonly areNotesAbove?: boolean;
 	/** In its label. */
 	readonly gauges: readonly GaugeRoom[];
 	/** The first gauge's text shares the line of the name. */

@@ -43,6 +43,8 @@ export interface CardContext extends SizeContext, ShelfContext {
 	readonly crowd: number | undefined;
 	/** Puts labels beside their nodes where it can, for a low canvas. */
 	readonly isLow: boolean;
+	/** A label beside its node grows upwards, because a line passes below it. */
+	readonly risesFromNode?: boolean;
 	/** Scales the symbols. */
 	readonly symbolRatio: number;
 }
@@ -153,12 +155,22 @@ export function itemPiece(item: Item, wantedSide: LabelSide, context: CardContex
 	const direction = labelSides[side];
 	const reachPx = extent + labelGap.px + Math.min(style.radius, card.radius) * labelGap.radiusRatio;
 	const centre = { x: direction.x * (reachPx + 2 + size.width / 2), y: direction.y * (reachPx - 2 + size.height / 2) };
-	// The notes follow the shelves, and are often empty. Above a node they come first, so that they leave no gap.
-	const notesPx = rooms.length === 0 || side === "above" ? 0 : card.noteCount * lineHeight(style);
-	const label = boxAround(direction.y === 0 ? { ...centre, y: notesPx / 2 } : centre, size);
-	const top = label.bottom - notesPx - stackSize(rooms).height;
+	// The notes are often empty, so they stand where they leave no gap.
+	const areNotesAbove = side === "above" || (context.risesFromNode === true && direction.y === 0);
+	const notesPx = rooms.length === 0 ? 0 : card.noteCount * lineHeight(style);
+	const label = boxAround(
+		direction.y === 0 ? { ...centre, y: (areNotesAbove ? -notesPx : notesPx) / 2 } : centre,
+		size,
+	);
+	const top = label.bottom - (areNotesAbove ? 0 : notesPx) - stackSize(rooms).height;
 	const shelves = stackShelves(rooms, { ...label, top }, (1 - direction.x) / 2);
-	const placed = { ...bareItem(item, { width: extent * 2, height: extent * 2 }), side, label, card, shelves };
+	const placed = {
+		...bareItem(item, { width: extent * 2, height: extent * 2 }),
+		side,
+		label,
+		card: { ...card, areNotesAbove },
+		shelves,
+	};
 	if (card.queue === undefined) return pieceOf(placed);
 	const right = Math.min(label.left, -extent - queueGapPx);
 	const halfPx = card.queue.height / 2 + gaugeGapPx + lineHeight(style);

@@ -41,9 +41,11 @@ export function ringPiece(items: readonly Item[], options: RingOptions, context:
 	const offsets = circlePoints(count, hasBeads ? 0 : facing ? firstTurnFacing(facing, count) : firstTurnAlone(count));
 	const members = items.map((item, index) => {
 		const side = sideOf(offsets[index] as Point, count, context.isLow);
+		const { x, y } = offsets[index] as Point;
+		const risesFromNode = facing !== undefined && facing.x * x > 0 && y < 0;
 		return hasBeads
 			? pieceOf({ ...bareItem(item, beadSize(context.style).body), side, isBead: true })
-			: itemPiece(item, side, { ...context, hasQueues: false });
+			: itemPiece(item, side, { ...context, hasQueues: false, risesFromNode });
 	});
 	const hasShelves = members.some((member) => member.items[0]?.shelves?.length);
 	const placeAt = (radiusPx: number, verticalPx = radiusPx): readonly Piece[] =>

@@ -80,9 +80,11 @@ export function paintCardLabel(painter: Painter, vertex: PlacedVertex, look: Nod
 	// Fewer rows stay next to the symbol.
 	const sparePx = label.bottom - label.top - heightOf(rows);
 	const offsetPx =
-		direction.y === 0 ? Math.max(0, vertex.y - heightOf(rows) / 2 - label.top) : (sparePx * (1 - direction.y)) / 2;
+		direction.y === 0
+			? Math.min(sparePx, Math.max(0, vertex.y - heightOf(rows) / 2 - label.top))
+			: (sparePx * (1 - direction.y)) / 2;
 	if (shelves === undefined) paintRows(rows, label.top + offsetPx);
-	else if (side === "above") paintRows(rows, Math.max(label.top, shelves.top - gaugeGapPx - heightOf(rows)));
+	else if (item.card?.areNotesAbove) paintRows(rows, Math.max(label.top, shelves.top - gaugeGapPx - heightOf(rows)));
 	else {
 		paintRows(upper, label.top);
 		paintRows(lower, shelves.bottom);
