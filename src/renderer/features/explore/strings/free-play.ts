@@ -8,6 +8,7 @@ export const freePlayStrings = {
 	startOf: (title: string) => `Free play: ${title}`,
 	scenario: "Scenario",
 	scenarioAbout: (durationUs: number) => `The lab plays its own script for ${formatShortDuration(durationUs)}.`,
+	usualValues: "The scenario uses the lab’s usual settings, so it may end differently.",
 	playScenario: "Play the scenario",
 	playScenarioOf: (title: string) => `Play the scenario of ${title}`,
 	mode: "Kind of run",

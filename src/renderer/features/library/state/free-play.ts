@@ -92,7 +92,12 @@ export class FreePlay {
 		const { session } = previous.state.run;
 		await client.call("runs.stop", { runId }).catch(ignoreEndedRun);
 		if (isDisposable) await client.call("sessions.trash", { session });
-		else this.#host.notify("note", strings.freePlay.previousSaved);
+		const hasDropped = Object.keys(parameters).length < Object.keys(all).length;
+		const notes = [
+			hasDropped ? strings.freePlay.usualValues : [],
+			isDisposable ? [] : strings.freePlay.previousSaved,
+		].flat();
+		if (notes.length > 0) this.#host.notify("note", notes.join(" "));
 	}
 
 	async #start(request: StartRequest): Promise<RunView | undefined> {
