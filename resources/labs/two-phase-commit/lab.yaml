@@ -103,8 +103,8 @@ freePlay:
 card:
   parameters: { timeout: 5s, yesRatio: 1 }
   experiment: >-
-    Crash participant-3. When the other two have voted yes, crash the coordinator. They may not decide alone, so they
-    stay blocked.
+    Crash participant-3. When the other two say "prepared", crash the coordinator. They have voted yes and may not
+    decide alone, so they stay blocked.
 
 variants:
   - id: coordinator-gone
