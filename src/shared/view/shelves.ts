@@ -52,6 +52,11 @@ export interface Token {
 	readonly event: number | undefined;
 }
 
+export type SelectedToken = Pick<Token, "event" | "description">;
+
+export const isSameToken = (token: SelectedToken, selected: SelectedToken | undefined): boolean =>
+	token.description === selected?.description && token.event === selected.event;
+
 /** The content of a place at one time. That of a node that is down has only what survives on its disk, or is missing. */
 export interface Shelf {
 	readonly place: string;

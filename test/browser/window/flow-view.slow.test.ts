@@ -126,8 +126,8 @@ test("a token leads to its event by mouse and by keyboard, and a tool takes it f
 	await openRun({ lab: "shards", freePlay: true, time: "3s" });
 	await page.getByRole("img", { name: /b-1, b-2: [^.]*olives/ }).waitFor({ state: "attached" });
 	await clickWith("Select", "olives");
-	await page.locator(".side .panel-body", { hasText: "olives" }).waitFor();
-	const heading = page.locator(".inspect-head");
+	await page.locator(".inspect-token", { hasText: "olives" }).waitFor();
+	const heading = page.locator(".inspect-event");
 	const eventTitle = await heading.innerText();
 	await clickWith("Select", "b-1");
 	await page

@@ -18,7 +18,7 @@ import { Projection } from "../../../shared/projection/projection.ts";
 import { linksOfRoute } from "../../../shared/projection/routes.ts";
 import { skewText } from "../../../shared/time-text.ts";
 import type { Gauge } from "../../../shared/view/outline.ts";
-import type { Arrow, Shelf, Token } from "../../../shared/view/shelves.ts";
+import type { Arrow, SelectedToken, Shelf, Token } from "../../../shared/view/shelves.ts";
 import type { LegendEntry, Tone } from "../../../shared/view/view.ts";
 import { drawingLabels } from "../labels.ts";
 import {
@@ -117,8 +117,7 @@ export interface TopologyScene {
 	readonly gauges?: readonly Gauge[] | undefined;
 	readonly shelves?: readonly Shelf[] | undefined;
 	readonly arrows?: readonly Arrow[] | undefined;
-	/** The tokens of this event have a ring. */
-	readonly selectedEvent?: number | undefined;
+	readonly selectedToken?: SelectedToken | undefined;
 	/** Painted under a drawing whose nodes are too small for captions. */
 	readonly legend?: readonly LegendEntry[] | undefined;
 	/** Under a story: only links with a fault of their own are drawn, and the names of dimmed nodes fade too. */

@@ -69,10 +69,12 @@ function NodesAndLinks(props: ClusterDrawingProps): ReactElement {
 	const shown = useStore(run.store, (state) => state.shown);
 	const nodeRoles = useStore(run.store, (state) => state.nodeRoles);
 	const selection = useStore(run.store, (state) => state.selection);
+	const selectedToken = useStore(run.store, (state) => state.selectedToken);
 	const labCaptions = useStore(captionFeedOf(run), (captions) => captions);
 	const [expanded, setExpanded] = useState<ReadonlySet<number>>(new Set());
 	const layout = useLessonLayout(useDrawingSize(containerRef), { ...props, expanded });
-	const scene = shown && describeLessonScene({ ...props, plan: run.plan, shown, nodeRoles, selection, labCaptions });
+	const scene =
+		shown && describeLessonScene({ ...props, plan: run.plan, shown, nodeRoles, selection, selectedToken, labCaptions });
 	const isWanted = (link: number): boolean => needsLinks || scene?.links[link]?.isMarked === true;
 	return (
 		<div ref={containerRef} className="lesson-figure">

@@ -1,4 +1,5 @@
 /** The invisible elements over a lesson's cluster drawing, for pointer, keyboard, screen reader and walkthrough. */
+
 import type { KeyboardEvent, ReactElement } from "react";
 import { type Box, boundingBox, boxAround, inflate } from "../../../application/drawing/boxes.ts";
 import { polylinePath } from "../../../application/drawing/svg.ts";
@@ -9,6 +10,7 @@ import type { TopologyLayout } from "../../../application/drawing/topology/topol
 import { isGroupItem } from "../../../application/drawing/topology/topology-model.ts";
 import type { TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import { isSameToken } from "../../../shared/view/shelves.ts";
 import { strings } from "../../strings.ts";
 import type { DrawingProps } from "../service-view.ts";
 
@@ -131,8 +133,11 @@ export function ClusterTargets(props: TargetsProps): ReactElement {
 				<rect
 					key={`${box.left} ${box.top}`}
 					{...rectProps(box)}
-					{...targetProps("spot-hit", description, scene.selectedEvent === index, () =>
-						run.selection.select({ kind: "event", index }),
+					{...targetProps(
+						"spot-hit",
+						description,
+						isSameToken({ description, event: index }, scene.selectedToken),
+						() => run.selection.select({ kind: "event", index }, { description, event: index }),
 					)}
 				/>
 			),

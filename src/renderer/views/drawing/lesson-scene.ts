@@ -30,7 +30,7 @@ function lessonFaultText({ state, text }: LinkLook): string {
 	return [linkStateLabels[state] ?? word, ...detour].join(" · ");
 }
 
-export interface LessonSceneSource extends Pick<RunState, "nodeRoles" | "selection"> {
+export interface LessonSceneSource extends Pick<RunState, "nodeRoles" | "selection" | "selectedToken"> {
 	readonly plan: Plan;
 	readonly shown: NonNullable<RunState["shown"]>;
 	/** Names and globs of nodes, and pairs of names for links. */
@@ -110,6 +110,6 @@ export function describeLessonScene(source: LessonSceneSource): TopologyScene {
 		nodes,
 		links,
 		hidesRates: source.hidesRates,
-		selectedEvent: selection?.kind === "event" ? selection.index : undefined,
+		selectedToken: source.selectedToken,
 	};
 }

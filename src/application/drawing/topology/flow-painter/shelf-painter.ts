@@ -1,6 +1,7 @@
 /** Paints shelves: their slots and tokens, with a title above and a note below. Pure. */
 
 import { pluralise } from "../../../../shared/plural.ts";
+import { isSameToken } from "../../../../shared/view/shelves.ts";
 import { areaOf, type Box, centreOf, inflate } from "../../boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { boundsOf } from "../flow-layout/pieces.ts";
@@ -107,7 +108,7 @@ function paintTexts(painter: Painter, { room, shelf }: DrawnShelf): void {
 	paintLine(painter, room, "bottom", runs);
 }
 
-function paintShelf(painter: Painter, drawn: DrawnShelf, { selectedEvent }: TopologyScene): void {
+function paintShelf(painter: Painter, drawn: DrawnShelf, { selectedToken }: TopologyScene): void {
 	const { surface, palette } = painter;
 	const { room, tokens, omittedCount } = drawn;
 	if (room.isBar) {
@@ -120,9 +121,8 @@ function paintShelf(painter: Painter, drawn: DrawnShelf, { selectedEvent }: Topo
 		paintTokenMark(painter, token.box, token);
 		paintSlotText(painter, token.box, { text: token.text, fill: palette[tokenTextColourOf(token)] });
 	}
-	for (const { box, event } of tokens)
-		if (event !== undefined && event === selectedEvent)
-			surface.rect(areaOf(inflate(box, 1), tokenCornerPx), { stroke: palette.select, widthPx: 3 });
+	for (const { box } of tokens.filter((token) => isSameToken(token, selectedToken)))
+		surface.rect(areaOf(inflate(box, 1), tokenCornerPx), { stroke: palette.select, widthPx: 3 });
 	if (omittedCount === 0) return;
 	// It has no outline, so it can use the gap beside the shelf.
 	const last = slotBox(room, room.place.slots - 1);

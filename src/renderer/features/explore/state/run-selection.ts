@@ -2,6 +2,7 @@
  * The selected item of a run, with a selected event's causes and effects, the nodes picked for a partition, and the
  * armed tool.
  */
+import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { Store } from "../../../state/store.ts";
 import { CausalityRefresh, type CausalityRefreshDependencies, type LoadedEvent } from "./causality-refresh.ts";
 import { isSameFlight, type Selection, showsDetails } from "./run-state.ts";
@@ -20,13 +21,18 @@ export class RunSelection {
 		this.#causalityRefresh = new CausalityRefresh(dependencies);
 	}
 
-	async select(selection: Selection): Promise<void> {
+	async select(selection: Selection, selectedToken?: SelectedToken): Promise<void> {
 		const { store, load, fail } = this.#dependencies;
 		// Cancel the requests for the previous selection: its causes and effects can be slow to compute.
 		this.#loadAbort.abort();
 		this.#loadAbort = new AbortController();
 		const { signal } = this.#loadAbort;
-		store.set({ selection, detail: null, causality: selection?.kind === "event" ? store.get().causality : null });
+		store.set({
+			selection,
+			selectedToken,
+			detail: null,
+			causality: selection?.kind === "event" ? store.get().causality : null,
+		});
 		if (selection === null && store.get().side === "inspect" && !showsDetails(store.get()))
 			store.set({ side: "overview" });
 		if (selection?.kind !== "event") return;
@@ -39,9 +45,9 @@ export class RunSelection {
 	}
 
 	/** Selects an item and opens the inspector. */
-	inspect(selection: Selection): void {
+	inspect(selection: Selection, token?: SelectedToken): void {
 		this.#dependencies.store.set({ side: "inspect" });
-		void this.select(selection);
+		void this.select(selection, token);
 	}
 
 	/** Cycles the selection through the messages in flight. */

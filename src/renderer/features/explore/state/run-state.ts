@@ -1,4 +1,5 @@
 /** The window's state for one run (time cursor, snapshots, selection and layout) with pure selectors. */
+
 import type { PagedEvent } from "../../../../application/contract/event-page.ts";
 import type { BranchSummary } from "../../../../application/contract/log-calls.ts";
 import { initialOrder, type LaneOrder } from "../../../../application/drawing/timeline/lanes.ts";
@@ -9,6 +10,7 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { CausalCone, ConeMessageSide, ConeSide } from "../../../../shared/projection/causal-cone.ts";
 import type { ConeRings } from "../../../../shared/projection/cone-rings.ts";
 import { type NodeRoles, noNodeRoles } from "../../../../shared/projection/node-roles.ts";
+import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import type { Speed } from "../../../maths/speed-scale.ts";
 import type {
 	BranchView,
@@ -125,6 +127,8 @@ export interface RunState {
 	/** Recent lines of output from the run. */
 	readonly lines: readonly LineView[];
 	readonly selection: Selection;
+	/** The thing in the drawing through which the user has selected an event. Several can share one event. */
+	readonly selectedToken?: SelectedToken | undefined;
 	/** Nodes selected for a partition. */
 	readonly picked: ReadonlySet<number>;
 	readonly detail: EventDetail | null;

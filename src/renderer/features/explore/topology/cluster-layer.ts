@@ -114,7 +114,7 @@ export class ClusterLayer {
 
 /** The cluster at the displayed time, with the selection, its causal cone, and the states of services and programs. */
 function describeCluster(run: RunController): TopologyScene | null {
-	const { selection, picked, causality, detail } = run.state;
+	const { selection, selectedToken, picked, causality, detail } = run.state;
 	const snapshot = run.story.store.get().open?.snapshot ?? null;
 	const shown = snapshot ?? run.state.shown;
 	const nodeRoles = snapshot === null ? run.state.nodeRoles : noNodeRoles;
@@ -153,6 +153,5 @@ function describeCluster(run: RunController): TopologyScene | null {
 		isSelected: selection?.kind === "link" && selection.link === link,
 		...(link === aimedLink(run) && { isAimedAt: true }),
 	}));
-	const selectedEvent = selection?.kind === "event" ? selection.index : undefined;
-	return captionScene({ ...scene, nodes, links, selectedEvent }, captionFeedOf(run).get());
+	return captionScene({ ...scene, nodes, links, selectedToken }, captionFeedOf(run).get());
 }

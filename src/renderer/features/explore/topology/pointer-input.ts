@@ -41,8 +41,8 @@ function onTap(view: TopologyView, event: EventObject): void {
 	const target = targetOf(view, hit);
 	const at = toScreen(view, event.renderedPosition);
 	pointAt(view, target);
-	const index = tokenOf(view, event)?.event;
-	if (index !== undefined) selection.inspect({ kind: "event", index });
+	const token = tokenOf(view, event);
+	if (token?.event !== undefined) selection.inspect({ kind: "event", index: token.event }, token);
 	else if (hit?.kind === "toggle") toggleGroupOf(view, hit.first);
 	else if (selection.tool.kind !== "select") {
 		// A finger does not hover, so its last aim would stay.

@@ -26,6 +26,7 @@ export function EventInspector(): ReactElement | null {
 	const detail = useRunState((state) => state.detail);
 	const card = useMessageCard(detail);
 	const causality = useRunState((state) => state.causality);
+	const token = useRunState((state) => state.selectedToken);
 	if (detail === null) return null;
 	const { event, neighbours } = detail;
 	const error = run.programNodes.length > 0 ? crashErrorOf(event) : "";
@@ -34,6 +35,7 @@ export function EventInspector(): ReactElement | null {
 	return (
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
+				{token?.event === event.index && <p className="inspect-token">{token.description}</p>}
 				<div>
 					<p className="mono soft inspect-event">
 						{formatTimestamp(event.atUs)} · #{event.index} · {labels.lamport} {event.lamport}

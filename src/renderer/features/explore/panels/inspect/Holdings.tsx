@@ -54,7 +54,15 @@ function Rows({ title, rows, unlistedCount = 0 }: RowsProps): ReactElement | nul
 						{event === undefined ? (
 							<span>{text}</span>
 						) : (
-							<button type="button" onClick={() => selection.inspect({ kind: "event", index: event })}>
+							<button
+								type="button"
+								onClick={() =>
+									selection.inspect(
+										{ kind: "event", index: event },
+										label === "" ? { event, description: text } : undefined,
+									)
+								}
+							>
 								{text}
 							</button>
 						)}
