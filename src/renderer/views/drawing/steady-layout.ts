@@ -23,6 +23,8 @@ function relativePositions({ items }: TopologyLayout): readonly number[] {
 }
 
 function isArrangedAlike(a: TopologyLayout, b: TopologyLayout): boolean {
+	// A shelf that changes sides pushes its node across the drawing.
+	if (a.items.some(({ side, shelves }, item) => shelves?.length && side !== b.items[item]?.side)) return false;
 	const others = relativePositions(b);
 	return relativePositions(a).every((value, index) => Math.abs(value - (others[index] as number)) <= shiftRatioMax);
 }
