@@ -81,7 +81,14 @@ export function layOutLesson(plan: Plan, size: Size, options: LessonLayoutOption
 		const nodes = place.nodes.filter(isShown);
 		return nodes.length === 0 && place.nodes.length > 0 ? [] : { ...place, nodes };
 	});
-	const outline = { ...whole, groups, shelves, places: whole.places.filter(({ node }) => isShown(node)) };
+	// A lesson draws all messages in one colour, so its key must not name another.
+	const outline = {
+		...whole,
+		groups,
+		shelves,
+		markedNames: [],
+		places: whole.places.filter(({ node }) => isShown(node)),
+	};
 	// A question can ask the student to select a token.
 	return spread(layOutFlowView({ plan, outline, size, hidden, expanded, keepsTokens: true }));
 }
