@@ -20,7 +20,7 @@ import { captionsByName } from "../../../src/os/profiles.ts";
 import { buildScene } from "../../../src/renderer/features/editor/plan-scene.ts";
 import { hitTest } from "../../../src/renderer/features/explore/topology/hit-testing.ts";
 import { placeLabels } from "../../../src/renderer/features/explore/topology/message-labels.ts";
-import { layOutLesson, withoutShelves } from "../../../src/renderer/views/drawing/lesson-layout.ts";
+import { layOutLesson, withoutContents } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import { hasManyServers } from "../../../src/renderer/views/drawing/server-loads.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { sample, seedCount } from "../../support/depth.ts";
@@ -167,7 +167,7 @@ describe.each([...labIds.map((lab) => [lab, {}] as const), ...sample(largerLabs,
 		});
 
 		test("is clear in a lesson, and in an export with its groups expanded", () => {
-			const inLesson = layOutLesson(plan, lessonCanvas, { outlineForLesson: withoutShelves });
+			const inLesson = layOutLesson(plan, lessonCanvas, { outlineForLesson: withoutContents });
 			expect(layoutProblems(withoutHiddenEdges(inLesson))).toEqual([]);
 			// Outside walkthroughs, a lesson draws many web servers as a grid.
 			if (!hasManyServers(plan)) expect(inLesson.size).toEqual(lessonCanvas);

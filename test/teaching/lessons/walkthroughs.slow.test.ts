@@ -15,7 +15,7 @@ import {
 	listMessageEnds,
 	uninvolvedNames,
 } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
-import { layOutLesson, withoutShelves } from "../../../src/renderer/views/drawing/lesson-layout.ts";
+import { layOutLesson, withoutContents } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import { assert } from "../../../src/shared/errors.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { pathLessonIds } from "../../support/lesson-ids.ts";
@@ -37,7 +37,7 @@ const lessons = pathLessonIds()
 function listCoveredLabels({ block, plan, found: { moments } }: WalkedRun): readonly string[] {
 	const hide = block.drawsOnlyInvolved ? uninvolvedNames(plan, moments) : block.hide;
 	const messages = listMessageEnds(moments);
-	const outlineForLesson = block.view === "topology" ? withoutShelves : captionsOfView(block.view)?.outlineForLesson;
+	const outlineForLesson = block.view === "topology" ? withoutContents : captionsOfView(block.view)?.outlineForLesson;
 	return stageSizes.flatMap((size) => {
 		const layout = layOutLesson(plan, size, { hide, messages, outlineForLesson });
 		const { vertices } = layout;

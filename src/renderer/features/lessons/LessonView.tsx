@@ -4,7 +4,7 @@ import type { BlockOf } from "../../../application/lesson/lesson.ts";
 import { RunContext } from "../../parts/context.ts";
 import { CaptionedDrawing } from "../../views/drawing/CaptionedDrawing.tsx";
 import { ClusterDrawing } from "../../views/drawing/ClusterDrawing.tsx";
-import { withoutShelves } from "../../views/drawing/lesson-layout.ts";
+import { withoutContents } from "../../views/drawing/lesson-layout.ts";
 import { noCaptions } from "../../views/drawing/lesson-scene.ts";
 import { resolveView, viewsForPlan } from "../../views/registry.ts";
 import type { DrawingProps } from "../../views/service-view.ts";
@@ -54,7 +54,7 @@ export function LessonView({ block, isSelectable = false, ...props }: LessonView
 	if (named.kind === "cluster" && named.source) return <CaptionedDrawing {...drawingProps} source={named.source} />;
 	// Arrows need nodes, which a chart or a tab of the run screen does not have.
 	if (drawsCluster(view) || isWalkthrough)
-		return <ClusterDrawing {...drawingProps} captions={noCaptions} outlineForLesson={withoutShelves} />;
+		return <ClusterDrawing {...drawingProps} captions={noCaptions} outlineForLesson={withoutContents} />;
 	if (needsRowChart({ view, series })) return <RowChart run={run} series={series} isSelectable={isSelectable} />;
 	if (view === "chart") return <BarChart run={run} series={series} heading={heading} legendList={legendList} />;
 	const service = serviceViews.find(({ name }) => named.kind === "tab" && name === named.view.name);

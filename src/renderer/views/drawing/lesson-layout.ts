@@ -20,7 +20,14 @@ export interface LessonLayoutOptions {
 	readonly messages?: readonly (readonly [from: number, to: number])[] | undefined;
 }
 
-export const withoutShelves = (outline: LabOutline): LabOutline => ({ ...outline, shelves: [] });
+/** For a step that introduces the nodes: what they hold is left out, and no single node is folded away. */
+export const withoutContents = (outline: LabOutline): LabOutline => ({
+	...outline,
+	groups: outline.groups.filter(({ isFolded, nodes }) => !isFolded || nodes.length > 1),
+	shelves: [],
+	places: outline.places.filter(({ kind }) => kind !== "queue"),
+});
+
 export const withOnlyNodes = (outline: LabOutline): LabOutline => ({ ...outline, shelves: [], places: [] });
 
 function findHiddenVertices(plan: Plan, hide: readonly string[]): ReadonlySet<number> {
