@@ -1,4 +1,4 @@
-/** What the lesson drawing says about each node, with a transaction told as the booking of a trip. Pure. */
+/** What the lesson drawing says about each node, with a transaction presented as the booking of a trip. Pure. */
 
 import { formatCoarseTime } from "../../../shared/time-text.ts";
 import type { Caption, CaptionProps, Captions } from "../../../shared/view/view.ts";

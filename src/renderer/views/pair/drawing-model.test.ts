@@ -138,7 +138,7 @@ test("the link between servers in different partition groups is shown as cut", (
 	expect([statusIn(connected), statusIn({ ...connected, partition })]).toEqual(["up", "cut"]);
 });
 
-test("a hidden database tells nothing about overwritten orders", () => {
+test("a hidden database reveals nothing about overwritten orders", () => {
 	const draw = (...hidden: string[]) => drawRun(["1s cut server-1 server-2"], [4_000_000], "none", hidden)[0]?.model;
 	const writing = { arrow: { kind: "writes" }, write: null };
 	expect(draw()?.lostCount).toBeGreaterThan(0);
