@@ -10,20 +10,20 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import type { ThreadUsage } from "../../shared/thread-usage.ts";
 import { sampleCurrentThread } from "./current-thread.ts";
 import type { HandlerProgress } from "./handler-progress.ts";
-import { findModuleNodes } from "./module-nodes.ts";
+import { findProgramNodes } from "./program-nodes.ts";
 
 export class WatchedExecutor implements Executor {
 	readonly name = "inline";
 	readonly #inner: InlineExecutor;
 	readonly #progress: HandlerProgress;
 	#incarnations = new Int32Array(0);
-	#moduleNodes: ReadonlySet<number> = new Set();
+	#programNodes: ReadonlySet<number> = new Set();
 
 	constructor(registry: ServiceRegistry, progress: HandlerProgress) {
 		this.#progress = progress;
 		this.#inner = new InlineExecutor(registry, {
 			onHandlerStart: (node, step, atUs) => {
-				if (this.#moduleNodes.has(node)) progress.leave();
+				if (this.#programNodes.has(node)) progress.leave();
 				else progress.enter(node, this.#incarnations[node] as number, step, atUs);
 			},
 		});
@@ -31,7 +31,7 @@ export class WatchedExecutor implements Executor {
 
 	open(plan: Plan, seed: number): void {
 		this.#incarnations = new Int32Array(plan.nodes.length);
-		this.#moduleNodes = findModuleNodes(plan);
+		this.#programNodes = findProgramNodes(plan);
 		this.#inner.open(plan, seed);
 	}
 

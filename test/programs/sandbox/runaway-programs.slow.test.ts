@@ -95,7 +95,8 @@ test("programs that make the host retain or parse much stop alike under every ex
 	// Parsed, this line takes more than the 64 MB of a built-in service's thread.
 	const line = `"[".repeat(1e3).repeat(1200) + "]".repeat(1e3).repeat(1200)`;
 	writeFileSync(join(lab, "parsed.js"), `process.stdin.on("data", () => process.stdout.write(${line} + "\\n"));`);
-	const args = [lab, "--until", "6s", "--at", "0s slow disk values 100000x"];
+	// Parsing takes far longer than this watchdog would allow, as it can with the default on a busy computer.
+	const args = [lab, "--until", "6s", "--at", "0s slow disk values 100000x", "--watchdog", "50ms"];
 	const session = folder.file("backlogs.quorate");
 	const inline = await run(...args, "--executor", "inline", "--save", session);
 	expect(inline.nodes.map(({ lastError }) => lastError)).toEqual([

@@ -19,7 +19,7 @@ import { assert, QuorateError } from "../../../shared/errors.ts";
 import type { RecordBuffer } from "../../../shared/events/event-record.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { ThreadUsage } from "../../../shared/thread-usage.ts";
-import { findModuleNodes } from "../module-nodes.ts";
+import { findProgramNodes } from "../program-nodes.ts";
 import { StandbyWorker } from "../standby-worker.ts";
 import { encodeBoot, encodeControl, encodeDeliver, encodeInspect, encodeRun } from "./node-protocol.ts";
 import { NodeProxy } from "./node-proxy.ts";
@@ -54,7 +54,7 @@ export class ThreadsExecutor implements Executor {
 	readonly #cores = availableParallelism();
 	readonly #watchdog: Watchdog;
 	#proxies: readonly NodeProxy[] = [];
-	#moduleNodes: ReadonlySet<number> = new Set();
+	#programNodes: ReadonlySet<number> = new Set();
 	#barrier: WindowBarrier | null = null;
 	#pool: ThreadPool | null = null;
 
@@ -82,7 +82,7 @@ export class ThreadsExecutor implements Executor {
 		const sizes: RingSizes = { inboxBytes, outboxBytes };
 		this.#barrier = WindowBarrier.create(plan.nodes.length + spareThreadCount);
 		this.#pool = new ThreadPool({ supervisor: standby.take(), plan, seed, barrier: this.#barrier, sizes, heapMbMax });
-		this.#moduleNodes = findModuleNodes(plan);
+		this.#programNodes = findProgramNodes(plan);
 		this.#proxies = plan.nodes.map((_, node) => new NodeProxy(node));
 		for (let node = 0; node < plan.nodes.length; node++) this.#pool.addSpare();
 	}
@@ -214,10 +214,10 @@ export class ThreadsExecutor implements Executor {
 	}
 
 	#pollWatchdog(waiting: readonly NodeProxy[]): void {
-		const isModuleRunning = waiting.some(
-			({ node, thread }) => this.#moduleNodes.has(node) && isInServiceCode(thread.memory),
+		const isProgramRunning = waiting.some(
+			({ node, thread }) => this.#programNodes.has(node) && isInServiceCode(thread.memory),
 		);
-		if (isModuleRunning) this.#watchdog.reset();
+		if (isProgramRunning) this.#watchdog.reset();
 		else if (this.#watchdog.poll(waiting.map(({ thread }) => thread.memory))) this.#abandonHung(waiting);
 	}
 
