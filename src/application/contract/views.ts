@@ -22,7 +22,7 @@ import { errorCodes } from "../../shared/errors.ts";
 import { kind } from "../../shared/events/event-kind.ts";
 import { dropReasons } from "../../shared/events/event-schema.ts";
 import { messageTypeCharsMax } from "../../shared/events/program-messages.ts";
-import { flightWaits, linkStatuses, type ProjectionSnapshot } from "../../shared/events/snapshot.ts";
+import { flightWaits, linkStatuses, type ProjectionSnapshot, programFailures } from "../../shared/events/snapshot.ts";
 import { type MessageShapes, shapeDepthMax } from "../../shared/plan/body-shape.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
@@ -139,6 +139,7 @@ const nodeView = z.looseObject({
 	status: z.enum(["down", "booting", "up", "paused"]),
 	incarnation: count,
 	restartedUs: timeUs.exactOptional(),
+	programFailure: z.enum(programFailures).exactOptional(),
 	/** CPU slowdown in thousandths; 1000 is normal speed. */
 	factorMilli: z.int(),
 	hasRates: z.boolean(),

@@ -32,6 +32,7 @@ export const drawingLabels = {
 	} satisfies {
 		readonly [state in LinkState]: string;
 	},
+	programFailures: { exception: "program error", hung: "program hung", outOfMemory: "out of memory" },
 	failing: "failing",
 	/** A title may be a plural, but a sentence needs a singular. */
 	titledGroup: (title: string) => `the group “${title}”`,

@@ -4,7 +4,7 @@ import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { Traffic } from "../../shared/events/traffic.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
-import { captionEach } from "../../shared/view/captions.ts";
+import { bad, captionEach } from "../../shared/view/captions.ts";
 import { longQueueMin } from "../../shared/view/gauges.ts";
 import { selectForPlan } from "../../shared/view/select-for-plan.ts";
 import type { Caption, CaptionProps, CaptionSource, Captions } from "../../shared/view/view.ts";
@@ -43,6 +43,13 @@ export function captionFactNames(plan: Plan, sources: CaptionsByName): readonly 
 
 const isAlarming = ({ tone }: Caption): boolean => tone === "warning" || tone === "bad";
 
+function captionProgramFailures({ nodes }: ProjectionSnapshot): ReadonlyMap<number, Caption> {
+	const failures = nodes.map(({ programFailure }, node) => ({ node, failure: programFailure }));
+	return captionEach(failures, ({ failure }) =>
+		failure === undefined ? null : bad(drawingLabels.programFailures[failure]),
+	);
+}
+
 /** Labels the nodes that are up. The lab's own subject has the word, unless only another service reports trouble. */
 export function readCaptions(state: CaptionedState, sources: CaptionsByName): RunCaptions {
 	const { plan, cluster, traffic } = state;
@@ -68,7 +75,10 @@ export function readCaptions(state: CaptionedState, sources: CaptionsByName): Ru
 			const candidates = all.flatMap(({ byNode, besideGauges = byNode }) => besideGauges.get(node) ?? []);
 			return candidates.find(isAlarming) ?? candidates[0] ?? null;
 		}),
-		whileStopped: new Map(all.toReversed().flatMap(({ whileStopped = [] }) => [...whileStopped])),
+		whileStopped: new Map([
+			...all.toReversed().flatMap(({ whileStopped = [] }) => [...whileStopped]),
+			...captionProgramFailures(cluster),
+		]),
 		linkNames: new Map(all.flatMap(({ linkNames = [] }) => [...linkNames])),
 		fill: all[0]?.fill,
 		gauges: places.flatMap(({ id }) => gauges.get(id) ?? []),

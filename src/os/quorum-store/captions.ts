@@ -1,11 +1,12 @@
-/** Captions for the quorum store: the items that each replica lacks, and the hints that it holds. Pure. */
+/** Captions for the quorum store: the quorum or the items that each replica lacks, and its hints. Pure. */
 
-import { captionEach, plain, warning } from "../../shared/view/captions.ts";
+import { bad, captionEach, plain, warning } from "../../shared/view/captions.ts";
 import { listMembers } from "../../shared/view/members.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { cartFacts } from "./view/lesson-captions.ts";
 import { readQuorum } from "./view/model.ts";
 import { outline } from "./view/outline.ts";
+import { findCartsWithoutQuorum } from "./view/quorums.ts";
 import { listDetails, readShelves } from "./view/shelves.ts";
 import { quorumCaptionStrings } from "./view/strings.ts";
 
@@ -20,7 +21,10 @@ export const captions: CaptionSource = {
 	read(props) {
 		const model = readQuorum(props);
 		const { keys, hints } = model;
+		const stranded = findCartsWithoutQuorum(props);
 		const byNode = captionEach(listMembers(props, "quorum-store"), ({ node, name }) => {
+			const cart = stranded.get(node);
+			if (cart !== undefined) return bad(labels.noQuorum(cart));
 			const own = keys.flatMap(({ replicas }) => replicas.filter((replica) => replica.node === node));
 			const missing = own.reduce((sum, { missingCount }) => sum + missingCount, 0);
 			const hintCount = hints.filter((hint) => hint.node === name).length;

@@ -116,6 +116,8 @@ export interface NodeView extends NodeRates {
 	readonly messagesIn: number;
 	readonly messagesOut: number;
 	readonly crashes: number;
+	/** Why it is down, if its own program is the cause. */
+	readonly programFailure?: ProgramFailure;
 	/** Empty if there has been no error. */
 	readonly lastError: string;
 	/** Simulation time of `lastError`, or -1. */
@@ -214,3 +216,6 @@ export interface ProjectionSnapshot {
 	readonly commandsApplied: number;
 	readonly commandsRefused: number;
 }
+
+export const programFailures = ["exception", "hung", "outOfMemory"] as const;
+export type ProgramFailure = (typeof programFailures)[number];

@@ -16,13 +16,15 @@ import {
 import { dropReasons, type EventKind, eventSchema, logLevels } from "../events/event-schema.ts";
 import { faultChangeOf, type NodeFaults, noNodeFaults } from "../events/node-faults.ts";
 import { decodeOrNull, oneLine } from "../events/preview.ts";
-import { ignoredErrorRateText } from "../events/recorded-texts.ts";
+import { ignoredErrorRateText, parseStopReason } from "../events/recorded-texts.ts";
 import {
 	type FaultView,
 	type MessageCounts,
 	type NodeView,
 	nodeStatuses,
+	type ProgramFailure,
 	type ProjectionSnapshot,
+	programFailures,
 } from "../events/snapshot.ts";
 import type { Plan } from "../plan/plan.ts";
 import { BalancerBeliefs } from "./balancer-beliefs.ts";
@@ -65,6 +67,7 @@ const errorLevel = logLevels.indexOf("error");
 interface NodeError {
 	readonly atUs: number;
 	readonly text: string;
+	readonly programFailure: ProgramFailure | undefined;
 }
 
 export class Projection {
@@ -269,6 +272,7 @@ export class Projection {
 			messagesIn: this.#messagesIn[node] as number,
 			messagesOut: this.#messagesOut[node] as number,
 			crashes: this.#crashes[node] as number,
+			...(status === "down" && error?.programFailure !== undefined && { programFailure: error.programFailure }),
 			lastError: error?.text ?? "",
 			lastErrorUs: error?.atUs ?? -1,
 		};
@@ -357,8 +361,10 @@ export class Projection {
 		const body = decodeOrNull(event.body);
 		const detail = typeof body === "string" ? body : "";
 		const reason = event.fields.reason === undefined ? "" : String(event.fields.reason);
+		const isUnintendedCrash = event.kind === "nodeCrashed" && parseStopReason(detail) === null;
+		const programFailure = programFailures.find((failure) => isUnintendedCrash && failure === reason);
 		const text = [reason, detail].filter((part) => part !== "").join(": ");
-		this.#errors[node] = { atUs, text: oneLine(text, errorCharsMax) };
+		this.#errors[node] = { atUs, text: oneLine(text, errorCharsMax), programFailure };
 	}
 
 	#recordFault(words: Int32Array, start: number, index: number): void {

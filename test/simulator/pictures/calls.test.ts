@@ -132,7 +132,7 @@ test("captions name the worst problem, and leave a server's word to a balancer t
 	};
 	expect(captionsOf(shop({ breaker: "off", pool: "1" }, second / 2))["shop-1"]).toBe("pool full: reviews");
 	const opened = shop({}, 2 * second);
-	expect(captionsOf(opened)["shop-1"]).toBe("breaker open");
+	expect(captionsOf(opened)["shop-1"]).toBe("breaker open: reviews");
 	expect(readCaptions(opened, captionsByName).conclusion?.text).toBe("2 servers have an open breaker for reviews");
 	expect(captionsOf(shop({ breaker: "off", pool: "0" }, 2 * second))["shop-1"]).toMatch(/^full, \d+ waiting$/);
 	expect(captionsOf(shop({ healthCheck: "deep" }, 3 * second))["shop-1"]).toBe("believed down");

@@ -79,7 +79,7 @@ const truths: { readonly [service: string]: Truth } = {
 	commit: ({ state }) => (sizeOf(state.inDoubt) > 0 ? /./ : /^(?!.*blocked)/),
 	"cart-server": ({ state }) =>
 		exactly(state.keeps === "memory" ? `${state.cartsInMemory} carts? in memory` : "keeps no carts"),
-	"quorum-store": ({ state }) => new RegExp(`^(lacks|holds|stores ${sizeOf(state.keys)} key)`),
+	"quorum-store": ({ state }) => new RegExp(`^(cart-\\d: no quorum|lacks|holds|stores ${sizeOf(state.keys)} key)`),
 	"files-blocks": ({ state }) => new RegExp(`^($|has job|copies|${sizeOf(state.copies)} replica)`),
 	player: ({ state }) => exactly(state.film === "" ? "" : `film ${state.phase}`),
 	"paxos-proposer": ({ state }) =>

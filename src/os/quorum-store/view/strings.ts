@@ -5,6 +5,7 @@ import type { Hint, Loss, VersionView } from "./model.ts";
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const quorumCaptionStrings = {
+	noQuorum: (key: string) => `${key}: no quorum`,
 	missing: (count: number) => `lacks ${pluralise(count, "item")}`,
 	hints: (count: number) => `holds ${pluralise(count, "hint")}`,
 	keys: (count: number) => `stores ${pluralise(count, "key")}`,
@@ -13,7 +14,7 @@ export const quorumCaptionStrings = {
 export const quorumShelfStrings = {
 	noun: ["item", "items"],
 	lostTitle: "Latest losses",
-	legend: { held: "latest cart items", missing: "missing here", lost: "lost in a conflict" },
+	legend: { held: "latest items in a cart", missing: "missing here", lost: "lost in a conflict" },
 	item: {
 		held: (item: string, key: string) => `has item ${item} of ${key}`,
 		missing: (item: string, key: string) => `lacks item ${item} of ${key}`,

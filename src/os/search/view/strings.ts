@@ -30,13 +30,17 @@ export const searchShelfStrings = {
 	parts: { sample: "part 100", noun: ["part of the index", "parts of the index"] },
 	quick: { state: "held", legend: "answered in time" },
 	late: { state: "bad", legend: "answered late" },
-	absent: { state: "missing", legend: "out of reach" },
-	copy: { state: "new", legend: "spare copy" },
+	absent: { state: "missing", legend: "part out of reach" },
+	copy: { state: "new", legend: "a second copy answers" },
 	query: ({ query, durationUs, parts }: FactValue<typeof queryAnswered>) => ({
 		text: `took ${formatShortDuration(durationUs)}`,
 		description: `search ${query}, which took ${formatShortDuration(durationUs)} for ${pluralise(parts, "part")}`,
 	}),
-	slowCount: ({ slow, queries }: Totals) => [searchStrings.slowCount(slow, queries), `${slow} of ${queries} slow`],
+	slowCount: ({ slow, queries }: Totals) => [
+		searchStrings.slowCount(slow, queries),
+		`slow searches: ${slow} of ${queries}`,
+		`${slow} of ${queries} slow`,
+	],
 	part: (number: number, copy: string | undefined) => ({
 		text: `part ${number}`,
 		description: `part ${number} of the index, ${copy === undefined ? "out of reach" : `of which ${copy} has a copy`}`,

@@ -5,7 +5,7 @@ import { formatThousands } from "../../../shared/units.ts";
 import type { Gauge } from "../../../shared/view/outline.ts";
 import type { BreakerState, Dependency, Problem } from "./model.ts";
 
-const captionCharsMax = 18;
+const captionCharsMax = 21;
 const problemWords = { open: "breaker open", "half-open": "breaker half-open", pool: "pool full" } as const;
 
 function describeProblem({ kind, key, servers }: Problem): string {
