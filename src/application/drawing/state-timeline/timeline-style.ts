@@ -1,0 +1,30 @@
+/** The measures that the parts of a state timeline share. An export is 700 units wide, so its text has 8 pt on 180 mm. */
+
+export const textPx = 11;
+export const linePx = 13;
+
+/** The width of a text of size `textPx`. */
+export type MeasureText = (text: string, isBold?: boolean) => number;
+
+/** Breaks a text at its spaces. A row is wider than `widthPx` only if it is a single word. */
+export function wrapWords(text: string, widthPx: number, measure: MeasureText): readonly string[] {
+	const rows: string[] = [];
+	for (const word of text.split(" ")) {
+		const longer = `${rows.at(-1)} ${word}`;
+		if (rows.length > 0 && measure(longer) <= widthPx) rows[rows.length - 1] = longer;
+		else rows.push(word);
+	}
+	return rows;
+}
+
+/** Cuts a text with an ellipsis, if it is wider than `widthPx`. */
+export function truncate(text: string, widthPx: number, measure: MeasureText): string {
+	const fullPx = measure(text);
+	if (fullPx <= widthPx) return text;
+	const characters = [...text];
+	for (let count = Math.ceil((characters.length * widthPx) / fullPx); count > 0; count--) {
+		const shortened = `${characters.slice(0, count).join("").trimEnd()}…`;
+		if (measure(shortened) <= widthPx) return shortened;
+	}
+	return "";
+}
