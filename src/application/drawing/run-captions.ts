@@ -50,17 +50,50 @@ function captionProgramFailures({ nodes }: ProjectionSnapshot): ReadonlyMap<numb
 	);
 }
 
-/** Labels the nodes that are up. The lab's own subject has the word, unless only another service reports trouble. */
-export function readCaptions(state: CaptionedState, sources: CaptionsByName): RunCaptions {
-	const { plan, cluster, traffic } = state;
-	const props: CaptionProps = {
+function propsOf(state: CaptionedState): CaptionProps {
+	const { plan, cluster } = state;
+	return {
 		...state,
 		atUs: cluster.virtualUs,
 		statusOf: (node) => cluster.nodes[node]?.status ?? "down",
 		nameOf: ({ name }) => plan.names[name] ?? "",
 	};
+}
+
+/** Labels the nodes that are up. The lab's own subject has the word, unless only another service reports trouble. */
+function mergeByNode({ nodes }: ProjectionSnapshot, all: readonly Captions["byNode"][]): Captions["byNode"] {
+	const upNodes = nodes.flatMap(({ status }, node) => (status === "up" ? [{ node }] : []));
+	return captionEach(upNodes, ({ node }) => {
+		const candidates = all.flatMap((byNode) => byNode.get(node) ?? []);
+		return candidates.find(isAlarming) ?? candidates[0] ?? null;
+	});
+}
+
+export interface NodeStates extends Pick<Captions, "byNode"> {
+	readonly problem: string | undefined;
+	readonly filled: readonly number[];
+}
+
+/** The words of a timeline, which has no gauges or shelves. */
+export function readNodeStates(state: CaptionedState, sources: CaptionsByName): NodeStates {
+	const props = propsOf(state);
+	const all = captionsForPlan(state.plan, sources).map(
+		(source) => source.readForTimeline?.(props) ?? source.read(props),
+	);
+	return {
+		byNode: mergeByNode(
+			state.cluster,
+			all.map(({ byNode }) => byNode),
+		),
+		problem: all.find(({ conclusion }) => conclusion?.isProblem)?.conclusion?.text,
+		filled: all[0]?.fill?.nodes ?? [],
+	};
+}
+
+export function readCaptions(state: CaptionedState, sources: CaptionsByName): RunCaptions {
+	const { plan, cluster, traffic } = state;
+	const props = propsOf(state);
 	const all = captionsForPlan(plan, sources).map((source) => source.read(props));
-	const upNodes = cluster.nodes.flatMap(({ status }, node) => (status === "up" ? [{ node }] : []));
 	const conclusions = all.flatMap(({ conclusion }) => conclusion ?? []);
 	const gauges = new Map(
 		all
@@ -71,10 +104,10 @@ export function readCaptions(state: CaptionedState, sources: CaptionsByName): Ru
 	const shelves = new Map(all.flatMap((each) => each.shelves ?? []).map((shelf) => [shelf.place, shelf]));
 	const places = outlineLab(plan, sources).places.filter(({ node }) => ["up", "paused"].includes(props.statusOf(node)));
 	return {
-		byNode: captionEach(upNodes, ({ node }) => {
-			const candidates = all.flatMap(({ byNode, besideGauges = byNode }) => besideGauges.get(node) ?? []);
-			return candidates.find(isAlarming) ?? candidates[0] ?? null;
-		}),
+		byNode: mergeByNode(
+			cluster,
+			all.map(({ byNode, besideGauges = byNode }) => besideGauges),
+		),
 		whileStopped: new Map([
 			...all.toReversed().flatMap(({ whileStopped = [] }) => [...whileStopped]),
 			...captionProgramFailures(cluster),
