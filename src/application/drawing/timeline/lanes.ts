@@ -46,6 +46,12 @@ export function initialOrder(count: number): LaneOrder {
 	return { order: Array.from({ length: count }, (_, node) => node), hidden: new Set() };
 }
 
+/** The visible nodes in their order; null if the user has neither hidden nor moved a lane. */
+export function chosenLanes({ order, hidden }: LaneOrder): readonly number[] | null {
+	const isInitial = hidden.size === 0 && order.every((node, row) => node === row);
+	return isInitial ? null : order.filter((node) => !hidden.has(node));
+}
+
 /** Moves a node up (-1) or down (+1) past the next visible lane. */
 export function moveLane({ order, hidden }: LaneOrder, node: number, direction: 1 | -1): LaneOrder {
 	const moved = [...order];

@@ -25,6 +25,8 @@ test("the visible scope is the timeline's range in whole microseconds of simulat
 		scale: { fromUs: 1_979.5, toUs: 2_099.2, widthPx: 100 },
 		range: { fromUs: -20.5, toUs: 99.2 },
 		aroundUs: 0,
+		isEveryEvent: true,
+		isWholeRun: false,
 	}));
 	expect(visibleScope(stubRun({ search: "kind=message", hidden: [0] }))).toEqual({
 		fromUs: 0,

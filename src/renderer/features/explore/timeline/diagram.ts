@@ -126,6 +126,8 @@ export class Diagram implements Drawing {
 			scale: this.scale,
 			range: { fromUs: this.#simulationUs(this.scale.fromUs), toUs: this.#simulationUs(this.scale.toUs) },
 			aroundUs: this.#pannedToUs ?? shownUs(run.state),
+			isEveryEvent: true,
+			isWholeRun: false,
 		}));
 		this.#unsubscribeRange = run.sharedRange?.store.subscribe(() => this.#showSharedRange());
 		this.requestData();

@@ -8,6 +8,10 @@ export interface TimelineViewport {
 	readonly range: { readonly fromUs: number; readonly toUs: number };
 	/** On a logical time axis with too many events: the time around which they are drawn. */
 	readonly aroundUs: number;
+	/** It draws single events, and not the nodes' states. */
+	readonly isEveryEvent: boolean;
+	/** The range follows the whole run. */
+	readonly isWholeRun: boolean;
 }
 
 export const timelineRegistry = new ViewRegistry<TimelineViewport>();
