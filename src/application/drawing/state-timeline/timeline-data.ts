@@ -81,6 +81,8 @@ export interface TimelineArrow {
 	readonly endUs: number | null;
 	readonly fate: "delivered" | "lostOnTheWay" | "lostAtReceiver" | "inTransit";
 	readonly kind: "message" | "reply" | "refusal";
+	/** It belongs to the second request of a story, or to the second of two rivals. */
+	readonly strand?: 1;
 	readonly label: string;
 }
 
@@ -90,7 +92,7 @@ export interface CloseUp {
 	readonly subject: "range" | "request" | "excerpt";
 	/** Not empty. */
 	readonly arrows: readonly TimelineArrow[];
-	/** The messages of the range that no arrow stands for, the commonest first. */
+	/** The messages of the range that no arrow stands for, the commonest first. Unread ones have an empty label. */
 	readonly omitted: readonly { readonly label: string; readonly count: number }[];
 }
 

@@ -5,6 +5,7 @@
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { Size } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
+import { orderedAxis } from "../ordered-axis.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { type Surface, textWithBackground } from "../surface.ts";
 import { emptyStrip } from "./band-strip.ts";
@@ -46,10 +47,8 @@ const marginPx = 36;
 function buildScene(timeline: LessonTimeline, { width, height }: Size, palette: DrawingPalette) {
 	const { plan, nodes, notes, shownUs, reservedUs = [] } = timeline;
 	const endsUs = timeline.arrows.flatMap(({ sentUs, endUs }) => [sentUs, endUs]);
-	const timesUs = [...new Set([...endsUs, ...reservedUs, ...notes.map(({ atUs }) => atUs)])].filter(
-		(atUs) => atUs >= 0,
-	);
-	const rankOf = (atUs: number): number => timesUs.filter((otherUs) => otherUs <= atUs).length;
+	const eventsUs = [...endsUs, ...reservedUs, ...notes.map(({ atUs }) => atUs)];
+	const { timesUs, rankOf } = orderedAxis(eventsUs.filter((atUs) => atUs >= 0));
 	const arrows = timeline.arrows
 		.filter(({ sentUs }) => sentUs <= shownUs)
 		.map((arrow) => ({

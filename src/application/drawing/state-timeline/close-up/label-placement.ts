@@ -1,0 +1,87 @@
+/** Finds the place where a label is most clearly that of its own arrows. It never covers another text. Pure. */
+import { type Box, boxAround, overlapArea, segmentCrosses } from "../../boxes.ts";
+import { type MeasureText, truncate, wrapWords } from "../timeline-style.ts";
+import type { ArrowLine } from "./arrow-lines.ts";
+
+export const labelRowPx = 12;
+
+export interface LabelPlace {
+	readonly box: Box;
+	readonly rows: readonly string[];
+	/** Lower is clearer. */
+	readonly cost: number;
+}
+
+export interface Surroundings {
+	readonly lines: readonly ArrowLine[];
+	/** No label may overlap these. */
+	readonly taken: readonly Box[];
+	readonly bounds: Box;
+	readonly measure: MeasureText;
+}
+
+const costs = { coversOther: 100, nearOther: 25, coversOwn: 22, extraRow: 10, truncated: 400, perPxFromSender: 0.15 };
+const paddingPx = 2;
+const nearPx = 8;
+const searchStepPx = 3;
+/** The preferred distance from the sender's lane. */
+const senderDistancePx = 14;
+/** A wrapped label has about this part of its full width. */
+const wrapRatio = 0.65;
+const truncatedPx = 60;
+/** Left of the line, right of it, and on it. */
+const sides = [-1, 1, 0];
+
+type Shape = Omit<LabelPlace, "box">;
+
+function shapesOf(text: string, measure: MeasureText): readonly Shape[] {
+	const widthPx = measure(text);
+	const rows = wrapWords(text, widthPx * wrapRatio, measure);
+	const shapes: Shape[] = [{ rows: [text], cost: 0 }];
+	if (rows.length > 1) shapes.push({ rows, cost: costs.extraRow * (rows.length - 1) });
+	if (widthPx > truncatedPx) shapes.push({ rows: [truncate(text, truncatedPx, measure)], cost: costs.truncated });
+	return shapes;
+}
+
+function isFree(box: Box, { bounds, taken }: Surroundings): boolean {
+	if (box.left < bounds.left || box.right > bounds.right) return false;
+	return box.top >= bounds.top && box.bottom <= bounds.bottom && taken.every((other) => overlapArea(box, other) === 0);
+}
+
+function crossingCost(box: Box, own: readonly ArrowLine[], { lines }: Surroundings): number {
+	const near = { left: box.left - nearPx, top: box.top, right: box.right + nearPx, bottom: box.bottom };
+	let cost = 0;
+	for (const line of lines) {
+		if (!segmentCrosses(line.from, line.to, near)) continue;
+		const isCovered = segmentCrosses(line.from, line.to, box);
+		if (!own.includes(line)) cost += isCovered ? costs.coversOther : costs.nearOther;
+		else if (isCovered) cost += costs.coversOwn;
+	}
+	return cost;
+}
+
+/** @param own the lines that share the label */
+export function placeLabel(text: string, own: readonly ArrowLine[], around: Surroundings): LabelPlace | undefined {
+	let best: LabelPlace | undefined;
+	const isBetter = (cost: number): boolean => best === undefined || cost < best.cost;
+	const tryAlong = ({ from, to }: ArrowLine, { rows, cost: shapeCost }: Shape): void => {
+		const width = Math.max(...rows.map((row) => around.measure(row))) + 2 * paddingPx;
+		const height = rows.length * labelRowPx;
+		const risePx = Math.max(1, Math.abs(to.y - from.y));
+		const slope = (to.x - from.x) / risePx;
+		const besidePx = width / 2 + (slope * height) / 2 + paddingPx;
+		for (let alongPx = height / 2 + 1; alongPx <= risePx + labelRowPx / 2; alongPx += searchStepPx) {
+			const baseCost = shapeCost + Math.abs(alongPx - senderDistancePx) * costs.perPxFromSender;
+			const x = from.x + slope * Math.min(alongPx, risePx);
+			const y = from.y + Math.sign(to.y - from.y) * alongPx;
+			for (const side of isBetter(baseCost) ? sides : []) {
+				const box = boxAround({ x: x + side * besidePx, y }, { width, height });
+				if (!isFree(box, around)) continue;
+				const cost = baseCost + crossingCost(box, own, around);
+				if (isBetter(cost)) best = { box, rows, cost };
+			}
+		}
+	};
+	for (const shape of shapesOf(text, around.measure)) for (const line of own) tryAlong(line, shape);
+	return best;
+}
