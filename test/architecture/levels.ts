@@ -47,6 +47,7 @@ const mainLevels: Levels = [
 	["session-store"],
 	["simulation"],
 	["run"],
+	["timeline"],
 	["export", "progress"],
 	["batch"],
 	["assignment", "course", "lesson-export", "maelstrom"],

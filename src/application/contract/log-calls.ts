@@ -23,8 +23,8 @@ import { kind } from "../../shared/events/event-kind.ts";
 import { coneMessageSides, coneSides } from "../../shared/projection/causal-cone.ts";
 import { queryEntriesMax } from "../../shared/projection/latest-facts.ts";
 import { story, storySubject } from "../../shared/story/story.ts";
-import { bandKinds } from "../drawing/bands.ts";
 import { eventPlace, followedRequestView, requestEvents, stepJsonCharsMax, stepReply } from "./step-views.ts";
+import { bandsMax, bandView, timelineReply } from "./timeline-views.ts";
 import { trafficView } from "./traffic-view.ts";
 import { accountReply } from "./turning-point-views.ts";
 import {
@@ -63,19 +63,6 @@ const bucketsMax = 4_096;
 const pointsMax = 4_096;
 /** Maximum number of links in a plan. */
 const linksMax = 20_000;
-export const bandsMax = 400;
-
-const bandView = z.strictObject({
-	kind: z.enum(bandKinds),
-	node: z.int().min(-1),
-	link: z.int().min(-1),
-	direction: z.enum(["both", "forward", "backward"]),
-	detail: text(100),
-	groups: list(list(nodeIndex, nodesMax), nodesMax),
-	fromUs: timeUs,
-	toUs: timeUs.nullable(),
-	index,
-});
 
 export const logCalls = {
 	/**
@@ -169,6 +156,20 @@ export const logCalls = {
 	"log.turningPoints": {
 		request: z.strictObject({ runId, ...range }),
 		reply: accountReply,
+	},
+	/**
+	 * The drawer's timeline of states, without turning points. A null time stands for the start or the end of the run.
+	 * If both are null, the reply has no close-up, and only the new events of a live run are read.
+	 */
+	"log.timeline": {
+		request: z.strictObject({
+			runId,
+			fromUs: timeUs.nullable(),
+			toUs: timeUs.nullable(),
+			/** Only their messages get arrows. */
+			nodes: nodeFilter,
+		}),
+		reply: timelineReply,
 	},
 	/** Messages that were in flight at any time within the range. */
 	"log.messages": {

@@ -12,7 +12,7 @@ export const turningPointCharsMax = 1_024;
 export const periodsMax = 500;
 export const slotsMax = 4_096;
 
-const sentence = text(turningPointCharsMax);
+export const sentence = text(turningPointCharsMax);
 
 const turningPointList = list(
 	z.strictObject({
@@ -30,7 +30,7 @@ const turningPointList = list(
 	turningPointsMax,
 );
 
-const period = z.strictObject({ fromUs: timeUs, endUs: timeUs.nullable() });
+export const period = z.strictObject({ fromUs: timeUs, endUs: timeUs.nullable() });
 
 const reason = period.extend({ id: sentence, text: sentence, pastText: sentence, isShortage: z.boolean().optional() });
 

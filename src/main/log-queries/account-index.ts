@@ -72,21 +72,10 @@ export class AccountIndex {
 		this.#registry = registry;
 	}
 
-	/**
-	 * A cancelled query keeps the events that it has read.
-	 * @param flushedUs the time that a live run has reached, which can be long after its last event
-	 */
-	async query(
-		context: ScanContext,
-		{ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number },
-		flushedUs = 0,
-	): Promise<CallReply<"log.turningPoints">> {
+	/** Reads the new events. If it is cancelled, it keeps those that it has read. */
+	async catchUp(context: ScanContext): Promise<RunAccount> {
 		this.#account ??= new RunAccount(this.#plan, this.#registry);
 		const account = this.#account;
-		// Before the scan, which ignores what is appended meanwhile.
-		const { session, branch } = context.log();
-		const storedHead = session.head(branch);
-		const head = { ...storedHead, untilUs: Math.max(storedHead.untilUs, flushedUs) };
 		await scanInSlices(context, { fromIndex: this.#nextIndex }, ({ words, start, index }) => {
 			// An interleaved query may have read further.
 			if (index < this.#nextIndex) return false;
@@ -94,6 +83,20 @@ export class AccountIndex {
 			this.#nextIndex = index + 1;
 			return false;
 		});
+		return account;
+	}
+
+	/** @param flushedUs the time that a live run has reached, which can be long after its last event */
+	async query(
+		context: ScanContext,
+		{ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number },
+		flushedUs = 0,
+	): Promise<CallReply<"log.turningPoints">> {
+		// Before the scan, which ignores what is appended meanwhile.
+		const { session, branch } = context.log();
+		const storedHead = session.head(branch);
+		const head = { ...storedHead, untilUs: Math.max(storedHead.untilUs, flushedUs) };
+		const account = await this.catchUp(context);
 		const read = account.healthAt({ atUs: toUs, reachedUs: head.untilUs });
 		// Without its facts, a service would seem never to have started, and its work never to end.
 		const { outages, reasons, start, work } = unknownHealth;

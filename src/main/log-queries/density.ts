@@ -5,7 +5,7 @@
  */
 
 import type { CallReply } from "../../application/contract/calls.ts";
-import { bandsMax } from "../../application/contract/log-calls.ts";
+import { bandsMax } from "../../application/contract/timeline-views.ts";
 import { BandFold } from "../../application/drawing/bands.ts";
 import { ControlMarkFold, isSpeedUp } from "../../shared/command/control-marks.ts";
 import { decodeRecord, offsetOf } from "../../shared/events/event-record.ts";
@@ -57,6 +57,10 @@ export class DensityIndex {
 	/** Number of events indexed so far. */
 	get eventCount(): number {
 		return this.#nextIndex;
+	}
+
+	get bands(): Pick<BandFold, "within"> {
+		return this.#bands;
 	}
 
 	/** Indexes up to `eventsMax` new events. @returns whether the index has caught up */

@@ -150,6 +150,11 @@ export class LogReader {
 			const { account } = this.#logs.indexesFor(location, this.#logs.open(location));
 			return account.query(this.#scanContext(location, hooks), request, location.flushedUs);
 		},
+		"log.timeline": ({ location, request }, hooks) => {
+			requireValidRange({ fromUs: request.fromUs ?? 0, toUs: request.toUs ?? Number.POSITIVE_INFINITY });
+			const { timeline } = this.#logs.indexesFor(location, this.#logs.open(location));
+			return timeline.query(this.#scanContext(location, hooks), request, location.flushedUs);
+		},
 		"log.messages": ({ location, request }, hooks) => {
 			requireValidRange(request);
 			return findMessagesInRange(this.#scanContext(location, hooks), request);

@@ -13,6 +13,7 @@ import { AccountIndex } from "./account-index.ts";
 import { DensityIndex } from "./density.ts";
 import { StateIndex } from "./state-index.ts";
 import { ProgramSteps } from "./steps/program-steps.ts";
+import { TimelineIndex } from "./timeline-index.ts";
 import { TraceIndex } from "./traces.ts";
 
 interface OpenFile {
@@ -25,6 +26,7 @@ interface LogIndexes {
 	readonly key: string;
 	readonly account: AccountIndex;
 	readonly density: DensityIndex;
+	readonly timeline: TimelineIndex;
 	readonly traces: TraceIndex;
 	readonly stateIndex: StateIndex;
 	readonly programSteps: ProgramSteps;
@@ -71,15 +73,7 @@ export class OpenLogs {
 	indexesFor(location: LogLocation, log: OpenLog): LogIndexes {
 		const key = `${location.branch} ${location.path}`;
 		const cached = this.#indexes.find((candidate) => candidate.key === key);
-		const indexes = cached ?? {
-			key,
-			account: new AccountIndex(log.session.plan, this.#registry),
-			density: new DensityIndex(log.session.plan),
-			traces: new TraceIndex(),
-			stateIndex: new StateIndex(log, this.#registry),
-			programSteps: new ProgramSteps(log.session.plan, this.#registry),
-			pastNodes: new PastNodes(this.#registry),
-		};
+		const indexes = cached ?? this.#createIndexes(key, log);
 		this.#indexes = [indexes, ...this.#indexes.filter((candidate) => candidate !== indexes)];
 		for (const evicted of this.#indexes.splice(indexedLogsMax)) closeReruns(evicted);
 		return indexes;
@@ -94,6 +88,23 @@ export class OpenLogs {
 
 	close(): void {
 		for (const { session } of this.#files.splice(0)) session.close();
+	}
+
+	#createIndexes(key: string, log: OpenLog): LogIndexes {
+		const { plan } = log.session;
+		const shared = {
+			account: new AccountIndex(plan, this.#registry),
+			density: new DensityIndex(plan),
+			stateIndex: new StateIndex(log, this.#registry),
+		};
+		return {
+			key,
+			...shared,
+			timeline: new TimelineIndex(shared),
+			traces: new TraceIndex(),
+			programSteps: new ProgramSteps(plan, this.#registry),
+			pastNodes: new PastNodes(this.#registry),
+		};
 	}
 
 	#getOrOpenFile({ path, salvage }: LogLocation): OpenFile {

@@ -35,6 +35,7 @@ export const queryNeeds: { readonly [Name in QueryName]: TaskDeclaration<QueryPa
 	"log.spans": withFiles,
 	"log.step": withFiles,
 	"log.stepChange": withFiles,
+	"log.timeline": withFiles,
 	"log.timers": withFiles,
 	"log.story": withFiles,
 	"log.traces": withFiles,

@@ -21,6 +21,7 @@ import { atUsOf, type OpenLog } from "../session-store/log-location.ts";
 import { toLostFlightView } from "../simulation/flight-views.ts";
 import { lossVisibleUs, RecentLosses } from "../simulation/recent-losses.ts";
 import { createTrafficFold } from "../simulation/traffic-folds.ts";
+import type { ClusterCheckpoint } from "../timeline/cluster-sampler.ts";
 import { eventAt } from "./causality.ts";
 import { resolveFlights } from "./messages.ts";
 
@@ -199,6 +200,12 @@ export class StateIndex {
 		const atUs = requestedUs ?? lastEventUs(log);
 		const { facts, traffic } = this.#foldsAt(log, atUs);
 		return { atUs, ...facts.query(new Set(names)), ...(withTraffic && traffic && { traffic: traffic.at(atUs) }) };
+	}
+
+	/** A copy of the folds after all events up to `atUs`, which the caller may advance. */
+	checkpointAt(log: OpenLog, atUs: number): ClusterCheckpoint {
+		const { view, facts, nextIndex } = this.#foldsAt(log, atUs);
+		return { view: view.clone(), facts: facts.clone(), nextIndex };
 	}
 
 	/** Samples the nodes' wall clocks at `points` times, in node-major order. */

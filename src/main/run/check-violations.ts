@@ -64,7 +64,13 @@ function followCheck(checkPlan: CheckPlan, plan: Plan, services: ServiceRegistry
 }
 
 function failureOf(happened: string, checkPlan: CheckPlan): Omit<Telling, "topic"> {
-	return { tone: "problem", importance: "major", label: happened, text: `${happened} (${checkLabel(checkPlan)})` };
+	return {
+		tone: "problem",
+		importance: "major",
+		label: happened,
+		briefText: happened,
+		text: `${happened} (${checkLabel(checkPlan)})`,
+	};
 }
 
 export class CheckViolations implements EventObserver {

@@ -8,6 +8,8 @@ import type { EventObserver } from "../../core/log-sink.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { serviceTables } from "../../os/registry.ts";
 import type { Health } from "../../shared/overview/health.ts";
+import type { HealthFold } from "../../shared/overview/health-fold.ts";
+import type { Telling } from "../../shared/overview/narration.ts";
 import { toOccurrence } from "../../shared/overview/occurrence-list.ts";
 import type { Occurrence, TurningPoint } from "../../shared/overview/turning-point.ts";
 import { TurningPointFold } from "../../shared/overview/turning-point-fold.ts";
@@ -29,6 +31,15 @@ export class RunAccount implements EventObserver {
 		this.kindIds = new Set([...this.#fold.kindIds, ...this.#violations.kindIds]);
 	}
 
+	get health(): Pick<HealthFold, "work" | "outagesUntil"> {
+		return this.#fold.health;
+	}
+
+	/** Grows when a narrator tells something. */
+	get toldCount(): number {
+		return this.#fold.toldCount;
+	}
+
 	/** Accepts any event. */
 	onEvent(words: Int32Array, start: number, index: number): void {
 		this.#fold.onEvent(words, start, index);
@@ -40,10 +51,21 @@ export class RunAccount implements EventObserver {
 	 * @param head of the branch; if it is finished, its totals and failed checks close the account
 	 */
 	turningPointsAt(atUs: number, fromUs = 0, head?: RunEnd): readonly TurningPoint[] {
+		return turningPointsAt(this.occurrencesAt(atUs, head), atUs, fromUs);
+	}
+
+	/** The input of `turningPointsAt`, which can include later occurrences. */
+	occurrencesAt(atUs: number, head?: RunEnd): readonly Occurrence[] {
 		const violations = this.#violations.occurrences(Math.min(atUs, head?.untilUs ?? 0));
 		const closing = head?.finished === true && atUs >= head.untilUs ? this.#closingOccurrences(head) : [];
 		const occurrences = this.#fold.occurrencesUntil(head?.untilUs ?? atUs);
-		return turningPointsAt([...occurrences, ...violations, ...closing], atUs, fromUs);
+		return [...occurrences, ...violations, ...closing];
+	}
+
+	/** In order of time. The log must have been fed up to the head. */
+	failedChecks(head: RunEnd): readonly Occurrence[] {
+		const closing = head.finished ? this.#violations.failuresAtEnd(head.verdicts, head.untilUs) : [];
+		return [...this.#violations.occurrences(head.untilUs), ...atEndOfRun(closing, head)];
 	}
 
 	/**
@@ -54,10 +76,14 @@ export class RunAccount implements EventObserver {
 		return { ...this.#fold.health.at({ atUs, reachedUs }), checkFailures: this.#violations.failures(reachedUs) };
 	}
 
-	/** The end of a run is no event, so they refer to the last one. */
-	#closingOccurrences({ eventCount, untilUs, verdicts }: RunEnd): readonly Occurrence[] {
-		const end = { index: Math.max(0, eventCount - 1), atUs: untilUs, node: -1, name: "" };
-		const tellings = [...this.#fold.totalsAt(untilUs), ...this.#violations.failuresAtEnd(verdicts, untilUs)];
-		return tellings.map((telling) => toOccurrence(telling, end));
+	#closingOccurrences(head: RunEnd): readonly Occurrence[] {
+		const { untilUs, verdicts } = head;
+		return atEndOfRun([...this.#fold.totalsAt(untilUs), ...this.#violations.failuresAtEnd(verdicts, untilUs)], head);
 	}
+}
+
+/** The end of a run is no event, so the occurrences refer to the last one. */
+function atEndOfRun(tellings: readonly Telling[], { eventCount, untilUs }: RunEnd): readonly Occurrence[] {
+	const end = { index: Math.max(0, eventCount - 1), atUs: untilUs, node: -1, name: "" };
+	return tellings.map((telling) => toOccurrence(telling, end));
 }

@@ -56,6 +56,7 @@ export interface Telling {
 	readonly pluralText?: string;
 	readonly commonText?: string;
 	readonly countedText?: string;
+	readonly briefText?: string;
 	readonly detail?: string;
 	/** Default: the text. */
 	readonly label?: string;

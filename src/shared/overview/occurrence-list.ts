@@ -23,6 +23,7 @@ export function toOccurrence(telling: Telling, { index, atUs, node, name }: Sour
 		pluralText: oneLine(pluralText, textCharsMax),
 		commonText: oneLine(telling.commonText ?? "", textCharsMax),
 		countedText: oneLine(telling.countedText ?? "", textCharsMax),
+		briefText: oneLine(telling.briefText ?? "", textCharsMax),
 		detail: oneLine(detail, textCharsMax),
 		label: oneLine(label, textCharsMax),
 		togetherUs: telling.togetherUs ?? 0,
@@ -55,6 +56,11 @@ export class OccurrenceList {
 				.map((telling) => toOccurrence(telling, source)),
 		);
 		return [...this.#items, ...deferred].sort((a, b) => a.index - b.index);
+	}
+
+	/** Without the deferred ones. */
+	get count(): number {
+		return this.#items.length;
 	}
 
 	add(telling: Telling, source: Source): void {

@@ -103,6 +103,11 @@ export class TurningPointFold {
 		run.checkReasons();
 	}
 
+	/** Grows when a narrator tells something. */
+	get toldCount(): number {
+		return this.#list.count;
+	}
+
 	/**
 	 * In log order. Ask once all events of the last time have been fed.
 	 * @param reachedUs the time up to which the log has been fed

@@ -217,17 +217,34 @@ function toTurningPoint(line: Line): TurningPoint {
 	return { atUs, index, owner, tone, nodes, text, label: oneLine(label, charsMax), count, lastUs, importance };
 }
 
+function linesAt(occurrences: readonly Occurrence[], atUs: number, fromUs: number): readonly Line[] {
+	const known = occurrences.filter((occurrence) => occurrence.atUs >= fromUs && occurrence.atUs <= atUs);
+	return splitIntoPhases(known.sort(byTime)).flatMap(phaseLines);
+}
+
 /**
  * The account up to and including `atUs`, in log order. It has a few lines for each topic and phase.
  * @param fromUs for the account of a period; earlier occurrences are neither listed nor counted
  */
 export function turningPointsAt(occurrences: readonly Occurrence[], atUs: number, fromUs = 0): readonly TurningPoint[] {
-	const known = occurrences.filter((occurrence) => occurrence.atUs >= fromUs && occurrence.atUs <= atUs);
-	return splitIntoPhases(known.sort(byTime)).flatMap(phaseLines).map(toTurningPoint);
+	return linesAt(occurrences, atUs, fromUs).map(toTurningPoint);
+}
+
+/** Like `turningPointsAt`, with each line's topic, and its sentence without a detail, a period or a count. */
+export function briefPointsAt(
+	occurrences: readonly Occurrence[],
+	atUs: number,
+	fromUs: number,
+): readonly (TurningPoint & { readonly topic: string; readonly sentence: string })[] {
+	return linesAt(occurrences, atUs, fromUs).map((line) => ({
+		...toTurningPoint(line),
+		topic: line.first.topic,
+		sentence: line.first.briefText || line.sentence,
+	}));
 }
 
 /** The `count` most important turning points, in their order. Of equally important ones, the earlier are kept. */
-export function mostImportant(points: readonly TurningPoint[], count: number): readonly TurningPoint[] {
+export function mostImportant<Point extends TurningPoint>(points: readonly Point[], count: number): readonly Point[] {
 	const kept = new Set(points.toSorted((a, b) => b.importance - a.importance).slice(0, count));
 	return points.filter((point) => kept.has(point));
 }

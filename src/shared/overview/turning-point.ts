@@ -70,6 +70,8 @@ export interface Occurrence {
 	readonly commonText: string;
 	/** If not empty, it words such repetitions after their number: "snapshots were started". */
 	readonly countedText: string;
+	/** If not empty, a timeline prints it instead of the text. */
+	readonly briefText: string;
 	/** Follows the text, with its own punctuation, in a line that folds nothing. */
 	readonly detail: string;
 	readonly label: string;

@@ -27,6 +27,7 @@ export function logCalls(runs: Runs, reader: ReaderClient): CallHandlers<CallNam
 				onProgress: (done, total) => connection.push("scanProgress", { runId: request.runId, done, total }),
 			}),
 		"log.turningPoints": (request, _, signal) => queryLog("log.turningPoints", request, { signal }),
+		"log.timeline": (request, _, signal) => queryLog("log.timeline", request, { signal }),
 		"log.messages": (request, _, signal) => queryLog("log.messages", request, { signal }),
 		"log.view": (request, _, signal) => queryLog("log.view", request, { signal }),
 		"log.facts": (request, _, signal) => runs.facts(request, signal),

@@ -1,0 +1,82 @@
+/** Combines the sampled states, the loads and the words of programs into the history of each node. */
+import type {
+	ClusterProblem,
+	NodeChange,
+	StateTimelineData,
+	TimeSpan,
+} from "../../application/drawing/state-timeline/timeline-data.ts";
+import { registry } from "../../os/registry.ts";
+import { countUntil } from "../../shared/overview/count-until.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { type ClusterState, isSameLaneState } from "./cluster-state.ts";
+import { overloadChanges } from "./overloads.ts";
+import type { SampledStates } from "./state-sampler.ts";
+
+interface Timed {
+	readonly atUs: number;
+}
+
+/** What each program shows, by node. Ascending. */
+export type ProgramWords = ReadonlyMap<number, readonly Pick<NodeChange, "atUs" | "text" | "shade">[]>;
+
+/** A node whose services only make requests. */
+export function isClientNode({ nodes }: Plan, node: number): boolean {
+	const services = nodes[node]?.services ?? [];
+	return services.length > 0 && services.every(({ service }) => registry.get(service)?.workloadSettings === "all");
+}
+
+const countBy = (items: readonly Timed[], untilUs: number): number => countUntil(items, untilUs, ({ atUs }) => atUs);
+
+const latestAt = <Item extends Timed>(items: readonly Item[], atUs: number): Item | undefined =>
+	items[countBy(items, atUs) - 1];
+
+/** The item that holds at the start of the range, and those that follow it in the range. */
+export function inForceDuring<Item extends Timed>(items: readonly Item[], { fromUs, toUs }: TimeSpan): readonly Item[] {
+	return items.slice(Math.max(0, countBy(items, fromUs) - 1), countBy(items, toUs));
+}
+
+function changesOf(
+	node: number,
+	sampled: SampledStates & { words: ProgramWords },
+	range: TimeSpan,
+): readonly NodeChange[] {
+	const states = sampled.states.filter(({ nodes }, i, all) => nodes[node] !== all[i - 1]?.nodes[node]);
+	const overloads = inForceDuring(overloadChanges(sampled.loads, node), range);
+	const words = sampled.words.get(node) ?? [];
+	const timesUs = new Set([...states, ...overloads, ...words].map(({ atUs }) => Math.max(atUs, range.fromUs)));
+	const changes = [...timesUs]
+		.sort((a, b) => a - b)
+		.map(
+			(atUs): NodeChange => ({
+				text: "",
+				...latestAt(states, atUs)?.nodes[node],
+				...latestAt(words, atUs),
+				...(latestAt(overloads, atUs)?.isOverloaded === true && { isOverloaded: true }),
+				atUs,
+			}),
+		);
+	return changes.filter((change, position) => !isSameLaneState(change, changes[position - 1]));
+}
+
+function problemsOf(states: readonly ClusterState[], range: TimeSpan): readonly ClusterProblem[] {
+	const changes = states.filter(({ problem }, position) => problem !== states[position - 1]?.problem);
+	const periods = changes.map(({ atUs, problem }, position) => ({
+		fromUs: Math.max(atUs, range.fromUs),
+		toUs: changes[position + 1]?.atUs ?? range.toUs,
+		text: problem,
+	}));
+	return periods.filter(({ fromUs, toUs, text }) => text !== "" && fromUs < toUs);
+}
+
+export function nodeHistories(
+	plan: Plan,
+	sampled: SampledStates & { readonly words: ProgramWords },
+	range: TimeSpan,
+): Pick<StateTimelineData, "nodes" | "problems"> {
+	const states = inForceDuring(sampled.states, range);
+	const nodes = plan.nodes.map((_, node) => ({
+		isClient: isClientNode(plan, node),
+		changes: changesOf(node, { ...sampled, states }, range),
+	}));
+	return { nodes, problems: problemsOf(states, range) };
+}

@@ -1,0 +1,75 @@
+/** Reads the timeline of states for an export or a report, in one pass over the log. */
+import { bandsMax } from "../../application/contract/timeline-views.ts";
+import { BandFold } from "../../application/drawing/bands.ts";
+import type { StateTimelineData } from "../../application/drawing/state-timeline/timeline-data.ts";
+import { registry } from "../../os/registry.ts";
+import { decodeRecord } from "../../shared/events/event-record.ts";
+import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
+import { RunAccount } from "../run/run-account.ts";
+import { atUsOf, kindOf } from "../session-store/log-location.ts";
+import { nodeHistories, type ProgramWords } from "./node-histories.ts";
+import { timesOfRange } from "./sample-times.ts";
+import { type SampledStates, StateSampler } from "./state-sampler.ts";
+import { readOutcomes, readPoints } from "./timeline-account.ts";
+import { readFrame, type TimelineChoice, type TimelineFrame } from "./timeline-frame.ts";
+import { type Sliced, scanEvents, type TimelineLog, type TimelineSource } from "./timeline-source.ts";
+
+/** They have read the whole branch. */
+interface RunFolds {
+	readonly account: RunAccount;
+	readonly bands: Pick<BandFold, "within">;
+}
+
+interface TimelineParts extends RunFolds, SampledStates {
+	readonly words: ProgramWords;
+}
+
+const isControlById = eventKindById.map((kind) => kind !== undefined && eventSchema[kind].class === "control");
+
+export function assembleTimeline(
+	log: TimelineLog,
+	frame: TimelineFrame,
+	parts: TimelineParts,
+): Omit<StateTimelineData, "points"> {
+	const { fromUs, toUs, closeUp } = frame;
+	const { bands, omitted } = parts.bands.within(fromUs, toUs, bandsMax);
+	return {
+		fromUs,
+		toUs,
+		headUs: log.source.head(log.branch).untilUs,
+		...nodeHistories(log.source.plan, parts, frame),
+		bands,
+		bandsOmitted: omitted,
+		...readOutcomes(log, parts.account, frame),
+		closeUp,
+	};
+}
+
+/** Also feeds the sampler, which gets a sample at each turning point. */
+function* foldRun(log: TimelineLog, sampler: StateSampler): Sliced<RunFolds> {
+	const account = new RunAccount(log.source.plan, registry);
+	const bands = new BandFold(log.source.plan);
+	yield* scanEvents(log, { fromIndex: 0 }, (event) => {
+		const { words, start, index } = event;
+		const { toldCount } = account;
+		sampler.apply(event);
+		account.onEvent(words, start, index);
+		if (account.toldCount > toldCount) sampler.schedule.suggest(atUsOf(event));
+		if (!isControlById[kindOf(event)]) return;
+		const decoded = decodeRecord(words, start);
+		if (typeof decoded !== "string") bands.take(decoded, index);
+	});
+	return { account, bands };
+}
+
+export function* readStateTimeline(
+	source: TimelineSource,
+	{ branch = 0, ...choice }: TimelineChoice & { readonly branch?: number | undefined },
+): Sliced<StateTimelineData> {
+	const log = { source, branch };
+	const frame = readFrame(log, choice);
+	const sampler = new StateSampler(log, timesOfRange(log, frame, frame.closeUp));
+	const folds = yield* foldRun(log, sampler);
+	const parts = { ...folds, ...sampler.resultAt(source.head(branch).untilUs), words: new Map() };
+	return { ...assembleTimeline(log, frame, parts), points: readPoints(log, folds.account, frame) };
+}
