@@ -97,11 +97,20 @@ export interface SvgDocumentOptions {
 	readonly background: string;
 	/** Prefix that keeps ids unique when a page has several drawings. */
 	readonly id?: string;
+	readonly fontFamily?: string;
 }
 
 /** Wraps content in a standalone SVG document or, with `isInline`, in an element for an HTML page. */
 export function svgDocument(
-	{ widthPx, heightPx, title, description, background, id = "picture" }: SvgDocumentOptions,
+	{
+		widthPx,
+		heightPx,
+		title,
+		description,
+		background,
+		id = "picture",
+		fontFamily = sansFontFamily,
+	}: SvgDocumentOptions,
 	content: string,
 	isInline = false,
 ): string {
@@ -116,7 +125,7 @@ export function svgDocument(
 			height: heightPx,
 			role: "img",
 			"aria-labelledby": `${titleId} ${descriptionId}`,
-			"font-family": sansFontFamily,
+			"font-family": fontFamily,
 		},
 		element("title", { id: titleId }, escapeXml(title)),
 		element("desc", { id: descriptionId }, escapeXml(description)),

@@ -1,0 +1,166 @@
+/** Places the name, the bands and the words of one lane of nodes. Pure. */
+import { type Box, centreOf, inflate, segmentCrosses } from "../boxes.ts";
+import type { Point } from "../message-path.ts";
+import type { DrawingColour } from "../palette.ts";
+import { bandLane, type WordedBand } from "./lane-bands.ts";
+import { countOverTime, countStates, type LaneGroup } from "./lane-groups.ts";
+import {
+	boxOfSpan,
+	type Look,
+	type Mark,
+	nameRoomPx,
+	type PlacedLane,
+	placeRowName,
+	placeText,
+	type Sheet,
+	type TextMark,
+} from "./marks.ts";
+import { nameNodes } from "./node-names.ts";
+import type { Segment } from "./segments.ts";
+import { mergeByShape } from "./shared-words.ts";
+import { stateTimelineStrings as strings } from "./strings.ts";
+import { textPx, truncate, wrapWords } from "./timeline-style.ts";
+
+export interface LaneInput {
+	readonly group: LaneGroup;
+	readonly members: readonly (readonly Segment[])[];
+	readonly box: Box;
+	/** The distance to the next lane. */
+	readonly pitchPx: number;
+	/** The arrows of a close-up, which words avoid. */
+	readonly lines: readonly { readonly from: Point; readonly to: Point }[];
+}
+
+export interface MarkedLane {
+	readonly lane: PlacedLane;
+	readonly marks: readonly Mark[];
+	/** For the key. */
+	readonly unlabelled: readonly WordedBand[];
+}
+
+const textColours: { readonly [look in Look]?: DrawingColour } = {
+	plain: "soft",
+	leading: "surface",
+	leadingTroubled: "surface",
+	down: "bad",
+};
+const rowPx = textPx + 0.5;
+const paddingPx = 2;
+/** Separates two bands without outlines. */
+const seamPx = 1.2;
+const slideStepPx = 8;
+const listedTextsMax = 4;
+
+const rowOffsetPx = (row: number, rowCount: number): number => (row - (rowCount - 1) / 2) * rowPx;
+
+function placeName(sheet: Sheet, { group, box, pitchPx }: LaneInput): readonly TextMark[] {
+	const roomPx = nameRoomPx(sheet);
+	const measure = (text: string): number => sheet.measure(text, true);
+	const names = nameNodes(sheet.plan, group.nodes);
+	const rowsMax = pitchPx > 2 * rowPx ? 2 : 1;
+	const rows = names
+		.map((name) => wrapWords(name, roomPx, measure))
+		.find((each) => each.length <= rowsMax && each.every((row) => measure(row) <= roomPx)) ?? [
+		truncate(names[0], roomPx, measure),
+	];
+	return rows.map((row, i) =>
+		placeRowName(sheet, row, { y: centreOf(box).y + rowOffsetPx(i, rows.length), colour: "ink", isBold: true }),
+	);
+}
+
+/** The centre nearest to the band's own at which no arrow crosses the words. */
+function findFreeCentre(box: Box, widthPx: number, lines: LaneInput["lines"]): number | undefined {
+	const { x } = centreOf(box);
+	const slackPx = Math.max(0, (box.right - box.left - widthPx) / 2 - paddingPx);
+	const isFree = (centrePx: number): boolean => {
+		const words = inflate(
+			{ ...box, left: centrePx - widthPx / 2 - paddingPx, right: centrePx + widthPx / 2 + paddingPx },
+			-1,
+		);
+		return !lines.some(({ from, to }) => segmentCrosses(from, to, words));
+	};
+	for (let offsetPx = 0; offsetPx <= slackPx; offsetPx += slideStepPx) {
+		const free = [x - offsetPx, x + offsetPx].find(isFree);
+		if (free !== undefined) return free;
+	}
+	return undefined;
+}
+
+function placeWords(
+	sheet: Sheet,
+	{ look, wordings }: WordedBand,
+	box: Box,
+	lines: LaneInput["lines"],
+): readonly TextMark[] {
+	const { measure } = sheet;
+	const roomPx = box.right - box.left - 2 * paddingPx;
+	const rowsMax = box.bottom - box.top >= 2 * rowPx ? 2 : 1;
+	for (const wording of roomPx < textPx ? [] : wordings) {
+		const isBold = look !== "plain" && measure(wording, true) + 2 * paddingPx <= roomPx;
+		const rows = wrapWords(wording, roomPx, measure).map((row) => row.replace(/,$/, ""));
+		const widthPx = Math.max(...rows.map((row) => measure(row, isBold)));
+		const x = rows.length <= rowsMax && widthPx <= roomPx ? findFreeCentre(box, widthPx, lines) : undefined;
+		if (x === undefined) continue;
+		const style = {
+			anchor: "middle",
+			colour: textColours[look] ?? "ink",
+			isBold,
+			hasBackdrop: look === "down" || look === "paused",
+		} as const;
+		return rows.map((row, i) =>
+			placeText(sheet, row, { ...style, x, y: centreOf(box).y + rowOffsetPx(i, rows.length) }),
+		);
+	}
+	return [];
+}
+
+/** An area whose height is the share of the members that are filled, so that a spread does not vanish in the fold. */
+function placeFill({ axis }: Sheet, { members, box }: LaneInput): readonly Mark[] {
+	const boxes = countOverTime(members, ({ isFilled }) => isFilled === true).flatMap(({ fromUs, toUs, counts }) => {
+		const heightPx = ((box.bottom - box.top) * (counts.get(true) ?? 0)) / members.length;
+		return heightPx === 0
+			? []
+			: [{ left: axis.xOf(fromUs), right: axis.xOf(toUs), top: box.bottom - heightPx, bottom: box.bottom }];
+	});
+	return boxes.length === 0 ? [] : [{ kind: "bars", boxes, colour: "good", opacity: 0.24 }];
+}
+
+export function describeBand({ wordings, parts, look }: WordedBand): string {
+	if (wordings[0] !== undefined) return wordings[0];
+	const texts = mergeByShape(parts).map(({ text }) => text || strings.looks[look]);
+	return [...texts.slice(0, listedTextsMax), ...(texts.length > listedTextsMax ? ["…"] : [])].join(" / ");
+}
+
+export function markLane(sheet: Sheet, input: LaneInput): MarkedLane {
+	const { group, members, lines } = input;
+	const isCloseUp = lines.length > 0;
+	const placed = bandLane(group.isCounting ? [countStates(members)] : members, sheet, isCloseUp).map((band) => {
+		const box = boxOfSpan(sheet.axis, band, input.box);
+		const hasDefaultWord = band.wordings.length === 0 && !(isCloseUp && band.look === "plain");
+		const worded = hasDefaultWord ? { ...band, wordings: [strings.looks[band.look]] } : band;
+		return { band, box, words: placeWords(sheet, worded, box, lines) };
+	});
+	// A brief state is drawn wider than it was, so it must lie on top of its neighbours.
+	const layerOf = ({ look }: WordedBand): number => (look === "plain" ? 0 : look === "leadingTroubled" ? 2 : 1);
+	const swatches = placed
+		.toSorted(({ band: a }, { band: b }) => layerOf(a) - layerOf(b) || b.toUs - b.fromUs - (a.toUs - a.fromUs))
+		.map(({ band: { look }, box }): Mark => ({ kind: "swatch", look, box }));
+	const seams = placed
+		.filter(({ band }, i) => band.look === placed[i - 1]?.band.look)
+		.map(({ box }) => [box.left, box.top, box.left, box.bottom]);
+	const bands = placed.map(({ band, box, words }) => {
+		const { fromUs, toUs, look } = band;
+		return { fromUs, toUs, look, box, text: describeBand(band), isLabelled: words.length > 0 };
+	});
+	return {
+		lane: { name: nameNodes(sheet.plan, group.nodes)[0], nodes: group.nodes, box: input.box, bands },
+		marks: [
+			...placeName(sheet, input),
+			...swatches,
+			{ kind: "lines", strokes: seams, colour: "surface", widthPx: seamPx },
+			...placeFill(sheet, input),
+			...placed.flatMap(({ words }) => words),
+		],
+		unlabelled: placed.filter(({ band, words }) => words.length === 0 && band.look !== "plain").map(({ band }) => band),
+	};
+}

@@ -1,0 +1,143 @@
+/** Paints a laid-out state timeline, on the window's canvas and in exports alike. Pure. */
+import { areaOf, type Box, centreOf } from "../boxes.ts";
+import type { DrawingColour, DrawingPalette } from "../palette.ts";
+import { hatchStrokes, type Stroke, type Surface } from "../surface.ts";
+import { paintArrows } from "./close-up/arrow-painter.ts";
+import type { Look, Mark, TextMark } from "./marks.ts";
+import type { StateTimelineLayout } from "./timeline-layout.ts";
+import { textPx } from "./timeline-style.ts";
+
+interface LookStyle {
+	readonly fill: DrawingColour;
+	readonly opacity: number;
+	readonly stroke?: DrawingColour;
+}
+
+/** Tints are opacities, because a page's palette has variables in place of colours. */
+const lookStyles: { readonly [look in Look]: LookStyle } = {
+	plain: { fill: "faint", opacity: 0.17 },
+	leading: { fill: "good", opacity: 1 },
+	troubled: { fill: "select", opacity: 0.44, stroke: "warning" },
+	leadingTroubled: { fill: "bad", opacity: 1 },
+	down: { fill: "surface", opacity: 1, stroke: "bad" },
+	paused: { fill: "surface", opacity: 1, stroke: "soft" },
+	network: { fill: "surface", opacity: 1 },
+	shade1: { fill: "message", opacity: 0.16, stroke: "message" },
+	shade2: { fill: "surface", opacity: 1, stroke: "message" },
+	shade3: { fill: "message", opacity: 0.4, stroke: "message" },
+};
+
+/** From the middle of a row of text. */
+const baselinePx = 0.35 * textPx;
+const dotPx = 1.3;
+const dotPitchPx = 4;
+const notchPx = 3;
+const pointerPx = 3;
+
+function paintOutline(surface: Surface, box: Box, palette: DrawingPalette): void {
+	surface.rect(areaOf(box, 0), { stroke: palette.bad, widthPx: 1.3, dash: [4, 2] });
+}
+
+function paintTexture(surface: Surface, look: Look, box: Box, palette: DrawingPalette): void {
+	const { left, right, top, bottom } = box;
+	const across = (y: number): Stroke => [left, y, right, y];
+	if (look === "network") paintOutline(surface, box, palette);
+	if (look === "down") surface.lines(hatchStrokes(areaOf(box, 0)), { stroke: palette.bad, widthPx: 1 });
+	if (look === "paused") {
+		const rows = Array.from(
+			{ length: Math.floor((bottom - top) / dotPitchPx) },
+			(_, row) => top + (row + 0.5) * dotPitchPx,
+		);
+		surface.lines(rows.map(across), { stroke: palette.soft, widthPx: dotPx, dash: [dotPx, dotPitchPx - dotPx] });
+	}
+	if (look === "leadingTroubled")
+		surface.lines([top + 1, bottom - 1].map(across), {
+			stroke: palette.surface,
+			widthPx: 2.2,
+			dash: [notchPx, notchPx],
+		});
+}
+
+function paintSwatch(surface: Surface, look: Look, box: Box, palette: DrawingPalette): void {
+	const { fill, opacity, stroke } = lookStyles[look];
+	const area = areaOf(box, 0);
+	if (opacity < 1) surface.rect(area, { fill: palette.surface });
+	surface.rect(area, {
+		fill: palette[fill],
+		fillOpacity: opacity,
+		...(stroke && { stroke: palette[stroke], widthPx: 0.8 }),
+	});
+	paintTexture(surface, look, box, palette);
+}
+
+function paintText(
+	surface: Surface,
+	{ text, box, anchor, colour, isBold, hasBackdrop }: TextMark,
+	palette: DrawingPalette,
+): void {
+	const centre = centreOf(box);
+	if (hasBackdrop)
+		surface.rect(areaOf({ ...box, left: box.left - 1.5, right: box.right + 1.5 }, 0), { fill: palette.surface });
+	const x = { start: box.left, middle: centre.x, end: box.right }[anchor];
+	surface.text(text, {
+		x,
+		y: centre.y + baselinePx,
+		sizePx: textPx,
+		fill: palette[colour],
+		anchor,
+		...(isBold && { weight: 700 }),
+	});
+}
+
+function paintMark(surface: Surface, mark: Mark, palette: DrawingPalette): void {
+	switch (mark.kind) {
+		case "text":
+			paintText(surface, mark, palette);
+			return;
+		case "swatch":
+			paintSwatch(surface, mark.look, mark.box, palette);
+			return;
+		case "outline":
+			paintOutline(surface, mark.box, palette);
+			return;
+		case "bars": {
+			const areas = mark.boxes.flatMap(({ left, top, right, bottom }) => [left, top, right - left, bottom - top]);
+			surface.bars(areas, { fill: palette[mark.colour], fillOpacity: mark.opacity });
+			return;
+		}
+		case "lines":
+			surface.lines(mark.strokes, {
+				stroke: palette[mark.colour],
+				widthPx: mark.widthPx,
+				...(mark.dash && { dash: mark.dash }),
+			});
+			return;
+		case "pointer": {
+			const { x, y } = mark.tip;
+			surface.lines(
+				[[x, y + 1, x - pointerPx, y - pointerPx - 1, x + pointerPx, y - pointerPx - 1]],
+				{ fill: palette.ink },
+				true,
+			);
+			return;
+		}
+		case "badge": {
+			const { box, isRound, isBad } = mark;
+			const colours = isBad
+				? { fill: palette.bad, stroke: palette.bad }
+				: { fill: palette.surface, stroke: palette.ink };
+			surface.rect(areaOf(box, isRound ? (box.right - box.left) / 2 : 1), { ...colours, widthPx: 1 });
+			return;
+		}
+	}
+}
+
+export function paintMarks(surface: Surface, marks: readonly Mark[], palette: DrawingPalette): void {
+	for (const mark of marks) paintMark(surface, mark, palette);
+}
+
+/** On a background of `palette.surface`. */
+export function paintStateTimeline(surface: Surface, layout: StateTimelineLayout, palette: DrawingPalette): void {
+	paintMarks(surface, layout.marks, palette);
+	paintArrows(surface, layout.arrows, palette);
+}
