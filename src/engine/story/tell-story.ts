@@ -11,7 +11,6 @@ import {
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type {
 	ClusterState,
-	MessageWords,
 	NodeReason,
 	Passage,
 	Scene,
@@ -20,8 +19,9 @@ import type {
 	Tale,
 } from "../../shared/story/storyteller.ts";
 import { numberArrows, type Part } from "./arrows.ts";
-import { defaultWords, type Stage, toExchanges } from "./exchanges.ts";
+import { type Stage, toExchanges } from "./exchanges.ts";
 import { generalReasons } from "./general-reason.ts";
+import { tellersOf, tellersOfPlan, wordingOf } from "./message-words.ts";
 import { toLegs, toSummary } from "./path-sentences.ts";
 import { type EventSource, RecordedLog } from "./recorded-log.ts";
 import {
@@ -85,10 +85,6 @@ function titleOf(choice: Choice, request: StoryRequest | null, isStuck: boolean)
 	return request === null ? "The path of this message" : `The path of this ${request.noun}`;
 }
 
-function tellersOf(names: readonly string[], { reading }: RunContext): readonly Storyteller[] {
-	return [...new Set(names.flatMap((name) => reading.services.storytellers.get(name) ?? []))];
-}
-
 const servicesOf = (node: string, { reading, log }: RunContext): readonly string[] =>
 	reading.plan.nodes[log.nodeOf(node)]?.services.map(({ service }) => service) ?? [];
 
@@ -118,22 +114,13 @@ function* findTale(scene: Scene, context: RunContext): StoryTelling<Answer | nul
 	const calls = path.filter(({ isReply }) => !isReply).toReversed();
 	const nodes = [...calls.map(({ to }) => to), request?.asker ?? "", ...plan.nodes.map(({ name }) => name)];
 	const names = [check?.invariant ?? "", ...[...new Set(nodes)].flatMap((node) => servicesOf(node, context))];
-	for (const teller of tellersOf(names, context)) {
+	for (const teller of tellersOf(names, context.reading.services)) {
 		const { truncationCount } = context.log;
 		const answer = yield* consult(teller, scene);
 		// A reason from a part of the events could be false.
 		if (answer !== null) return context.log.truncationCount === truncationCount ? answer : null;
 	}
 	return null;
-}
-
-function wordingOf(tellers: readonly Storyteller[]): Stage["wordsOf"] {
-	const wordings = new Map(tellers.flatMap(({ messages = {} }) => Object.entries(messages)));
-	const cache = new Map<LoggedMessage, MessageWords | null>();
-	return (message) => {
-		if (!cache.has(message)) cache.set(message, (wordings.get(message.name) ?? defaultWords)(message));
-		return cache.get(message) ?? null;
-	};
 }
 
 /** The time at which the messages so far have arrived, unless a fault or a repair comes first. */
@@ -191,10 +178,7 @@ function* tellChoice(choice: Choice, context: RunContext, isOutdated: boolean): 
 	const { plan } = reading;
 	const request = requestOf(choice, context);
 	const stuckUs = stuckUsOf(choice, request, untilUs);
-	const tellers = tellersOf(
-		plan.nodes.flatMap(({ name }) => servicesOf(name, context)),
-		context,
-	);
+	const tellers = tellersOfPlan(plan, reading.services);
 	const pathEndUs = stuckUs ?? request?.endUs ?? (choice.message?.reply ?? choice.message)?.endUs ?? untilUs;
 	const wordsOf = wordingOf(tellers);
 	const paths = pathsOf(choice, { untilUs: pathEndUs, tellers }, context);

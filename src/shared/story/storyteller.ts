@@ -101,20 +101,39 @@ export interface Tale {
 export interface MessageWords {
 	/** Beside the arrow: "write", "vote for me?", "no leader". */
 	readonly label: string;
+	/** Replaces the label in a timeline, where the timestamps of several messages can be compared. */
+	readonly stampedLabel?: string;
 	/** The object of "sends": "a write", "a request for a vote". Default: the label in quotation marks. */
 	readonly phrase?: string;
 	/** A reply that reports an error or says no. */
 	readonly isRefusal?: boolean;
 	/** Like Raft's replication, it rarely explains a failure. The story of one draws it only if a passage lists it. */
 	readonly isRoutine?: boolean;
+	/** It copies a client's write, so a timeline draws it with that write even if it is routine. */
+	readonly isReplication?: boolean;
 }
 
 /** @returns null for a bare acknowledgement, which is drawn only if it is lost */
 export type MessageWording = (message: LoggedMessage) => MessageWords | null;
 
+/** A whole run, of which a timeline may show only a part. */
+export interface ExcerptScene extends Pick<Scene, "plan" | "untilUs"> {
+	readonly log: Pick<StoryLog, "messages" | "facts" | "events">;
+	/** The times of the first fault and of the first problem; null if there is none. */
+	readonly faultUs: number | null;
+	readonly problemUs: number | null;
+}
+
 export interface Storyteller {
 	/** By the name of the message, for calls and replies alike. Others are labelled with their names. */
 	readonly messages?: { readonly [name: string]: MessageWording };
+	/** For each answer that is sent as a message of its own, such as a vote, the name of the message that it answers. */
+	readonly answers?: { readonly [name: string]: string };
+	/**
+	 * The messages that an exported timeline shows instead of the whole run, if they tell more than the nodes' states.
+	 * @returns groups that are drawn whole or not at all, the most important first; none to leave the choice open
+	 */
+	excerpt?(scene: ExcerptScene): readonly (readonly LoggedMessage[])[];
 	/**
 	 * The storytellers of a lab are asked in turn until one answers: that of a violated invariant, then those of the nodes
 	 * on the path from its far end back, then the rest. So it must check that the failure is its own.

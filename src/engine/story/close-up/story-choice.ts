@@ -1,0 +1,88 @@
+/**
+ * Chooses the messages of a story. A story draws repeats and wide broadcasts as one arrow; a timeline has room for each
+ * at its own time, so they are looked up again. Pure.
+ */
+import type { TimeSpan } from "../../../application/drawing/state-timeline/timeline-data.ts";
+import { groupBy } from "../../../shared/group-by.ts";
+import type { StoryArrow } from "../../../shared/story/story.ts";
+import { takeFitting } from "./bundles.ts";
+import type { Message } from "./message.ts";
+import {
+	type CloseUpSource,
+	isBetween,
+	messagesMax,
+	type RangeMessages,
+	readMessages,
+	readSend,
+	type SelectedNodes,
+	type Send,
+} from "./range-messages.ts";
+
+/** An arrow that stands for several messages, with the first of them. */
+interface Pattern {
+	readonly arrow: StoryArrow;
+	readonly first: Send;
+}
+
+function patternsOf(arrows: readonly StoryArrow[], { source }: CloseUpSource): readonly Pattern[] {
+	return arrows.flatMap((arrow) => {
+		if (arrow.index === null || arrow.count < 2) return [];
+		const [event] = source({ fromIndex: arrow.index, toUs: arrow.sentUs });
+		const first = event && readSend(event);
+		return first === undefined ? [] : { arrow, first };
+	});
+}
+
+function matches({ arrow, first }: Pattern, send: Send): boolean {
+	const isSameTrace = send.traceNode === first.traceNode && send.traceSequence === first.traceSequence;
+	if (send.nameIndex !== first.nameIndex || !isSameTrace) return false;
+	// Only the direct replies have no number, and their peers are senders.
+	const [own, peer] = arrow.number === null ? (["to", "from"] as const) : (["from", "to"] as const);
+	return send[own] === arrow[own] && (send[peer] === arrow[peer] || arrow.peers.includes(send[peer]));
+}
+
+function withLookOf({ kind, strand }: StoryArrow, message: Message): Message {
+	return { ...message, isAnswer: message.isAnswer || kind === "reply", ...(strand === 1 && { strand }) };
+}
+
+/** The result's `messages` fit into one close-up. */
+export function readStoryMessages(
+	run: CloseUpSource,
+	arrows: readonly StoryArrow[],
+	{ nodes, ...span }: TimeSpan & { readonly nodes: SelectedNodes },
+): RangeMessages | null {
+	const patterns = patternsOf(arrows, run);
+	const arrowByIndex = new Map(arrows.map((arrow) => [arrow.index, arrow]));
+	const similar = new Map<number, Send>();
+	const range = readMessages(run, span, (send) => {
+		if (arrowByIndex.has(send.index)) return true;
+		const isSimilar = similar.size + arrows.length < messagesMax && patterns.some((one) => matches(one, send));
+		if (isSimilar) similar.set(send.index, send);
+		return isSimilar;
+	});
+	if (range === null) return null;
+
+	const own = range.messages.flatMap((message) => {
+		const arrow = arrowByIndex.get(message.logged.index);
+		return arrow === undefined ? [] : withLookOf(arrow, message);
+	});
+	const repeats: Message[] = [];
+	for (const pattern of patterns) {
+		const { arrow } = pattern;
+		const first = own.find(({ logged }) => logged.index === arrow.index);
+		const isRepeat = ({ logged, words }: Message): boolean => {
+			const send = similar.get(logged.index);
+			if (send === undefined || !matches(pattern, send) || logged.fate !== first?.logged.fate) return false;
+			// Outside a trace, an earlier message belongs to something else.
+			return words.label === first.words.label && (send.traceNode >= 0 || logged.atUs >= arrow.sentUs);
+		};
+		for (const message of range.messages.filter(isRepeat).slice(0, arrow.count - 1)) {
+			similar.delete(message.logged.index);
+			repeats.push(withLookOf(arrow, message));
+		}
+	}
+	repeats.sort((a, b) => a.logged.index - b.logged.index);
+	const selected = [...own, ...repeats].filter((message) => isBetween(nodes, message));
+	const exchanges = groupBy(selected, (message) => (message.call ?? message).logged);
+	return { messages: takeFitting(exchanges), sentCount: range.sentCount };
+}
