@@ -150,6 +150,9 @@ export function formatAccountTime(us: number): string {
 	return `${(Math.floor((us * 10) / unitUs) / 10).toFixed(1)} ${name}`;
 }
 
+/** A node's clock, to compare with simulation time: `2.500 s`, `−0.300 s`. */
+export const formatClockReading = (us: number): string => `${us < 0 ? "−" : ""}${truncatedSeconds(Math.abs(us))} s`;
+
 /** `0.0 s to 20.0 s`; with microseconds if the two would otherwise read the same. A node's clock can be negative. */
 export function formatTimeRange({ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): string {
 	const isShort = formatAccountTime(Math.abs(fromUs)) === formatAccountTime(Math.abs(toUs));

@@ -1,10 +1,11 @@
 /** The stories of a broadcast: a message overtakes its cause, or never arrives. Pure. */
+import { parsePost } from "../../shared/events/recorded-texts.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import { pluralise } from "../../shared/plural.ts";
 import type { LoggedFact, LoggedMessage } from "../../shared/story/story-log.ts";
-import type { Scene, Storyteller, Tale, Telling } from "../../shared/story/storyteller.ts";
+import type { MessageWords, Scene, Storyteller, Tale, Telling } from "../../shared/story/storyteller.ts";
 import { numberedAction } from "../common/group/member-names.ts";
-import { evidenceFact, hasArrived, inspected, reasonAt, upTo } from "../common/story.ts";
+import { evidenceFact, hasArrived, inspected, listIn, reasonAt, upTo } from "../common/story.ts";
 import { broadcastMessage, heldBackMeasure, statusMessage } from "./broadcast.ts";
 import { messageDelivered, messagePosted } from "./fact-names.ts";
 import { deliveryNoun } from "./work.ts";
@@ -78,9 +79,17 @@ function* explainMissing(node: string, scene: Scene): Telling<Tale | null> {
 	return null;
 }
 
+/** With its vector timestamp. */
+function describePost({ body }: LoggedMessage): MessageWords {
+	const [vector, text] = listIn(body());
+	const noun = typeof text === "string" && parsePost(text).isAnswer ? "answer" : "question";
+	const counts = listIn(vector).filter((count) => typeof count === "number");
+	return { label: "message", phrase: "a message", stampedLabel: `${noun} [${counts.join()}]` };
+}
+
 export const broadcastStoryteller: Storyteller = {
 	messages: {
-		[broadcastMessage]: () => ({ label: "message", phrase: "a message" }),
+		[broadcastMessage]: describePost,
 		[statusMessage]: () => ({ label: "what I have" }),
 	},
 	explain(scene) {

@@ -51,7 +51,7 @@ const messages: { readonly [name: string]: MessageWording } = {
 	[protocol.pullMessage]: callWords("next keys?", "a request for keys"),
 	[protocol.appendMessage]: (message) =>
 		listIn(fieldsOf(message).entries).length > 0
-			? { label: "new entry", phrase: "the new entry", isRoutine: true }
+			? { label: "new entry", phrase: "the new entry", isRoutine: true, isReplication: true }
 			: { label: "heartbeat", phrase: "a heartbeat", isRoutine: true },
 	[protocol.ackMessage]: (message) => ({ label: fieldsOf(message).kind === "stored" ? "ok" : "no", isRoutine: true }),
 	[protocol.mapMessage]: ({ isReply }) => ({ label: isReply ? "shard map" : "new shard map?", isRoutine: true }),
@@ -159,6 +159,7 @@ function tellMove(scene: Scene): Tale | null {
 
 export const databaseStoryteller: Storyteller = {
 	messages,
+	answers: { [protocol.ackMessage]: protocol.appendMessage },
 	explain(scene) {
 		const { check, request } = scene;
 		if (check?.invariant === "db.noLostWrite") return tellLostWrite(scene);

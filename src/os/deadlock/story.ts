@@ -88,5 +88,6 @@ export const deadlockStoryteller: Storyteller = {
 		[releaseMessage]: () => ({ label: "release", phrase: "a release" }),
 		[probeMessage]: () => ({ label: "probe", phrase: "a probe", isRoutine: true }),
 	},
+	answers: { [grantMessage]: requestMessage, [holderMessage]: requestMessage },
 	explain,
 };

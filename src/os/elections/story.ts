@@ -89,6 +89,7 @@ export const electionsStoryteller: Storyteller = {
 			isReply ? null : { label: "new leader", phrase: "the winner's name" },
 		[aliveMessage]: ({ isReply }) => ({ label: isReply ? "yes" : "are you there?" }),
 	},
+	answers: { [messageName("answer")]: messageName("election") },
 	explain(scene) {
 		const { check, request } = scene;
 		if (check?.invariant) return check.invariant === "election.oneLeaderARound" ? tellTwoWinners(scene) : null;

@@ -1,11 +1,13 @@
 /** The stories of the shared note: a fast clock makes an old write win, or a write never arrives. Pure. */
 import type { FactValue } from "../../shared/fact.ts";
+import { quoted } from "../../shared/overview/turning-point-text.ts";
 import type { LoggedFact, LoggedMessage } from "../../shared/story/story-log.ts";
-import type { Scene, Storyteller, Tale } from "../../shared/story/storyteller.ts";
-import { formatAccountDuration } from "../../shared/time-text.ts";
-import { reasonAt, upTo } from "../common/story.ts";
+import type { MessageWords, Scene, Storyteller, Tale } from "../../shared/story/storyteller.ts";
+import { formatAccountDuration, formatClockReading } from "../../shared/time-text.ts";
+import { listIn, reasonAt, upTo } from "../common/story.ts";
 import { noteWritten } from "./fact-names.ts";
 import { hybridAheadMeasure, noteMessage } from "./logical-clocks.ts";
+import { readWrite } from "./stamp.ts";
 
 type Write = LoggedFact<FactValue<typeof noteWritten>>;
 
@@ -41,8 +43,22 @@ function explainSkew(scene: Scene): Tale | null {
 	};
 }
 
+const shownTextCharsMax = 12;
+
+/** With the timestamp that orders the writes, and with the writer's wall clock if that is another. */
+function describeWrite({ body }: LoggedMessage): MessageWords {
+	const words = { label: "write", phrase: "its write" };
+	const [, , vector] = listIn(body());
+	const write = readWrite(body(), listIn(vector).length);
+	if (write === undefined) return words;
+	const [time, count] = write.stamp;
+	const stamp = time === write.lamport ? time : formatClockReading(time) + (count > 0 ? ` + ${count}` : "");
+	const clock = time === write.wallUs ? "" : `clock ${formatClockReading(write.wallUs)}, `;
+	return { ...words, stampedLabel: `${quoted(write.text, shownTextCharsMax)}, ${clock}timestamp ${stamp}` };
+}
+
 export const logicalClocksStoryteller: Storyteller = {
-	messages: { [noteMessage]: () => ({ label: "write", phrase: "its write" }) },
+	messages: { [noteMessage]: describeWrite },
 	explain(scene) {
 		const { check, request, log } = scene;
 		if (["clock.noUpdateLost", "clock.stampsFollowCauses", hybridAheadMeasure].includes(check?.subject ?? ""))

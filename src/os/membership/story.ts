@@ -95,5 +95,6 @@ export const membershipStoryteller: Storyteller = {
 		[ackMessage]: () => ({ label: "ack", phrase: "an answer" }),
 		[pingRequestMessage]: () => ({ label: "ping it for me", phrase: "a request for a second opinion" }),
 	},
+	answers: { [ackMessage]: pingMessage },
 	explain,
 };

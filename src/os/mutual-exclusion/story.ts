@@ -151,5 +151,6 @@ export const mutualExclusionStoryteller: Storyteller = {
 		"mutex.yield": () => ({ label: "vote returned", phrase: "the vote back" }),
 		[tokenMessage]: () => ({ label: "token", phrase: "the token" }),
 	},
+	answers: { "mutex.reply": "mutex.request", "mutex.grant": "mutex.request", "mutex.failed": "mutex.request" },
 	explain,
 };

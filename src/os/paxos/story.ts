@@ -3,6 +3,7 @@ import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { MessageWords, NodeReason, Scene, Storyteller, Tale } from "../../shared/story/storyteller.ts";
 import { evidenceFact, fieldsOf, hasArrived, reasonAt, silenceClause, upTo } from "../common/story.ts";
 import { Choices } from "./choices.ts";
+import { excerptBallots } from "./excerpt.ts";
 import { acceptorService, acceptorState, majorityOf, proposalAccepted, proposerState } from "./fact-names.ts";
 import { agreementInvariant } from "./invariants.ts";
 import { proposalSpan } from "./proposer.ts";
@@ -103,6 +104,7 @@ function describeMessage(message: LoggedMessage): MessageWords {
 
 export const paxosStoryteller: Storyteller = {
 	messages: { [prepareMessage]: describeMessage, [acceptMessage]: describeMessage },
+	excerpt: excerptBallots,
 	explain(scene) {
 		const invariant = scene.check?.invariant ?? null;
 		if (invariant !== null) return invariant === agreementInvariant ? tellTwoValues(scene) : null;

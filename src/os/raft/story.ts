@@ -38,24 +38,27 @@ type Server = SchemaType<typeof serverSchema> & { readonly name: string };
 const recentSeconds = 5;
 
 const isGranted = (answer: LoggedMessage): boolean => fieldsOf(answer).granted === true;
-const voteRequest: MessageWording = () => ({ label: "vote for me?", phrase: "a request for a vote" });
 const voteAnswer: MessageWording = (answer) =>
 	isGranted(answer) ? { label: "yes" } : { label: "no", isRefusal: true };
 
 export const raftWords: { readonly [name: string]: MessageWording } = {
-	"raft.preVote": voteRequest,
-	"raft.vote": voteRequest,
+	"raft.preVote": () => ({ label: "pre-vote?", phrase: "a request for a pre-vote" }),
+	"raft.vote": () => ({ label: "vote for me?", phrase: "a request for a vote" }),
 	"raft.preVoteReply": voteAnswer,
 	"raft.voteReply": voteAnswer,
 	"raft.append": (message) =>
 		listIn(fieldsOf(message).entries).length === 0
 			? { label: "heartbeat", phrase: "a heartbeat", isRoutine: true }
-			: { label: "new entry", phrase: "a new log entry", isRoutine: true },
+			: { label: "new entry", phrase: "a new log entry", isRoutine: true, isReplication: true },
 	"raft.appendReply": (message) => ({ label: fieldsOf(message).ok === true ? "OK" : "no match", isRoutine: true }),
 	"raft.snapshot": () => ({ label: "snapshot", phrase: "a snapshot", isRoutine: true }),
 	"raft.snapshotReply": () => ({ label: "OK", isRoutine: true }),
 	"raft.timeoutNow": () => ({ label: "take over" }),
 };
+
+export const raftAnswers = Object.fromEntries(
+	["raft.preVote", "raft.vote", "raft.append", "raft.snapshot"].map((name) => [`${name}Reply`, name]),
+);
 
 /** Those that are up and have read their disks. */
 export function raftServers({ nodesOf }: Scene, state: ClusterState): readonly Server[] {

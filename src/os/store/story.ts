@@ -11,7 +11,7 @@ import type {
 	Telling,
 } from "../../shared/story/storyteller.ts";
 import { fieldsOf, hasArrived, listIn, reasonAt } from "../common/story.ts";
-import { lostElection, raftServers, raftWords, whyNoService } from "../raft/story.ts";
+import { lostElection, raftAnswers, raftServers, raftWords, whyNoService } from "../raft/story.ts";
 import { openMessage, readMessage, runMessage } from "./contract.ts";
 import { openSpan } from "./raft-connection.ts";
 import { brokenRule, explainRaftViolation, explainStaleAnswer } from "./safety-story.ts";
@@ -138,6 +138,7 @@ function replicationOf(call: LoggedMessage, log: StoryLog): readonly LoggedMessa
 
 export const storeStoryteller: Storyteller = {
 	messages: { ...raftWords, [openMessage]: storeWords, [runMessage]: storeWords, [readMessage]: storeWords },
+	answers: raftAnswers,
 	explain(scene) {
 		const { check, request, stuckUs } = scene;
 		if (check?.invariant === "store.linearizable") return explainStaleAnswer(scene);

@@ -1,8 +1,8 @@
 /** The stories of clock synchronisation: why a clock is not set, or is set wrongly. Pure. */
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { Scene, Storyteller, Tale } from "../../shared/story/storyteller.ts";
-import { formatAccountDuration as duration } from "../../shared/time-text.ts";
-import { hasArrived, reasonAt, settingsOf, silenceClause, upTo, whichClause } from "../common/story.ts";
+import { formatAccountDuration as duration, formatClockReading, skewText } from "../../shared/time-text.ts";
+import { hasArrived, listIn, reasonAt, settingsOf, silenceClause, upTo, whichClause } from "../common/story.ts";
 import { readTimeConfig, timeSyncService } from "./config.ts";
 import { clockSet, timeServed } from "./fact-names.ts";
 import { adjustMessage, askMessage } from "./time-sync.ts";
@@ -76,8 +76,19 @@ function explainSkew(atUs: number, scene: Scene): Tale | null {
 
 export const timeSyncStoryteller: Storyteller = {
 	messages: {
-		[askMessage]: ({ isReply }) => (isReply ? { label: "the time" } : { label: "what time is it?" }),
-		[adjustMessage]: () => ({ label: "correction", phrase: "a correction" }),
+		[askMessage]: ({ isReply, body }) => {
+			if (!isReply) return { label: "what time is it?" };
+			const [, sentUs] = listIn(body());
+			return {
+				label: "the time",
+				...(typeof sentUs === "number" && { stampedLabel: `it is ${formatClockReading(sentUs)}` }),
+			};
+		},
+		[adjustMessage]: ({ body }) => {
+			const deltaUs = body();
+			const amount = typeof deltaUs === "number" ? skewText(deltaUs) : "";
+			return { label: "correction", phrase: "a correction", stampedLabel: `correction ${amount}`.trim() };
+		},
 	},
 	explain(scene) {
 		const { check, request, stuckUs } = scene;

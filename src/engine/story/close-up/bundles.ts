@@ -2,12 +2,12 @@
 import type { CloseUp, TimelineArrow } from "../../../application/drawing/state-timeline/timeline-data.ts";
 import { oneLine } from "../../../shared/events/preview.ts";
 import { groupBy } from "../../../shared/group-by.ts";
-import { storyLimits } from "../../../shared/story/story.ts";
 import type { Message } from "./message.ts";
 import type { RangeMessages } from "./range-messages.ts";
 
 export const arrowsMax = 24;
 const lanesMax = 10;
+const labelCharsMax = 60;
 const omittedKindsMax = 8;
 /** A bundle with more different labels is named without their values. */
 const bundleLabelsMax = 2;
@@ -45,7 +45,7 @@ export function takeFitting(groups: readonly (readonly Message[])[]): readonly M
 	return taken;
 }
 
-const shorten = (label: string): string => oneLine(label, storyLimits.labelChars);
+const shorten = (label: string): string => oneLine(label, labelCharsMax);
 const fullLabelOf = ({ words }: Message): string => words.stampedLabel ?? words.label;
 /** "accept" for "accept 2: pizza", and "coins" for "80 coins". */
 const generalLabelOf = ({ words }: Message): string => shorten(words.label.replace(/^\d\S* |(?:[,:]| \S*\d).*/g, ""));

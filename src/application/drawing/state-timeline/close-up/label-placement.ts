@@ -28,6 +28,8 @@ const searchStepPx = 3;
 const senderDistancePx = 14;
 /** A wrapped label has about this part of its full width. */
 const wrapRatio = 0.65;
+/** A wider label seems to belong to several arrows. */
+const widePx = 130;
 const truncatedPx = 60;
 /** Left of the line, right of it, and on it. */
 const sides = [-1, 1, 0];
@@ -36,8 +38,10 @@ type Shape = Omit<LabelPlace, "box">;
 
 function shapesOf(text: string, measure: MeasureText): readonly Shape[] {
 	const widthPx = measure(text);
-	const rows = wrapWords(text, widthPx * wrapRatio, measure);
-	const shapes: Shape[] = [{ rows: [text], cost: 0 }];
+	const breakAt = text.lastIndexOf(", ") + 1;
+	const clauses = [text.slice(0, breakAt), text.slice(breakAt + 1)];
+	const rows = breakAt > 0 ? clauses : wrapWords(text, widthPx * wrapRatio, measure);
+	const shapes: Shape[] = [{ rows: [text], cost: Math.max(0, widthPx - widePx) }];
 	if (rows.length > 1) shapes.push({ rows, cost: costs.extraRow * (rows.length - 1) });
 	if (widthPx > truncatedPx) shapes.push({ rows: [truncate(text, truncatedPx, measure)], cost: costs.truncated });
 	return shapes;
