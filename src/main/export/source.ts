@@ -1,26 +1,18 @@
 /** Input and filter of an export. Events are streamed, so memory does not grow with the log. */
 
-import type {
-	RecordedCommand,
-	SessionBranch,
-	SessionDamage,
-	SessionHead,
-	SessionHeader,
-	SessionNote,
-} from "../../application/session/session.ts";
+import type { SessionBranch, SessionDamage, SessionNote } from "../../application/session/session.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { type DecodedEvent, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { type EventKind, eventKindById } from "../../shared/events/event-schema.ts";
 import { matchesSearch as matches, type SearchQuery } from "../../shared/events/search-query.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
+import type { LogSource } from "../session-store/log-location.ts";
 import type { EventQuery, StoredEvent } from "../session-store/reader.ts";
 import { decodeStoredEvent } from "../session-store/stored-event.ts";
 
 /** The part of a session that exports need. */
-export interface ExportSource {
-	readonly header: SessionHeader;
-	readonly plan: Plan;
+export interface ExportSource extends LogSource {
 	readonly branches: readonly SessionBranch[];
 	/** Absent for an in-memory source. */
 	readonly path?: string;
@@ -30,9 +22,6 @@ export interface ExportSource {
 	guide?(): string | undefined;
 	/** Null or absent for an intact file. */
 	readonly damage?: SessionDamage | null;
-	events(query?: EventQuery): Iterable<StoredEvent>;
-	head(branch?: number): SessionHead;
-	commands(branch?: number): Iterable<RecordedCommand>;
 	notes(): Iterable<SessionNote>;
 }
 

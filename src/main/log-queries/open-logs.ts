@@ -100,7 +100,7 @@ export class OpenLogs {
 		return {
 			key,
 			...shared,
-			timeline: new TimelineIndex(shared),
+			timeline: new TimelineIndex(plan, shared),
 			traces: new TraceIndex(),
 			programSteps: new ProgramSteps(plan, this.#registry),
 			pastNodes: new PastNodes(this.#registry),
@@ -139,7 +139,8 @@ export class OpenLogs {
 	}
 }
 
-function closeReruns({ programSteps, pastNodes }: LogIndexes): void {
+function closeReruns({ programSteps, pastNodes, timeline }: LogIndexes): void {
+	timeline.close();
 	programSteps.close();
 	pastNodes.close();
 }

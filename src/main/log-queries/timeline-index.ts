@@ -3,6 +3,8 @@
  * and a shorter range is sampled from the nearest checkpoint. Runs on the reader thread.
  */
 import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { ProgramStates } from "../timeline/program-states.ts";
 import { assembleTimeline } from "../timeline/read-state-timeline.ts";
 import { timesOfGrowingRun, timesOfRange } from "../timeline/sample-times.ts";
 import { type SampledStates, StateSampler } from "../timeline/state-sampler.ts";
@@ -56,10 +58,12 @@ function isWide({ source, branch }: TimelineLog, { fromUs, toUs, closeUp }: Time
 
 export class TimelineIndex {
 	readonly #indexes: SharedIndexes;
+	readonly #programs: ProgramStates;
 	/** Created by the first query that needs it. */
 	#wholeRun: StateSampler | undefined;
 
-	constructor(indexes: SharedIndexes) {
+	constructor(plan: Plan, indexes: SharedIndexes) {
+		this.#programs = new ProgramStates(plan);
 		this.#indexes = indexes;
 	}
 
@@ -80,10 +84,14 @@ export class TimelineIndex {
 		const isWholeRun = fromUs === null && toUs === null;
 		const frame = isWholeRun ? { ...reachedRange(log, choice), closeUp: null } : readFrame(log, choice);
 		const sampled = await runSliced(this.#sample(context, log, frame), context);
-		return {
-			...assembleTimeline(log, frame, { ...sampled, account, bands: density.bands, words: new Map() }),
-			points: [],
-		};
+		await runSliced(this.#programs.catchUp(log), context);
+		const parts = { ...sampled, account, bands: density.bands, programs: this.#programs };
+		return { ...assembleTimeline(log, frame, parts), points: [] };
+	}
+
+	/** Releases the programs' sandboxes. */
+	close(): void {
+		this.#programs.close();
 	}
 
 	*#sample(context: ScanContext, log: TimelineLog, frame: TimelineFrame): Sliced<SampledStates> {

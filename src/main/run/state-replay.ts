@@ -17,7 +17,7 @@ import {
 } from "../../shared/events/event-record.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { serviceNamesOf } from "../../shared/projection/program-nodes.ts";
-import { atUsOf, idOf, type LogPoint, type OpenLog } from "../session-store/log-location.ts";
+import { atUsOf, idOf, type LogPoint, type LogSource, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import type { NodeContents } from "../simulation/cluster-protocol.ts";
 import { inspectNodeContents } from "../simulation/live-state.ts";
@@ -31,6 +31,10 @@ const handlersPerSlice = 64;
 const inspectionMsPerSlice = 50;
 /** Comparing reads whole blocks, so it waits for this many events. */
 const comparedEventsMin = 4_096;
+
+export interface ReplayedLog extends Omit<OpenLog, "session"> {
+	readonly session: LogSource;
+}
 
 /** The part of a node's state that a replay records. */
 export interface ReplaySubject {
@@ -88,7 +92,7 @@ export class StateReplay<History extends StateRecorder> {
 	#repeatedStarts: number[] = [];
 	#divergedUs = Number.POSITIVE_INFINITY;
 
-	constructor({ session, branch }: OpenLog, { registry, nodes, subject, history, nowMs }: ReplayOptions<History>) {
+	constructor({ session, branch }: ReplayedLog, { registry, nodes, subject, history, nowMs }: ReplayOptions<History>) {
 		const commands = externalCommands(session, branch);
 		const executor = new InlineExecutor(registry, {
 			onHandlerStart: (node, _step, atUs) => this.#onHandlerStart(node, atUs),
@@ -134,7 +138,7 @@ export class StateReplay<History extends StateRecorder> {
 	}
 
 	/** Runs one slice. @returns whether the target was reached, or the run has diverged before it */
-	advance(log: OpenLog, { fromUs, toUs }: ReplayTarget): boolean {
+	advance(log: ReplayedLog, { fromUs, toUs }: ReplayTarget): boolean {
 		this.#sliceInspections = { count: 0, durationMs: 0 };
 		if (this.hasDivergedBy(toUs)) return true;
 		if (this.#reachedUs < fromUs && !this.#isRecording) this.#skipTowards(fromUs);
@@ -227,7 +231,7 @@ export class StateReplay<History extends StateRecorder> {
 	}
 
 	/** Also detects recorded events that the replay should have produced by now. */
-	#compare({ session, branch, eventCount }: OpenLog): void {
+	#compare({ session, branch, eventCount }: ReplayedLog): void {
 		const fromIndex = this.#kernel.log.eventCount - this.#repeatedStarts.length;
 		for (const recorded of session.events({ branch, fromIndex, toIndex: eventCount - 1 })) {
 			const start = this.#repeatedStarts[recorded.index - fromIndex];

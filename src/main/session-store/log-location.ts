@@ -1,10 +1,10 @@
 /** Locates a log in a session file, reads record headers and iterates backwards. Independent of live runs. */
 
-import type { SessionHeader } from "../../application/session/session.ts";
+import type { RecordedCommand, SessionHead, SessionHeader } from "../../application/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { readUs, recordAtWord, recordKindWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { type EventKind, eventSchema } from "../../shared/events/event-schema.ts";
-import type { Session, StoredEvent } from "./reader.ts";
+import type { EventQuery, Session, StoredEvent } from "./reader.ts";
 
 /** A branch of a session, as the lab service knows it at the time of a query. */
 export interface LogLocation {
@@ -25,6 +25,13 @@ export interface LogLocation {
 /** Distinguishes a session from others that were created at the same path. */
 export function fingerprintOf({ digestHeader, createdMs }: SessionHeader): string {
 	return `${createdMs} ${digestHeader}`;
+}
+
+/** The logs of a session, which need not come from a file. */
+export interface LogSource extends Pick<Session, "plan" | "header"> {
+	events(query?: EventQuery): Iterable<StoredEvent>;
+	head(branch?: number): SessionHead;
+	commands(branch?: number): Iterable<RecordedCommand>;
 }
 
 /** A branch that is open for reading. */

@@ -6,7 +6,9 @@ import type {
 	TimeSpan,
 } from "../../application/drawing/state-timeline/timeline-data.ts";
 import { registry } from "../../os/registry.ts";
+import { requestSpansOf } from "../../shared/check/service-measures.ts";
 import { countUntil } from "../../shared/overview/count-until.ts";
+import { clientRoles } from "../../shared/plan/client-roles.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { type ClusterState, isSameLaneState } from "./cluster-state.ts";
 import { overloadChanges } from "./overloads.ts";
@@ -19,10 +21,14 @@ interface Timed {
 /** What each program shows, by node. Ascending. */
 export type ProgramWords = ReadonlyMap<number, readonly Pick<NodeChange, "atUs" | "text" | "shade">[]>;
 
-/** A node whose services only make requests. */
+/** A node with a client's role that only makes requests. The client of a time server has a state to show. */
 export function isClientNode({ nodes }: Plan, node: number): boolean {
-	const services = nodes[node]?.services ?? [];
-	return services.length > 0 && services.every(({ service }) => registry.get(service)?.workloadSettings === "all");
+	const { role = "", services = [] } = nodes[node] ?? {};
+	const makesRequests = (service: string): boolean => {
+		const profile = registry.get(service);
+		return profile !== undefined && (profile.workloadSettings === "all" || requestSpansOf([profile]).length > 0);
+	};
+	return clientRoles.includes(role) && services.every(({ service }) => makesRequests(service));
 }
 
 const countBy = (items: readonly Timed[], untilUs: number): number => countUntil(items, untilUs, ({ atUs }) => atUs);

@@ -6,13 +6,14 @@ import { registry } from "../../os/registry.ts";
 import { decodeRecord } from "../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
 import { RunAccount } from "../run/run-account.ts";
-import { atUsOf, kindOf } from "../session-store/log-location.ts";
-import { nodeHistories, type ProgramWords } from "./node-histories.ts";
+import { atUsOf, kindOf, type LogSource } from "../session-store/log-location.ts";
+import { nodeHistories } from "./node-histories.ts";
+import { ProgramStates } from "./program-states.ts";
 import { timesOfRange } from "./sample-times.ts";
 import { type SampledStates, StateSampler } from "./state-sampler.ts";
 import { readOutcomes, readPoints } from "./timeline-account.ts";
 import { readFrame, type TimelineChoice, type TimelineFrame } from "./timeline-frame.ts";
-import { type Sliced, scanEvents, type TimelineLog, type TimelineSource } from "./timeline-source.ts";
+import { type Sliced, scanEvents, type TimelineLog } from "./timeline-source.ts";
 
 /** They have read the whole branch. */
 interface RunFolds {
@@ -21,7 +22,7 @@ interface RunFolds {
 }
 
 interface TimelineParts extends RunFolds, SampledStates {
-	readonly words: ProgramWords;
+	readonly programs: ProgramStates;
 }
 
 const isControlById = eventKindById.map((kind) => kind !== undefined && eventSchema[kind].class === "control");
@@ -37,7 +38,7 @@ export function assembleTimeline(
 		fromUs,
 		toUs,
 		headUs: log.source.head(log.branch).untilUs,
-		...nodeHistories(log.source.plan, parts, frame),
+		...nodeHistories(log.source.plan, { ...parts, words: parts.programs.wordsDuring(frame) }, frame),
 		bands,
 		bandsOmitted: omitted,
 		...readOutcomes(log, parts.account, frame),
@@ -63,13 +64,23 @@ function* foldRun(log: TimelineLog, sampler: StateSampler): Sliced<RunFolds> {
 }
 
 export function* readStateTimeline(
-	source: TimelineSource,
+	source: LogSource,
 	{ branch = 0, ...choice }: TimelineChoice & { readonly branch?: number | undefined },
 ): Sliced<StateTimelineData> {
 	const log = { source, branch };
 	const frame = readFrame(log, choice);
 	const sampler = new StateSampler(log, timesOfRange(log, frame, frame.closeUp));
 	const folds = yield* foldRun(log, sampler);
-	const parts = { ...folds, ...sampler.resultAt(source.head(branch).untilUs), words: new Map() };
-	return { ...assembleTimeline(log, frame, parts), points: readPoints(log, folds.account, frame) };
+	const programs = new ProgramStates(source.plan);
+	const assemble = (shown: TimelineFrame, sampled: SampledStates): StateTimelineData => ({
+		...assembleTimeline(log, shown, { ...folds, ...sampled, programs }),
+		points: readPoints(log, folds.account, shown),
+	});
+	try {
+		yield* programs.catchUp(log);
+		const data = assemble(frame, sampler.resultAt(source.head(branch).untilUs));
+		return data;
+	} finally {
+		programs.close();
+	}
 }

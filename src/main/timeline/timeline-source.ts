@@ -1,16 +1,10 @@
 /** The input of a timeline, and a scan that can pause without keeping the file open. */
-import type { RecordedCommand, SessionHead } from "../../application/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
-import type { EventQuery, Session, StoredEvent } from "../session-store/reader.ts";
-
-export interface TimelineSource extends Pick<Session, "plan" | "header"> {
-	events(query?: EventQuery): Iterable<StoredEvent>;
-	head(branch?: number): SessionHead;
-	commands(branch?: number): Iterable<RecordedCommand>;
-}
+import type { LogSource } from "../session-store/log-location.ts";
+import type { StoredEvent } from "../session-store/reader.ts";
 
 export interface TimelineLog {
-	readonly source: TimelineSource;
+	readonly source: LogSource;
 	readonly branch: number;
 }
 
