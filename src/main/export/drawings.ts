@@ -2,7 +2,9 @@
 
 import { drawingLabels } from "../../application/drawing/labels.ts";
 import type { Point } from "../../application/drawing/message-path.ts";
-import { type DrawingTheme, palettes } from "../../application/drawing/palette.ts";
+import { type DrawingPalette, type DrawingTheme, palettes } from "../../application/drawing/palette.ts";
+import { stateTimelineSvg } from "../../application/drawing/state-timeline/state-timeline-svg.ts";
+import type { TimeSpan } from "../../application/drawing/state-timeline/timeline-data.ts";
 import { type Heading, runModeLabels, withMetadata } from "../../application/drawing/svg.ts";
 import { timelineSvg } from "../../application/drawing/timeline/timeline-svg.ts";
 import type { TimelineTimeBase } from "../../application/drawing/timeline/timeline-types.ts";
@@ -11,6 +13,7 @@ import { type ExportMetadata, serialiseMetadataAscii } from "../../application/s
 import { branchLabel } from "../../shared/projection/common-labels.ts";
 import type { Story } from "../../shared/story/story.ts";
 import { formatAccountTime, formatTimeRange } from "../../shared/time-text.ts";
+import { readStateTimeline } from "../timeline/read-state-timeline.ts";
 import { outlineOf, snapshotAt } from "./cluster-snapshots.ts";
 import { buildMetadata, describeOmissions } from "./metadata.ts";
 import type { ExportFilter, ExportSource } from "./source.ts";
@@ -21,12 +24,16 @@ export interface DrawingOptions {
 	 * Topology: the time to draw, by default the end of the exported range. Timeline: the time to mark, by default none.
 	 */
 	readonly atUs?: number;
-	/** Topology: drawn at its own time, instead of the messages in flight. */
+	/** Topology: drawn at its own time, instead of the messages in flight. Timeline of states: its request is drawn. */
 	readonly story?: Story | undefined;
 	readonly theme?: DrawingTheme;
 	/** Node positions from the window. */
 	readonly positions?: ReadonlyMap<number, Point>;
 	readonly timeBase?: Exclude<TimelineTimeBase, "local">;
+	/** Timeline: every event instead of the nodes' states. */
+	readonly isEveryEvent?: boolean;
+	/** Timeline: the lanes are in the order of the filter's nodes, not in that of the lab. */
+	readonly keepsNodeOrder?: boolean;
 	/** Author of a report. If omitted or empty, the name is taken from the notes. */
 	readonly by?: string;
 }
@@ -74,25 +81,68 @@ export function* topologyFile(source: ExportSource, filter: ExportFilter, option
 	yield embedMetadata(svg, buildMetadata(source, { branch }, "svg-topology", atUs));
 }
 
-export function* timelineFile(
-	source: ExportSource,
-	filter: ExportFilter,
-	{ theme, timeBase, atUs }: DrawingOptions,
-): Generator<string> {
-	const nodes = filteredNodes(source, filter);
-	const timeline = yield* readTimelineData(source, { filter, nodes, eventsMax: eventsDrawnMax, buckets: 400 });
+/** Only single events can be selected by kind or by a search, or be put in a logical order. */
+function drawsEveryEvent(
+	{ kinds, search }: ExportFilter,
+	{ isEveryEvent, timeBase = "true" }: DrawingOptions,
+): boolean {
+	return isEveryEvent === true || timeBase !== "true" || kinds !== undefined || search !== undefined;
+}
+
+interface TimelineExport {
+	readonly source: ExportSource;
+	readonly filter: ExportFilter;
+	readonly options: DrawingOptions;
+	readonly nodes: readonly number[];
+}
+
+/** What both kinds of timeline have around their data. */
+function timelineSetting(
+	{ source, filter, options: { theme = "light", atUs } }: TimelineExport,
+	range: TimeSpan,
+): { readonly heading: Heading; readonly palette: DrawingPalette; readonly shownUs: number | null } {
 	const { fromUs: _, toUs: __, ...filterWithoutTime } = filter;
-	const { title, details } = buildHeading(source, formatTimeRange(timeline), filter.branch ?? 0);
-	const heading = { title, details: [...details, ...describeOmissions(source, filterWithoutTime)] };
-	const svg = timelineSvg({
+	const { title, details } = buildHeading(source, formatTimeRange(range), filter.branch ?? 0);
+	return {
+		heading: { title, details: [...details, ...describeOmissions(source, filterWithoutTime)] },
+		palette: palettes[theme],
+		shownUs: atUs !== undefined && atUs >= range.fromUs && atUs <= range.toUs ? atUs : null,
+	};
+}
+
+function* drawEveryEvent(request: TimelineExport): Generator<"", string> {
+	const { source, filter, options, nodes } = request;
+	const timeline = yield* readTimelineData(source, { filter, nodes, eventsMax: eventsDrawnMax, buckets: 400 });
+	return timelineSvg({
 		...timeline,
+		...timelineSetting(request, timeline),
 		plan: source.plan,
 		nodes,
-		timeBase: timeline.density === null ? (timeBase ?? "true") : "true",
+		timeBase: timeline.density === null ? (options.timeBase ?? "true") : "true",
 		clocks: null,
-		shownUs: atUs !== undefined && atUs >= timeline.fromUs && atUs <= timeline.toUs ? atUs : null,
-		heading,
-		palette: palettes[theme ?? "light"],
 	});
+}
+
+function* drawStates(request: TimelineExport): Generator<"", string> {
+	const { source, filter, options } = request;
+	const { branch, fromUs, toUs } = filter;
+	const nodes = filter.nodes && request.nodes;
+	const data = yield* readStateTimeline(source, {
+		branch,
+		fromUs,
+		toUs,
+		nodes,
+		story: options.story,
+		markedUs: options.atUs,
+	});
+	return stateTimelineSvg({ ...timelineSetting(request, data), plan: source.plan, data, nodes });
+}
+
+export function* timelineFile(source: ExportSource, filter: ExportFilter, options: DrawingOptions): Generator<string> {
+	const inLabOrder = filteredNodes(source, filter);
+	const order = (options.keepsNodeOrder === true ? filter.nodes : undefined) ?? inLabOrder;
+	const nodes = [...order].filter((node) => inLabOrder.includes(node));
+	const draw = drawsEveryEvent(filter, options) ? drawEveryEvent : drawStates;
+	const svg = yield* draw({ source, filter, options, nodes });
 	yield embedMetadata(svg, buildMetadata(source, filter, "svg-timeline"));
 }

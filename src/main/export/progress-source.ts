@@ -59,7 +59,10 @@ export function progressSource({
 		*events(query = {}) {
 			if (eventCount === 0) return;
 			const toIndex = Math.min(query.toIndex ?? eventCount - 1, eventCount - 1);
-			for (const event of session.events({ branch, ...query, toIndex })) {
+			const events = session.events({ branch, ...query, toIndex });
+			// A timeline looks at short ranges before its pass.
+			if (query.fromUs !== undefined && (format === "svg-timeline" || format === "html")) return yield* events;
+			for (const event of events) {
 				if (event.index % progressIntervalEvents === 0) reportProgress(event.index);
 				yield event;
 			}

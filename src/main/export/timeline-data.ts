@@ -1,6 +1,7 @@
 /** Reads the data of a timeline drawing from a log. Above a limit, a density map replaces the individual events. */
 
 import { type Band, BandFold } from "../../application/drawing/bands.ts";
+import type { StateTimelineData } from "../../application/drawing/state-timeline/timeline-data.ts";
 import { isLaneEvent } from "../../application/drawing/timeline/timeline-layout.ts";
 import type {
 	DiagramArrow,
@@ -15,6 +16,7 @@ import { dropReasons, eventKindById, eventSchema } from "../../shared/events/eve
 import type { Outage } from "../../shared/overview/health.ts";
 import type { TurningPoint } from "../../shared/overview/turning-point.ts";
 import { RunAccount } from "../run/run-account.ts";
+import { readOutcomes, readPoints } from "../timeline/timeline-account.ts";
 import { InFlightMessages } from "./in-flight-messages.ts";
 import {
 	decodeEvent,
@@ -38,6 +40,7 @@ export interface TimelineData {
 	/** Fault intervals that overlap the range. */
 	readonly bands: readonly Band[];
 	readonly bandsOmitted: number;
+	readonly account: Pick<StateTimelineData, "points" | "work" | "outages" | "failedChecks">;
 	readonly turningPoints: readonly TurningPoint[];
 	readonly outages: readonly Outage[];
 }
@@ -81,12 +84,11 @@ export function* readTimelineData(
 	for (const stored of source.events(queryFromStart)) {
 		if (++scannedCount % 1_024 === 0) yield "";
 		const atUs = readUs(stored.words, stored.start + recordAtWord);
-		if (atUs > toUs && (isOverLimit || inFlight.size === 0)) break;
+		account.onEvent(stored.words, stored.start, stored.index);
+		if (atUs > toUs && (isOverLimit || inFlight.size === 0)) continue;
 		const kind = eventKindById[stored.words[stored.start] as number];
 		if (kind === undefined) continue;
 		const node = stored.words[stored.start + recordNodeWord] as number;
-		if (atUs <= toUs && account.kindIds.has(eventSchema[kind].id))
-			account.onEvent(stored.words, stored.start, stored.index);
 		if (eventSchema[kind].class === "control" && atUs <= toUs) {
 			const event = decodeEvent(stored);
 			const mark = markFold.take(event);
@@ -117,8 +119,10 @@ export function* readTimelineData(
 				for (const copy of message.copies) arrows.push(toArrow(message, copy, undefined));
 	const { bands, omitted: bandsOmitted } = bandFold.within(fromUs, toUs, bandsMax);
 	const turningPoints = account.turningPointsAt(toUs, fromUs, head);
-	const outages = source.header.detail === "summary" ? [] : account.healthAt({ atUs: toUs, reachedUs: toUs }).outages;
+	const outages = source.header.detail === "summary" ? [] : account.healthAt({ atUs: toUs, reachedUs: headUs }).outages;
 	const isOpenEnded = filter.toUs === undefined;
+	const log = { source, branch: filter.branch ?? 0 };
+	const range = { fromUs, toUs };
 	const common = {
 		fromUs,
 		toUs,
@@ -127,6 +131,7 @@ export function* readTimelineData(
 		faults,
 		bands,
 		bandsOmitted,
+		account: { ...readOutcomes(log, account, range), points: readPoints(log, account, range) },
 		turningPoints,
 		outages,
 	};

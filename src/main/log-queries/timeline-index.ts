@@ -3,12 +3,13 @@
  * and a shorter range is sampled from the nearest checkpoint. Runs on the reader thread.
  */
 import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
+import type { FramedCloseUp } from "../../engine/story/close-up/read-close-up.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { ProgramStates } from "../timeline/program-states.ts";
 import { assembleTimeline } from "../timeline/read-state-timeline.ts";
 import { timesOfGrowingRun, timesOfRange } from "../timeline/sample-times.ts";
 import { type SampledStates, StateSampler } from "../timeline/state-sampler.ts";
-import { reachedRange, readFrame, type TimelineFrame } from "../timeline/timeline-frame.ts";
+import { reachedRange, readFrame } from "../timeline/timeline-frame.ts";
 import type { Sliced, TimelineLog } from "../timeline/timeline-source.ts";
 import type { AccountIndex } from "./account-index.ts";
 import type { DensityIndex } from "./density.ts";
@@ -49,7 +50,7 @@ async function runSliced<Result>(work: Sliced<Result>, { yieldControl }: ScanCon
 	}
 }
 
-function isWide({ source, branch }: TimelineLog, { fromUs, toUs, closeUp }: TimelineFrame): boolean {
+function isWide({ source, branch }: TimelineLog, { fromUs, toUs, closeUp }: FramedCloseUp): boolean {
 	const { untilUs, eventCount } = source.head(branch);
 	const ratio = (toUs - fromUs) / Math.max(1, untilUs);
 	if (closeUp !== null) return false;
@@ -94,7 +95,7 @@ export class TimelineIndex {
 		this.#programs.close();
 	}
 
-	*#sample(context: ScanContext, log: TimelineLog, frame: TimelineFrame): Sliced<SampledStates> {
+	*#sample(context: ScanContext, log: TimelineLog, frame: FramedCloseUp): Sliced<SampledStates> {
 		if (isWide(log, frame)) {
 			this.#wholeRun ??= new StateSampler(log, timesOfGrowingRun(log.source.plan));
 			return yield* this.#wholeRun.read(log);
@@ -103,6 +104,6 @@ export class TimelineIndex {
 		const beforeUs = Math.min(frame.fromUs, log.source.head(log.branch).untilUs) - 1;
 		while (!stateIndex.advanceTowards(context.log(), beforeUs, context.sliceEvents)) yield "";
 		const checkpoint = stateIndex.checkpointAt(context.log(), beforeUs);
-		return yield* new StateSampler(log, timesOfRange(log, frame, frame.closeUp), checkpoint).read(log);
+		return yield* new StateSampler(log, timesOfRange(log, frame), checkpoint).read(log);
 	}
 }

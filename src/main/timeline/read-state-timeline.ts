@@ -1,7 +1,8 @@
-/** Reads the timeline of states for an export or a report, in one pass over the log. */
+/** Reads the timeline of states for an export or a report, in one pass over the log. An excerpt needs a second. */
 import { bandsMax } from "../../application/contract/timeline-views.ts";
 import { BandFold } from "../../application/drawing/bands.ts";
 import type { StateTimelineData } from "../../application/drawing/state-timeline/timeline-data.ts";
+import type { FramedCloseUp } from "../../engine/story/close-up/read-close-up.ts";
 import { registry } from "../../os/registry.ts";
 import { decodeRecord } from "../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
@@ -12,7 +13,7 @@ import { ProgramStates } from "./program-states.ts";
 import { timesOfRange } from "./sample-times.ts";
 import { type SampledStates, StateSampler } from "./state-sampler.ts";
 import { readOutcomes, readPoints } from "./timeline-account.ts";
-import { readFrame, type TimelineChoice, type TimelineFrame } from "./timeline-frame.ts";
+import { findExcerpt, readFrame, type TimelineChoice } from "./timeline-frame.ts";
 import { type Sliced, scanEvents, type TimelineLog } from "./timeline-source.ts";
 
 /** They have read the whole branch. */
@@ -29,7 +30,7 @@ const isControlById = eventKindById.map((kind) => kind !== undefined && eventSch
 
 export function assembleTimeline(
 	log: TimelineLog,
-	frame: TimelineFrame,
+	frame: FramedCloseUp,
 	parts: TimelineParts,
 ): Omit<StateTimelineData, "points"> {
 	const { fromUs, toUs, closeUp } = frame;
@@ -69,17 +70,19 @@ export function* readStateTimeline(
 ): Sliced<StateTimelineData> {
 	const log = { source, branch };
 	const frame = readFrame(log, choice);
-	const sampler = new StateSampler(log, timesOfRange(log, frame, frame.closeUp));
+	const sampler = new StateSampler(log, timesOfRange(log, frame));
 	const folds = yield* foldRun(log, sampler);
 	const programs = new ProgramStates(source.plan);
-	const assemble = (shown: TimelineFrame, sampled: SampledStates): StateTimelineData => ({
+	const assemble = (shown: FramedCloseUp, sampled: SampledStates): StateTimelineData => ({
 		...assembleTimeline(log, shown, { ...folds, ...sampled, programs }),
 		points: readPoints(log, folds.account, shown),
 	});
 	try {
 		yield* programs.catchUp(log);
 		const data = assemble(frame, sampler.resultAt(source.head(branch).untilUs));
-		return data;
+		const excerpt = findExcerpt(log, choice, data);
+		if (excerpt === null) return data;
+		return assemble(excerpt, yield* new StateSampler(log, timesOfRange(log, excerpt)).read(log));
 	} finally {
 		programs.close();
 	}

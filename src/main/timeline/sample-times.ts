@@ -1,6 +1,7 @@
 /** The grids on which timelines are sampled. */
 import { captionFactNames } from "../../application/drawing/run-captions.ts";
-import type { CloseUp, TimeSpan } from "../../application/drawing/state-timeline/timeline-data.ts";
+import type { TimeSpan } from "../../application/drawing/state-timeline/timeline-data.ts";
+import type { FramedCloseUp } from "../../engine/story/close-up/read-close-up.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import { timeScaleUs } from "../../shared/plan/free-play.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -28,7 +29,7 @@ function factTimesUs({ source, branch }: TimelineLog, { fromUs, toUs }: TimeSpan
 	return [...timesUs];
 }
 
-export function timesOfRange(log: TimelineLog, { fromUs, toUs }: TimeSpan, closeUp: CloseUp | null): SampleTimes {
+export function timesOfRange(log: TimelineLog, { fromUs, toUs, closeUp }: FramedCloseUp): SampleTimes {
 	const arrowsUs = (closeUp?.arrows ?? []).flatMap(({ sentUs, endUs }) => [sentUs, endUs ?? sentUs]);
 	const exactUs = [...arrowsUs, ...factTimesUs(log, { fromUs, toUs })];
 	return { fromUs, toUs, stepUsAt: () => (toUs - fromUs) / rangeSteps, exactUs };

@@ -88,7 +88,7 @@ export class ShownFields implements StateRecorder {
 			const spell = spellingOf(nodePlan);
 			const words = inForceDuring(field.changesByNode.get(node) ?? [], range).map(({ atUs, value }) => {
 				if (value === undefined) return { atUs, text: "" };
-				const text = typeof value === "string" ? value : spell(String(value));
+				const text = typeof value === "boolean" || value === null ? spell(value) : String(value);
 				const shade = field.values.get(value) as number;
 				return field.isWord ? { atUs, text, ...(shade > 0 && { shade }) } : { atUs, text: `${field.name} ${text}` };
 			});

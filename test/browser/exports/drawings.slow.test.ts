@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Point } from "../../../src/application/drawing/message-path.ts";
 import { palettes } from "../../../src/application/drawing/palette.ts";
 import { messagePaths } from "../../../src/application/drawing/topology/small-symbols.ts";
+import type { ExportOptions, ExportSource } from "../../../src/main/export/export.ts";
 import { eventKinds } from "../../../src/shared/events/event-schema.ts";
 import { rootDirectory } from "../../architecture/files.ts";
 import { openBrowser } from "../../support/browser.ts";
@@ -240,11 +241,14 @@ describe("the topology SVG", () => {
 	});
 });
 
-describe("the timeline SVG", () => {
+const exportEveryEvent = (source: ExportSource, options: ExportOptions = {}): Promise<string> =>
+	exportText(source, "svg-timeline", { ...options, drawing: { ...options.drawing, isEveryEvent: true } });
+
+describe("the SVG timeline of every event", () => {
 	const filter = { fromUs: 390_000, toUs: 520_000 };
 
 	test("has one lane per node and shows each visible message and loss once", async () => {
-		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter })));
+		const root = parseSvg(await withSession(path, (session) => exportEveryEvent(session, { filter })));
 		expectNoActiveContent(root);
 		expect(textLabels(root)).toEqual(
 			expect.arrayContaining(["crowd", "balancer", "web-1", "web-5", "down", "partition", "simulation time"]),
@@ -262,7 +266,7 @@ describe("the timeline SVG", () => {
 	});
 
 	test("counts the lost messages in the visible range", async () => {
-		const root = parseSvg(await withSession(path, (session) => exportText(session, "svg-timeline", { filter })));
+		const root = parseSvg(await withSession(path, (session) => exportEveryEvent(session, { filter })));
 		const isVisible = (atUs: number): boolean => atUs >= filter.fromUs && atUs <= filter.toUs;
 		const sentInRange = new Set(
 			jsonlEvents.flatMap(({ kind, atUs, node, fields }) =>
@@ -280,7 +284,7 @@ describe("the timeline SVG", () => {
 	test("draws fault durations as bars, and omits network faults in causal order", async () => {
 		const range = { fromUs: 390_000, toUs: 1_000_000 };
 		const exportWith = (timeBase: "true" | "causal"): Promise<string> =>
-			withSession(path, (session) => exportText(session, "svg-timeline", { filter: range, drawing: { timeBase } }));
+			withSession(path, (session) => exportEveryEvent(session, { filter: range, drawing: { timeBase } }));
 		const root = parseSvg(await exportWith("true"));
 		expectNoActiveContent(root);
 		const bars = elementsByTag(root, "title").map(({ textContent }) => textContent);
@@ -314,7 +318,7 @@ describe("the timeline SVG", () => {
 	test("has no arrow that points back in time", async () => {
 		for (const timeBase of ["true", "causal", "vector"] as const) {
 			const root = parseSvg(
-				await withSession(path, (session) => exportText(session, "svg-timeline", { filter, drawing: { timeBase } })),
+				await withSession(path, (session) => exportEveryEvent(session, { filter, drawing: { timeBase } })),
 			);
 			const arrows = elementsByTag(root, "path").map((element) =>
 				/^M([\d.-]+) [\d.-]+L([\d.-]+) /.exec(element.getAttribute("d") ?? ""),
@@ -327,7 +331,7 @@ describe("the timeline SVG", () => {
 
 	test("marks the selected time with a line, or with a labelled consistent cut in logical time", async () => {
 		const exportAt = (atUs: number, timeBase: "true" | "causal" | "vector"): Promise<string> =>
-			withSession(path, (session) => exportText(session, "svg-timeline", { filter, drawing: { atUs, timeBase } }));
+			withSession(path, (session) => exportEveryEvent(session, { filter, drawing: { atUs, timeBase } }));
 		const cursorLines = elementsByTag(parseSvg(await exportAt(450_000, "true")), "path").filter(
 			(element) =>
 				element.getAttribute("stroke") === palettes.light.select &&
@@ -352,9 +356,7 @@ describe("the timeline SVG", () => {
 
 	test("shows node faults in causal order too", async () => {
 		const root = parseSvg(
-			await withSession(path, (session) =>
-				exportText(session, "svg-timeline", { filter, drawing: { timeBase: "causal" } }),
-			),
+			await withSession(path, (session) => exportEveryEvent(session, { filter, drawing: { timeBase: "causal" } })),
 		);
 		expect(textLabels(root)).toEqual(expect.arrayContaining(["down", "network"]));
 		expect(textLabels(root).some((label) => /fault/.test(label) && /not shown in this order/.test(label))).toBe(true);
@@ -364,7 +366,7 @@ describe("the timeline SVG", () => {
 		const narrowFilter = { fromUs: 390_000, toUs: 402_000, nodes: new Set([1, 2, 4, 5]) };
 		const root = parseSvg(
 			await withSession(path, (session) =>
-				exportText(session, "svg-timeline", { filter: narrowFilter, drawing: { timeBase: "vector" } }),
+				exportEveryEvent(session, { filter: narrowFilter, drawing: { timeBase: "vector" } }),
 			),
 		);
 		expect(textLabels(root)).toEqual(expect.arrayContaining(["Σ  sum of vector clock", "Σ1"]));
@@ -389,10 +391,10 @@ describe("the timeline SVG", () => {
 	test("switches to density shading when there are too many events", async () => {
 		const source = new MemorySource();
 		playSyntheticRun(source.log, { eventCount: 9_000 });
-		const root = parseSvg(await exportText(source, "svg-timeline"));
+		const root = parseSvg(await exportEveryEvent(source));
 		expectNoActiveContent(root);
 		expect(textLabels(root)).toContain("number of events");
-		expect((await exportText(source, "svg-timeline")).length).toBeLessThan(300_000);
+		expect((await exportEveryEvent(source)).length).toBeLessThan(300_000);
 		// Losses are not shaded: a column with a loss gets a cross on the receiver's lane, unless its neighbour has one.
 		const columnUs = (source.log.lastUs + 1) / 400;
 		const lost = (await exportEvents(source)).filter(({ kind }) => kind === "messageDropped");
@@ -402,14 +404,12 @@ describe("the timeline SVG", () => {
 		expect(countCrosses(root) - legendCrosses).toBeGreaterThanOrEqual(columns.size / 2);
 		expect(columns.size).toBeGreaterThan(50);
 		const withoutLosses = { kinds: new Set(eventKinds.filter((kind) => kind !== "messageDropped")) };
-		expect(countCrosses(parseSvg(await exportText(source, "svg-timeline", { filter: withoutLosses })))).toBe(0);
+		expect(countCrosses(parseSvg(await exportEveryEvent(source, { filter: withoutLosses })))).toBe(0);
 	});
 
 	test("states the node and kind filters in its subtitle", async () => {
 		const narrow = { ...filter, nodes: new Set([1, 2]), kinds: new Set(["messageSent"] as const) };
-		const root = parseSvg(
-			await withSession(path, (session) => exportText(session, "svg-timeline", { filter: narrow })),
-		);
+		const root = parseSvg(await withSession(path, (session) => exportEveryEvent(session, { filter: narrow })));
 		expect(textLabels(root).find((label) => label.startsWith("front-door"))).toMatch(
 			/s {2}· {2}nodes balancer, web-1 {2}· {2}event kinds messageSent$/,
 		);
@@ -418,7 +418,7 @@ describe("the timeline SVG", () => {
 	test("shows only the requested nodes", async () => {
 		const root = parseSvg(
 			await withSession(path, (session) =>
-				exportText(session, "svg-timeline", { filter: { ...filter, nodes: new Set([1, 2]) } }),
+				exportEveryEvent(session, { filter: { ...filter, nodes: new Set([1, 2]) } }),
 			),
 		);
 		expect(textLabels(root).filter((label) => /^(crowd|balancer|web-\d)$/.test(label))).toEqual(["balancer", "web-1"]);

@@ -72,8 +72,8 @@ async function checkAll(source: MemorySource, filter: ExportFilter): Promise<voi
 	)) {
 		expect(BigInt(endTimeUnixNano)).toBeGreaterThanOrEqual(BigInt(startTimeUnixNano));
 	}
-	for (const timeBase of ["true", "causal"] as const) {
-		const svg = await exportText(source, "svg-timeline", { filter, drawing: { timeBase } });
+	for (const drawing of [{}, { isEveryEvent: true }, { timeBase: "causal" }] as const) {
+		const svg = await exportText(source, "svg-timeline", { filter, drawing });
 		const errors: string[] = [];
 		new DOMParser({ onError: (level, message) => void errors.push(`${level}: ${message}`) }).parseFromString(
 			svg,

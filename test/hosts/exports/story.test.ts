@@ -190,6 +190,6 @@ test("a story without sentences has its reason below the title", async () => {
 test("--story is refused for another format", async () => {
 	expect(await runCli(["export", folder.file("outage.quorate"), "--format", "html", "--story"])).toMatchObject({
 		code: 2,
-		err: expect.stringContaining("only for the format svg-topology"),
+		err: expect.stringContaining("only for the formats svg-topology and svg-timeline"),
 	});
 });

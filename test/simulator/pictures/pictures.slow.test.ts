@@ -74,7 +74,11 @@ async function checkTimeline(truth: RunTruth, moment: Moment): Promise<void> {
 	const fold = new BandFold(truth.plan);
 	for (const [index, event] of truth.events.entries()) fold.take(event, index);
 	checkBands(fold.within(range.fromUs, range.toUs, 10_000).bands, moment);
-	checkTimelineSvg(await exported(truth, "svg-timeline", { filter: range }), range, truth);
+	checkTimelineSvg(
+		await exported(truth, "svg-timeline", { filter: range, drawing: { isEveryEvent: true } }),
+		range,
+		truth,
+	);
 }
 
 async function checkHtmlReport(truth: RunTruth, moment: Moment): Promise<void> {

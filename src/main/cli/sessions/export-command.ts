@@ -40,6 +40,7 @@ interface ExportFlags extends FilterFlags, ReadFlags {
 	readonly at?: string;
 	readonly theme?: string;
 	readonly order?: string;
+	readonly everyEvent?: boolean;
 	readonly story?: boolean;
 	readonly why: boolean;
 	readonly notes?: boolean;
@@ -72,7 +73,14 @@ export function addExportCommand({ program, terminal, finish }: CommandContext):
 			"--at <time>",
 			"time to draw in svg-topology and html or to open a replay at (default: the end), or to mark in svg-timeline",
 		)
-		.option("--story", "svg-topology: draw why the run failed, for the first failure or the one nearest to --at")
+		.option(
+			"--story",
+			"svg-topology and svg-timeline: draw why the run failed, for the first failure or the one nearest to --at",
+		)
+		.option(
+			"--every-event",
+			"svg-timeline: draw every event instead of the states of the nodes, as --kind, --search and a logical --order also do",
+		)
 		.option("--theme <name>", "colours of drawings: light or dark (default: light)")
 		.option(
 			"--order <name>",
@@ -92,10 +100,9 @@ async function exportCommand(paths: readonly string[], flags: ExportFlags, termi
 	const drawing = parseDrawingOptions(flags);
 	if (format === "replay") rejectFilters(flags);
 	const hasStory = flags.story === true;
-	if (hasStory && format !== "svg-topology")
-		throw new QuorateError("usage", "--story is only for the format svg-topology", {
-			advice: "Leave it out. A report and a replay show why a run failed without it.",
-		});
+	if (hasStory) checkStory(format, flags);
+	if (flags.everyEvent === true && format !== "svg-timeline")
+		throw new QuorateError("usage", "--every-event is only for the format svg-timeline", { advice: "Leave it out." });
 	const usedPaths = new Set<string>();
 	return forEachSession(paths, flags, terminal, async (session, batchItem) => {
 		const branch = parseBranch(session, flags.branch);
@@ -125,6 +132,21 @@ async function exportCommand(paths: readonly string[], flags: ExportFlags, termi
 		requireFileType(flags.out, exportFormatInfo[format].extension, ...(format === "csv-excel" ? ["tsv"] : []));
 		return exportToFile(flags.out, { ...fileOptions, onSaved: () => terminal.note(`Saved as ${flags.out}`) });
 	});
+}
+
+function checkStory(
+	format: ExportChoice,
+	{ from, to, search, kind = [], order = "time", everyEvent }: ExportFlags,
+): void {
+	if (format === "svg-topology") return;
+	if (format !== "svg-timeline")
+		throw new QuorateError("usage", "--story is only for the formats svg-topology and svg-timeline", {
+			advice: "Leave it out. A report and a replay show why a run failed without it.",
+		});
+	if (order !== "time" || [from, to, search, everyEvent, ...kind].some((flag) => flag !== undefined))
+		throw new QuorateError("usage", "With --story, a timeline shows the messages of one request", {
+			advice: "Leave out --from, --to, --kind, --search, --order and --every-event.",
+		});
 }
 
 function rejectFilters({ from, to, search, node = [], kind = [] }: ExportFlags): void {
@@ -179,8 +201,9 @@ function uniqueOutputPath(folder: string | undefined, name: string, usedPaths: S
 	}
 }
 
-function parseDrawingOptions({ at, theme, order }: ExportFlags): DrawingOptions {
+function parseDrawingOptions({ at, theme, order, everyEvent }: ExportFlags): DrawingOptions {
 	return {
+		isEveryEvent: everyEvent === true,
 		...(at === undefined ? {} : { atUs: parseDurationUs(at) }),
 		...(theme === undefined ? {} : { theme: parseChoice<DrawingTheme>("theme", theme, drawingThemes) }),
 		...(order === undefined ? {} : { timeBase: timeBases[parseChoice("order", order, orders)] }),

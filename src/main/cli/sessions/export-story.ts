@@ -21,7 +21,7 @@ interface StorySearch {
 /** @throws QuorateError `usage` if the session has no story */
 export async function findStory(session: Session, { atUs, explain }: StorySearch): Promise<Story> {
 	const refusal = (reason: string): QuorateError =>
-		new QuorateError("usage", reason, { advice: "Leave out --story to draw the cluster alone." });
+		new QuorateError("usage", reason, { advice: "Leave out --story to draw the run without it." });
 	if (areAnswersWithheld(session))
 		throw refusal("This run is from a lesson or has a hidden fault, so Quorate does not show why it failed");
 	if (session.damage !== null) throw refusal("A damaged session cannot show why it failed");
