@@ -34,6 +34,8 @@ export type Tone = "good" | "bad" | "warning" | "quiet" | "accent";
 export interface Caption {
 	readonly text: string;
 	readonly tone: "plain" | "good" | "warning" | "bad";
+	/** A shorter and more general wording, for a band of the timeline that is narrow or stands for several captions. */
+	readonly summary?: string;
 	/** In a lesson, it is also shown while the node is down. */
 	readonly outlastsCrash?: boolean;
 }

@@ -16,6 +16,8 @@ export interface NodeChange {
 	readonly atUs: number;
 	/** Its caption, or what its program shows. Empty if it has none. */
 	readonly text: string;
+	/** See `Caption.summary`. */
+	readonly summary?: string;
 	readonly isTroubled?: true;
 	readonly isOverloaded?: true;
 	/** It acts as the leader, the primary or the active server. */
