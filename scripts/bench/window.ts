@@ -1,6 +1,6 @@
 /**
  * Window performance in a real browser with software rendering: time to first paint for a session of a million events,
- * and frame times while scrubbing. For live runs see `real-time.ts`, for memory see `window-memory.ts`.
+ * and frame times with the timeline open. For live runs see `real-time.ts`, for memory see `window-memory.ts`.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -16,7 +16,9 @@ import { type BenchResult, rounded } from "./result.ts";
 const viewport = { width: 1280, height: 720 };
 const firstPaintMsMax = 2_000;
 export const frameMsMax = 33;
-const scrubMs = 8_000;
+const phaseMs = 8_000;
+const zoomSteps = 60;
+const wheelStepPx = 40;
 
 interface FrameStats {
 	readonly p50Ms: number;
@@ -154,11 +156,7 @@ async function measureOpenMs(page: Page): Promise<number> {
 	await page.locator(".session-open").first().click();
 	await page.locator(".run-summary").waitFor();
 	await page.keyboard.press("1");
-	await page
-		.locator(".timeline-bar")
-		.getByText(/events/)
-		.first()
-		.waitFor();
+	await page.getByRole("list", { name: "Rows of the timeline" }).waitFor({ state: "attached" });
 	await page.evaluate(
 		() => new Promise((resolve) => (globalThis as unknown as PageGlobal).requestAnimationFrame(() => resolve(null))),
 	);
@@ -179,6 +177,24 @@ async function scrub(page: Page, durationMs: number): Promise<void> {
 		await page.waitForTimeout(8);
 	}
 	await page.mouse.up();
+}
+
+async function playFromStart(page: Page, durationMs: number): Promise<void> {
+	const driver = new WindowDriver(page);
+	await page.locator(".timeline-canvas").press("Home");
+	await driver.button("Play").click();
+	await page.waitForTimeout(durationMs);
+	await driver.button("Pause").click();
+}
+
+/** Zooms the timeline from the whole run to single messages, and back. */
+async function zoom(page: Page, durationMs: number): Promise<void> {
+	await page.locator(".timeline-canvas").hover();
+	const endMs = performance.now() + durationMs;
+	for (let step = 0; performance.now() < endMs; step++) {
+		await page.mouse.wheel(0, Math.floor(step / zoomSteps) % 2 === 0 ? -wheelStepPx : wheelStepPx);
+		await page.waitForTimeout(16);
+	}
 }
 
 /** Starts the load balancing lab from the start page or the lab list. */
@@ -216,13 +232,22 @@ export async function benchWindow(): Promise<BenchResult> {
 		]);
 		return withWindow(folder, async (page) => {
 			const paintMs = await measureOpenMs(page);
-			const scrubbing = await traceFrames(page, () => scrub(page, scrubMs));
+			const scrubbing = await traceFrames(page, () => scrub(page, phaseMs));
+			const playing = await measureFrames(page, () => playFromStart(page, phaseMs));
+			const zooming = await measureFrames(page, () => zoom(page, phaseMs));
 			return {
 				name: "window",
-				metrics: { firstPaintSeconds: rounded(paintMs / 1_000), scrubbingFrameP95Ms: scrubbing.p95Ms },
-				target: "a million events to first paint in 2 s; p95 of frames under 33 ms while scrubbing",
-				isTargetMet: paintMs < firstPaintMsMax && scrubbing.p95Ms < frameMsMax,
-				note: `load average ${loadavg().map(rounded).join(", ")}; ${recorded.events} events; ${formatFrameStats(scrubbing)}`,
+				metrics: {
+					firstPaintSeconds: rounded(paintMs / 1_000),
+					scrubbingFrameP95Ms: scrubbing.p95Ms,
+					playingFrameP95Ms: playing.p95Ms,
+					zoomingFrameP95Ms: zooming.p95Ms,
+				},
+				target:
+					"a million events to first paint in 2 s; p95 of frames under 33 ms while scrubbing, playing and zooming",
+				isTargetMet:
+					paintMs < firstPaintMsMax && [scrubbing, playing, zooming].every(({ p95Ms }) => p95Ms < frameMsMax),
+				note: `load average ${loadavg().map(rounded).join(", ")}; ${recorded.events} events; scrubbing: ${formatFrameStats(scrubbing)}`,
 			};
 		});
 	});

@@ -14,6 +14,8 @@ export interface DeclaredRun {
 	readonly seed?: number;
 	/** Values as typed, such as `servers: "7"`. */
 	readonly parameters?: { readonly [name: string]: string };
+	/** Further lines of the lab's scenario. */
+	readonly story?: readonly string[];
 	/** The user's commands in order, each with the time at which it is given: `1s crash web-3`. */
 	readonly commands?: readonly string[];
 	/** The time at which the run is paused: `300ms`. Default: that of the last command, or the start. */
@@ -48,7 +50,7 @@ export async function startDeclaredRun(client: LabClient, declared: DeclaredRun)
 	const summary = (await client.call("labs.list", {})).labs.find(({ id }) => id === lab);
 	if (summary === undefined) throw new Error(`no lab has the id ${lab}`);
 	const request = { ...defaultRunRequest(summary), variant, freePlay, seed, parameters, startPaused: true };
-	const { id: runId, session } = (await client.call("runs.start", request)).run;
+	const { id: runId, session } = (await client.call("runs.start", { ...request, story: declared.story ?? [] })).run;
 	let nowUs = 0;
 	const advanceTo = async (text: string): Promise<void> => {
 		const untilUs = parseDurationUs(text);

@@ -230,6 +230,12 @@ export class WindowDriver {
 		await this.page.locator(".lab").waitFor();
 	}
 
+	/** Switches the open timeline from the nodes' states to a close-up of every event. */
+	async showEveryEvent(): Promise<void> {
+		await this.chooseMenuItem("Options", "Every event");
+		await this.page.locator(".timeline-note", { hasText: /\d events?/ }).waitFor();
+	}
+
 	/** Selects the timeline's time base, e.g. `Lamport time`. */
 	async orderBy(timeBase: string): Promise<void> {
 		await this.chooseMenuItem("Options", timeBase);

@@ -130,6 +130,7 @@ test("a duplicate message has its own symbol and is labelled in the legend, the 
 		.getByText("duplicate", { exact: true })
 		.waitFor();
 	await driver.keyboard.press("3");
+	await driver.showEveryEvent();
 	await driver.page.locator(".timeline-legend", { hasText: "duplicate" }).waitFor();
 });
 
@@ -164,6 +165,7 @@ async function readLaneNames(): Promise<readonly string[]> {
 test("the timeline's axis switches between simulation time, node clocks, Lamport time and vector clocks", async () => {
 	await openFrontDoor({ commands: ["0s clock web-1 +1s"], time: "300ms" });
 	await driver.keyboard.press("3");
+	await driver.showEveryEvent();
 	await expect
 		.poll(readLaneNames, eventually)
 		.toEqual(["crowd", "balancer", "web-1", "web-2", "web-3", "web-4", "web-5"]);
@@ -194,6 +196,7 @@ test("the timeline's axis switches between simulation time, node clocks, Lamport
 test("lanes are reordered and zoomed by keyboard, and every view highlights the selected event's causes and effects", async () => {
 	await openFrontDoor({ time: "300ms" });
 	await driver.keyboard.press("1");
+	await driver.showEveryEvent();
 	await driver.chooseMenuItem("Options", "Lanes…");
 	await driver.button("Move web-1 up").press("Enter");
 	await driver.keyboard.press("Escape");
@@ -202,11 +205,11 @@ test("lanes are reordered and zoomed by keyboard, and every view highlights the 
 		.toEqual(["crowd", "web-1", "balancer", "web-2", "web-3", "web-4", "web-5"]);
 
 	// The status is empty while a new range loads.
-	const status = driver.page.locator(".timeline-bar [role=status]", { hasText: "event" });
+	const status = driver.page.locator(".timeline-note", { hasText: "event" });
 	const visibleEventCount = async (): Promise<number> =>
 		Number(((await status.textContent()) ?? "").replaceAll(/[^\d]/g, ""));
 	const canvas = driver.page.locator(".timeline-canvas");
-	await driver.chooseMenuItem("Options", "Show all");
+	await driver.button("Whole run").click();
 	// 500 visitors per second, with about a dozen events each.
 	await expect.poll(visibleEventCount, eventually).toBeGreaterThan(1_200);
 	const totalCount = await visibleEventCount();

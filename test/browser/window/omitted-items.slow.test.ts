@@ -29,9 +29,10 @@ test("the thumbnail, scrubber and timeline show how many items they omit, and zo
 	await driver.page.getByTitle(/^\d+ older faults and commands not marked here$/).waitFor();
 	expect(await driver.page.getByTitle(/older faults/).getAttribute("aria-label")).toBe("Time in the run");
 	await driver.keyboard.press("3");
-	const timelineBar = driver.page.locator(".timeline-bar");
-	await driver.chooseMenuItem("Options", "Show all");
-	const omittedLabel = timelineBar.getByText("120 faults not drawn", { exact: true });
+	await driver.showEveryEvent();
+	const timelineFoot = driver.page.locator(".timeline-foot");
+	await driver.button("Whole run").click();
+	const omittedLabel = timelineFoot.getByText("120 faults not drawn", { exact: true });
 	await omittedLabel.waitFor();
 	await driver.page.getByText("460 more faults", { exact: true }).waitFor({ state: "attached" });
 	expect(await driver.axe()).toEqual([]);

@@ -55,7 +55,8 @@ test("a left click on a node or a link shows its actions as buttons, and keeps a
 
 test("the timeline follows the time with content while playing, and zooms to single messages when paused", async () => {
 	await driver.keyboard.press("3");
-	const status = driver.page.locator(".timeline-bar [role=status]");
+	await driver.showEveryEvent();
+	const status = driver.page.locator(".timeline-note");
 	await driver.keyboard.press(" ");
 	await status.getByText(/^[1-9][\d,]+ events\. Pause or slow down/).waitFor();
 	await driver.keyboard.press(" ");
@@ -66,6 +67,7 @@ test("the timeline follows the time with content while playing, and zooms to sin
 test("a cut link appears in the timeline as a bar with a text alternative, and clicking the bar selects the link", async () => {
 	await driver.command("cut balancer web-2");
 	await driver.keyboard.press("3");
+	await driver.showEveryEvent();
 	const faultList = driver.page.getByRole("list", { name: "Lasting faults" });
 	await driver.keyboard.press(" ");
 	await faultList.getByText(/^cut balancer – web-2 since .*, for ([3-9]\d\d.* ms|[\d.]+ s) so far$/).waitFor();

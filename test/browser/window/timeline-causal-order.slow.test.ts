@@ -14,7 +14,7 @@ const { driver, openRun, openSession } = setUpWindow({
 	prepare: ({ library }) => record(join(library, "door.quorate"), ["front-door", "--until", "3s"]),
 });
 
-const statusText = () => driver.page.locator(".timeline-bar [role=status]");
+const statusText = () => driver.page.locator(".timeline-note");
 const timeline = (): Promise<CanvasFrame> => lastCanvasFrame(driver.page, ".timeline-canvas");
 
 /** The largest Lamport timestamp on the axis. */
@@ -72,7 +72,7 @@ test("a paused session shows the events near the viewed time, and dragging or zo
 	await driver.orderBy("Lamport time");
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("1500000");
 	await driver.clock.filter({ hasText: /^00:01\.5/ }).waitFor();
-	await driver.chooseMenuItem("Options", "Show all");
+	await driver.button("Whole run").click();
 	await statusText()
 		.filter({ hasText: /^[\d,]+ of 1\d,\d{3} events: drag or zoom to see the others$/ })
 		.waitFor();

@@ -18,6 +18,7 @@ async function openLaneList(): Promise<readonly string[]> {
 test("lanes can be moved and hidden by keyboard while the lane list stays open, and can be moved by dragging", async () => {
 	await openRun({ lab: "front-door" });
 	await driver.keyboard.press("3");
+	await driver.showEveryEvent();
 	expect((await openLaneList()).slice(0, 3)).toEqual(["crowd", "balancer", "web-1"]);
 	await driver.button("Move crowd down").focus();
 	await driver.keyboard.press("Enter");
@@ -50,6 +51,7 @@ test("lanes can be moved and hidden by keyboard while the lane list stays open, 
 test("lanes that are scrolled out of view are counted, and can be reached by keyboard, mouse wheel or button", async () => {
 	await openRun({ lab: "gossip" });
 	await driver.keyboard.press("3");
+	await driver.showEveryEvent();
 	const [moreAboveButton, moreBelowButton] = ["above", "below"].map((side) =>
 		driver.page.getByRole("button", { name: new RegExp(`^\\d+ more lanes ${side}$`) }),
 	) as [Locator, Locator];

@@ -5,6 +5,7 @@ import {
 	laneHeightPxMax,
 	laneHeightPxMin,
 	layOutLanes,
+	listLaneRows,
 	moveLane,
 	placeLane,
 	toggleLane,
@@ -12,11 +13,11 @@ import {
 
 const viewport = { heightPx: 240, topPx: 40 };
 
-test("lanes share the height, and nodeAt finds the lane at a y coordinate", () => {
+test("lanes share the height", () => {
 	const lanes = layOutLanes(initialOrder(5), viewport);
 	expect(lanes.laneHeightPx).toBe(40);
 	expect([0, 1, 4].map((node) => lanes.yOf(node))).toEqual([60, 100, 220]);
-	expect([39, 40, 79, 80, 239, 240].map((y) => lanes.nodeAt(y))).toEqual([undefined, 0, 0, 1, 4, undefined]);
+	expect(listLaneRows(lanes).map(({ box }) => box.top)).toEqual([40, 80, 120, 160, 200]);
 });
 
 test("with two hundred lanes, the diagram grows to keep the minimum lane height", () => {
@@ -52,7 +53,8 @@ test("a dragged lane takes the position of its target", () => {
 
 test("lanes that are mostly out of view are counted above and below", () => {
 	const lanes = layOutLanes(initialOrder(20), { heightPx: 140, topPx: 40 });
-	const offscreenAt = (scrollPx: number) => countOffscreenLanes(lanes, { scrollPx, viewPx: 100 });
+	const offscreenAt = (scrollPx: number) =>
+		countOffscreenLanes(listLaneRows(lanes), { top: 40 + scrollPx, bottom: 140 + scrollPx });
 	expect(lanes.laneHeightPx).toBe(18);
 	expect(offscreenAt(0)).toEqual({ above: 0, below: 14 });
 	expect(offscreenAt(90)).toEqual({ above: 5, below: 9 });

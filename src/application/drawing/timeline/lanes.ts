@@ -1,4 +1,4 @@
-/** Order, visibility, layout and hit testing of the timeline's lanes, one per node. Pure. */
+/** Order, visibility and layout of the timeline's lanes, one per node. Pure. */
 
 export interface LaneOrder {
 	/** A permutation of all nodes. */
@@ -13,7 +13,6 @@ export interface LaneLayout {
 	readonly heightPx: number;
 	/** Centre of a node's lane, or undefined if it is hidden. */
 	yOf(node: number): number | undefined;
-	nodeAt(yPx: number): number | undefined;
 }
 
 export const laneHeightPxMin = 18;
@@ -38,7 +37,6 @@ export function layOutLanes(
 			const row = rows.get(node);
 			return row === undefined ? undefined : topPx + (row + 0.5) * laneHeightPx;
 		},
-		nodeAt: (yPx) => nodes[Math.floor((yPx - topPx) / laneHeightPx)],
 	};
 }
 
@@ -75,18 +73,36 @@ export function placeLane({ order, hidden }: LaneOrder, node: number, target: nu
 	return { order: moved, hidden };
 }
 
-/**
- * Counts the lanes whose centre is scrolled out of view.
- * @param viewPx height of the visible lane area
- */
+export function scrollLanes(lanes: LaneLayout, scrollPx: number): LaneLayout {
+	return {
+		...lanes,
+		yOf: (node) => {
+			const y = lanes.yOf(node);
+			return y === undefined ? undefined : y - scrollPx;
+		},
+	};
+}
+
+/** The vertical extent of a lane, which may stand for several nodes or for none. */
+export interface LaneRow {
+	readonly nodes: readonly number[];
+	readonly box: { readonly top: number; readonly bottom: number };
+}
+
+export function listLaneRows({ nodes, laneHeightPx, heightPx }: LaneLayout): readonly LaneRow[] {
+	return nodes.map((node, row) => {
+		const top = heightPx - (nodes.length - row) * laneHeightPx;
+		return { nodes: [node], box: { top, bottom: top + laneHeightPx } };
+	});
+}
+
+/** Counts the lanes whose centre is out of view. */
 export function countOffscreenLanes(
-	{ nodes, laneHeightPx }: Pick<LaneLayout, "nodes" | "laneHeightPx">,
-	{ scrollPx, viewPx }: { readonly scrollPx: number; readonly viewPx: number },
+	rows: readonly LaneRow[],
+	view: LaneRow["box"],
 ): { readonly above: number; readonly below: number } {
-	const isAbove = (row: number): boolean => (row + 0.5) * laneHeightPx < scrollPx;
-	const isBelow = (row: number): boolean => (row + 0.5) * laneHeightPx > scrollPx + viewPx;
-	const rows = nodes.map((_, row) => row);
-	return { above: rows.filter(isAbove).length, below: rows.filter(isBelow).length };
+	const centres = rows.map(({ box }) => (box.top + box.bottom) / 2);
+	return { above: centres.filter((y) => y < view.top).length, below: centres.filter((y) => y > view.bottom).length };
 }
 
 export function toggleLane({ order, hidden }: LaneOrder, node: number): LaneOrder {

@@ -59,6 +59,8 @@ export function LessonView({ block, isSelectable = false, ...props }: LessonView
 	if (view === "chart") return <BarChart run={run} series={series} heading={heading} legendList={legendList} />;
 	const service = serviceViews.find(({ name }) => named.kind === "tab" && name === named.view.name);
 	return (
-		<RunContext value={run}>{service === undefined ? <Timeline /> : <ServiceViewHost view={service} />}</RunContext>
+		<RunContext value={run}>
+			{service === undefined ? <Timeline isInLesson /> : <ServiceViewHost view={service} />}
+		</RunContext>
 	);
 }

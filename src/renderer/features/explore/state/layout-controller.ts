@@ -1,6 +1,6 @@
 /** Controls node positions and lane order, and saves them with the session (debounced). No rendering. */
 import type { LabClient } from "../../../../application/contract/client.ts";
-import { moveLane, placeLane, toggleLane } from "../../../../application/drawing/timeline/lanes.ts";
+import { initialOrder, moveLane, placeLane, toggleLane } from "../../../../application/drawing/timeline/lanes.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { reportRejection } from "../../../state/ignore-rejection.ts";
 import type { Store } from "../../../state/store.ts";
@@ -52,6 +52,11 @@ export class LayoutController {
 
 	showAllLanes(): void {
 		this.#store.set({ lanes: { ...this.#store.get().lanes, hidden: new Set() } });
+		this.#scheduleSave();
+	}
+
+	resetLanes(): void {
+		this.#store.set({ lanes: initialOrder(this.#plan.nodes.length) });
 		this.#scheduleSave();
 	}
 

@@ -78,10 +78,10 @@ export class PanelController {
 	/** Keeps the arrangement of the screen when another run replaces the displayed one. */
 	adopt(previous: RunState): void {
 		const { stage, below, isDrawerFull, drawerRatio, isSideWide, serviceView, timeBase, side } = previous;
-		const { hasDetails, lessonExperiment, isExperimentDismissed } = previous;
+		const { hasDetails, lessonExperiment, isExperimentDismissed, isEveryEventChosen } = previous;
 		if (previous.plan.labId === this.#store.get().plan.labId)
 			this.#store.set({ stage, below, isDrawerFull, lessonExperiment, isExperimentDismissed });
-		this.#store.set({ hasDetails, drawerRatio, isSideWide, serviceView, timeBase });
+		this.#store.set({ hasDetails, drawerRatio, isSideWide, serviceView, timeBase, isEveryEventChosen });
 		this.setSide(side === "inspect" ? "overview" : side);
 	}
 
@@ -133,6 +133,10 @@ export class PanelController {
 
 	setTimeBase(timeBase: TimeBase): void {
 		this.#store.set({ timeBase });
+	}
+
+	setEveryEvent(isEveryEventChosen: boolean): void {
+		this.#store.set({ isEveryEventChosen });
 	}
 
 	setSearch(search: string): void {

@@ -19,7 +19,7 @@ import {
 	type RunDifferences,
 	type ShownChecks,
 } from "./run-differences.ts";
-import { horizonUs, isAtEnd, shownUs } from "./run-state.ts";
+import { horizonUs, isAtEnd, shownUs, type ZoomMode } from "./run-state.ts";
 import { WhatIf, type WhatIfSettings } from "./what-if.ts";
 
 const refreshCooldownMs = 700;
@@ -65,7 +65,7 @@ export class RunComparison {
 		this.runs = runs;
 		this.names = names ?? nameRuns(mapPair(runs, ({ state }) => state.run));
 		this.whatIf = settings === undefined ? null : new WhatIf(runs, settings);
-		const range = new Store({ fromUs: 0, toUs: horizonUs(this.current.state), isManual: false });
+		const range = new Store({ fromUs: 0, toUs: horizonUs(this.current.state), zoomMode: "closeUp" as ZoomMode });
 		for (const run of runs) run.sharedRange = { store: range, isLeading: run === this.current };
 		this.#labs = mapPair(runs, describeLab);
 		this.#unsubscribes = mapPair(runs, ({ store }) => store.subscribe(() => this.#onChange()));

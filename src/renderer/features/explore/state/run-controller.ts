@@ -31,7 +31,7 @@ import { canAdvance, RunCommands } from "./run-commands.ts";
 import type { RunHost } from "./run-host.ts";
 import { RunNotes } from "./run-notes.ts";
 import { RunSelection } from "./run-selection.ts";
-import { initialRunState, type Point, type RunState, shownUs } from "./run-state.ts";
+import { initialRunState, type Point, type RunState, shownUs, type ZoomMode } from "./run-state.ts";
 import { SnapshotFeed } from "./snapshot-feed.ts";
 import { StoryController } from "./story-controller.ts";
 import type { Throttle } from "./throttle.ts";
@@ -51,7 +51,7 @@ interface RunGoal {
 
 /** The period that the timelines of two compared runs show. The leading one moves it; a user can move either. */
 export interface SharedRange {
-	readonly store: Store<{ readonly fromUs: number; readonly toUs: number; readonly isManual: boolean }>;
+	readonly store: Store<{ readonly fromUs: number; readonly toUs: number; readonly zoomMode: ZoomMode }>;
 	readonly isLeading: boolean;
 }
 

@@ -65,6 +65,9 @@ export function nextTimeBase(timeBase: TimeBase): TimeBase {
 	return timeBases[timeBases.indexOf(timeBase) + 1] ?? timeBases[0];
 }
 
+/** The timeline's span follows the length of the run, suits the messages at the time cursor, or is the user's own. */
+export type ZoomMode = "wholeRun" | "closeUp" | "manual";
+
 /** The selected event with its direct causal neighbours. */
 export interface EventDetail {
 	readonly event: PagedEvent;
@@ -153,6 +156,8 @@ export interface RunState {
 	readonly side: SidePanelTab;
 	readonly isSideWide: boolean;
 	readonly timeBase: TimeBase;
+	/** The user prefers single events to the nodes' states in the timeline. */
+	readonly isEveryEventChosen: boolean;
 	readonly search: string;
 	/** Author name for reports. Never persisted, because students share laptops. */
 	readonly handedInBy: string;
@@ -224,6 +229,7 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		side: "overview",
 		isSideWide: false,
 		timeBase: "true",
+		isEveryEventChosen: false,
 		search: "",
 		handedInBy: "",
 		marks: [],

@@ -10,15 +10,13 @@ import {
 	useState,
 } from "react";
 import type { Point } from "../../../../application/drawing/message-path.ts";
-import { arrowSentence } from "../../../../application/drawing/timeline/arrow-labels.ts";
-import { bandSentence } from "../../../../application/drawing/timeline/band-labels.ts";
-import { axisPx, nameColumnPx } from "../../../../application/drawing/timeline/timeline-scene.ts";
 import { errorSentences } from "../../../../shared/errors.ts";
 import { useRun } from "../../../parts/context.ts";
 import { textScale } from "../../../state/text-size.ts";
 import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
 import type { Diagram } from "./diagram.ts";
+import type { KeyStep } from "./picture.ts";
 
 const labels = strings.timeline;
 /** Dragging a lane this close to an edge scrolls the lanes. */
@@ -28,6 +26,8 @@ interface Drag {
 	readonly x: number;
 	readonly y: number;
 	readonly hasMoved: boolean;
+	/** It began on the axis, and moves the clock. */
+	readonly isSeeking: boolean;
 	/** The lane being dragged by its name. */
 	readonly lane: number | undefined;
 }
@@ -62,13 +62,12 @@ export function DiagramCanvas({
 		const hasMoved = dragStart.hasMoved || Math.abs(pointer.x - dragStart.x) + Math.abs(pointer.y - dragStart.y) > 3;
 		drag.current = { ...dragStart, hasMoved };
 		if (!hasMoved) return;
-		if (dragStart.lane !== undefined)
-			dragLane(dragStart.lane, pointer, diagram, run, (canvas.current?.clientHeight ?? 0) / textScale());
-		else if (dragStart.y < axisPx) seekAt(pointer.x, diagram, run);
+		if (dragStart.lane !== undefined) dragLane(dragStart.lane, pointer, diagram, run);
+		else if (dragStart.isSeeking) seekAt(pointer.x, diagram, run);
 		else {
-			diagram.lanes.scrollBy(dragStart.y - pointer.y);
+			diagram.picture.lanes.scrollBy(dragStart.y - pointer.y);
 			diagram.pan(dragStart.x - pointer.x);
-			drag.current = { ...pointer, hasMoved, lane: undefined };
+			drag.current = { ...dragStart, ...pointer, hasMoved };
 		}
 	};
 	const onPointerUp = (): void => {
@@ -83,11 +82,12 @@ export function DiagramCanvas({
 		if (diagram !== null && !moved) clickAt(pointerPosition(event), diagram, run);
 	};
 	const onDoubleClick = (event: MouseEvent): void => {
+		if (diagram === null) return;
 		const pointer = pointerPosition(event);
-		const node = diagram?.lanes.nodeAtY(pointer.y);
-		const mark = diagram?.eventMarkAt(pointer.x, pointer.y);
-		if (pointer.x < nameColumnPx && node !== undefined) run.arrangement.toggleLane(node);
-		else if (mark !== undefined) run.selection.inspect({ kind: "event", index: mark.index });
+		const node = namedNodeAt(pointer, diagram);
+		const { click } = diagram.picture.targetAt(pointer);
+		if (node !== undefined) run.arrangement.toggleLane(node);
+		else if (click !== null && click !== "seek") run.selection.inspect(click);
 	};
 	return (
 		<div className="timeline-stage">
@@ -99,13 +99,17 @@ export function DiagramCanvas({
 				style={{ blockSize: "100%" }}
 				tabIndex={0}
 				role="application"
-				aria-label={`${labels.label}. ${labels.keys}`}
+				aria-label={
+					diagram?.isEveryEvent ? `${labels.label}. ${labels.keys}` : `${labels.statesLabel}. ${labels.stateKeys}`
+				}
 				onPointerDown={(event) => {
+					if (diagram === null) return;
 					const pointer = pointerPosition(event);
 					drag.current = {
 						...pointer,
 						hasMoved: false,
-						lane: pointer.x < nameColumnPx ? diagram?.lanes.nodeAtY(pointer.y) : undefined,
+						isSeeking: diagram.picture.isOnAxis(pointer.y),
+						lane: namedNodeAt(pointer, diagram),
 					};
 					event.currentTarget.setPointerCapture(event.pointerId);
 				}}
@@ -117,10 +121,10 @@ export function DiagramCanvas({
 				onKeyDown={(event) => diagram !== null && onDiagramKey(event, diagram, run, announce)}
 			/>
 			<OffscreenLanes diagram={diagram} />
-			{diagram?.model.error && (
+			{diagram?.picture.error && (
 				<div className="timeline-error" role="alert">
 					<strong>{labels.failed}</strong>
-					{errorSentences(diagram.model.error).map((sentence) => (
+					{errorSentences(diagram.picture.error).map((sentence) => (
 						<div key={sentence}>{sentence}</div>
 					))}
 				</div>
@@ -135,17 +139,19 @@ export function DiagramCanvas({
 /** Buttons that count the lanes scrolled out of view and page to them. */
 function OffscreenLanes({ diagram }: { readonly diagram: Diagram | null }): ReactElement | null {
 	if (diagram === null) return null;
-	const { above, below } = diagram.lanes.offscreen;
+	const { above, below } = diagram.picture.lanes.offscreen;
+	const { topPx, bottomPx } = diagram.picture.lanes.viewport();
+	const { height, scale } = diagram.size;
 	return (
 		<>
 			{above > 0 && (
 				<button
 					type="button"
 					className="lanes-beyond above"
-					style={{ "--lanes-top": `${diagram.lanes.topPx}px` } as CSSProperties}
+					style={{ "--lanes-top": `${topPx * scale}px` } as CSSProperties}
 					aria-label={labels.lanesAbove(above)}
 					title={labels.lanesAbove(above)}
-					onClick={() => diagram.lanes.page(-1)}
+					onClick={() => diagram.picture.lanes.page(-1)}
 				>
 					<ChevronUp size={14} aria-hidden="true" /> {labels.more(above)}
 				</button>
@@ -154,9 +160,10 @@ function OffscreenLanes({ diagram }: { readonly diagram: Diagram | null }): Reac
 				<button
 					type="button"
 					className="lanes-beyond below"
+					style={{ "--lanes-bottom": `${(height - bottomPx) * scale}px` } as CSSProperties}
 					aria-label={labels.lanesBelow(below)}
 					title={labels.lanesBelow(below)}
-					onClick={() => diagram.lanes.page(1)}
+					onClick={() => diagram.picture.lanes.page(1)}
 				>
 					<ChevronDown size={14} aria-hidden="true" /> {labels.more(below)}
 				</button>
@@ -171,31 +178,32 @@ function describeLaneMove(run: RunController, node: number): string {
 	return labels.laneMoved(run.plan.nodes[node]?.name ?? "", visibleLanes.indexOf(node) + 1, visibleLanes.length);
 }
 
-function hoverInfoAt(
-	{ x, y }: Point,
-	diagram: Diagram,
-	run: RunController,
-): { readonly cursor: string; readonly hint: string } {
-	const { timeBase } = run.state;
-	if (y < axisPx)
-		return { cursor: "ew-resize", hint: timeBase === "causal" || timeBase === "vector" ? labels.rank[timeBase] : "" };
-	const lane = x < nameColumnPx ? diagram.lanes.nodeAtY(y) : undefined;
-	if (lane !== undefined) return { cursor: "grab", hint: run.plan.nodes[lane]?.name ?? "" };
-	const band = diagram.bandAt(x, y);
-	if (band !== undefined) return { cursor: "pointer", hint: bandSentence(band, run.plan, run.state.run.virtualUs) };
-	const mark = diagram.eventMarkAt(x, y);
-	if (mark === undefined) return { cursor: "grab", hint: "" };
-	const arrow = diagram.model.visible?.arrows.find(({ sentIndex, endIndex }) =>
-		[sentIndex, endIndex].includes(mark.index),
-	);
-	return { cursor: "pointer", hint: arrow === undefined ? "" : arrowSentence(arrow, run.plan) };
+/** The node whose name is at this point. */
+function namedNodeAt({ x, y }: Point, { picture }: Diagram): number | undefined {
+	return x < picture.edges.leftPx ? picture.lanes.nodeAtY(y) : undefined;
 }
 
-function dragLane(lane: number, { y }: Point, diagram: Diagram, run: RunController, heightPx: number): void {
+function hoverInfoAt(
+	point: Point,
+	{ picture }: Diagram,
+	run: RunController,
+): { readonly cursor: string; readonly hint: string } {
+	const { hint, click } = picture.targetAt(point);
+	if (picture.isOnAxis(point.y)) return { cursor: "ew-resize", hint };
+	if (point.x < picture.edges.leftPx) {
+		const names = picture.lanes.nodesAtY(point.y).map((node) => run.plan.nodes[node]?.name);
+		return { cursor: names.length === 1 ? "grab" : "default", hint: names.join(", ") };
+	}
+	if (click === "seek") return { cursor: "crosshair", hint };
+	return { cursor: click === null ? "grab" : "pointer", hint };
+}
+
+function dragLane(lane: number, { y }: Point, diagram: Diagram, run: RunController): void {
+	const { topPx, bottomPx } = diagram.picture.lanes.viewport();
 	diagram.draggedLane = lane;
-	if (y > heightPx - autoScrollEdgePx) diagram.lanes.scrollBy(autoScrollEdgePx / 2);
-	else if (y < axisPx + autoScrollEdgePx) diagram.lanes.scrollBy(-autoScrollEdgePx / 2);
-	const laneUnderPointer = diagram.lanes.nodeAtY(y);
+	if (y > bottomPx - autoScrollEdgePx) diagram.picture.lanes.scrollBy(autoScrollEdgePx / 2);
+	else if (y < topPx + autoScrollEdgePx) diagram.picture.lanes.scrollBy(-autoScrollEdgePx / 2);
+	const laneUnderPointer = diagram.picture.lanes.nodeAtY(y);
 	if (laneUnderPointer !== undefined && laneUnderPointer !== lane) run.arrangement.placeLane(lane, laneUnderPointer);
 	diagram.invalidate();
 }
@@ -205,20 +213,25 @@ function seekAt(x: number, diagram: Diagram, run: RunController): void {
 	if (atUs !== undefined) run.seek(atUs);
 }
 
-function clickAt({ x, y }: Point, diagram: Diagram, run: RunController): void {
-	if (y < axisPx && x > nameColumnPx) {
-		seekAt(x, diagram, run);
+function clickAt(point: Point, diagram: Diagram, run: RunController): void {
+	if (point.x < diagram.picture.edges.leftPx) {
+		const node = namedNodeAt(point, diagram);
+		void run.selection.select(node === undefined ? null : { kind: "node", node });
 		return;
 	}
-	const band = diagram.bandAt(x, y);
-	const mark = diagram.eventMarkAt(x, y);
-	const node = x < nameColumnPx ? diagram.lanes.nodeAtY(y) : undefined;
-	if (band !== undefined)
-		void run.selection.select(
-			band.link >= 0 ? { kind: "link", link: band.link } : { kind: "event", index: band.index },
-		);
-	else if (x < nameColumnPx) void run.selection.select(node === undefined ? null : { kind: "node", node });
-	else void run.selection.select(mark === undefined ? null : { kind: "event", index: mark.index });
+	const { click } = diagram.picture.targetAt(point);
+	if (click === "seek") seekAt(point.x, diagram, run);
+	else void run.selection.select(click);
+}
+
+function takeStep(
+	{ selection, seekUs, announcement }: KeyStep,
+	run: RunController,
+	announce: (text: string) => void,
+): void {
+	if (selection !== undefined) void run.selection.select(selection);
+	if (seekUs !== undefined) run.seek(seekUs);
+	if (announcement !== undefined) announce(announcement);
 }
 
 function onDiagramKey(
@@ -233,20 +246,16 @@ function onDiagramKey(
 		case "ArrowLeft":
 		case "ArrowRight": {
 			const direction = event.key === "ArrowRight" ? 1 : -1;
-			const laneEvents = diagram.model.visible?.events.filter(({ node }) => node === detail?.event.node) ?? [];
-			const next =
-				selection?.kind === "event"
-					? laneEvents[laneEvents.findIndex(({ index }) => index === selection.index) + direction]
-					: undefined;
-			if (next !== undefined && !event.shiftKey) void run.selection.select({ kind: "event", index: next.index });
+			const step = event.shiftKey ? undefined : diagram.picture.stepAlong(direction);
+			if (step !== undefined) takeStep(step, run, announce);
 			else diagram.pan(direction * stepPx);
 			break;
 		}
 		case "PageUp":
 		case "PageDown":
 			// With no lanes left in that direction, the key steps through the run.
-			if (diagram.lanes.offscreen[event.key === "PageUp" ? "above" : "below"] === 0) return;
-			diagram.lanes.page(event.key === "PageUp" ? -1 : 1);
+			if (diagram.picture.lanes.offscreen[event.key === "PageUp" ? "above" : "below"] === 0) return;
+			diagram.picture.lanes.page(event.key === "PageUp" ? -1 : 1);
 			break;
 		case "ArrowUp":
 		case "ArrowDown": {
@@ -256,12 +265,8 @@ function onDiagramKey(
 				announce(describeLaneMove(run, lane));
 				break;
 			}
-			const centreMark = diagram.eventMarks.find(({ x }) => x > diagram.scale.widthPx / 2);
-			const related = detail?.neighbours.find(({ relation }) =>
-				event.key === "ArrowUp" ? relation === "sending" : relation === "delivery" || relation === "loss",
-			);
-			const index = related?.index ?? (selection?.kind === "event" ? undefined : centreMark?.index);
-			if (index !== undefined) void run.selection.select({ kind: "event", index });
+			const step = diagram.picture.stepAcross(event.key === "ArrowUp" ? -1 : 1);
+			if (step !== undefined) takeStep(step, run, announce);
 			break;
 		}
 		case "+":

@@ -2,6 +2,7 @@
 import * as Dialog from "@radix-ui/react-dialog";
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useRef } from "react";
+import { chosenLanes } from "../../../../application/drawing/timeline/lanes.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { returnFocus } from "../../../parts/focus.ts";
 import { strings } from "../../../strings.ts";
@@ -38,6 +39,7 @@ function Lanes(): ReactElement {
 		run.arrangement.moveLane(lane, direction);
 	};
 	const visibleLanes = order.filter((lane) => !hidden.has(lane));
+	const isOnlyReordered = hidden.size === 0 && chosenLanes({ order, hidden }) !== null;
 	const renderMoveButton = (lane: number, direction: 1 | -1): ReactElement => {
 		const name = names[lane] ?? "";
 		const label = direction < 0 ? labels.laneUp(name) : labels.laneDown(name);
@@ -75,10 +77,10 @@ function Lanes(): ReactElement {
 				<button
 					type="button"
 					className="button quiet"
-					aria-disabled={hidden.size === 0}
-					onClick={() => run.arrangement.showAllLanes()}
+					aria-disabled={hidden.size === 0 && !isOnlyReordered}
+					onClick={() => (isOnlyReordered ? run.arrangement.resetLanes() : run.arrangement.showAllLanes())}
 				>
-					{labels.showAll}
+					{isOnlyReordered ? labels.resetOrder : labels.showAll}
 				</button>
 			</div>
 		</>

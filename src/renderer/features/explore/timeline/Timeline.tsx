@@ -1,12 +1,9 @@
 /**
- * The timeline view: a space-time diagram on a canvas with zoom, pan, four time bases, and lanes that can be hidden and
+ * The timeline view: the nodes' states or every event on a canvas, with zoom, pan, and lanes that can be hidden and
  * reordered. Fully keyboard-operable.
  */
 import { type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import type { Band } from "../../../../application/drawing/bands.ts";
-import { bandSentence } from "../../../../application/drawing/timeline/band-labels.ts";
-import { nameColumnPx } from "../../../../application/drawing/timeline/timeline-scene.ts";
 import { useActiveTheme } from "../../../drawing/use-theme.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { textScale } from "../../../state/text-size.ts";
@@ -16,10 +13,9 @@ import { DiagramCanvas } from "./DiagramCanvas.tsx";
 import { Diagram } from "./diagram.ts";
 import { TimelineLegend } from "./TimelineLegend.tsx";
 import { TimelineOptions } from "./TimelineOptions.tsx";
-import type { EventSubset, VisibleData } from "./timeline-loader.ts";
+import { EventText, StateText } from "./TimelineText.tsx";
 
 const labels = strings.timeline;
-const listedBandsMax = 60;
 /** A timeline of this height shows its legend, unless the user hides it. */
 const legendHeightPxMin = 350;
 
@@ -28,9 +24,11 @@ interface TimelineProps {
 	readonly barPlace?: HTMLElement | null;
 	/** Further items of the Options menu. */
 	readonly layoutItems?: ReactNode;
+	/** Lessons describe and select single events. */
+	readonly isInLesson?: boolean;
 }
 
-export function Timeline({ barPlace, layoutItems }: TimelineProps): ReactElement {
+export function Timeline({ barPlace, layoutItems, isInLesson = false }: TimelineProps): ReactElement {
 	const run = useRun();
 	const box = useRef<HTMLElement>(null);
 	const [isTall, setTall] = useState(false);
@@ -40,14 +38,13 @@ export function Timeline({ barPlace, layoutItems }: TimelineProps): ReactElement
 	const [, setVersion] = useState(0);
 	const timeBase = useRunState((state) => state.timeBase);
 	const lanes = useRunState((state) => state.lanes);
-	const playing = useRunState(isPlaying);
 	const theme = useActiveTheme();
 	const committedCount = useRunState((state) => (isPlaying(state) ? -1 : state.run.committedEvents));
 
 	useEffect(() => {
 		const element = canvas.current;
 		if (element === null) return;
-		const newDiagram = new Diagram(run, element);
+		const newDiagram = new Diagram(run, element, { isInLesson });
 		newDiagram.onChange = () => setVersion((version) => version + 1);
 		const unsubscribe = run.store.subscribe(newDiagram.onState);
 		const resizeObserver = new ResizeObserver(() => {
@@ -58,10 +55,11 @@ export function Timeline({ barPlace, layoutItems }: TimelineProps): ReactElement
 		const onWheel = (event: WheelEvent): void => {
 			event.preventDefault();
 			const x = (event.clientX - element.getBoundingClientRect().x) / textScale();
-			if (x < nameColumnPx) newDiagram.lanes.scrollBy(event.deltaY);
+			const { picture } = newDiagram;
+			if (x < picture.edges.leftPx) picture.lanes.scrollBy(event.deltaY);
 			else if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY))
 				newDiagram.pan(event.deltaX + event.deltaY);
-			else newDiagram.zoom(Math.exp(-event.deltaY / 300), x - nameColumnPx);
+			else newDiagram.zoom(Math.exp(-event.deltaY / 300), x);
 		};
 		element.addEventListener("wheel", onWheel, { passive: false });
 		setDiagram(newDiagram);
@@ -71,10 +69,10 @@ export function Timeline({ barPlace, layoutItems }: TimelineProps): ReactElement
 			resizeObserver.disconnect();
 			element.removeEventListener("wheel", onWheel);
 		};
-	}, [run]);
+	}, [run, isInLesson]);
 
 	useEffect(() => {
-		if (timeBase && lanes && theme) diagram?.requestData();
+		if (timeBase && lanes && theme) diagram?.picture.requestData();
 		diagram?.invalidate();
 	}, [diagram, timeBase, lanes, theme]);
 
@@ -83,18 +81,17 @@ export function Timeline({ barPlace, layoutItems }: TimelineProps): ReactElement
 		if (committedCount >= 0) diagram?.onCommit();
 	}, [diagram, committedCount]);
 
-	const visible = diagram?.model.visible;
 	const hasLegend = legendChoice ?? isTall;
 	const bar = (
 		<div className="timeline-bar">
-			<span className="soft number" role="status">
-				{visible && diagram.model.isCountCurrent && formatEventCount(visible, diagram.part, playing)}
-			</span>
-			{visible && visible.bandsOmitted > 0 && (
-				<span className="chip warning" title={labels.bandsOmittedHint}>
-					{labels.bandsOmitted(visible.bandsOmitted)}
-				</span>
-			)}
+			<fieldset className="segmented" aria-label={labels.range}>
+				<button type="button" aria-pressed={diagram?.zoomMode === "wholeRun"} onClick={() => diagram?.showWholeRun()}>
+					{labels.wholeRun}
+				</button>
+				<button type="button" aria-pressed={diagram?.zoomMode === "closeUp"} onClick={() => diagram?.showCloseUp()}>
+					{labels.closeUp}
+				</button>
+			</fieldset>
 			<TimelineOptions
 				diagram={diagram}
 				hasLegend={hasLegend}
@@ -107,43 +104,8 @@ export function Timeline({ barPlace, layoutItems }: TimelineProps): ReactElement
 		<section ref={box} className="timeline-box" aria-label={strings.stage.names.timeline}>
 			{barPlace ? createPortal(bar, barPlace) : bar}
 			<DiagramCanvas canvas={canvas} diagram={diagram} />
-			<p className="hidden-visually">{diagram?.cutDescription}</p>
-			<FaultList bands={visible?.bands ?? []} omitted={visible?.bandsOmitted ?? 0} />
-			{diagram && hasLegend && <TimelineLegend symbols={diagram.symbols} />}
+			{diagram && (diagram.isEveryEvent ? <EventText diagram={diagram} /> : <StateText diagram={diagram} />)}
+			{diagram?.isEveryEvent && hasLegend && <TimelineLegend symbols={diagram.events.symbols} />}
 		</section>
-	);
-}
-
-/** Status text: how many events are in range and how they are drawn. */
-function formatEventCount({ level, eventCount }: VisibleData, part: EventSubset | null, playing: boolean): string {
-	if (part !== null)
-		return labels.part({
-			side: part.side,
-			count: part.eventCount,
-			total: Math.max(part.eventCount, eventCount),
-			isPlaying: playing,
-		});
-	return level === "density" ? labels.density(eventCount, playing) : labels.exact(eventCount);
-}
-
-/** The fault bands as text for screen readers. */
-function FaultList({
-	bands,
-	omitted,
-}: {
-	readonly bands: readonly Band[];
-	readonly omitted: number;
-}): ReactElement | null {
-	const run = useRun();
-	const headUs = useRunState((state) => state.listed?.view.virtualUs ?? state.run.virtualUs);
-	if (bands.length === 0) return null;
-	const unlistedCount = omitted + Math.max(0, bands.length - listedBandsMax);
-	return (
-		<ul className="hidden-visually" aria-label={labels.lastingFaults}>
-			{bands.slice(0, listedBandsMax).map((band) => (
-				<li key={`${band.index} ${band.kind} ${band.direction}`}>{bandSentence(band, run.plan, headUs)}</li>
-			))}
-			{unlistedCount > 0 && <li>{labels.moreFaults(unlistedCount)}</li>}
-		</ul>
 	);
 }

@@ -1,4 +1,4 @@
-/** The timeline's Options menu: the order of events, lanes, legend and zoom. */
+/** The timeline's Options menu: the picture, the order of events, lanes, legend and zoom. */
 import { memo, type ReactElement, type ReactNode, useState } from "react";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { Menu, MenuColumn, MenuHeading, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
@@ -21,11 +21,11 @@ export const TimelineOptions = memo(function TimelineOptions(props: TimelineOpti
 	const { diagram, hasLegend, onLegendChange, layoutItems } = props;
 	const { panels } = useRun();
 	const timeBase = useRunState((state) => state.timeBase);
-	const hiddenCount = useRunState((state) => state.lanes.hidden.size);
+	const reason = useRunState(() => diagram?.everyEventReason ?? null);
+	const isEveryEvent = useRunState((state) => state.isEveryEventChosen) || reason !== null;
 	const [isListOpen, setListOpen] = useState(false);
 	return (
 		<>
-			{hiddenCount > 0 && <span className="chip">{labels.hidden(hiddenCount)}</span>}
 			<Menu button={labels.options}>
 				<MenuColumn>
 					<MenuHeading>{labels.base}</MenuHeading>
@@ -41,11 +41,18 @@ export const TimelineOptions = memo(function TimelineOptions(props: TimelineOpti
 					<MenuItem label={labels.nextBase} shortcut="b" onSelect={() => panels.setTimeBase(nextTimeBase(timeBase))} />
 				</MenuColumn>
 				<MenuColumn>
+					<MenuItem
+						label={labels.everyEvent}
+						isOn={isEveryEvent}
+						disabledReason={reason === null ? undefined : labels.everyEventReasons[reason]}
+						onSelect={() => panels.setEveryEvent(!isEveryEvent)}
+					/>
 					<MenuItem label={labels.lanes} onSelect={() => setListOpen(true)} />
-					<MenuItem label={labels.legend} isOn={hasLegend} onSelect={() => onLegendChange(!hasLegend)} />
+					{isEveryEvent && (
+						<MenuItem label={labels.legend} isOn={hasLegend} onSelect={() => onLegendChange(!hasLegend)} />
+					)}
 					<MenuItem label={labels.zoomIn} shortcut="+" onSelect={() => diagram?.zoomAtCursor(2)} />
 					<MenuItem label={labels.zoomOut} shortcut="-" onSelect={() => diagram?.zoomAtCursor(0.5)} />
-					<MenuItem label={labels.fit} onSelect={() => diagram?.showAll()} />
 					{layoutItems !== undefined && <MenuLine />}
 					{layoutItems}
 				</MenuColumn>

@@ -1,11 +1,11 @@
 /**
- * Chooses the timeline's span: from the traffic around the cursor when the run is paused, and from the speed during
+ * Chooses a close-up's span: from the traffic around the cursor when the run is paused, and from the speed during
  * play. No canvas access.
  */
 import { isLogicalTimeBase } from "../../../../application/drawing/timeline/timeline-scene.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { isPlaying, shownUs } from "../state/run-state.ts";
+import { isPlaying, shownUs, type ZoomMode } from "../state/run-state.ts";
 import { readableSpanUs, steadySpanUs } from "./readable-span.ts";
 import { sampleTraffic } from "./traffic-sample.ts";
 
@@ -16,8 +16,7 @@ const playSpanMsMin = 1_200;
 const sampleIntervalMs = 160;
 
 export class AutoZoom {
-	/** False once the user has zoomed. */
-	isOn = true;
+	mode: ZoomMode = "closeUp";
 	readonly #run: RunController;
 	readonly #lifetime = new AbortController();
 	readonly #samples: LatestRequest<number>;
@@ -31,7 +30,7 @@ export class AutoZoom {
 			run: async (widthPx) => {
 				const request = { runId: run.id, atUs: shownUs(run.state), widthPx };
 				const sample = await sampleTraffic(run.client, request, this.#lifetime.signal);
-				if (this.isOn && !isPlaying(run.state)) onSample(readableSpanUs(sample, widthPx));
+				if (this.mode === "closeUp" && !isPlaying(run.state)) onSample(readableSpanUs(sample, widthPx));
 			},
 			fail: (error) => run.fail(error),
 			cooldownMs: () => sampleIntervalMs,
@@ -45,12 +44,12 @@ export class AutoZoom {
 
 	/** Requests a sample at the cursor of a paused run; throttled. */
 	sample(widthPx: number): void {
-		if (this.isOn && !isPlaying(this.#run.state)) this.#samples.request(widthPx);
+		if (this.mode === "closeUp" && !isPlaying(this.#run.state)) this.#samples.request(widthPx);
 	}
 
 	/** The span to show during play instead of `currentUs`. */
 	playingSpanUs(currentUs: number): number {
-		if (this.isOn) return steadySpanUs({ currentUs, wantedUs: this.#simulatedUs(playSpanMs) });
+		if (this.mode === "closeUp") return steadySpanUs({ currentUs, wantedUs: this.#simulatedUs(playSpanMs) });
 		// A logical time axis selects its own subset of the events.
 		const spanUsMin = isLogicalTimeBase(this.#run.state.timeBase) ? 0 : this.#simulatedUs(playSpanMsMin);
 		if (currentUs >= spanUsMin - 1) return currentUs;
@@ -65,9 +64,8 @@ export class AutoZoom {
 		return spanUs;
 	}
 
-	/** The user has chosen a span. */
-	turnOff(): void {
-		this.isOn = false;
+	setMode(mode: ZoomMode): void {
+		this.mode = mode;
 		this.#narrowSpanUs = null;
 	}
 

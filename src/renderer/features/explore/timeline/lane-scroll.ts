@@ -1,91 +1,76 @@
 /** Vertical scrolling of the timeline's lanes: offset, hit testing and counts of off-screen lanes. No canvas access. */
-import { countOffscreenLanes, type LaneLayout, layOutLanes } from "../../../../application/drawing/timeline/lanes.ts";
-import type { RunController } from "../state/run-controller.ts";
+import { countOffscreenLanes, type LaneRow } from "../../../../application/drawing/timeline/lanes.ts";
+import type { RunState } from "../state/run-state.ts";
 
 export interface LaneViewport {
-	/** Height of the whole diagram. */
-	readonly heightPx: number;
-	/** Top of the first lane. */
+	/** At their positions before scrolling. */
+	readonly rows: readonly LaneRow[];
+	/** The edges of the area in which the rows scroll. */
 	readonly topPx: number;
+	readonly bottomPx: number;
+	/** Height of the content that does not fit. Zero or less if all of it does. */
+	readonly overflowPx: number;
 }
 
 const pageRatio = 0.8;
+const pagePxMin = 18;
 
 export class LaneScroll {
-	readonly #run: RunController;
-	readonly #viewport: () => LaneViewport;
+	readonly viewport: () => LaneViewport;
 	readonly #onScroll: () => void;
 	#scrollPx = 0;
 	#revealedNode: number | undefined;
 
-	constructor(run: RunController, viewport: () => LaneViewport, onScroll: () => void) {
-		this.#run = run;
-		this.#viewport = viewport;
+	constructor(viewport: () => LaneViewport, onScroll: () => void) {
+		this.viewport = viewport;
 		this.#onScroll = onScroll;
 	}
 
-	get #unscrolled(): LaneLayout {
-		return layOutLanes(this.#run.state.lanes, this.#viewport());
-	}
-
-	/** The lane layout with the scroll offset applied. */
-	get layout(): LaneLayout {
-		const unscrolled = this.#unscrolled;
-		const scrollPx = this.#scrollPx;
-		return {
-			...unscrolled,
-			yOf: (node) => {
-				const y = unscrolled.yOf(node);
-				return y === undefined ? undefined : y - scrollPx;
-			},
-			nodeAt: (yPx) => unscrolled.nodeAt(yPx + scrollPx),
-		};
-	}
-
-	get topPx(): number {
-		return this.#viewport().topPx;
-	}
-
-	/** Height of the visible lane area. */
-	get #visibleHeightPx(): number {
-		const { heightPx, topPx } = this.#viewport();
-		return Math.max(0, heightPx - topPx);
+	get scrollPx(): number {
+		return this.#scrollPx;
 	}
 
 	get offscreen(): { readonly above: number; readonly below: number } {
-		return countOffscreenLanes(this.#unscrolled, { scrollPx: this.#scrollPx, viewPx: this.#visibleHeightPx });
+		const { rows, topPx, bottomPx } = this.viewport();
+		return countOffscreenLanes(rows, { top: topPx + this.#scrollPx, bottom: bottomPx + this.#scrollPx });
 	}
 
-	/** @param deltaPx 0 only clamps the offset to the current lanes */
 	scrollBy(deltaPx: number): void {
-		const overflowPx = Math.max(0, this.#unscrolled.heightPx - this.#viewport().heightPx);
-		const scrollPx = Math.min(overflowPx, Math.max(0, this.#scrollPx + deltaPx));
+		const scrollPx = Math.max(0, Math.min(this.viewport().overflowPx, this.#scrollPx + deltaPx));
 		if (scrollPx === this.#scrollPx) return;
 		this.#scrollPx = scrollPx;
 		this.#onScroll();
 	}
 
 	page(direction: 1 | -1): void {
-		this.scrollBy(direction * Math.max(this.#unscrolled.laneHeightPx, this.#visibleHeightPx * pageRatio));
+		const { topPx, bottomPx } = this.viewport();
+		this.scrollBy(direction * Math.max(pagePxMin, (bottomPx - topPx) * pageRatio));
 	}
 
-	/** The node whose lane is at `y`. */
+	/** The nodes of the lane at `y`: several if it is folded. */
+	nodesAtY(y: number): readonly number[] {
+		const { rows, topPx, bottomPx } = this.viewport();
+		if (y < topPx || y > bottomPx) return [];
+		const contentY = y + this.#scrollPx;
+		return rows.find(({ box }) => contentY >= box.top && contentY < box.bottom)?.nodes ?? [];
+	}
+
+	/** The node that has the lane at `y` to itself. */
 	nodeAtY(y: number): number | undefined {
-		return y < this.topPx ? undefined : this.layout.nodeAt(y);
+		const nodes = this.nodesAtY(y);
+		return nodes.length === 1 ? nodes[0] : undefined;
 	}
 
-	/** Scrolls the lane of a new selection into view. */
-	revealSelected(): void {
-		const { selection, detail } = this.#run.state;
+	/** Clamps the offset to the current lanes, and scrolls the lane of a new selection into view. */
+	update({ selection, detail }: Pick<RunState, "selection" | "detail">): void {
+		this.scrollBy(0);
 		const node =
 			selection?.kind === "node" ? selection.node : selection?.kind === "event" ? detail?.event.node : undefined;
 		if (node === this.#revealedNode) return;
 		this.#revealedNode = node;
-		const { yOf, laneHeightPx } = this.layout;
-		const y = node === undefined ? undefined : yOf(node);
-		if (y === undefined) return;
-		this.scrollBy(
-			Math.min(0, y - laneHeightPx / 2 - this.topPx) + Math.max(0, y + laneHeightPx / 2 - this.#viewport().heightPx),
-		);
+		const { rows, topPx, bottomPx } = this.viewport();
+		const box = rows.find(({ nodes }) => node !== undefined && nodes.includes(node))?.box;
+		if (box === undefined) return;
+		this.scrollBy(Math.min(0, box.top - this.#scrollPx - topPx) + Math.max(0, box.bottom - this.#scrollPx - bottomPx));
 	}
 }

@@ -1,0 +1,144 @@
+/** The timeline of states in the drawer: its ranges, pointer and keys, and when it gives way to every event. */
+import { expect, test } from "vitest";
+import { palettes } from "../../../src/application/drawing/palette.ts";
+import { required } from "../../../src/shared/errors.ts";
+import { lastCanvasFrame, type PaintedText } from "../../support/canvas-recorder.ts";
+import { eventually } from "../e2e/window-driver.ts";
+import { setUpWindow } from "../e2e/window-fixture.ts";
+
+const { driver, openRun } = setUpWindow({ recordsCanvas: true });
+
+const canvas = () => driver.page.locator(".timeline-canvas");
+const frame = () => lastCanvasFrame(driver.page, ".timeline-canvas");
+const rows = () => driver.page.getByRole("list", { name: "Rows of the timeline" });
+const note = (hasText: RegExp) => driver.page.locator(".timeline-note", { hasText });
+const pressed = (name: string) => driver.page.getByRole("button", { name, pressed: true });
+const readTexts = async () => (await frame()).words.map(({ text }) => text);
+
+async function findText(text: string): Promise<PaintedText> {
+	await expect.poll(readTexts, eventually).toContain(text);
+	return required(
+		(await frame()).words.findLast((word) => word.text === text),
+		text,
+	);
+}
+
+test("the whole run grows during play, names a brief crash, and moves the clock by click and key", async () => {
+	await openRun({
+		lab: "split-brain",
+		seed: 1,
+		commands: ["2s crash server-2", "2010ms restart server-2"],
+		time: "4s",
+	});
+	await driver.keyboard.press("3");
+	await pressed("Whole run").waitFor();
+	await findText("active");
+	const tick = await findText("2 s");
+	expect(await rows().textContent()).not.toContain("cut");
+	await driver.button("Play").click();
+	// The lab cuts a link at 5 s.
+	await expect.poll(() => rows().textContent(), eventually).toContain("cut");
+	expect((await findText("2 s")).x).toBe(tick.x);
+
+	await canvas().click({ position: { x: tick.x - 5, y: (await findText("server-2")).y - 4 } });
+	await driver.clock.filter({ hasText: /^00:01\.[789]/ }).waitFor();
+	await canvas().hover({ position: { x: tick.x, y: (await findText("server-2")).y - 4 } });
+	await expect.poll(() => canvas().getAttribute("title"), eventually).toMatch(/^server-2: down \(2\.0 s to 2\.01/);
+	await canvas().press("ArrowRight");
+	await driver.clock.filter({ hasText: /^00:02\.000000$/ }).waitFor();
+	await driver.page
+		.getByRole("status")
+		.getByText(/server-2: down/)
+		.waitFor();
+	expect(await driver.axe()).toEqual([]);
+});
+
+test("a close-up has arrows that keys and clicks select, and zooming out returns to the whole run", async () => {
+	await openRun({ lab: "ping", seed: 1, time: "2s" });
+	await driver.keyboard.press("3");
+	await note(/Zoom in to see the messages/).waitFor();
+	await driver.button("Close-up").click();
+	await findText("ping");
+	await canvas().press("ArrowUp");
+	await driver.page.locator(".timeline-stage [role=status]", { hasText: /client-\d/ }).waitFor();
+	const countYellowLines = async () => (await frame()).lines.filter((line) => line === palettes.light.select).length;
+	await expect.poll(countYellowLines, eventually).toBe(2);
+	// The time cursor is painted last, after the selected arrow.
+	const { left, right, top, bottom } = required((await frame()).outlines.at(-2), "the selected arrow");
+	await driver.keyboard.press("Escape");
+	await expect.poll(countYellowLines, eventually).toBe(1);
+	await canvas().click({ position: { x: (left + right) / 2, y: (top + bottom) / 2 } });
+	await expect.poll(countYellowLines, eventually).toBe(2);
+	expect(await driver.clock.textContent()).toBe("00:02.000000");
+
+	await canvas().press("Enter");
+	await note(/^\d+ events$/).waitFor();
+	await driver.keyboard.press("Escape");
+	await rows().waitFor();
+	await driver.page.mouse.wheel(0, 3_000);
+	await pressed("Whole run").waitFor();
+});
+
+test("another order and a search show every event only while they last", async () => {
+	await openRun({ lab: "ping", time: "2s" });
+	await driver.showView("Timeline");
+	await driver.orderBy("Lamport time");
+	await note(/\d events/).waitFor();
+	await pressed("Close-up").waitFor();
+	await driver.orderBy("Simulation time");
+	await pressed("Whole run").waitFor();
+	await driver.showPanel("Events");
+	await driver.page.locator("#event-search").fill("kind=message");
+	await note(/\d events/).waitFor();
+	await driver.page.locator("#event-search").fill("");
+	await rows().waitFor();
+});
+
+test("a branch shows where it begins, and not the later faults of its parent", async () => {
+	await openRun({ lab: "split-brain", seed: 1, commands: ["2s crash server-1"], time: "3s" });
+	await driver.showView("Timeline");
+	await rows()
+		.getByText(/^server-1.*down/)
+		.waitFor();
+	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("1000000");
+	await driver.clock.filter({ hasText: /^00:01\.0/ }).waitFor();
+	await driver.command("crash server-2");
+	await note(/This branch begins at the dotted line, at 1\.0 s/).waitFor();
+	await driver.runUntil("3s");
+	await rows()
+		.getByText(/^server-2.*down/)
+		.waitFor();
+	expect(
+		await rows()
+			.getByText(/^server-1.*down/)
+			.count(),
+	).toBe(0);
+	expect((await frame()).lines).toContain(`${palettes.light.accent} 3,3`);
+});
+
+test("chosen lanes are unfolded, and scroll above an axis that stays", async () => {
+	await openRun({ lab: "gossip", seed: 1, time: "500ms" });
+	await driver.showView("Timeline");
+	await driver.chooseMenuItem("Options", "Lanes…");
+	await driver.page.getByRole("checkbox", { name: "node-2", exact: true }).uncheck();
+	await driver.keyboard.press("Escape");
+	await findText("node-3");
+	expect(await readTexts()).not.toContain("node-2");
+	const tick = await findText("10 s");
+	await driver.page.getByRole("button", { name: /more lanes below/ }).click();
+	await driver.page.getByRole("button", { name: /more lanes above/ }).waitFor();
+	expect(await findText("10 s")).toEqual(tick);
+	expect(tick.y).toBeLessThan(required(await canvas().boundingBox(), "the canvas").height);
+});
+
+test("until a hidden fault hits, the timeline is the same as without it", async () => {
+	const readPicture = async (story: readonly string[]) => {
+		await openRun({ lab: "split-brain", seed: 1, story, time: "2s" });
+		await driver.keyboard.press("3");
+		await findText("standby");
+		const picture = { frame: await frame(), text: await driver.page.locator(".timeline-box").textContent() };
+		await driver.home();
+		return picture;
+	};
+	expect(await readPicture(["3s to 4s crash one of server-*"])).toEqual(await readPicture([]));
+});
