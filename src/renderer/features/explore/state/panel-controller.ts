@@ -82,6 +82,9 @@ export class PanelController {
 		if (previous.plan.labId === this.#store.get().plan.labId)
 			this.#store.set({ stage, below, isDrawerFull, lessonExperiment, isExperimentDismissed });
 		this.#store.set({ hasDetails, drawerRatio, isSideWide, serviceView, timeBase, isEveryEventChosen });
+		const { run } = this.#store.get();
+		// A saved session may be somebody else's.
+		if (run.kind === "live" || run.session === previous.run.session) this.setReportAuthor(previous.handedInBy);
 		this.setSide(side === "inspect" ? "overview" : side);
 	}
 
