@@ -86,7 +86,7 @@ export function readNodeStates(state: CaptionedState, sources: CaptionsByName): 
 			all.map(({ byNode }) => byNode),
 		),
 		problem: all.find(({ conclusion }) => conclusion?.isProblem)?.conclusion?.text,
-		filled: all[0]?.fill?.nodes ?? [],
+		filled: all.flatMap(({ fill }) => fill?.nodes ?? []),
 	};
 }
 

@@ -30,6 +30,8 @@ const uncaptionedServices = new Set(["web-server", "balancer"]);
 export const captions: CaptionSource = {
 	services: ["balancer"],
 	factNames: [],
+	// A row for the conclusion would only repeat the lanes.
+	readForTimeline: (props) => ({ byNode: captions.read(props).byNode }),
 	outline: (plan) => ({ shelves: placeChecks(plan) }),
 	read(props) {
 		const { plan, cluster } = props;

@@ -1,7 +1,9 @@
 /** Captions for atomic commit: each node's state in the latest transaction. Pure. */
 
-import { bad, captionEach, plain } from "../../shared/view/captions.ts";
+import { bad, captionEach, plain, summarised } from "../../shared/view/captions.ts";
+import { latestByNode, selectMemoryFacts } from "../../shared/view/members.ts";
 import type { CaptionProps, CaptionSource, Captions, ServiceConclusion } from "../../shared/view/view.ts";
+import { transactionBegun } from "./fact-names.ts";
 import { type CommitModel, commitFacts, readCommit, summariseCommit } from "./view/model.ts";
 import { drawTransactions, outline } from "./view/shelves.ts";
 import { commitCaptionStrings, commitStrings } from "./view/strings.ts";
@@ -23,12 +25,18 @@ function conclude(model: CommitModel): ServiceConclusion | undefined {
 function read(props: CaptionProps): Captions {
 	const model = readCommit(props);
 	const { state: describeState } = commitCaptionStrings;
-	const byNode = captionEach(model.members, (_, index) => {
+	const asking = latestByNode(selectMemoryFacts(props, transactionBegun));
+	const byNode = captionEach(model.members, ({ node }, index) => {
 		const blocking = model.transactions.find(({ cells }) => cells[index]?.isBlocked);
-		if (blocking !== undefined) return bad(describeState(blocking.number, commitStrings.blockedState));
+		if (blocking !== undefined)
+			return summarised(bad(describeState(blocking.number, commitStrings.blockedState)), commitStrings.blockedState);
 		const latest = model.transactions.find(({ cells }) => cells[index]?.state !== "none");
-		const state = latest?.cells[index]?.state;
-		return latest && state ? plain(describeState(latest.number, commitStrings.states[state])) : null;
+		const cell = latest?.cells[index];
+		if (latest === undefined || cell === undefined) return null;
+		// A restart ends the coordinator's round of votes.
+		const isForgotten = cell.state === "asking" && !asking.has(node);
+		const state = isForgotten ? commitCaptionStrings.recovering : commitStrings.states[cell.state];
+		return summarised(plain(describeState(latest.number, state)), commitCaptionStrings.work(index === 0));
 	});
 	return { byNode, ...drawTransactions(props, model), conclusion: conclude(model) };
 }

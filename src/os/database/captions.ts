@@ -6,7 +6,7 @@ import { instancesOf } from "../../shared/view/plan-nodes.ts";
 import type { CaptionProps, CaptionSource, Captions } from "../../shared/view/view.ts";
 import { monitorService, serverService } from "./fact-names.ts";
 import { listDetails } from "./view/details.ts";
-import { captionLogs } from "./view/log-captions.ts";
+import { captionLogs, describeServer } from "./view/log-captions.ts";
 import { logFacts, readShardLogs } from "./view/log-model.ts";
 import { readLogs } from "./view/log-shelves.ts";
 import { describeCapacity, hasShelves, outline, readGauges } from "./view/outline.ts";
@@ -21,6 +21,7 @@ export const captions: CaptionSource = {
 	services: [serverService, monitorService],
 	factNames: [...new Set([...logFacts, ...shardFactNames])],
 	outline,
+	readForTimeline,
 	read(props) {
 		const roles = captionRoles(props);
 		const overload = roles.conclusion?.isProblem ? undefined : findOverload(props, serverService);
@@ -33,6 +34,17 @@ export const captions: CaptionSource = {
 		};
 	},
 };
+
+/** Roles, also with several shards. The timeline shows overload by itself. */
+function readForTimeline(props: CaptionProps): Captions {
+	const logs = readShardLogs(props);
+	if (!hasSeveralShards(props.plan)) return captionLogs(props, logs[0]?.rows ?? []);
+	const byNode = captionEach(
+		logs.flatMap(({ rows }) => rows),
+		describeServer,
+	);
+	return { byNode, conclusion: captionShards(props).conclusion };
+}
 
 function captionRoles(props: CaptionProps): Captions {
 	const isShelved = hasShelves(props.plan);

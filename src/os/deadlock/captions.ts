@@ -1,6 +1,6 @@
 /** Captions for deadlock detection: the node that each one waits for. Pure. */
 
-import { captionEach, good, plain } from "../../shared/view/captions.ts";
+import { captionEach, good, plain, summarised } from "../../shared/view/captions.ts";
 import type { Caption, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
 import {
 	countStranded,
@@ -22,6 +22,15 @@ export const captions: CaptionSource = {
 	services: ["deadlock"],
 	factNames: deadlockFacts,
 	outline,
+	readForTimeline(props) {
+		const members = readDeadlockMembers(props);
+		const byNode = captionEach(members, (member) => {
+			const caption = describeMember(member, members);
+			return caption && summarised(caption, member.isInCycle ? labels.inCycle : labels.usesLocks);
+		});
+		const hasCycle = members.some(({ isInCycle }) => isInCycle);
+		return { byNode, conclusion: hasCycle ? { text: labels.cycle, isProblem: true } : undefined };
+	},
 	read(props) {
 		const members = readDeadlockMembers(props);
 		const byNode = captionEach(members, (member) => describeMember(member, members));

@@ -22,6 +22,19 @@ export const captions: CaptionSource = {
 	services: ["player", "audience", "edge"],
 	factNames: [...streamingFacts, segmentPlayed],
 	outline,
+	readForTimeline(props) {
+		const players = readPlayers(props);
+		const sources = players.flatMap((player) => {
+			const node = player.phase === "playing" ? findSource(props, player) : undefined;
+			return node === undefined ? [] : [{ node, player }];
+		});
+		const sending = captionEach(sources, ({ player }) => plain(labels.streamingTo(player.name)));
+		return {
+			byNode: new Map([...describeServers(props), ...sending]),
+			fill: { nodes: [...sending.keys()], legend: [] },
+			conclusion: conclude(players, props),
+		};
+	},
 	read(props) {
 		const { vertexNames } = planIndexOf(props.plan);
 		const audiences = readAudiences(props).map((audience) => ({

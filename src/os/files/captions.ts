@@ -7,6 +7,7 @@ import { filesFacts, isOnDisk, readMachines } from "./view/model.ts";
 import { outline, planGrid } from "./view/outline.ts";
 import { readShelves } from "./view/shelves.ts";
 import { filesCaptionStrings } from "./view/strings.ts";
+import { readForTimeline } from "./view/timeline-captions.ts";
 
 export { profiles } from "./profile.ts";
 
@@ -16,6 +17,7 @@ export const captions: CaptionSource = {
 	services: ["files-blocks"],
 	factNames: filesFacts,
 	outline,
+	readForTimeline,
 	read(props) {
 		const machines = readMachines(props);
 		const detailsOf = (node: number) => readDetails(props, machines, node);

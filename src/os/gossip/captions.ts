@@ -1,6 +1,6 @@
 /** Captions for gossip: in which round each node learned the rumour. Pure. */
 
-import { captionEach, good, plain } from "../../shared/view/captions.ts";
+import { captionEach, good, plain, summarised } from "../../shared/view/captions.ts";
 import { listMembers } from "../../shared/view/members.ts";
 import type { Caption, CaptionProps, CaptionSource, Captions } from "../../shared/view/view.ts";
 import { lessonGossipStrings as labels } from "./view/lesson-strings.ts";
@@ -39,7 +39,9 @@ function read(props: CaptionProps): Captions {
 		...(downCount > 0 ? [{ mark: "down", text: texts.down(downCount) } as const] : []),
 	] as const;
 	return {
-		byNode: captionEach(members, ({ round }) => (round === null ? plain(texts.uninformed) : good(texts.informed))),
+		byNode: captionEach(members, ({ round }) =>
+			round === null ? plain(texts.uninformed) : summarised(good(texts.informed), texts.informedSummary),
+		),
 		fill: { nodes: informed, legend },
 		conclusion: { text: texts.spread(informed.length, members.length) },
 	};

@@ -1,7 +1,7 @@
 /** Captions for clocks: the correction that each node applies to its skewed clock, or its latest write. Pure. */
 
 import { skewText } from "../../shared/time-text.ts";
-import { bad, captionEach, plain } from "../../shared/view/captions.ts";
+import { bad, captionEach, plain, summarised } from "../../shared/view/captions.ts";
 import { latestByNode, listMembers, selectMemoryFacts } from "../../shared/view/members.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { clockSet } from "../time-sync/fact-names.ts";
@@ -22,13 +22,15 @@ export const captions: CaptionSource = {
 		const adjustments = latestByNode(selectMemoryFacts(props, clockSet));
 		const synced = captionEach(listMembers(props, "time-sync"), ({ node }, index) => {
 			const correctionUs = adjustments.get(node)?.value.correctionUs;
-			if (correctionUs !== undefined) return plain(labels.corrects(skewText(correctionUs)));
+			if (correctionUs !== undefined) return summarised(plain(labels.corrects(skewText(correctionUs))), labels.isSet);
 			return plain(index === 0 ? labels.server : labels.notSet);
 		});
 		const writes = readNoteWrites(props);
 		const writers = captionEach(readLogicalClocks(props, writes), ({ lastWrite }) => {
 			if (lastWrite === null) return null;
-			return lastWrite.lostTo.length > 0 ? bad(labels.lostWrite) : plain(labels.wrote(lastWrite.text));
+			return lastWrite.lostTo.length > 0
+				? bad(labels.lostWrite)
+				: summarised(plain(labels.wrote(lastWrite.text)), labels.writes);
 		});
 		return { byNode: new Map([...synced, ...writers]), gauges: readGauges(props), shelves: readShelves(props, writes) };
 	},

@@ -14,6 +14,15 @@ export const captions: CaptionSource = {
 	services: ["mutual-exclusion"],
 	factNames: mutexFacts,
 	outline,
+	readForTimeline(props) {
+		const contenders = readContenders(props);
+		const inside = contenders.filter(({ state }) => state === "inside").map(({ node }) => node);
+		return {
+			...captionContenders(contenders, labels.inside),
+			fill: { nodes: inside, legend: [] },
+			conclusion: conclude(contenders, props),
+		};
+	},
 	read(props) {
 		const contenders = readContenders(props);
 		return {

@@ -1,5 +1,5 @@
 /** Captions for queues: how many messages wait, and which message each worker has. Pure. */
-import { bad, captionEach, plain, warning } from "../../shared/view/captions.ts";
+import { bad, captionEach, plain, summarised, warning } from "../../shared/view/captions.ts";
 import type { Caption, CaptionSource } from "../../shared/view/view.ts";
 import { queueService, workerService } from "./fact-names.ts";
 import { listDetails } from "./view/details.ts";
@@ -19,7 +19,8 @@ function describeQueue(queue: QueueModel): Caption | null {
 
 function describeWorker({ step, hasMessage }: WorkerModel): Caption {
 	if (step?.value.step === "failed") return warning(labels.failed(step.value.number));
-	return plain(step !== undefined && hasMessage ? labels.message(step.value.number) : labels.idle);
+	const text = step !== undefined && hasMessage ? labels.message(step.value.number) : labels.idle;
+	return summarised(plain(text), labels.takesMessages);
 }
 
 export const captions: CaptionSource = {

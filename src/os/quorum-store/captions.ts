@@ -9,6 +9,7 @@ import { outline } from "./view/outline.ts";
 import { findCartsWithoutQuorum } from "./view/quorums.ts";
 import { listDetails, readShelves } from "./view/shelves.ts";
 import { quorumCaptionStrings } from "./view/strings.ts";
+import { readForTimeline } from "./view/timeline-captions.ts";
 
 export { profiles } from "./profile.ts";
 
@@ -18,6 +19,7 @@ export const captions: CaptionSource = {
 	services: ["quorum-store"],
 	factNames: cartFacts,
 	outline,
+	readForTimeline,
 	read(props) {
 		const model = readQuorum(props);
 		const { keys, hints } = model;

@@ -1,6 +1,6 @@
 /** Captions for the bank: each branch's balance, and whether the snapshots add up. Pure. */
 
-import { atLeast } from "../../shared/view/captions.ts";
+import { atLeast, captionEach, plain } from "../../shared/view/captions.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { checkSnapshot, readBank, readSnapshots, snapshotFacts } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
@@ -17,7 +17,11 @@ export const captions: CaptionSource = {
 	outline,
 	read(props) {
 		const snapshots = readSnapshots(props);
-		const drawn = { byNode: new Map(), gauges: readGauges(readBank(props)), shelves: readShelves(props, snapshots) };
+		const bank = readBank(props);
+		const byNode = captionEach(bank.accounts, ({ balance }) =>
+			balance === null ? null : plain(labels.coins(balance)),
+		);
+		const drawn = { byNode, besideGauges: new Map(), gauges: readGauges(bank), shelves: readShelves(props, snapshots) };
 		const { right, wrong } = Object.groupBy(snapshots, checkSnapshot);
 		if (wrong !== undefined) return { ...drawn, conclusion: { text: labels.wrong(wrong.length), isProblem: true } };
 		return { ...drawn, conclusion: right && { text: atLeast(props, labels.right(right.length)) } };

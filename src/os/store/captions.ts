@@ -1,6 +1,6 @@
 /** Captions for Raft: each server's role or, without a working leader, the votes that it can get. Pure. */
 
-import { bad, captionEach, good, plain, warning } from "../../shared/view/captions.ts";
+import { bad, captionEach, good, plain, summarised, warning } from "../../shared/view/captions.ts";
 import { selectFacts } from "../../shared/view/members.ts";
 import { leadershipCaptionStrings } from "../../shared/view/strings.ts";
 import type { Caption, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
@@ -48,11 +48,13 @@ function describeServer(row: ServerRow, { kind, cutOff }: Leadership): Caption |
 	if (row.isOldLeader) return warning(labels.oldLeader);
 	if (row.role === "leader") {
 		if (kind === "blocked") return warning(labels.blockedLeader);
-		return kind === "contested" ? bad(leaderLabels.leader) : good(labels.leaderOf(row.term));
+		return kind === "contested"
+			? bad(leaderLabels.leader)
+			: summarised(good(labels.leaderOf(row.term)), leaderLabels.leader);
 	}
 	if (kind !== "working" && kind !== "contested")
 		return warning(row.noVoteReason === null ? labels.votesInReach(row.votesInReach) : labels.noVote);
-	if (cutOff.has(row.node)) return warning(labels.cutOff);
+	if (cutOff.has(row.node)) return summarised(warning(labels.cutOff), leaderLabels.cutOff);
 	return plain(describeRole(row.role));
 }
 

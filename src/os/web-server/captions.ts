@@ -28,6 +28,8 @@ export const captions: CaptionSource = {
 	services: [webService],
 	factNames: callFactNames,
 	outline,
+	// A row for the conclusion would only repeat the lanes.
+	readForTimeline: (props) => ({ byNode: captions.read(props).byNode }),
 	read(props) {
 		const nodes = props.cluster?.nodes ?? [];
 		const beliefs = nodes.flatMap(({ beliefs = [] }) => beliefs);

@@ -7,6 +7,8 @@ export const good = (text: string): Caption => ({ text, tone: "good" });
 export const warning = (text: string): Caption => ({ text, tone: "warning" });
 export const bad = (text: string): Caption => ({ text, tone: "bad" });
 
+export const summarised = (caption: Caption, summary: string): Caption => ({ ...caption, summary });
+
 /** @param describe returns null for a node without a caption */
 export function captionEach<Item extends { readonly node: number }>(
 	items: readonly Item[],

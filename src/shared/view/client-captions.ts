@@ -14,6 +14,8 @@ export const clientCaptionsFor = (services: readonly (MeasuredService & ServiceW
 	services: services.filter((service) => requestSpansOf([service]).length > 0).map(({ name }) => name),
 	factNames: [],
 	outline: (plan) => outlineTraffic(plan, services),
+	// The rows of work show this.
+	readForTimeline: () => ({ byNode: new Map() }),
 	read(props) {
 		const clients = (props.cluster?.nodes ?? []).flatMap(({ requests }, node) =>
 			requests === undefined ? [] : [{ node, requests }],

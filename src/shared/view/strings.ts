@@ -12,6 +12,7 @@ export const clientsCaptionStrings = {
 /** The captions and conclusions of every service that has a leader. */
 export const leadershipCaptionStrings = {
 	leader: "leader",
+	cutOff: "cut off",
 	formerLeader: "was the leader",
 	leads: (name: string) => `${name} is the leader`,
 	severalLeaders: (count: number) => `${count} nodes act as the leader`,

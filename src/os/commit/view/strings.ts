@@ -45,6 +45,8 @@ export const commitStrings = {
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const commitCaptionStrings = {
+	recovering: "recovering",
+	work: (isCoordinator: boolean) => (isCoordinator ? "coordinates transactions" : "votes on transactions"),
 	state: (transaction: number, state: string) => `T${transaction}: ${state}`,
 	blocked: (count: number) => `${pluralise(count, "vote is", "votes are")} blocked`,
 	stopped: "no new transaction can start",

@@ -1,6 +1,8 @@
 /** Captions for the servers and the monitor of one shard, and what its state comes to. Pure. */
-import { bad, captionEach, good, plain, warning } from "../../../shared/view/captions.ts";
+
+import { bad, captionEach, good, plain, summarised, warning } from "../../../shared/view/captions.ts";
 import { selectMemoryFacts } from "../../../shared/view/members.ts";
+import { leadershipCaptionStrings } from "../../../shared/view/strings.ts";
 import type { Caption, CaptionProps, Captions, ServiceConclusion } from "../../../shared/view/view.ts";
 import { viewStored } from "../fact-names.ts";
 import type { ServerRow } from "./log-model.ts";
@@ -19,12 +21,12 @@ export function captionLogs(props: CaptionProps, rows: readonly ServerRow[]): Ca
 	};
 }
 
-function describeServer(row: ServerRow): Caption | null {
+export function describeServer(row: ServerRow): Caption | null {
 	if (row.role === null) return null;
 	if (row.isOutdated) return warning(logStrings.outdated);
 	if (row.standing?.value.isRefusing) return warning(labels.refusing);
 	if (row.role === "primary") return row.awaited.length > 0 ? warning(labels.waiting) : good(logStrings.roles.primary);
-	if (row.cutOffFrom !== null) return warning(labels.cutOff);
+	if (row.cutOffFrom !== null) return summarised(warning(labels.cutOff), leadershipCaptionStrings.cutOff);
 	if (row.isReceivingCopy) return warning(logStrings.receivesCopy);
 	if (row.divergedCount > 0) return warning(labels.diverged);
 	const text = row.behindCount > 0 ? labels.behind(row.behindCount) : logStrings.roles.replica;

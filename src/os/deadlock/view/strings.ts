@@ -5,6 +5,9 @@ import type { DetectedCycle } from "./model.ts";
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const deadlockCaptionStrings = {
+	inCycle: "waits in a cycle",
+	usesLocks: "takes locks",
+	cycle: "deadlock",
 	waitsFor: (name: string) => `waits for ${name}`,
 	waiting: "waits for a lock",
 	holds: (count: number) => `holds ${pluralise(count, "lock")}`,

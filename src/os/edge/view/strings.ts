@@ -26,6 +26,7 @@ export const filmTimelineStrings = {
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const streamingCaptionStrings = {
+	streamingTo: (name: string) => `streaming to ${name}`,
 	film: (phase: string) => `film ${phase}`,
 	playing: (count: number) => `${formatThousands(count)} watching`,
 	stalled: (count: number) => `${formatThousands(count)} stalled`,

@@ -32,6 +32,7 @@ export const gossipStrings = {
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const gossipCaptionStrings = {
+	informedSummary: "informed",
 	informed: "knows the rumour",
 	uninformed: "does not know it",
 	filled: (count: number) => pluralise(count, "knows the latest rumour", "know the latest rumour"),

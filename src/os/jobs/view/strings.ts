@@ -21,6 +21,7 @@ export const jobDrawingStrings = {
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const jobsCaptionStrings = {
+	busy: "busy",
 	owns: (id: string) => `has job ${id}`,
 	runs: (name: string, id: string) => `${name} has job ${id}`,
 	tookOver: (name: string, id: string) => `${name} has taken over job ${id}`,

@@ -3,6 +3,7 @@ import { joinWithAnd } from "../../../shared/command/wording.ts";
 import type { Phase } from "../fact-names.ts";
 
 export const paxosStrings = {
+	accepted: (value: string | null) => (value === null ? "no value" : `accepted ${value}`),
 	chosen(values: readonly string[]): string {
 		if (values.length === 0) return "no value is chosen yet";
 		return `${joinWithAnd(values.map((value) => `“${value}”`))} ${values.length === 1 ? "is" : "are"} chosen`;

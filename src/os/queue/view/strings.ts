@@ -34,6 +34,7 @@ export const queueStrings = {
 	times: (count: number) => (count > 1 ? `(${count} times)` : ""),
 	working: (deliveries: number) => (deliveries > 1 ? `working, delivery ${deliveries}` : "working"),
 	idle: "idle",
+	takesMessages: "takes messages",
 	message: (number: number) => `message ${number}`,
 	had: (number: number) => `had message ${number}`,
 	failed: (number: number) => `message ${number} failed`,

@@ -5,6 +5,7 @@ import type { Hint, Loss, VersionView } from "./model.ts";
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const quorumCaptionStrings = {
+	namedKeys: (keys: readonly string[]) => `stores ${keys.join(" and ")}`,
 	noQuorum: (key: string) => `${key}: no quorum`,
 	missing: (count: number) => `lacks ${pluralise(count, "item")}`,
 	hints: (count: number) => `holds ${pluralise(count, "hint")}`,

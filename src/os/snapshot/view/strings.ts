@@ -26,6 +26,7 @@ export const snapshotStrings = {
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const snapshotCaptionStrings = {
+	coins: (count: number) => pluralise(count, "coin"),
 	wrong: (count: number) => `${pluralise(count, "snapshot differs", "snapshots differ")} from the opening total`,
 	right: (count: number) => `${pluralise(count, "snapshot has", "snapshots have")} the correct total`,
 } as const;
