@@ -153,6 +153,13 @@ export function formatAccountTime(us: number): string {
 /** A node's clock, to compare with simulation time: `2.500 s`, `−0.300 s`. */
 export const formatClockReading = (us: number): string => `${us < 0 ? "−" : ""}${truncatedSeconds(Math.abs(us))} s`;
 
+/** Rounded down, with as many decimals as a picture of `spanUs` can show, so that a column of times lines up. */
+export function formatListedTime(us: number, spanUs: number): string {
+	if (spanUs >= longTimeUsMin) return formatAccountTime(us);
+	const decimals = spanUs >= 8 * usPerSecond ? 1 : spanUs >= 2 * usPerSecond ? 2 : 3;
+	return `${(Math.floor(us / (usPerSecond / 10 ** decimals)) / 10 ** decimals).toFixed(decimals)} s`;
+}
+
 /** `0.0 s to 20.0 s`; with microseconds if the two would otherwise read the same. A node's clock can be negative. */
 export function formatTimeRange({ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): string {
 	const isShort = formatAccountTime(Math.abs(fromUs)) === formatAccountTime(Math.abs(toUs));

@@ -6,8 +6,8 @@ import { type Box, centreOf } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { bandState, bandTitle } from "../timeline/band-labels.ts";
 import { bandLane, type WordedBand } from "./lane-bands.ts";
-import { describeBand, type MarkedLane } from "./lane-marks.ts";
-import { boxOfSpan, type Mark, type PlacedLane, placeRowName, type Sheet } from "./marks.ts";
+import { describeBand, type LaneInput, type MarkedLane } from "./lane-marks.ts";
+import { boxOfSpan, type Mark, placeRowName, type Sheet } from "./marks.ts";
 import { nameNodes } from "./node-names.ts";
 import { createFlickerTest, joinSegments, type Segment } from "./segments.ts";
 import { labelSparseRow } from "./sparse-labels.ts";
@@ -42,11 +42,17 @@ function wordFaults([band, ...others]: readonly [Band, ...Band[]], plan: Plan): 
 	if (band.kind === "partition") return [...wordPartition(band, plan), state];
 	const linkCount = new Set([band, ...others].map(({ link }) => link)).size;
 	const title = bandTitle(others.length === 0 ? band : { ...band, direction: "both" }, plan);
-	return [linkCount > 1 ? strings.links(linkCount, state) : title, state];
+	const titles = [band, ...others].map((each) => bandTitle(each, plan)).join("; ");
+	return linkCount > 1 ? [titles, strings.links(linkCount, state), state] : [title, state];
+}
+
+interface RowBand extends WordedBand {
+	/** Its label needs no names, because the lanes that it cuts off are framed. */
+	readonly isPartition?: boolean;
 }
 
 export interface NetworkRows {
-	readonly rows: readonly (readonly WordedBand[])[];
+	readonly rows: readonly (readonly RowBand[])[];
 	readonly omittedCount: number;
 }
 
@@ -59,13 +65,14 @@ export function arrangeNetworkFaults(data: StateTimelineData, plan: Plan, rowsMa
 		),
 		({ kind, detail, fromUs, toUs }) => `${kind} ${detail} ${fromUs} ${toUs}`,
 	).sort(([a], [b]) => Number(b.kind === "partition") - Number(a.kind === "partition") || lengthUs(b) - lengthUs(a));
-	const rows: WordedBand[][] = [];
+	const rows: RowBand[][] = [];
 	let omittedCount = 0;
 	for (const same of faults) {
 		const wordings = wordFaults(same, plan);
-		const band: WordedBand = {
+		const band: RowBand = {
 			...spanOf(same[0], data),
 			look: "network",
+			isPartition: same[0].kind === "partition",
 			wordings,
 			parts: [{ text: bandState(same[0]), weight: 1 }],
 		};
@@ -93,13 +100,17 @@ export function bandProblems(
 	);
 	return groupAdjacent(problems, (a, b) => a.toUs === b.fromUs)
 		.filter((run) => isKept(joinSegments(run)))
-		.flatMap((run) => bandLane([run], sheet, data.closeUp !== null));
+		.flatMap((run) => bandLane([run], { ...sheet, isCloseUp: true, hasTwoRows: false }));
 }
 
-export function markSparseRow(sheet: Sheet, bands: readonly WordedBand[], box: Box): MarkedLane {
+export function markSparseRow(sheet: Sheet, bands: readonly RowBand[], box: Box): MarkedLane {
 	const isNetwork = bands[0]?.look === "network";
 	const name = isNetwork ? drawingLabels.network : strings.cluster;
-	const items = bands.map((band) => ({ ...band, box: boxOfSpan(sheet.axis, band, box) }));
+	const items = bands.map((band) => ({
+		...band,
+		box: boxOfSpan(sheet.axis, band, box),
+		prefersInside: !isNetwork || band.isPartition === true,
+	}));
 	const labels = labelSparseRow(sheet, items, {
 		colour: isNetwork ? "bad" : "ink",
 		isBold: !isNetwork,
@@ -120,23 +131,25 @@ export function markSparseRow(sheet: Sheet, bands: readonly WordedBand[], box: B
 	};
 }
 
+type LanePlace = Pick<LaneInput, "group" | "box">;
+
 const outlineGapPx = 2;
 
 /** Frames the lanes that a partition cuts off. */
 export function outlinePartitions(
 	{ axis }: Sheet,
 	data: StateTimelineData,
-	lanes: readonly PlacedLane[],
-): readonly Mark[] {
+	lanes: readonly LanePlace[],
+): readonly Box[] {
 	const partitions = data.bands.filter(({ kind }) => kind === "partition");
 	return partitions.flatMap((band) =>
 		smallerSides(band).flatMap((side) => {
-			const isInside = ({ nodes }: PlacedLane): boolean => nodes.every((node) => side.includes(node));
+			const isInside = ({ group }: LanePlace): boolean => group.nodes.every((node) => side.includes(node));
 			const blocks = groupAdjacent(lanes, (a, b) => isInside(a) && isInside(b)).filter(([first]) => isInside(first));
-			return blocks.map((block): Mark => {
+			return blocks.map((block) => {
 				const top = block[0].box.top - outlineGapPx;
-				const bottom = (block.at(-1) as PlacedLane).box.bottom + outlineGapPx;
-				return { kind: "outline", box: boxOfSpan(axis, spanOf(band, data), { top, bottom }) };
+				const bottom = (block.at(-1) as LanePlace).box.bottom + outlineGapPx;
+				return boxOfSpan(axis, spanOf(band, data), { top, bottom });
 			});
 		}),
 	);

@@ -51,7 +51,9 @@ export function layOutAxis(sheet: Sheet, topPx: number): Section {
 function wordKeyEntry(bands: readonly [WordedBand, ...WordedBand[]]): string {
 	const [{ look }] = bands;
 	const parts = bands.flatMap((band) => band.parts).filter(({ text }) => text !== "");
-	const texts = mergeByShape(parts).map(({ text }) => text);
+	const exact = mergeByShape(parts);
+	const summaries = () => mergeByShape(parts.map(({ text, summary = text, weight }) => ({ text: summary, weight })));
+	const texts = (exact.length > keyTextsMax ? summaries() : exact).map(({ text }) => text);
 	if (texts.length === 0) return strings.looks[look];
 	const list = [...texts.slice(0, keyTextsMax), ...(texts.length > keyTextsMax ? ["…"] : [])].join("; ");
 	return look === "leadingTroubled" ? `${list} (${strings.looks.troubled})` : list;

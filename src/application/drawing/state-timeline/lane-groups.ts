@@ -3,7 +3,6 @@ import { groupBy } from "../../../shared/group-by.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { Look, Sheet } from "./marks.ts";
 import { groupByLook, joinSegments, type Segment } from "./segments.ts";
-import { stateTimelineStrings as strings } from "./strings.ts";
 import type { CloseUp, StateTimelineData, TimelinePoint } from "./timeline-data.ts";
 
 export interface LaneGroup {
@@ -23,6 +22,7 @@ export interface GroupingInput extends Pick<Sheet, "plan" | "axis"> {
 }
 
 const unfoldedLanesMax = 5;
+const startUpUs = 200_000;
 /** Changes that are drawn this close count as simultaneous. */
 const tolerancePx = 3;
 
@@ -30,17 +30,23 @@ const kindOf = ({ nodes }: Plan, node: number): string =>
 	nodes[node]?.services.map(({ service }) => service).join() ?? "";
 const isLeadingLook = (look: Look): boolean => look === "leading" || look === "leadingTroubled";
 
-function selectNodes({ data, segments, points, dropsPlainLanes }: GroupingInput): readonly number[] {
+/** Whether the caption changes once the node has started. */
+function isChanging(segments: readonly Segment[]): boolean {
+	return segments.some(({ text, fromUs }, i) => i > 0 && fromUs > startUpUs && text !== segments[i - 1]?.text);
+}
+
+function selectNodes({ plan, data, segments, points, dropsPlainLanes }: GroupingInput): readonly number[] {
 	const has = (node: number, test: (segment: Segment) => boolean): boolean => segments[node]?.some(test) === true;
 	const isEventful = (node: number): boolean => has(node, ({ look }) => look !== "plain");
 	const all = [...data.nodes.keys()];
 	const servers = all.filter((node) => data.work === null || !data.nodes[node]?.isClient || isEventful(node));
 	if (dropsPlainLanes && servers.some(isEventful)) return servers.filter(isEventful);
 	if (servers.length <= unfoldedLanesMax) return servers.length === 0 ? all : servers;
-	const telling = servers.filter(
-		(node) => isEventful(node) || has(node, ({ text }) => text !== "") || points.some(({ nodes }) => nodes[0] === node),
-	);
-	return telling.length === 0 ? servers : telling;
+	const isTelling = (node: number): boolean =>
+		isEventful(node) || isChanging(segments[node] ?? []) || points.some(({ nodes }) => nodes[0] === node);
+	// Their peers show what would have been normal.
+	const kinds = new Set(servers.filter(isTelling).map((node) => kindOf(plan, node)));
+	return kinds.size === 0 ? servers : servers.filter((node) => kinds.has(kindOf(plan, node)));
 }
 
 /** Splits nodes into those with the same services, the same sides of partitions and the same looks at the same times. */
@@ -119,40 +125,4 @@ export function groupCloseUpLanes({ arrows }: CloseUp, { plan, data, points }: G
 	const isFolded = (node: number): boolean =>
 		foldsClients && isClient(node) && !data.bands.some((band) => band.node === node);
 	return groupBy(nodes, (node) => (isFolded(node) ? kindOf(plan, node) : node)).map((same) => ({ nodes: same }));
-}
-
-/** How many members have each key, from each time at which that changes. */
-export function countOverTime<Key>(
-	members: readonly (readonly Segment[])[],
-	keyOf: (segment: Segment) => Key,
-): readonly { readonly fromUs: number; readonly toUs: number; readonly counts: ReadonlyMap<Key, number> }[] {
-	const changes = members.flatMap((segments) => segments.map((segment, i) => ({ segment, before: segments[i - 1] })));
-	const moments = groupBy(
-		changes.filter(({ segment, before }) => before === undefined || keyOf(before) !== keyOf(segment)),
-		({ segment }) => segment.fromUs,
-	).sort((a, b) => a[0].segment.fromUs - b[0].segment.fromUs);
-	const counts = new Map<Key, number>();
-	const add = (segment: Segment, amount: number): unknown =>
-		counts.set(keyOf(segment), (counts.get(keyOf(segment)) ?? 0) + amount);
-	return moments.map((moment, i) => {
-		for (const { segment, before } of moment) {
-			add(segment, 1);
-			if (before !== undefined) add(before, -1);
-		}
-		const { fromUs } = moment[0].segment;
-		const toUs = moments[i + 1]?.[0].segment.fromUs ?? members[0]?.at(-1)?.toUs ?? fromUs;
-		return { fromUs, toUs, counts: new Map(counts) };
-	});
-}
-
-/** The segments of a lane that counts. */
-export function countStates(members: readonly (readonly Segment[])[]): readonly Segment[] {
-	const keyOf = ({ look }: Segment): Look => (look === "leadingTroubled" ? "troubled" : look);
-	return countOverTime(members, keyOf).map(({ counts, ...span }) => {
-		const clauses = (["down", "paused", "troubled"] as const).flatMap((look) => {
-			const count = counts.get(look) ?? 0;
-			return count === 0 ? [] : [strings.someOf(count, members.length, strings.looks[look])];
-		});
-		return { ...span, look: clauses.length === 0 ? "plain" : "troubled", text: clauses.join(", ") };
-	});
 }

@@ -3,7 +3,8 @@ import { type Box, centreOf, inflate, segmentCrosses } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
 import type { DrawingColour } from "../palette.ts";
 import { bandLane, type WordedBand } from "./lane-bands.ts";
-import { countOverTime, countStates, type LaneGroup } from "./lane-groups.ts";
+import { countFilled, countOverTime, countStates } from "./lane-counts.ts";
+import type { LaneGroup } from "./lane-groups.ts";
 import {
 	boxOfSpan,
 	type Look,
@@ -19,7 +20,7 @@ import { nameNodes } from "./node-names.ts";
 import type { Segment } from "./segments.ts";
 import { mergeByShape } from "./shared-words.ts";
 import { stateTimelineStrings as strings } from "./strings.ts";
-import { textPx, truncate, wrapWords } from "./timeline-style.ts";
+import { splitInTwo, textPx, truncate, wrapWords } from "./timeline-style.ts";
 
 export interface LaneInput {
 	readonly group: LaneGroup;
@@ -27,7 +28,8 @@ export interface LaneInput {
 	readonly box: Box;
 	/** The distance to the next lane. */
 	readonly pitchPx: number;
-	/** The arrows of a close-up, which words avoid. */
+	readonly isCloseUp: boolean;
+	/** Words avoid them: the arrows of a close-up, and the edges of partitions. */
 	readonly lines: readonly { readonly from: Point; readonly to: Point }[];
 }
 
@@ -51,6 +53,7 @@ const seamPx = 1.2;
 const slideStepPx = 8;
 const listedTextsMax = 4;
 
+const hasTwoRows = ({ top, bottom }: Box): boolean => bottom - top >= 2 * rowPx;
 const rowOffsetPx = (row: number, rowCount: number): number => (row - (rowCount - 1) / 2) * rowPx;
 
 function placeName(sheet: Sheet, { group, box, pitchPx }: LaneInput): readonly TextMark[] {
@@ -94,10 +97,11 @@ function placeWords(
 ): readonly TextMark[] {
 	const { measure } = sheet;
 	const roomPx = box.right - box.left - 2 * paddingPx;
-	const rowsMax = box.bottom - box.top >= 2 * rowPx ? 2 : 1;
+	// Notches would cut into a second row.
+	const rowsMax = hasTwoRows(box) && look !== "leadingTroubled" ? 2 : 1;
 	for (const wording of roomPx < textPx ? [] : wordings) {
 		const isBold = look !== "plain" && measure(wording, true) + 2 * paddingPx <= roomPx;
-		const rows = wrapWords(wording, roomPx, measure).map((row) => row.replace(/,$/, ""));
+		const rows = measure(wording) <= roomPx ? [wording] : splitInTwo(wording, measure);
 		const widthPx = Math.max(...rows.map((row) => measure(row, isBold)));
 		const x = rows.length <= rowsMax && widthPx <= roomPx ? findFreeCentre(box, widthPx, lines) : undefined;
 		if (x === undefined) continue;
@@ -132,9 +136,10 @@ export function describeBand({ wordings, parts, look }: WordedBand): string {
 }
 
 export function markLane(sheet: Sheet, input: LaneInput): MarkedLane {
-	const { group, members, lines } = input;
-	const isCloseUp = lines.length > 0;
-	const placed = bandLane(group.isCounting ? [countStates(members)] : members, sheet, isCloseUp).map((band) => {
+	const { group, members, lines, isCloseUp } = input;
+	const counted = group.isCounting ? countStates(members) : countFilled(members);
+	const options = { ...sheet, isCloseUp, hasTwoRows: hasTwoRows(input.box) };
+	const placed = bandLane(counted === null ? members : [counted], options).map((band) => {
 		const box = boxOfSpan(sheet.axis, band, input.box);
 		const hasDefaultWord = band.wordings.length === 0 && !(isCloseUp && band.look === "plain");
 		const worded = hasDefaultWord ? { ...band, wordings: [strings.looks[band.look]] } : band;

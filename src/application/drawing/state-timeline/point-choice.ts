@@ -1,13 +1,13 @@
 /** Chooses the few turning points that a timeline numbers. Pure. */
 import { groupBy } from "../../../shared/group-by.ts";
 import { importances } from "../../../shared/overview/turning-point.ts";
-import type { TimelinePoint } from "./timeline-data.ts";
+import type { StateTimelineData, TimelinePoint } from "./timeline-data.ts";
 
 /** These are added to a point's importance. */
 const toneBonuses = { problem: 0.8, fault: 0.6, recovery: 0.5, repair: 0.2, progress: -0.4 } as const;
 const endingBonus = 1;
 const preludePenalty = 1.2;
-/** For each earlier point with the same topic. Each fault explains a band, so its repeats still matter. */
+/** For each earlier point with the same topic. Each fault that a command gave explains a band, so its repeats still matter. */
 const repeatPenalties = { fault: 0.1, other: 0.75 } as const;
 /** Below this, a point is left out of a whole run even if there is room. */
 const meritMin = 1.5;
@@ -32,17 +32,22 @@ export function distinctPoints(all: readonly TimelinePoint[]): readonly Timeline
 
 /** In their order. A close-up also takes minor ones. */
 export function choosePoints(
-	all: readonly TimelinePoint[],
+	{ points: all, failedChecks }: Pick<StateTimelineData, "points" | "failedChecks">,
 	countMax: number,
 	isCloseUp = false,
 ): readonly TimelinePoint[] {
-	const points = distinctPoints(all.filter(({ importance }) => isCloseUp || importance > importances.minor));
+	const hasOwnRow = ({ atUs, tone, nodes }: TimelinePoint): boolean =>
+		tone === "problem" && nodes.length === 0 && atUs === failedChecks[0]?.atUs;
+	const points = distinctPoints(
+		all.filter((point) => (isCloseUp || point.importance > importances.minor) && !hasOwnRow(point)),
+	);
 	const ending = findEnding(points);
 	const firstFaultUs = points.find(({ tone }) => tone === "fault")?.atUs ?? 0;
 	const ranked = groupBy(points, ({ tone, topic }) => `${tone} ${topic}`).flatMap((repeats) =>
 		repeats.map((point, earlierCount) => {
 			const { tone, importance, atUs } = point;
-			const repeatPenalty = earlierCount * repeatPenalties[tone === "fault" ? "fault" : "other"];
+			const repeatPenalty =
+				earlierCount * repeatPenalties[tone === "fault" && point.owner !== null ? "fault" : "other"];
 			const penalty = repeatPenalty + (tone === "progress" && atUs < firstFaultUs ? preludePenalty : 0);
 			return { point, merit: importance + toneBonuses[tone] + (ending.includes(point) ? endingBonus : -penalty) };
 		}),

@@ -1,9 +1,9 @@
 /** Places the badges of turning points above the lanes, and their list below the axis. Pure. */
-import { formatAccountTime } from "../../../shared/time-text.ts";
+import { formatListedTime } from "../../../shared/time-text.ts";
 import { boxAround } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
 import { type Mark, marginPx, placeText, type Section, type Sheet } from "./marks.ts";
-import type { TimelinePoint } from "./timeline-data.ts";
+import type { TimelinePoint, TimeSpan } from "./timeline-data.ts";
 import { linePx, truncate, wrapWords } from "./timeline-style.ts";
 
 export interface NumberedPoint extends TimelinePoint {
@@ -79,18 +79,31 @@ export function placeBadges(
 	};
 }
 
-/** The rows of the longest wording that fits. */
-function wordPoint({ measure }: Sheet, { text, sentence, label }: TimelinePoint, widthPx: number): readonly string[] {
-	const wrapped = [text, sentence, label].map((wording) => wrapWords(wording, widthPx, measure));
+/** The rows of the longest wording that fits. The details of a recovery get no row of their own. */
+function wordPoint(
+	{ measure }: Sheet,
+	{ text, sentence, label, tone }: TimelinePoint,
+	widthPx: number,
+): readonly string[] {
+	const hasDetails = tone !== "recovery" || measure(text) <= widthPx;
+	const wrapped = [hasDetails ? text : sentence, sentence, label].map((wording) =>
+		wrapWords(wording, widthPx, measure),
+	);
 	const rows = wrapped.find((each) => each.length <= sentenceRowsMax) ?? wrapWords(label, widthPx, measure);
 	const kept = [...rows.slice(0, sentenceRowsMax - 1), rows.slice(sentenceRowsMax - 1).join(" ")];
 	return kept.filter((row) => row !== "").map((row) => truncate(row, widthPx, measure));
 }
 
-export function layOutPointList(sheet: Sheet, points: readonly NumberedPoint[], topPx: number): Section {
+export function layOutPointList(
+	sheet: Sheet,
+	points: readonly NumberedPoint[],
+	{ fromUs, toUs }: TimeSpan,
+	topPx: number,
+): Section {
+	const spanUs = toUs - fromUs;
 	const columnPx = (sheet.widthPx - 2 * marginPx + columnGapPx) / columnCount;
 	const timeEndPx =
-		badgePx + wordGapPx + Math.max(0, ...points.map(({ atUs }) => sheet.measure(formatAccountTime(atUs))));
+		badgePx + wordGapPx + Math.max(0, ...points.map(({ atUs }) => sheet.measure(formatListedTime(atUs, spanUs))));
 	const perColumn = Math.ceil(points.length / columnCount);
 	const marks: Mark[] = [];
 	let bottomPx = topPx;
@@ -102,7 +115,7 @@ export function layOutPointList(sheet: Sheet, points: readonly NumberedPoint[], 
 		const rows = wordPoint(sheet, point, columnPx - columnGapPx - timeEndPx - wordGapPx);
 		marks.push(
 			...placeBadge(sheet, point, { x: leftPx + badgePx / 2, y }),
-			placeText(sheet, formatAccountTime(point.atUs), { x: leftPx + timeEndPx, y, anchor: "end" }),
+			placeText(sheet, formatListedTime(point.atUs, spanUs), { x: leftPx + timeEndPx, y, anchor: "end" }),
 			...rows.map((row, line) =>
 				placeText(sheet, row, { x: leftPx + timeEndPx + wordGapPx, y: y + line * linePx, colour: "ink" }),
 			),

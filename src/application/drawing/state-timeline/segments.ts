@@ -13,6 +13,7 @@ export interface Segment extends TimeSpan {
 	readonly look: Look;
 	/** Clauses with commas between them, the most important first. */
 	readonly text: string;
+	readonly summary?: string;
 	readonly hasFault?: boolean;
 	readonly isFilled?: boolean;
 }
@@ -32,19 +33,33 @@ function lookOf({ isLeading, isTroubled, isOverloaded, shade }: Partial<NodeChan
 	return shade === undefined ? "plain" : (shades[shade % shades.length] as Look);
 }
 
-function stateOf(change: Partial<NodeChange>, faults: readonly Band[]): Omit<Segment, keyof TimeSpan> {
+function stateOf(
+	change: Partial<NodeChange>,
+	faults: readonly Band[],
+	hasTerms: boolean,
+): Omit<Segment, keyof TimeSpan> {
 	const stop = (["down", "paused"] as const).find((kind) => faults.some((fault) => fault.kind === kind));
 	if (stop !== undefined) return { look: stop, text: strings.looks[stop], hasFault: true };
 	const hasFault = faults.length > 0;
-	const clauses = [...faults.map(bandState), change.isOverloaded && strings.overloaded, change.text, change.term];
-	const text = clauses.filter(Boolean).join(", ");
-	return { look: lookOf(change, hasFault), text, hasFault, isFilled: change.isFilled === true };
+	const { text, summary = text, term } = change;
+	const troubles = [...faults.map(bandState), change.isOverloaded && strings.overloaded];
+	const join = (caption: string | undefined): string =>
+		[...troubles, caption, hasTerms && term].filter(Boolean).join(", ");
+	return {
+		look: lookOf(change, hasFault),
+		// A leader's full caption may name the term too.
+		text: join(term === undefined ? text : summary),
+		summary: join(summary),
+		hasFault,
+		isFilled: change.isFilled === true,
+	};
 }
 
 function listSegments(
 	{ fromUs, toUs }: TimeSpan,
 	changes: readonly NodeChange[],
 	faults: readonly Band[],
+	hasTerms: boolean,
 ): readonly Segment[] {
 	const edgesUs = [
 		fromUs,
@@ -59,7 +74,7 @@ function listSegments(
 	return timesUs.map((atUs, i) => {
 		const change = changes[countUntil(changes, atUs, (each) => each.atUs) - 1];
 		const active = faults.filter((fault) => fault.fromUs <= atUs && (fault.toUs === null || atUs < fault.toUs));
-		return { fromUs: atUs, toUs: timesUs[i + 1] ?? toUs, ...stateOf(change ?? {}, active) };
+		return { fromUs: atUs, toUs: timesUs[i + 1] ?? toUs, ...stateOf(change ?? {}, active, hasTerms) };
 	});
 }
 
@@ -87,8 +102,16 @@ export function createFlickerTest(
 export function segmentNodes(data: StateTimelineData, axis: TimeAxis): readonly (readonly Segment[])[] {
 	const faultsByNode = Map.groupBy(data.bands, ({ node }) => node);
 	const isFlicker = createFlickerTest(data, axis);
+	// A term that never changes says nothing.
+	const terms = new Set(data.nodes.flatMap(({ changes }) => changes.flatMap(({ term }) => term ?? [])));
+	const hasTerms = terms.size > 1 || data.fromUs > 0;
 	return data.nodes.map(({ changes, isClient }, node) => {
-		const segments = listSegments(data, isClient && data.work !== null ? [] : changes, faultsByNode.get(node) ?? []);
+		const segments = listSegments(
+			data,
+			isClient && data.work !== null ? [] : changes,
+			faultsByNode.get(node) ?? [],
+			hasTerms,
+		);
 		return groupByLook(segments).flatMap((run): readonly Segment[] => {
 			const whole = joinSegments(run);
 			const isWarning = whole.look === "troubled" && !run.some(({ hasFault }) => hasFault);

@@ -3,6 +3,7 @@ import { groupBy } from "../../../shared/group-by.ts";
 
 export interface WeightedText {
 	readonly text: string;
+	readonly summary?: string | undefined;
 	/** How long it held. */
 	readonly weight: number;
 }
@@ -60,8 +61,15 @@ function listAlternatives(parts: readonly WeightedText[]): readonly string[] {
 export function findSharedWords(parts: readonly WeightedText[]): readonly string[] {
 	const named = parts.filter(({ text }) => text !== "");
 	if (named.length === 0 || totalWeight(named) < totalWeight(parts) / 2) return [];
-	const candidates = [undefined, 2, 1].map((clauseCount) =>
-		listAlternatives(named.map(({ text, weight }) => ({ text: text.split(", ", clauseCount).join(", "), weight }))),
+	const firstClauses = (text: string, count: number): string => text.split(", ", count).join(", ");
+	const shortenings: readonly ((part: WeightedText) => string)[] = [
+		({ text }) => text,
+		({ text, summary = text }) => summary,
+		({ text, summary = text }) => firstClauses(summary, 2),
+		({ text, summary = text }) => firstClauses(summary, 1),
+	];
+	const candidates = shortenings.map((shorten) =>
+		listAlternatives(named.map((part) => ({ ...part, text: shorten(part) }))),
 	);
 	const shared = candidates.filter((texts) => texts.length === 1);
 	const chosen = shared.length > 0 ? shared : candidates.filter((texts) => texts.length <= alternativesMax);

@@ -6,6 +6,8 @@ export interface SparseItem {
 	readonly box: Box;
 	/** From the best to the shortest. */
 	readonly wordings: readonly string[];
+	/** A shorter wording inside it is better than a longer one beside it. */
+	readonly prefersInside?: boolean;
 }
 
 const paddingPx = 3;
@@ -27,24 +29,23 @@ export function labelSparseRow(
 		const isClear = (other: SparseItem | TextMark): boolean => other === own || overlapArea(other.box, padded) === 0;
 		return box.left >= leftPx && box.right <= rightPx && items.every(isClear) && [...labels.values()].every(isClear);
 	};
-	const place = (item: SparseItem, text: string): TextMark | undefined => {
-		const { x, y } = centreOf(item.box);
-		const inside = [style.isBold, false]
-			.map((isBold) => placeText(sheet, text, { ...style, isBold, x, y, anchor: "middle" }))
+	const placeInside = (item: SparseItem, text: string): TextMark | undefined =>
+		[style.isBold, false]
+			.map((isBold) => placeText(sheet, text, { ...style, ...centreOf(item.box), isBold, anchor: "middle" }))
 			.find((label) => widthOf(label) + 2 * paddingPx <= widthOf(item));
-		const beside = { ...style, y, isBold: false, hasBackdrop: true };
+	const placeBeside = (item: SparseItem, text: string): TextMark | undefined => {
+		const beside = { ...style, y: centreOf(item.box).y, isBold: false, hasBackdrop: true };
 		const sides = [
 			placeText(sheet, `← ${text}`, { ...beside, x: item.box.right + gapPx }),
 			placeText(sheet, `${text} →`, { ...beside, x: item.box.left - gapPx, anchor: "end" }),
 		];
-		return inside ?? sides.find((label) => isFree(label, item));
+		return sides.find((label) => isFree(label, item));
 	};
-	for (const item of items.toSorted((a, b) => widthOf(b) - widthOf(a)))
-		for (const text of item.wordings) {
-			const label = place(item, text);
-			if (label === undefined) continue;
-			labels.set(item, label);
-			break;
-		}
+	for (const item of items.toSorted((a, b) => widthOf(b) - widthOf(a))) {
+		const inside = item.wordings.map((text) => placeInside(item, text));
+		const anywhere = item.wordings.map((text, i) => inside[i] ?? placeBeside(item, text));
+		const label = [...(item.prefersInside ? inside : []), ...anywhere].find((each) => each !== undefined);
+		if (label !== undefined) labels.set(item, label);
+	}
 	return items.map((item) => labels.get(item));
 }

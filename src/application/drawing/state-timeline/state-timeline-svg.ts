@@ -38,9 +38,9 @@ const headingPx = 25;
 const headingGapPx = 16;
 const detailRowsMax = 3;
 /** A longer end without a change is left out, as a share of the run. */
-const quietRatioMax = 0.5;
+const quietRatioMax = 0.4;
 /** The last state keeps this share of the time before it, so that it has room for its name. */
-const tailRatio = 0.3;
+const tailRatio = 0.2;
 
 const measureTitle = (text: string): number => (measure(text, true) * titlePx) / textPx;
 

@@ -43,7 +43,6 @@ export const stateTimelineStrings = {
 	unlistedFaults: (count: number) => `${pluralise(count, "more fault is", "more faults are")} not listed.`,
 	undrawnFaults: (count: number) => `${pluralise(count, "fault is", "faults are")} not drawn.`,
 	quietEnd: (endUs: number) => `Nothing more changes until the end at ${formatAccountTime(endUs)}.`,
-	filled: "The darker area shows how many of a lane’s nodes have the news.",
 	period: (text: string, range: string) => `${text} from ${range}`,
 	moment: (text: string, atUs: number) => `${text} at ${formatAccountTime(atUs)}`,
 	more: (count: number) => `and ${formatThousands(count)} more`,

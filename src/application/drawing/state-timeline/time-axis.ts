@@ -1,4 +1,6 @@
 /** The time axis of a state timeline. Pure. */
+import { longTimeUsMin } from "../../../shared/time-text.ts";
+import { usPerSecond } from "../../../shared/units.ts";
 import { computeTicks, type Tick } from "../time-scale.ts";
 import type { TimeSpan } from "./timeline-data.ts";
 
@@ -23,11 +25,15 @@ export function linearAxis({ fromUs, toUs }: TimeSpan, { leftPx, rightPx }: Plot
 	const widthPx = rightPx - leftPx;
 	const spanUs = Math.max(1, toUs - fromUs);
 	const ticks = computeTicks({ fromUs, toUs: fromUs + spanUs, widthPx }, tickGapPxMin);
+	// In seconds for as long as the turning points are.
+	const labelOf = ({ atUs, label }: Tick): string => (toUs < longTimeUsMin ? `${atUs / usPerSecond} s` : label);
 	return {
 		leftPx,
 		rightPx,
 		xOf: (atUs) => leftPx + widthPx * Math.min(1, Math.max(0, (atUs - fromUs) / spanUs)),
-		ticks: ticks.filter(({ atUs }) => atUs >= 0).map((tick) => ({ ...tick, xPx: leftPx + tick.xPx })),
+		ticks: ticks
+			.filter(({ atUs }) => atUs >= 0)
+			.map((tick) => ({ ...tick, label: labelOf(tick), xPx: leftPx + tick.xPx })),
 		isToScale: true,
 		silences: [],
 	};

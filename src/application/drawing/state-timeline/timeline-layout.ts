@@ -113,25 +113,25 @@ function layOutLanes(attempt: Attempt, topPx: number): LaneSection {
 		bounds: { left: axis.leftPx - sectionGapPx, right: attempt.widthPx, top: lanesTopPx, bottom: bottomPx },
 		measure,
 	});
+	const outlines = outlinePartitions(attempt, data, places);
+	const edges = outlines.flatMap(({ left, right, top, bottom }) =>
+		[left, right].map((x) => ({ from: { x, y: top }, to: { x, y: bottom } })),
+	);
+	const lines = [...arrows.lines, ...edges];
 	const nodeRows = places.map(({ group, box }) => {
 		const members = group.nodes.map((node) => segments[node] ?? []);
-		return markLane(attempt, { group, box, members, pitchPx: lanePx + gapPx, lines: arrows.lines });
+		return markLane(attempt, { group, box, members, pitchPx: lanePx + gapPx, lines, isCloseUp: closeUp !== null });
 	});
 
 	const problems = bandProblems(data, segments, attempt);
 	const clusterRows = problems.length === 0 ? [] : [markSparseRow(attempt, problems, takeRow(sparseRowPx))];
 	const rows = [...networkRows, ...nodeRows, ...clusterRows];
-	const outlines = outlinePartitions(
-		attempt,
-		data,
-		nodeRows.map(({ lane }) => lane),
-	);
 	return {
 		rows,
 		arrows,
 		bottomPx,
 		groups: closeUp === null && nodes === undefined ? groups : previous,
-		marks: [...rows.flatMap(({ marks }) => marks), ...outlines],
+		marks: [...rows.flatMap(({ marks }) => marks), ...outlines.map((box): Mark => ({ kind: "outline", box }))],
 		undrawnFaultCount: network.omittedCount + data.bandsOmitted,
 	};
 }
@@ -148,10 +148,8 @@ function writeNote(
 	const countFaults = (all: readonly TimelinePoint[]): number =>
 		all.reduce((sum, { tone, count }) => sum + (tone === "fault" ? count : 0), 0);
 	const unlistedCount = style === "drawer" ? 0 : countFaults(distinctPoints(data.points)) - countFaults(points);
-	const hasSpread = rows.some(({ lane, marks }) => lane.nodes.length > 1 && marks.some(({ kind }) => kind === "bars"));
 	const sentences = [
 		data.closeUp !== null && closeUpNote(data, arrows),
-		hasSpread && strings.filled,
 		absent.length > 0 && (isComplete ? strings.upThroughout(names) : strings.withoutLane(names)),
 		unlistedCount > 0 && strings.unlistedFaults(unlistedCount),
 		undrawnFaultCount > 0 && strings.undrawnFaults(undrawnFaultCount),
@@ -178,7 +176,7 @@ function prepareAttempt(input: StateTimelineInput, density: Density): Attempt {
 	const { data, style, widthPx, range = data } = input;
 	const isCloseUp = data.closeUp !== null;
 	const pointsMax = isCloseUp ? Math.min(density.pointsMax, closeUpPointsMax) : density.pointsMax;
-	const points = numberPoints(choosePoints(data.points, pointsMax, isCloseUp), style === "report");
+	const points = numberPoints(choosePoints(data, pointsMax, isCloseUp), style === "report");
 	const edges = { leftPx: plotMarginsPx.left, rightPx: widthPx - plotMarginsPx.right };
 	const momentsUs = points.map(({ atUs }) => atUs);
 	const axis = isCloseUp && style !== "drawer" ? stretchedAxis(data, edges, momentsUs) : linearAxis(range, edges);
@@ -203,7 +201,7 @@ function layOut(attempt: Attempt): StateTimelineLayout {
 		bottomPx: axisTopPx,
 		targetOf: (point) => findLane(point, data, lanes)?.box.top,
 	});
-	const list = layOutPointList(attempt, points, scale.bottomPx + (isDrawer ? 0 : sectionGapPx));
+	const list = layOutPointList(attempt, points, data, scale.bottomPx + (isDrawer ? 0 : sectionGapPx));
 	const key = layOutKey(attempt, isDrawer ? [] : section.rows.flatMap(({ unlabelled }) => unlabelled), list.bottomPx);
 	const note = writeNote(attempt, section);
 	const footnote = layOutNote(attempt, isDrawer ? "" : note, key.bottomPx);

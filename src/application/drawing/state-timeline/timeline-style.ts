@@ -28,3 +28,17 @@ export function truncate(text: string, widthPx: number, measure: MeasureText): s
 	}
 	return "";
 }
+
+/** The most even split into two rows, after a clause if the text has several. A single word stays one row. */
+export function splitInTwo(text: string, measure: MeasureText): readonly string[] {
+	const separator = [" / ", ", ", ": "].find((each) => text.includes(each)) ?? " ";
+	const ending = separator === ", " ? "" : separator.trimEnd();
+	const parts = text.split(separator);
+	const splits = parts
+		.slice(1)
+		.map((_, i) => [parts.slice(0, i + 1).join(separator) + ending, parts.slice(i + 1).join(separator)]);
+	return splits.reduce((best, rows) => (widestPx(rows, measure) < widestPx(best, measure) ? rows : best), [text]);
+}
+
+export const widestPx = (rows: readonly string[], measure: MeasureText): number =>
+	Math.max(...rows.map((row) => measure(row)));

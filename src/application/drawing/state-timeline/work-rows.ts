@@ -3,7 +3,16 @@ import { capitalise } from "../../../shared/check/check-sentence.ts";
 import type { Period } from "../../../shared/overview/health.ts";
 import type { DrawingColour } from "../palette.ts";
 import { crossStrokes } from "../surface.ts";
-import { boxOfSpan, type Mark, nameRoomPx, placeRowName, placeText, type Section, type Sheet } from "./marks.ts";
+import {
+	boxOfSpan,
+	type Mark,
+	nameRoomPx,
+	placeRowName,
+	placeText,
+	type Section,
+	type Sheet,
+	spanPx,
+} from "./marks.ts";
 import { labelSparseRow } from "./sparse-labels.ts";
 import { stateTimelineStrings } from "./strings.ts";
 import type { FailedCheck, StateTimelineData, WorkHistory } from "./timeline-data.ts";
@@ -36,6 +45,8 @@ interface Row {
 
 const barGapPx = 1.2;
 const barPxMin = 3;
+const failedBarPxMin = 5;
+const stepPxMin = 7;
 const tickPx = 5;
 const waitPx = 9;
 const crossRadiusPx = 4;
@@ -65,6 +76,19 @@ function placeOutages(sheet: Sheet, data: WorkData, extent: Extent): readonly Ma
 	];
 }
 
+/** Adds up neighbouring steps until a bar is wide enough to see. */
+function widenSteps(work: WorkHistory, data: WorkData, { axis }: Sheet): WorkHistory {
+	const stepPx = (work.stepUs * spanPx(axis, data)) / (data.toUs - data.fromUs);
+	const factor = stepPx > 0 ? Math.ceil(stepPxMin / stepPx) : 1;
+	if (factor <= 1) return work;
+	const merge = (counts: readonly number[]): readonly number[] =>
+		Array.from({ length: Math.ceil(counts.length / factor) }, (_, i) =>
+			sumCounts(counts.slice(i * factor, (i + 1) * factor)),
+		);
+	const voided = work.voided && { ...work.voided, counts: merge(work.voided.counts) };
+	return { ...work, stepUs: work.stepUs * factor, served: merge(work.served), failed: merge(work.failed), voided };
+}
+
 function listWorkRows(sheet: Sheet, data: WorkData, work: WorkHistory, hasTotals: boolean): readonly Row[] {
 	const { served, failed, voided, waits, stepUs } = work;
 	const peak = Math.max(2, ...served, ...failed, ...(voided?.counts ?? []));
@@ -74,7 +98,7 @@ function listWorkRows(sheet: Sheet, data: WorkData, work: WorkHistory, hasTotals
 		place({ top, bottom }) {
 			const boxes = counts.flatMap((count, step) => {
 				const fromUs = work.fromUs + step * stepUs;
-				const heightPx = Math.max(barPxMin, ((bottom - top - 2) * count) / peak);
+				const heightPx = Math.max(colour === "bad" ? failedBarPxMin : barPxMin, ((bottom - top - 2) * count) / peak);
 				const box = boxOfSpan(
 					sheet.axis,
 					{ fromUs, toUs: Math.min(fromUs + stepUs, data.toUs) },
@@ -85,6 +109,8 @@ function listWorkRows(sheet: Sheet, data: WorkData, work: WorkHistory, hasTotals
 			return [{ kind: "bars", boxes, colour, opacity: colour === "bad" ? 1 : 0.55 }];
 		},
 	});
+	const voidCount = sumCounts(voided?.counts ?? []);
+	const hasVoidRow = voided !== null && voidCount > 0 && sheet.measure(voided.text) <= nameRoomPx(sheet);
 	const waitRow: Row = {
 		names: [strings.waiting],
 		colour: "warning",
@@ -103,7 +129,7 @@ function listWorkRows(sheet: Sheet, data: WorkData, work: WorkHistory, hasTotals
 			place: (extent) => placeOutages(sheet, data, extent),
 		},
 		barRow(strings.served, served, "good"),
-		...(voided !== null && sumCounts(voided.counts) > 0 ? [barRow(voided.text, voided.counts, "faint")] : []),
+		...(hasVoidRow ? [barRow(voided.text, voided.counts, "faint")] : []),
 		...(waits.length > 0 ? [waitRow] : []),
 		barRow(strings.failed, failed, "bad"),
 	];
@@ -144,7 +170,7 @@ export function layOutWork(
 ): Section {
 	const { leftPx, rightPx } = sheet.axis;
 	const rows = [
-		...(data.work === null ? [] : listWorkRows(sheet, data, data.work, hasTotals)),
+		...(data.work === null ? [] : listWorkRows(sheet, data, widenSteps(data.work, data, sheet), hasTotals)),
 		...listCheckRows(sheet, data.failedChecks, checkRowsMax),
 	];
 	const marks = rows.flatMap(({ names, colour, isHeading = false, place }, i): readonly Mark[] => {
