@@ -13,8 +13,6 @@ import { registry } from "../../os/registry.ts";
 import { ControlMarkFold } from "../../shared/command/control-marks.ts";
 import { offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { dropReasons, eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
-import type { Outage } from "../../shared/overview/health.ts";
-import type { TurningPoint } from "../../shared/overview/turning-point.ts";
 import { RunAccount } from "../run/run-account.ts";
 import { readOutcomes, readPoints } from "../timeline/timeline-account.ts";
 import { InFlightMessages } from "./in-flight-messages.ts";
@@ -41,8 +39,6 @@ export interface TimelineData {
 	readonly bands: readonly Band[];
 	readonly bandsOmitted: number;
 	readonly account: Pick<StateTimelineData, "points" | "work" | "outages" | "failedChecks">;
-	readonly turningPoints: readonly TurningPoint[];
-	readonly outages: readonly Outage[];
 }
 
 export interface TimelineDataOptions {
@@ -118,8 +114,6 @@ export function* readTimelineData(
 			if (visibleSends.has(messageKey(message.from, message.sequence)))
 				for (const copy of message.copies) arrows.push(toArrow(message, copy, undefined));
 	const { bands, omitted: bandsOmitted } = bandFold.within(fromUs, toUs, bandsMax);
-	const turningPoints = account.turningPointsAt(toUs, fromUs, head);
-	const outages = source.header.detail === "summary" ? [] : account.healthAt({ atUs: toUs, reachedUs: headUs }).outages;
 	const isOpenEnded = filter.toUs === undefined;
 	const log = { source, branch: filter.branch ?? 0 };
 	const range = { fromUs, toUs };
@@ -132,8 +126,6 @@ export function* readTimelineData(
 		bands,
 		bandsOmitted,
 		account: { ...readOutcomes(log, account, range), points: readPoints(log, account, range) },
-		turningPoints,
-		outages,
 	};
 	if (isOverLimit) return { ...common, events: [], arrows: [], density: densityMap.density };
 	return { ...common, events, arrows: arrows.sort((a, b) => a.sentIndex - b.sentIndex), density: null };

@@ -1,7 +1,6 @@
 /** The texts of the timeline's legend, of its messages and of its footnotes. */
 
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
-import { formatThousands } from "../../../shared/units.ts";
 import { drawingLabels } from "../labels.ts";
 import type { TimelineSymbol } from "./timeline-symbols.ts";
 
@@ -40,9 +39,6 @@ export const timelineLabels = {
 		causal: "selected time: a consistent cut",
 		vector: "selected time: a consistent cut",
 	},
-	outages: "outages",
-	outage: (period: string, text: string) => `Outage ${period}: ${text}`,
-	repeated: (label: string, count: number) => `${label} (+${formatThousands(count)} later)`,
 	unlabelledPoints: (count: number) => `No room for ${pluraliseUngrouped(count, "more turning point")}.`,
 	pointsNeedSimulationTime: "Turning points are labelled only in simulation time.",
 	quietEnd: (from: string, to: string) => `No events from ${from} to the end at ${to}.`,

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { dropReasons } from "../../../shared/events/event-schema.ts";
-import type { TurningPoint } from "../../../shared/overview/turning-point.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { type Band, bandKinds } from "../bands.ts";
 import { palettes } from "../palette.ts";
+import type { TimelinePoint } from "../state-timeline/timeline-data.ts";
 import { SvgSurface } from "../svg-surface.ts";
 import { placeArrows } from "./arrow-placement.ts";
 import { LocalClocks } from "./local-clocks.ts";
@@ -225,8 +225,8 @@ describe("the legend", () => {
 	});
 });
 
-test("labels of turning points neither overlap nor leave the picture, and those left out are counted", () => {
-	const turningPoints = Array.from({ length: 90 }, (_, i): TurningPoint => {
+test("the most important turning points are numbered, and those left out are counted", () => {
+	const points = Array.from({ length: 90 }, (_, i): TimelinePoint => {
 		const atUs = Math.floor(i ** 1.53);
 		const label = `n-${i} became the leader`.repeat(i === 89 ? 20 : 1);
 		const importance = i === 89 ? 3 : 1;
@@ -238,18 +238,14 @@ test("labels of turning points neither overlap nor leave the picture, and those 
 			tone: "progress",
 			nodes: [],
 			text: label,
+			sentence: label,
+			topic: label,
 			label,
 			count: 1,
 			importance,
 		};
 	});
-	const { flags, widthPx } = buildTimelineScene({ ...empty, turningPoints });
-	expect(flags.map(({ point }) => point.index)).toContain(89);
-	for (const flag of flags) {
-		expect([flag.left > 0, flag.right < widthPx]).toEqual([true, true]);
-		expect(flags.filter(({ row, left, right }) => row === flag.row && left < flag.right && flag.left < right)).toEqual([
-			flag,
-		]);
-	}
-	expect(timelineSvg({ ...empty, turningPoints })).toContain(`No room for ${90 - flags.length} more turning points.`);
+	const input = { ...empty, account: { points, work: null, outages: [], failedChecks: [] } };
+	expect(buildTimelineScene(input).points.at(-1)).toMatchObject({ index: 89, symbol: "8" });
+	expect(timelineSvg(input)).toContain("No room for 82 more turning points.");
 });

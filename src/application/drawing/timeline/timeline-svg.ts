@@ -1,15 +1,27 @@
 /**
- * Renders the timeline as SVG with a title, an accessible description and a legend. The diagram itself is drawn by the
+ * Renders the timeline of every event as SVG, with a title, a description and a legend. The diagram itself is drawn by the
  * same code as in the window (`timeline/timeline-drawing.ts`). Pure.
  */
 
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import { drawingLabels } from "../labels.ts";
+import type { Section, Sheet } from "../state-timeline/marks.ts";
+import { choosePoints } from "../state-timeline/point-choice.ts";
+import {
+	badgeRowPx,
+	layOutPointList,
+	type NumberedPoint,
+	numberPoints,
+	placeBadges,
+} from "../state-timeline/point-marks.ts";
+import { measurePrintText, printFontFamily } from "../state-timeline/print-font.ts";
+import { linearAxis } from "../state-timeline/time-axis.ts";
+import { paintMarks } from "../state-timeline/timeline-painter.ts";
+import { layOutWork } from "../state-timeline/work-rows.ts";
 import { headingPx, headingSvg, svgDocument } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";
 import { type BandStrip, layOutStrip, logicalTimeStrip, stripHeightPx } from "./band-strip.ts";
 import { layOutLanes } from "./lanes.ts";
-import { drawOutages, outageRowPx, placeOutages } from "./outage-bands.ts";
 import { cutSentence } from "./timeline-cut.ts";
 import { drawTimeline } from "./timeline-drawing.ts";
 import { timelineLabels } from "./timeline-labels.ts";
@@ -17,7 +29,6 @@ import { TimelineLayout } from "./timeline-layout.ts";
 import { drawTimelineLegend, legendEntries } from "./timeline-legend.ts";
 import { axisPx, isLogicalTimeBase, nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
 import type { TimelineSvgInput } from "./timeline-types.ts";
-import { drawFlags, type Flag, flagsHeightPx, placeFlags } from "./turning-point-flags.ts";
 
 const laneHeightPxMax = 52;
 /** Lanes get lower, down to their minimum, so that a large cluster stays within this height. */
@@ -29,6 +40,9 @@ const widthPxMin = 640;
 /** A shorter end without events is drawn, as a share of the range. */
 const quietRatioMin = 0.3;
 const footnotePx = 22;
+const pointsMax = 8;
+const workRowPx = 17;
+const listGapPx = 10;
 const rightMarginPx = 24;
 /** Keeps the marks at the start of the range whole. */
 const leftMarginPx = 10;
@@ -45,34 +59,35 @@ function buildStrip({ timeBase, bands }: TimelineSvgInput): BandStrip {
 
 /** The time of the last event, if a long time without events follows that the picture leaves out. */
 function quietFromUs(input: TimelineSvgInput): number | null {
-	const { fromUs, toUs, events, arrows, bands, pins = [], turningPoints = [] } = input;
+	const { fromUs, toUs, events, arrows, bands, pins = [], account } = input;
 	if (input.isOpenEnded !== true || input.timeBase !== "true" || input.density !== null || input.shownUs !== null)
 		return null;
 	const timesUs = [
 		...[...events, ...pins].map(({ atUs }) => atUs),
 		...arrows.map(({ endUs }) => endUs),
 		...bands.map((band) => band.toUs ?? band.fromUs),
-		...turningPoints.map(({ lastUs }) => lastUs),
-		...(input.outages ?? []).map((outage) => outage.endUs ?? outage.fromUs),
+		...(account?.points ?? []).map(({ lastUs }) => lastUs),
+		...(account?.outages ?? []).map((outage) => outage.endUs ?? outage.fromUs),
 	];
 	const lastUs = timesUs.reduce((latestUs, atUs) => Math.max(latestUs, atUs), fromUs);
 	return lastUs > fromUs && toUs - lastUs > (toUs - fromUs) * quietRatioMin ? lastUs : null;
 }
 
 export interface ExportedScene extends TimelineScene {
-	readonly flags: readonly Flag[];
+	readonly points: readonly NumberedPoint[];
 }
 
 /** What `timelineSvg` draws. */
 export function buildTimelineScene(input: TimelineSvgInput): ExportedScene {
-	const { nodes, fromUs, divergesAt = null, pins = [], selected = null, cone = null, turningPoints = [] } = input;
+	const { nodes, fromUs, divergesAt = null, pins = [], selected = null, cone = null, account } = input;
 	const widthPx = Math.max(widthPxMin, input.widthPx ?? timelineWidthPx);
 	const axisWidthPx = widthPx - nameColumnPx - rightMarginPx;
 	const spanUs = Math.max(1, (quietFromUs(input) ?? input.toUs) - fromUs);
 	const leftMarginUs = (spanUs * leftMarginPx) / (axisWidthPx - leftMarginPx);
 	const scale = { fromUs: fromUs - leftMarginUs, toUs: fromUs + spanUs, widthPx: axisWidthPx };
-	const flags = input.timeBase === "true" ? placeFlags(turningPoints, scale, widthPx) : [];
-	const axisTopPx = headingPx + flagsHeightPx(flags);
+	const points =
+		input.timeBase === "true" && account !== undefined ? numberPoints(choosePoints(account, pointsMax, true)) : [];
+	const axisTopPx = headingPx + (points.length > 0 ? badgeRowPx : 0);
 	const strip = buildStrip(input);
 	const topPx = axisTopPx + axisPx + stripHeightPx(strip);
 	const lanes = layOutLanes(
@@ -82,7 +97,7 @@ export function buildTimelineScene(input: TimelineSvgInput): ExportedScene {
 	return {
 		...input,
 		scale,
-		flags,
+		points,
 		lanes,
 		strip,
 		pins,
@@ -97,13 +112,13 @@ export function buildTimelineScene(input: TimelineSvgInput): ExportedScene {
 	};
 }
 
-function describeOmissions(input: TimelineSvgInput, { flags }: ExportedScene): string {
-	const { turningPoints = [], bandsOmitted = 0, timeBase, toUs } = input;
+function describeOmissions(input: TimelineSvgInput, { points }: ExportedScene): string {
+	const { account, bandsOmitted = 0, timeBase, toUs } = input;
 	const sentences: string[] = [];
 	const quietUs = quietFromUs(input);
 	if (quietUs !== null)
 		sentences.push(timelineLabels.quietEnd(formatShortDuration(quietUs), formatShortDuration(toUs)));
-	const unlabelledCount = turningPoints.length - flags.length;
+	const unlabelledCount = (account?.points.length ?? 0) - points.length;
 	if (unlabelledCount > 0)
 		sentences.push(
 			timeBase === "true" ? timelineLabels.unlabelledPoints(unlabelledCount) : timelineLabels.pointsNeedSimulationTime,
@@ -125,19 +140,31 @@ function describeTimeline(
 	return cutDescription === "" ? summary : `${summary} ${cutDescription}`;
 }
 
+/** The numbered turning points and the rows of work, as the timeline of states has them. */
+function layOutAccount(input: TimelineSvgInput, { scale, points, widthPx, topPx, bottomPx }: ExportedScene): Section {
+	const { plan, account, fromUs, headUs } = input;
+	if (account === undefined || input.timeBase !== "true") return { marks: [], bottomPx };
+	const axis = linearAxis(scale, { leftPx: nameColumnPx, rightPx: nameColumnPx + scale.widthPx });
+	const sheet: Sheet = { plan, axis, widthPx, measure: measurePrintText };
+	const data = { ...account, fromUs, toUs: scale.toUs, headUs };
+	const work = layOutWork(sheet, data, { topPx: bottomPx, rowPx: workRowPx, hasTotals: true, checkRowsMax: 2 });
+	const { leaders, badges } = placeBadges(sheet, points, { topPx: headingPx, bottomPx, targetOf: () => topPx });
+	const list = layOutPointList(sheet, points, data, work.bottomPx + listGapPx);
+	return { marks: [leaders, ...badges, ...work.marks, ...list.marks], bottomPx: list.bottomPx };
+}
+
 /** @returns a standalone document, or with `isInline` an element for an HTML page */
 export function timelineSvg(input: TimelineSvgInput): string {
 	const { palette, heading, isInline, id = "timeline" } = input;
 	const scene = buildTimelineScene(input);
 	const layout = new TimelineLayout(scene);
 	const surface = new SvgSurface(id);
-	drawFlags({ surface, palette }, scene.flags, { axisTopPx: scene.topPx, bottomPx: scene.bottomPx });
 	const { symbols } = drawTimeline(surface, scene, layout);
-	const outageBands = placeOutages(input.outages ?? [], scene);
-	drawOutages({ surface, palette }, outageBands, scene);
+	const account = layOutAccount(input, scene);
+	paintMarks(surface, account.marks, palette);
 	const entries = legendEntries(symbols, scene.timeBase);
 	const legendBottomPx = drawTimelineLegend({ surface, palette }, entries, {
-		topPx: scene.bottomPx + (outageBands.length === 0 ? 0 : outageRowPx),
+		topPx: account.bottomPx,
 		widthPx: scene.widthPx,
 	});
 	const footnote = describeOmissions(input, scene);
@@ -150,6 +177,7 @@ export function timelineSvg(input: TimelineSvgInput): string {
 			description: describeTimeline(input, cutSentence(scene, layout)),
 			background: palette.surface,
 			id,
+			fontFamily: printFontFamily,
 		},
 		`${headingSvg(heading, palette, scene.widthPx)}\n${surface.take()}`,
 		isInline,

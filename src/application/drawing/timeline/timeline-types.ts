@@ -3,11 +3,10 @@
 import type { ControlMark } from "../../../shared/events/control-mark.ts";
 import type { DecodedEvent } from "../../../shared/events/event-record.ts";
 import type { DropReason, EventKind } from "../../../shared/events/event-schema.ts";
-import type { Outage } from "../../../shared/overview/health.ts";
-import type { TurningPoint } from "../../../shared/overview/turning-point.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { Band } from "../bands.ts";
 import type { DrawingPalette } from "../palette.ts";
+import type { StateTimelineData } from "../state-timeline/timeline-data.ts";
 import type { Heading } from "../svg.ts";
 import type { LocalClocks } from "./local-clocks.ts";
 
@@ -110,10 +109,8 @@ export interface TimelineSvgInput {
 	readonly bands: readonly Band[];
 	/** Number of further bands, which exceeded a limit. */
 	readonly bandsOmitted?: number;
-	/** Those of the time range, in time order. */
-	readonly turningPoints?: readonly TurningPoint[];
-	/** Those outside the time range are left out. */
-	readonly outages?: readonly Outage[];
+	/** Of the time range. Drawn only in simulation time. */
+	readonly account?: Pick<StateTimelineData, "points" | "work" | "outages" | "failedChecks">;
 	readonly pins?: readonly DiagramPin[];
 	/** The selected time, or null. */
 	readonly shownUs: number | null;

@@ -162,11 +162,11 @@ export async function renderTimelineSvg(
 	const fromUs = Math.max(timeBase === "local" ? Number.NEGATIVE_INFINITY : 0, Math.round(range.fromUs));
 	const toUs = Math.max(fromUs + 1, Math.round(range.toUs));
 	const period = timeBase === "local" ? { fromUs: data.fromUs, toUs: data.toUs } : { fromUs, toUs };
-	const { points, health } = await run.client.call("log.turningPoints", { runId: run.id, ...period });
+	const { points } = await run.client.call("log.turningPoints", { runId: run.id, ...period });
+	const outcomes = await run.client.call("log.timeline", { runId: run.id, ...period, nodes: null });
 	const svg = timelineSvg({
 		...data,
-		turningPoints: points,
-		outages: health.outages,
+		account: { ...outcomes, points: points.map((point) => ({ ...point, topic: point.label, sentence: point.label })) },
 		isOpenEnded: viewport === null,
 		plan,
 		nodes,
