@@ -1,5 +1,6 @@
 /** Captions for membership: what each running node thinks of the others. Pure. */
 
+import { captionEach, warning } from "../../shared/view/captions.ts";
 import type { Caption, CaptionProps, CaptionSource, Captions, ServiceConclusion } from "../../shared/view/view.ts";
 import { lessonMembershipStrings as labels } from "./view/lesson-strings.ts";
 import { type Member, membershipFacts, readMembers, summariseMembership } from "./view/model.ts";
@@ -45,10 +46,23 @@ function read(props: CaptionProps): Captions {
 	return { ...readForLesson(props), conclusion: conclude(readMembers(props)) };
 }
 
+/** A suspicion is short, and would vanish in a plain band. */
+function readForTimeline(props: CaptionProps): Captions {
+	const members = readMembers(props);
+	const byNode = captionEach(members, (observer) => {
+		if (observer.peerStates.size === 0) return null;
+		const opinion = describeOpinion(observer, members);
+		const hasDoubts = [...observer.peerStates.values()].some(({ state }) => state === "suspected");
+		return hasDoubts ? warning(opinion.text) : opinion;
+	});
+	return { byNode, conclusion: conclude(members) };
+}
+
 export const captions: CaptionSource = {
 	services: ["membership"],
 	factNames: membershipFacts,
 	outline,
 	read,
 	readForLesson,
+	readForTimeline,
 };

@@ -41,7 +41,8 @@ function accumulate(steps: readonly Partial<Density>[]): readonly Density[] {
 
 export const densities: { readonly [style in TimelineStyle]: readonly Density[] } = {
 	export: accumulate([
-		{},
+		{ arrowGapPx: 52 },
+		{ arrowGapPx: 39 },
 		{ gapPx: 4, arrowGapPx: 32, workRowPx: 15 },
 		thin,
 		{ pointsMax: 6, checkRowsMax: 1, arrowGapPx: 22 },

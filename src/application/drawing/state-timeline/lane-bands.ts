@@ -29,7 +29,7 @@ const namedPxMin = 24;
 /** A narrower state is merged with its neighbour of the same look. */
 const sliverPxMax = 4;
 /** A run of one look is split only if this share of it then has names. */
-const namedRatioMin = 0.7;
+const namedRatioMin = 0.5;
 
 function wordBand({ fromUs, toUs, look }: Segment, members: Members, { axis }: Sheet): WordedBand {
 	const parts = members.flatMap((segments) => {

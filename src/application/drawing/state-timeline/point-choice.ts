@@ -30,7 +30,7 @@ export function distinctPoints(all: readonly TimelinePoint[]): readonly Timeline
 	return simultaneous.flatMap((same) => mostImportantOf(same) ?? []);
 }
 
-/** In their order. A close-up also takes minor ones. */
+/** In their order. A close-up also takes minor ones, and needs no ending. */
 export function choosePoints(
 	{ points: all, failedChecks }: Pick<StateTimelineData, "points" | "failedChecks">,
 	countMax: number,
@@ -39,9 +39,11 @@ export function choosePoints(
 	const hasOwnRow = ({ atUs, tone, nodes }: TimelinePoint): boolean =>
 		tone === "problem" && nodes.length === 0 && atUs === failedChecks[0]?.atUs;
 	const points = distinctPoints(
-		all.filter((point) => (isCloseUp || point.importance > importances.minor) && !hasOwnRow(point)),
+		all.filter(
+			(point) => (point.importance > importances.minor || (isCloseUp && point.count === 1)) && !hasOwnRow(point),
+		),
 	);
-	const ending = findEnding(points);
+	const ending = isCloseUp ? [] : findEnding(points);
 	const firstFaultUs = points.find(({ tone }) => tone === "fault")?.atUs ?? 0;
 	const ranked = groupBy(points, ({ tone, topic }) => `${tone} ${topic}`).flatMap((repeats) =>
 		repeats.map((point, earlierCount) => {

@@ -100,7 +100,8 @@ export function layOutPointList(
 	{ fromUs, toUs }: TimeSpan,
 	topPx: number,
 ): Section {
-	const spanUs = toUs - fromUs;
+	// A stretched axis tells milliseconds apart.
+	const spanUs = sheet.axis.isToScale ? toUs - fromUs : 0;
 	const columnPx = (sheet.widthPx - 2 * marginPx + columnGapPx) / columnCount;
 	const timeEndPx =
 		badgePx + wordGapPx + Math.max(0, ...points.map(({ atUs }) => sheet.measure(formatListedTime(atUs, spanUs))));

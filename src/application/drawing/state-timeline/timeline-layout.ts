@@ -144,13 +144,15 @@ function writeNote(
 	const absent = data.nodes.flatMap(({ isClient }, node) => (isClient || drawn.has(node) ? [] : [node]));
 	const names =
 		nameNodes(plan, absent).find((text) => text.length <= noteNamesCharsMax) ?? strings.nodeCount(absent.length);
-	const isComplete = data.closeUp === null && nodes === undefined && data.bandsOmitted === 0;
+	const isComplete = nodes === undefined && data.bandsOmitted === 0;
 	const countFaults = (all: readonly TimelinePoint[]): number =>
 		all.reduce((sum, { tone, count }) => sum + (tone === "fault" ? count : 0), 0);
 	const unlistedCount = style === "drawer" ? 0 : countFaults(distinctPoints(data.points)) - countFaults(points);
 	const sentences = [
 		data.closeUp !== null && closeUpNote(data, arrows),
-		absent.length > 0 && (isComplete ? strings.upThroughout(names) : strings.withoutLane(names)),
+		absent.length > 0 &&
+			data.closeUp === null &&
+			(isComplete ? strings.upThroughout(names) : strings.withoutLane(names)),
 		unlistedCount > 0 && strings.unlistedFaults(unlistedCount),
 		undrawnFaultCount > 0 && strings.undrawnFaults(undrawnFaultCount),
 		...remarks,

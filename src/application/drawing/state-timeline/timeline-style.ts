@@ -6,10 +6,13 @@ export const linePx = 13;
 /** The width of a text of size `textPx`. */
 export type MeasureText = (text: string, isBold?: boolean) => number;
 
-/** Breaks a text at its spaces. A row is wider than `widthPx` only if it is a single word. */
+/** The spaces that do not stand between a number and its unit. */
+const breaks = /(?<!\d) | (?![mµ]?s\b|×)/;
+
+/** A row is wider than `widthPx` only if it is a single word. */
 export function wrapWords(text: string, widthPx: number, measure: MeasureText): readonly string[] {
 	const rows: string[] = [];
-	for (const word of text.split(" ")) {
+	for (const word of text.split(breaks)) {
 		const longer = `${rows.at(-1)} ${word}`;
 		if (rows.length > 0 && measure(longer) <= widthPx) rows[rows.length - 1] = longer;
 		else rows.push(word);

@@ -5,13 +5,14 @@ import { bad, captionEach, plain } from "../../../shared/view/captions.ts";
 import { runsAny } from "../../../shared/view/plan-nodes.ts";
 import type { CaptionProps, Captions, ServiceConclusion } from "../../../shared/view/view.ts";
 import { type Machine, type Replica, readBlocks, readMachines } from "./model.ts";
+import { planGrid } from "./outline.ts";
 import { filesShelfStrings } from "./strings.ts";
 
 const labels = {
 	held: (count: number, isCoded: boolean) => pluralise(count, ...filesShelfStrings.noun(isCoded)),
 	inRegion: (held: string) => `region has ${held}`,
 	corrupted: "has a corrupted copy",
-	left: (count: number, wanted: string) => `${count} of ${wanted} left, for some blocks`,
+	left: (count: number, wanted: string) => `${count} of ${wanted}, for some blocks`,
 } as const;
 
 const listIntact = (machines: readonly Machine[]): readonly Replica[] =>
@@ -37,7 +38,7 @@ function findShortage(props: CaptionProps, machines: readonly Machine[]): Servic
 
 export function readForTimeline(props: CaptionProps): Captions {
 	// Checkpoints come and go, and the lanes belong to the jobs.
-	if (runsAny(props.plan, "jobs")) return { byNode: new Map() };
+	if (runsAny(props.plan, "jobs") && planGrid(props.plan) === undefined) return { byNode: new Map() };
 	const machines = readMachines(props);
 	const regionOf = ({ node }: Machine): number => props.plan.nodes[node]?.region ?? -1;
 	const regions = Map.groupBy(machines, regionOf);
