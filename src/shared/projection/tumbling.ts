@@ -42,7 +42,7 @@ export class TumblingSeconds {
 		const isAdjacent = startUs === this.#startUs + usPerSecond;
 		const recycled = this.#previous;
 		recycled.fill(0);
-		this.#previous = isAdjacent ? this.#current : new Float64Array(this.#nodeCount);
+		this.#previous = isAdjacent ? this.#current : this.#current.fill(0);
 		this.#current = recycled;
 		this.#startUs = startUs;
 	}
