@@ -259,6 +259,27 @@ describe("a reason", () => {
 		});
 	});
 
+	test("is stated with its whole duration, although it began before the outage", () => {
+		const script = withoutLeader(3, 7).unit("failed", [4, 8]);
+		expect(script.outages(10)).toEqual(["from 4.0 s on: there was no leader for 4 s, and 1 request failed"]);
+	});
+
+	test("does not count the time of another wording, and says when it adds up periods", () => {
+		const texts = [null, "no leader", "two leaders", "no leader", null];
+		let text: string | null = null;
+		const script = new Script().at(0, (_book, { reasons }) =>
+			reasons.watch(() => (text === null ? null : { text, pastText: text })),
+		);
+		for (const [position, next] of texts.entries())
+			script.at(2 + position, (_book, { reasons }, { atUs }) => {
+				text = next;
+				reasons.check(atUs);
+			});
+		expect(script.unit("failed", [1, 8]).outages(10)).toEqual([
+			"from 1.0 s on: no leader for 2 s in total, and 1 request failed",
+		]);
+	});
+
 	test("gives an outage no second starting time", () => {
 		const script = withoutLeader(5, 70).unit("failed", [4, 6]);
 		expect(script.outages(10)).toEqual(["from 4.0 s on: there was no leader for 5 s, and 1 request failed"]);

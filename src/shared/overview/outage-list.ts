@@ -102,6 +102,18 @@ export function describeSymptom({ badUnits }: RecordedOutage, state: Outage["sta
 	return `${subject} ${hasFailed ? "are failing" : (overdue?.many ?? "are overdue")}`;
 }
 
+/**
+ * The wording that held longest, with its whole duration as a timeline draws it. A reason often begins before its
+ * outage does, because no work is due at that moment.
+ */
+function withDuration(periods: readonly Reason[], atUs: number): string {
+	const totalUs = (same: readonly Reason[]): number =>
+		same.reduce((sumUs, { fromUs, endUs }) => sumUs + Math.min(endUs ?? atUs, atUs) - fromUs, 0);
+	const wordings = [...Map.groupBy(periods, ({ pastText }) => pastText)];
+	const [text, longest] = wordings.reduce((a, b) => (totalUs(b[1]) > totalUs(a[1]) ? b : a));
+	return `${text} for ${formatAccountDuration(totalUs(longest))}${longest.length > 1 ? " in total" : ""}`;
+}
+
 /** The reasons during a period, as far as they are known at a time: "there was no leader for 250 ms". */
 export function describeReasons(reasons: readonly Reason[], { fromUs, endUs }: Period, atUs: number): string {
 	const untilUs = Math.min(endUs ?? atUs, atUs);
@@ -109,12 +121,11 @@ export function describeReasons(reasons: readonly Reason[], { fromUs, endUs }: P
 		(reason) => !reason.isShortage && reason.fromUs <= untilUs && (reason.endUs ?? untilUs + 1) > fromUs,
 	);
 	const clauses = [...Map.groupBy(during, ({ id }) => id).values()].map((periods) => {
-		const durationUs = periods.reduce(
+		const overlapUs = periods.reduce(
 			(sumUs, period) => sumUs + Math.min(period.endUs ?? untilUs, untilUs) - Math.max(period.fromUs, fromUs),
 			0,
 		);
-		const extent = untilUs - fromUs - durationUs > slackUs ? ` for ${formatAccountDuration(durationUs)}` : "";
-		return `${(periods[0] as Reason).pastText}${extent}`;
+		return untilUs - fromUs - overlapUs > slackUs ? withDuration(periods, atUs) : (periods[0] as Reason).pastText;
 	});
 	return joinWithAnd(clauses.slice(0, clausesMax));
 }
