@@ -7,8 +7,8 @@ import type {
 	TimelinePoint,
 	TimeSpan,
 } from "../../application/drawing/state-timeline/timeline-data.ts";
-import type { Occurrence } from "../../shared/overview/turning-point.ts";
-import { briefPointsAt, mostImportant } from "../../shared/overview/turning-point-selection.ts";
+import { briefPointsAt } from "../../shared/overview/brief-points.ts";
+import { mostImportant } from "../../shared/overview/turning-point-selection.ts";
 import type { RunAccount } from "../run/run-account.ts";
 import type { TimelineLog } from "./timeline-source.ts";
 import { workHistory } from "./work-history.ts";
@@ -35,15 +35,12 @@ export function readOutcomes(
 	return { work: workHistory(account.health.work.units, range, head.untilUs), outages, failedChecks };
 }
 
-/** The answer to an `ask`, or a command without effect. */
-const isRoutineReply = ({ tone, owner }: Occurrence): boolean => tone === "progress" && owner !== null;
-
 /** @param account has read the whole branch */
 export function readPoints(
 	{ source, branch }: TimelineLog,
 	account: RunAccount,
 	{ fromUs, toUs }: TimeSpan,
 ): readonly TimelinePoint[] {
-	const occurrences = account.occurrencesAt(toUs, source.head(branch)).filter((one) => !isRoutineReply(one));
+	const occurrences = account.occurrencesAt(toUs, source.head(branch));
 	return mostImportant(briefPointsAt(occurrences, toUs, fromUs), turningPointsMax);
 }

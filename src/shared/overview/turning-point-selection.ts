@@ -27,7 +27,7 @@ const topicFirstLines = 3;
 const topicLastLines = 3;
 const nodesMax = 64;
 
-interface Line {
+export interface Line {
 	readonly first: Occurrence;
 	/** The sentence without its ending, and the ending: a detail, a period or a count. */
 	readonly sentence: string;
@@ -209,7 +209,7 @@ function phaseLines(phase: readonly Occurrence[]): readonly Line[] {
 	return foldNeighbours(phase.flatMap((occurrence) => linesByFirst.get(occurrence) ?? []));
 }
 
-function toTurningPoint(line: Line): TurningPoint {
+export function toTurningPoint(line: Line): TurningPoint {
 	const { first, sentence, ending, label, nodes, count, lastUs, importance } = line;
 	const { atUs, index, owner, tone } = first;
 	const charsMax = tone === "problem" && importance === importances.major ? longLabelCharsMax : labelCharsMax;
@@ -217,7 +217,7 @@ function toTurningPoint(line: Line): TurningPoint {
 	return { atUs, index, owner, tone, nodes, text, label: oneLine(label, charsMax), count, lastUs, importance };
 }
 
-function linesAt(occurrences: readonly Occurrence[], atUs: number, fromUs: number): readonly Line[] {
+export function linesAt(occurrences: readonly Occurrence[], atUs: number, fromUs: number): readonly Line[] {
 	const known = occurrences.filter((occurrence) => occurrence.atUs >= fromUs && occurrence.atUs <= atUs);
 	return splitIntoPhases(known.sort(byTime)).flatMap(phaseLines);
 }
@@ -228,19 +228,6 @@ function linesAt(occurrences: readonly Occurrence[], atUs: number, fromUs: numbe
  */
 export function turningPointsAt(occurrences: readonly Occurrence[], atUs: number, fromUs = 0): readonly TurningPoint[] {
 	return linesAt(occurrences, atUs, fromUs).map(toTurningPoint);
-}
-
-/** Like `turningPointsAt`, with each line's topic, and its sentence without a detail, a period or a count. */
-export function briefPointsAt(
-	occurrences: readonly Occurrence[],
-	atUs: number,
-	fromUs: number,
-): readonly (TurningPoint & { readonly topic: string; readonly sentence: string })[] {
-	return linesAt(occurrences, atUs, fromUs).map((line) => ({
-		...toTurningPoint(line),
-		topic: line.first.topic,
-		sentence: line.first.briefText || line.sentence,
-	}));
 }
 
 /** The `count` most important turning points, in their order. Of equally important ones, the earlier are kept. */

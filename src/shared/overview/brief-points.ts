@@ -1,0 +1,37 @@
+/** The account of a run for a timeline, which has room for few lines and for no details. Pure. */
+import { type Occurrence, type TurningPoint, who } from "./turning-point.ts";
+import { type Line, linesAt, toTurningPoint } from "./turning-point-selection.ts";
+
+interface BriefPoint extends TurningPoint {
+	readonly topic: string;
+	/** `text` without its detail, period or count. */
+	readonly sentence: string;
+}
+
+/** The answer to an `ask`, or a command without effect. */
+const isRoutineReply = ({ tone, owner }: Occurrence): boolean => tone === "progress" && owner !== null;
+
+/** One fault for each of its nodes, all at one time. */
+function isNodeFault({ first, nodes, count, lastUs }: Line): boolean {
+	const namesNodes = first.subject !== "" && first.subjectNoun === "nodes";
+	return first.tone === "fault" && namesNodes && count === nodes.length && lastUs === first.atUs;
+}
+
+/** "a and b crashed, and the disks of these nodes were wiped" */
+function joinFaults(earlier: Line, { first, count, ending, importance }: Line): Line {
+	const clause = count === 1 ? first.text.replace(who, "that node") : first.pluralText.replace(who, "these nodes");
+	const sentence = `${earlier.sentence}${earlier.ending}, and ${clause}`;
+	return { ...earlier, sentence, ending, importance: Math.max(earlier.importance, importance) };
+}
+
+/** Like `turningPointsAt`. Faults that hit the same nodes at the same time share a line. */
+export function briefPointsAt(occurrences: readonly Occurrence[], atUs: number, fromUs: number): readonly BriefPoint[] {
+	const told = occurrences.filter((occurrence) => !isRoutineReply(occurrence));
+	const groups = Map.groupBy(linesAt(told, atUs, fromUs), (line) =>
+		isNodeFault(line) ? `${line.lastUs} ${line.nodes.toSorted((a, b) => a - b)}` : line,
+	);
+	return [...groups.values()].map((lines) => {
+		const line = lines.reduce(joinFaults);
+		return { ...toTurningPoint(line), topic: line.first.topic, sentence: line.first.briefText || line.sentence };
+	});
+}
