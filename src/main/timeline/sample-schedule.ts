@@ -32,6 +32,8 @@ const never = Number.POSITIVE_INFINITY;
 const faultKindIds: ReadonlySet<number> = new Set([...faultEvents.keys()].map((kind) => kindId(kind as EventKind)));
 /** Optional samples come in bursts, as during an election. Each step of the grid earns one, up to this number. */
 const creditMax = 64;
+/** Ordinary facts leave this much for changes of role and turning points. */
+const reservedCredit = 24;
 
 export class SampleSchedule {
 	/** Infinite after the last sample. */
@@ -45,6 +47,8 @@ export class SampleSchedule {
 	readonly #exactUs: number[];
 	#gridUs: number;
 	#credit = creditMax;
+	/** Until then, any fact may be a reaction to a fault or a new leader, and end a brief state. */
+	#alertUntilUs = -1;
 
 	constructor(plan: Plan, times: SampleTimes) {
 		this.nextUs = times.fromUs;
@@ -88,6 +92,7 @@ export class SampleSchedule {
 
 	#require(atUs: number): void {
 		if (this.#isNew(atUs)) this.nextUs = atUs;
+		this.#alertUntilUs = atUs + this.#times.stepUsAt(atUs);
 	}
 
 	#isNew(atUs: number): boolean {
@@ -100,6 +105,7 @@ export class SampleSchedule {
 		const leaderRole = this.#leaderRoles[name];
 		const claims = this.#claims[nodeOf(event)];
 		const atUs = atUsOf(event);
+		if (atUs <= this.#alertUntilUs && this.#credit > reservedCredit) this.suggest(atUs);
 		if (leaderRole === undefined || claims === undefined || atUs < this.#times.fromUs) return;
 		const { role, epoch, term = epoch } = asMap(decodeOrNull(bodyOf(event.words, event.start)));
 		const previous = claims.get(name);
