@@ -38,6 +38,7 @@ import { benchSimilarAnswers } from "./similar-answers.ts";
 import { benchSimulators } from "./simulators.ts";
 import { benchSweep, benchSweepMemory } from "./sweep.ts";
 import { benchFailingExercise, benchFailingGo, benchPassingGo } from "./test-waits.ts";
+import { benchTimelineExport } from "./timeline-export.ts";
 import { benchTracing } from "./tracing.ts";
 import { benchWholeSets } from "./whole-sets.ts";
 import { benchWhy } from "./why.ts";
@@ -48,6 +49,7 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	"command-line": benchCommandLine,
 	search: benchSearch,
 	why: benchWhy,
+	"timeline-export": benchTimelineExport,
 	ring: benchRing,
 	boot: benchBoot,
 	events: benchEvents,
@@ -107,6 +109,7 @@ const selfComparing: ReadonlySet<string> = new Set([
 	"command-line",
 	"search",
 	"why",
+	"timeline-export",
 	"simulators",
 	"failing-go",
 	"failing-exercise",
