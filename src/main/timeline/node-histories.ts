@@ -5,11 +5,10 @@ import type {
 	StateTimelineData,
 	TimeSpan,
 } from "../../application/drawing/state-timeline/timeline-data.ts";
-import { registry } from "../../os/registry.ts";
-import { requestSpansOf } from "../../shared/check/service-measures.ts";
 import { countUntil } from "../../shared/overview/count-until.ts";
 import { clientRoles } from "../../shared/plan/client-roles.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { programNodesOf, runsJudge } from "../../shared/projection/program-nodes.ts";
 import { type ClusterState, isSameLaneState } from "./cluster-state.ts";
 import { overloadChanges } from "./overloads.ts";
 import type { SampledStates } from "./state-sampler.ts";
@@ -21,14 +20,18 @@ interface Timed {
 /** What each program shows, by node. Ascending. */
 export type ProgramWords = ReadonlyMap<number, readonly Pick<NodeChange, "atUs" | "text" | "shade">[]>;
 
-/** A node with a client's role that only makes requests. The client of a time server has a state to show. */
-export function isClientNode({ nodes }: Plan, node: number): boolean {
-	const { role = "", services = [] } = nodes[node] ?? {};
-	const makesRequests = (service: string): boolean => {
-		const profile = registry.get(service);
-		return profile !== undefined && (profile.workloadSettings === "all" || requestSpansOf([profile]).length > 0);
-	};
-	return clientRoles.includes(role) && services.every(({ service }) => makesRequests(service));
+/**
+ * By node, whether it only makes requests. A client has a state to show if it runs a user's program, or the same
+ * service as a server, as in clock synchronisation.
+ */
+export function findClients(plan: Plan): readonly boolean[] {
+	const servers = plan.nodes.filter(({ role }) => !clientRoles.includes(role));
+	const serverServices = new Set(servers.flatMap(({ services }) => services.map(({ service }) => service)));
+	const programNodes = programNodesOf(plan);
+	return plan.nodes.map((node, index) => {
+		const isPeer = !runsJudge(node) && node.services.some(({ service }) => serverServices.has(service));
+		return clientRoles.includes(node.role) && !isPeer && !programNodes.includes(index);
+	});
 }
 
 const countBy = (items: readonly Timed[], untilUs: number): number => countUntil(items, untilUs, ({ atUs }) => atUs);
@@ -80,8 +83,8 @@ export function nodeHistories(
 	range: TimeSpan,
 ): Pick<StateTimelineData, "nodes" | "problems"> {
 	const states = inForceDuring(sampled.states, range);
-	const nodes = plan.nodes.map((_, node) => ({
-		isClient: isClientNode(plan, node),
+	const nodes = findClients(plan).map((isClient, node) => ({
+		isClient,
 		changes: changesOf(node, { ...sampled, states }, range),
 	}));
 	return { nodes, problems: problemsOf(states, range) };

@@ -9,7 +9,7 @@ import {
 } from "../../engine/story/close-up/read-close-up.ts";
 import { serviceTables } from "../../os/registry.ts";
 import type { Story } from "../../shared/story/story.ts";
-import { isClientNode } from "./node-histories.ts";
+import { findClients } from "./node-histories.ts";
 import type { TimelineLog } from "./timeline-source.ts";
 
 export interface TimelineChoice {
@@ -31,7 +31,7 @@ export function reachedRange({ source, branch }: TimelineLog, { fromUs = 0, toUs
 
 function closeUpSource({ source, branch }: TimelineLog): CloseUpSource {
 	const { plan } = source;
-	const areClients = plan.nodes.map((_, node) => isClientNode(plan, node));
+	const areClients = findClients(plan);
 	return {
 		plan,
 		services: serviceTables,
