@@ -187,6 +187,35 @@ test("a story without sentences has its reason below the title", async () => {
 	expect(texts.join(" ")).toContain(`${story.title} ${reasonText(story.reasons[0]!)}`);
 });
 
+describe("svg-timeline", () => {
+	const exportWith = (...flags: readonly string[]): ReturnType<typeof runCli> =>
+		runCli(["export", session.path, "--format", "svg-timeline", ...flags]);
+
+	test("draws the request of a story with its labels", async () => {
+		const markup = await exportText(session, "svg-timeline", { drawing: { story } });
+		const texts = drawnTexts(parseMarkup(markup, "image/svg+xml"));
+		expect(texts.join(" ")).toContain(story.arrows[0]!.label);
+		expect(markup).not.toBe(await exportText(session, "svg-timeline"));
+	});
+
+	test("refuses a story together with a range", async () => {
+		const refusal = { code: 2, err: expect.stringContaining("the messages of one request") };
+		expect(await exportWith("--story", "--from", "1s")).toMatchObject(refusal);
+	});
+
+	test.each([
+		["--kind", "messageSent"],
+		["--search", "node=web-1"],
+		["--order", "causal"],
+	])("draws every event with %s", async (...flags) => {
+		expect(await exportWith(...flags)).toEqual(await exportWith(...flags, "--every-event"));
+	});
+
+	test("draws states unless every event is asked for", async () => {
+		expect(await exportWith()).not.toEqual(await exportWith("--every-event"));
+	});
+});
+
 test("--story is refused for another format", async () => {
 	expect(await runCli(["export", folder.file("outage.quorate"), "--format", "html", "--story"])).toMatchObject({
 		code: 2,

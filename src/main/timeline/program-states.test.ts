@@ -1,0 +1,90 @@
+import { describe, expect, test } from "vitest";
+import { drain, TimelineRun } from "../../../test/support/timeline-run.ts";
+import type { StateTimelineData } from "../../application/drawing/state-timeline/timeline-data.ts";
+import { compileLabText } from "../../engine/run/recover-overrides.ts";
+import { serviceTables } from "../../os/registry.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { attachFiles } from "../../shared/program/attached-files.ts";
+import type { LogSource } from "../session-store/log-location.ts";
+import { ProgramStates, replayedEventsMax } from "./program-states.ts";
+
+const script = `export default (node) => {
+  let ticks = 0;
+  node.every("1s", () => { ticks++; });
+  node.show(() => ({ ticks, isOld: ticks > 1, light: ["red", "green", "amber"][ticks % 3] }));
+};`;
+const python = `async def main(node):
+    ticks = []
+    node.every("1s", lambda: ticks.append(1))
+    node.show(lambda: {"ticks": ticks, "is_old": len(ticks) > 1})
+`;
+
+function planOf(text: string, file = "light.js"): Plan {
+	const lab = `format: 1
+id: light
+title: Light
+shows: A traffic light.
+duration: 3500ms
+nodes:
+  - { name: a, bootDelay: 100ms, services: [{ service: ./${file} }] }
+`;
+	return compileLabText(serviceTables, attachFiles(lab, new Map([[file, text]])), {});
+}
+
+const wordsOf = ({ nodes }: StateTimelineData): readonly string[] =>
+	nodes[0]!.changes.filter(({ text }) => text !== "").map(({ atUs, text }) => `${(atUs / 1e6).toFixed(1)} ${text}`);
+
+test("a field of words is preferred, and its later words are shaded", () => {
+	const data = new TimelineRun(planOf(script)).finish().exported();
+	expect(wordsOf(data)).toEqual(["0.0 red", "1.0 green", "2.0 amber", "3.0 red"]);
+	expect(data.nodes[0]!.changes.slice(-3).map(({ shade }) => shade)).toEqual([1, 2, undefined]);
+});
+
+test("a Python program shows the field with the fewest values, in Python's spelling", () => {
+	const data = new TimelineRun(planOf(python, "light.py")).finish().exported();
+	expect(wordsOf(data)).toEqual(["0.0 is_old False", "2.0 is_old True"]);
+});
+
+test("the drawer follows a live program through a user's crash", async () => {
+	const run = new TimelineRun(planOf(script));
+	expect(wordsOf(await run.advance(1_500_000).inDrawer())).toEqual(["0.0 red", "1.0 green"]);
+	run.recording.kernel.command("crash a for 500ms", 1_500_000);
+	expect(wordsOf(await run.advance(3_400_000).inDrawer())).toEqual(["0.0 red", "1.0 green", "2.1 red", "3.1 green"]);
+	run.finish();
+});
+
+describe("there are no words", () => {
+	function countLanes(change: (source: LogSource) => Partial<LogSource>, nowMs?: () => number): number {
+		const { session } = new TimelineRun(planOf(script)).finish();
+		const source: LogSource = {
+			plan: session.plan,
+			header: session.header,
+			events: (query) => session.events(query),
+			head: () => session.head(),
+			commands: () => session.commands(),
+			...change(session),
+		};
+		const programs = new ProgramStates(source.plan, nowMs);
+		drain(programs.catchUp({ source, branch: 0 }));
+		return programs.wordsDuring({ fromUs: 0, toUs: source.plan.untilUs }).size;
+	}
+
+	test("if the replay differs from the log", () => {
+		expect(countLanes(() => ({ plan: planOf(script) }))).toBe(1);
+		expect(countLanes(() => ({ plan: planOf(script.replace("1s", "900ms")) }))).toBe(0);
+	});
+
+	test("in a huge run", () => {
+		expect(countLanes((source) => ({ head: () => ({ ...source.head(), eventCount: replayedEventsMax + 1 }) }))).toBe(0);
+	});
+
+	test("if the replay is too slow", () => {
+		let readCount = 0;
+		expect(
+			countLanes(
+				() => ({}),
+				() => 5_000 * readCount++,
+			),
+		).toBe(0);
+	});
+});
