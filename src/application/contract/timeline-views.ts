@@ -28,6 +28,7 @@ const counts = list(count, timelineItemsMax);
 const nodeChange = z.strictObject({
 	atUs: timeUs,
 	text: sentence,
+	summary: sentence.exactOptional(),
 	isTroubled: flag,
 	isOverloaded: flag,
 	isLeading: flag,

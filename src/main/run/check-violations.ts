@@ -14,11 +14,12 @@ import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { readStoredResult } from "../../shared/check/result.ts";
 import { nullOnError } from "../../shared/errors.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
+import { oneLine } from "../../shared/events/preview.ts";
 import { checkLabel, failureOnsetText, failureText, readFailedResult } from "../../shared/overview/failure-text.ts";
 import type { CheckFailure } from "../../shared/overview/health.ts";
 import type { Telling } from "../../shared/overview/narration.ts";
 import { toOccurrence } from "../../shared/overview/occurrence-list.ts";
-import type { Occurrence } from "../../shared/overview/turning-point.ts";
+import { longLabelCharsMax, type Occurrence } from "../../shared/overview/turning-point.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 
 function isViolatedByOneEvent({ subject, operator, when }: Check): boolean {
@@ -129,6 +130,19 @@ export class CheckViolations implements EventObserver {
 				detail: followed?.kind === "invariant" && failed.observed !== "" ? `: ${failed.observed}` : "",
 			};
 		});
+	}
+
+	/** Like `occurrences`, but labelled with the final results: "41 writes were lost" instead of "a write was lost". */
+	occurrencesInHindsight(results: readonly RecordedCheckResult[], endUs: number): readonly Occurrence[] {
+		const occurrences = this.#checks.flatMap((check) => {
+			const { id, expression } = check.checkPlan;
+			const onsets = this.#violationOf(check, endUs);
+			const result = results.find((candidate) => candidate.id === id);
+			if (result === undefined || readStoredResult(result, true) !== "failed") return onsets;
+			const label = failureText({ ...readFailedResult(result), expression }, this.#plan, serviceProfiles);
+			return onsets.map((onset) => ({ ...onset, label: oneLine(label, longLabelCharsMax) }));
+		});
+		return occurrences.sort((a, b) => a.atUs - b.atUs || a.index - b.index);
 	}
 
 	#violationOf({ checkPlan, fold, kind }: FollowedCheck, reachedUs: number): readonly Occurrence[] {

@@ -62,10 +62,13 @@ export class RunAccount implements EventObserver {
 		return [...occurrences, ...violations, ...closing];
 	}
 
-	/** In order of time. The log must have been fed up to the head. */
-	failedChecks(head: RunEnd): readonly Occurrence[] {
-		const closing = head.finished ? this.#violations.failuresAtEnd(head.verdicts, head.untilUs) : [];
-		return [...this.#violations.occurrences(head.untilUs), ...atEndOfRun(closing, head)];
+	/** In order of time, and worded as of `atUs`. The log must have been fed up to the head. */
+	failedChecksAt(atUs: number, head: RunEnd): readonly Occurrence[] {
+		const { finished, verdicts, untilUs } = head;
+		const violations = this.#violations;
+		if (!finished || atUs < untilUs) return violations.occurrences(untilUs).filter((onset) => onset.atUs <= atUs);
+		const closing = atEndOfRun(violations.failuresAtEnd(verdicts, untilUs), head);
+		return [...violations.occurrencesInHindsight(verdicts, untilUs), ...closing];
 	}
 
 	/**

@@ -18,7 +18,7 @@ export interface ClusterState {
 }
 
 const textCharsMax = 200;
-const laneFields = ["text", "isTroubled", "isOverloaded", "isLeading", "term", "isFilled", "shade"] as const;
+const laneFields = ["text", "summary", "isTroubled", "isOverloaded", "isLeading", "term", "isFilled", "shade"] as const;
 
 export function isSameLaneState(a: LaneState, b: LaneState | undefined): boolean {
 	return a === b || laneFields.every((field) => a[field] === b?.[field]);
@@ -48,10 +48,11 @@ export function readClusterState(sample: ClusterSample): ClusterState {
 	const { byNode, problem = "", filled } = readNodeStates(sample, captionsByName);
 	const leaders = readLeaders(sample);
 	const nodes = sample.cluster.nodes.map((_, node): LaneState => {
-		const { text = "", tone } = byNode.get(node) ?? {};
+		const { text = "", tone, summary } = byNode.get(node) ?? {};
 		const term = leaders.get(node);
 		return {
 			text: oneLine(text, textCharsMax),
+			...(summary !== undefined && { summary: oneLine(summary, textCharsMax) }),
 			...((tone === "warning" || tone === "bad") && { isTroubled: true }),
 			...(leaders.has(node) && { isLeading: true }),
 			...(term !== undefined && { term }),

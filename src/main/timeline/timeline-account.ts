@@ -21,8 +21,8 @@ export function readOutcomes(
 ): Pick<StateTimelineData, "work" | "outages" | "failedChecks"> {
 	const head = source.head(branch);
 	const failedChecks = account
-		.failedChecks(head)
-		.filter(({ atUs }) => atUs >= range.fromUs && atUs <= range.toUs)
+		.failedChecksAt(range.toUs, head)
+		.filter(({ atUs }) => atUs >= range.fromUs)
 		.slice(0, timelineItemsMax)
 		.map(({ atUs, label }) => ({ atUs, text: label }));
 	// Without its facts, a service's work would seem never to end.

@@ -3,7 +3,7 @@ import type { TimeSpan, WorkHistory } from "../../application/drawing/state-time
 import type { WorkKind } from "../../shared/overview/work.ts";
 import type { Unit } from "../../shared/overview/work-ledger.ts";
 
-const stepsMax = 80;
+const stepsMax = 160;
 /** A gap of less than this share of the range cannot be seen. Closing it bounds the number of periods. */
 const visibleRatio = 1 / 2_000;
 

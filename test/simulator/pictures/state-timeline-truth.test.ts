@@ -139,8 +139,8 @@ test("a lost order is drawn as a failed check at the time of its evidence", () =
 	const run = new TimelineRun(plan).finish();
 	const evidenceUs = run.recording.checks.verdicts(untilUs).map(({ evidence }) => evidence[0]?.atUs);
 	const { data, marks } = layOut(plan, run.exported());
-	const text = "a confirmed order was lost";
-	expect(evidenceUs).toContain(data.failedChecks.find((check) => check.text === text)!.atUs);
+	const { atUs, text } = data.failedChecks.find((check) => /^\d+ confirmed orders were lost/.test(check.text))!;
+	expect(evidenceUs).toContain(atUs);
 	expect(marks).toContainEqual(expect.objectContaining({ text }));
-	expect(data.points.map(({ sentence }) => sentence)).toContain(text);
+	expect(run.exported({ toUs: atUs }).failedChecks).toContainEqual({ atUs, text: "a confirmed order was lost" });
 });
