@@ -157,7 +157,7 @@ function remainderParagraphs(failure: ExplainedFailure, without: string, inciden
 	}
 }
 
-function withoutCausesParagraphs(causes: readonly Faults[], incident: Failures): readonly Paragraph[] {
+export function withoutCausesParagraphs(causes: readonly Faults[], incident: Failures): readonly Paragraph[] {
 	const without = causes.length > 1 ? "With none of these faults" : `Without ${pronounOf(causes.flat())}`;
 	const cured = incident.filter(({ withoutCauses }) => withoutCauses?.kind === "cured");
 	const decidedUs = Math.max(
@@ -185,12 +185,12 @@ function remedyText({ condition, price }: Remedy, incident: Failures): string {
 	return `${condition}, ${curedText(cured, incident)}${price.text === "" ? "" : `, but ${price.text}`}.`;
 }
 
-function remedyParagraphs(incident: Failures): readonly Paragraph[] {
+export function remedyParagraphs(incident: Failures): readonly Paragraph[] {
 	const remedies = incident.flatMap((failure) => failure.remedies).sort((a, b) => comparePrices(a.price, b.price));
 	return [...new Set(remedies.map((remedy) => remedyText(remedy, incident)))].map((text) => ({ text }));
 }
 
-function noCauseText(failure: ExplainedFailure): string {
+export function noCauseText(failure: ExplainedFailure): string {
 	if (failure.obstacle === "cancelled" || failure.obstacle === "runLimit")
 		return "The experiments stopped early, so Quorate cannot tell which faults were needed.";
 	const finding = failure.failsWithoutFaults ? "This happens without any fault." : "";
@@ -298,8 +298,12 @@ function incidentKey(failure: ExplainedFailure): string {
 	);
 }
 
-export function explanationBlocks({ failures }: Explanation): readonly ExplanationBlock[] {
-	return [...Map.groupBy(failures, incidentKey).values()].map(toBlock);
+export function incidentsOf({ failures }: Explanation): readonly Failures[] {
+	return [...Map.groupBy(failures, incidentKey).values()];
+}
+
+export function explanationBlocks(explanation: Explanation): readonly ExplanationBlock[] {
+	return incidentsOf(explanation).map(toBlock);
 }
 
 /** A line for each cause so far, or for the best cure if no fault is to blame. Failures can share a `key`. */

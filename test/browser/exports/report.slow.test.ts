@@ -99,7 +99,7 @@ describe("the report", () => {
 			expect(content).toContain(expected);
 		expect(content).toMatch(/✗ failed|✓ passed/);
 		expect(content).toContain("Here it <breaks> & nobody notices.");
-		expect(content).toMatch(/0\.4 s web-3 crashed \(event \d+\)/);
+		expect(content).toMatch(/0\.4 s: Here it .* \(note 1, about event \d+: web-3 crashed\)/);
 		expect(content).toContain("quorate verify trouble.quorate");
 		expect(content).toMatch(/http\.request [\d,]+ [\d,]+ [\d,]+/);
 		expect(reportHtml.match(/<svg /g)?.length).toBeGreaterThanOrEqual(5);
@@ -110,7 +110,7 @@ describe("the report", () => {
 		await quorate(["run", "ping", "--executor", "inline", "--variant", "cut", "--save", file]);
 		const html = await withSession(file, (session) => exportText(session, "html"));
 		expect(await validationErrors(html)).toEqual([]);
-		expect(visibleText(html)).toMatch(/✗ \d+ of \d+ checks failed/);
+		expect(visibleText(html)).toMatch(/✗ 2 of 10 pings failed[^.]*\. 2 of 2 checks failed/);
 		expect(html).toMatch(/<li><span class="mono">\d+\.\d{1,3} s<\/span> .*\(event \d+\)/);
 	});
 
@@ -141,33 +141,18 @@ describe("the report", () => {
 		expect(content).not.toContain("web-2 paused");
 	});
 
-	test("shows the cluster before the first fault, at each fault, at failed checks and at the end, in order", () => {
-		const captions = [...reportHtml.matchAll(/<figcaption>(<strong>\d+\. .*?)<\/figcaption>/g)].map(([, caption]) =>
-			visibleText(caption ?? "").trim(),
-		);
-		const [before, first, second, third] = captions;
-		expect(before).toBe("1. Before the first fault , 0.399 s");
-		expect(first).toBe("2. First fault , 0.4 s : web-3 crashed.");
-		expect(second).toBe("3. Fault 2 , 0.5 s : network partitioned: {crowd balancer web-1 web-2} {web-4 web-5}.");
-		expect(third).toBe("4. Fault 3 , 0.65 s : link from balancer to web-1 cut.");
-		expect(captions.at(-1)).toMatch(/^\d. End , 1\.0 s$/);
-		const descriptions = [...reportHtml.matchAll(/<desc id="moment-\d+-text">(.*?)<\/desc>/g)].map(
-			([, description]) => description ?? "",
-		);
-		expect(descriptions.length).toBe(captions.length);
-		// Each figure's description has the same time as its caption.
-		const times = captions.map((caption) => /\d+\.\d+ s/.exec(caption)?.[0] ?? "");
-		expect(descriptions.map((description) => /\bat (\d+\.\d+ s)/.exec(description)?.[1])).toEqual(times);
-		expect(
-			descriptions
-				.slice(0, 4)
-				.map((description) => [/web-3 down/.test(description), /: cut one way/.test(description)]),
-		).toEqual([
-			[false, false],
-			[true, false],
-			[true, false],
-			[true, true],
-		]);
+	test("draws the cluster at the selected time, or else at the end", async () => {
+		const cluster = (html: string) => /<desc id="moment-1-text">(.*?)<\/desc>/.exec(html)?.[1];
+		expect(cluster(reportHtml)).toMatch(/at 1\.0 s.*web-3 up/);
+		const html = await withSession(path, (session) => exportText(session, "html", { drawing: { atUs: 450_000 } }));
+		expect(cluster(html)).toMatch(/at 0\.45 s.*web-3 down/);
+	});
+
+	test("opens the drawing of every event only if events are filtered", async () => {
+		const filter = { kinds: new Set(["nodeCrashed" as const]) };
+		const html = await withSession(path, (session) => exportText(session, "html", { filter }));
+		expect(html.match(/(?<=<details open>\n<summary>)[^<]*/g)).toEqual(["Every event"]);
+		expect(reportHtml).not.toContain("<details open");
 	});
 
 	test("of a large cluster has lanes only for crashed and busiest nodes, and says so", async () => {
@@ -297,19 +282,19 @@ describe("the report", () => {
 		expect(await validationErrors(html)).toEqual([]);
 		const content = visibleText(html);
 		expect(content).toContain("a run of ping by Ada & Grace");
-		expect(content).toContain("Handed in by Ada & Grace");
+		expect(html).toContain("<bdi>Ada &amp; Grace</bdi>");
 		expect(content).toMatch(
-			/Question 1 \(note 4\) Why is a ping lost more often than a message\? Two ways to lose it\. Question 2 \(note 1\) No answer has come/,
+			/Question 1 Why is a ping lost more often than a message\? Two ways to lose it\. Question 2 No answer has come/,
 		);
 		expect(content).toMatch(
 			/can client-1 find out which\? It <cannot> know\. Nobody can\. Question 3 Is the check wrong\? No answer\. /,
 		);
-		expect(content).toMatch(/Notes Note 3 A remark\. Note 5 Name: Note 6 Question 0: none Commands and faults/);
-		expect(visibleText(reportHtml)).not.toMatch(/Handed in by|Answers/);
+		expect(content).toMatch(/My notes A remark\. Name: Question 0: none My answers/);
+		expect(reportHtml).not.toMatch(/<bdi>|My answers/);
 		const withAuthor = await withSession(file, (session) =>
 			exportText(session, "html", { drawing: { by: " Zoë <Zed> " } }),
 		);
-		expect(visibleText(withAuthor)).toMatch(/Handed in by Zoë <Zed> /);
+		expect(withAuthor).toContain("<bdi>Zoë &lt;Zed&gt;</bdi>");
 		expect(withAuthor).not.toContain("Ada");
 	});
 
@@ -385,6 +370,7 @@ describe("the report", () => {
 				await page.goto(pathToFileURL(file).href);
 				expect(requests).toEqual([pathToFileURL(file).href]);
 				expect(consoleOutput).toEqual([]);
+				for (const summary of await page.locator("main > details > summary").all()) await summary.click();
 				expect(await page.evaluate("document.documentElement.scrollWidth <= innerWidth")).toBe(true);
 				const [background, foreground] = await page.evaluate<string[]>(
 					"[getComputedStyle(document.body).backgroundColor, getComputedStyle(document.body).color]",
@@ -398,10 +384,6 @@ describe("the report", () => {
 				const breakInsideScript =
 					"[...document.querySelectorAll('.together, tbody tr, figure, .check')].map((one) => getComputedStyle(one).breakInside)";
 				expect(new Set(await page.evaluate<string[]>(breakInsideScript))).toEqual(new Set(["avoid"]));
-				const tallestFigurePx = await page.evaluate<number>(
-					"Math.max(...[...document.querySelectorAll('figure')].map((one) => one.getBoundingClientRect().height))",
-				);
-				expect(tallestFigurePx).toBeLessThan(420); // two figures and a heading must fit a printed page of 1,010 px
 				await page.emulateMedia({ media: "screen" });
 				await page.evaluate(axeSource);
 				const findings = await page.evaluate<AxeFinding[]>(

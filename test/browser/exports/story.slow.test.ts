@@ -55,6 +55,7 @@ test("the report's measurements are folded on the screen, and open in print", as
 	try {
 		const page = await context.newPage();
 		await page.setContent(readFileSync(path, "utf8"));
+		await page.getByText("All checks and causes").click();
 		const foldedPx = async (): Promise<number> => (await page.locator(".why details").first().boundingBox())!.height;
 		const screenPx = await foldedPx();
 		await page.emulateMedia({ media: "print" });

@@ -142,7 +142,7 @@ test("a report includes the typed name, and the name is cleared after leaving th
 	await driver.button("Export").click();
 	const job = driver.page.locator(".jobs .notice");
 	const path = await fixture.lab.saveFile(() => job.getByRole("button", { name: "Save…" }).click());
-	expect(readFileSync(path, "utf8")).toMatch(/Handed in by <strong><bdi>Ada Lovelace/);
+	expect(readFileSync(path, "utf8")).toMatch(/<p class="by"><bdi>Ada Lovelace/);
 	// The same student exports again.
 	await openDialog();
 	expect(await nameField.inputValue()).toBe("Ada Lovelace");

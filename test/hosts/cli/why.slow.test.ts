@@ -84,20 +84,20 @@ test("other values are tried unless they are turned off, or the session is a les
 	});
 });
 
-test("the summary and the top of the report have the same answer, unless it is turned off", async () => {
+test("the summary and the report have the same answer, unless it is turned off", async () => {
 	const { code, out } = await runCli(["why", path]);
 	expect([code, out]).toEqual([0, expect.stringMatching(/^Why did it fail\?\n.*Cause: /s)]);
 	const summary = ["replay", path, "--summary"];
 	const report = ["export", path, "--format", "html"];
 	expect((await runCli(summary)).out).toContain(out);
 	const [, failures, explanation = ""] =
-		/<main>(.*?)<\/section>(.*?)<\/section>/s.exec((await runCli(report)).out) ?? [];
+		/<details>(.*?)<\/section>(.*?)<\/section>/s.exec((await runCli(report)).out) ?? [];
 	expect(failures).toContain("What failed");
 	// Only the report has a picture, and the numbers of its arrows.
 	const words = (text: string): string => text.replaceAll(/<svg.*?<\/svg>|<b class.*?<\/b>|<[^>]+>|&#?\w+;|\W/gs, "");
 	// The command line writes a fault as a line of a scenario, and the report like its other times.
 	expect(words(explanation)).toBe(words(out.replaceAll(/\b(\d+)s (crash|restart|pause) /g, "$1.0 s: $2 ")));
-	for (const args of [summary, report]) expect((await runCli([...args, "--no-why"])).out).not.toContain("Cause:");
+	for (const args of [summary, report]) expect((await runCli([...args, "--no-why"])).out).not.toContain("Cause");
 });
 
 test("the exported cluster tells the same story, but only on request", async () => {

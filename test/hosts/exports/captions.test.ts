@@ -11,5 +11,6 @@ test.each(["svg-topology", "html"])("%s labels the four followers of a healthy R
 	const path = join(folder, `${format}.quorate`);
 	await record(path, ["leader-election", "--free-play", "--until", "3s"]);
 	const { out } = await runCli(["export", path, "--format", format]);
-	expect(out.match(/>follower<\/text>/g)).toHaveLength(4);
+	const cluster = out.split("<svg ").find((svg) => /id="(topology|moment-1)-title"/.test(svg));
+	expect(cluster?.match(/>follower<\/text>/g)).toHaveLength(4);
 });

@@ -74,7 +74,7 @@ async function reportOf(...failures: readonly ExplainedFailure[]) {
 	const blocks = descendants(parseMarkup(html, "text/html"), "div").filter(
 		(div) => div.getAttribute("class") === "why",
 	);
-	return { html, blocks };
+	return { html, blocks, sheet: descendants(parseMarkup(html, "text/html"), "article")[0]! };
 }
 
 test("the cluster has the story's picture, title and sentences, in the place of messages and legend", async () => {
@@ -100,19 +100,27 @@ test.each([
 });
 
 describe("the report", () => {
-	test("begins an incident with its story, and folds the measurements", async () => {
-		const { html, blocks } = await reportOf(outageOf(1_000_000, null, story));
+	test("draws the first story on its first page, and folds the whole answer", async () => {
+		const { html, blocks, sheet } = await reportOf(outageOf(1_000_000, null, story));
 		const [block] = blocks;
-		expectPicture(descendants(block!, "svg")[0]!, story);
+		expectPicture(descendants(sheet, "svg")[1]!, story);
+		for (const sentence of story.sentences)
+			expect(textOf(sheet)).toContain(`${badgeOf(sentence).label} ${sentence.text}`);
 		expect(textOf(descendants(block!, "h4")[0]!)).toContain(story.title);
-		const told = [
-			...story.sentences.map((sentence) => `${badgeOf(sentence).label} ${sentence.text}`),
-			...story.reasons.map(reasonText),
-		];
+		const told = [...story.sentences.map(({ text }) => text), ...story.reasons.map(reasonText)];
 		const paragraphs = descendants(block!, "p").map(textOf);
 		expect(paragraphs.slice(0, told.length + 1)).toEqual([...told, expect.stringMatching(/^Cause: /)]);
 		expect(textOf(descendants(block!, "details")[0]!)).toMatch(/^Measurements.*the queue grew/s);
 		expect((await new HtmlValidate({ extends: ["html-validate:standard"] }).validateString(html)).results).toEqual([]);
+	});
+
+	test("of a range tells the failure in that range", async () => {
+		const explanation = explanationOf(
+			outageOf(600_000, 700_000, { ...story, title: "Early story" }),
+			outageOf(1_000_000, null, { ...story, title: "Late story" }),
+		);
+		const html = await exportText(session, "html", { explanation, filter: { fromUs: 900_000 } });
+		expect(html.match(/(?<=<h2>)\w+ story/g)).toEqual(["Late story"]);
 	});
 
 	test("draws six of many stories, each at its own time, and tells the others without numbers", async () => {
@@ -123,7 +131,8 @@ describe("the report", () => {
 		const states = blocks.map((block) =>
 			descendants(block, "desc").map((desc) => /web-1 (up|down)/.exec(textOf(desc))?.[1]),
 		);
-		expect(states).toEqual([["down"], ["up"], ["down"], ["down"], ["down"], ["down"], []]);
+		// The first picture is on the first page.
+		expect(states).toEqual([[], ["up"], ["down"], ["down"], ["down"], ["down"], []]);
 		expect(descendants(blocks[6]!, "p").map(textOf)).toContain(story.sentences[0]!.text);
 	});
 });

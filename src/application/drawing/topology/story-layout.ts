@@ -66,7 +66,7 @@ export interface StoryLayout {
 export const bubbleEm = { padding: 0.7, line: 1.3 };
 const badgeEm = 1.55;
 /** Regular text is narrower than the bold text that the estimate is for. */
-const regularWidthRatio = 0.93;
+export const regularWidthRatio = 0.93;
 /** The forms of a bubble, the preferred first. Its font is given in multiples of that of the labels. */
 const bubbleForms = [1.15, 1, 0.88].flatMap((fontRatio) => [19, 14, 10, 27].map((widthEm) => ({ fontRatio, widthEm })));
 const bubbleFontPxMin = 13;

@@ -6,6 +6,7 @@
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { reasonText, type Story } from "../../../shared/story/story.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
+import type { Size } from "../boxes.ts";
 import { type FlightInfo, InFlightPositions } from "../flights.ts";
 import { drawingLabels } from "../labels.ts";
 import type { Point } from "../message-path.ts";
@@ -51,7 +52,7 @@ export interface TopologySvgInput extends SceneSource {
 }
 
 /** Fonts that are no wider than the layout assumes, unlike some systems' default. */
-const drawingFonts = "'IBM Plex Sans', Arial, 'Liberation Sans', Helvetica, sans-serif";
+export const drawingFonts = "'IBM Plex Sans', Arial, 'Liberation Sans', Helvetica, sans-serif";
 const exportSize = { width: 860, height: 480 };
 const planSize = { width: 520, heightMin: 260, heightPerRegion: 96 };
 const widthPxMin = 860;
@@ -65,13 +66,23 @@ export interface ExportLayoutOptions {
 	/** As saved with a session. */
 	readonly positions?: ReadonlyMap<number, Point> | undefined;
 	readonly story?: Story | undefined;
+	readonly size?: Size;
+	readonly radiusMax?: number;
+	/** Default: the nodes that the lab does not use. */
+	readonly hidden?: ReadonlySet<number>;
 }
 
 /** The layout for a file, which cannot be clicked. So large groups are expanded, and those inside which a story plays. */
 export function layOutForExport(
 	plan: Plan,
 	outline: LabOutline,
-	{ positions = new Map(), story }: ExportLayoutOptions = {},
+	{
+		positions = new Map(),
+		story,
+		size = exportSize,
+		radiusMax,
+		hidden = findUnusedNodes(plan),
+	}: ExportLayoutOptions = {},
 ): TopologyLayout {
 	const hasStory = (nodes: readonly number[]): boolean =>
 		story?.arrows.some(({ from, to }) => nodes.includes(from) && nodes.includes(to)) === true;
@@ -79,15 +90,25 @@ export function layOutForExport(
 	return layOutFlowView({
 		plan,
 		outline,
-		size: exportSize,
-		hidden: findUnusedNodes(plan),
+		size,
+		radiusMax,
+		hidden,
 		expanded: new Set([...plan.nodes.keys()].filter((node) => !folded.has(node))),
 		pinned: fromSavedPositions(positions),
 	});
 }
 
 /** Accessible description of the drawing. */
-function describe({ plan, layout, heading, sentence, told }: TopologySvgInput, scene: TopologyScene): string {
+export function describeTopology(
+	{
+		plan,
+		layout,
+		heading,
+		sentence,
+		told,
+	}: Pick<TopologySvgInput, "plan" | "layout" | "heading" | "sentence" | "told">,
+	scene: TopologyScene,
+): string {
 	const nodes = scene.nodes.map(({ name, state }) => `${name} ${drawingLabels.nodeStates[state]}`);
 	const links = scene.links.flatMap(({ state }, link) =>
 		state === "up"
@@ -237,7 +258,14 @@ export function topologySvg(input: TopologySvgInput): string {
 	const { markup, bottom: heightPx } = footSvg(entries, input, { ruleY, widthPx });
 	const content = [headingSvg(heading, palette, widthPx), sentenceMarkup, drawing, markup].join("\n");
 	return svgDocument(
-		{ widthPx, heightPx, title: heading.title, description: describe(input, scene), background: palette.paper, id },
+		{
+			widthPx,
+			heightPx,
+			title: heading.title,
+			description: describeTopology(input, scene),
+			background: palette.paper,
+			id,
+		},
 		content,
 		isInline,
 	);

@@ -1,5 +1,6 @@
-/** Reads the report's data from a session: snapshots, an overview and a detail timeline, check results and notes. */
+/** Reads the report's data from a session: snapshots, timelines, check results and notes. */
 
+import type { StateTimelineData } from "../../../application/drawing/state-timeline/timeline-data.ts";
 import type { RecordedCheckResult, SessionBranch, SessionNote } from "../../../application/session/session.ts";
 import { CheckSet } from "../../../core/checks/check-set.ts";
 import { registry, serviceProfiles } from "../../../os/registry.ts";
@@ -16,16 +17,17 @@ import { type DrawingOptions, filteredNodes, rangeEndUs } from "../drawings.ts";
 import { MessageTable } from "../message-table.ts";
 import { type RunOverview, readRunOverview } from "../run-overview.ts";
 import { decodeEvent, type ExportFilter, type ExportSource, filteredEvents, toEventQuery } from "../source.ts";
+import { readStateTimeline } from "../../timeline/read-state-timeline.ts";
 import { readTimelineData, type TimelineData } from "../timeline-data.ts";
 import { type ClassifiedNotes, classifyNotes, readGuideQuestions } from "./report-answers.ts";
 import { RunHistory } from "./report-history.ts";
 import { rowsMax } from "./report-html.ts";
-import { type KeyTime, selectKeyTimes, type Violation } from "./report-key-times.ts";
 import { rerunCommand } from "./rerun-command.ts";
 
 const timelineEventsMax = 1_500;
 const lanesMax = 40;
-const focusEventCount = 140;
+/** Thousands of printed pages. A file may hold more notes than fit into one string. */
+const noteCharsMax = 10_000_000;
 
 export interface ReportData {
 	readonly source: ExportSource;
@@ -34,20 +36,20 @@ export interface ReportData {
 	/** End of the reported range. */
 	readonly atUs: number;
 	readonly finalSnapshot: ClusterSnapshot;
-	/** Snapshots to draw, in time order. The last one is the end of the range. */
-	readonly keySnapshots: readonly KeySnapshot[];
-	/** Number of fault times in the range that have no drawing. */
-	readonly undrawnFaultCount: number;
-	/** Nodes that have a lane in the timelines. */
+	/** The time that the user selected, if it is in the range; otherwise `atUs`. */
+	readonly shownUs: number;
+	readonly shownSnapshot: ClusterSnapshot;
+	readonly states: StateTimelineData;
+	/** Nodes that have a lane in the drawing of every event. */
 	readonly lanes: readonly number[];
 	readonly overview: TimelineData;
-	/** Detail around the first failed check or fault. Null if the overview already shows single events. */
-	readonly focus: TimelineData | null;
 	readonly verdicts: readonly RecordedCheckResult[];
 	readonly runOverview: RunOverview;
 	readonly history: RunHistory;
 	/** All notes, in the order of their numbers in the drawings. */
 	readonly notes: readonly PinnedNote[];
+	/** Those of other branches, and those beyond `noteCharsMax`. */
+	readonly otherNoteCount: number;
 	readonly classifiedNotes: ClassifiedNotes<PinnedNote>;
 	/** Questions of the lab's guide. */
 	readonly questions: readonly string[];
@@ -56,12 +58,17 @@ export interface ReportData {
 	readonly rerunCommandLine: string | null;
 }
 
-export interface KeySnapshot extends KeyTime {
-	readonly snapshot: ClusterSnapshot;
+/** The first violation of a check. */
+interface Violation {
+	readonly check: string;
+	/** What happened at that time, with the check's name; without a capital or a full stop. */
+	readonly summary: string;
+	readonly atUs: number;
+	readonly text: string;
 }
 
 export interface PinnedNote extends SessionNote {
-	/** Null if the note is not attached to an event, or the event is not stored. */
+	/** Null if the note is not attached to an event, or the event is not stored. Only `rowsMax` events are read. */
 	readonly event: { readonly atUs: number; readonly node: number; readonly text: string } | null;
 }
 
@@ -76,13 +83,20 @@ export function evidenceOf(checkResult: RecordedCheckResult): readonly Evidence[
 	return Array.isArray(evidence) ? evidence.filter((item) => typeof item === "object" && item !== null) : [];
 }
 
-function* readPinnedNotes(source: ExportSource, branch: number): Generator<"", readonly PinnedNote[]> {
+function* readPinnedNotes(
+	source: ExportSource,
+	branch: number,
+): Generator<"", Pick<ReportData, "notes" | "otherNoteCount">> {
 	const pinned: PinnedNote[] = [];
+	let noteCount = 0;
+	let charCount = 0;
 	for (const note of source.notes()) {
-		if (note.branch !== branch || pinned.length >= rowsMax) continue;
+		noteCount++;
+		if (note.branch !== branch || charCount > noteCharsMax) continue;
+		charCount += note.text.length;
 		yield "";
 		let event: PinnedNote["event"] = null;
-		if (note.eventIndex >= 0) {
+		if (note.eventIndex >= 0 && pinned.length < rowsMax) {
 			for (const stored of source.events({ branch, fromIndex: note.eventIndex, toIndex: note.eventIndex })) {
 				const decoded = decodeEvent(stored);
 				event = { atUs: decoded.atUs, node: decoded.node, text: eventText(decoded, source.plan) };
@@ -90,7 +104,7 @@ function* readPinnedNotes(source: ExportSource, branch: number): Generator<"", r
 		}
 		pinned.push({ ...note, event });
 	}
-	return pinned;
+	return { notes: pinned, otherNoteCount: noteCount - pinned.length };
 }
 
 /** Returns the recorded results. For an unfinished run, evaluates the checks over the log so far. */
@@ -120,52 +134,12 @@ export function findViolations(verdicts: readonly RecordedCheckResult[], plan: P
 		const summary = `${failureOnsetText(failed, plan, serviceProfiles)} (${checkLabel({ ...failed, shows })})`;
 		const evidence = evidenceOf(checkResult).flatMap(({ atUs, text }) =>
 			typeof atUs === "number" && Number.isSafeInteger(atUs) && atUs >= 0
-				? [{ summary, atUs, text: String(text ?? "") }]
+				? [{ check: checkResult.id, summary, atUs, text: String(text ?? "") }]
 				: [],
 		);
 		return evidence.sort((a, b) => a.atUs - b.atUs).slice(0, 1);
 	});
 	return violations.sort((a, b) => a.atUs - b.atUs);
-}
-
-/** Time of the first evidence of a failed check, or else of the first fault. */
-function focusTimeUs([violation]: readonly Violation[], { faults }: TimelineData): number | undefined {
-	if (violation !== undefined) return violation.atUs;
-	return faults.find(({ mark }) => mark === "fault")?.atUs;
-}
-
-interface FocusInput {
-	readonly filter: ExportFilter;
-	readonly overview: TimelineData;
-	readonly lanes: readonly number[];
-	readonly verdicts: readonly RecordedCheckResult[];
-}
-
-function* readFocusTimeline(
-	source: ExportSource,
-	{ filter, overview, lanes, verdicts }: FocusInput,
-): Generator<"", TimelineData | null> {
-	if (overview.density === null) return null;
-	const aroundUs = focusTimeUs(findViolations(verdicts, source.plan), overview) ?? overview.fromUs;
-	// Cover `focusEventCount` events after the focus time, and a third of that duration before it.
-	let fromUs = Math.max(overview.fromUs, aroundUs - 1_000);
-	let toUs = Math.min(overview.toUs, aroundUs + 1_000);
-	let eventCount = 0;
-	for (const { atUs } of eventsFrom(source, { ...filter, fromUs: aroundUs, nodes: new Set(lanes) })) {
-		toUs = Math.max(toUs, atUs);
-		if (++eventCount >= focusEventCount) break;
-	}
-	fromUs = Math.max(overview.fromUs, aroundUs - Math.ceil((toUs - aroundUs) / 3) - 1);
-	return yield* readTimelineData(source, {
-		filter: { ...filter, fromUs, toUs },
-		nodes: lanes,
-		eventsMax: timelineEventsMax,
-		buckets: 300,
-	});
-}
-
-function* eventsFrom(source: ExportSource, filter: ExportFilter): Generator<{ readonly atUs: number }> {
-	for (const event of filteredEvents(source, filter)) if (event !== null) yield event;
 }
 
 /** Starts at time 0 regardless of the filter, because earlier faults explain the reported range. */
@@ -208,21 +182,12 @@ export function* readReportData(
 		if (event === null) yield "";
 		else messages.add(event);
 	}
-	const notes = yield* readPinnedNotes(source, branch.branch);
+	const { notes, otherNoteCount } = yield* readPinnedNotes(source, branch.branch);
 	const questions = readGuideQuestions(source);
 	const history = yield* readHistory(source, filter);
-	const { keyTimes, undrawnCount } = selectKeyTimes({
-		history,
-		violations: findViolations(verdicts, source.plan),
-		nodeCount: source.plan.nodes.length,
-		filter,
-		endUs: atUs,
-		options,
-	});
-	const snapshots = yield* snapshotsAt(source, {
-		branch: branch.branch,
-		timesUs: keyTimes.map((keyTime) => keyTime.atUs),
-	});
+	const { atUs: selectedUs = atUs } = options;
+	const shownUs = selectedUs >= (filter.fromUs ?? 0) ? Math.min(selectedUs, atUs) : atUs;
+	const snapshots = yield* snapshotsAt(source, { branch: branch.branch, timesUs: [...new Set([shownUs, atUs])] });
 	const lanes = selectLaneNodes(filteredNodes(source, filter), snapshots.at(-1) as ClusterSnapshot);
 	const overview = yield* readTimelineData(source, {
 		filter,
@@ -240,12 +205,17 @@ export function* readReportData(
 		overview,
 		messages,
 		finalSnapshot: snapshots.at(-1) as ClusterSnapshot,
-		keySnapshots: keyTimes.map((keyTime, i) => ({ ...keyTime, snapshot: snapshots[i] as ClusterSnapshot })),
-		undrawnFaultCount: undrawnCount,
-		focus: yield* readFocusTimeline(source, { filter, overview, lanes, verdicts }),
+		shownUs,
+		shownSnapshot: snapshots[0] as ClusterSnapshot,
+		states: yield* readStateTimeline(source, {
+			...toEventQuery(filter),
+			branch: branch.branch,
+			...(filter.nodes && { nodes: filteredNodes(source, filter) }),
+		}),
 		runOverview: yield* readRunOverview(source, filter, verdicts),
 		history,
 		notes,
+		otherNoteCount,
 		classifiedNotes: classifyNotes(notes, questions.length, options.by),
 		questions,
 		rerunCommandLine: rerunCommand(source, branch.branch),

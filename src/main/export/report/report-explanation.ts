@@ -1,7 +1,6 @@
-/** The first section of the report of a failed run: the answer of `quorate why`. */
+/** The report's folded section with the whole answer of `quorate why`. */
 
 import type { ExplainedFailure, ExplainedFault, Explanation } from "../../../application/batch/explanation.ts";
-import { badgeOf } from "../../../application/drawing/topology/story-caption.ts";
 import {
 	type ExplanationBlock,
 	explanationBlocks,
@@ -10,11 +9,10 @@ import {
 	type Paragraph,
 } from "../../../engine/why/explanation-text.ts";
 import { withReportTime } from "../../../shared/command/line-display.ts";
-import { reasonText, type Story, type StorySentence } from "../../../shared/story/story.ts";
+import { type Story } from "../../../shared/story/story.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { htmlElement, section, text } from "./report-html.ts";
-
-type StoryFigures = ReadonlyMap<Story, string>;
+import { type StoryFigures, storyHtml } from "./report-story.ts";
 
 const note = (sentence: string): string => htmlElement("p", text(sentence), "shows");
 
@@ -23,19 +21,9 @@ function paragraphHtml({ text: sentence, items = [] }: Paragraph): string {
 	return htmlElement("p", text(sentence)) + (rows.length === 0 ? "" : htmlElement("ul", rows.join("\n")));
 }
 
-function sentenceHtml(sentence: StorySentence): string {
-	const { label, colour } = badgeOf(sentence);
-	const badge = label === "" ? "" : `${htmlElement("b", label, `badge ${colour}`)} `;
-	return htmlElement("p", badge + text(sentence.text));
-}
-
-function storyHtml(story: Story, figure: string | undefined): string {
-	const { title, atUs, sentences, reasons } = story;
-	const heading = htmlElement("h4", text(`${title} (at ${formatAccountTime(atUs)})`));
-	// The numbers refer to the arrows of the picture.
-	const told = figure === undefined ? sentences.map((sentence) => ({ ...sentence, numbers: [] })) : sentences;
-	const because = reasons.map((reason) => htmlElement("p", text(reasonText(reason)), "reason"));
-	return htmlElement("div", [heading, figure ?? "", ...told.map(sentenceHtml), ...because].join("\n"), "together");
+function titledStoryHtml(story: Story, figures: StoryFigures): string {
+	const heading = htmlElement("h4", text(`${story.title} (at ${formatAccountTime(story.atUs)})`));
+	return htmlElement("div", heading + storyHtml(story, figures), "together");
 }
 
 function blockHtml({ failures, stories, paragraphs, measurements }: ExplanationBlock, figures: StoryFigures): string {
@@ -45,7 +33,7 @@ function blockHtml({ failures, stories, paragraphs, measurements }: ExplanationB
 	const folded = [htmlElement("summary", "Measurements"), ...measurements.map(paragraphHtml)];
 	const parts = [
 		...headings,
-		...stories.map((story) => storyHtml(story, figures.get(story))),
+		...stories.map((story) => titledStoryHtml(story, figures)),
 		...paragraphs.map(paragraphHtml),
 		measurements.length === 0 ? "" : htmlElement("details", folded.join("\n")),
 	];

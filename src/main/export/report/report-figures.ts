@@ -1,30 +1,24 @@
-/** The drawings and charts of the report. */
+/** The drawings and charts of the report's folded sections. */
 
 import { chartLinesMax, chartSvg } from "../../../application/drawing/chart-svg.ts";
 import { drawingLabels } from "../../../application/drawing/labels.ts";
 import { pagePalette } from "../../../application/drawing/palette.ts";
 import { timelineSvg } from "../../../application/drawing/timeline/timeline-svg.ts";
 import { layOutForExport, topologySvg } from "../../../application/drawing/topology/topology-svg.ts";
-import { pluraliseUngrouped } from "../../../shared/plural.ts";
-import type { Story } from "../../../shared/story/story.ts";
 import { formatAccountTime, formatShortDuration, formatTimeRange } from "../../../shared/time-text.ts";
-import { type ClusterSnapshot, outlineOf, snapshotsAt } from "../cluster-snapshots.ts";
+import { outlineOf } from "../cluster-snapshots.ts";
 import { buildHeading, type DrawingOptions, filteredNodes } from "../drawings.ts";
 import { computeSeries } from "../series.ts";
-import type { TimelineData } from "../timeline-data.ts";
 import type { ReportData } from "./report-data.ts";
-import { captioned, figure, htmlElement, section, text } from "./report-html.ts";
-import { drawingsMax } from "./report-key-times.ts";
+import { figure, htmlElement, section } from "./report-html.ts";
 import { hasMessageEvents } from "./report-statistics.ts";
 
 const chartPoints = 120;
-/** Drawings of larger clusters need the full page width. */
-const sideBySideNodesMax = 40;
 /** With more lanes, a timeline is taller than half a page. */
 const tallTimelineLanes = 14;
 
-function timelineFigure(data: ReportData, timeline: TimelineData, id: string): string {
-	const { source, lanes, notes } = data;
+function timelineFigure(data: ReportData): string {
+	const { source, lanes, notes, overview: timeline } = data;
 	const pins = notes.flatMap(({ event }, i) =>
 		event === null || event.atUs < timeline.fromUs || event.atUs > timeline.toUs
 			? []
@@ -43,105 +37,37 @@ function timelineFigure(data: ReportData, timeline: TimelineData, id: string): s
 		palette: pagePalette,
 		widthPx: 1_180,
 		isInline: true,
-		id,
+		id: "timeline",
 	});
 }
 
-export function drawingSections(data: ReportData, options: DrawingOptions): string {
-	const { overview, focus } = data;
-	return [snapshotFigures(data, options), timelinesSection(data, overview, focus)].join("\n");
-}
-
-/**
- * Draws the first stories. Yields periodically to allow cancellation.
- * @returns the figure of each story that has one
- */
-export function* storyFigures(
-	{ source, branch: { branch } }: ReportData,
-	stories: readonly Story[],
-	{ positions }: DrawingOptions,
-): Generator<"", ReadonlyMap<Story, string>> {
-	const { plan } = source;
-	const drawn = stories.slice(0, drawingsMax(plan.nodes.length)).sort((a, b) => a.atUs - b.atUs);
-	if (drawn.length === 0) return new Map();
-	const snapshots = yield* snapshotsAt(source, { branch, timesUs: drawn.map(({ atUs }) => atUs) });
-	return new Map(
-		drawn.map((story, i) => {
-			const svg = topologySvg({
-				...(snapshots[i] as ClusterSnapshot),
-				plan,
-				layout: layOutForExport(plan, outlineOf(plan), { positions, story }),
-				told: { story },
-				// The failure's heading is just above.
-				sentence: undefined,
-				heading: buildHeading(source, drawingLabels.at(formatAccountTime(story.atUs))),
-				palette: pagePalette,
-				isInline: true,
-				id: `story-${i + 1}`,
-			});
-			return [story, htmlElement("figure", svg)];
-		}),
-	);
-}
-
-/** Topology drawings before, at and after the faults. */
-function snapshotFigures({ source, keySnapshots, undrawnFaultCount }: ReportData, options: DrawingOptions): string {
-	const layout = layOutForExport(source.plan, outlineOf(source.plan), { positions: options.positions });
-	const figures = keySnapshots.map(({ atUs, title, description, snapshot }, i) => {
-		const heading = buildHeading(source, drawingLabels.at(formatAccountTime(atUs)));
-		const svg = topologySvg({
-			...snapshot,
-			plan: source.plan,
-			layout,
-			heading,
-			palette: pagePalette,
-			isInline: true,
-			id: `moment-${i + 1}`,
-		});
-		return captioned(
-			svg,
-			`<strong>${i + 1}. ${text(title)}</strong>, <span class="mono">${formatAccountTime(atUs)}</span>${description === "" ? "" : `: ${text(description)}`}`,
-		);
+export function clusterFigure({ source, shownUs, shownSnapshot }: ReportData, { positions }: DrawingOptions): string {
+	const svg = topologySvg({
+		...shownSnapshot,
+		plan: source.plan,
+		layout: layOutForExport(source.plan, outlineOf(source.plan), { positions }),
+		heading: buildHeading(source, drawingLabels.at(formatAccountTime(shownUs))),
+		palette: pagePalette,
+		isInline: true,
+		id: "moment-1",
 	});
-	const omissionNote =
-		undrawnFaultCount === 0
-			? ""
-			: htmlElement(
-					"p",
-					`${pluraliseUngrouped(undrawnFaultCount, "more fault")} without a drawing: see “Commands and faults”.`,
-					"shows",
-				);
-	return section(
-		"The cluster over time",
-		`<div class="moments${figures.length === 1 || source.plan.nodes.length > sideBySideNodesMax ? " one" : ""}">${figures.join("\n")}</div>`,
-		omissionNote,
-	);
+	return htmlElement("figure", svg, "tall");
 }
 
-function timelinesSection(data: ReportData, overview: TimelineData, focus: TimelineData | null): string {
+export function everyEventFigure(data: ReportData): string {
 	// Lanes have a fixed height, so a tall timeline may get its own printed page.
-	const { lanes, source, filter } = data;
+	const { lanes, source, filter, overview } = data;
 	const className = lanes.length > tallTimelineLanes ? "tall" : "";
 	const { length: nodeCount } = filteredNodes(source, filter);
 	const laneNote =
 		lanes.length === nodeCount
 			? ""
 			: ` ${lanes.length} of ${nodeCount} nodes are shown: those that crashed, and the busiest.`;
-	return section(
-		"Events and messages",
-		figure(
-			timelineFigure(data, overview, "timeline"),
-			`${overview.density === null ? "All events and messages." : "Number of events on each node. Crosses above a lane are lost messages for that node."}${laneNote}`,
-			className,
-		),
-		focus === null
-			? ""
-			: figure(
-					timelineFigure(data, focus, "focus"),
-					"Detail: around the first failed check or the first fault.",
-					className,
-				),
-	);
+	const caption =
+		overview.density === null
+			? "All events and messages."
+			: "Number of events on each node. Crosses above a lane are lost messages for that node.";
+	return figure(timelineFigure(data), caption + laneNote, className);
 }
 
 const toFloats = (bytes: Uint8Array): Float32Array => new Float32Array(bytes.slice().buffer, 0, bytes.length >>> 2);

@@ -2,15 +2,16 @@
  * Chronological history for the report: commands with their effects, and faults without a command. Entries beyond a
  * limit are only counted.
  */
-import { CommandOwnerFold } from "../../../shared/command/command-owners.ts";
+import { type CommandOwner, CommandOwnerFold, ownerOf } from "../../../shared/command/command-owners.ts";
 import { ControlMarkFold } from "../../../shared/command/control-marks.ts";
 import { countedEvents, faultEvents } from "../../../shared/command/fault-events.ts";
 import { FaultSettings } from "../../../shared/command/fault-settings.ts";
-import { loggedCommandOf } from "../../../shared/command/logged-command.ts";
+import { isFromHiddenFault } from "../../../shared/command/hidden-fault.ts";
+import { type LoggedCommand, loggedCommandOf } from "../../../shared/command/logged-command.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../../shared/events/event-schema.ts";
 import { decodeOrNull, oneLine } from "../../../shared/events/preview.ts";
-import type { Plan } from "../../../shared/plan/plan.ts";
+import type { Plan, ScheduledCommand } from "../../../shared/plan/plan.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { eventText, unchangedEventText } from "../../../shared/projection/event-text.ts";
 import type { StoredEvent } from "../../session-store/reader.ts";
@@ -27,9 +28,10 @@ export interface HistoryEntry {
 	readonly sentences: readonly string[];
 }
 
-export interface FaultTime {
-	readonly atUs: number;
-	readonly sentences: readonly string[];
+/** The commands that one owner gave, without those derived from them, rejected ones and hidden faults. */
+export interface GivenCommands {
+	readonly first: readonly ScheduledCommand[];
+	readonly count: number;
 }
 
 interface OpenEntry extends HistoryEntry {
@@ -37,7 +39,7 @@ interface OpenEntry extends HistoryEntry {
 }
 
 const sentencesMax = 40;
-const faultTimesMax = 500;
+const givenCommandsMax = 12;
 const lineCharsMax = 2_000;
 
 export class RunHistory {
@@ -49,9 +51,10 @@ export class RunHistory {
 	readonly #countsByKind = new Map<string, number>();
 	#currentEntry: OpenEntry | null = null;
 	#omittedCount = 0;
-	readonly #faultTimes: { readonly atUs: number; readonly sentences: string[] }[] = [];
-	#omittedFaultTimeCount = 0;
-	#lastFaultUs = -1;
+	readonly #given: Record<CommandOwner, { first: ScheduledCommand[]; count: number }> = {
+		scenario: { first: [], count: 0 },
+		user: { first: [], count: 0 },
+	};
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
@@ -88,20 +91,16 @@ export class RunHistory {
 		});
 	}
 
-	/** The first `faultTimesMax` times at which faults occurred, in time order. */
-	get faultTimes(): readonly FaultTime[] {
-		return this.#faultTimes;
-	}
-
-	/** Number of fault times beyond the limit. */
-	get omittedFaultTimeCount(): number {
-		return this.#omittedFaultTimeCount;
+	givenBy(owner: CommandOwner): GivenCommands {
+		return this.#given[owner];
 	}
 
 	#addCommand(event: IndexedEvent, isRejected: boolean): void {
 		const body = decodeOrNull(event.body);
 		const line = typeof body === "string" ? oneLine(body, lineCharsMax) : "";
-		const origin = this.#owners.takeLabel(loggedCommandOf(event));
+		const command = loggedCommandOf(event);
+		const origin = this.#owners.takeLabel(command);
+		if (!isRejected) this.#addGiven(command);
 		// The event after a rejected command gives the reason.
 		this.#addEntry({
 			atUs: event.atUs,
@@ -116,22 +115,18 @@ export class RunHistory {
 		const isChange = this.#settings.apply(event);
 		const isFault = this.#marks.take(event) === "fault" && faultEvents.get(kind)?.role === "fault";
 		const sentence = isChange ? `${eventText(event, this.#plan)}.` : `${unchangedEventText(event, this.#plan)}.`;
-		if (isChange && isFault) {
-			this.#countsByKind.set(kind, (this.#countsByKind.get(kind) ?? 0) + 1);
-			this.#addFault(atUs, sentence);
-		}
+		if (isChange && isFault) this.#countsByKind.set(kind, (this.#countsByKind.get(kind) ?? 0) + 1);
 		if (this.#currentEntry === null || this.#currentEntry.atUs !== atUs)
 			this.#addEntry({ atUs, command: "", origin: "", sentences: [sentence] });
 		else if (this.#currentEntry.sentences.length < sentencesMax) this.#currentEntry.sentences.push(sentence);
 	}
 
-	#addFault(atUs: number, sentence: string): void {
-		const last = this.#faultTimes.at(-1);
-		if (last?.atUs === atUs) {
-			if (last.sentences.length < sentencesMax) last.sentences.push(sentence);
-		} else if (this.#faultTimes.length < faultTimesMax) this.#faultTimes.push({ atUs, sentences: [sentence] });
-		else if (this.#lastFaultUs !== atUs) this.#omittedFaultTimeCount++;
-		this.#lastFaultUs = atUs;
+	#addGiven(command: LoggedCommand): void {
+		const owner = ownerOf(command, this.#plan);
+		if (owner === null || (owner === "scenario" && isFromHiddenFault(command, this.#plan))) return;
+		const given = this.#given[owner];
+		given.count++;
+		if (given.first.length < givenCommandsMax) given.first.push(command);
 	}
 
 	#addEntry(entry: OpenEntry): void {

@@ -18,6 +18,10 @@ export function section(title: string, ...content: readonly string[]): string {
 	return `<section>\n<h2>${text(title)}</h2>\n${content.join("\n")}\n</section>`;
 }
 
+export function folded(title: string, content: readonly string[], { isOpen = false } = {}): string {
+	return `\n<details${isOpen ? " open" : ""}>\n<summary>${text(title)}</summary>\n${content.join("\n")}\n</details>`;
+}
+
 export function table(
 	columns: readonly { readonly name: string; readonly isNumber?: boolean }[],
 	rows: readonly string[],
@@ -33,10 +37,5 @@ export function table(
 }
 
 export function figure(svg: string, caption: string, className = ""): string {
-	return captioned(svg, text(caption), className);
-}
-
-/** @param caption already escaped */
-export function captioned(svg: string, caption: string, className = ""): string {
-	return htmlElement("figure", `${svg}<figcaption>${caption}</figcaption>`, className);
+	return htmlElement("figure", `${svg}<figcaption>${text(caption)}</figcaption>`, className);
 }

@@ -1,6 +1,6 @@
 /**
- * Style sheet of the report. Uses the window's palettes, follows the reader's colour scheme and prints in the light
- * one.
+ * Style sheet that the report shares with the pages of marking. Uses the window's palettes, follows the reader's colour
+ * scheme and prints in the light one.
  */
 import { colourNames, type DrawingTheme, palettes } from "../../../application/drawing/palette.ts";
 
@@ -16,20 +16,13 @@ body{margin:0;background:var(--paper);color:var(--ink);font:15px/1.5 system-ui,"
 main,header,footer{max-width:62rem;margin:0 auto;padding:0 1.25rem}
 header{padding-top:2.25rem}
 body{border-top:8px solid var(--accent)}
-.tiles{display:grid;grid-template-columns:repeat(auto-fit,minmax(8.5rem,1fr));gap:.7rem;margin:1.2rem 0 0;padding:0;list-style:none}
-.tiles li{background:var(--surface);border:1px solid var(--line);border-radius:10px;padding:.65rem .85rem;color:var(--soft);font-size:.88rem;line-height:1.25}
-.tiles .bad{border-color:var(--bad);background:var(--bad-wash)}
-.tiles .bad,.tiles .bad strong{color:var(--bad)}
-.tiles strong{display:block;color:var(--ink);font-size:1.35rem;font-variant-numeric:tabular-nums;margin-bottom:.15rem}
 h1{font-size:1.9rem;line-height:1.2;margin:0 0 .35rem}
 h2{font-size:1.2rem;margin:2.4rem 0 .8rem;padding-bottom:.3rem;border-bottom:2px solid var(--line)}
 h3{font-size:1rem;margin:0}
 p{margin:.5rem 0}
 .facts{color:var(--soft);margin:0}
 .verdict{display:inline-block;margin:1rem 0 0;padding:.45rem .9rem;border-radius:8px;font-weight:650;border:2px solid}
-.verdict.good{color:var(--good);background:var(--good-wash)}
-.verdict.bad{color:var(--bad);background:var(--bad-wash)}
-.verdict.open,.verdict.undecided{color:var(--warning);background:var(--warning-wash)}
+.verdict.open{color:var(--warning);background:var(--warning-wash)}
 dl{display:grid;grid-template-columns:max-content 1fr;gap:.35rem 1.2rem;margin:0}
 dt{color:var(--soft);font-weight:600}
 dd{margin:0;overflow-wrap:anywhere}
@@ -50,14 +43,12 @@ td.instant{white-space:nowrap}
 .bad .mark{color:var(--bad)}
 .undecided .mark{color:var(--warning)}
 .check ul{margin:.4rem 0 0;padding-left:1.2rem;font-size:.92rem}
-.why{margin:1rem 0;padding-left:.9rem;border-left:3px solid var(--bad);overflow-wrap:anywhere}
+.why{margin:1rem 0;overflow-wrap:anywhere}
 .why p{margin:.5rem 0 0}
 .why .shows{margin:0 0 .5rem}
 .why ul{margin:.2rem 0 0;padding-left:1.2rem}
 .why li{white-space:pre-wrap}
 .why h4{font-size:1.1rem;margin:.8rem 0 0}
-.why figure{margin:.5rem 0 .7rem;max-width:52rem}
-.why .reason{width:fit-content;padding:.4rem .8rem;border:2px solid var(--select);border-radius:8px;background:var(--warning-wash);font-weight:600}
 .why details{margin-top:.6rem}
 .why summary{color:var(--soft);font-weight:600;cursor:pointer}
 .badge{display:inline-block;min-width:1.5em;margin-right:.2rem;padding:0 .4em;border-radius:.75em;text-align:center;color:var(--raised);background:var(--message);print-color-adjust:exact}
@@ -67,9 +58,6 @@ td.instant{white-space:nowrap}
 figure{margin:1.1rem 0 1.6rem;break-inside:avoid}
 figure svg{display:block;width:100%;height:auto;border:1px solid var(--line);border-radius:8px}
 figcaption{color:var(--soft);font-size:.9rem;margin-top:.4rem}
-.moments{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,26rem),1fr));gap:1.1rem 1.2rem;align-items:start}
-.moments.one{grid-template-columns:1fr}
-.moments figure{margin:0}
 .anomaly{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,22rem),1fr));gap:0 1.2rem;align-items:start}
 .anomaly ol{margin:1.1rem 0 0;padding-left:1.4rem}
 .anomaly li{margin-bottom:.5rem}
@@ -78,12 +66,9 @@ figcaption{color:var(--soft);font-size:.9rem;margin-top:.4rem}
 tbody tr:last-child td{border-bottom-color:var(--faint)}
 thead th{border-bottom:2px solid var(--line)}
 footer{color:var(--soft);font-size:.85rem;padding-top:2rem;padding-bottom:2.5rem}
-.damage{margin:1rem 0 0;padding:.6rem .9rem;border:2px solid var(--bad);border-radius:8px;color:var(--bad);background:var(--bad-wash);font-weight:600}
 .by{font-size:1.1rem}
-.blank{display:none}
 .lines{white-space:pre-line;overflow-wrap:anywhere}
 .asked{font-style:italic;color:var(--soft)}
-.note.missing{border-left-style:dashed;border-left-color:var(--quiet)}
 .lead{font-size:1.05rem}
 section>h3{margin-top:1rem}
 section>h3+ul{margin:.4rem 0;padding-left:1.2rem;overflow-wrap:anywhere}
@@ -98,18 +83,13 @@ td.bad{color:var(--bad)}
 body{font-size:10.5pt;background:#fff;border-top-width:4px}
 main,header,footer{max-width:none;padding-left:0;padding-right:0}
 header{padding-top:1rem}
-.blank{display:block;width:60%;padding-top:1rem;border-bottom:1px solid var(--soft);color:var(--soft)}
-.tiles{grid-template-columns:repeat(6,1fr)}
 h2{margin-top:1.6rem;break-after:avoid}
 h2+*,thead,figcaption{break-before:avoid}
-tr,dt,dd,.tiles li,.together{break-inside:avoid}
+tr,dt,dd,.together{break-inside:avoid}
 p,li{orphans:3;widows:3}
 figure{margin:.6rem 0 .9rem}
 figure svg{max-height:95mm;background:var(--paper)}
 .tall svg{max-height:225mm}
-.moments{grid-template-columns:1fr 1fr;gap:.5rem .8rem}
-.moments figure svg{max-height:none}
-.moments.one figure svg{max-height:110mm}
 .wide{overflow:visible}
 .why h3,.why .shows,.why summary{break-after:avoid}
 .why summary{display:block}

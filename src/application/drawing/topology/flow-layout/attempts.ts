@@ -17,6 +17,8 @@ export interface FitRequest extends BlockSource {
 	readonly size: Size;
 	/** No shelf becomes a bar, even if the canvas has to grow. */
 	readonly keepsTokens?: boolean | undefined;
+	/** No symbol is larger, even if the canvas has room. */
+	readonly radiusMax?: number | undefined;
 }
 
 /** From the largest. */

@@ -110,11 +110,12 @@ function spreadOut(given: Fit): Fit {
 	return fit;
 }
 
-function search(attempts: readonly Attempt[], size: Size): Fit | undefined {
+function search(attempts: readonly Attempt[], size: Size, radiusMax = Number.POSITIVE_INFINITY): Fit | undefined {
 	let best: { readonly fit: Fit; readonly cost: number } | undefined;
 	/** From the smallest style that would be an improvement, up to the first that does not fit, which it returns. */
 	const enlarge = (given: Attempt, fontPxMax: number): TopologyStyle | undefined => {
 		for (const [step, style] of [...styles.entries()].reverse()) {
+			if (style.radius > radiusMax) break;
 			if (best !== undefined && given.cost + step >= best.cost) continue;
 			const attempt = varied(given, { style: { ...style, fontPx: Math.min(style.fontPx, fontPxMax) } });
 			const fit = place(attempt, size);
@@ -154,14 +155,14 @@ function oversized(attempts: readonly Attempt[], canvas: Size): Fit {
 
 /** A lab's `drawing` hints come first, and then its positions. */
 export function fitToCanvas(request: FitRequest): Fit {
-	const { model, outline, size } = request;
+	const { model, outline, size, radiusMax } = request;
 	if (outline.tiers === undefined && model.items.some(({ hint }) => hint !== undefined)) {
 		const attempts = attemptsFor(findStructure(request, true), request);
 		for (const growth of [1, ...positionGrowths]) {
-			const fit = search(attempts, { width: size.width * growth, height: size.height * growth });
+			const fit = search(attempts, { width: size.width * growth, height: size.height * growth }, radiusMax);
 			if (fit !== undefined) return fit;
 		}
 	}
 	const attempts = attemptsFor(findStructure(request, false), request);
-	return search(attempts, size) ?? oversized(attempts, size);
+	return search(attempts, size, radiusMax) ?? oversized(attempts, size);
 }

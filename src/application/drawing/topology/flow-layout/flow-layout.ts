@@ -26,7 +26,9 @@ import { findFreeSpot } from "./free-spot.ts";
 import { layOutLanes } from "./lanes.ts";
 import { boundsOf, moveItem, type Piece, solidBoxes } from "./pieces.ts";
 
-export interface FlowLayoutRequest extends Pick<ModelOptions, "hidden" | "expanded">, Pick<FitRequest, "keepsTokens"> {
+export interface FlowLayoutRequest
+	extends Pick<ModelOptions, "hidden" | "expanded">,
+		Pick<FitRequest, "keepsTokens" | "radiusMax"> {
 	readonly plan: Plan;
 	readonly outline: LabOutline;
 	readonly size: Size;

@@ -1,0 +1,72 @@
+/** "What I did": the student's settings and commands, in a few lines. The folded sections list them all. */
+
+import { readableLine } from "../../../application/batch/cause-text.ts";
+import { recoverOverrides } from "../../../engine/run/recover-overrides.ts";
+import { serviceTables } from "../../../os/registry.ts";
+import { commandClause } from "../../../shared/command/command-sentence.ts";
+import { nodeName } from "../../../shared/command/command-targets.ts";
+import { parseLoggedCommand } from "../../../shared/command/logged-command.ts";
+import { joinWithAnd } from "../../../shared/command/wording.ts";
+import { nullOnError } from "../../../shared/errors.ts";
+import { oneLine } from "../../../shared/events/preview.ts";
+import { listText, quoted } from "../../../shared/overview/turning-point-text.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { pluralise } from "../../../shared/plural.ts";
+import { formatAccountTime } from "../../../shared/time-text.ts";
+import type { ExportSource } from "../source.ts";
+import type { ReportData } from "./report-data.ts";
+import type { GivenCommands } from "./report-history.ts";
+import { htmlElement, section, text } from "./report-html.ts";
+
+const clauseCharsMax = 140;
+/** A list of commands ends with the one that reaches this length. */
+const listChars = { full: 170, brief: 50 };
+const settingsCharsMax = 200;
+
+/** "web-1 crashes", or else the line in quotation marks. */
+export function commandWords(line: string, plan: Plan): string {
+	const ask = parseLoggedCommand(line, plan, ["ask"]);
+	if (ask !== null) return `${nodeName(ask.node, plan)} gets the command ${quoted(ask.line)}`;
+	// A file can contain an invalid line.
+	const clause = nullOnError(() => commandClause(line, plan));
+	if (clause !== null && clause.length <= clauseCharsMax) return clause;
+	return quoted(readableLine(line), clauseCharsMax);
+}
+
+function commandList({ first, count }: GivenCommands, plan: Plan, charsWanted: number): string {
+	const items: string[] = [];
+	let charCount = 0;
+	for (const { atUs, line } of first) {
+		if (charCount >= charsWanted && count > items.length + 1) break;
+		const [time, words] = [formatAccountTime(atUs), commandWords(line, plan)];
+		charCount += time.length + words.length;
+		items.push(`<b>${time}:</b> ${text(words)}.`);
+	}
+	const rest = count > items.length ? [`${pluralise(count - items.length, "more command")} followed.`] : [];
+	return [...items, ...rest].join(" ");
+}
+
+function settingsSentence({ plan, labText }: ExportSource): string {
+	// The lab does not compile if the file is forged, or from another Quorate version.
+	const overrides = labText === undefined ? null : nullOnError(() => recoverOverrides(serviceTables, plan, labText));
+	const settings = Object.entries(overrides?.parameters ?? {}).map(([name, value]) => `${name} to ${value}`);
+	return settings.length === 0 ? "" : `I set ${oneLine(joinWithAnd(settings), settingsCharsMax)}.`;
+}
+
+export function actionsSection({ source, branch, history, filter, atUs }: ReportData): string {
+	const { plan } = source;
+	const [scenario, user] = [history.givenBy("scenario"), history.givenBy("user")];
+	const programs = (plan.programs ?? []).map(({ entry }) => entry);
+	const scenarioChars = user.count === 0 ? listChars.full : listChars.brief;
+	const until = filter.toUs === undefined ? "" : ` until ${formatAccountTime(atUs)}`;
+	const sentences = [
+		text(settingsSentence(source)),
+		programs.length > 0 && text(`I ran ${listText(programs, "programs")}.`),
+		scenario.count > 0 && `I played the lab's scenario. ${commandList(scenario, plan, scenarioChars)}`,
+		branch.parent >= 0 && `I went back to ${formatAccountTime(branch.forkUs)} and started this branch.`,
+		user.count > 0 && `I gave ${pluralise(user.count, "command")}. ${commandList(user, plan, listChars.full)}`,
+		scenario.count + user.count === 0 && `I let the lab run${until} without giving any commands.`,
+		plan.hiddenFaults !== undefined && `The run has ${pluralise(plan.hiddenFaults.length, "hidden fault")}.`,
+	];
+	return section("What I did", htmlElement("p", sentences.filter(Boolean).join(" ")));
+}

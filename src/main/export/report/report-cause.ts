@@ -1,0 +1,65 @@
+/** The cause and the fix of one incident, in a few sentences. The folded sections have the whole answer. */
+
+import {
+	blamedFaults,
+	type ExplainedFailure,
+	type ExplainedFault,
+	effectsOf,
+} from "../../../application/batch/explanation.ts";
+import {
+	noCauseText,
+	obstacleTexts,
+	remedyParagraphs,
+	withoutCausesParagraphs,
+} from "../../../engine/why/explanation-text.ts";
+import { capitalise } from "../../../shared/check/check-sentence.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { pluralise } from "../../../shared/plural.ts";
+import { formatAccountTime } from "../../../shared/time-text.ts";
+import { commandWords } from "./report-actions.ts";
+
+type Incident = readonly ExplainedFailure[];
+
+const faultsShownMax = 3;
+/** A second fix is named only if both have room. */
+const fixCharsMax = 190;
+
+function faultClause(fault: ExplainedFault, plan: Plan): string {
+	const effects = effectsOf(fault);
+	const command = effects.length === 1 ? effects[0] : fault.command;
+	return command ? `at ${formatAccountTime(command.atUs)}, ${commandWords(command.line, plan)}` : fault.line;
+}
+
+function faultList(faults: readonly ExplainedFault[], plan: Plan): string {
+	const clauses = faults.slice(0, faultsShownMax).map((fault) => faultClause(fault, plan));
+	if (faults.length > clauses.length) clauses.push(`and ${faults.length - clauses.length} more`);
+	return clauses.join("; ");
+}
+
+export function causeText(incident: Incident, plan: Plan): string {
+	const failure = incident[0] as ExplainedFailure;
+	const causes = blamedFaults(failure).filter((faults) => faults.length > 0);
+	const [cause, ...others] = causes;
+	if (cause === undefined) {
+		const { obstacle } = failure;
+		const isUnrepeatable = obstacle !== null && obstacle !== "runLimit" && obstacle !== "cancelled";
+		return isUnrepeatable ? obstacleTexts[obstacle] : noCauseText(failure) || "Quorate found no fault to blame.";
+	}
+	const lead = cause.length === 1 ? "One fault is enough" : `${cause.length} faults together are enough`;
+	const isHidden = cause.every(({ command }) => command === null);
+	const named = isHidden ? `${capitalise(faultList(cause, plan))}.` : `${lead}: ${faultList(cause, plan)}.`;
+	if (others.length > 0) return `${named} Quorate found ${pluralise(others.length, "other cause")} too.`;
+	const outcomes = withoutCausesParagraphs(causes, incident);
+	const outcome = outcomes.find(({ text }) => text !== "");
+	return outcome === undefined || outcome.items !== undefined ? named : `${named} ${outcome.text}`;
+}
+
+export function fixText(incident: Incident): string {
+	const fixes = remedyParagraphs(incident).map(({ text }) => text);
+	if (fixes.length === 0)
+		return incident.some(({ obstacle }) => obstacle !== null)
+			? "Quorate could not finish its search for a fix."
+			: "Quorate found no setting that prevents this.";
+	const both = fixes.slice(0, 2).join(" ");
+	return `${both.length <= fixCharsMax ? both : fixes[0]} Only this seed was tried.`;
+}
