@@ -29,9 +29,14 @@ export interface ArrowLayoutOptions extends LineFrame {
 
 const tipSize = { width: 8, height: 9 };
 
-/** A message to several nodes has one label. Calls come first, because they explain their answers. */
+/** A message to several nodes has one label, and so have equal answers that are sent at once. */
+function fanOf({ arrow: { kind, from, to, sentUs, label } }: ArrowLine): string {
+	return `${kind} ${kind === "message" ? from : to} ${sentUs} ${label}`;
+}
+
+/** Calls come first, because they explain their answers. */
 function fansOf(lines: readonly ArrowLine[]): readonly (readonly ArrowLine[])[] {
-	const fans = Map.groupBy(lines, ({ arrow }) => `${arrow.from} ${arrow.sentUs} ${arrow.label}`);
+	const fans = Map.groupBy(lines, fanOf);
 	const isReply = (fan: readonly ArrowLine[]): boolean => fan.every(({ arrow }) => arrow.kind === "reply");
 	return [...fans.values()]
 		.map((fan) => fan.toSorted((a, b) => Number(isLost(a)) - Number(isLost(b))))

@@ -25,14 +25,10 @@ function omissionSentence({ arrows, omitted }: CloseUp, { lines }: ArrowLayout):
 	const total = totalOf(omitted) + totalOf(arrows) - totalOf(lines.map(({ arrow }) => arrow));
 	if (total === 0) return "";
 	const named = omitted.filter(({ label }) => label !== "").slice(0, namedKindsMax);
-	const [first] = named;
-	const verb = total === 1 ? "is" : "are";
-	if (first === undefined) return `${pluralise(total, "other message")} of this period ${verb} left out.`;
-	if (first.count === total) return `${pluralise(total, `“${first.label}” message`)} ${verb} left out.`;
-	const restCount = total - totalOf(named);
-	const kinds = named.map(({ label, count }) => `${count} × “${label}”`);
-	if (restCount > 0) kinds.push(pluralise(restCount, "other"));
-	return `${pluralise(total, "message")} are left out: ${joinWithAnd(kinds)}.`;
+	const sentence = `${pluralise(total, "other message")} in this period ${total === 1 ? "is" : "are"} left out`;
+	if (named.length === 0) return `${sentence}.`;
+	const kinds = joinWithAnd(named.map(({ label }) => `“${label}”`));
+	return totalOf(named) === total ? `${sentence}: ${kinds}.` : `${sentence}, such as ${kinds}.`;
 }
 
 /** Empty if there is nothing to say. */

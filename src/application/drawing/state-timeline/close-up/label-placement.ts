@@ -22,6 +22,8 @@ export interface Surroundings {
 
 const costs = { coversOther: 100, nearOther: 25, coversOwn: 22, extraRow: 10, truncated: 400, perPxFromSender: 0.15 };
 const paddingPx = 2;
+/** Between close lanes, a label stands beside the tip of its arrow. */
+const tipClearancePx = 7;
 const nearPx = 8;
 const searchStepPx = 3;
 /** The preferred distance from the sender's lane. */
@@ -73,7 +75,7 @@ export function placeLabel(text: string, own: readonly ArrowLine[], around: Surr
 		const height = rows.length * labelRowPx;
 		const risePx = Math.max(1, Math.abs(to.y - from.y));
 		const slope = (to.x - from.x) / risePx;
-		const besidePx = width / 2 + (slope * height) / 2 + paddingPx;
+		const besidePx = width / 2 + Math.max(tipClearancePx, (slope * height) / 2 + paddingPx);
 		for (let alongPx = height / 2 + 1; alongPx <= risePx + labelRowPx / 2; alongPx += searchStepPx) {
 			const baseCost = shapeCost + Math.abs(alongPx - senderDistancePx) * costs.perPxFromSender;
 			const x = from.x + slope * Math.min(alongPx, risePx);
