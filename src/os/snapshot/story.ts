@@ -6,6 +6,7 @@ import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { Scene, Storyteller, Tale } from "../../shared/story/storyteller.ts";
 import { evidenceFact, reasonAt, settingsOf, silenceClause, tellStoppedServer, upTo } from "../common/story.ts";
 import { readSnapshotConfig } from "./config.ts";
+import { excerptSnapshot } from "./excerpt.ts";
 import { accountChanged, partFinished, snapshotBegun } from "./fact-names.ts";
 import { markerMessage, reportMessage, serviceName as service, snapshotSpan, transferMessage } from "./snapshot.ts";
 import { snapshotNoun } from "./work.ts";
@@ -159,5 +160,6 @@ export const snapshotStoryteller: Storyteller = {
 		[markerMessage]: () => ({ label: "marker", phrase: "a marker" }),
 		[reportMessage]: () => ({ label: "report", phrase: "its report" }),
 	},
+	excerpt: excerptSnapshot,
 	explain,
 };

@@ -20,6 +20,8 @@ export interface Excerpt {
 
 /** Rounds are added until there are this many arrows. */
 const arrowsWanted = 10;
+/** Labels with timestamps are long, and have to be compared. */
+const stampedRoundsMax = 3;
 /** Causes matter more than what follows, so a later message counts as this much further away. */
 const laterFactor = 4;
 const narrowingFactor = 4;
@@ -31,8 +33,8 @@ function hasTellingStates({ bands, nodes, work }: StateTimelineData): boolean {
 	return changes.some((change) => change.isLeading || change.isOverloaded || change.isFilled || "shade" in change);
 }
 
-function firstProblemUs({ failedChecks, points, toUs }: StateTimelineData): number | null {
-	const problem = failedChecks.find(({ atUs }) => atUs < toUs) ?? points.find(({ tone }) => tone === "problem");
+function firstProblemUs({ failedChecks, points }: StateTimelineData): number | null {
+	const problem = failedChecks[0] ?? points.find(({ tone }) => tone === "problem");
 	return problem?.atUs ?? null;
 }
 
@@ -55,7 +57,8 @@ function nearestRounds(messages: readonly Message[], focusUs: number): readonly 
 	const byDistance = messages.toSorted((a, b) => distanceUsOf(a) - distanceUsOf(b));
 	const taken: Message[] = [];
 	for (const round of groupBy(byDistance, roundOf)) {
-		if (bundlesOf(taken).length >= arrowsWanted) break;
+		const stamped = taken.filter(({ words }) => words.stampedLabel !== undefined);
+		if (bundlesOf(taken).length >= arrowsWanted || groupBy(stamped, roundOf).length >= stampedRoundsMax) break;
 		// A part of a round would mislead, and so would a picture with too few of them.
 		if (!fits([...taken, ...round])) return [];
 		taken.push(...round);
@@ -66,13 +69,15 @@ function nearestRounds(messages: readonly Message[], focusUs: number): readonly 
 /** Null if the whole run is the better picture. An outage is never traded for an excerpt. */
 export function chooseExcerpt(run: CloseUpSource, whole: StateTimelineData, nodes: SelectedNodes): Excerpt | null {
 	if (whole.closeUp !== null || whole.outages.length > 0) return null;
+	// No part of the run shows why a check failed at its end.
+	if (whole.failedChecks[0]?.atUs === whole.toUs) return null;
 	const { plan, services, untilUs } = run;
 	const problemUs = firstProblemUs(whole);
 	const faultUs = whole.bands.length === 0 ? null : Math.min(...whole.bands.map(({ fromUs }) => fromUs));
 	const log = new RecordedLog({ ...run, faultEvents: [] });
 	for (const teller of tellersOfPlan(plan, services)) {
 		const groups = teller.excerpt?.({ plan, log, untilUs, faultUs, problemUs }) ?? [];
-		if (groups.length > 0) return { groups, focusUs: problemUs ?? faultUs };
+		if (groups.length > 0) return { groups, focusUs: whole.failedChecks[0]?.atUs ?? null };
 	}
 	if (hasTellingStates(whole)) return null;
 	const focusUs = problemUs ?? whole.points.find(({ importance }) => importance > importances.minor)?.atUs ?? null;

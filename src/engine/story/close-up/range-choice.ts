@@ -10,8 +10,8 @@ export interface Traffic {
 
 type Group = readonly Message[];
 
-/** So few rounds cannot be parted by zooming in, however many nodes they reach. */
-const inseparableRoundsMax = 2;
+/** Zooming in cannot part messages that are sent at so few times. */
+const inseparableTimesMax = 2;
 /** Both ends of a cut link can have a heartbeat that reaches nobody. */
 const unheardSendersMax = 2;
 
@@ -39,8 +39,8 @@ function unheardRounds(routine: Group): readonly Group[] {
 }
 
 /** The replication that a node begins after it has received one of the drawn requests. */
-function replicationOf(drawn: Group, routine: Group, { isClient }: Traffic): Group {
-	const requests = drawn.filter(({ from, logged }) => isClient(from) && logged.fate === "delivered");
+function replicationOf(drawn: Group, routine: Group): Group {
+	const requests = drawn.filter(({ logged }) => logged.expectsReply && logged.fate === "delivered");
 	return routine.filter((message) => {
 		const { from, words, logged } = message.call ?? message;
 		const isCause = (request: Message): boolean => request.to === from && request.logged.index < logged.index;
@@ -50,7 +50,8 @@ function replicationOf(drawn: Group, routine: Group, { isClient }: Traffic): Gro
 
 /** If only the number of lanes is in the way, or one wide broadcast, the first messages stand for all. */
 function takeFirst(messages: Group): Group {
-	const isFew = bundlesOf(messages).length <= arrowsMax || groupBy(messages, roundOf).length <= inseparableRoundsMax;
+	const timesUs = new Set(messages.map((message) => (message.call ?? message).logged.atUs));
+	const isFew = bundlesOf(messages).length <= arrowsMax || timesUs.size <= inseparableTimesMax;
 	return isFew ? takeFitting(groupBy(messages, (message) => message.call ?? message)) : [];
 }
 
@@ -64,7 +65,7 @@ export function chooseMessages(messages: Group, traffic: Traffic): Group {
 	const routine = messages.filter(traffic.isRoutine);
 	const mainKind = fitting.filter(({ kind }) => kind === fitting[0]?.kind);
 	const drawn = takeFitting([mainKind, ...unheardRounds(routine), ...kinds]);
-	return takeFitting([drawn, replicationOf(drawn, routine, traffic)]);
+	return takeFitting([drawn, replicationOf(drawn, routine)]);
 }
 
 /** If two nodes ask the others at the same time, as rival candidates do, the later one's arrows get a look of their own. */

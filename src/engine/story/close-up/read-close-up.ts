@@ -60,11 +60,11 @@ export function readExcerpt(run: CloseUpSource, whole: StateTimelineData, nodes?
 	const timesUs = [focusUs, ...chosen.flatMap(({ atUs, endUs }) => [atUs, endUs])].filter((atUs) => atUs !== null);
 	const span = spanAround(timesUs, run);
 	const indexes = new Set(chosen.map(({ index }) => index));
-	const range = readMessages(run, span, () => true) ?? readMessages(run, span, ({ index }) => indexes.has(index));
+	const range = readMessages(run, span, ({ index }) => indexes.has(index));
 	if (range === null) return null;
 	const selected = range.messages.filter((message) => isBetween(nodes, message));
 	const byIndex = new Map(selected.map((message) => [message.logged.index, message]));
 	const drawn = takeFitting(groups.map((group) => group.flatMap(({ index }) => byIndex.get(index) ?? [])));
-	const closeUp = toCloseUp("excerpt", markRival(drawn), range);
+	const closeUp = toCloseUp("excerpt", markRival(drawn), { ...range, messages: drawn });
 	return closeUp && { ...span, closeUp };
 }

@@ -18,7 +18,7 @@ import {
 	type Send,
 } from "./range-messages.ts";
 
-/** An arrow that stands for several messages, with the first of them. */
+/** An arrow with its own message, which the others that it stands for resemble. */
 interface Pattern {
 	readonly arrow: StoryArrow;
 	readonly first: Send;
@@ -26,16 +26,21 @@ interface Pattern {
 
 function patternsOf(arrows: readonly StoryArrow[], { source }: CloseUpSource): readonly Pattern[] {
 	return arrows.flatMap((arrow) => {
-		if (arrow.index === null || arrow.count < 2) return [];
+		if (arrow.index === null) return [];
 		const [event] = source({ fromIndex: arrow.index, toUs: arrow.sentUs });
 		const first = event && readSend(event);
 		return first === undefined ? [] : { arrow, first };
 	});
 }
 
+const isRelated = (a: Send, b: Send): boolean =>
+	a.nameIndex === b.nameIndex && a.traceNode === b.traceNode && a.traceSequence === b.traceSequence;
+
+const mayAnswer = ({ first }: Pattern, send: Send): boolean =>
+	isRelated(first, send) && send.from === first.to && send.to === first.from;
+
 function matches({ arrow, first }: Pattern, send: Send): boolean {
-	const isSameTrace = send.traceNode === first.traceNode && send.traceSequence === first.traceSequence;
-	if (send.nameIndex !== first.nameIndex || !isSameTrace) return false;
+	if (arrow.count < 2 || !isRelated(first, send)) return false;
 	// Only the direct replies have no number, and their peers are senders.
 	const [own, peer] = arrow.number === null ? (["to", "from"] as const) : (["from", "to"] as const);
 	return send[own] === arrow[own] && (send[peer] === arrow[peer] || arrow.peers.includes(send[peer]));
@@ -56,7 +61,8 @@ export function readStoryMessages(
 	const similar = new Map<number, Send>();
 	const range = readMessages(run, span, (send) => {
 		if (arrowByIndex.has(send.index)) return true;
-		const isSimilar = similar.size + arrows.length < messagesMax && patterns.some((one) => matches(one, send));
+		if (similar.size + arrows.length >= messagesMax) return false;
+		const isSimilar = patterns.some((one) => matches(one, send) || mayAnswer(one, send));
 		if (isSimilar) similar.set(send.index, send);
 		return isSimilar;
 	});
@@ -82,7 +88,12 @@ export function readStoryMessages(
 		}
 	}
 	repeats.sort((a, b) => a.logged.index - b.logged.index);
-	const selected = [...own, ...repeats].filter((message) => isBetween(nodes, message));
+	// A long story leaves out some answers.
+	const answers = range.messages.flatMap((message) => {
+		const arrow = message.call && arrowByIndex.get(message.call.logged.index);
+		return arrow && similar.has(message.logged.index) && !message.isBare ? withLookOf(arrow, message) : [];
+	});
+	const selected = [...own, ...answers, ...repeats].filter((message) => isBetween(nodes, message));
 	const exchanges = groupBy(selected, (message) => (message.call ?? message).logged);
 	return { messages: takeFitting(exchanges), sentCount: range.sentCount };
 }
