@@ -79,7 +79,7 @@ export class ToldRun {
 	tell(question: StoryQuestion, untilUs = this.untilUs): Story | null {
 		const known = question.subject.kind === "outage" ? this.#readings.get(untilUs) : undefined;
 		const reading = known ?? this.#read([question], untilUs);
-		const telling = tellStory(question, { reading, source: (range) => this.#eventsIn(range), untilUs });
+		const telling = tellStory(question, { reading, source: (range) => this.eventsIn(range), untilUs });
 		let step = telling.next();
 		while (step.done !== true) step = telling.next(this.stateAt(step.value));
 		return step.value;
@@ -123,11 +123,11 @@ export class ToldRun {
 	#read(questions: readonly StoryQuestion[], toUs: number): RunReading {
 		const subjects = questions.map(({ subject }) => subject);
 		const reading = new RunReading(serviceTables, this.plan, subjects);
-		for (const { words, index } of this.#eventsIn({ toUs })) reading.onEvent(words, 0, index);
+		for (const { words, index } of this.eventsIn({ toUs })) reading.onEvent(words, 0, index);
 		return reading;
 	}
 
-	*#eventsIn({ fromUs = 0, fromIndex = 0, toUs }: Parameters<EventSource>[0]): Generator<RecordedEvent> {
+	*eventsIn({ fromUs = 0, fromIndex = 0, toUs }: Parameters<EventSource>[0]): Generator<RecordedEvent> {
 		const first = Math.max(fromIndex, countUntil(this.events, fromUs - 1, atUsOf));
 		const end = countUntil(this.events, toUs, atUsOf);
 		for (let index = first; index < end; index++) yield this.events[index] as RecordedEvent;
