@@ -1,20 +1,44 @@
 /** The story of a query that fails or is slow: it needs an answer for every part of the index. Pure. */
+import { groupBy } from "../../shared/group-by.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
-import type { Storyteller } from "../../shared/story/storyteller.ts";
+import type { ExcerptScene, Storyteller } from "../../shared/story/storyteller.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
-import { fieldsOf, reasonAt } from "../common/story.ts";
+import { fieldsOf, reasonAt, upTo } from "../common/story.ts";
 import { querySpan } from "./front.ts";
 import { partMessage } from "./protocol.ts";
 
 const answeredUsOf = (tries: readonly LoggedMessage[]): number =>
 	Math.min(...tries.map(({ reply }) => (reply?.fate === "delivered" ? reply.endUs : null) ?? Number.POSITIVE_INFINITY));
 
+/** The excerpt takes one of the queries up to this time. */
+const openingUs = 500_000;
+const quickPartsShown = 4;
+
+/** The slowest part of an early query, beside a few of its quick parts. */
+function excerptSlowQuery({ log, faultUs }: ExcerptScene): readonly (readonly LoggedMessage[])[] {
+	if (faultUs !== null) return [];
+	const calls = log.messages(upTo(openingUs), partMessage).filter(({ isReply }) => !isReply);
+	const parts = groupBy(calls, (call) => `${call.spanId} ${fieldsOf(call).part}`)
+		.map((tries) => ({
+			tries,
+			query: tries[0]?.spanId,
+			tookUs: answeredUsOf(tries) - (tries[0] as LoggedMessage).atUs,
+		}))
+		.filter(({ tookUs }) => Number.isFinite(tookUs))
+		.sort((a, b) => a.tookUs - b.tookUs);
+	const slowest = parts.pop();
+	if (slowest === undefined) return [];
+	const quick = parts.filter(({ query }) => query === slowest.query).slice(0, quickPartsShown);
+	return [slowest, ...quick].map(({ tries }) => tries.flatMap((call) => (call.reply ? [call, call.reply] : call)));
+}
+
 export const searchStoryteller: Storyteller = {
 	messages: {
 		[partMessage]: ({ isReply }) => (isReply ? { label: "results" } : { label: "query", phrase: "the query" }),
 	},
+	excerpt: excerptSlowQuery,
 	explain({ request, path, stuckUs: atUs }) {
 		if (request?.span?.name !== querySpan) return null;
 		const { node, atUs: beganUs, endUs, status } = request.span;

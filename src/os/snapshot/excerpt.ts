@@ -1,15 +1,18 @@
 /** The first snapshot as the node that starts it sees it: its markers, those that come back, and money between. Pure. */
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { ExcerptScene } from "../../shared/story/storyteller.ts";
+import { usPerSecond } from "../../shared/units.ts";
 import { hasArrived, upTo } from "../common/story.ts";
 import { markerMessage, reportMessage, transferMessage } from "./snapshot.ts";
 
+/** Bounds the search in a long run. */
+const opening = upTo(30 * usPerSecond);
 const transfersMax = 2;
 
 export function excerptSnapshot(scene: ExcerptScene): readonly (readonly LoggedMessage[])[] {
-	const { log, untilUs, faultUs, problemUs } = scene;
+	const { log, faultUs, problemUs } = scene;
 	if (faultUs !== null || problemUs !== null) return [];
-	const all = log.messages(upTo(untilUs), markerMessage);
+	const all = log.messages(opening, markerMessage);
 	const [first] = all;
 	if (first === undefined) return [];
 	const markers = all.filter(({ body }) => body() === first.body());
@@ -21,6 +24,6 @@ export function excerptSnapshot(scene: ExcerptScene): readonly (readonly LoggedM
 			({ from, to, endUs }) => from === transfer.from && to === transfer.to && hasArrived(transfer, endUs ?? 0),
 		);
 	const transfers = log.messages(upTo(returned.at(-1)?.atUs ?? 0), transferMessage).filter(isRecorded);
-	const reports = log.messages(upTo(untilUs), reportMessage).filter(({ spanId }) => spanId === first.spanId);
+	const reports = log.messages(opening, reportMessage).filter(({ spanId }) => spanId === first.spanId);
 	return [sent, returned, transfers.slice(0, transfersMax), reports];
 }

@@ -21,7 +21,7 @@ export interface Excerpt {
 /** Rounds are added until there are this many arrows. */
 const arrowsWanted = 10;
 /** Labels with timestamps are long, and have to be compared. */
-const stampedRoundsMax = 3;
+const stampedArrowsWanted = 6;
 /** Causes matter more than what follows, so a later message counts as this much further away. */
 const laterFactor = 4;
 const narrowingFactor = 4;
@@ -30,7 +30,9 @@ const searchedEventsMax = 100_000;
 function hasTellingStates({ bands, nodes, work }: StateTimelineData): boolean {
 	const changes = nodes.flatMap((node) => node.changes);
 	if (bands.length > 0 || work?.failed.some((count) => count > 0)) return true;
-	return changes.some((change) => change.isLeading || change.isOverloaded || change.isFilled || "shade" in change);
+	// Something has spread among the nodes, such as a rumour.
+	if (nodes.filter((node) => node.changes.at(-1)?.isFilled).length > 1) return true;
+	return changes.some((change) => change.isLeading || change.isOverloaded || "shade" in change);
 }
 
 function firstProblemUs({ failedChecks, points }: StateTimelineData): number | null {
@@ -58,7 +60,8 @@ function nearestRounds(messages: readonly Message[], focusUs: number): readonly 
 	const taken: Message[] = [];
 	for (const round of groupBy(byDistance, roundOf)) {
 		const stamped = taken.filter(({ words }) => words.stampedLabel !== undefined);
-		if (bundlesOf(taken).length >= arrowsWanted || groupBy(stamped, roundOf).length >= stampedRoundsMax) break;
+		const wanted = groupBy(stamped, roundOf).length > 1 ? stampedArrowsWanted : arrowsWanted;
+		if (bundlesOf(taken).length >= wanted) break;
 		// A part of a round would mislead, and so would a picture with too few of them.
 		if (!fits([...taken, ...round])) return [];
 		taken.push(...round);

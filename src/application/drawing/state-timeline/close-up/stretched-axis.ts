@@ -6,7 +6,7 @@ import { linearAxis, type PlotEdges, type TimeAxis } from "../time-axis.ts";
 import type { StateTimelineData, TimelineArrow, TimeSpan } from "../timeline-data.ts";
 
 /** Relative widths, which are then scaled to the plot. `range` is shared out by duration, up to `durationMax` a step. */
-const weights = { step: 5, margin: 32, flight: 40, range: 200, durationMax: 36 };
+const weights = { step: 5, opening: 28, ending: 46, flight: 40, range: 200, durationMax: 36 };
 /** A silence is at least this part of the range. */
 const silenceRatioMin = 1 / 8;
 /** Room for the length of a silence. */
@@ -29,7 +29,9 @@ function stepsOf({ timesUs }: OrderedAxis, arrows: readonly TimelineArrow[], spa
 		const isMargin = position === 0 || position === timesUs.length - 2;
 		const ratio = (toUs - fromUs) / (isMargin ? spanUs : innerUs);
 		const isBusy = arrows.some(({ sentUs, endUs }) => sentUs < toUs && (endUs ?? sentUs) >= toUs);
-		const weight = (isMargin ? weights.margin : weights.step) + Math.min(weights.durationMax, weights.range * ratio);
+		// The states that the last message leads to need room for their names.
+		const margin = position === 0 ? weights.opening : weights.ending;
+		const weight = (isMargin ? margin : weights.step) + Math.min(weights.durationMax, weights.range * ratio);
 		return { fromUs, toUs, weight, isSilence: !isBusy && ratio >= silenceRatioMin };
 	});
 }
