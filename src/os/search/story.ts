@@ -17,7 +17,7 @@ const openingUs = 500_000;
 const quickPartsShown = 4;
 
 /** The slowest part of an early query, beside a few of its quick parts. */
-function excerptSlowQuery({ log, faultUs }: ExcerptScene): readonly (readonly LoggedMessage[])[] {
+function excerptSlowQuery({ log, faultUs, problemUs }: ExcerptScene): readonly (readonly LoggedMessage[])[] {
 	if (faultUs !== null) return [];
 	const calls = log.messages(upTo(openingUs), partMessage).filter(({ isReply }) => !isReply);
 	const parts = groupBy(calls, (call) => `${call.spanId} ${fieldsOf(call).part}`)
@@ -28,7 +28,7 @@ function excerptSlowQuery({ log, faultUs }: ExcerptScene): readonly (readonly Lo
 		}))
 		.filter(({ tookUs }) => Number.isFinite(tookUs))
 		.sort((a, b) => a.tookUs - b.tookUs);
-	const slowest = parts.pop();
+	const slowest = parts.find(({ tries }) => answeredUsOf(tries) === problemUs) ?? parts.at(-1);
 	if (slowest === undefined) return [];
 	const quick = parts.filter(({ query }) => query === slowest.query).slice(0, quickPartsShown);
 	return [slowest, ...quick].map(({ tries }) => tries.flatMap((call) => (call.reply ? [call, call.reply] : call)));

@@ -1,6 +1,6 @@
 /** Chooses the messages of a range. Kinds are left out whole, so that no drawn call seems to lack its answer. Pure. */
 import { groupBy } from "../../../shared/group-by.ts";
-import { arrowsMax, bundlesOf, takeFitting } from "./bundles.ts";
+import { arrowsMax, bundlesOf, fits, takeFitting } from "./bundles.ts";
 import { askerOf, type Message, roundOf } from "./message.ts";
 
 export interface Traffic {
@@ -59,12 +59,14 @@ function takeFirst(messages: Group): Group {
 export function chooseMessages(messages: Group, traffic: Traffic): Group {
 	const telling = messages.filter((message) => isTelling(message, traffic));
 	const candidates = telling.length > 0 ? telling : messages;
-	const kinds = kindsOf(candidates, traffic);
-	const fitting = takeFitting(kinds);
-	if (fitting.length === 0) return takeFirst(candidates);
+	const [mainKind, ...others] = kindsOf(candidates, traffic).filter(fits);
+	if (mainKind === undefined) return takeFirst(candidates);
 	const routine = messages.filter(traffic.isRoutine);
-	const mainKind = fitting.filter(({ kind }) => kind === fitting[0]?.kind);
-	const drawn = takeFitting([mainKind, ...unheardRounds(routine), ...kinds]);
+	const drawn = [...takeFitting([mainKind, ...(telling.length > 0 ? unheardRounds(routine) : [])])];
+	for (const kind of others) {
+		if (!fits([...drawn, ...kind])) break;
+		drawn.push(...kind);
+	}
 	return takeFitting([drawn, replicationOf(drawn, routine)]);
 }
 

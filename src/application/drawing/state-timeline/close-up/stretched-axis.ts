@@ -6,11 +6,13 @@ import { linearAxis, type PlotEdges, type TimeAxis } from "../time-axis.ts";
 import type { StateTimelineData, TimelineArrow, TimeSpan } from "../timeline-data.ts";
 
 /** Relative widths, which are then scaled to the plot. `range` is shared out by duration, up to `durationMax` a step. */
-const weights = { step: 5, opening: 28, ending: 46, flight: 40, range: 200, durationMax: 36 };
+const weights = { step: 4, crowding: 1.5, margin: 28, flight: 40, range: 200, durationMax: 36 };
 /** A silence is at least this part of the range. */
 const silenceRatioMin = 1 / 8;
 /** Room for the length of a silence. */
 const silencePxMin = 52;
+/** Room for the name of a state that the last event leads to. */
+const outcomePxMin = 104;
 const tickGapPxMin = 62;
 /** More faults would take the arrows' room. */
 const faultTimesMax = 8;
@@ -19,20 +21,24 @@ const faultTimesMax = 8;
 interface Step extends TimeSpan {
 	readonly weight: number;
 	readonly isSilence: boolean;
+	readonly widthPxMin: number;
 }
 
-function stepsOf({ timesUs }: OrderedAxis, arrows: readonly TimelineArrow[], spanUs: number): readonly Step[] {
+function stepsOf({ timesUs }: OrderedAxis, arrows: readonly TimelineArrow[], data: StateTimelineData): readonly Step[] {
 	// A long wait at either end must not hide the silences between the messages.
 	const innerUs = (timesUs.at(-2) as number) - (timesUs[1] as number);
 	return timesUs.slice(1).map((toUs, position) => {
 		const fromUs = timesUs[position] as number;
-		const isMargin = position === 0 || position === timesUs.length - 2;
-		const ratio = (toUs - fromUs) / (isMargin ? spanUs : innerUs);
-		const isBusy = arrows.some(({ sentUs, endUs }) => sentUs < toUs && (endUs ?? sentUs) >= toUs);
-		// The states that the last message leads to need room for their names.
-		const margin = position === 0 ? weights.opening : weights.ending;
-		const weight = (isMargin ? margin : weights.step) + Math.min(weights.durationMax, weights.range * ratio);
-		return { fromUs, toUs, weight, isSilence: !isBusy && ratio >= silenceRatioMin };
+		const isLast = toUs === data.toUs;
+		const isMargin = position === 0 || isLast;
+		const ratio = (toUs - fromUs) / (isMargin ? data.toUs - data.fromUs : innerUs);
+		const flightCount = arrows.filter(({ sentUs, endUs }) => sentUs < toUs && (endUs ?? sentUs) >= toUs).length;
+		const base = isMargin ? weights.margin : weights.step + flightCount * weights.crowding;
+		const weight = base + Math.min(weights.durationMax, weights.range * ratio);
+		const isSilence = flightCount === 0 && ratio >= silenceRatioMin;
+		const hasOutcome = isLast && data.nodes.some(({ changes }) => changes.at(-1)?.atUs === fromUs);
+		const widthPxMin = Math.max(hasOutcome ? outcomePxMin : 0, isSilence ? silencePxMin : 0);
+		return { fromUs, toUs, weight, isSilence, widthPxMin };
 	});
 }
 
@@ -48,12 +54,14 @@ function spread(axis: OrderedAxis, steps: readonly Step[], arrows: readonly Time
 	return positions;
 }
 
-/** Widens the silences, so that each has `ratioMin` of the whole width. */
-function widenSilences(steps: readonly Step[], total: number, ratioMin: number): readonly Step[] {
-	const silences = steps.filter(({ isSilence }) => isSilence);
-	const rest = total - silences.reduce((sum, { weight }) => sum + weight, 0);
-	const weightMin = (rest * ratioMin) / Math.max(ratioMin, 1 - silences.length * ratioMin);
-	return steps.map((step) => (step.isSilence ? { ...step, weight: Math.max(step.weight, weightMin) } : step));
+/** Raises the weights of the steps that would be too narrow. @param total the weight of the whole axis */
+function widen(steps: readonly Step[], total: number, { leftPx, rightPx }: PlotEdges): readonly Step[] {
+	const widthPx = rightPx - leftPx;
+	const narrow = steps.filter(({ weight, widthPxMin }) => weight / total < widthPxMin / widthPx);
+	const restWeight = narrow.reduce((rest, { weight }) => rest - weight, total);
+	const restPx = narrow.reduce((rest, { widthPxMin }) => rest - widthPxMin, widthPx);
+	const weightPerPx = restWeight / Math.max(silencePxMin, restPx);
+	return steps.map((step) => ({ ...step, weight: Math.max(step.weight, step.widthPxMin * weightPerPx) }));
 }
 
 /** Times are rounded down, like those of turning points, and have the digits that tell them apart. */
@@ -82,8 +90,8 @@ export function stretchedAxis(data: StateTimelineData, edges: PlotEdges, moments
 	const axis = orderedAxis([fromUs, toUs, ...eventsUs]);
 
 	const widthPx = rightPx - leftPx;
-	const natural = stepsOf(axis, arrows, toUs - fromUs);
-	const steps = widenSilences(natural, spread(axis, natural, arrows).at(-1) as number, silencePxMin / widthPx);
+	const natural = stepsOf(axis, arrows, data);
+	const steps = widen(natural, spread(axis, natural, arrows).at(-1) as number, edges);
 	const positions = spread(axis, steps, arrows);
 	const xOf = (atUs: number): number => {
 		const rank = axis.rankOf(atUs);
