@@ -36,4 +36,8 @@ export class ScriptedDialogs implements DesktopHost {
 	}
 
 	onFileSaved(): void {}
+
+	async printToPdf(): Promise<Uint8Array> {
+		throw new Error("only Electron can print");
+	}
 }

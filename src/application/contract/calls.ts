@@ -10,7 +10,6 @@ import {
 	count,
 	emptyObject,
 	type Infer,
-	index,
 	jobId,
 	labId,
 	list,
@@ -29,16 +28,16 @@ import { kind } from "../../shared/events/event-kind.ts";
 import { plannedFaultsMax } from "../../shared/events/planned-fault.ts";
 import { attachedSourceCharsMax } from "../../shared/program/attached-files.ts";
 import { threadUsage } from "../../shared/thread-usage.ts";
-import { exportChoices } from "../session/export-formats.ts";
 import { assignmentCalls } from "./assignment-calls.ts";
 import { batchCalls } from "./batch-calls.ts";
 import { causeCalls } from "./cause-calls.ts";
 import { courseCalls } from "./course-calls.ts";
 import { desktopCalls, filePath } from "./desktop-calls.ts";
 import { editorCalls, guideCharsMax } from "./editor-calls.ts";
+import { exportCalls } from "./export-calls.ts";
 import { lessonCalls } from "./lesson-calls.ts";
 import { branchView, jobView, labDescription, labSummary, noteView, sessionView } from "./library-views.ts";
-import { kindFilter, logCalls, nodeFilter } from "./log-calls.ts";
+import { logCalls } from "./log-calls.ts";
 import { openedFile } from "./opened-file.ts";
 import { ownLabCalls, ownLabId } from "./own-lab-calls.ts";
 import { progressCalls } from "./progress-calls.ts";
@@ -402,38 +401,7 @@ export const calls = {
 		request: z.strictObject({ session: sessionId, branch: branchNumber.nullable() }),
 		reply: z.strictObject({ job: jobView }),
 	},
-	/** Null filters match everything. */
-	"jobs.export": {
-		request: z.strictObject({
-			runId,
-			format: z.enum(exportChoices),
-			/** For a replay, which ignores the filters. */
-			hasNotes: z.boolean().optional(),
-			fromUs: timeUs.nullable(),
-			toUs: timeUs.nullable(),
-			kinds: kindFilter,
-			nodes: nodeFilter,
-			/** A search query; only matching events are exported. */
-			search: text(1_000).nullable(),
-			/** Leaves the causes of failures out of a report, which saves running the lab again. */
-			omitsCauses: z.boolean().optional(),
-			/** Options for drawings: the time of the topology or of a replay (null: the end), and the vertex positions. */
-			drawing: z
-				.strictObject({
-					atUs: timeUs.nullable(),
-					theme: z.enum(["light", "dark"]),
-					/** Author of a report; if empty, taken from the notes. Stored only in the report. */
-					by: text(200),
-					/** Vertex positions in layout units. */
-					places: list(
-						z.strictObject({ vertex: index, x: z.number().min(-1e6).max(1e6), y: z.number().min(-1e6).max(1e6) }),
-						8_192,
-					),
-				})
-				.nullable(),
-		}),
-		reply: z.strictObject({ job: jobView }),
-	},
+	...exportCalls,
 	/** Benchmarks shared memory against message passing on this computer. Joins a measurement in progress. */
 	"jobs.coupling": { request: z.strictObject({}), reply: z.strictObject({ job: jobView }) },
 	"jobs.cancel": { request: z.strictObject({ jobId }), reply: z.strictObject({ job: jobView }) },

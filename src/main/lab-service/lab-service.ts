@@ -12,7 +12,6 @@ import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import type { Push } from "../../application/contract/pushes.ts";
 import type { StepOutcome, WindowTestStep } from "../../application/contract/self-test.ts";
 import { lessonFormatInfo } from "../../application/lesson/lesson-formats.ts";
-import { exportFormatInfo } from "../../application/session/export-formats.ts";
 import { engineVersion } from "../../core/event-log.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
@@ -45,6 +44,7 @@ import { ReadyThreads } from "./runs/ready-threads.ts";
 import { runCalls } from "./runs/run-calls.ts";
 import { pushRunChanges } from "./runs/run-pushes.ts";
 import { Runs } from "./runs/runs.ts";
+import { exportCalls } from "./sessions/export-calls.ts";
 import { fileCalls } from "./sessions/file-calls.ts";
 import { FileSaver } from "./sessions/file-saver.ts";
 import { sessionCalls } from "./sessions/session-calls.ts";
@@ -316,6 +316,13 @@ export class LabService {
 				resolveLabSource: (sourceId) => this.#resolveLabSource(sourceId),
 			}),
 			...logCalls(this.#runs, this.#reader),
+			...exportCalls({
+				host: this.#host,
+				runs: this.#runs,
+				jobs: this.#jobs,
+				causes: this.#causes,
+				reader: this.#reader,
+			}),
 			...sessionCalls({ ...common, summaries: this.#summaries, trashFile: this.#host.trashFile }),
 			...fileCalls({
 				host: this.#host,
@@ -411,17 +418,6 @@ export class LabService {
 			"jobs.verify": async ({ session, branch }) => {
 				await this.#runs.flush(session);
 				return { job: this.#jobs.verify({ path: this.library.requirePath(session), branch }) };
-			},
-			"jobs.export": async ({ runId, ...request }) => {
-				const { extension, mediaType } = exportFormatInfo[request.format];
-				const name = `${this.#runs.get(runId).session}.${extension}`;
-				return {
-					job: this.#jobs.export({
-						request: { location: await this.#runs.locateLog(runId), request },
-						name,
-						mediaType,
-					}),
-				};
 			},
 			"jobs.coupling": () => ({ job: this.#jobs.coupling() }),
 			"jobs.cancel": async ({ jobId }) => ({ job: await this.#jobs.cancel(jobId) }),

@@ -2,7 +2,7 @@
 import { QuorateError } from "../../shared/errors.ts";
 import { isSearchError, parseSearch, type SearchQuery } from "../../shared/events/search-query.ts";
 import { explainFailures } from "../batch/why/explain-session.ts";
-import { type DrawingOptions, exportSession } from "../export/export.ts";
+import { type DrawingOptions, type ExportOptions, exportSession } from "../export/export.ts";
 import { progressSource } from "../export/progress-source.ts";
 import { makeReplay } from "../export/replay.ts";
 import type { ExportFilter } from "../export/source.ts";
@@ -20,26 +20,9 @@ function parseOptionalSearch(line: string | null, log: OpenLog): SearchQuery | u
 	return search;
 }
 
-/** @throws QuorateError `usage` for an invalid search; other codes for an unreadable log or a full disk */
-export async function exportLog(
-	log: OpenLog,
-	{
-		request,
-		target,
-		onProgress,
-	}: {
-		readonly request: QueryParams<"export">["request"];
-		readonly target: string;
-		readonly onProgress: ProgressListener;
-	},
-): Promise<{ readonly bytes: number }> {
-	const { format, fromUs, toUs, kinds, nodes, drawing } = request;
-	const fileOptions = { mode: 0o600, partialPath: partialPathOf(target) };
-	if (format === "replay") {
-		const atUs = drawing?.atUs ?? undefined;
-		const page = await makeReplay(log.session, { branch: log.branch, atUs, hasNotes: request.hasNotes === true });
-		return { bytes: await writeOutputFile(target, (sink) => sink.write(page), fileOptions) };
-	}
+/** @throws QuorateError `usage` for an invalid search */
+export function toExportOptions(request: QueryParams<"export">["request"], log: OpenLog): ExportOptions {
+	const { fromUs, toUs, kinds, nodes, drawing } = request;
 	const search = parseOptionalSearch(request.search, log);
 	const filter: ExportFilter = {
 		branch: log.branch,
@@ -55,9 +38,38 @@ export async function exportLog(
 			: {
 					theme: drawing.theme,
 					by: drawing.by,
+					story: drawing.story,
+					...(request.format === "svg-timeline" && {
+						isEveryEvent: drawing.isEveryEvent === true,
+						keepsNodeOrder: true,
+					}),
 					...(drawing.atUs === null ? {} : { atUs: drawing.atUs }),
 					positions: new Map(drawing.places.map(({ vertex, x, y }) => [vertex, { x, y }])),
 				};
+	return { filter, drawing: drawingOptions };
+}
+
+/** @throws QuorateError `usage` for an invalid search; other codes for an unreadable log or a full disk */
+export async function exportLog(
+	log: OpenLog,
+	{
+		request,
+		target,
+		onProgress,
+	}: {
+		readonly request: QueryParams<"export">["request"];
+		readonly target: string;
+		readonly onProgress: ProgressListener;
+	},
+): Promise<{ readonly bytes: number }> {
+	const { format, drawing } = request;
+	const fileOptions = { mode: 0o600, partialPath: partialPathOf(target) };
+	if (format === "replay") {
+		const atUs = drawing?.atUs ?? undefined;
+		const page = await makeReplay(log.session, { branch: log.branch, atUs, hasNotes: request.hasNotes === true });
+		return { bytes: await writeOutputFile(target, (sink) => sink.write(page), fileOptions) };
+	}
+	const options = toExportOptions(request, log);
 	// The number of experiments is not known in advance, so writing gets the part of the bar that they leave.
 	let explainedRatio = 0;
 	const reportRatio = (ratio: number): void => onProgress(Math.ceil(ratio * log.eventCount), log.eventCount);
@@ -76,7 +88,7 @@ export async function exportLog(
 	});
 	const bytes = await writeOutputFile(
 		target,
-		(sink) => exportSession(source, format, sink, { filter, drawing: drawingOptions, explanation }),
+		(sink) => exportSession(source, format, sink, { ...options, explanation }),
 		fileOptions,
 	);
 	onProgress(log.eventCount, log.eventCount);

@@ -57,6 +57,7 @@ import { computeCausalCone, eventAt } from "./causality.ts";
 import { computeChart } from "./chart.ts";
 import { compareLogs } from "./compare.ts";
 import { exportLog } from "./export-job.ts";
+import { explainForPreview, previewExport } from "./export-preview.ts";
 import { describeLabFully, listLabs, readUserLab } from "./labs.ts";
 import { manualCommands } from "./manual-commands.ts";
 import { findMessagesInRange } from "./messages.ts";
@@ -388,6 +389,9 @@ export class LogReader {
 		causes: (saved, { onProgress }) =>
 			explainShownRun(saved, (found) => onProgress(found.runCount, found.runCount, found)),
 		coupling: (_, { onProgress }) => runCouplingBenchmark({ onProgress }),
+		reportCauses: ({ location }, hooks) => explainForPreview(this.#logs.open(location), hooks),
+		"log.exportPreview": (params, { yieldControl }) =>
+			previewExport(params, { registry: this.#registry, yieldControl }),
 		export: ({ location, request, target }, { onProgress }) =>
 			exportLog(this.#logs.open(location), { request, target, onProgress }),
 	};

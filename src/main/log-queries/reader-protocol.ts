@@ -3,6 +3,7 @@
  * for the thread that serves the window.
  */
 
+import type { Explanation } from "../../application/batch/explanation.ts";
 import type { SweepSpec } from "../../application/batch/sweep-spec.ts";
 import type { CallName, CallReply, CallRequest } from "../../application/contract/calls.ts";
 import type { CausesView, FaultCommand } from "../../application/contract/cause-calls.ts";
@@ -218,6 +219,16 @@ interface OtherQueries {
 	readonly causes: { readonly params: SavedRun; readonly result: CausesView };
 	/** Runs the coupling benchmark on this computer, on its own threads. */
 	readonly coupling: { readonly params: null; readonly result: CouplingReport };
+	/** Needs a thread of its own. */
+	readonly reportCauses: { readonly params: { readonly location: LogLocation }; readonly result: Explanation | null };
+	readonly "log.exportPreview": {
+		readonly params: {
+			readonly location: LogLocation;
+			readonly request: Omit<CallRequest<"exports.preview">, "runId">;
+			readonly explanation: Explanation | null;
+		};
+		readonly result: CallReply<"exports.preview">;
+	};
 	readonly export: {
 		readonly params: {
 			readonly location: LogLocation;

@@ -18,6 +18,7 @@ import { ElectronWindows } from "./electron-windows.ts";
 import { enabledItems, menuTemplate } from "./menu-template.ts";
 import { setNativeTheme } from "./native-theme.ts";
 import { servePage } from "./page-scheme.ts";
+import { PdfPrinter } from "./pdf-printer.ts";
 import { PickedFiles } from "./picked-files.ts";
 import { RecentFiles } from "./recent-files.ts";
 import { isOurPage, openWindow, restrictSession, showWindow, zoomWindow } from "./window.ts";
@@ -151,6 +152,7 @@ export class Desktop {
 			fallback: () => app.getPath("downloads"),
 		});
 		const dialogs = new FileDialogs(folder, () => this.#activeWindow);
+		const printer = new PdfPrinter();
 		const savedPaths = new Set<string>();
 		return {
 			showOpenDialog: async () => {
@@ -168,6 +170,7 @@ export class Desktop {
 				this.#updateMenu();
 			},
 			onFileSaved: (path) => savedPaths.add(path),
+			printToPdf: (html, signal) => printer.print(html, signal),
 			handlers: {
 				"desktop.setPageState": (state, connection) => emptyReply(this.#windows.setState(connection, state)),
 				"desktop.pickFiles": async (options) => ({ files: await this.#picked.offer(await dialogs.open(options)) }),

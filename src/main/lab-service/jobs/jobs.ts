@@ -41,6 +41,8 @@ export interface ExportRequest {
 	readonly request: Omit<QueryParams<"export">, "target">;
 	readonly name: string;
 	readonly mediaType: string;
+	/** Replaces the exported file by one in another format. */
+	readonly convert?: ((path: string, signal: AbortSignal) => Promise<void>) | undefined;
 }
 
 /** Deletes an output file and its partial version. */
@@ -99,10 +101,11 @@ export class Jobs {
 		);
 	}
 
-	export({ request, name, mediaType }: ExportRequest): JobView {
+	export({ request, name, mediaType, convert }: ExportRequest): JobView {
 		const path = this.#files.newPath();
-		return this.#startOnReader("export", path, async (reader, onProgress) => {
+		return this.#startOnReader("export", path, async (reader, onProgress, signal) => {
 			await reader.query("export", { ...request, target: path }, { onProgress });
+			await convert?.(path, signal);
 			const { ticket, bytes, name: safeName } = this.#files.addDownload({ path, name, mediaType });
 			return { file: { ticket, name: safeName, mediaType, bytes } };
 		});
@@ -161,13 +164,13 @@ export class Jobs {
 	#startOnReader(
 		kind: JobView["kind"],
 		target: string | null,
-		work: (reader: ReaderClient, onProgress: JobContext["onProgress"]) => Promise<JobResult>,
+		work: (reader: ReaderClient, onProgress: JobContext["onProgress"], signal: AbortSignal) => Promise<JobResult>,
 	): JobView {
 		return this.#start(kind, async ({ signal, onProgress }) => {
 			const reader = new ReaderClient();
 			signal.addEventListener("abort", () => void reader.close());
 			try {
-				return await work(reader, onProgress).finally(() => reader.close());
+				return await work(reader, onProgress, signal).finally(() => reader.close());
 			} catch (error) {
 				// The thread has exited, so nothing writes to the file any more.
 				if (target !== null) discard(target);

@@ -1,13 +1,13 @@
 /**
- * Answers `causes.find` in the background, one search at a time. A search is no job: it has a thread of its own, so it
- * takes no place from exports and sweeps, and it ends with its call.
+ * Finds the causes of failures in the background, one search at a time. A search is no job: it has a thread of its own,
+ * so it takes no place from exports and sweeps, and it ends with its call.
  */
 
 import { hash } from "node:crypto";
 import { LRUCache } from "lru-cache";
+import type { Explanation } from "../../../application/batch/explanation.ts";
 import type { CallRequest } from "../../../application/contract/calls.ts";
 import type { CausesView } from "../../../application/contract/cause-calls.ts";
-import type { SavedRun } from "../../../engine/why/saved-run.ts";
 import { SerialQueue } from "../../../shared/serial-queue.ts";
 import { ReaderClient } from "../../log-queries/reader-client.ts";
 import { cancelledError } from "../../threads/worker-protocol.ts";
@@ -25,6 +25,7 @@ export class CauseFinder {
 	readonly #reader: ReaderClient;
 	readonly #answers = new LRUCache<string, CausesView>({ max: answersMax });
 	readonly #searches = new SerialQueue();
+	#explained: { readonly key: string; readonly explanation: Explanation | null } | null = null;
 
 	constructor(runs: Runs, reader: ReaderClient) {
 		this.#runs = runs;
@@ -41,9 +42,25 @@ export class CauseFinder {
 		const key = hash("sha256", JSON.stringify([fingerprint, location.path, saved.commands, saved.untilUs, question]));
 		const known = this.#answers.get(key);
 		if (known !== undefined) return known;
-		const found = await this.#searches.add(() => this.#search(saved, options));
+		const found = await this.#search(options.signal, (thread) =>
+			thread.query("causes", saved, {
+				onProgress: (_done, _total, partial) => options.onProgress(partial as CausesView),
+			}),
+		);
 		this.#answers.set(key, found);
 		return found;
+	}
+
+	/** The causes for the preview of a report. The last answer is kept, because each change of its options asks again. */
+	async explain(runId: string, signal: AbortSignal): Promise<Explanation | null> {
+		if (this.#runs.get(runId).scratch !== undefined) return null;
+		const location = await this.#runs.locateLog(runId);
+		const head = await this.#reader.query("log.head", { location, request: {} }, { signal });
+		const key = JSON.stringify([location, head]);
+		if (this.#explained?.key === key) return this.#explained.explanation;
+		const explanation = await this.#search(signal, (thread) => thread.query("reportCauses", { location }));
+		this.#explained = { key, explanation };
+		return explanation;
 	}
 
 	/** Resolves when the threads of all searches have exited. Abort their calls first. */
@@ -51,16 +68,16 @@ export class CauseFinder {
 		await this.#searches.settled;
 	}
 
-	async #search(saved: SavedRun, { signal, onProgress }: SearchOptions): Promise<CausesView> {
-		if (signal.aborted) throw cancelledError();
-		const thread = new ReaderClient();
-		signal.addEventListener("abort", () => void thread.close());
-		try {
-			return await thread.query("causes", saved, {
-				onProgress: (_done, _total, partial) => onProgress(partial as CausesView),
-			});
-		} finally {
-			await thread.close();
-		}
+	#search<Answer>(signal: AbortSignal, ask: (thread: ReaderClient) => Promise<Answer>): Promise<Answer> {
+		return this.#searches.add(async () => {
+			if (signal.aborted) throw cancelledError();
+			const thread = new ReaderClient();
+			signal.addEventListener("abort", () => void thread.close());
+			try {
+				return await ask(thread);
+			} finally {
+				await thread.close();
+			}
+		});
 	}
 }

@@ -25,6 +25,8 @@ export interface DesktopHost {
 	/** A file was opened, or a session was saved to it. */
 	onDocumentUsed(path: string): void;
 	onFileSaved(path: string): void;
+	/** @throws QuorateError `cancelled` as soon as `signal` is aborted */
+	printToPdf(html: string, signal: AbortSignal): Promise<Uint8Array>;
 	readonly handlers: CallHandlers<DesktopCall>;
 }
 
