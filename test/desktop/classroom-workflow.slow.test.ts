@@ -2,11 +2,13 @@
  * The desktop application's main job: run a lab with a thread per node, inject faults, branch, save, quit, reopen,
  * replay and export. The run advances only to given times, so that it cannot end early on a slow computer.
  */
+
 import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { expect, test } from "vitest";
 import type { ExportFormat } from "../../src/application/session/export-formats.ts";
 import { required } from "../../src/shared/errors.ts";
+import { chooseExport, exportAs } from "../browser/e2e/export-dialog.ts";
 import { performAndWait } from "../browser/e2e/notices.ts";
 import type { WindowDriver } from "../browser/e2e/window-driver.ts";
 import { runCli } from "../support/command-line.ts";
@@ -159,10 +161,64 @@ async function verifyAndCompare(driver: WindowDriver): Promise<void> {
 	await driver.page.getByText(/^The runs are the same until /).waitFor();
 }
 
-async function exportAs({ page }: WindowDriver, format: Format): Promise<void> {
-	await page.getByRole("button", { name: "Export…" }).click();
-	await page.locator(`input[name=format][value=${format}]`).check();
-	await page.getByRole("button", { name: "Export", exact: true }).click();
+async function copyTimeline(app: DesktopApp): Promise<void> {
+	await chooseExport(app.page, "png-timeline");
+	await app.driver.button("Copy picture").click();
+	await app.page.getByText("Copied to the clipboard.").waitFor();
+	await app.page.getByRole("radio", { name: /^Report/ }).check();
+	// The page may not read the clipboard, but the user can paste.
+	await app.page.evaluate(`document.addEventListener("paste", async ({ clipboardData }) => {
+		window.pastedWidthPx = (await createImageBitmap(clipboardData.files[0])).width;
+	})`);
+	await app.page.getByLabel("Your name").fill("Student A");
+	await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.paste());
+	await expect.poll(() => app.page.evaluate("window.pastedWidthPx")).toBeGreaterThan(2_000);
+	await app.driver.keyboard.press("Escape");
+}
+
+async function startPdf({ page }: DesktopApp): Promise<void> {
+	const save = await chooseExport(page, "pdf");
+	await page.getByLabel("Explain failures").uncheck();
+	await save.click();
+}
+
+/** Starts a PDF, and holds its print until the application gets the event `resume-print`. */
+async function startHeldPdf(desktop: DesktopApp): Promise<void> {
+	const held = desktop.evaluate(
+		({ app }) =>
+			new Promise<void>((onHeld) => {
+				app.once("web-contents-created", (_event, contents) => {
+					const print = contents.printToPDF.bind(contents);
+					contents.printToPDF = async (options) => {
+						onHeld();
+						await new Promise((resume) => (app as NodeJS.EventEmitter).once("resume-print", resume));
+						return print(options);
+					};
+				});
+			}),
+	);
+	await startPdf(desktop);
+	await held;
+}
+
+async function cancelAndSavePdf(desktop: DesktopApp, path: string): Promise<void> {
+	const dialogCount = desktop.dialogs.length;
+	await startHeldPdf(desktop);
+	expect(await desktop.evaluate(({ BaseWindow }) => BaseWindow.getAllWindows().length)).toBe(1);
+	await desktop.page.locator(".jobs").getByRole("button", { name: "Cancel" }).click();
+	await desktop.page.locator(".jobs").getByText("Cancelled").waitFor();
+	await desktop.evaluate(({ app }) => app.emit("resume-print"));
+
+	await desktop.answerSave(path);
+	await performAndWait(desktop.page, { action: () => startPdf(desktop), result: `Saved as ${basename(path)}` });
+	expect(desktop.dialogs.slice(dialogCount)).toMatchObject([
+		{ options: { defaultPath: expect.stringMatching(/week 3\.pdf$/) } },
+	]);
+	const pdf = readFileSync(path, "latin1");
+	expect(pdf).toMatch(/^%PDF-[\s\S]*\/Title \(Load balancing.*Student A\)[\s\S]*%%EOF\s*$/);
+	// A4 is 595 by 842 points.
+	expect(pdf).toMatch(/\/MediaBox \[0 0 59[45][.\d]* 84[12][.\d]*\]/);
+	await expect.poll(() => desktop.evaluate(({ webContents }) => webContents.getAllWebContents().length)).toBe(1);
 }
 
 async function quit(app: DesktopApp): Promise<void> {
@@ -192,9 +248,13 @@ test("a run with faults is saved, verified by the command line, reopened, replay
 	await verifyAndCompare(second.driver);
 	for (const format of testedFormats) {
 		await second.answerSave(computer.file(format));
-		await performAndWait(second.page, { action: () => exportAs(second.driver, format), result: `Saved as ${format}` });
+		await performAndWait(second.page, { action: () => exportAs(second.page, format), result: `Saved as ${format}` });
 		const name = readdirSync(computer.home).find((file) => file.split(".")[0] === format);
 		formatChecks[format](readFileSync(computer.file(required(name, "the exported file"))));
 	}
+	await copyTimeline(second);
+	await cancelAndSavePdf(second, computer.file("report.pdf"));
+	// A print does not hold up the exit.
+	await startHeldPdf(second);
 	await quit(second);
 });

@@ -52,7 +52,7 @@ test("a dropped session opens at its end, keeps its note over a restart, and get
 	await app.answerSave(computer.file("report"));
 	await app.answerMessage("Replace");
 	await app.clickMenu("File", "Export…");
-	await app.driver.button(/^Export$/).click();
+	await app.driver.button("Save as HTML").click();
 	await app.page.getByText("Saved as report.html").waitFor();
 	expect(app.dialogs.at(-1)?.options.message).toBe("Replace “report.html”?");
 	await app.driver.button("Show in folder").click();

@@ -1,7 +1,9 @@
 /** A student's assignment on the start page, its two saves, and the tools that it turns off. */
+
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { exportPreview, selectExport } from "./export-dialog.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
@@ -68,9 +70,14 @@ test("the solvers are off in an explored run, after a reload, and in another run
 	await page.getByText("Your assignment turns off the search for causes").waitFor();
 	await expectOff("Find a failure…");
 	await driver.chooseMenuItem("Menu", "Export…");
-	await page.getByLabel("HTML report").waitFor();
+	await exportPreview(page).locator("h1").waitFor();
+	expect(await page.getByText("Looking for failures").count()).toBe(0);
+	expect(await exportPreview(page).locator(".why").count()).toBe(0);
 	await expect.poll(() => page.getByLabel("Explain failures").count(), eventually).toBe(0);
-	await page.locator("input[name=format][value=svg-topology]").check();
-	await page.locator("img.export-preview").waitFor();
+	await selectExport(page, "svg-timeline");
+	await exportPreview(page).getByRole("img").waitFor();
+	expect(await driver.button("The story’s request").count()).toBe(0);
+	await selectExport(page, "svg-topology");
+	await exportPreview(page).getByRole("img").waitFor();
 	expect(await page.getByLabel("Show why it failed").count()).toBe(0);
 });

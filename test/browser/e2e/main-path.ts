@@ -1,6 +1,8 @@
 /** The main job from end to end, for any host. */
+
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
+import { exportAs } from "./export-dialog.ts";
 import type { SuiteWindow } from "./suite-window-fixture.ts";
 
 const link = "client-1 – server-1";
@@ -18,11 +20,7 @@ export async function walkMainPath({ driver, lab }: Pick<SuiteWindow, "driver" |
 	await driver.waitForRowState("server-1", "down");
 	await driver.chooseMenuItem("Go to", "Go to end");
 	await page.getByText("Ended", { exact: true }).waitFor();
-	await page.getByRole("button", { name: "Export…" }).click();
-	const sessionPath = await lab.saveFile(() =>
-		page.getByRole("button", { name: "Session file: the whole run" }).click(),
-	);
-	await driver.keyboard.press("Escape");
+	const sessionPath = await lab.saveFile(() => exportAs(page, "session"));
 	await driver.home();
 
 	await lab.chooseFile(sessionPath, () => page.getByRole("button", { name: "Open a file…" }).click());
@@ -39,9 +37,7 @@ export async function walkMainPath({ driver, lab }: Pick<SuiteWindow, "driver" |
 	await driver.chooseMenuItem("Menu", "Show all branches");
 	await page.getByRole("button", { name: "Verify session" }).click();
 	await page.getByText("Verified: all events match.").waitFor();
-	await page.getByRole("button", { name: "Export…" }).click();
-	await page.locator("input[name=format][value=jsonl]").check();
-	await driver.button("Export").click();
+	await exportAs(page, "jsonl");
 	const exportPath = await lab.saveFile(() =>
 		page.locator(".jobs .notice").getByRole("button", { name: "Save…" }).click(),
 	);

@@ -1,8 +1,10 @@
 /** The window's warnings and refusals before it exports a replay. */
+
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { record } from "../../support/command-line.ts";
+import { selectExport } from "./export-dialog.ts";
 import { WindowDriver } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
@@ -18,17 +20,17 @@ const { driver } = fixture;
 /** @returns the dialog's warnings */
 async function chooseReplay(): Promise<readonly string[]> {
 	await driver.chooseMenuItem("Menu", "Export…");
-	await driver.page.getByLabel("Replay for any browser").check();
-	return driver.page.locator(".export-options .tone-warning").allTextContents();
+	await selectExport(driver.page, "replay");
+	return driver.page.locator(".export-pane .tone-warning").allTextContents();
 }
 
 async function expectRefusal(reason: RegExp): Promise<void> {
-	await driver.button(/^Export$/).click();
+	await driver.button("Save replay").click();
 	await driver.page.getByText(reason).first().waitFor();
 	// Exports run in order, so a replay would arrive before this file.
 	await driver.chooseMenuItem("Menu", "Export…");
-	await driver.page.locator("input[value=jsonl]").check();
-	expect(await fixture.lab.saveFile(() => driver.button(/^Export$/).click())).toMatch(/\.jsonl$/);
+	const save = await selectExport(driver.page, "jsonl");
+	expect(await fixture.lab.saveFile(() => save.click())).toMatch(/\.jsonl$/);
 }
 
 test("a host with Python warns that the replay lacks it", async () => {

@@ -1,7 +1,9 @@
 /** The story of a failure in the cluster that the window exports, and in the printed report. */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { descendants, parseMarkup, textOf } from "../../simulator/pictures/markup.ts";
+import { chooseExport, exportAs } from "../e2e/export-dialog.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const fixture = setUpWindow();
@@ -14,12 +16,9 @@ async function openOutage(): Promise<void> {
 
 /** @param option a checkbox to click first */
 async function exportCluster(option?: string): Promise<string> {
-	await driver.button("Export…").click();
-	await driver.page.locator("input[name=format][value=svg-topology]").check();
+	const save = await chooseExport(driver.page, "svg-topology");
 	if (option !== undefined) await driver.page.getByLabel(option).click();
-	const path = await fixture.lab.saveFile(() =>
-		driver.page.getByRole("button", { name: "Export", exact: true }).click(),
-	);
+	const path = await fixture.lab.saveFile(() => save.click());
 	return descendants(parseMarkup(readFileSync(path, "utf8"), "image/svg+xml"), "text")
 		.map(textOf)
 		.join(" ");
@@ -47,10 +46,7 @@ test("the cluster has the story that is on the screen, and otherwise only on req
 
 test("the report's measurements are folded on the screen, and open in print", async () => {
 	await openOutage();
-	await driver.button("Export…").click();
-	const path = await fixture.lab.saveFile(() =>
-		driver.page.getByRole("button", { name: "Export", exact: true }).click(),
-	);
+	const path = await fixture.lab.saveFile(() => exportAs(driver.page, "html"));
 	const context = await driver.page.context().browser()!.newContext();
 	try {
 		const page = await context.newPage();

@@ -11,6 +11,7 @@ import { palettes } from "../../../src/application/drawing/palette.ts";
 import { toHex } from "../../../src/core/digest.ts";
 import { record } from "../../support/command-line.ts";
 import { withSession } from "../../support/export-helpers.ts";
+import { chooseExport, exportAs } from "../e2e/export-dialog.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const fixture = setUpWindow({
@@ -25,41 +26,22 @@ beforeEach(async () => {
 	await driver.showView("Timeline");
 	await driver.keyboard.press("End");
 	await driver.clock.filter({ hasText: "00:20.000" }).waitFor();
-	await driver.page.locator(".timeline-bar [role=status]", { hasText: /[1-9]/ }).waitFor();
+	await driver.page.locator(".timeline-canvas").waitFor();
 });
 
-async function saveSessionFile(): Promise<string> {
-	await driver.button("Export…").click();
-	return fixture.lab.saveFile(() => driver.page.getByRole("button", { name: "Session file: the whole run" }).click());
-}
+const saveSessionFile = (): Promise<string> => fixture.lab.saveFile(() => exportAs(driver.page, "session"));
 
-async function openDialog(format: string): Promise<void> {
-	await driver.page.getByRole("button", { name: "Export…" }).click();
-	await driver.page.locator(`input[name=format][value=${format}]`).check();
-}
-
-const clickExport = (): Promise<void> => driver.page.getByRole("button", { name: "Export", exact: true }).click();
-
-test("the export dialog fits a 1280 by 720 screen without scrolling", async () => {
-	await openDialog("html");
-	const overflowPx = await driver.page
-		.locator(".export-dialog")
-		.evaluate((dialog: { readonly scrollHeight: number; readonly clientHeight: number }) => {
-			return dialog.scrollHeight - dialog.clientHeight;
-		});
-	expect([driver.page.viewportSize(), overflowPx]).toEqual([{ width: 1_280, height: 720 }, 0]);
-	await driver.keyboard.press("Escape");
-});
-
-test.each(["png-topology", "png-timeline"])("%s is a large enough image with metadata", async (format) => {
+test.each(["png-topology", "png-timeline"] as const)("%s is a large enough image with metadata", async (format) => {
 	// Neither a dark window nor a closed view matters to the picture.
 	await driver.page.emulateMedia({ colorScheme: "dark" });
 	await driver.showView("Charts");
-	await openDialog(format);
-	const bytes = readFileSync(await fixture.lab.saveFile(clickExport));
+	const bytes = readFileSync(await fixture.lab.saveFile(() => exportAs(driver.page, format)));
 	await driver.page.emulateMedia({ colorScheme: "light" });
 	expect(bytes.subarray(1, 4).toString("latin1")).toBe("PNG");
-	expect(bytes.readUInt32BE(16)).toBeGreaterThan(1_200);
+	const { resolution } = decode(bytes);
+	const metresPerInch = 0.0254;
+	expect(resolution!.x * metresPerInch).toBeGreaterThan(299);
+	expect(bytes.readUInt32BE(16) / resolution!.x).toBeCloseTo(0.18, 3);
 	expect(bytes.length).toBeGreaterThan(20_000);
 	const { width, height, corners, colours } = analyseImage(bytes);
 	expect([width, height]).toEqual([bytes.readUInt32BE(16), bytes.readUInt32BE(20)]);
@@ -67,7 +49,8 @@ test.each(["png-topology", "png-timeline"])("%s is a large enough image with met
 	const background = format === "png-topology" ? light.paper : light.surface;
 	expect(corners).toEqual([background, background]);
 	// Node names, links and events appear in their theme colours.
-	for (const colour of [light.ink, light.line, light.good]) expect(colours[colour] ?? 0, colour).toBeGreaterThan(50);
+	for (const colour of format === "png-topology" ? [light.ink, light.line, light.good] : [light.ink, light.bad])
+		expect(colours[colour] ?? 0, colour).toBeGreaterThan(50);
 	expect(colours[background] ?? 0).toBeGreaterThan(width * height * 0.2);
 	const { text } = decode(bytes, { checkCrc: true });
 	expect(text.Title).toBe("Load balancing");
@@ -80,12 +63,13 @@ test.each(["png-topology", "png-timeline"])("%s is a large enough image with met
 });
 
 test("an export can be limited to the visible range", async () => {
-	await openDialog("jsonl");
-	await driver.page.locator("input[name=scope][value=shown]").check();
-	const scopeLabel = (await driver.page.locator(".export-dialog small").textContent()) ?? "";
+	await driver.showEveryEvent();
+	const save = await chooseExport(driver.page, "jsonl");
+	await driver.button("Visible part").click();
+	const scopeLabel = (await driver.page.locator(".export-scope").textContent()) ?? "";
 	expect(scopeLabel).toMatch(/^[\d.]+ (s|ms|µs|min).* to .*, all nodes$/);
 	const job = driver.page.locator(".jobs .notice");
-	const path = await fixture.lab.saveFile(clickExport);
+	const path = await fixture.lab.saveFile(() => save.click());
 	const lines = readFileSync(path, "utf8")
 		.trimEnd()
 		.split("\n")
@@ -101,7 +85,6 @@ test("an export can be limited to the visible range", async () => {
 test.runIf(process.platform !== "win32")("a cancelled export leaves no file", async () => {
 	// The first download creates the folder.
 	await saveSessionFile();
-	await driver.keyboard.press("Escape");
 	const before = temporaryFiles();
 	const nextNumber = Math.max(...before.map((path) => Number(basename(path)))) + 1;
 	// The partial file is a FIFO that is never drained, so the export blocks until it is cancelled.
@@ -109,8 +92,7 @@ test.runIf(process.platform !== "win32")("a cancelled export leaves no file", as
 	execFileSync("mkfifo", [partialPath]);
 	const pipe = new Socket({ fd: openSync(partialPath, constants.O_RDWR | constants.O_NONBLOCK), writable: false });
 	const started = once(pipe, "readable");
-	await openDialog("trace");
-	await clickExport();
+	await exportAs(driver.page, "trace");
 	await started;
 	await driver.page.locator(".jobs").getByRole("button", { name: "Cancel" }).click();
 	// The service handles calls in order, so a response to a later call proves that it received the cancellation.

@@ -1,10 +1,12 @@
 /** The one-file page in sandboxed frames, served over loopback. */
+
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import type { Frame, Locator } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readBarePage } from "../../../src/main/files/page-file.ts";
+import { chooseExport, exportDialog, exportPreview, selectExport } from "../e2e/export-dialog.ts";
 import type { LabWindow } from "../e2e/targets.ts";
 import { setUpPage } from "./page-fixture.ts";
 
@@ -101,8 +103,12 @@ test("a frame that hides its limits has working forms, and no download is called
 	await button("Options of Load balancing").click();
 	await frame.getByRole("radio", { name: /^Scenario/ }).check();
 	await button("Start paused").click();
-	await button("Export…").click();
-	await lab.saveFile(() => button("Export").click());
+	await chooseExport(frame, "png-timeline");
+	await button("Copy picture").click();
+	await exportDialog(frame).getByText("Save the picture as PNG, and insert that file instead.").waitFor();
+	const save = await selectExport(frame, "html");
+	await exportPreview(frame).getByRole("heading", { name: "Load balancing" }).waitFor();
+	await lab.saveFile(() => save.click());
 	await button("Timeline and details").click();
 	await frame.getByRole("tab", { name: "What if?" }).click();
 	await frame.locator("#parameter-servers").fill("many");

@@ -1,4 +1,5 @@
 /** The window in the one-file page: what it leaves out, its replays, and a course inside it. */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { unzipSync } from "fflate/browser";
 import { expect, test } from "vitest";
@@ -7,6 +8,7 @@ import { listLessons } from "../../../src/main/run/lesson-catalog.ts";
 import { recogniseFile } from "../../../src/shared/text/file-kind.ts";
 import { record, runCli } from "../../support/command-line.ts";
 import { CourseAuthor, quizLesson } from "../../support/course.ts";
+import { chooseExport, exportAs } from "../e2e/export-dialog.ts";
 import { setUpPage } from "./page-fixture.ts";
 
 const fixture = setUpPage();
@@ -33,8 +35,7 @@ test("the page has Help, hides the lab that it cannot run, and says what an open
 		.getByText(/This run needs Python/)
 		.first()
 		.waitFor();
-	await driver.button("Export…").click();
-	await page.getByLabel("Replay for any browser").check();
+	await chooseExport(page, "replay");
 	await page
 		.getByRole("dialog")
 		.getByText(/This run needs Python/)
@@ -47,9 +48,7 @@ test("the replay of a live run explains and branches in a sandboxed frame, and s
 	await driver.runUntil("100ms");
 	await driver.command("crash server-1");
 	await driver.runUntil("3s");
-	await driver.button("Export…").click();
-	await lab.page.getByLabel("Replay for any browser").check();
-	const html = readFileSync(await lab.saveFile(() => driver.button("Export").click()), "utf8");
+	const html = readFileSync(await lab.saveFile(() => exportAs(lab.page, "replay")), "utf8");
 	writeFileSync(fixture.folder.file("replay.html"), html);
 
 	// The first tab still holds the storage, so a replay that used it would wait.

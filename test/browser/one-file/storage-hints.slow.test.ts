@@ -1,6 +1,8 @@
 /** What the one-file page and its replays say about saving. */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { exportAs } from "../e2e/export-dialog.ts";
 import { setUpPage } from "./page-fixture.ts";
 
 const { driver, open } = setUpPage();
@@ -10,9 +12,7 @@ test("unlike the page, a replay does not promise to save runs or answers", async
 	await lab.page.getByText("Lab runs are saved automatically.").waitFor();
 	await driver.start("ping", "Start paused");
 	await driver.runUntil("100ms");
-	await driver.button("Export…").click();
-	await lab.page.getByLabel("Replay for any browser").check();
-	const { page } = await open(readFileSync(await lab.saveFile(() => driver.button("Export").click()), "utf8"));
+	const { page } = await open(readFileSync(await lab.saveFile(() => exportAs(lab.page, "replay")), "utf8"));
 
 	await page.getByText("Replay", { exact: true }).waitFor();
 	await page.getByText("Labs", { exact: true }).click();

@@ -1,8 +1,10 @@
 /** Work in the one-file page is kept, or the page says that it is not. */
+
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { makeTestAssignment } from "../../support/assignment.ts";
 import { runCli } from "../../support/command-line.ts";
+import { exportAs } from "../e2e/export-dialog.ts";
 import type { LabWindow } from "../e2e/targets.ts";
 import { setUpPage } from "./page-fixture.ts";
 
@@ -12,10 +14,8 @@ const { driver, open } = fixture;
 const waitForNotice = (text: string): Promise<void> => driver.page.locator("#page-notice", { hasText: text }).waitFor();
 
 async function expectVerifiedDownload(lab: LabWindow): Promise<void> {
-	await driver.button("Export…").click();
-	const session = await lab.saveFile(() => driver.button(/^Session file: the whole run/).click());
+	const session = await lab.saveFile(() => exportAs(driver.page, "session"));
 	expect(await runCli(["verify", session])).toMatchObject({ code: 0 });
-	await driver.keyboard.press("Escape");
 }
 
 test("a student reloads halfway through an assignment, and the hand-in passes quorate mark", async () => {

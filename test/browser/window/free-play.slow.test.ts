@@ -1,5 +1,7 @@
 /** A click on a lab opens free play, with the lab's actions beside the drawing. */
+
 import { expect, test } from "vitest";
+import { chooseExport } from "../e2e/export-dialog.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
@@ -27,8 +29,7 @@ test("an action works from the palette, is no fault, and is refused with a reaso
 
 test("the timeline of a paused run is previewed in the export dialog", async () => {
 	await openRun({ lab: "ping", time: "2s" });
-	await driver.button("Export…").click();
-	await driver.page.getByRole("radio", { name: "Timeline as PNG" }).check();
+	await chooseExport(driver.page, "png-timeline");
 	const preview = driver.page.getByRole("img", { name: "Preview of the picture" });
 	expect(decodeURIComponent((await preview.getAttribute("src")) ?? "")).toContain("0.0 s to 2.0 s");
 });

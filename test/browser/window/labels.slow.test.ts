@@ -139,7 +139,7 @@ test("a report includes the typed name, and the name is cleared after leaving th
 	expect(await nameField.getAttribute("autocomplete")).toBe("off");
 	await nameField.fill("Ada Lovelace");
 	expect(await driver.axe()).toEqual([]);
-	await driver.button("Export").click();
+	await driver.button("Save as HTML").click();
 	const job = driver.page.locator(".jobs .notice");
 	const path = await fixture.lab.saveFile(() => job.getByRole("button", { name: "Save…" }).click());
 	expect(readFileSync(path, "utf8")).toMatch(/<p class="by"><bdi>Ada Lovelace/);

@@ -1,7 +1,7 @@
 /**
- * Inserts text metadata chunks after a PNG's header chunk. No DOM access.
+ * Inserts texts and the resolution after a PNG's header chunk. No DOM access.
  *
- * @source PNG (ISO/IEC 15948), 5.3 chunks and their checksum, 11.3.4 texts
+ * @source PNG (ISO/IEC 15948), 5.3 chunks and their checksum, 11.3.4 texts, 11.3.5.3 pHYs
  */
 
 export interface PngText {
@@ -13,6 +13,8 @@ export interface PngText {
 const signatureBytes = 8;
 /** Size of a chunk's length, type and CRC fields. */
 const chunkOverheadBytes = 12;
+const widthOffset = 16;
+const metreUnit = 1;
 
 const crcTable = Uint32Array.from({ length: 256 }, (_, value) => {
 	let crc = value;
@@ -26,7 +28,7 @@ function crc32(bytes: Uint8Array): number {
 	return ~crc >>> 0;
 }
 
-function encodeChunk(type: "tEXt" | "iTXt", content: Uint8Array): Uint8Array {
+function encodeChunk(type: "tEXt" | "iTXt" | "pHYs", content: Uint8Array): Uint8Array {
 	const bytes = new Uint8Array(content.length + chunkOverheadBytes);
 	const view = new DataView(bytes.buffer);
 	view.setUint32(0, content.length);
@@ -48,9 +50,26 @@ function encodeTextChunk({ keyword, text }: PngText): Uint8Array {
 
 /** @param png a complete PNG file */
 export function insertTextChunks(png: Uint8Array, texts: readonly PngText[]): Uint8Array<ArrayBuffer> {
+	return insertChunks(png, texts.map(encodeTextChunk));
+}
+
+/** Tells word processors how wide to print the picture. A PNG that has a resolution keeps it. */
+export function withResolution(png: Uint8Array, widthMetres: number): Uint8Array {
+	const view = new DataView(png.buffer, png.byteOffset, png.byteLength);
+	for (let offset = signatureBytes; offset < png.length; offset += chunkOverheadBytes + view.getUint32(offset))
+		if (new TextDecoder().decode(png.subarray(offset + 4, offset + 8)) === "pHYs") return png;
+	const pixelsPerMetre = Math.round(view.getUint32(widthOffset) / widthMetres);
+	const content = new DataView(new ArrayBuffer(9));
+	content.setUint32(0, pixelsPerMetre);
+	content.setUint32(4, pixelsPerMetre);
+	content.setUint8(8, metreUnit);
+	return insertChunks(png, [encodeChunk("pHYs", new Uint8Array(content.buffer))]);
+}
+
+function insertChunks(png: Uint8Array, chunks: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
 	const view = new DataView(png.buffer, png.byteOffset, png.byteLength);
 	const headerEnd = signatureBytes + chunkOverheadBytes + view.getUint32(signatureBytes);
-	const parts = [png.subarray(0, headerEnd), ...texts.map(encodeTextChunk), png.subarray(headerEnd)];
+	const parts = [png.subarray(0, headerEnd), ...chunks, png.subarray(headerEnd)];
 	const result = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
 	let offset = 0;
 	for (const part of parts) {

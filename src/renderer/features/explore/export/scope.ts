@@ -24,10 +24,11 @@ export interface Scope {
 
 export const fullScope: Scope = { fromUs: null, toUs: null, nodes: null, search: null };
 
-/** The timeline's visible range, lanes and search. The time range is unbounded if no timeline is mounted. */
+/** The timeline's visible range, lanes and search. The range is unbounded if it is closed or shows the whole run. */
 export function visibleScope(run: ScopedRun): Scope {
 	const { lanes, search } = run.state;
-	const range = timelineRegistry.read(run.id)?.range;
+	const viewport = timelineRegistry.read(run.id);
+	const range = viewport?.isWholeRun === true ? undefined : viewport?.range;
 	const query = search.trim() === "" ? null : parseSearch(search, run.plan);
 	return {
 		fromUs: range === undefined ? null : Math.max(0, Math.floor(range.fromUs)),

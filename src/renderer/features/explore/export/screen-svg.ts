@@ -34,11 +34,6 @@ import { layoutRegistry } from "../topology/layout-registry.ts";
 
 type FactEntries = CallReply<"log.facts">["entries"];
 
-interface PictureOptions {
-	readonly isVisibleOnly: boolean;
-	readonly theme: DrawingTheme;
-}
-
 function buildHeading({ plan, state }: RunController, timeLabel: string): Heading {
 	const { run, branches } = state;
 	const branch = run.branch > 0 || branches.length > 1 ? [branchLabel(run.branch)] : [];
@@ -72,14 +67,19 @@ async function withExportMetadata(
 /** The story on the screen, or else the failure whose story "Show why" would open. */
 export type StoryChoice = OpenStory | Failure;
 
-interface ClusterMoment extends Pick<PictureOptions, "theme"> {
+export interface ClusterMoment {
+	readonly theme: DrawingTheme;
 	/** Null if it is not loaded yet. */
 	readonly shown: RunState["shown"];
 	readonly sentence: PictureSentence;
 	readonly storyChoice: StoryChoice | null;
 }
 
-async function loadStory(run: RunController, choice: StoryChoice, atUs: number): Promise<StoryPicture | undefined> {
+export async function loadStory(
+	run: RunController,
+	choice: StoryChoice,
+	atUs: number,
+): Promise<StoryPicture | undefined> {
 	if ("story" in choice) return choice;
 	const { story } = await run.client.call("log.story", { runId: run.id, subject: choice.subject, atUs });
 	return story === null ? undefined : { story };
@@ -93,7 +93,6 @@ async function loadFacts(run: RunController, names: readonly number[], atUs: num
 /** The cluster as the screen shows it, or with a story. @throws QuorateError if the log cannot be read */
 export async function renderTopologySvg(
 	run: RunController,
-	format: "png-topology" | "svg-topology",
 	{ theme, shown: loaded, sentence, storyChoice }: ClusterMoment,
 ): Promise<string> {
 	const { plan, state } = run;
@@ -136,24 +135,20 @@ export async function renderTopologySvg(
 		heading: buildHeading(run, drawingLabels.at(formatAccountTime(shown.view.virtualUs))),
 		palette: palettes[theme],
 	});
-	return withExportMetadata(svg, run, format, { atUs: shown.view.virtualUs });
+	return withExportMetadata(svg, run, "svg-topology", { atUs: shown.view.virtualUs });
 }
 
 /**
- * The whole run in simulation time, or the range, lanes, time base and selection on the screen.
+ * Every event, with the range, lanes, time base and selection on the screen.
  * @throws QuorateError if the log cannot be read
  */
-export async function renderTimelineSvg(
-	run: RunController,
-	format: "png-timeline" | "svg-timeline",
-	{ isVisibleOnly, theme }: PictureOptions,
-): Promise<string> {
+export async function renderTimelineSvg(run: RunController, theme: DrawingTheme): Promise<string> {
 	const { state, plan } = run;
 	const { lanes, selection } = state;
 	const headUs = state.run.virtualUs;
-	const viewport = isVisibleOnly ? timelineRegistry.read(run.id) : null;
+	const viewport = timelineRegistry.read(run.id);
 	const timeBase = viewport === null ? "true" : state.timeBase;
-	const nodes = lanes.order.filter((node) => !isVisibleOnly || !lanes.hidden.has(node));
+	const nodes = lanes.order.filter((node) => !lanes.hidden.has(node));
 	const scale = viewport?.scale ?? { fromUs: 0, toUs: Math.max(1, headUs), widthPx: timelineWidthPx };
 	const request = { scale, nodes, timeBase, headUs, aroundUs: viewport?.aroundUs ?? 0, isPlaying: false };
 	const data = await new TimelineLoader(run, new AbortController().signal).load(request);
@@ -174,15 +169,13 @@ export async function renderTimelineSvg(
 		toUs,
 		timeBase,
 		density: data.level === "density" ? data.density : null,
-		shownUs: isVisibleOnly ? shownUs(state) : null,
-		...(isVisibleOnly && {
-			divergesAt: state.divergence?.index ?? null,
-			selected: selection?.kind === "event" ? selection.index : null,
-			cone: state.causality,
-		}),
+		shownUs: shownUs(state),
+		divergesAt: state.divergence?.index ?? null,
+		selected: selection?.kind === "event" ? selection.index : null,
+		cone: state.causality,
 		heading: buildHeading(run, formatTimeRange({ fromUs, toUs })),
 		palette: palettes[theme],
 	});
 	const scope = { fromUs, toUs, ...(nodes.length < plan.nodes.length && { nodes }) };
-	return withExportMetadata(svg, run, format, scope);
+	return withExportMetadata(svg, run, "svg-timeline", scope);
 }

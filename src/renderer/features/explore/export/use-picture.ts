@@ -1,22 +1,12 @@
-/** The picture that the export dialog previews and saves. */
-import { useEffect, useState } from "react";
-import type { DrawingTheme } from "../../../../application/drawing/palette.ts";
-import { useApp, useRun } from "../../../parts/context.ts";
+/** The picture of the cluster that the export dialog previews and saves, and its story. */
+import { useState } from "react";
+import { useRun } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
 import { isPlaying } from "../state/run-state.ts";
 import { useStatusSentence } from "../status/use-status-sentence.ts";
-import { renderTimelineSvg, renderTopologySvg, type StoryChoice } from "./screen-svg.ts";
-
-export const pictureFormats = ["svg-topology", "png-topology", "svg-timeline", "png-timeline"] as const;
-export type PictureFormat = (typeof pictureFormats)[number];
-
-export interface PictureRequest {
-	/** Null if no picture is selected. */
-	readonly format: PictureFormat | null;
-	readonly isVisibleOnly: boolean;
-	readonly theme: DrawingTheme;
-	readonly storyChoice: StoryChoice | null;
-}
+import type { Picture } from "./picture-output.ts";
+import { type ClusterMoment, renderTopologySvg, type StoryChoice } from "./screen-svg.ts";
+import { type Preview, usePreview } from "./use-preview.ts";
 
 /** Null if there is no story, or if it is withheld. A playing run keeps the one from when the dialog opened. */
 export function useStoryChoice(): StoryChoice | null {
@@ -26,9 +16,9 @@ export function useStoryChoice(): StoryChoice | null {
 	return opened.wasPlaying ? opened.choice : current;
 }
 
-/** @returns the SVG; null while it is drawn, and undefined if that has failed */
-export function usePicture({ format, isVisibleOnly, theme, storyChoice }: PictureRequest): string | null | undefined {
-	const app = useApp();
+export type ShownMoment = Pick<ClusterMoment, "shown" | "sentence">;
+
+export function useClusterMoment(): ShownMoment {
 	const run = useRun();
 	const { sentence: currentStatus } = useStatusSentence(run);
 	// A live run sends new states even while it is paused, so the picture keeps the one from when the dialog opened.
@@ -37,22 +27,14 @@ export function usePicture({ format, isVisibleOnly, theme, storyChoice }: Pictur
 		playingStatus: isPlaying(run.state) ? currentStatus : null,
 	}));
 	// A paused run can still get its account and its conclusion.
-	const status = playingStatus ?? currentStatus;
-	const { tone, headline, text } = status;
-	const key = JSON.stringify([format, isVisibleOnly, theme, storyChoice?.subject]);
-	const [picture, setPicture] = useState<{ readonly key: string; readonly svg: string | undefined } | null>(null);
-	useEffect(() => {
-		if (format === null) return;
-		let isCurrent = true;
-		const sentence = { tone, text: text === "" ? headline : `${headline}: ${text}` };
-		const drawing =
-			format === "svg-topology" || format === "png-topology"
-				? renderTopologySvg(run, format, { theme, shown, sentence, storyChoice })
-				: renderTimelineSvg(run, format, { isVisibleOnly, theme });
-		void app.attempt(drawing).then((svg) => isCurrent && setPicture({ key, svg }));
-		return () => {
-			isCurrent = false;
-		};
-	}, [app, run, key, format, isVisibleOnly, theme, storyChoice, shown, tone, headline, text]);
-	return picture?.key === key ? picture.svg : null;
+	const { tone, headline, text } = playingStatus ?? currentStatus;
+	return { shown, sentence: { tone, text: text === "" ? headline : `${headline}: ${text}` } };
+}
+
+export function useClusterPicture(moment: ClusterMoment): Preview<Picture> {
+	const run = useRun();
+	return usePreview<Picture>([moment.theme, moment.sentence, moment.storyChoice?.subject], async () => ({
+		subject: "topology",
+		svg: await renderTopologySvg(run, moment),
+	}));
 }
