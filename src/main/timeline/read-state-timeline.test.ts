@@ -20,7 +20,7 @@ test("a leader that has restarted does not lead until it wins again", () => {
 });
 
 test("an overload is dated to the second in which it happened, also at the end of a range", () => {
-	const plan = labPlan("front-door", { story: ["1s slow web-* 8x"], untilUs: 2_500_000 });
+	const plan = labPlan("front-door", { variant: "no-health-checks", story: ["1s slow web-* 8x"], untilUs: 2_500_000 });
 	const { nodes } = new TimelineRun(plan).finish().exported({ toUs: 1_500_000 });
 	const { changes } = nodes[plan.nodes.findIndex(({ name }) => name === "web-1")]!;
 	expect(changes.find(({ isOverloaded }) => isOverloaded)?.atUs).toBe(1_000_000);
