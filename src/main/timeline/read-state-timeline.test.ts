@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../test/support/lab-run.ts";
 import { TimelineRun } from "../../../test/support/timeline-run.ts";
+import { decodeEvent } from "../export/source.ts";
 
 test("a summary has its faults, but claims nothing about states or work", () => {
 	const data = new TimelineRun(labPlan("split-brain", { untilUs: 6_000_000 }), "summary").finish().exported();
@@ -21,9 +22,15 @@ test("a leader that has restarted does not lead until it wins again", () => {
 
 test("an overload is dated to the second in which it happened, also at the end of a range", () => {
 	const plan = labPlan("front-door", { variant: "no-health-checks", story: ["1s slow web-* 8x"], untilUs: 2_500_000 });
-	const { nodes } = new TimelineRun(plan).finish().exported({ toUs: 1_500_000 });
-	const { changes } = nodes[plan.nodes.findIndex(({ name }) => name === "web-1")]!;
-	expect(changes.find(({ isOverloaded }) => isOverloaded)?.atUs).toBe(1_000_000);
+	const run = new TimelineRun(plan).finish();
+	const busyUs = plan.nodes.map(() => 0);
+	for (const { kind, node, atUs, fields } of [...run.session.events()].map(decodeEvent))
+		if (kind === "computeFinished")
+			busyUs[node]! += Math.max(0, Math.min(atUs, 2_000_000) - Math.max(Number(fields.startedUs), 1_000_000));
+	const { nodes } = run.exported({ toUs: 1_500_000 });
+	const onsetsUs = nodes.map(({ changes }) => changes.find(({ isOverloaded }) => isOverloaded)?.atUs);
+	expect(onsetsUs).toEqual(busyUs.map((us) => (us > 900_000 ? 1_000_000 : undefined)));
+	expect(onsetsUs).toContain(1_000_000);
 });
 
 test("a crash with a wipe is one point, and only a failed shell command is one", () => {
