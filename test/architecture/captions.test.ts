@@ -20,12 +20,18 @@ test("the registry loads no captions or view models", () => {
 	expect(findChain(graph, ["src/os/registry.ts"], isForViews, ({ typeOnly }) => !typeOnly)).toBeUndefined();
 });
 
-test("of the host, only exports and thumbnails import the window's tables; the rest uses src/os/registry.ts", () => {
+test("of the host, only exports, timelines and thumbnails import the window's tables; the rest uses src/os/registry.ts", () => {
 	const hostFiles = graph.files.filter((file) => isUnder(file, "src/main") && !isTestFile(file));
 	const importers = hostFiles.filter((file) =>
 		graph.edgesOf
 			.get(file)
 			?.some(({ to }) => to.kind === "file" && (to.path === "src/os/profiles.ts" || isForViews(to.path))),
 	);
-	expect(importers).toEqual(["src/main/export/cluster-snapshots.ts", "src/main/log-queries/cluster-thumbnail.ts"]);
+	expect(importers).toEqual([
+		"src/main/export/cluster-snapshots.ts",
+		"src/main/log-queries/cluster-thumbnail.ts",
+		"src/main/timeline/cluster-sampler.ts",
+		"src/main/timeline/cluster-state.ts",
+		"src/main/timeline/sample-times.ts",
+	]);
 });
