@@ -50,9 +50,11 @@ export interface Token {
 	readonly description: string;
 	/** The index of the event that selecting it shows. */
 	readonly event: number | undefined;
+	/** A sentence that says what the event is, if it can be about another thing: only the latest facts are known. */
+	readonly eventNote?: string | undefined;
 }
 
-export type SelectedToken = Pick<Token, "event" | "description">;
+export type SelectedToken = Pick<Token, "event" | "eventNote" | "description">;
 
 export const isSameToken = (token: SelectedToken, selected: SelectedToken | undefined): boolean =>
 	token.description === selected?.description && token.event === selected.event;

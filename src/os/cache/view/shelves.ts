@@ -62,6 +62,7 @@ function readCopies({ node, contents }: CacheModel, items: readonly string[]): S
 			legend: row.isStale ? labels.legends.stale : labels.legends.latest,
 			description: `${row.item}, ${labels.copy(row)}`,
 			event: contents?.eventIndex,
+			eventNote: labels.latestContents,
 		};
 	});
 	const place = placeId("copies", node);

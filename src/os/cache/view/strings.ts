@@ -14,6 +14,7 @@ export interface Lookups {
 const hitPercentage = ({ hits, misses }: Lookups): string => `${Math.floor((100 * hits) / (hits + misses))}%`;
 
 export const cacheStrings = {
+	latestContents: "The event below is the latest report of what this cache holds.",
 	lookups: ({ hits, misses }: Lookups) => `${pluralise(hits, "hit")}, ${pluralise(misses, "miss", "misses")}`,
 	staleCopies: (count: number) => pluralise(count, "stale copy", "stale copies"),
 	refusedCount: (count: number) => `${pluralise(count, "set")} refused`,

@@ -86,11 +86,15 @@ function shelveMemory({ node, carts, lostCarts }: ServerStorage, answers: Answer
 	const revealed = lostCarts.flatMap(({ cart }) => answers.get(cart) ?? []).filter(({ lost }) => lost.length > 0);
 	// Lost carts add up in free play, and must not displace those in use.
 	const shown = carts.length === 0 ? lostCarts : lostCarts.toReversed().slice(0, Math.max(0, slots - carts.length));
-	const lost = shown.map(({ cart, items, eventIndex }) => ({
-		...labels.lostCart(numberOf(cart), items),
-		state: "missing" as const,
-		event: (revealed.find((answer) => answer.cart === cart) ?? revealed[0])?.eventIndex ?? eventIndex,
-	}));
+	const lost = shown.map(({ cart, items, eventIndex }) => {
+		const answer = revealed.find((each) => each.cart === cart) ?? revealed[0];
+		return {
+			...labels.lostCart(numberOf(cart), items),
+			state: "missing" as const,
+			event: answer?.eventIndex ?? eventIndex,
+			eventNote: answer === undefined || answer.cart === cart ? undefined : labels.revealedBy(numberOf(answer.cart)),
+		};
+	});
 	return { place: memoryPlace(node), tokens: inOrder([...carts.map((cart) => describeCart(cart, answers)), ...lost]) };
 }
 

@@ -34,6 +34,7 @@ export const cartsShelfStrings = {
 		legend: "lost items",
 		description: `cart ${number} with ${listItems(items)}, lost in the crash`,
 	}),
+	revealedBy: (number: string) => `The event below is about cart ${number}, which this server also lost.`,
 	missed: (item: string, number: string) => ({
 		text: item,
 		legend: "lost items",

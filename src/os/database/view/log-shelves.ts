@@ -46,6 +46,7 @@ function listEntries(row: ServerRow, indexes: readonly number[], shown: keyof Po
 			legend: state === "held" ? labels.heldLegend(shown, epoch) : labels.legends[state],
 			description: labels.entry({ index, epoch }, state),
 			event: row.logEventIndex,
+			eventNote: labels.latestChange,
 		};
 	});
 }
@@ -83,7 +84,12 @@ function findLostRanges(props: CaptionProps, { rows, newest }: ShardLogs): reado
 function readLost(ranges: readonly LostRange[]): Shelf {
 	const count = ranges.reduce((sum, { first, last }) => sum + last - first + 1, 0);
 	const listed = ranges.flatMap(({ epoch, first, last, event }) =>
-		Array.from({ length: Math.min(slots, last - first + 1) }, (_, offset) => ({ epoch, index: first + offset, event })),
+		Array.from({ length: Math.min(slots, last - first + 1) }, (_, offset) => ({
+			epoch,
+			index: first + offset,
+			last,
+			event,
+		})),
 	);
 	const tokens = listed.slice(0, slots).map(
 		(write, slot): Token => ({
@@ -93,6 +99,7 @@ function readLost(ranges: readonly LostRange[]): Shelf {
 			legend: labels.legends.missing,
 			description: labels.entry(write, "missing"),
 			event: write.event,
+			eventNote: write.index === write.last ? undefined : labels.lastLost(write.last),
 		}),
 	);
 	const isExact = ranges.every(({ isComplete }) => isComplete);

@@ -72,6 +72,9 @@ const entryFates = {
 } as const;
 
 export const logShelfStrings = {
+	lastLost: (index: number) =>
+		`The event below acknowledged entry ${index}, the last of the writes that were lost with this one.`,
+	latestChange: "The event below is the latest change to this log. It may be about another entry.",
 	entryNoun: ["log entry", "log entries"],
 	lostNoun: ["lost write", "lost writes"],
 	lostTitle: "Lost writes",

@@ -98,6 +98,7 @@ export function readKeys(props: CaptionProps, { namesSources = true } = {}): Pic
 				legend: labels.legends[state],
 				description: `${key}${labels.fates[state]}${other ?? ""}`,
 				event: state === "arrived" || state === "left" ? arrivals.get(key) : shard.events[0],
+				eventNote: state === "arrived" || state === "left" ? undefined : labels.latestList,
 			}),
 		);
 		const unlistedCount = Math.max(0, shard.count - shard.keys.length);

@@ -30,6 +30,7 @@ export const shardStrings = {
 } as const;
 
 export const keyShelfStrings = {
+	latestList: "The event below is the latest list of this shard’s keys.",
 	noun: ["key", "keys"],
 	legends: { stays: "key", arrived: "moved here", lost: "lost key", leaving: "about to move", left: "moved away" },
 	/** Between a key and the name of the other shard, if there is one. */

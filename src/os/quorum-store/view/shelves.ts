@@ -80,6 +80,7 @@ export function readShelves(plan: Plan, model: QuorumModel): readonly Shelf[] {
 					legend: labels.legend[state],
 					description: labels.item[state](id, key),
 					event: (own ?? holders[0])?.eventIndex,
+					eventNote: labels.latestChange,
 				};
 			});
 			rowsByNode.set(node, [...rows, row]);

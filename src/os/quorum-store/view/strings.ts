@@ -13,6 +13,7 @@ export const quorumCaptionStrings = {
 } as const;
 
 export const quorumShelfStrings = {
+	latestChange: "The event below is the latest change to a replica that has this item.",
 	noun: ["item", "items"],
 	lostTitle: "Latest losses",
 	legend: { held: "latest items in a cart", missing: "missing here", lost: "lost in a conflict" },

@@ -57,7 +57,7 @@ export function readLogs(rows: readonly ServerRow[]): readonly Shelf[] {
 		place: placeId("raft-log", row.node),
 		tokens: [...Array(slots).keys()]
 			.filter((slot) => firstIndex + slot <= row.lastIndex)
-			.map((slot) => ({ slot, ...readEntry(row, firstIndex + slot) })),
+			.map((slot) => ({ slot, ...readEntry(row, firstIndex + slot), eventNote: labels.latestChange })),
 		note: describeProgress(row, rows),
 	}));
 }

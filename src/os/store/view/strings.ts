@@ -110,6 +110,7 @@ export const storeOutlineStrings = {
 } as const;
 
 export const raftShelfStrings = {
+	latestChange: "The event below is the latest change to this log. It may be about another entry.",
 	noun: ["log entry", "log entries"],
 	committed: "log entry, with its term",
 	uncommitted: "not committed yet",

@@ -36,6 +36,7 @@ export function EventInspector(): ReactElement | null {
 		<Scroll label={strings.side.inspect}>
 			<div className="panel-body">
 				{token?.event === event.index && <p className="inspect-token">{token.description}</p>}
+				{token?.event === event.index && token.eventNote !== undefined && <p>{token.eventNote}</p>}
 				<div>
 					<p className="mono soft inspect-event">
 						{formatTimestamp(event.atUs)} · #{event.index} · {labels.lamport} {event.lamport}

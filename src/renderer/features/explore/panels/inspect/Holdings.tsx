@@ -3,7 +3,7 @@ import type { ReactElement } from "react";
 import { outlineLab } from "../../../../../application/drawing/lab-outline.ts";
 import { captionsByName } from "../../../../../os/profiles.ts";
 import { capitalise } from "../../../../../shared/check/check-sentence.ts";
-import type { Detail, Shelf, ShelfPlace } from "../../../../../shared/view/shelves.ts";
+import type { Detail, SelectedToken, Shelf, ShelfPlace } from "../../../../../shared/view/shelves.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
@@ -27,13 +27,13 @@ export function Holdings({ node }: { readonly node: number }): ReactElement {
 }
 
 function ShelfRows({ place, shelf }: { readonly place: ShelfPlace; readonly shelf: Shelf }): ReactElement {
-	const rows = shelf.tokens.map(({ description, event }) => ({ label: "", text: description, event }));
+	const rows = shelf.tokens.map((token) => ({ label: "", text: token.description, event: token.event, token }));
 	return <Rows title={capitalise(place.noun[1])} rows={rows} unlistedCount={shelf.unlistedCount ?? 0} />;
 }
 
 interface RowsProps {
 	readonly title: string;
-	readonly rows: readonly Detail[];
+	readonly rows: readonly (Detail & { readonly token?: SelectedToken })[];
 	readonly unlistedCount?: number;
 }
 
@@ -47,22 +47,14 @@ function Rows({ title, rows, unlistedCount = 0 }: RowsProps): ReactElement | nul
 				<h3>{title}</h3>
 			</header>
 			<ul className="inspect-list holdings">
-				{rows.slice(0, rowsMax).map(({ label, text, event }, position) => (
+				{rows.slice(0, rowsMax).map(({ label, text, event, token }, position) => (
 					// biome-ignore lint/suspicious/noArrayIndexKey: two rows can be equal, and the focus should stay in its place
 					<li key={position}>
 						{label !== "" && <span className="soft">{label}</span>}
 						{event === undefined ? (
 							<span>{text}</span>
 						) : (
-							<button
-								type="button"
-								onClick={() =>
-									selection.inspect(
-										{ kind: "event", index: event },
-										label === "" ? { event, description: text } : undefined,
-									)
-								}
-							>
+							<button type="button" onClick={() => selection.inspect({ kind: "event", index: event }, token)}>
 								{text}
 							</button>
 						)}
