@@ -44,9 +44,17 @@ export function placeShelves(plan: Plan): readonly ShelfPlace[] {
 			owner: "node",
 			nodes: [node],
 			slots: countMemorySlots(plan),
+			isCountInCaption: true,
 		});
 	for (const node of nodesWith(plan, "shoppers"))
-		places.push({ ...labels.items, id: missedPlace(node), owner: "node", nodes: [node], slots: missedSlots });
+		places.push({
+			...labels.items,
+			id: missedPlace(node),
+			owner: "node",
+			nodes: [node],
+			slots: missedSlots,
+			countsMissing: true,
+		});
 	const nodes = nodesWith(plan, databaseServiceOf(plan));
 	if (stateful.length < servers.length && nodes.length > 0) {
 		const slots = Math.min(countShoppers(plan), databaseSlotsMax);

@@ -25,7 +25,18 @@ export function placeLogs(plan: Plan): readonly ShelfPlace[] {
 			noun: labels.entryNoun,
 		}),
 	);
-	return [...logs, { ...look, id: lostPlace, owner: "lab", nodes: [], title: labels.lostTitle, noun: labels.lostNoun }];
+	return [
+		...logs,
+		{
+			...look,
+			id: lostPlace,
+			owner: "lab",
+			nodes: [],
+			title: labels.lostTitle,
+			noun: labels.lostNoun,
+			countsMissing: true,
+		},
+	];
 }
 
 function listEntries(row: ServerRow, indexes: readonly number[], shown: keyof Position): readonly Token[] {

@@ -58,7 +58,13 @@ export function paintCardLabel(painter: Painter, vertex: PlacedVertex, look: Nod
 	const hidesSkew = item.card?.gauges.some(
 		({ place }) => place.hidesSkew && gauges.some((gauge) => gauge.place === place.id),
 	);
-	const { first, notes } = fillLabel(painter, vertex, hidesSkew ? { ...look, skew: "" } : look);
+	const repeatsBar =
+		look.caption?.tone === "soft" && item.shelves?.some(({ isBar, place }) => isBar && place.isCountInCaption);
+	const { first, notes } = fillLabel(painter, vertex, {
+		...look,
+		...(hidesSkew && { skew: "" }),
+		...(repeatsBar && { caption: undefined }),
+	});
 	const gaugeRows = (look.state === "down" ? [] : (item.card?.gauges ?? [])).flatMap((room, index): Row[] => {
 		const gauge = gauges.find(({ place }) => place === room.place.id);
 		if (gauge === undefined) return [];

@@ -11,7 +11,7 @@ import { displayName, estimateWidth, lineHeight, notePx } from "../item-sizes.ts
 import { Line, type Painter, type Run, textRun } from "../node-painter.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 import { paintBar } from "./gauge-marks.ts";
-import { type DrawnShelf, heldCountOf, isTroubledToken, slotBox } from "./shelf-scene.ts";
+import { countOf, type DrawnShelf, isTroubledToken, slotBox } from "./shelf-scene.ts";
 import { paintTokenMark, tokenCornerPx, tokenTextColourOf } from "./token-marks.ts";
 
 const labels = drawingLabels.shelves;
@@ -66,7 +66,7 @@ function paintLine(
 
 function paintAsBar(painter: Painter, { room, shelf, isStopped }: DrawnShelf): void {
 	const { noun, slots } = room.place;
-	const value = heldCountOf(shelf);
+	const value = countOf(shelf, room.place);
 	const tone = shelf.tokens.some(isTroubledToken) ? "bad" : "plain";
 	const texts = [
 		...(tone === "bad" ? (shelf.note?.texts ?? []) : []),

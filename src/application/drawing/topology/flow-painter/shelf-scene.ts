@@ -27,8 +27,8 @@ export interface DrawnShelf {
 export const isTroubledToken = ({ state }: Token): boolean => state === "bad" || state === "missing";
 const isPresent = ({ state }: Token): boolean => state !== "moved" && state !== "missing";
 
-export const heldCountOf = ({ tokens, unlistedCount = 0 }: Shelf): number =>
-	tokens.filter(isPresent).length + unlistedCount;
+export const countOf = ({ tokens, unlistedCount = 0 }: Shelf, { countsMissing }: ShelfPlace): number =>
+	tokens.filter((token) => countsMissing || isPresent(token)).length + unlistedCount;
 
 export const holderOf = ({ flowView }: TopologyLayout, end: ArrowEnd): number | undefined =>
 	"node" in end ? end.node : flowView?.outline.shelves.find(({ id }) => id === end.place)?.nodes[0];
@@ -102,7 +102,9 @@ export function describeShelves(layout: TopologyLayout, scene: TopologyScene): r
 			isStopped ? labels.unreachable : [],
 		];
 		const content = [
-			tokens.length === 0 ? pluralise(heldCountOf(shelf), ...place.noun) : tokens.map(({ description }) => description),
+			tokens.length === 0
+				? pluralise(countOf(shelf, place), ...place.noun)
+				: tokens.map(({ description }) => description),
 			tokens.length > 0 && omittedCount > 0 ? labels.more(omittedCount) : [],
 			shelf.note?.texts[0] ?? [],
 		];
