@@ -24,7 +24,7 @@ test("an action works from the palette, is no fault, and is refused with a reaso
 	await driver.chooseMenuItem("Menu", "Dismiss the suggestion");
 	await page.getByText(/^Pauses after 10.min/).waitFor();
 	await driver.button("Write a value").press("Enter");
-	await page.getByText("“Write a value” needs a node that is running.").waitFor();
+	await page.getByText(/“Write a value” needs clients-.* to be running\./).waitFor();
 });
 
 test("the timeline of a paused run is previewed in the export dialog", async () => {

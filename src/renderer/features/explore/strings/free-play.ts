@@ -1,6 +1,13 @@
 /** UI strings for free play, and for the way between it and a lab's scenario. */
 import { formatShortDuration } from "../../../../shared/time-text.ts";
 
+const namedNodesMax = 3;
+
+function anyOf(nodes: readonly string[]): string {
+	const named = nodes.length > namedNodesMax ? [...nodes.slice(0, 1), "another node of its kind"] : nodes;
+	return new Intl.ListFormat("en-GB", { type: "disjunction" }).format(named);
+}
+
 export const freePlayStrings = {
 	title: "Free play",
 	about: "The cluster keeps running, and only you cause faults.",
@@ -20,7 +27,7 @@ export const freePlayStrings = {
 	paused: (us: number) => `Paused, because you have done nothing for ${formatShortDuration(us)} of simulation time.`,
 	keepRunning: "Keep running",
 	actionAt: (node: string) => `Asks ${node}`,
-	noNodeFor: (title: string) => `“${title}” needs a node that is running`,
+	noNodeFor: (title: string, nodes: readonly string[]) => `“${title}” needs ${anyOf(nodes)} to be running`,
 	ended: "The run has ended. Go back in time, or try this in free play.",
 	beyondEnd: "The scenario had ended, so its clients may have stopped.",
 	beyondEndAdvice: "In free play, work keeps coming.",
