@@ -16,6 +16,7 @@ export const freePlayStrings = {
 	scenario: "Scenario",
 	scenarioAbout: (durationUs: number) => `The lab plays its own script for ${formatShortDuration(durationUs)}.`,
 	usualValues: "The scenario uses the lab’s usual settings, so it may end differently.",
+	keptValues: "The scenario keeps your changes but resets the other settings, so it may end differently.",
 	playScenario: "Play the scenario",
 	playScenarioOf: (title: string) => `Play the scenario of ${title}`,
 	mode: "Kind of run",

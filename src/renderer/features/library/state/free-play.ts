@@ -92,11 +92,10 @@ export class FreePlay {
 		const { session } = previous.state.run;
 		await client.call("runs.stop", { runId }).catch(ignoreEndedRun);
 		if (isDisposable) await client.call("sessions.trash", { session });
-		const hasDropped = Object.keys(parameters).length < Object.keys(all).length;
-		const notes = [
-			hasDropped ? strings.freePlay.usualValues : [],
-			isDisposable ? [] : strings.freePlay.previousSaved,
-		].flat();
+		const keptCount = Object.keys(parameters).length;
+		const aboutValues = keptCount > 0 || variant !== "" ? strings.freePlay.keptValues : strings.freePlay.usualValues;
+		const hasDropped = keptCount < Object.keys(all).length;
+		const notes = [hasDropped ? aboutValues : [], isDisposable ? [] : strings.freePlay.previousSaved].flat();
 		if (notes.length > 0) this.#host.notify("note", notes.join(" "));
 	}
 
