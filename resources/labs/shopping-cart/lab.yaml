@@ -131,8 +131,8 @@ freePlay:
 card:
   parameters: { carts: memory, shoppers: 6 }
   experiment: >-
-    Each web server keeps its carts in memory. Crash one that has carts, and their items are lost. Would that happen
-    with the carts in the database?
+    Crash a web server that has carts in memory, and their items are lost. To keep the carts in the database, open
+    “Timeline and details”, then “What if?”.
 
 variants:
   - id: in-memory
