@@ -1,9 +1,10 @@
 /** One sentence that says whether the cluster works at the displayed time. */
-import { CircleCheck, CircleDashed, CircleX, type LucideIcon, TriangleAlert } from "lucide-react";
+import { CircleCheck, CircleDashed, CirclePlay, CircleX, type LucideIcon, TriangleAlert } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
-import { useApp, useRun } from "../../../parts/context.ts";
+import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
+import { isPlaying } from "../state/run-state.ts";
 import { StoryButton } from "./StoryButton.tsx";
 import type { StatusSentence } from "./status-sentence.ts";
 import { useStatusSentence } from "./use-status-sentence.ts";
@@ -23,8 +24,11 @@ export function StatusLine(): ReactElement {
 	const isCurrent = useStore(useApp().store, (state) => state.current === run);
 	useEffect(() => run.causes.explain(isCurrent ? situation.symptoms : null), [run, isCurrent, situation]);
 	useEffect(() => () => run.causes.explain(null), [run]);
-	const { tone, headline, text, announcement } = sentence;
-	const Icon = icons[tone];
+	// Not part of the sentence, which exported pictures also show.
+	const awaitsPlay = useRunState((state) => state.listed?.view.events === 0 && !isPlaying(state));
+	const { tone, announcement } = sentence;
+	const { headline, text } = awaitsPlay ? strings.runStatus.ready : sentence;
+	const Icon = awaitsPlay ? CirclePlay : icons[tone];
 	return (
 		<section className={`status-line is-${tone}`} aria-label={strings.runStatus.label}>
 			<Icon aria-hidden="true" />
@@ -33,7 +37,7 @@ export function StatusLine(): ReactElement {
 			</p>
 			{run.sharedRange === null && <StoryButton situation={situation} />}
 			<p className="hidden-visually" aria-live="polite">
-				{announcement}
+				{awaitsPlay ? headline : announcement}
 			</p>
 		</section>
 	);

@@ -14,6 +14,7 @@ export const statusStrings = {
 		neutral: "Status",
 		finished: "Finished",
 	},
+	ready: { headline: "Ready", text: "press Play to start the run." },
 	work: {
 		checking: "Quorate is reading the events",
 		unreadable: "the events of this run could not be read",
