@@ -5,7 +5,7 @@ import type { ShelfPlace } from "./shelves.ts";
 export interface NodeGroup {
 	/** Unique in the lab, such as `region:texas`. */
 	readonly id: string;
-	/** The frame's heading, such as "Shard B" or "File names". */
+	/** The frame's heading, such as "Shard B" or "Name servers". */
 	readonly title: string;
 	/** For the middle of a sentence, such as "shard B" or "Texas". */
 	readonly name: string;

@@ -105,7 +105,7 @@ test("the keyboard reaches a hidden link, which appears with its switch", async 
 
 test("a click unfolds a supporting service, and Show wiring gives the switches and latencies", async () => {
 	await openRun({ lab: "three-copies", time: "1s" });
-	await clickWith("Select", "File names");
+	await clickWith("Select", "Name servers");
 	await expect.poll(words, eventually).toContain("names-sydney");
 	const latencies = async (): Promise<readonly string[]> => (await words()).filter((text) => /^\d+ ms$/.test(text));
 	expect(await latencies()).toEqual([]);

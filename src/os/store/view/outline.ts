@@ -10,6 +10,6 @@ export function outline(plan: Plan): ServiceOutline {
 	const isSupporting =
 		runsAny(plan, "files-blocks", "jobs", "cart-server") && !runsAny(plan, "store-load", "register-client");
 	if (!isSupporting) return { shelves: placeLogs(plan) };
-	const words = runsAny(plan, "jobs", "cart-server") ? labels.database : labels.fileNames;
+	const words = runsAny(plan, "jobs", "cart-server") ? labels.database : labels.nameServers;
 	return { groups: foldServices(plan, ["store", "files-steward"], words) };
 }

@@ -106,7 +106,7 @@ export const raftCaptionStrings = {
 
 export const storeOutlineStrings = {
 	database: { title: "Database", name: "the database" },
-	fileNames: { title: "File names", name: "the name service" },
+	nameServers: { title: "Name servers", name: "the name service" },
 } as const;
 
 export const raftShelfStrings = {

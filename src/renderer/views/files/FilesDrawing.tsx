@@ -7,8 +7,7 @@ import { type ReactElement, useState } from "react";
 import { outlineLab } from "../../../application/drawing/lab-outline.ts";
 import { captionsByName } from "../../../os/profiles.ts";
 import { fileUseOf, readLaptops, shellFacts } from "../../../os/shell/view/model.ts";
-import type { Plan } from "../../../shared/plan/plan.ts";
-import type { LabOutline } from "../../../shared/view/outline.ts";
+import { withoutLabShelves } from "../../../shared/view/node-shelves.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import { useStore } from "../../state/store.ts";
 import { captionFeedOf } from "../caption-feed.ts";
@@ -18,15 +17,6 @@ import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { lessonFilesStrings as labels } from "./lesson-strings.ts";
 import "./files-drawing.css";
-
-function outlineForLesson(outline: LabOutline, plan: Plan): LabOutline {
-	const stewards = nodesWith(plan, "files-steward");
-	const groups = outline.groups.map((group) =>
-		group.isFolded && group.nodes.every((node) => stewards.includes(node)) ? { ...group, ...labels.names } : group,
-	);
-	// Beside so few copies, their sum would look like further ones.
-	return { ...outline, groups, shelves: outline.shelves.filter(({ owner }) => owner !== "lab") };
-}
 
 export function FilesDrawing(props: DrawingProps): ReactElement {
 	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
@@ -41,7 +31,8 @@ export function FilesDrawing(props: DrawingProps): ReactElement {
 					hide={hide}
 					captions={captions}
 					hidesLoad
-					outlineForLesson={outlineForLesson}
+					// Beside so few copies, their sum would look like further ones.
+					outlineForLesson={withoutLabShelves}
 					legendList={legendList}
 				/>
 			</div>
