@@ -9,6 +9,7 @@ export const filesCaptionStrings = {
 	replicas: (count: number) => pluralise(count, "replica"),
 	copying: (count: number) => `copies ${pluralise(count, "replica")}`,
 	corrupted: (count: number) => `${formatThousands(count)} corrupted`,
+	wiped: "lost all data",
 } as const;
 
 type NamedBlock = { readonly path: string; readonly number: number };

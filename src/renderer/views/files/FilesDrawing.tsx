@@ -5,6 +5,7 @@
 import { Flame, FolderOpen } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import { outlineLab } from "../../../application/drawing/lab-outline.ts";
+import { captionWiped } from "../../../os/files/view/lesson.ts";
 import { captionsByName } from "../../../os/profiles.ts";
 import { fileUseOf, readLaptops, shellFacts } from "../../../os/shell/view/model.ts";
 import { withoutLabShelves } from "../../../shared/view/node-shelves.ts";
@@ -21,7 +22,9 @@ import "./files-drawing.css";
 export function FilesDrawing(props: DrawingProps): ReactElement {
 	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
 	const { hide, isConcealed } = useConcealed(props, "files-blocks");
-	const byNode = useStore(captionFeedOf(props.run), (captions) => captions.byNode);
+	const ofLab = useStore(captionFeedOf(props.run), (captions) => captions.byNode);
+	const nodes = useStore(props.run.store, (state) => state.shown?.view.nodes);
+	const byNode = new Map([...ofLab, ...captionWiped(nodes ?? [])]);
 	const captions = { byNode, leaders: new Set<number>(), ...(isConcealed && { shelves: [], arrows: [] }) };
 	return (
 		<div className="files-drawing">
