@@ -60,6 +60,11 @@ test.each([
 	expect(paintedWords(sceneWith(letters))).toBe(words);
 });
 
+test("a full shelf with one slot keeps its token, or else says what it counts", () => {
+	expect(paintedWords(sceneWith("ab"), layOut({ slots: 1, sample: "pepper" }))).toBe("a +1");
+	expect(paintedWords(sceneWith("ab"), layOut({ slots: 1, sample: "WWWWWWWWWWWW" }))).toBe("2 keys");
+});
+
 test("a shelf without room becomes a bar with its count", () => {
 	const layout = layOut({ slots: 60, sample: "pepper" }, { width: 400, height: 200 });
 	expect(paintedWords(sceneWith("abcde"), layout)).toBe("5 keys");

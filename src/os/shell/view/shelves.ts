@@ -47,7 +47,9 @@ export function outline(plan: Plan): ServiceOutline {
 /** For a drawing beside a terminal, which tells what the laptop got. */
 export function withOnlyStoredFiles(lab: LabOutline, plan: Plan): LabOutline {
 	const ids = serversOf(plan).map((node) => placeId("files", node));
-	return { ...lab, shelves: lab.shelves.filter(({ id }) => ids.includes(id)) };
+	const stored = lab.shelves.filter(({ id }) => ids.includes(id));
+	// One more slot, for a file that the student saves.
+	return { ...lab, shelves: stored.map((place) => ({ ...place, slots: Math.min(place.slots + 1, filesMax) })) };
 }
 
 /** The outcome of the latest answered command stays while the next one waits. */
@@ -71,7 +73,11 @@ export function readStoredFiles(props: CaptionProps): readonly Shelf[] {
 	const copies = selectFacts(props, copyStored).filter(
 		(entry) => entry.key.startsWith(filePrefix) && !isWipedSince(props, entry),
 	);
-	const files = [...Map.groupBy(copies, ({ key }) => key)].sort(([a], [b]) => (a < b ? -1 : 1));
+	// The lab's own files come first, so that the user's cannot push them off the shelf.
+	const planned = new Set(plannedSaves(props.plan).map(({ name }) => filePrefix + name));
+	const files = [...Map.groupBy(copies, ({ key }) => key)].sort(
+		([a], [b]) => Number(planned.has(b)) - Number(planned.has(a)) || (a < b ? -1 : 1),
+	);
 	return serversOf(props.plan).map((node) => ({
 		place: placeId("files", node),
 		tokens: files.flatMap(([key, ofFile], slot): readonly Token[] => {

@@ -11,7 +11,7 @@ import { displayName, estimateWidth, lineHeight, notePx } from "../item-sizes.ts
 import { Line, type Painter, type Run, textRun } from "../node-painter.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 import { paintBar } from "./gauge-marks.ts";
-import { countOf, type DrawnShelf, isTroubledToken, slotBox } from "./shelf-scene.ts";
+import { boxBesideOnlySlot, countOf, type DrawnShelf, isTroubledToken, slotBox } from "./shelf-scene.ts";
 import { paintTokenMark, tokenCornerPx, tokenTextColourOf } from "./token-marks.ts";
 
 const labels = drawingLabels.shelves;
@@ -126,8 +126,11 @@ function paintShelf(painter: Painter, drawn: DrawnShelf, { selectedToken }: Topo
 	if (omittedCount === 0) return;
 	// It has no outline, so it can use the gap beside the shelf.
 	const last = slotBox(room, room.place.slots - 1);
-	const box = { ...last, right: last.right + rowNameGapPx };
-	const fitting = labels.omitted(omittedCount).find((text) => estimateWidth(text, 1) <= widthEmOf(painter, box));
+	const box = boxBesideOnlySlot(room) ?? { ...last, right: last.right + rowNameGapPx };
+	const total = tokens.length === 0 ? [pluralise(countOf(drawn.shelf, room.place), ...room.place.noun)] : [];
+	const fitting = [...total, ...labels.omitted(omittedCount)].find(
+		(text) => estimateWidth(text, 1) <= widthEmOf(painter, box),
+	);
 	paintSlotText(painter, box, { text: fitting ?? "…", fill: palette.soft });
 }
 

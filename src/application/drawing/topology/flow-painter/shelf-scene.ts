@@ -39,10 +39,20 @@ export function slotBox({ box, inset, pitch, columns }: PlacedShelf, slot: numbe
 	return inflate({ left, top, right: left + pitch.width, bottom: top + pitch.height }, -tokenGapPx / 2);
 }
 
+/** Free room beside a shelf's only slot, where the count of further things does not hide its token. */
+export function boxBesideOnlySlot(room: PlacedShelf): Box | undefined {
+	if (room.place.slots > 1) return undefined;
+	const slot = slotBox(room, 0);
+	const widthPx = room.pitch.height;
+	if (slot.right + widthPx <= room.box.right) return { ...slot, left: slot.right, right: slot.right + widthPx };
+	return slot.left - widthPx >= room.box.left ? { ...slot, left: slot.left - widthPx, right: slot.left } : undefined;
+}
+
 /** By slot. On a full shelf, troubled tokens from beyond its end take the last slots of untroubled ones. */
-function assignSlots({ tokens, unlistedCount = 0 }: Shelf, slots: number): ReadonlyMap<number, Token> {
+function assignSlots({ tokens, unlistedCount = 0 }: Shelf, room: PlacedShelf): ReadonlyMap<number, Token> {
+	const { slots } = room.place;
 	const isFull = unlistedCount > 0 || tokens.some(({ slot }) => slot >= slots);
-	const length = slots - Number(isFull);
+	const length = slots - Number(isFull && boxBesideOnlySlot(room) === undefined);
 	const assigned = new Map(tokens.filter(({ slot }) => slot < length).map((token) => [token.slot, token]));
 	const troubled = tokens.filter((token) => token.slot >= length && isTroubledToken(token));
 	for (let slot = length - 1; slot >= 0 && troubled.length > 0; slot--) {
@@ -60,7 +70,7 @@ function areHoldersStopped({ nodes }: ShelfPlace, scene: TopologyScene): boolean
 function drawShelf(room: PlacedShelf, shelf: Shelf, scene: TopologyScene): DrawnShelf {
 	const isStopped = areHoldersStopped(room.place, scene);
 	if (room.isBar) return { room, shelf, isStopped, tokens: [], omittedCount: 0 };
-	const tokens = [...assignSlots(shelf, room.place.slots)].map(([slot, token]): DrawnToken => {
+	const tokens = [...assignSlots(shelf, room)].map(([slot, token]): DrawnToken => {
 		const isHatched = isStopped && isPresent(token) && !isTroubledToken(token);
 		return {
 			...token,
