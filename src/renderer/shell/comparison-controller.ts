@@ -49,7 +49,14 @@ export class ComparisonController {
 	 * @returns why the lab rejects the settings; otherwise empty
 	 */
 	async openWhatIf(settings: WhatIfSettings): Promise<string> {
-		return (await this.#app.actions.addForRun((current) => this.#repeat(current, settings), "what if")) ?? "";
+		const open = async (current: RunController): Promise<string> => {
+			const problem = await this.#repeat(current, settings);
+			// The timeline opens together with the settings, and would leave each drawing a quarter of the stage.
+			if (this.#app.state.beside?.current === current && current.state.stage === "split")
+				current.panels.setStage("topology");
+			return problem;
+		};
+		return (await this.#app.actions.addForRun(open, "what if")) ?? "";
 	}
 
 	async #repeat(current: RunController, settings: WhatIfSettings): Promise<string> {

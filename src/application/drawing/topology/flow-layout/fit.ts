@@ -136,6 +136,8 @@ function search(attempts: readonly Attempt[], size: Size, radiusMax = Number.POS
 
 /** In steps of `styles`, for each further canvas that the drawing needs. */
 const oversizeCost = 30;
+/** Tokens cannot be read in a drawing that is scaled down by more than this, so bars are better. */
+const tokenGrowthMax = 1.4;
 
 /** The attempt that exceeds the canvas least, on a canvas that is large enough. */
 function oversized(attempts: readonly Attempt[], canvas: Size): Fit {
@@ -146,9 +148,15 @@ function oversized(attempts: readonly Attempt[], canvas: Size): Fit {
 			const needed = sizeOf(inflate(piece.box, marginPx));
 			const size = { width: Math.max(canvas.width, needed.width), height: Math.max(canvas.height, needed.height) };
 			const growth = Math.max(size.width / canvas.width, size.height / canvas.height);
-			return { piece, size, composition, structure, cost: cost + growth * oversizeCost };
+			return { piece, size, composition, structure, growth, cost: cost + growth * oversizeCost };
 		});
-	const { piece, size, composition, structure } = measured.reduce((a, b) => (a.cost <= b.cost ? a : b));
+	const legible = measured.filter(
+		({ growth, composition }) => growth <= tokenGrowthMax || composition.shelfForm === "bar",
+	);
+	const hasBars = legible.some(({ composition }) => composition.shelfForm === "bar");
+	const { piece, size, composition, structure } = (hasBars ? legible : measured).reduce((a, b) =>
+		a.cost <= b.cost ? a : b,
+	);
 	const centre = centreOf({ left: 0, top: 0, right: size.width, bottom: size.height });
 	return { piece: centrePiece(piece, centre), size, composition, structure };
 }
