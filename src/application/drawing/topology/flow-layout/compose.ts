@@ -33,6 +33,7 @@ import { ringPiece } from "./ring-piece.ts";
 import {
 	freePaddingPx,
 	groupShelfRooms,
+	neighbourGapPx,
 	type ShelfContext,
 	shelfRoom,
 	stackShelves,
@@ -252,6 +253,9 @@ function tierPieces(tiers: Tiers, index: number, composition: Composition): read
 	});
 }
 
+const hasOpenShelf = ({ frames, items }: Piece): boolean =>
+	frames.length === 0 && items.some(({ shelves }) => shelves?.some(({ isBar }) => !isBar));
+
 /** @param room to spread out in; undefined packs the tiers, as in a frame */
 export function composeTiers(given: Tiers, composition: Composition, room: Size | undefined): Piece {
 	const { axis, style, areJoined, tierLengthMax } = composition;
@@ -269,12 +273,14 @@ export function composeTiers(given: Tiers, composition: Composition, room: Size 
 			corePxMax: hasFrames ? siblingGap.framesPxMax : siblingGap.pxMax,
 			lengthPx: room[length],
 		};
+		const pieces = tierPieces(tiers, index, composition);
+		const hasShelvesInRow = across === "x" && pieces.filter(hasOpenShelf).length > 1;
 		const spacing = {
-			boxPx: siblingGap.boxPx,
+			boxPx: hasShelvesInRow ? neighbourGapPx : siblingGap.boxPx,
 			corePx: corePx + extraPx * innerGap.siblingExtraRatio,
 			...(stretch && { stretch }),
 		};
-		return lineUp(tierPieces(tiers, index, composition), across, spacing);
+		return lineUp(pieces, across, spacing);
 	});
 	// The tiers share a middle line, unless that would push one of them out of the room.
 	const longest = lines.toSorted((a, b) => sizeOf(b.box)[length] - sizeOf(a.box)[length])[0];

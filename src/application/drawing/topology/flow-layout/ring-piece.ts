@@ -5,6 +5,7 @@ import { circlePoints, firstTurnAlone, firstTurnFacing } from "../rings.ts";
 import type { Item } from "../topology-model.ts";
 import { bareItem, type CardContext, itemPiece } from "./cards.ts";
 import { areApart, joinPieces, movePiece, type Piece, pieceOf } from "./pieces.ts";
+import { neighbourGapPx } from "./shelf-rooms.ts";
 
 export interface RingOptions {
 	/** The direction of its clients, which get a gap between two members. */
@@ -21,8 +22,7 @@ const spacingRatios = { named: 5.6, beads: 2.6 };
 const growthRatio = 1.06;
 const growthStepsMax = 60;
 const gaps = { boxPx: 4, corePx: 16 };
-/** Two shelves that are any nearer read as one. */
-const shelfGaps = { ...gaps, boxPx: 18 };
+const shelfGaps = { ...gaps, boxPx: neighbourGapPx };
 const ovalRatioMax = 0.5;
 
 function sideOf({ x, y }: Point, count: number, isLow: boolean): LabelSide {

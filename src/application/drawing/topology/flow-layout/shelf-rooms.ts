@@ -22,6 +22,8 @@ export interface ShelfContext {
 }
 
 export const tokenGapPx = 3;
+/** Between the shelves of two nodes. Any nearer, they read as one. */
+export const neighbourGapPx = 18;
 /** Inside the frame of the free shelves. */
 export const freePaddingPx = 7;
 /** Above each shelf. */
