@@ -63,6 +63,8 @@ export interface LabOutline extends Required<ServiceOutline> {
 	readonly groups: readonly NodeGroup[];
 	/** The lab's `drawing.rows` or `drawing.columns`: the nodes of each tier, in the order written. */
 	readonly tiers?: { readonly kind: "rows" | "columns"; readonly nodes: readonly (readonly number[])[] };
+	/** The drawing only introduces the nodes, so it needs no room for captions. */
+	readonly isBare?: boolean;
 }
 
 /** The amount in a place at one time. */

@@ -24,6 +24,7 @@ export interface LessonLayoutOptions {
 export const withoutContents = (outline: LabOutline): LabOutline => ({
 	...outline,
 	groups: outline.groups.filter(({ isFolded, nodes }) => !isFolded || nodes.length > 1),
+	isBare: true,
 	shelves: [],
 	places: outline.places.filter(({ kind }) => kind !== "queue"),
 });

@@ -43,6 +43,11 @@ const labelChoices: readonly Choice[] = [
 	[0.7, { labels: "wrapped" }],
 	[9, { labels: "brief" }],
 ];
+/** Room that no caption uses would only bend the links. */
+const bareLabelChoices: readonly Choice[] = [
+	[0, { labels: "wrapped" }],
+	[9, { labels: "brief" }],
+];
 const gaugeChoices: readonly Choice[] = [
 	[0, { gaugeScale: 1 }],
 	[1.2, { gaugeScale: 0.75 }],
@@ -131,7 +136,7 @@ function choicesFor(structure: Structure, request: FitRequest): readonly (readon
 		return [[[0, { ...along(axis), tierLengthMax: lengths.at(-1) ?? Number.POSITIVE_INFINITY }]]];
 	const hasGrids = outline.places.some(({ kind }) => kind !== "bar");
 	return [
-		labelChoices,
+		outline.isBare && followsPositions ? bareLabelChoices : labelChoices,
 		hasGrids ? gaugeChoices : gaugeChoices.slice(0, 1),
 		shelfChoicesFor(request),
 		hasFrames ? [...(axis === "x" ? [uprightMembers] : []), ...memberChoices] : memberChoices.slice(0, 1),

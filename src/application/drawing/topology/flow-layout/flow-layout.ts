@@ -115,6 +115,7 @@ export function layOutFlowView(request: FlowLayoutRequest): TopologyLayout {
 	const peers = [...outline.peers, ...meshes];
 	const inRings = new Set(fit.piece.items.flatMap(({ vertices, isInRing }) => (isInRing ? vertices : [])));
 	const isStraight = (a: number, b: number): boolean =>
+		(followsPositions && outline.isBare === true) ||
 		Math.max(a, b) >= plan.nodes.length ||
 		inRings.has(a) ||
 		inRings.has(b) ||
