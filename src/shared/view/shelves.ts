@@ -24,7 +24,7 @@ export interface ShelfPlace {
 	readonly hasNote?: boolean;
 	/** Counts its tokens for screen readers, and where only a bar has room: `["block", "blocks"]`. */
 	readonly noun: readonly [one: string, many: string];
-	/** The noun names things that are gone, so missing tokens count too. */
+	/** The noun also covers missing and moved tokens, as "lost items" does. */
 	readonly countsMissing?: boolean;
 	/** The node's plain caption gives the same count as a bar, and is left out beside one. */
 	readonly isCountInCaption?: boolean;

@@ -35,6 +35,7 @@ export function placeChecks(plan: Plan): readonly ShelfPlace[] {
 		sample: servers.map((server) => plan.nodes[server]?.name ?? "").reduce((a, b) => (b.length >= a.length ? b : a)),
 		title: labels.title,
 		noun: labels.noun,
+		countsMissing: true,
 	}));
 }
 

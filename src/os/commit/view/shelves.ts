@@ -21,6 +21,7 @@ export function outline(plan: Plan): ServiceOutline {
 			slots,
 			sample: commitStrings.transactionId(999),
 			noun: labels.noun,
+			countsMissing: true,
 		}),
 	};
 }

@@ -15,6 +15,7 @@ export const countsPlace: ShelfPlace = {
 	title: labels.title,
 	hasNote: true,
 	noun: labels.noun,
+	countsMissing: true,
 };
 
 /** Only the counts that differ from the one before, so that a repair stays visible after it has ended. */

@@ -19,6 +19,7 @@ export function outline(plan: Plan): ServiceOutline {
 			slots: Math.min(nodes.length, slotsMax),
 			sample: sampleOf(shortNamesOf(plan, nodes)),
 			noun: labels.noun,
+			countsMissing: true,
 		}),
 	};
 }

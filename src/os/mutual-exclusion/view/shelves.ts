@@ -38,6 +38,7 @@ export function outline(plan: Plan): ServiceOutline {
 				title: labels.turns,
 				hasNote: true,
 				noun: labels.turnNoun,
+				countsMissing: true,
 			}),
 		],
 	};
