@@ -1,5 +1,6 @@
 /** A click on a lab opens free play, with the lab's actions beside the drawing. */
 
+import type { Core } from "cytoscape";
 import { expect, test } from "vitest";
 import { chooseExport } from "../e2e/export-dialog.ts";
 import { eventually } from "../e2e/window-driver.ts";
@@ -84,4 +85,46 @@ test("a value that the user chose for the scenario comes back from free play, ev
 	await switchMode("Play the scenario");
 	await driver.chooseMenuItem("Menu", "Run with another seed…");
 	expect(await storageField().inputValue()).toBe("memory");
+});
+
+test("the narrow column has room for a selected node, and for closing a long answer", async () => {
+	const { page } = driver;
+	await page.setViewportSize({ width: 1024, height: 768 });
+	await driver.playFreely("three-copies");
+	await page.locator(".status-sentence", { hasText: /^Working:/ }).waitFor();
+	await driver.button("Locate the replicas").click();
+	const close = page.locator(".notice", { hasText: "photo.jpg is stored" }).getByRole("button", { name: "Dismiss" });
+	const isInView = await close.evaluate((button) => {
+		const { x, y, width, height } = button.getBoundingClientRect();
+		return button.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+	});
+	expect(isInView).toBe(true);
+	await close.click();
+	await page.setViewportSize({ width: 1280, height: 720 });
+	await driver.waitForFrames(2);
+	// The driver's way to a node opens the details.
+	const graph = page.locator(".topology-graph");
+	const position = await graph.evaluate((element) => {
+		const { cy } = (element as unknown as { readonly _cyreg: { readonly cy: Core } })._cyreg;
+		return cy
+			.nodes(":childless")
+			.max((node) => node.position().y)
+			.ele.renderedPosition();
+	});
+	await graph.click({ position });
+	expect((await page.locator(".side.has-bar").boundingBox())?.height).toBeGreaterThan(320);
+});
+
+test("What if gives the drawings the whole height, and the scenario says that it keeps the change", async () => {
+	const { page } = driver;
+	await driver.playFreely("shopping-cart");
+	await driver.showView("Timeline");
+	await driver.showPanel("What if?");
+	await page.locator("#parameter-shoppers").fill("9");
+	await driver.button("Repeat and compare").click();
+	await page.getByRole("button", { name: "Topology", expanded: true }).waitFor();
+	await driver.button("Keep right run").click();
+	await page.getByText(/^The other run is saved in/).waitFor();
+	await driver.chooseMenuItem("Menu", "Play the scenario");
+	expect(await page.getByText(/may end differently/).innerText()).toMatch(/^The scenario keeps your changes/);
 });

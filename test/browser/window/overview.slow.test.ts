@@ -16,7 +16,7 @@ test("the Overview repairs faults in the present and in the past and leads to ev
 	const entry = (text: RegExp): Locator => page.locator(".turning-point", { hasText: text });
 	await openRun({ lab: "ping" });
 	await driver.showDetails();
-	await status(/^Starting/).waitFor();
+	await status(/^Ready: press Play/).waitFor();
 	await driver.runUntil("100ms");
 	await page.getByText(/^No faults yet/).waitFor();
 	await driver.command("clock server-1 +2s");

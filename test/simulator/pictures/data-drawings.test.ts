@@ -6,6 +6,7 @@ import { matchesEvent, parseSelectionCondition } from "../../../src/application/
 import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { captionWiped } from "../../../src/os/files/view/lesson.ts";
 import { captions as gossipCaptions } from "../../../src/os/gossip/captions.ts";
 import { captions as membershipCaptions } from "../../../src/os/membership/captions.ts";
 import { captionsByName, serviceProfiles } from "../../../src/os/profiles.ts";
@@ -189,4 +190,15 @@ test("streaming: without servers, the buffer shrinks as time passes, also betwee
 		return readFilm({ ...input, nameOf, atUs: untilSeconds * usPerSecond }).bufferedUs / usPerSecond;
 	};
 	expect(bufferSecondsAt(9) - bufferSecondsAt(10.3)).toBeCloseTo(1.3);
+});
+
+test("a destroyed region stays marked after its restart, unlike one that only crashed", () => {
+	const lines = ["crash texas-* tokyo-*", "wipe texas-*", "restart texas-* tokyo-*"];
+	const commands = lines.map((line) => [1, line] as const);
+	const { plan, view } = observe({ lab: "three-copies", parameters: {}, commands, untilSeconds: 3 }).input;
+	expect([...captionWiped(view.nodes).keys()].map((node) => plan.nodes[node]?.name)).toEqual([
+		"texas-1",
+		"texas-2",
+		"texas-3",
+	]);
 });
