@@ -57,6 +57,15 @@ function omissionsOf({ plan, story: { arrows, reasons, notes } }: PrintedStoryIn
 	return [[], ...kept.map((nodes) => [...plan.nodes.keys()].filter((node) => !nodes.has(node)))];
 }
 
+/** A story hides gauges and shelves. The picture is low, so a ring of peers needs its clients beside it. */
+function printedOutline(outline: LabOutline): LabOutline {
+	const { tiers, peers } = outline;
+	const isRing = (tier: readonly number[]): boolean =>
+		tier.length > 2 && peers.some((ring) => tier.every((node) => ring.includes(node)));
+	const turned = tiers?.nodes.some(isRing) ? { tiers: { ...tiers, kind: "columns" as const } } : {};
+	return { ...outline, places: [], shelves: [], ...turned };
+}
+
 function paint(input: PrintedStoryInput, fitted: TopologyLayout, size: Size): string {
 	const { plan, view, scene, story, palette, id } = input;
 	const { title } = story;
@@ -75,8 +84,7 @@ function paint(input: PrintedStoryInput, fitted: TopologyLayout, size: Size): st
 /** @returns an element for a page, or null if not even the story's own nodes fit */
 export function printedStorySvg(input: PrintedStoryInput): PrintedStory | null {
 	const { plan, story, positions, sizes } = input;
-	// A story hides gauges and shelves, so they need no room.
-	const outline = { ...input.outline, places: [], shelves: [] };
+	const outline = printedOutline(input.outline);
 	for (const omitted of omissionsOf(input)) {
 		const hidden = new Set([...findUnusedNodes(plan), ...omitted]);
 		for (const size of sizes) {
