@@ -14,8 +14,6 @@ import { figure, htmlElement, section } from "./report-html.ts";
 import { hasMessageEvents } from "./report-statistics.ts";
 
 const chartPoints = 120;
-/** With more lanes, a timeline is taller than half a page. */
-const tallTimelineLanes = 14;
 
 function timelineFigure(data: ReportData): string {
 	const { source, lanes, notes, overview: timeline } = data;
@@ -35,7 +33,7 @@ function timelineFigure(data: ReportData): string {
 		pins,
 		heading: buildHeading(source, range),
 		palette: pagePalette,
-		widthPx: 1_180,
+		widthPx: 860,
 		isInline: true,
 		id: "timeline",
 	});
@@ -55,9 +53,7 @@ export function clusterFigure({ source, shownUs, shownSnapshot }: ReportData, { 
 }
 
 export function everyEventFigure(data: ReportData): string {
-	// Lanes have a fixed height, so a tall timeline may get its own printed page.
 	const { lanes, source, filter, overview } = data;
-	const className = lanes.length > tallTimelineLanes ? "tall" : "";
 	const { length: nodeCount } = filteredNodes(source, filter);
 	const laneNote =
 		lanes.length === nodeCount
@@ -67,7 +63,7 @@ export function everyEventFigure(data: ReportData): string {
 		overview.density === null
 			? "All events and messages."
 			: "Number of events on each node. Crosses above a lane are lost messages for that node.";
-	return figure(timelineFigure(data), caption + laneNote, className);
+	return figure(timelineFigure(data), caption + laneNote, "tall");
 }
 
 const toFloats = (bytes: Uint8Array): Float32Array => new Float32Array(bytes.slice().buffer, 0, bytes.length >>> 2);
