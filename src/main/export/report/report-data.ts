@@ -12,12 +12,12 @@ import { checkLabel, failureOnsetText, readFailedResult } from "../../../shared/
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { eventText } from "../../../shared/projection/event-text.ts";
 import { NameResolver } from "../../../shared/projection/named-fields.ts";
+import { readStateTimeline } from "../../timeline/read-state-timeline.ts";
 import { type ClusterSnapshot, snapshotsAt } from "../cluster-snapshots.ts";
 import { type DrawingOptions, filteredNodes, rangeEndUs } from "../drawings.ts";
 import { MessageTable } from "../message-table.ts";
 import { type RunOverview, readRunOverview } from "../run-overview.ts";
 import { decodeEvent, type ExportFilter, type ExportSource, filteredEvents, toEventQuery } from "../source.ts";
-import { readStateTimeline } from "../../timeline/read-state-timeline.ts";
 import { readTimelineData, type TimelineData } from "../timeline-data.ts";
 import { type ClassifiedNotes, classifyNotes, readGuideQuestions } from "./report-answers.ts";
 import { RunHistory } from "./report-history.ts";

@@ -9,7 +9,7 @@ import {
 	type Paragraph,
 } from "../../../engine/why/explanation-text.ts";
 import { withReportTime } from "../../../shared/command/line-display.ts";
-import { type Story } from "../../../shared/story/story.ts";
+import type { Story } from "../../../shared/story/story.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { htmlElement, section, text } from "./report-html.ts";
 import { type StoryFigures, storyHtml } from "./report-story.ts";

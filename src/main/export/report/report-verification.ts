@@ -10,7 +10,7 @@ import { formatAccountTime, formatShortDuration } from "../../../shared/time-tex
 import { formatThousands } from "../../../shared/units.ts";
 import { buildMetadata, describeOmissions } from "../metadata.ts";
 import type { ExportSource } from "../source.ts";
-import { type ReportData } from "./report-data.ts";
+import type { ReportData } from "./report-data.ts";
 import { htmlElement, section, text } from "./report-html.ts";
 
 /** A longer command would crowd the first page, and nobody would type it. */

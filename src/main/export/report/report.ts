@@ -8,7 +8,7 @@ import type { Explanation } from "../../../application/batch/explanation.ts";
 import { serialiseMetadataAscii } from "../../../application/session/export-metadata.ts";
 import { explanationBlocks } from "../../../engine/why/explanation-text.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
-import { type DrawingOptions } from "../drawings.ts";
+import type { DrawingOptions } from "../drawings.ts";
 import { buildMetadata } from "../metadata.ts";
 import type { ExportFilter, ExportSource } from "../source.ts";
 import { firstPage } from "./first-page.ts";
