@@ -75,7 +75,9 @@ export function placeLabel(text: string, own: readonly ArrowLine[], around: Surr
 		const height = rows.length * labelRowPx;
 		const risePx = Math.max(1, Math.abs(to.y - from.y));
 		const slope = (to.x - from.x) / risePx;
-		const besidePx = width / 2 + Math.max(tipClearancePx, (slope * height) / 2 + paddingPx);
+		// A line that rises less than the label is high has no place beside it.
+		const leanPx = (slope * Math.min(height, risePx)) / 2;
+		const besidePx = width / 2 + Math.max(tipClearancePx, leanPx + paddingPx);
 		for (let alongPx = height / 2 + 1; alongPx <= risePx + labelRowPx / 2; alongPx += searchStepPx) {
 			const baseCost = shapeCost + Math.abs(alongPx - senderDistancePx) * costs.perPxFromSender;
 			const x = from.x + slope * Math.min(alongPx, risePx);
