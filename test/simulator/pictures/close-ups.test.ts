@@ -126,3 +126,26 @@ test("an excerpt surrounds the first problem, and a run with a leader gets none"
 	const leader = { isClient: false, changes: [{ atUs: 0, text: "leader", isLeading: true } as const] };
 	expect(readExcerpt(sourceOf(run), { ...whole, nodes: [leader] })).toBeNull();
 });
+
+test.each([
+	{ lab: "bank-snapshot", label: /^marker$/ },
+	{ lab: "slowest-answer", label: /^results$/ },
+	{ lab: "clock-sync", label: /^it is 1\.\d{3} s$/ },
+	{ lab: "causal-broadcast", label: /^question \[\d,\d,\d,\d\]$/ },
+])("the excerpt of $lab agrees with the log, and has $label", ({ lab, label }) => {
+	const run = new ToldRun(labPlan(lab), { untilUs: 1_200_000 });
+	const frame = readExcerpt(sourceOf(run), wholeOf(run))!;
+	expect(labelsOf(frame)).toContainEqual(expect.stringMatching(label));
+	expectTrueCloseUp(frame, new RunTruth(run));
+});
+
+test("of two rival candidates, the later one and the answers to it are the second strand", () => {
+	const commands = ["2566ms crash leader of server-*"];
+	const run = new ToldRun(labPlan("leader-election", { freePlay: true }), { seed: 42, commands, untilUs: 3_700_000 });
+	const votes = new RunTruth(run).messages.filter(({ name, atUs }) => name.startsWith("raft.vote") && atUs > 2_566_000);
+	const rival = votes.findLast(({ name }) => name === "raft.vote")!.from;
+	const { arrows } = rangeOf(run, { fromUs: 2_500_000, toUs: run.untilUs }).closeUp!;
+	expect(arrows.map(({ strand }) => strand === 1)).toEqual(
+		votes.map(({ name, from, to }) => (name === "raft.vote" ? from : to) === rival),
+	);
+});
