@@ -1,5 +1,6 @@
 /** Finds the place where a label is most clearly that of its own arrows. It never covers another text. Pure. */
 import { type Box, boxAround, overlapArea, segmentCrosses } from "../../boxes.ts";
+import type { Point } from "../../message-path.ts";
 import { type MeasureText, truncate, wrapWords } from "../timeline-style.ts";
 import type { ArrowLine } from "./arrow-lines.ts";
 
@@ -20,7 +21,15 @@ export interface Surroundings {
 	readonly measure: MeasureText;
 }
 
-const costs = { coversOther: 100, nearOther: 25, coversOwn: 22, extraRow: 10, truncated: 400, perPxFromSender: 0.15 };
+const costs = {
+	coversOther: 100,
+	nearOther: 25,
+	coversOwn: 22,
+	afterTip: 60,
+	extraRow: 10,
+	truncated: 400,
+	perPxFromSender: 0.15,
+};
 const paddingPx = 2;
 /** Between close lanes, a label stands beside the tip of its arrow. */
 const tipClearancePx = 7;
@@ -73,6 +82,12 @@ export function placeLabel(text: string, own: readonly ArrowLine[], around: Surr
 	const tryAlong = ({ from, to }: ArrowLine, { rows, cost: shapeCost }: Shape): void => {
 		const width = Math.max(...rows.map((row) => around.measure(row))) + 2 * paddingPx;
 		const height = rows.length * labelRowPx;
+		const tryAt = (centre: Point, baseCost: number): void => {
+			const box = boxAround(centre, { width, height });
+			if (!isBetter(baseCost) || !isFree(box, around)) return;
+			const cost = baseCost + crossingCost(box, own, around);
+			if (isBetter(cost)) best = { box, rows, cost };
+		};
 		const risePx = Math.max(1, Math.abs(to.y - from.y));
 		const slope = (to.x - from.x) / risePx;
 		// A line that rises less than the label is high has no place beside it.
@@ -82,12 +97,8 @@ export function placeLabel(text: string, own: readonly ArrowLine[], around: Surr
 			const baseCost = shapeCost + Math.abs(alongPx - senderDistancePx) * costs.perPxFromSender;
 			const x = from.x + slope * Math.min(alongPx, risePx);
 			const y = from.y + Math.sign(to.y - from.y) * alongPx;
-			for (const side of isBetter(baseCost) ? sides : []) {
-				const box = boxAround({ x: x + side * besidePx, y }, { width, height });
-				if (!isFree(box, around)) continue;
-				const cost = baseCost + crossingCost(box, own, around);
-				if (isBetter(cost)) best = { box, rows, cost };
-			}
+			for (const side of sides) tryAt({ x: x + side * besidePx, y }, baseCost);
+			if (Math.abs(y - to.y) < height) tryAt({ x: to.x + tipClearancePx + width / 2, y }, baseCost + costs.afterTip);
 		}
 	};
 	for (const shape of shapesOf(text, around.measure)) for (const line of own) tryAlong(line, shape);
