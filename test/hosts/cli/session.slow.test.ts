@@ -305,7 +305,7 @@ describe("--fork", () => {
 		const page = folder.file("branch.html");
 		await runCli(["export", path, "--branch", "1", "--format", "html", "--out", page]);
 		expect(readFileSync(page, "utf8")).toMatch(/<dt>Branch<\/dt><dd>branch 1, from main branch, at 4\.0 s<\/dd>/);
-		expect(readFileSync(page, "utf8")).toContain("I went back to 4.0 s and started this branch. I gave 1 command.");
+		expect(readFileSync(page, "utf8")).toContain("This is a branch that I started at 4.0 s. I gave 3 commands.");
 		const verified = await runCli(["verify", path]);
 		expect(verified.out.trimEnd().split("\n")).toEqual([
 			expect.stringMatching(/^main branch: PASS: /),

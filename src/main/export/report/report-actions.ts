@@ -63,7 +63,7 @@ export function actionsSection({ source, branch, history, filter, atUs }: Report
 		text(settingsSentence(source)),
 		programs.length > 0 && text(`I ran ${listText(programs, "programs")}.`),
 		scenario.count > 0 && `I played the lab's scenario. ${commandList(scenario, plan, scenarioChars)}`,
-		branch.parent >= 0 && `I went back to ${formatAccountTime(branch.forkUs)} and started this branch.`,
+		branch.parent >= 0 && `This is a branch that I started at ${formatAccountTime(branch.forkUs)}.`,
 		user.count > 0 && `I gave ${pluralise(user.count, "command")}. ${commandList(user, plan, listChars.full)}`,
 		scenario.count + user.count === 0 && `I let the lab run${until} without giving any commands.`,
 		plan.hiddenFaults !== undefined && `The run has ${pluralise(plan.hiddenFaults.length, "hidden fault")}.`,
