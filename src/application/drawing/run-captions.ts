@@ -31,8 +31,18 @@ export interface CaptionedState extends Pick<CaptionProps, "skewsUs" | "isLoadKn
 	readonly traffic?: Traffic | undefined;
 }
 
+/** A timeline asks hundreds of times. */
+const selections = new WeakMap<
+	Plan,
+	{ readonly sources: CaptionsByName; readonly selected: readonly CaptionSource[] }
+>();
+
 export function captionsForPlan(plan: Plan, sources: CaptionsByName): readonly CaptionSource[] {
-	return selectForPlan(plan, sources.values());
+	const cached = selections.get(plan);
+	if (cached?.sources === sources) return cached.selected;
+	const selected = selectForPlan(plan, sources.values());
+	selections.set(plan, { sources, selected });
+	return selected;
 }
 
 /** Indexes into the plan's names. */
