@@ -49,6 +49,9 @@ export function formatLabDuration(us: number): string {
 /** `2.5 s`, `10 min` */
 export const formatLabDurationText = (us: number): string => withSpacedUnit(formatLabDuration(us));
 
+/** `0.5 s`, `90 s` */
+export const formatSeconds = (us: number): string => `${us / usPerSecond} s`;
+
 /** For columns of logs and exports: `6.000000s`. Fewer decimals truncate. */
 export function formatTimestamp(us: number, decimals: 2 | 6 = 6): string {
 	const seconds = Math.floor(us / usPerSecond);

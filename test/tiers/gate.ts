@@ -49,6 +49,7 @@ const formats = [
 	"src/main/export/export.slow.test.ts",
 	"src/main/session-store/hostile-records.slow.test.ts",
 	"src/main/session-store/recorder-client.slow.test.ts",
+	"test/browser/exports/dialog.slow.test.ts",
 	"test/browser/exports/drawings.slow.test.ts",
 	"test/browser/exports/report.slow.test.ts",
 	"test/browser/one-file/corrections.slow.test.ts",

@@ -85,8 +85,8 @@ test.each([
 	const periodsOf = (markup: string): readonly string[] => periodsIn(textOf(parseMarkup(markup, "text/html")));
 	expect(periodsOf(html.replace(/<svg .*?<\/svg>/gs, ""))).toEqual(periods);
 	// A drawing of the cluster knows only its own time, but the timeline marks every outage with its end.
-	const withTimeline = html.replace(/<svg (?![^>]*"timeline-title ).*?<\/svg>/gs, "");
-	expect(periodsOf(withTimeline)).toEqual([...periods, ...periods]);
+	const description = /<desc id="timeline-text">(.*?)<\/desc>/s.exec(html)?.[1] ?? "";
+	expect([...description.matchAll(/; outage (.+?)(?=;|\.(?!\d))/g)].map(([, period]) => period)).toEqual(periods);
 
 	// An outage gets no answer of its own if a check failed during it.
 	const { out } = await runCli(["why", session]);

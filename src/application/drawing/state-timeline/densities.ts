@@ -51,7 +51,8 @@ export const densities: { readonly [style in TimelineStyle]: readonly Density[] 
 	report: accumulate([{ ...thin, pointsMax: 6, checkRowsMax: 1 }, ...lastResorts]),
 	// It scrolls, and so drops nothing.
 	drawer: accumulate([
-		{ pointsMax: 0, checkRowsMax: 1 },
+		{ pointsMax: 0, checkRowsMax: 1, lanePx: 36, arrowGapPx: 60, workRowPx: 26 },
+		{ lanePx: 24, arrowGapPx: 39, workRowPx: 17 },
 		thin,
 		{ lanePx: 13, gapPx: 2, arrowGapPx: 15, workRowPx: 13 },
 	]),

@@ -92,7 +92,7 @@ export function placeText({ measure }: Pick<Sheet, "measure">, text: string, opt
 }
 
 /** Between the names of the rows and the plot. */
-export const nameGapPx = 8;
+const nameGapPx = 8;
 export const marginPx = 2;
 
 export const nameRoomPx = ({ axis }: Sheet): number => axis.leftPx - nameGapPx - marginPx;

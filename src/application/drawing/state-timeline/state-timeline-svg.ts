@@ -99,7 +99,7 @@ const markedUs = ({ shownUs, data }: StateTimelineSvgInput): number | null =>
 	shownUs != null && shownUs >= data.fromUs && shownUs <= data.toUs ? shownUs : null;
 
 /** What `stateTimelineSvg` draws below its heading. */
-export function layOutForPrint(input: StateTimelineSvgInput): StateTimelineLayout {
+function layOutForPrint(input: StateTimelineSvgInput): StateTimelineLayout {
 	const { plan, nodes, heading, style = "export", heightPxMax = heightsPxMax[style] } = input;
 	const shownUs = markedUs(input);
 	const data = shownUs === null ? withoutQuietEnd(input.data) : input.data;

@@ -1,6 +1,5 @@
 /** The time axis of a state timeline. Pure. */
-import { longTimeUsMin } from "../../../shared/time-text.ts";
-import { usPerSecond } from "../../../shared/units.ts";
+import { formatSeconds, longTimeUsMin } from "../../../shared/time-text.ts";
 import { computeTicks, type Tick } from "../time-scale.ts";
 import type { TimeSpan } from "./timeline-data.ts";
 
@@ -26,7 +25,7 @@ export function linearAxis({ fromUs, toUs }: TimeSpan, { leftPx, rightPx }: Plot
 	const spanUs = Math.max(1, toUs - fromUs);
 	const ticks = computeTicks({ fromUs, toUs: fromUs + spanUs, widthPx }, tickGapPxMin);
 	// In seconds for as long as the turning points are.
-	const labelOf = ({ atUs, label }: Tick): string => (toUs < longTimeUsMin ? `${atUs / usPerSecond} s` : label);
+	const labelOf = ({ atUs, label }: Tick): string => (toUs < longTimeUsMin ? formatSeconds(atUs) : label);
 	return {
 		leftPx,
 		rightPx,

@@ -29,9 +29,11 @@ const lookStyles: { readonly [look in Look]: LookStyle } = {
 
 /** From the middle of a row of text. */
 const baselinePx = 0.35 * textPx;
+const backdropPx = 3;
 const dotPx = 1.3;
 const dotPitchPx = 4;
 const notchPx = 3;
+const notchDepthRatio = 0.1;
 const pointerPx = 3;
 
 function paintOutline(surface: Surface, box: Box, palette: DrawingPalette): void {
@@ -51,9 +53,9 @@ function paintTexture(surface: Surface, look: Look, box: Box, palette: DrawingPa
 		surface.lines(rows.map(across), { stroke: palette.soft, widthPx: dotPx, dash: [dotPx, dotPitchPx - dotPx] });
 	}
 	if (look === "leadingTroubled")
-		surface.lines([top + 1, bottom - 1].map(across), {
+		surface.lines([top, bottom].map(across), {
 			stroke: palette.surface,
-			widthPx: 2.2,
+			widthPx: (bottom - top) * notchDepthRatio * 2,
 			dash: [notchPx, notchPx],
 		});
 }
@@ -77,7 +79,9 @@ function paintText(
 ): void {
 	const centre = centreOf(box);
 	if (hasBackdrop)
-		surface.rect(areaOf({ ...box, left: box.left - 1.5, right: box.right + 1.5 }, 0), { fill: palette.surface });
+		surface.rect(areaOf({ ...box, left: box.left - backdropPx, right: box.right + backdropPx }, 0), {
+			fill: palette.surface,
+		});
 	const x = { start: box.left, middle: centre.x, end: box.right }[anchor];
 	surface.text(text, {
 		x,

@@ -1,5 +1,7 @@
 /** A state timeline as text, for screen readers. Pure. */
+
 import { capitalise } from "../../../shared/check/check-sentence.ts";
+import { outagePeriodText } from "../../../shared/overview/outage-list.ts";
 import { formatTimeRange } from "../../../shared/time-text.ts";
 import type { PlacedLane } from "./marks.ts";
 import { stateTimelineStrings as strings } from "./strings.ts";
@@ -18,12 +20,10 @@ function describeLane({ name, bands }: PlacedLane): string {
 	return `${name}: ${listSome(bands.map((band) => strings.period(band.text, formatTimeRange(band))))}.`;
 }
 
-function describeWork({ work, outages, toUs }: StateTimelineData): readonly string[] {
+function describeWork({ work, outages }: StateTimelineData): readonly string[] {
 	if (work === null) return [];
 	const { counted, served, failed, outage } = strings.work;
-	const periods = outages.map(({ fromUs, endUs }) =>
-		strings.period(outage, formatTimeRange({ fromUs, toUs: endUs ?? toUs })),
-	);
+	const periods = outages.map((period) => `${outage} ${outagePeriodText(period)}`);
 	const totals = [counted(sumCounts(work.served), served), counted(sumCounts(work.failed), failed)];
 	return [`${capitalise(work.nouns.join(", "))}: ${listSome([...totals, ...periods])}.`];
 }

@@ -1,5 +1,7 @@
 /** The rows below the lanes: outages, the work that was served, kept waiting and failed, and the failed checks. Pure. */
+
 import { capitalise } from "../../../shared/check/check-sentence.ts";
+import { groupAdjacent } from "../../../shared/group-by.ts";
 import type { Period } from "../../../shared/overview/health.ts";
 import type { DrawingColour } from "../palette.ts";
 import { crossStrokes } from "../surface.ts";
@@ -139,8 +141,12 @@ function listWorkRows(sheet: Sheet, data: WorkData, work: WorkHistory, hasTotals
 function placeChecks(sheet: Sheet, checks: readonly FailedCheck[], { top, bottom }: Extent): readonly Mark[] {
 	const { leftPx, rightPx, xOf } = sheet.axis;
 	const y = (top + bottom) / 2;
-	const crossesPx = checks.map(({ atUs }) => xOf(atUs));
 	const gapPx = 2 * crossRadiusPx;
+	// Crosses that would touch are drawn as one.
+	const crossesPx = groupAdjacent(
+		checks.map(({ atUs }) => xOf(atUs)),
+		(a, b) => b - a < gapPx,
+	).map(([x]) => x);
 	const [firstPx = leftPx] = crossesPx;
 	const clusterEndPx = crossesPx.findLast((x) => x - firstPx < 2 * gapPx) ?? firstPx;
 	const roomAfterPx = (crossesPx.find((x) => x > clusterEndPx) ?? rightPx + gapPx) - clusterEndPx - 2 * gapPx;
