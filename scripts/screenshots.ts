@@ -12,6 +12,7 @@ import type { Browser, Page } from "playwright-core";
 import { openWeb } from "../test/browser/e2e/targets.ts";
 import { WindowDriver } from "../test/browser/e2e/window-driver.ts";
 import { openBrowser } from "../test/support/browser.ts";
+import { quorate } from "../test/support/cli-process.ts";
 import { Computer } from "../test/support/desktop/computer.ts";
 import { waitUntil } from "../test/support/desktop/wait-until.ts";
 import { ensureBuilt } from "./ensure-built.mjs";
@@ -147,9 +148,25 @@ async function captureDesktop(colour: ColourScheme): Promise<void> {
 	}
 }
 
+async function exportReadmeTimelines(): Promise<void> {
+	const folder = mkdtempSync(join(tmpdir(), "quorate-timeline-"));
+	try {
+		const session = join(folder, "split-brain.quorate");
+		await quorate(["run", "split-brain", "--variant", "naive-pair", "--save", session]);
+		for (const colour of colourSchemes) {
+			const { code, out, err } = await quorate(["export", session, "--format", "svg-timeline", "--theme", colour]);
+			if (code !== 0) throw new Error(err);
+			writeFileSync(join(screenshotFolder, `../readme/timeline-${colour}.svg`), out);
+		}
+	} finally {
+		rmSync(folder, { recursive: true, force: true });
+	}
+}
+
 async function main(): Promise<void> {
 	if (!ensureBuilt()) throw new Error("the window could not be built");
 	mkdirSync(screenshotFolder, { recursive: true });
+	await exportReadmeTimelines();
 	for (const colour of colourSchemes) await captureDesktop(colour);
 	if (process.argv.includes("--desktop")) return;
 	const browser = await openBrowser();
