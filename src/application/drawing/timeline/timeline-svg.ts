@@ -1,6 +1,6 @@
 /**
- * Renders the timeline of every event as SVG, with a title, a description and a legend. The diagram itself is drawn by the
- * same code as in the window (`timeline/timeline-drawing.ts`). Pure.
+ * Renders the timeline of every event as SVG, with a title, a description and a legend. The diagram itself is drawn by
+ * the same code as in the window (`timeline/timeline-drawing.ts`). Pure.
  */
 
 import { formatShortDuration } from "../../../shared/time-text.ts";
