@@ -35,9 +35,7 @@ test("the timeline and the data are previewed and saved as the command line writ
 	await driver.keyboard.press("End");
 	await driver.button("Show why").waitFor();
 	await chooseExport(page, "jsonl");
-	const lines = (await exportPreview(page).locator("pre").innerText()).split("\n");
-	expect(lines.slice(0, 20)).toEqual((await exportedByCli("jsonl")).split("\n").slice(0, 20));
-	expect(lines.at(-1)).toBe("…");
+	expect(await exportPreview(page).locator("pre").innerText()).toBe((await exportedByCli("jsonl")).trimEnd());
 
 	const save = await selectExport(page, "svg-timeline");
 	expect(await previewedSvg()).toBe(await exportedByCli("svg-timeline"));
@@ -64,7 +62,7 @@ test("the report's preview gets the causes and the name, which outlasts another 
 	await selectExport(page, "session");
 	await driver.keyboard.press("Escape");
 	await driver.button("Undo").click();
-	await driver.waitForRowState("server-1", "up");
+	await page.getByText("without the crash of server-1").first().waitFor();
 	await chooseExport(page, "html");
 	const path = await fixture.lab.saveFile(() => page.getByLabel("Your name").press("Enter"));
 	expect(readFileSync(path, "utf8")).toContain("&lt;b&gt;Student A");

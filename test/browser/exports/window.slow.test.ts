@@ -11,7 +11,7 @@ import { palettes } from "../../../src/application/drawing/palette.ts";
 import { toHex } from "../../../src/core/digest.ts";
 import { record } from "../../support/command-line.ts";
 import { withSession } from "../../support/export-helpers.ts";
-import { chooseExport, exportAs } from "../e2e/export-dialog.ts";
+import { chooseExport, exportAs, exportPreview } from "../e2e/export-dialog.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const fixture = setUpWindow({
@@ -46,7 +46,7 @@ test.each(["png-topology", "png-timeline"] as const)("%s is a large enough image
 	const { width, height, corners, colours } = analyseImage(bytes);
 	expect([width, height]).toEqual([bytes.readUInt32BE(16), bytes.readUInt32BE(20)]);
 	const { light } = palettes;
-	const background = format === "png-topology" ? light.paper : light.surface;
+	const background = format === "png-topology" ? light.paper : light.raised;
 	expect(corners).toEqual([background, background]);
 	// Node names, links and events appear in their theme colours.
 	for (const colour of format === "png-topology" ? [light.ink, light.line, light.good] : [light.ink, light.bad])
@@ -65,9 +65,12 @@ test.each(["png-topology", "png-timeline"] as const)("%s is a large enough image
 test("an export can be limited to the visible range", async () => {
 	await driver.showEveryEvent();
 	const save = await chooseExport(driver.page, "jsonl");
+	const preview = exportPreview(driver.page).locator("pre");
+	expect(await preview.innerText()).toMatch(/"whole":true[\s\S]*\n…$/);
 	await driver.button("Visible part").click();
 	const scopeLabel = (await driver.page.locator(".export-scope").textContent()) ?? "";
 	expect(scopeLabel).toMatch(/^[\d.]+ (s|ms|µs|min).* to .*, all nodes$/);
+	const [previewedMetadata] = (await preview.innerText()).split("\n");
 	const job = driver.page.locator(".jobs .notice");
 	const path = await fixture.lab.saveFile(() => save.click());
 	const lines = readFileSync(path, "utf8")
@@ -75,6 +78,7 @@ test("an export can be limited to the visible range", async () => {
 		.split("\n")
 		.slice(1)
 		.map((line) => JSON.parse(line) as { readonly atUs: number });
+	expect(readFileSync(path, "utf8").split("\n")[0]).toBe(previewedMetadata);
 	const first = lines[0]?.atUs ?? 0;
 	const last = lines.at(-1)?.atUs ?? 0;
 	expect(last - first).toBeLessThan(20_000_000);
@@ -106,8 +110,12 @@ test.runIf(process.platform !== "win32")("a cancelled export leaves no file", as
 
 test("a failed download is reported at once in the page", async () => {
 	const { library } = fixture;
+	const save = await chooseExport(driver.page, "session");
+	await exportPreview(driver.page).waitFor();
 	for (const name of readdirSync(library).filter((file) => file.endsWith(".quorate"))) rmSync(join(library, name));
-	await expect(saveSessionFile()).rejects.toThrow(/the page shows an error: Session not found: "front-door .*"/);
+	await expect(fixture.lab.saveFile(() => save.click())).rejects.toThrow(
+		/the page shows an error: Session not found: "front-door .*"/,
+	);
 });
 
 interface ImageStats {
