@@ -11,7 +11,7 @@ import {
 import { paintStateTimeline } from "../../../../application/drawing/state-timeline/timeline-painter.ts";
 import { textPx } from "../../../../application/drawing/state-timeline/timeline-style.ts";
 import type { Surface } from "../../../../application/drawing/surface.ts";
-import { chosenLanes } from "../../../../application/drawing/timeline/lanes.ts";
+import { chosenLanes, type LaneRow } from "../../../../application/drawing/timeline/lanes.ts";
 import type { SerialisedError } from "../../../../shared/errors.ts";
 import { measureTextWidth } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
@@ -23,13 +23,14 @@ import { LaneScroll, type LaneViewport } from "./lane-scroll.ts";
 import type { KeyStep, Picture, PictureHost, PointerTarget } from "./picture.ts";
 import { type LoadedStates, StateFeed } from "./state-feed.ts";
 import { paintOverlay } from "./state-overlay.ts";
-import { stateTargetAt, stepSelection, stepToChange } from "./state-targets.ts";
+import { listRows, stateTargetAt, stepSelection, stepToChange } from "./state-targets.ts";
 
 export class StatePicture implements Picture {
 	readonly lanes: LaneScroll;
 	readonly feed: StateFeed;
 	/** Null until the first data is painted. */
 	layout: StateTimelineLayout | null = null;
+	#rows: readonly LaneRow[] = [];
 	readonly #run: RunController;
 	readonly #host: PictureHost;
 	readonly #contentInputs = new ChangeDetector();
@@ -64,7 +65,7 @@ export class StatePicture implements Picture {
 		const { height } = this.#host.size;
 		if (layout === null) return { rows: [], topPx: 0, bottomPx: height, overflowPx: 0 };
 		const overflowPx = Math.max(0, Math.floor(layout.heightPx - height));
-		return { rows: layout.lanes, topPx: 0, bottomPx: layout.axisTopPx - overflowPx, overflowPx };
+		return { rows: this.#rows, topPx: 0, bottomPx: layout.axisTopPx - overflowPx, overflowPx };
 	}
 
 	requestData(): void {
@@ -96,6 +97,7 @@ export class StatePicture implements Picture {
 			nodes: chosenLanes(request.lanes) ?? undefined,
 			groups: keepsLanes ? this.layout?.groups : undefined,
 		});
+		this.#rows = listRows(this.layout);
 		if (hasNewContent) this.#host.onChange();
 	}
 

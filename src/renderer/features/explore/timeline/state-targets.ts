@@ -1,10 +1,11 @@
-/** Finds the bands and arrows of a state timeline that the pointer and the arrow keys reach. Pure. */
-import { boxAround, contains, inflate, segmentCrosses } from "../../../../application/drawing/boxes.ts";
+/** Finds the rows, bands and arrows of a state timeline that the pointer and the arrow keys reach. Pure. */
+import { boxAround, centreOf, contains, inflate, segmentCrosses } from "../../../../application/drawing/boxes.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
 import { stateTimelineStrings as labels } from "../../../../application/drawing/state-timeline/strings.ts";
 import type { TimelineArrow } from "../../../../application/drawing/state-timeline/timeline-data.ts";
 import type { StateTimelineLayout } from "../../../../application/drawing/state-timeline/timeline-layout.ts";
-import { type Plan } from "../../../../shared/plan/plan.ts";
+import type { LaneRow } from "../../../../application/drawing/timeline/lanes.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
 import { formatEventTime, formatTimeRange } from "../../../../shared/time-text.ts";
 import type { Selection } from "../state/run-state.ts";
 import type { KeyStep, PointerTarget } from "./picture.ts";
@@ -12,6 +13,15 @@ import type { KeyStep, PointerTarget } from "./picture.ts";
 /** Ascending, so that the nearest arrow is found first. */
 const arrowHitSizesPx = [2, 6, 10];
 const bandHitRadiusPx = 2;
+
+/** The lanes, and below them the rows of work and checks, each of which has a name beside the plot. */
+export function listRows({ lanes, marks, axis, axisTopPx }: StateTimelineLayout): readonly LaneRow[] {
+	const names = { left: 0, right: axis.leftPx, top: lanes.at(-1)?.box.bottom ?? 0, bottom: axisTopPx };
+	const lowerRows = marks.flatMap((mark) =>
+		mark.kind === "text" && contains(names, centreOf(mark.box)) ? [{ nodes: [], box: mark.box }] : [],
+	);
+	return [...lanes, ...lowerRows];
+}
 
 function describeArrow({ from, to, label, sentUs, fate }: TimelineArrow, plan: Plan): string {
 	const nameOf = (node: number): string => plan.nodes[node]?.name ?? "";
