@@ -2,6 +2,7 @@
 import { afterAll, expect, test } from "vitest";
 import {
 	cursorRatio,
+	labelledSpanUs,
 	messagesMaxFor,
 	readableSpanUs,
 } from "../../../src/renderer/features/explore/timeline/readable-span.ts";
@@ -37,4 +38,8 @@ test.each(labs)("the timeline of %s shows some messages, but not too many to tel
 	const sentCount = messages.filter(({ sentUs }) => sentUs >= fromUs).length;
 	expect(sentCount).toBeGreaterThan(0);
 	expect(sentCount).toBeLessThanOrEqual(3 * messagesMaxFor(widthPx));
+
+	const startUs = Math.max(0, Math.floor(untilUs - labelledSpanUs(traffic, widthPx) * cursorRatio));
+	const { closeUp } = await client.call("log.timeline", { runId, fromUs: startUs, toUs: untilUs, nodes: null });
+	expect(closeUp?.arrows.length).toBeGreaterThan(0);
 });

@@ -6,7 +6,7 @@ import { isLogicalTimeBase } from "../../../../application/drawing/timeline/time
 import { LatestRequest } from "../../../state/latest-request.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, shownUs, type ZoomMode } from "../state/run-state.ts";
-import { readableSpanUs, steadySpanUs } from "./readable-span.ts";
+import { steadySpanUs, type TrafficSample } from "./readable-span.ts";
 import { sampleTraffic } from "./traffic-sample.ts";
 
 /** The automatic span during play, in wall-clock time. */
@@ -23,14 +23,14 @@ export class AutoZoom {
 	/** The user's span, while play needs a wider one. */
 	#narrowSpanUs: number | null = null;
 
-	/** @param onSample receives the span that suits the paused run */
-	constructor(run: RunController, onSample: (spanUs: number) => void) {
+	/** @param onSample receives the traffic at the cursor of the paused run */
+	constructor(run: RunController, onSample: (sample: TrafficSample) => void) {
 		this.#run = run;
 		this.#samples = new LatestRequest<number>({
 			run: async (widthPx) => {
 				const request = { runId: run.id, atUs: shownUs(run.state), widthPx };
 				const sample = await sampleTraffic(run.client, request, this.#lifetime.signal);
-				if (this.mode === "closeUp" && !isPlaying(run.state)) onSample(readableSpanUs(sample, widthPx));
+				if (this.mode === "closeUp" && !isPlaying(run.state)) onSample(sample);
 			},
 			fail: (error) => run.fail(error),
 			cooldownMs: () => sampleIntervalMs,

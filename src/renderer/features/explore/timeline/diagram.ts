@@ -22,7 +22,14 @@ import { pannedUs, zoomedRange } from "./causal-order-window.ts";
 import { EventPicture } from "./event-picture.ts";
 import { type EveryEventReason, everyEventReason } from "./every-event.ts";
 import type { Picture, PictureHost } from "./picture.ts";
-import { cursorRatio, defaultSpanUs, steadySpanUs } from "./readable-span.ts";
+import {
+	cursorRatio,
+	defaultSpanUs,
+	labelledSpanUs,
+	readableSpanUs,
+	steadySpanUs,
+	type TrafficSample,
+} from "./readable-span.ts";
 import { StatePicture } from "./state-picture.ts";
 import type { EventSubset } from "./timeline-loader.ts";
 import { timelineRegistry } from "./timeline-registry.ts";
@@ -75,7 +82,7 @@ export class Diagram implements Drawing, PictureHost {
 		this.events = new EventPicture(run, this);
 		this.isEveryEvent = this.#needsEveryEvent;
 		this.#returnsToWholeRun = this.isEveryEvent;
-		this.#autoZoom = new AutoZoom(run, (spanUs) => this.#onSample(spanUs));
+		this.#autoZoom = new AutoZoom(run, (sample) => this.#onSample(sample));
 		this.#autoZoom.setMode(this.isEveryEvent ? "closeUp" : "wholeRun");
 		this.#unregisterDrawing = frameScheduler.register(this);
 		this.#unregisterViewport = timelineRegistry.register(run.id, () => ({
@@ -143,6 +150,7 @@ export class Diagram implements Drawing, PictureHost {
 			this.#returnsToWholeRun = true;
 		} else if (this.#returnsToWholeRun || this.zoomMode === "wholeRun") this.showWholeRun();
 		else this.moveTo(this.scale);
+		this.#autoZoom.sample(this.scale.widthPx);
 		this.onChange();
 	}
 
@@ -183,7 +191,8 @@ export class Diagram implements Drawing, PictureHost {
 		return { ...this.scale, widthPx: Math.max(1, rightPx - leftPx) };
 	}
 
-	#onSample(wantedUs: number): void {
+	#onSample(sample: TrafficSample): void {
+		const wantedUs = (this.isEveryEvent ? readableSpanUs : labelledSpanUs)(sample, this.scale.widthPx);
 		const spanUs = steadySpanUs({ currentUs: this.#spanUs, wantedUs });
 		if (spanUs === this.#spanUs) return;
 		this.setScale(this.#scaleAround(shownUs(this.#run.state), spanUs));

@@ -10,6 +10,8 @@ const arrowGapPx = 12;
 const arrowLengthPx = 24;
 /** The view widens until it has this many messages, even if their arrows become steep. */
 const messagesMin = 4;
+/** Somewhat fewer than a timeline of states draws, because `steadySpanUs` may keep a wider span. */
+const labelledMessagesMax = 18;
 const marginFactor = 1.1;
 
 export interface TrafficSample {
@@ -49,6 +51,15 @@ export function readableSpanUs({ anchorUs, timesUs, latenciesUs }: TrafficSample
 	const spanUsMin = Math.max(populatedUs, 2 * shortUs);
 	const spanUsMax = Math.max(spanUsMin, crowdedUs);
 	return Math.min(spanUsMax, Math.max(spanUsMin, (medianUs * widthPx) / arrowLengthPx));
+}
+
+/** Like `readableSpanUs`, but with so few messages that each can have a label. */
+export function labelledSpanUs(sample: TrafficSample, widthPx: number): number {
+	const spansUs = sample.timesUs.map((atUs) => spanToInclude(atUs, sample.anchorUs)).sort((a, b) => a - b);
+	// No zoom separates the nearest messages if they were sent together.
+	const spanUsMin = (spansUs[0] ?? 0) * marginFactor;
+	const crowdedUs = spansUs.slice(labelledMessagesMax - 1).find((spanUs) => spanUs > spanUsMin);
+	return Math.min(readableSpanUs(sample, widthPx), crowdedUs ?? Number.POSITIVE_INFINITY);
 }
 
 /** Keeps the current span while it is close to the wanted one, so that stepping does not change the zoom each time. */
