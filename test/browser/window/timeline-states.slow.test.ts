@@ -43,7 +43,8 @@ test("the whole run grows during play, names a brief crash, and moves the clock 
 	await canvas().click({ position: { x: tick.x - 5, y: (await findText("server-2")).y - 4 } });
 	await driver.clock.filter({ hasText: /^00:01\.[789]/ }).waitFor();
 	await canvas().hover({ position: { x: tick.x, y: (await findText("server-2")).y - 4 } });
-	await expect.poll(() => canvas().getAttribute("title"), eventually).toMatch(/^server-2: down \(2\.0 s to 2\.01/);
+	// A restart takes 100 ms.
+	await expect.poll(() => canvas().getAttribute("title"), eventually).toMatch(/^server-2: down \(2\.0 s to 2\.11 s/);
 	await canvas().press("ArrowRight");
 	await driver.clock.filter({ hasText: /^00:02\.000000$/ }).waitFor();
 	await driver.page
@@ -100,10 +101,10 @@ test("a branch shows where it begins, and not the later faults of its parent", a
 	await rows()
 		.getByText(/^server-1.*down/)
 		.waitFor();
-	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("1000000");
-	await driver.clock.filter({ hasText: /^00:01\.0/ }).waitFor();
+	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("1200000");
+	await driver.clock.filter({ hasText: /^00:01\.2/ }).waitFor();
 	await driver.command("crash server-2");
-	await note(/This branch begins at the dotted line, at 1\.0 s/).waitFor();
+	await note(/This branch begins at the dotted line, at 1\.2 s/).waitFor();
 	await driver.runUntil("3s");
 	await rows()
 		.getByText(/^server-2.*down/)
@@ -124,10 +125,10 @@ test("chosen lanes are unfolded, and scroll above an axis that stays", async () 
 	await driver.keyboard.press("Escape");
 	await findText("node-3");
 	expect(await readTexts()).not.toContain("node-2");
-	const tick = await findText("10 s");
+	const tick = await findText("0 s");
 	await driver.page.getByRole("button", { name: /more lanes below/ }).click();
 	await driver.page.getByRole("button", { name: /more lanes above/ }).waitFor();
-	expect(await findText("10 s")).toEqual(tick);
+	expect(await findText("0 s")).toEqual(tick);
 	expect(tick.y).toBeLessThan(required(await canvas().boundingBox(), "the canvas").height);
 });
 
