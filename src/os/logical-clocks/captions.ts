@@ -7,7 +7,7 @@ import type { CaptionSource } from "../../shared/view/view.ts";
 import { clockSet } from "../time-sync/fact-names.ts";
 import { clockFacts, readLogicalClocks, readNoteWrites } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
-import { readShelves } from "./view/shelves.ts";
+import { findKeptNotes, readShelves } from "./view/shelves.ts";
 import { clocksCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
@@ -18,6 +18,13 @@ export const captions: CaptionSource = {
 	services: ["time-sync", "logical-clocks"],
 	factNames: clockFacts,
 	outline,
+	// The arrows show who wrote what, so a lane shows which write has won.
+	readForTimeline(props) {
+		const byNode = new Map(captions.read(props).byNode);
+		for (const [node, { text }] of findKeptNotes(props, readNoteWrites(props)))
+			if (byNode.get(node)?.tone !== "bad") byNode.set(node, summarised(plain(labels.keeps(text)), labels.keepsNote));
+		return { byNode };
+	},
 	read(props) {
 		const adjustments = latestByNode(selectMemoryFacts(props, clockSet));
 		const synced = captionEach(listMembers(props, "time-sync"), ({ node }, index) => {
@@ -28,9 +35,7 @@ export const captions: CaptionSource = {
 		const writes = readNoteWrites(props);
 		const writers = captionEach(readLogicalClocks(props, writes), ({ lastWrite }) => {
 			if (lastWrite === null) return null;
-			return lastWrite.lostTo.length > 0
-				? bad(labels.lostWrite)
-				: summarised(plain(labels.wrote(lastWrite.text)), labels.writes);
+			return lastWrite.lostTo.length > 0 ? bad(labels.lostWrite) : plain(labels.wrote(lastWrite.text));
 		});
 		return { byNode: new Map([...synced, ...writers]), gauges: readGauges(props), shelves: readShelves(props, writes) };
 	},

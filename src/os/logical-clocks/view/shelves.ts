@@ -24,16 +24,22 @@ export function placeShelves(plan: Plan): readonly ShelfPlace[] {
 	return [...notes, { ...labels.writes, id: writesPlace, owner: "lab", nodes: [], slots, hasNote: true }];
 }
 
-/** A node publishes nothing about the first note that it receives, so its shelf stays empty until it knows two. */
-export function readShelves(props: CaptionProps, writes: readonly NoteWrite[]): readonly Shelf[] {
+/** By node. A node publishes nothing about the first note that it receives, so it is missing until it knows two. */
+export function findKeptNotes(props: CaptionProps, writes: readonly NoteWrite[]): ReadonlyMap<number, NoteWrite> {
 	const choices = latestByNode(selectMemoryFacts(props, noteKept));
 	const ownWrites = latestByNode(selectMemoryFacts(props, noteWritten));
-	const notes = nodesWith(props.plan, "logical-clocks").flatMap((node): readonly Shelf[] => {
+	const kept = nodesWith(props.plan, "logical-clocks").flatMap((node) => {
 		const id = String(choices.get(node)?.value.winner ?? ownWrites.get(node)?.value.id);
 		const write = writes.findLast((each) => each.id === id);
-		if (write === undefined) return [];
+		return write === undefined ? [] : [[node, write] as const];
+	});
+	return new Map(kept);
+}
+
+export function readShelves(props: CaptionProps, writes: readonly NoteWrite[]): readonly Shelf[] {
+	const notes = [...findKeptNotes(props, writes)].map(([node, write]): Shelf => {
 		const words = labels.kept(write, stampOf(props.plan, write));
-		return [{ place: notePlace(node), tokens: [{ slot: 0, state: "new", ...words, event: write.eventIndex }] }];
+		return { place: notePlace(node), tokens: [{ slot: 0, state: "new", ...words, event: write.eventIndex }] };
 	});
 	return [...notes, shelveWrites(props, writes)];
 }

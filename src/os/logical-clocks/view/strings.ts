@@ -59,7 +59,8 @@ export const clockStrings = {
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */
 export const clocksCaptionStrings = {
 	isSet: "corrects its clock",
-	writes: "writes the shared note",
+	keeps: (text: string) => `keeps “${text}”`,
+	keepsNote: "keeps the shared note",
 	server: "time server",
 	notSet: "not set yet",
 	corrects: (amount: string) => (amount === "" ? "needs no correction" : `corrected by ${amount}`),
