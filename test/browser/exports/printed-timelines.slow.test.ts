@@ -36,7 +36,8 @@ const expectedTexts: { readonly [lab: string]: readonly RegExp[] } = {
 	paxos: [/^wants sushi$/, /^accepted pizza$/],
 	"server-on-fire": [/^has job 1$/],
 	"split-brain": [/both servers are active/, /^standby$/],
-	"three-copies": [/of 3 copies/, /18 copies$/],
+	"three-copies": [/of 3 copies/, /18 blocks$/],
+	"which-came-first": [/timestamp/, /^keeps “C 5”$/],
 };
 
 const folder = new TempFolder();

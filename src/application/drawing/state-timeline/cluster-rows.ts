@@ -32,9 +32,9 @@ function wordPartition(band: Band, plan: Plan): readonly string[] {
 		const sides = band.groups.map((group) => nameNodes(plan, group)[0]).join(" | ");
 		return [sides, strings.groupCount(band.groups.length)].map(strings.partition);
 	}
-	return nameNodes(plan, side)
-		.map(strings.cutOff)
-		.flatMap((text) => [strings.partition(text), text]);
+	// A mere count would include clients, and so differ from the framed lanes.
+	const text = strings.cutOff(nameNodes(plan, side)[0]);
+	return [strings.partition(text), text];
 }
 
 function wordFaults([band, ...others]: readonly [Band, ...Band[]], plan: Plan): readonly [...string[], string] {

@@ -50,7 +50,7 @@ export function readForTimeline(props: CaptionProps): Captions {
 		// Otherwise a leader's band would not say that it leads.
 		if (props.plan.nodes[machine.node]?.services.some(({ service }) => service === "store")) return null;
 		const together = (regions.size > 1 && regions.get(regionOf(machine))) || [machine];
-		const held = labels.held(listIntact(together).length, isCoded);
+		const held = pluralise(listIntact(together).length, isCoded ? "shard" : "block");
 		return plain(together.length > 1 ? labels.inRegion(held) : held);
 	});
 	return { byNode, conclusion: findShortage(props, machines) };

@@ -1,6 +1,6 @@
 /** The lanes of the quorum store: which carts each store has, and when it has fallen behind. Pure. */
 
-import { bad, captionEach, plain, summarised, warning } from "../../../shared/view/captions.ts";
+import { bad, captionEach, plain, warning } from "../../../shared/view/captions.ts";
 import { listMembers, selectFacts } from "../../../shared/view/members.ts";
 import type { CaptionProps, Captions } from "../../../shared/view/view.ts";
 import { itemAdded } from "../fact-names.ts";
@@ -33,7 +33,7 @@ export function readForTimeline(props: CaptionProps): Captions {
 		if (hintCount > 0) return plain(labels.hints(hintCount));
 		const count = labels.keys(own.length);
 		const isNamed = own.length === 1 || own.length === 2;
-		return isNamed ? summarised(plain(labels.namedKeys(own.map(({ key }) => key))), count) : plain(count);
+		return isNamed ? plain(labels.namedKeys(own.map(({ key }) => key))) : plain(count);
 	});
 	return { byNode };
 }
