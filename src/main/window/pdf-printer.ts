@@ -1,7 +1,7 @@
 /**
- * Prints a self-contained page to PDF, in a sandboxed view without scripts, network or storage. The view is in no window,
- * so it is never shown, and neither gets the menu's actions nor keeps the application running. Runs on Electron's main
- * thread.
+ * Prints a self-contained page to PDF, in a sandboxed view without scripts, network or storage. The view is in no
+ * window, so it is never shown, and neither gets the menu's actions nor keeps the application running. Runs on
+ * Electron's main thread.
  */
 import { session as electronSession, type Session, type WebContents, WebContentsView } from "electron";
 import { QuorateError } from "../../shared/errors.ts";
