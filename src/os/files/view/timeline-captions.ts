@@ -23,11 +23,9 @@ const listIntact = (machines: readonly Machine[]): readonly Replica[] =>
 /** Tells of the block that lacks the most. */
 function findShortage(props: CaptionProps, machines: readonly Machine[]): ServiceConclusion | undefined {
 	const byBlock = Map.groupBy(listIntact(machines), ({ block }) => block);
-	const complete = machines.flatMap(({ replicas }) => replicas.filter(({ state }) => state !== "incoming"));
-	const written = Map.groupBy(complete, ({ block }) => block);
 	const shortages = readBlocks(props, machines).flatMap(({ id, health }) => {
-		// Without a steward, a block should keep the copies that were written.
-		const { wanted, needed } = health?.value ?? { wanted: written.get(id)?.length ?? 0, needed: 1 };
+		if (health === undefined) return [];
+		const { wanted, needed } = health.value;
 		const replicas = byBlock.get(id) ?? [];
 		const count = needed > 1 ? new Set(replicas.map(({ shard }) => shard)).size : replicas.length;
 		return count < wanted
