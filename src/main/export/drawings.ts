@@ -16,7 +16,7 @@ import { formatAccountTime, formatTimeRange } from "../../shared/time-text.ts";
 import { readStateTimeline } from "../timeline/read-state-timeline.ts";
 import { outlineOf, snapshotAt } from "./cluster-snapshots.ts";
 import { buildMetadata, describeOmissions } from "./metadata.ts";
-import type { ExportFilter, ExportSource } from "./source.ts";
+import { type ExportFilter, type ExportSource, plainSource } from "./source.ts";
 import { readTimelineData } from "./timeline-data.ts";
 
 export interface DrawingOptions {
@@ -34,6 +34,8 @@ export interface DrawingOptions {
 	readonly isEveryEvent?: boolean;
 	/** Timeline: the lanes are in the order of the filter's nodes, not in that of the lab. */
 	readonly keepsNodeOrder?: boolean;
+	/** Timeline: the time that a live run has reached. Its file knows only that of the last event. */
+	readonly reachedUs?: number | undefined;
 	/** Author of a report. If omitted or empty, the name is taken from the notes. */
 	readonly by?: string;
 }
@@ -138,11 +140,21 @@ function* drawStates(request: TimelineExport): Generator<"", string> {
 	return stateTimelineSvg({ ...timelineSetting(request, data), plan: source.plan, data, nodes });
 }
 
+function extendedTo(source: ExportSource, reachedUs = 0): ExportSource {
+	return {
+		...plainSource(source),
+		head(branch) {
+			const head = source.head(branch);
+			return { ...head, untilUs: Math.max(head.untilUs, reachedUs) };
+		},
+	};
+}
+
 export function* timelineFile(source: ExportSource, filter: ExportFilter, options: DrawingOptions): Generator<string> {
 	const inLabOrder = filteredNodes(source, filter);
 	const order = (options.keepsNodeOrder === true ? filter.nodes : undefined) ?? inLabOrder;
 	const nodes = [...order].filter((node) => inLabOrder.includes(node));
 	const draw = drawsEveryEvent(filter, options) ? drawEveryEvent : drawStates;
-	const svg = yield* draw({ source, filter, options, nodes });
+	const svg = yield* draw({ source: extendedTo(source, options.reachedUs), filter, options, nodes });
 	yield embedMetadata(svg, buildMetadata(source, filter, "svg-timeline"));
 }

@@ -25,6 +25,23 @@ export interface ExportSource extends LogSource {
 	notes(): Iterable<SessionNote>;
 }
 
+/** A copy that can be spread, unlike a session with its methods. */
+export function plainSource(source: ExportSource): ExportSource {
+	return {
+		plan: source.plan,
+		header: source.header,
+		branches: source.branches,
+		...(source.path === undefined ? {} : { path: source.path }),
+		...(source.labText === undefined ? {} : { labText: source.labText }),
+		guide: () => source.guide?.(),
+		...(source.damage === undefined ? {} : { damage: source.damage }),
+		events: (query) => source.events(query),
+		head: (branch) => source.head(branch),
+		commands: (branch) => source.commands(branch),
+		notes: () => source.notes(),
+	};
+}
+
 /** Bounds are inclusive and optional. */
 export interface ExportFilter {
 	readonly branch?: number;

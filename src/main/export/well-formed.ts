@@ -4,7 +4,7 @@
  *
  * @source RFC 8259, 8.2; RFC 7493, 2.1; Unicode Standard Annex 9 (bidirectional text)
  */
-import type { ExportSource } from "./source.ts";
+import { type ExportSource, plainSource } from "./source.ts";
 
 /** An escaped surrogate in JSON text, not preceded by an escaping backslash. */
 const loneSurrogate = /(?<!\\)(?:\\\\)*\\ud[89a-f]/;
@@ -14,19 +14,7 @@ export function wellFormedSource(source: ExportSource): ExportSource {
 	if (!loneSurrogate.test(JSON.stringify([source.plan, source.header]))) return source;
 	const plan = deepToWellFormed(source.plan);
 	const header = deepToWellFormed(source.header);
-	return {
-		plan,
-		header,
-		branches: source.branches,
-		...(source.path === undefined ? {} : { path: source.path }),
-		...(source.labText === undefined ? {} : { labText: source.labText }),
-		guide: () => source.guide?.(),
-		...(source.damage === undefined ? {} : { damage: source.damage }),
-		events: (query) => source.events(query),
-		head: (branch) => source.head(branch),
-		commands: (branch) => source.commands(branch),
-		notes: () => source.notes(),
-	};
+	return { ...plainSource(source), plan, header };
 }
 
 /** Recurses through plain data, whose depth is bounded by its schema. */

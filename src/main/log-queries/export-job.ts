@@ -21,7 +21,10 @@ function parseOptionalSearch(line: string | null, log: OpenLog): SearchQuery | u
 }
 
 /** @throws QuorateError `usage` for an invalid search */
-export function toExportOptions(request: QueryParams<"export">["request"], log: OpenLog): ExportOptions {
+export function toExportOptions(
+	{ location, request }: Omit<QueryParams<"export">, "target">,
+	log: OpenLog,
+): ExportOptions {
 	const { fromUs, toUs, kinds, nodes, drawing } = request;
 	const search = parseOptionalSearch(request.search, log);
 	const filter: ExportFilter = {
@@ -42,6 +45,7 @@ export function toExportOptions(request: QueryParams<"export">["request"], log: 
 					...(request.format === "svg-timeline" && {
 						isEveryEvent: drawing.isEveryEvent === true,
 						keepsNodeOrder: true,
+						reachedUs: location.flushedUs,
 					}),
 					...(drawing.atUs === null ? {} : { atUs: drawing.atUs }),
 					positions: new Map(drawing.places.map(({ vertex, x, y }) => [vertex, { x, y }])),
@@ -52,15 +56,8 @@ export function toExportOptions(request: QueryParams<"export">["request"], log: 
 /** @throws QuorateError `usage` for an invalid search; other codes for an unreadable log or a full disk */
 export async function exportLog(
 	log: OpenLog,
-	{
-		request,
-		target,
-		onProgress,
-	}: {
-		readonly request: QueryParams<"export">["request"];
-		readonly target: string;
-		readonly onProgress: ProgressListener;
-	},
+	{ location, request, target }: QueryParams<"export">,
+	onProgress: ProgressListener,
 ): Promise<{ readonly bytes: number }> {
 	const { format, drawing } = request;
 	const fileOptions = { mode: 0o600, partialPath: partialPathOf(target) };
@@ -69,7 +66,7 @@ export async function exportLog(
 		const page = await makeReplay(log.session, { branch: log.branch, atUs, hasNotes: request.hasNotes === true });
 		return { bytes: await writeOutputFile(target, (sink) => sink.write(page), fileOptions) };
 	}
-	const options = toExportOptions(request, log);
+	const options = toExportOptions({ location, request }, log);
 	// The number of experiments is not known in advance, so writing gets the part of the bar that they leave.
 	let explainedRatio = 0;
 	const reportRatio = (ratio: number): void => onProgress(Math.ceil(ratio * log.eventCount), log.eventCount);

@@ -41,7 +41,7 @@ export async function previewExport(
 			log.session,
 			request.format,
 			{ write, onYield },
-			{ ...toExportOptions(request, log), explanation },
+			{ ...toExportOptions({ location, request }, log), explanation },
 		);
 	} catch (error) {
 		if (!(error instanceof PreviewFull)) throw error;

@@ -392,8 +392,7 @@ export class LogReader {
 		reportCauses: ({ location }, hooks) => explainForPreview(this.#logs.open(location), hooks),
 		"log.exportPreview": (params, { yieldControl }) =>
 			previewExport(params, { registry: this.#registry, yieldControl }),
-		export: ({ location, request, target }, { onProgress }) =>
-			exportLog(this.#logs.open(location), { request, target, onProgress }),
+		export: (params, { onProgress }) => exportLog(this.#logs.open(params.location), params, onProgress),
 	};
 
 	#scanContext(location: LogLocation, { yieldControl }: QueryHooks): ScanContext {
