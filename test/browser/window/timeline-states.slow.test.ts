@@ -11,6 +11,7 @@ const { driver, openRun } = setUpWindow({ recordsCanvas: true });
 const canvas = () => driver.page.locator(".timeline-canvas");
 const frame = () => lastCanvasFrame(driver.page, ".timeline-canvas");
 const rows = () => driver.page.getByRole("list", { name: "Rows of the timeline" });
+const row = (hasText: RegExp) => rows().getByRole("listitem").filter({ hasText });
 const note = (hasText: RegExp) => driver.page.locator(".timeline-note", { hasText });
 const pressed = (name: string) => driver.page.getByRole("button", { name, pressed: true });
 const readTexts = async () => (await frame()).words.map(({ text }) => text);
@@ -98,22 +99,14 @@ test("another order and a search show every event only while they last", async (
 test("a branch shows where it begins, and not the later faults of its parent", async () => {
 	await openRun({ lab: "split-brain", seed: 1, commands: ["2s crash server-1"], time: "3s" });
 	await driver.showView("Timeline");
-	await rows()
-		.getByText(/^server-1.*down/)
-		.waitFor();
+	await row(/^server-1.*down/).waitFor();
 	await driver.page.getByRole("slider", { name: "Time in the run" }).fill("1200000");
 	await driver.clock.filter({ hasText: /^00:01\.2/ }).waitFor();
 	await driver.command("crash server-2");
 	await note(/This branch begins at the dotted line, at 1\.2 s/).waitFor();
 	await driver.runUntil("3s");
-	await rows()
-		.getByText(/^server-2.*down/)
-		.waitFor();
-	expect(
-		await rows()
-			.getByText(/^server-1.*down/)
-			.count(),
-	).toBe(0);
+	await row(/^server-2.*down/).waitFor();
+	expect(await row(/^server-1:/).textContent()).not.toContain("down");
 	expect((await frame()).lines).toContain(`${palettes.light.accent} 3,3`);
 });
 
