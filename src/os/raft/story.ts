@@ -42,7 +42,7 @@ const voteAnswer: MessageWording = (answer) =>
 	isGranted(answer) ? { label: "yes" } : { label: "no", isRefusal: true };
 
 export const raftWords: { readonly [name: string]: MessageWording } = {
-	"raft.preVote": () => ({ label: "pre-vote?", phrase: "a request for a pre-vote" }),
+	"raft.preVote": () => ({ label: "pre-vote?", phrase: "a request for a pre-vote", isPreliminary: true }),
 	"raft.vote": () => ({ label: "vote for me?", phrase: "a request for a vote" }),
 	"raft.preVoteReply": voteAnswer,
 	"raft.voteReply": voteAnswer,

@@ -111,6 +111,8 @@ export interface MessageWords {
 	readonly isRoutine?: boolean;
 	/** It copies a client's write, so a timeline draws it with that write even if it is routine. */
 	readonly isReplication?: boolean;
+	/** It only prepares another exchange, which a crowded timeline prefers. */
+	readonly isPreliminary?: boolean;
 }
 
 /** @returns null for a bare acknowledgement, which is drawn only if it is lost */

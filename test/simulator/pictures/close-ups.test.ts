@@ -149,3 +149,11 @@ test("of two rival candidates, the later one and the answers to it are the secon
 		votes.map(({ name, from, to }) => (name === "raft.vote" ? from : to) === rival),
 	);
 });
+
+test("an election without room for both rounds keeps the votes that decide it", () => {
+	const commands = ["3914ms crash leader of server-*"];
+	const run = new ToldRun(labPlan("leader-election", { freePlay: true }), { seed: 42, commands, untilUs: 5_100_000 });
+	const frame = rangeOf(run, { fromUs: 4_600_000, toUs: run.untilUs });
+	expect(labelsOf(frame)).toContain("vote for me?");
+	expect(frame.closeUp?.omitted.map(({ label }) => label)).toContain("pre-vote?");
+});

@@ -18,11 +18,15 @@ const unheardSendersMax = 2;
 export const isTelling = (message: Message, { isRoutine }: Pick<Traffic, "isRoutine">): boolean =>
 	!isRoutine(message) && (!message.isBare || message.logged.fate === "lost");
 
-/** The servers' before the clients', and the rarest first. */
+/** The servers' before the clients', then the decisive ones, and then the rarest first. */
 function kindsOf(messages: Group, { isClient }: Traffic): readonly Group[] {
 	const isOfClients = (kind: Group): boolean => kind.some((message) => isClient(askerOf(message)));
+	const isPreliminary = (kind: Group): boolean => kind.some(({ words }) => words.isPreliminary);
 	return groupBy(messages, ({ kind }) => kind).sort(
-		(a, b) => Number(isOfClients(a)) - Number(isOfClients(b)) || bundlesOf(a).length - bundlesOf(b).length,
+		(a, b) =>
+			Number(isOfClients(a)) - Number(isOfClients(b)) ||
+			Number(isPreliminary(a)) - Number(isPreliminary(b)) ||
+			bundlesOf(a).length - bundlesOf(b).length,
 	);
 }
 
