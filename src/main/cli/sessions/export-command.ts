@@ -119,6 +119,8 @@ async function exportCommand(paths: readonly string[], flags: ExportFlags, termi
 			// A drawing names no cure, so it needs no runs with other values.
 			const explainFaults = () => explain(session, branch, terminal, { omitsOtherValues: true });
 			const story = hasStory ? await findStory(session, { atUs: drawing.atUs, explain: explainFaults }) : undefined;
+			if (format === "svg-timeline" && story?.arrows.length === 0)
+				terminal.note("This failure has no request to draw, so the timeline shows the whole run.");
 			await exportSession(source, format, sink, { filter, drawing: { ...drawing, story }, explanation });
 		};
 		const fileOptions = { force: flags.force === true, session, branch, format, terminal, write };

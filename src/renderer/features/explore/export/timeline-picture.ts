@@ -2,6 +2,7 @@
 
 import { chosenLanes } from "../../../../application/drawing/timeline/lanes.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
+import type { Story } from "../../../../shared/story/story.ts";
 import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
@@ -36,6 +37,19 @@ export function visibleTimelineScope(run: RunController, visible: Scope, isEvery
 	return { ...visible, fromUs: visible.fromUs ?? 0, nodes: chosenLanes(run.state.lanes), search };
 }
 
+/** Early in an outage no request is overdue yet, and only the story of the whole outage has one. */
+async function loadRequest(run: RunController, choice: StoryChoice): Promise<Story> {
+	const shown = (await loadStory(run, choice, displayedUs(run)))?.story;
+	if (shown !== undefined && shown.arrows.length > 0) return shown;
+	const { story } = await run.client.call("log.story", {
+		runId: run.id,
+		subject: choice.subject,
+		atUs: run.state.run.virtualUs,
+	});
+	if (story === null || story.arrows.length === 0) throw new QuorateError("usage", labels.noRequest);
+	return story;
+}
+
 /** @throws QuorateError if the log cannot be read */
 export async function drawTimeline(
 	run: RunController,
@@ -45,9 +59,8 @@ export async function drawTimeline(
 	const subject = "timeline";
 	const isLikeScreen = isEveryEvent && scope !== fullScope && scope.search === null;
 	if (isLikeScreen && hasOwnAxis(run)) return { subject, svg: await renderTimelineSvg(run, theme) };
-	const told = storyChoice === null ? null : await loadStory(run, storyChoice, displayedUs(run));
-	if (told === undefined) throw new QuorateError("usage", labels.noRequest);
-	const drawing = { theme, isEveryEvent, ...(told !== null && { story: told.story }) };
+	const story = storyChoice === null ? null : await loadRequest(run, storyChoice);
+	const drawing = { theme, isEveryEvent, ...(story !== null && { story }) };
 	const request = buildExportRequest(run, "svg-timeline", { scope, drawing });
 	const svg = await readExportText(run, request, signal);
 	if (!isLikeScreen || !hasMarkedEvents(run)) return { subject, svg, request };
