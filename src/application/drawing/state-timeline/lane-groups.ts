@@ -35,11 +35,17 @@ function isChanging(segments: readonly Segment[]): boolean {
 	return segments.some(({ text, fromUs }, i) => i > 0 && fromUs > startUpUs && text !== segments[i - 1]?.text);
 }
 
+/** A client without faults, which the rows of work stand for. */
+export function isOnlyWork(node: number, { data, segments }: Pick<GroupingInput, "data" | "segments">): boolean {
+	const isPlain = segments[node]?.every(({ look }) => look === "plain") === true;
+	return data.work !== null && data.nodes[node]?.isClient === true && isPlain;
+}
+
 function selectNodes({ plan, data, segments, points, dropsPlainLanes }: GroupingInput): readonly number[] {
 	const has = (node: number, test: (segment: Segment) => boolean): boolean => segments[node]?.some(test) === true;
 	const isEventful = (node: number): boolean => has(node, ({ look }) => look !== "plain");
 	const all = [...data.nodes.keys()];
-	const servers = all.filter((node) => data.work === null || !data.nodes[node]?.isClient || isEventful(node));
+	const servers = all.filter((node) => !isOnlyWork(node, { data, segments }));
 	if (dropsPlainLanes && servers.some(isEventful)) return servers.filter(isEventful);
 	if (servers.length <= unfoldedLanesMax) return servers.length === 0 ? all : servers;
 	const isTelling = (node: number): boolean =>
