@@ -1,8 +1,10 @@
 /** A state timeline as SVG for print, with a heading and a description. Pure. */
+
 import { importances } from "../../../shared/overview/turning-point.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { type Heading, svgDocument } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";
+import { clipData } from "./clip-data.ts";
 import { marginPx, placeText, type Section } from "./marks.ts";
 import { measurePrintText as measure, printFontFamily } from "./print-font.ts";
 import { stateTimelineStrings as strings } from "./strings.ts";
@@ -103,12 +105,26 @@ function layOutForPrint(input: StateTimelineSvgInput): StateTimelineLayout {
 	const { plan, nodes, heading, style = "export", heightPxMax = heightsPxMax[style] } = input;
 	const shownUs = markedUs(input);
 	const data = shownUs === null ? withoutQuietEnd(input.data) : input.data;
+	const isAfterEnd = data.fromUs > data.headUs;
 	const remarks = [
+		...(isAfterEnd ? [strings.afterEnd(data.headUs)] : []),
 		...(data === input.data ? [] : [strings.quietEnd(input.data.toUs)]),
 		...(shownUs === null ? [] : [strings.selectedTime(shownUs)]),
 	];
 	const topPx = style === "export" ? layOutDetails(heading).bottomPx : 0;
-	return layOutStateTimeline({ plan, data, nodes, style, widthPx, heightPxMax, measure, topPx, remarks });
+	const simulated = isAfterEnd ? clipData(data, { fromUs: 0, toUs: data.headUs }) : data;
+	return layOutStateTimeline({
+		plan,
+		data: simulated,
+		range: data,
+		nodes,
+		style,
+		widthPx,
+		heightPxMax,
+		measure,
+		topPx,
+		remarks,
+	});
 }
 
 /** @returns a standalone document, or with `isInline` an element for an HTML page */

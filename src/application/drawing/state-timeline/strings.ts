@@ -43,6 +43,7 @@ export const stateTimelineStrings = {
 	unlistedFaults: (count: number) => `${pluralise(count, "more fault is", "more faults are")} not listed.`,
 	undrawnFaults: (count: number) => `${pluralise(count, "fault is", "faults are")} not drawn.`,
 	quietEnd: (endUs: number) => `Nothing more changes until the end at ${formatAccountTime(endUs)}.`,
+	afterEnd: (endUs: number) => `The run ended at ${formatAccountTime(endUs)}, before this period.`,
 	period: (text: string, range: string) => `${text} from ${range}`,
 	moment: (text: string, atUs: number) => `${text} at ${formatAccountTime(atUs)}`,
 	more: (count: number) => `and ${formatThousands(count)} more`,

@@ -89,8 +89,9 @@ function failureHeadline({ source: { plan }, verdicts, branch }: ReportData, tol
 	return `${capitalise(oneLine(failureText(readFailedResult(check), plan, serviceProfiles), partCharsMax))}.`;
 }
 
-function outageHeadline({ runOverview: { outages } }: ReportData): string {
-	const [first, ...others] = outages ?? [];
+/** As the timeline draws them: work in the range may have become overdue only after it. */
+function outageHeadline({ states: { outages } }: ReportData): string {
+	const [first, ...others] = outages;
 	if (first === undefined) return "";
 	const subject = others.length === 0 ? "There was an outage" : `There were ${others.length + 1} outages, the first`;
 	return `${subject} ${outagePeriodText(first)}.`;
