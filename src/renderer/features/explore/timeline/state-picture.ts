@@ -25,6 +25,8 @@ import { type LoadedStates, StateFeed } from "./state-feed.ts";
 import { paintOverlay } from "./state-overlay.ts";
 import { listRows, stateTargetAt, stepSelection, stepToChange } from "./state-targets.ts";
 
+const outdatedSpanRatio = 4;
+
 export class StatePicture implements Picture {
 	readonly lanes: LaneScroll;
 	readonly feed: StateFeed;
@@ -80,7 +82,9 @@ export class StatePicture implements Picture {
 		const isWholeRun = request.range === null;
 		// At full speed, a choice among many messages would change with every response.
 		const isSteady = isSlowMotion(state) || data.closeUp?.omitted.length === 0;
-		const closeUp = isSteady && !isWholeRun && zoomMode !== "wholeRun" ? data.closeUp : null;
+		// Until the next response, the messages of a much wider range would choose the wrong lanes and note.
+		const isOutdated = data.toUs - data.fromUs > (scale.toUs - scale.fromUs) * outdatedSpanRatio;
+		const closeUp = isSteady && !isOutdated && !isWholeRun && zoomMode !== "wholeRun" ? data.closeUp : null;
 		const hasNewContent = this.#contentInputs.hasChanged(data, closeUp, size);
 		const hasNewRange = this.#rangeInputs.hasChanged(scale.fromUs, scale.toUs);
 		if (!hasNewContent && !hasNewRange) return;
