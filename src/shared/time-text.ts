@@ -159,8 +159,9 @@ export const formatClockReading = (us: number): string => `${us < 0 ? "−" : ""
 /** Rounded down, with as many decimals as a picture of `spanUs` can show, so that a column of times lines up. */
 export function formatListedTime(us: number, spanUs: number): string {
 	if (spanUs >= longTimeUsMin) return formatAccountTime(us);
-	const decimals = spanUs >= 8 * usPerSecond ? 1 : spanUs >= 2 * usPerSecond ? 2 : 3;
-	return `${(Math.floor(us / (usPerSecond / 10 ** decimals)) / 10 ** decimals).toFixed(decimals)} s`;
+	const droppedDigits = spanUs >= 8 * usPerSecond ? 2 : spanUs >= 2 * usPerSecond ? 1 : 0;
+	const seconds = truncatedSeconds(us);
+	return `${seconds.slice(0, seconds.length - droppedDigits)} s`;
 }
 
 /** `0.0 s to 20.0 s`; with microseconds if the two would otherwise read the same. A node's clock can be negative. */

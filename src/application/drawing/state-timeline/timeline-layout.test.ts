@@ -143,24 +143,22 @@ const band = fc.tuple(fc.constantFrom(...bandKinds), fc.nat(2), time, time).map(
 	const isOnNode = ["down", "paused", "slow", "drift"].includes(kind);
 	return { ...crash(isOnNode ? node : -1, Math.min(a, b), Math.max(a, b)), kind, groups: [[0], [1, 2]] };
 });
-const point = fc
-	.record({ atUs: time, text: words, tone: fc.constantFrom("fault", "problem", "recovery") })
-	.map(
-		({ atUs, text, tone }): TimelinePoint => ({
-			atUs,
-			lastUs: atUs,
-			index: 0,
-			owner: null,
-			tone,
-			nodes: [0],
-			text,
-			label: text,
-			sentence: text,
-			topic: text,
-			count: 1,
-			importance: 3,
-		}),
-	);
+const point = fc.record({ atUs: time, text: words, tone: fc.constantFrom("fault", "problem", "recovery") }).map(
+	({ atUs, text, tone }): TimelinePoint => ({
+		atUs,
+		lastUs: atUs,
+		index: 0,
+		owner: null,
+		tone,
+		nodes: [0],
+		text,
+		label: text,
+		sentence: text,
+		topic: text,
+		count: 1,
+		importance: 3,
+	}),
+);
 const contents = fc.record({
 	bands: fc.array(band),
 	points: fc.array(point).map(byTime),
