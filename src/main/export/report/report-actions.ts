@@ -49,8 +49,8 @@ function commandList({ first, count }: GivenCommands, plan: Plan, charsWanted: n
 function settingsSentence({ plan, labText }: ExportSource): string {
 	// The lab does not compile if the file is forged, or from another Quorate version.
 	const overrides = labText === undefined ? null : nullOnError(() => recoverOverrides(serviceTables, plan, labText));
-	const settings = Object.entries(overrides?.parameters ?? {}).map(([name, value]) => `${name} to ${value}`);
-	return settings.length === 0 ? "" : `I set ${oneLine(joinWithAnd(settings), settingsCharsMax)}.`;
+	const settings = Object.entries(overrides?.parameters ?? {}).map(([name, value]) => `${name} = ${value}`);
+	return settings.length === 0 ? "" : `I ran the lab with ${oneLine(joinWithAnd(settings), settingsCharsMax)}.`;
 }
 
 export function actionsSection({ source, branch, history, filter, atUs }: ReportData): string {
