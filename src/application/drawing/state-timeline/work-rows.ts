@@ -52,6 +52,8 @@ const stepPxMin = 7;
 const tickPx = 5;
 const waitPx = 9;
 const crossRadiusPx = 4;
+/** Crosses within this distance read as one group, so the words may follow the last. */
+const nearCrossesPx = 60;
 
 export const sumCounts = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
 
@@ -137,7 +139,7 @@ function listWorkRows(sheet: Sheet, data: WorkData, work: WorkHistory, hasTotals
 	];
 }
 
-/** The first check gets words, on the side with more room. */
+/** The first check gets words, on a side that has room. */
 function placeChecks(sheet: Sheet, checks: readonly FailedCheck[], { top, bottom }: Extent): readonly Mark[] {
 	const { leftPx, rightPx, xOf } = sheet.axis;
 	const y = (top + bottom) / 2;
@@ -147,15 +149,18 @@ function placeChecks(sheet: Sheet, checks: readonly FailedCheck[], { top, bottom
 		checks.map(({ atUs }) => xOf(atUs)),
 		(a, b) => b - a < gapPx,
 	).map(([x]) => x);
-	const [firstPx = leftPx] = crossesPx;
-	const clusterEndPx = crossesPx.findLast((x) => x - firstPx < 2 * gapPx) ?? firstPx;
-	const roomAfterPx = (crossesPx.find((x) => x > clusterEndPx) ?? rightPx + gapPx) - clusterEndPx - 2 * gapPx;
-	const roomBeforePx = firstPx - gapPx - leftPx;
-	const text = truncate(checks[0]?.text ?? "", Math.max(roomAfterPx, roomBeforePx), (each) =>
-		sheet.measure(each, true),
-	);
+	const [firstPx = leftPx, nextPx = rightPx + gapPx] = crossesPx;
+	const lastPx = crossesPx.at(-1) ?? firstPx;
+	const measure = (each: string): number => sheet.measure(each, true);
+	const words = checks[0]?.text ?? "";
+	const places = [
+		{ x: firstPx + gapPx, anchor: "start", roomPx: nextPx - firstPx - 2 * gapPx },
+		{ x: firstPx - gapPx, anchor: "end", roomPx: firstPx - gapPx - leftPx },
+		{ x: lastPx + gapPx, anchor: "start", roomPx: lastPx - firstPx > nearCrossesPx ? 0 : rightPx - lastPx - gapPx },
+	] as const;
 	const place =
-		roomAfterPx >= roomBeforePx ? { x: clusterEndPx + gapPx } : ({ x: firstPx - gapPx, anchor: "end" } as const);
+		places.find(({ roomPx }) => roomPx >= measure(words)) ?? places.reduce((a, b) => (a.roomPx >= b.roomPx ? a : b));
+	const text = truncate(words, place.roomPx, measure);
 	return [
 		placeText(sheet, text, { ...place, y, colour: "bad", isBold: true, hasBackdrop: true }),
 		{ kind: "lines", strokes: crossesPx.flatMap((x) => crossStrokes(x, y, crossRadiusPx)), colour: "bad", widthPx: 2 },
