@@ -36,7 +36,7 @@ function isChanging(segments: readonly Segment[]): boolean {
 }
 
 /** A client without faults, which the rows of work stand for. */
-export function isOnlyWork(node: number, { data, segments }: Pick<GroupingInput, "data" | "segments">): boolean {
+function isOnlyWork(node: number, { data, segments }: Pick<GroupingInput, "data" | "segments">): boolean {
 	const isPlain = segments[node]?.every(({ look }) => look === "plain") === true;
 	return data.work !== null && data.nodes[node]?.isClient === true && isPlain;
 }
@@ -100,7 +100,20 @@ function limitLanes(all: readonly LaneGroup[], { plan, segments, lanesMax }: Gro
 	return groups;
 }
 
-export const unfolded = (nodes: readonly number[]): readonly LaneGroup[] => nodes.map((node) => ({ nodes: [node] }));
+const unfolded = (nodes: readonly number[]): readonly LaneGroup[] => nodes.map((node) => ({ nodes: [node] }));
+
+/** One lane for each chosen node. A user who hides only a few has not asked for the idle ones, which had no lane. */
+export function chooseLanes(
+	nodes: readonly number[],
+	automatic: readonly LaneGroup[],
+	plan: Plan,
+): readonly LaneGroup[] {
+	const usual = new Set(automatic.flatMap((group) => group.nodes));
+	const kept = nodes.filter((node) => usual.has(node));
+	const asksForAll = plan.nodes.every((_, node) => nodes[node] === node);
+	const hidesFew = !asksForAll && nodes.length > Math.max(unfoldedLanesMax, plan.nodes.length / 2);
+	return unfolded(hidesFew && kept.length > 0 ? kept : nodes);
+}
 
 export function groupLanes(input: GroupingInput): readonly LaneGroup[] {
 	const placed = new Set(input.previous.flatMap(({ nodes }) => nodes));

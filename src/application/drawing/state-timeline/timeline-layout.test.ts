@@ -115,6 +115,20 @@ test("a split brain of 2 ms is painted on top and named, while a warning as brie
 
 const work = { nouns: ["visits"], fromUs: 0, stepUs: secondUs, served: [5], failed: [1], voided: null, waits: [] };
 
+test("hiding a lane adds none for the clients, but selecting a client does", () => {
+	const nodes = idle(8).map((changes, node) => ({ changes, isClient: node > 2 }));
+	const namesOf = (chosen: readonly number[]) =>
+		layOut(idle(8), { nodes, work }, { nodes: chosen }).lanes.map(({ name }) => name);
+	expect(namesOf([1, 2, 3, 4, 5, 6, 7])).toEqual(["web-2", "web-3"]);
+	expect(namesOf([1, 7])).toEqual(["web-2", "web-8"]);
+});
+
+test("an early failed check keeps its words when another follows closely", () => {
+	const text = "a confirmed order was lost";
+	const failedChecks = [1, 2, 5].map((seconds) => ({ atUs: seconds * secondUs, text }));
+	expect(textsOf(layOut(idle(1), { failedChecks }, { style: "drawer" })).map((mark) => mark.text)).toContain(text);
+});
+
 test("an outage states its duration only if all of it is drawn", () => {
 	const outages = [{ fromUs: 10 * secondUs, endUs: 19_030_000 }];
 	const labelFrom = (fromUs: number) =>

@@ -13,7 +13,7 @@ import { stretchedAxis } from "./close-up/stretched-axis.ts";
 import { arrangeNetworkFaults, bandProblems, markSparseRow, outlinePartitions } from "./cluster-rows.ts";
 import { type Density, densities, type TimelineStyle } from "./densities.ts";
 import { layOutAxis, layOutKey, layOutNote } from "./footer.ts";
-import { groupCloseUpLanes, groupLanes, isOnlyWork, type LaneGroup, unfolded } from "./lane-groups.ts";
+import { chooseLanes, groupCloseUpLanes, groupLanes, type LaneGroup } from "./lane-groups.ts";
 import { type MarkedLane, markLane } from "./lane-marks.ts";
 import { type Mark, marginPx, type PlacedLane, type Section, type Sheet } from "./marks.ts";
 import { nameNodes } from "./node-names.ts";
@@ -83,12 +83,10 @@ function layOutLanes(attempt: Attempt, topPx: number): LaneSection {
 	const { plan, data, axis, density, nodes, measure, groups: previous = [] } = attempt;
 	const { closeUp } = data;
 	const segments = segmentNodes(data, axis);
-	const grouping = { ...attempt, ...density, segments, previous };
-	const automaticGroups = () => (closeUp === null ? groupLanes(grouping) : groupCloseUpLanes(closeUp, grouping));
-	// The drawer selects all nodes that the user has not hidden, and hiding a server should not add the clients.
-	const needsLane = (node: number): boolean =>
-		attempt.style !== "drawer" || closeUp !== null || !isOnlyWork(node, grouping);
-	const groups = nodes === undefined ? automaticGroups() : unfolded(nodes.filter(needsLane));
+	const dropsPlainLanes = density.dropsPlainLanes && nodes === undefined;
+	const grouping = { ...attempt, ...density, dropsPlainLanes, segments, previous };
+	const automatic = closeUp === null ? groupLanes(grouping) : groupCloseUpLanes(closeUp, grouping);
+	const groups = nodes === undefined ? automatic : chooseLanes(nodes, automatic, plan);
 
 	let bottomPx = topPx;
 	const takeRow = (heightPx: number, gapPx = density.gapPx): Box => {
