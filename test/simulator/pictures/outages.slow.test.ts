@@ -85,7 +85,7 @@ test.each([
 	const periodsOf = (markup: string): readonly string[] => periodsIn(textOf(parseMarkup(markup, "text/html")));
 	expect(periodsOf(html.replace(/<svg .*?<\/svg>/gs, ""))).toEqual(periods);
 	// A drawing of the cluster knows only its own time, but the timeline marks every outage with its end.
-	const description = /<desc id="timeline-text">(.*?)<\/desc>/s.exec(html)?.[1] ?? "";
+	const description = /<desc id="states-text">(.*?)<\/desc>/s.exec(html)?.[1] ?? "";
 	expect([...description.matchAll(/; outage (.+?)(?=;|\.(?!\d))/g)].map(([, period]) => period)).toEqual(periods);
 
 	// An outage gets no answer of its own if a check failed during it.
