@@ -136,3 +136,9 @@ test("until a hidden fault hits, the timeline is the same as without it", async 
 	};
 	expect(await readPicture(["3s to 4s crash one of server-*"])).toEqual(await readPicture([]));
 });
+
+test("going to a time that a live run has passed moves the clock back", async () => {
+	await openRun({ lab: "ping", time: "3s" });
+	await driver.runUntil("1s");
+	expect(await driver.clock.textContent()).toMatch(/^00:01\.000/);
+});

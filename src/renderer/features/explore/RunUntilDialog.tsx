@@ -20,7 +20,10 @@ export function RunUntilDialog(): ReactElement {
 			isValid={(text) => (tryParseDurationUs(text) ?? -1) >= 0}
 			onSubmit={(text) => {
 				app.openDialog(null);
-				void run.runUntil({ untilUs: tryParseDurationUs(text) ?? 0, waitFor: null });
+				const untilUs = tryParseDurationUs(text) ?? 0;
+				// A run cannot play up to a time that it has passed.
+				if (untilUs < run.state.run.virtualUs) run.seek(untilUs);
+				else void run.runUntil({ untilUs, waitFor: null });
 			}}
 		/>
 	);
