@@ -24,7 +24,7 @@ import { stateTimelineStrings as strings } from "./strings.ts";
 import { linearAxis, type TimeAxis } from "./time-axis.ts";
 import type { StateTimelineData, TimelinePoint, TimeSpan } from "./timeline-data.ts";
 import { linePx, type MeasureText } from "./timeline-style.ts";
-import { layOutWork } from "./work-rows.ts";
+import { layOutWork, showsWork } from "./work-rows.ts";
 
 export interface StateTimelineInput {
 	readonly plan: Plan;
@@ -191,7 +191,7 @@ function layOut(attempt: Attempt): StateTimelineLayout {
 	const isDrawer = attempt.style === "drawer";
 	const section = layOutLanes(attempt, topPx + (points.length > 0 ? badgeRowPx : 2 * marginPx));
 	const lanes = section.rows.map(({ lane }) => lane);
-	const work = layOutWork(attempt, data.closeUp === null ? data : { ...data, work: null }, {
+	const work = layOutWork(attempt, showsWork(data) ? data : { ...data, work: null }, {
 		topPx: section.bottomPx,
 		rowPx: density.workRowPx,
 		checkRowsMax: density.checkRowsMax,

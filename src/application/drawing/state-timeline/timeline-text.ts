@@ -7,7 +7,7 @@ import type { PlacedLane } from "./marks.ts";
 import { stateTimelineStrings as strings } from "./strings.ts";
 import type { StateTimelineData } from "./timeline-data.ts";
 import type { StateTimelineLayout } from "./timeline-layout.ts";
-import { sumCounts } from "./work-rows.ts";
+import { showsWork, sumCounts } from "./work-rows.ts";
 
 const listedMax = 20;
 
@@ -37,7 +37,8 @@ export function describeTimeline({ plan, data, lanes, arrows, points }: StateTim
 	});
 	return [
 		...lanes.map(describeLane),
-		...(data.closeUp === null ? describeWork(data) : messages),
+		...messages,
+		...(showsWork(data) ? describeWork(data) : []),
 		...data.failedChecks.map(
 			({ atUs, text }) => `${strings.moment(capitalise(strings.work.checks(1)), atUs)}: ${text}.`,
 		),

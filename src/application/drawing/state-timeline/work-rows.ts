@@ -57,6 +57,11 @@ const nearCrossesPx = 60;
 
 export const sumCounts = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
 
+/** A close-up has no rows of work, unless it is a whole run whose outage they must show. */
+export function showsWork({ closeUp, outages, fromUs, toUs, headUs }: StateTimelineData): boolean {
+	return closeUp === null || (outages.length > 0 && fromUs === 0 && toUs >= headUs);
+}
+
 /** States a duration only if the whole outage is drawn. */
 function wordOutage({ fromUs, endUs }: Period, data: WorkData): readonly string[] {
 	if (endUs === null && data.toUs >= data.headUs) return [strings.openOutage, strings.outage];
