@@ -11,8 +11,8 @@ export interface TimelineLog {
 /** Yields between slices of work, so that the caller can cancel it or do something else. */
 export type Sliced<Result> = Generator<"", Result>;
 
-/** Whole blocks, so that none is read twice. */
-const sliceEvents = 4 * blockEvents;
+/** A whole block, so that none is read twice. */
+const sliceEvents = blockEvents;
 
 /** Visits the events in slices. @param range `toUs` is inclusive */
 export function* scanEvents(

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { exportFormats, exportSession } from "../../../src/main/export/export.ts";
 import { progressSource } from "../../../src/main/export/progress-source.ts";
 import { writeOutputFile } from "../../../src/main/files/output-file.ts";
-import type { Session } from "../../../src/main/session-store/reader.ts";
+import type { EventQuery, Session } from "../../../src/main/session-store/reader.ts";
 import { exportText } from "../../support/export-helpers.ts";
 import { MemorySource } from "../../support/memory-source.ts";
 import { playSyntheticRun } from "../../support/synthetic-run.ts";
@@ -26,13 +26,17 @@ beforeAll(() => {
 /** Counts the events read and the open iterators. */
 class CountingLog extends MemorySource {
 	eventsRead = 0;
+	/** Without the lookups of one event, and the bounded searches for a timeline's messages. */
+	readInPasses = 0;
 	openIterators = 0;
 
-	override *events(query = {}): ReturnType<MemorySource["events"]> {
+	override *events(query: EventQuery = {}): ReturnType<MemorySource["events"]> {
+		const isPass = query.fromUs === undefined && query.toIndex !== (query.fromIndex ?? 0);
 		this.openIterators++;
 		try {
 			for (const event of run.events(query)) {
 				this.eventsRead++;
+				if (isPass) this.readInPasses++;
 				yield event;
 			}
 		} finally {
@@ -130,7 +134,7 @@ describe("export progress", () => {
 			const reports: (readonly [done: number, read: number])[] = [];
 			let totalEvents = 0;
 			const onProgress = (done: number, total: number): void => {
-				reports.push([done, log.eventsRead]);
+				reports.push([done, log.readInPasses]);
 				totalEvents = total;
 			};
 			const source = progressSource({ session: log as unknown as Session, branch: 0, eventCount, format, onProgress });
@@ -142,8 +146,9 @@ describe("export progress", () => {
 			// Progress equals the events read, except that a pass that ends early is counted in full when the next one
 			// starts.
 			for (const [reported, read] of reports) expect(Math.abs(reported - read)).toBeLessThanOrEqual(eventCount * 2);
-			expect(log.eventsRead).toBeLessThanOrEqual(totalEvents);
-			expect(totalEvents - log.eventsRead).toBeLessThanOrEqual(eventCount);
+			expect(log.readInPasses).toBeLessThanOrEqual(totalEvents);
+			expect(log.eventsRead - log.readInPasses).toBeLessThan(2 * eventCount);
+			expect(totalEvents - log.readInPasses).toBeLessThanOrEqual(eventCount);
 		},
 	);
 });
