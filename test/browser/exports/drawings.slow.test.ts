@@ -320,11 +320,11 @@ describe("the SVG timeline of every event", () => {
 			const root = parseSvg(
 				await withSession(path, (session) => exportEveryEvent(session, { filter, drawing: { timeBase } })),
 			);
-			// The line from a turning point's number may lean either way.
+			// The line from a turning point's number may lean either way, and ends in a triangle without a stroke.
 			const isLeader = (element: Element): boolean =>
 				element.getAttribute("stroke-width") === "0.8" && element.getAttribute("stroke") === palettes.light.faint;
 			const arrows = elementsByTag(root, "path")
-				.filter((element) => !isLeader(element))
+				.filter((element) => element.hasAttribute("stroke") && !isLeader(element))
 				.map((element) => /^M([\d.-]+) [\d.-]+L([\d.-]+) /.exec(element.getAttribute("d") ?? ""));
 			const ends = arrows.flatMap((match) => (match === null ? [] : [[Number(match[1]), Number(match[2])] as const]));
 			expect(ends.length).toBeGreaterThan(30);
