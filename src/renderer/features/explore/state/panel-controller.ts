@@ -83,7 +83,7 @@ export class PanelController {
 			this.#store.set({ stage, below, isDrawerFull, lessonExperiment, isExperimentDismissed });
 		this.#store.set({ hasDetails, drawerRatio, isSideWide, serviceView, timeBase, isEveryEventChosen });
 		const { run } = this.#store.get();
-		// A saved session may be somebody else's.
+		// A saved session may belong to another student.
 		if (run.kind === "live" || run.session === previous.run.session) this.setReportAuthor(previous.handedInBy);
 		this.setSide(side === "inspect" ? "overview" : side);
 	}
