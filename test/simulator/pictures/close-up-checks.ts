@@ -49,28 +49,31 @@ function endOf(message: TrueMessage, toUs: number): { readonly fate: string; rea
 }
 
 interface Truth {
-	/** In the range. */
+	/** In the range, or in transit at its start. */
 	readonly sent: readonly TrueMessage[];
+	readonly fromUs: number;
 	readonly toUs: number;
 	/** The node whose lane touches this height. */
 	nodeAt(y: number): string | undefined;
 }
 
-function expectTrueLines(lines: readonly ArrowLine[], { sent, toUs, nodeAt }: Truth): void {
+function expectTrueLines(lines: readonly ArrowLine[], { sent, fromUs, toUs, nodeAt }: Truth): void {
 	const ends: { readonly x: number; readonly atUs: number }[] = [];
 	for (const { arrow, from, to, fate } of lines) {
 		const message = sent.find(({ index }) => index === arrow.index)!;
 		const end = endOf(message, toUs);
 		const isDelivered = end.fate === "delivered";
 		const aheadY = to.y + Math.sign(to.y - from.y) * (lanePx - 1);
-		expect([nodeAt(from.y), nodeAt(aheadY), fate]).toEqual([message.from, message.to, end.fate]);
+		const behindY = from.y - Math.sign(to.y - from.y) * (lanePx - 1);
+		expect([nodeAt(behindY), nodeAt(aheadY), fate]).toEqual([message.from, message.to, end.fate]);
+		expect(nodeAt(from.y) !== undefined, "it starts at a lane").toBe(message.atUs >= fromUs);
 		expect(nodeAt(to.y) !== undefined, "it touches a lane").toBe(isDelivered);
 		if (message.call !== null) expect(arrow.kind).not.toBe("message");
 		const together = sent.filter(
 			(one) => one.atUs === message.atUs && one.from === message.from && one.to === message.to,
 		);
 		expect(arrow.count).toBeLessThanOrEqual(together.filter((one) => endOf(one, toUs).fate === fate).length);
-		ends.push({ x: from.x, atUs: message.atUs });
+		ends.push({ x: from.x, atUs: Math.max(fromUs, message.atUs) });
 		if (end.atUs > message.atUs) ends.push({ x: to.x, atUs: end.atUs });
 	}
 	expect(ends.filter((a) => ends.some((b) => Math.sign(a.x - b.x) !== Math.sign(a.atUs - b.atUs)))).toEqual([]);
@@ -90,7 +93,9 @@ export function expectTrueCloseUp(frame: FramedCloseUp, truth: RunTruth): void {
 	const { fromUs, toUs } = frame;
 	const { arrows } = frame.closeUp!;
 	const data = dataOf(frame);
-	const sent = truth.messages.filter(({ atUs }) => atUs >= fromUs && atUs <= toUs);
+	const sentWithin = truth.messages.filter(({ atUs }) => atUs >= fromUs && atUs <= toUs);
+	const carried = truth.messages.filter((one) => one.atUs < fromUs && endOf(one, fromUs).fate === "inTransit");
+	const sent = [...carried, ...sentWithin];
 	const nodes = [...new Set(arrows.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b);
 	expect(nodes.length).toBeLessThanOrEqual(10);
 	expect(arrows.length).toBeLessThanOrEqual(24);
@@ -103,10 +108,10 @@ export function expectTrueCloseUp(frame: FramedCloseUp, truth: RunTruth): void {
 		const layout = layOutArrows({ arrows, axis, toUs, laneOf, obstacles: [], bounds, measure });
 		expect(layout.lines).toHaveLength(arrows.length);
 		expect(layout.labels).not.toHaveLength(0);
-		expectTrueLines(layout.lines, { sent, toUs, nodeAt });
+		expectTrueLines(layout.lines, { sent, fromUs, toUs, nodeAt });
 		expectClearLabels(layout, lanes, bounds);
 		const [, omitted = "0"] = /(?:^|\. )([\d,]+) [^.]*left out/.exec(closeUpNote(data, layout)) ?? [];
-		const drawnCount = arrows.reduce((sum, { count }) => sum + count, 0);
-		expect(drawnCount + Number(omitted.replaceAll(",", ""))).toBe(sent.length);
+		const drawnCount = arrows.reduce((sum, { count, sentUs }) => sum + (sentUs < fromUs ? 0 : count), 0);
+		expect(drawnCount + Number(omitted.replaceAll(",", ""))).toBe(sentWithin.length);
 	}
 }

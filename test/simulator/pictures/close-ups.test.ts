@@ -11,7 +11,7 @@ import {
 import { noteWritten } from "../../../src/os/logical-clocks/fact-names.ts";
 import { labPlan } from "../../support/lab-run.ts";
 import { ToldRun } from "../../support/told-run.ts";
-import { RunTruth } from "../story/run-truth.ts";
+import { arrivalUs, RunTruth } from "../story/run-truth.ts";
 import { dataOf, expectTrueCloseUp, sourceOf } from "./close-up-checks.ts";
 import { randomLabFaults } from "./random-lab-faults.ts";
 
@@ -50,11 +50,24 @@ test("an election is drawn without heartbeats, which a range with nothing else d
 	expect(election).toEqual(expect.arrayContaining(["pre-vote?", "vote for me?", "yes"]));
 	expect(election).not.toContain("heartbeat");
 	const { atUs } = beats.at(-1)!;
-	expect(labelsOf(rangeOf(run, { fromUs: atUs, toUs: atUs + 1 }))).toEqual(["heartbeat"]);
+	expect(labelsOf(rangeOf(run, { fromUs: atUs, toUs: atUs + 1 }))).toContain("heartbeat");
 
 	const write = messages.find(({ name }) => name === "store.run")!;
 	const labels = labelsOf(rangeOf(run, { fromUs: write.atUs, toUs: write.replies[0]!.atUs }));
 	expect(labels, "a write keeps its replication").toEqual(["write", "new entry", "OK", "done"]);
+});
+
+test("a range within the flight of a message draws it, and a range after its arrival does not", () => {
+	const run = new ToldRun(labPlan("ping"), { untilUs: 2_000_000 });
+	const truth = new RunTruth(run);
+	const ping = truth.messages[0]!;
+	const indexesOf = ({ closeUp }: FramedCloseUp) => closeUp?.arrows.map(({ index }) => index) ?? [];
+	for (const toUs of [ping.atUs + 2, arrivalUs(ping) + 1]) {
+		const frame = rangeOf(run, { fromUs: ping.atUs + 1, toUs });
+		expect(indexesOf(frame)).toContain(ping.index);
+		expectTrueCloseUp(frame, truth);
+	}
+	expect(indexesOf(rangeOf(run, { fromUs: arrivalUs(ping), toUs: arrivalUs(ping) + 1 }))).not.toContain(ping.index);
 });
 
 test("of the heartbeats that a cut link loses, each server's first is drawn", () => {

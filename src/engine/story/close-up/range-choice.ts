@@ -74,6 +74,23 @@ export function chooseMessages(messages: Group, traffic: Traffic): Group {
 	return takeFitting([drawn, replicationOf(drawn, routine)]);
 }
 
+/**
+ * Of the messages that are in transit when a range begins, those that are drawn too. They take no room from the range's
+ * own, and bring back no kind that was left out.
+ */
+export function chooseEarlierMessages(
+	earlier: Group,
+	{ sent, drawn }: { readonly sent: Group; readonly drawn: Group },
+	traffic: Traffic,
+): Group {
+	if (sent.length === 0) return chooseMessages(earlier, traffic);
+	if (drawn.length === 0) return [];
+	const omittedKinds = new Set(sent.filter((message) => !drawn.includes(message)).map(({ kind }) => kind));
+	const isOnlyRoutine = !drawn.some((message) => isTelling(message, traffic));
+	const wanted = earlier.filter((one) => !omittedKinds.has(one.kind) && (isOnlyRoutine || isTelling(one, traffic)));
+	return takeFitting([drawn, ...kindsOf(wanted, traffic)]).slice(drawn.length);
+}
+
 /** If two nodes ask the others at the same time, as rival candidates do, the later one's arrows get a look of their own. */
 export function markRival(drawn: Group): Group {
 	const rounds = groupBy(drawn, roundOf)

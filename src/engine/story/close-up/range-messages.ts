@@ -4,11 +4,14 @@ import {
 	kindId,
 	offsetOf,
 	offsetsOf,
+	readUs,
+	recordAtWord,
 	recordKindWord,
 	recordLengthWord,
 	recordNodeWord,
 } from "../../../shared/events/event-record.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { usPerSecond } from "../../../shared/units.ts";
 import type { ServiceTables } from "../../context.ts";
 import { type EventSource, type RecordedEvent, RecordedLog } from "../recorded-log.ts";
 import { describeMessages, type Message } from "./message.ts";
@@ -46,6 +49,8 @@ export const messagesMax = 400;
 const defaultEventsMax = 2_000_000;
 /** A link can duplicate a message, and each copy has a fate. */
 const recordsMax = 20 * messagesMax;
+/** How long before a range the sends of its messages are sought. */
+const lookBackUs = 2 * usPerSecond;
 
 const sentKind = kindId("messageSent");
 const sent = offsetsOf("messageSent");
@@ -101,4 +106,31 @@ export function readMessages(
 	}
 	const log = new RecordedLog({ plan: run.plan, source: () => records, untilUs: toUs, faultEvents: [] });
 	return { messages: describeMessages(log.messages({ fromUs, toUs }), log, run), sentCount };
+}
+
+/** The wanted messages that were sent before a range and are in transit at its start. Empty beyond the limits. */
+export function readEarlierMessages(
+	run: CloseUpSource,
+	span: TimeSpan & { readonly eventsMax: number },
+	isWanted: (send: Send) => boolean,
+): readonly Message[] {
+	const fromUs = Math.max(0, span.fromUs - lookBackUs);
+	const pending = new Map<string, { readonly index: number; readonly atUs: number }>();
+	let budget = span.eventsMax;
+	for (const event of run.source({ fromUs, toUs: span.fromUs })) {
+		const { words, start } = event;
+		const send = readSend(event);
+		const fate = fateWords.get(words[start + recordKindWord] as number);
+		const atUs = readUs(words, start + recordAtWord);
+		if (send !== undefined && atUs < span.fromUs && isWanted(send)) {
+			pending.set(`${send.from} ${words[start + sent.sequence]}`, { index: send.index, atUs });
+		} else if (fate !== undefined) {
+			pending.delete(`${words[start + fate.from]} ${words[start + fate.sequence]}`);
+		}
+		if (budget-- === 0) return [];
+	}
+	const [first] = pending.values();
+	if (first === undefined) return [];
+	const indexes = new Set([...pending.values()].map(({ index }) => index));
+	return readMessages(run, { ...span, fromUs: first.atUs }, ({ index }) => indexes.has(index))?.messages ?? [];
 }

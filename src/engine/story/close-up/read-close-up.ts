@@ -7,8 +7,15 @@ import type {
 import type { Story } from "../../../shared/story/story.ts";
 import { fits, takeFitting, toCloseUp } from "./bundles.ts";
 import { chooseExcerpt } from "./excerpt-choice.ts";
-import { chooseMessages, isTelling, markRival } from "./range-choice.ts";
-import { type CloseUpSource, isBetween, messagesMax, readMessages, type SelectedNodes } from "./range-messages.ts";
+import { chooseEarlierMessages, chooseMessages, isTelling, markRival } from "./range-choice.ts";
+import {
+	type CloseUpSource,
+	isBetween,
+	messagesMax,
+	readEarlierMessages,
+	readMessages,
+	type SelectedNodes,
+} from "./range-messages.ts";
 import { createRoutineTest } from "./routine.ts";
 import { readStoryMessages } from "./story-choice.ts";
 
@@ -35,12 +42,19 @@ export function readCloseUp(
 ): CloseUp | null {
 	const span = { fromUs, toUs, eventsMax: rangeEventsMax };
 	const range = readMessages(run, span, (send) => isWholeRun || isBetween(nodes, send));
-	if (range === null || range.messages.length === 0) return null;
+	if (range === null) return null;
+	const earlier = readEarlierMessages(run, span, (send) => isBetween(nodes, send));
+	if (range.messages.length + earlier.length === 0) return null;
 	const traffic = { isRoutine: createRoutineTest(run, span), isClient: run.isClient };
 	const telling = range.messages.filter((message) => isTelling(message, traffic));
 	if (isWholeRun && !fits(telling.length > 0 ? telling : range.messages)) return null;
 	const selected = range.messages.filter((message) => isBetween(nodes, message));
-	return toCloseUp("range", markRival(chooseMessages(selected, traffic)), range);
+	const drawn = chooseMessages(selected, traffic);
+	const carried = chooseEarlierMessages(earlier, { sent: selected, drawn }, traffic);
+	return toCloseUp("range", markRival([...carried, ...drawn]), {
+		...range,
+		sentCount: range.sentCount + carried.length,
+	});
 }
 
 /** Null if the story has no arrows, so that only the whole run can show it. */

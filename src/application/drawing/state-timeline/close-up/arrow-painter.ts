@@ -25,12 +25,14 @@ function paintLine(surface: Surface, line: ArrowLine, palette: DrawingPalette): 
 	const stroke = colourOf(line, palette);
 	const widthPx = arrow.strand === 1 ? widthsPx.secondStrand : widthsPx.line;
 	surface.lines([strokeOf(line)], { stroke, widthPx, ...(arrow.kind !== "message" && { dash: answerDash }) });
-	// Tells a line that starts at a lane from one that only crosses it.
-	surface.circle(from.x, from.y, radiiPx.send, { fill: stroke });
+	const ring = { fill: palette.surface, stroke, widthPx: widthsPx.line };
+	// The dot tells a line that starts at a lane from one that only crosses it.
+	if (line.isSentEarlier) surface.circle(from.x, from.y, radiiPx.inTransit, ring);
+	else surface.circle(from.x, from.y, radiiPx.send, { fill: stroke });
 	if (isLost(line)) {
 		surface.lines(crossStrokes(to.x, to.y, radiiPx.cross), { stroke, widthPx: widthsPx.cross });
 	} else if (fate === "inTransit") {
-		surface.circle(to.x, to.y, radiiPx.inTransit, { fill: palette.surface, stroke, widthPx: widthsPx.line });
+		surface.circle(to.x, to.y, radiiPx.inTransit, ring);
 	} else {
 		const head = arrowheadStroke(from.x, from.y, to.x, to.y);
 		if (head !== undefined) surface.lines([head], { fill: stroke }, true);

@@ -17,7 +17,8 @@ function keySentences({ subject }: CloseUp, { lines }: ArrowLayout): readonly st
 		lines.some(({ arrow }) => arrow.kind !== "message") && "Dashed arrows are answers.",
 		lines.some(({ arrow }) => arrow.strand === 1) && `Thick arrows belong to ${second}.`,
 		lines.some(isLost) && "A cross marks a lost message.",
-		lines.some(({ fate }) => fate === "inTransit") && "A ring marks a message that is still in transit.",
+		lines.some(({ fate, isSentEarlier }) => fate === "inTransit" || isSentEarlier) &&
+			"A ring marks a message that is still in transit.",
 	].filter((sentence) => sentence !== false);
 }
 
