@@ -58,7 +58,17 @@ export const profiles = {
 		workloadSettings: ["work", "copyWork", "shard"],
 		keywords: ["database", "primary-backup", "asynchronous", "synchronous", "in-sync replicas", "shard", "Kafka"],
 		summary: "A server of a key-value database. The primary takes the writes, and the replicas apply its log.",
-		measures: { measurements: [{ name: "db.lag", noun: "replication lag in entries" }] },
+		measures: {
+			measurements: [{ name: "db.lag", noun: "replication lag in entries" }],
+			factCounts: [
+				{
+					name: "db.arrived",
+					none: "no key moved to another shard",
+					one: "a key moved to another shard",
+					many: "{count} keys moved to another shard",
+				},
+			],
+		},
 		violations: {
 			"db.noLostWrite": { one: "an acknowledged write was lost", many: "acknowledged writes were lost" },
 			"db.readOwnWrites": "a client did not see its own write",
@@ -88,6 +98,20 @@ export const profiles = {
 		keywords: ["workload", "read your writes", "monotonic reads"],
 		summary: "Reads and writes keys of the database with a primary, and records the answers.",
 		measures: {
+			factCounts: [
+				{
+					name: "db.missing",
+					none: "no acknowledged write was lost",
+					one: "an acknowledged write was lost",
+					many: "{count} acknowledged writes were lost",
+				},
+				{
+					name: "db.audited with unreadable=0",
+					none: "no client could read back all the keys that it had written",
+					one: "one client could read back all the keys that it had written",
+					many: "{count} clients could read back all the keys that they had written",
+				},
+			],
 			spans: [
 				{ name: "db-client.write", one: "write", many: "writes", canFail: true, isRequest: true },
 				{ name: "db-client.read", one: "read", many: "reads", canFail: true, isRequest: true },

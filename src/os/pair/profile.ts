@@ -89,6 +89,14 @@ export const profiles = {
 		keywords: ["primary-backup", "active-passive", "standby", "high availability", "split-brain", "fencing"],
 		summary: "Two servers, one of them active. They exchange heartbeats, and a guard can prevent that both are active.",
 		measures: {
+			factCounts: [
+				{
+					name: "pair.role with role=active",
+					none: "no server became active",
+					one: "a server became active once",
+					many: "the active role was taken {count} times",
+				},
+			],
 			milestones: [
 				{
 					name: "pair.role with role=active",

@@ -43,6 +43,14 @@ export const profiles = {
 		measures: {
 			measurements: [{ name: "raft.term", noun: "Raft term" }],
 			milestones: [{ name: "raft.leader", occurrence: "first", noun: "a new leader", isSuccession: true }],
+			factCounts: [
+				{
+					name: "raft.leader",
+					none: "no leader was elected",
+					one: "a leader was elected once",
+					many: "a leader was elected {count} times",
+				},
+			],
 		},
 		violations: {
 			"raft.electionSafety": "two servers were leaders in the same term",

@@ -18,7 +18,16 @@ export const profiles = {
 		],
 		summary:
 			"Answers requests, a few at a time. Each one needs CPU time, and can call other services, a database and a queue.",
-		measures: {},
+		measures: {
+			factCounts: [
+				{
+					name: "web.queue with executed=2",
+					none: "no server executed a second call",
+					one: "the server executed a second call",
+					many: "the server executed a second call",
+				},
+			],
+		},
 		recipe: webTier,
 		traffic: {
 			calls: [

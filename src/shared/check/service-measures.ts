@@ -34,10 +34,21 @@ export interface ServiceMilestone {
 	readonly state?: string;
 }
 
+/** What it means that a fact was published so many times, as clauses in the past tense. */
+export interface ServiceFactCount {
+	/** With its conditions. */
+	readonly name: string;
+	readonly none: string;
+	readonly one: string;
+	/** `{count}` stands for the number. */
+	readonly many: string;
+}
+
 export interface ServiceMeasures {
 	readonly spans?: readonly ServiceSpan[];
 	readonly measurements?: readonly ServiceMeasurement[];
 	readonly milestones?: readonly ServiceMilestone[];
+	readonly factCounts?: readonly ServiceFactCount[];
 }
 
 /**
@@ -62,6 +73,7 @@ export function mergeMeasures(services: readonly MeasuredService[]): Required<Se
 		spans: merge(({ spans }) => spans),
 		measurements: merge(({ measurements }) => measurements),
 		milestones: merge(({ milestones }) => milestones),
+		factCounts: merge(({ factCounts }) => factCounts),
 	};
 }
 

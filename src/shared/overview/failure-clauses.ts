@@ -1,7 +1,12 @@
 /** The clause that says what happened, for each subject of a check. See failure-text.ts. Pure. */
 
 import { allMilli, type Check, type EventSubject, type FactFilter, type Subject } from "../check/check.ts";
-import { type MeasuredService, mergeMeasures, type ViolationWords } from "../check/service-measures.ts";
+import {
+	type MeasuredService,
+	mergeMeasures,
+	type ServiceFactCount,
+	type ViolationWords,
+} from "../check/service-measures.ts";
 import { countedEvents } from "../command/fault-events.ts";
 import type { Finding } from "../events/recorded-texts.ts";
 import type { Plan } from "../plan/plan.ts";
@@ -43,6 +48,11 @@ function messageNoun(subject: SubjectOf<"requests" | "delivered" | "dropped">, p
 const isTooLow = (value: number, { operator, value: limit }: Check): boolean =>
 	operator === ">" || (operator !== "!=" && value < limit);
 
+function factCountClause(count: number, { none, one, many }: ServiceFactCount, check: Check): string {
+	if (count <= 1) return count === 0 ? none : one;
+	return many.replace("{count}", `${isTooLow(count, check) ? "only " : ""}${formatThousands(count)}`);
+}
+
 /** "no ping", "only 2 pings" or "12 pings". */
 function quantity(count: number, { one, many }: Noun, check: Check): string {
 	if (count === 0) return `no ${one}`;
@@ -67,6 +77,8 @@ function countClause(count: number, subject: EventSubject, context: Context): st
 			if (count === 1 && !isTooLow(count, check)) return "a program stopped with an error";
 			return `there ${was} ${quantity(count, regularNoun("program error"), check)}`;
 		case "facts": {
+			const words = mergeMeasures(context.services).factCounts.find(({ name }) => name === writtenFact(subject, plan));
+			if (words !== undefined) return factCountClause(count, words, check) + nodesPhrase("at", subject.nodes, plan);
 			const fact = `the fact ${factText(subject, plan)}`;
 			const publishers = nodesPhrase("by", subject.nodes, plan);
 			if (count === 0) return `${fact} was never published${publishers}`;

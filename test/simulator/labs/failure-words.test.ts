@@ -1,8 +1,12 @@
 /** What the failed checks of real runs say. */
+import { globSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
+import { mergeMeasures } from "../../../src/shared/check/service-measures.ts";
 import { failureText } from "../../../src/shared/overview/failure-text.ts";
 import { labPlan, runPlan, variantsOf } from "../../support/lab-run.ts";
 
@@ -23,4 +27,26 @@ test("an invariant counts what its violation has affected by the end of the run"
 test("a violation names the nodes that wrote, not their positions in the group", () => {
 	const [variant] = variantsOf("which-came-first");
 	expect(failuresOf("which-came-first", variant.id).join()).toMatch(/[\w-]+'s (first|second|third) write/);
+});
+
+test("a check that counts facts says what happened", () => {
+	expect(failuresOf("shards", "modulo")).toContainEqual(expect.stringMatching(/^\d+ keys moved to another shard: /));
+});
+
+const resources = fileURLToPath(new URL("../../../resources/", import.meta.url));
+
+function listExpressions(value: unknown): readonly string[] {
+	if (typeof value !== "object" || value === null) return [];
+	return Object.entries(value).flatMap(([key, item]) => (key === "expression" ? String(item) : listExpressions(item)));
+}
+
+test("every built-in check that counts facts has words for what happened", () => {
+	const files = globSync("{labs,lessons,examples}/**/*.yaml", { cwd: resources });
+	const texts = files.map((file) => readFileSync(resources + file, "utf8")).filter((text) => text.includes("facts "));
+	const counted = texts
+		.flatMap((text) => listExpressions(parse(text)))
+		.flatMap((expression) => /^facts (.+?) [<>=!]/.exec(expression)?.[1] ?? []);
+	expect(counted.length).toBeGreaterThan(5);
+	const worded = mergeMeasures(serviceProfiles).factCounts.map(({ name }) => name);
+	expect(counted.filter((name) => !worded.includes(name))).toEqual([]);
 });
