@@ -53,6 +53,8 @@ export interface Bubble extends StoryText<StoryReason> {
 	readonly fontPx: number;
 	/** The first lines, which are bold. */
 	readonly headlineCount: number;
+	/** The corners of a triangle, whose second is the target. */
+	readonly tail: readonly Point[];
 }
 
 export interface StoryLayout {
@@ -71,6 +73,9 @@ export const regularWidthRatio = 0.93;
 const bubbleForms = [1.15, 1, 0.88].flatMap((fontRatio) => [19, 14, 10, 27].map((widthEm) => ({ fontRatio, widthEm })));
 const bubbleFontPxMin = 13;
 const tailPx = 24;
+const tailHalfWidthPx = 11;
+/** The room of a tail is kept as this many boxes. */
+const tailSliceCount = 4;
 /** A tag is at most this far from its node, and by the margin nearer to it than to any other. */
 const tagGapPxMax = 70;
 const tagMarginPx = 12;
@@ -89,7 +94,7 @@ const costs = {
 	away: 70,
 	line: 200,
 	lineUnderBubble: 500,
-	tailOverText: 300,
+	pointerOverBox: 300,
 	ratio: 3,
 	form: 14,
 };
@@ -110,18 +115,46 @@ function routingOf(arrows: readonly ToldArrow[]): Routing {
 interface Candidate extends Spot {
 	/** Apart from what it covers. */
 	readonly cost: number;
+	/** For a bubble: the padding of its text, which its tail keeps from its corners. */
+	readonly paddingPx?: number;
+}
+
+/** From the side of the bubble that faces the node, just inside its border. */
+function tailOf({ box, target }: Spot, paddingPx: number): readonly Point[] {
+	const edge = nearestIn(inflate(box, -1.5), target);
+	const middle = nearestIn(inflate(box, -paddingPx - tailHalfWidthPx / 2), target);
+	const isUpright = Math.abs(target.y - edge.y) >= Math.abs(target.x - edge.x);
+	const corner = (offsetPx: number): Point =>
+		isUpright ? { x: middle.x + offsetPx, y: edge.y } : { x: edge.x, y: middle.y + offsetPx };
+	return [corner(-tailHalfWidthPx), target, corner(tailHalfWidthPx)];
+}
+
+/** Boxes that together cover a bubble's tail. None for any other text. */
+function tailBoxesOf(candidate: Candidate): readonly Box[] {
+	if (candidate.paddingPx === undefined) return [];
+	const [first, tip, last] = tailOf(candidate, candidate.paddingPx) as [Point, Point, Point];
+	return Array.from({ length: tailSliceCount }, (_, slice) => {
+		const corners = [slice, slice + 1].flatMap((end) =>
+			[first, last].map((base) => interpolate(base, tip, end / tailSliceCount)),
+		);
+		const [xs, ys] = [corners.map(({ x }) => x), corners.map(({ y }) => y)];
+		return { left: Math.min(...xs), top: Math.min(...ys), right: Math.max(...xs), bottom: Math.max(...ys) };
+	});
 }
 
 /** The room that is still free. */
 class Board {
 	readonly #size: Size;
 	readonly #taken: Box[];
+	/** Those of `#taken` that have a text. */
+	readonly #texts: Box[];
 	readonly #lines: (readonly Point[])[];
 
 	constructor({ size, nodes, obstacles, groups, lines }: StoryBackdrop, arrows: readonly DrawnArrow[]) {
 		const tips = arrows.map(({ points }) => boxAround(points.at(-1) as Point, tipSize));
 		this.#size = { ...size, height: size.height - bottomMarginPx };
 		this.#taken = [...[...nodes.values()].map((box) => inflate(box, 4)), ...obstacles, ...groups, ...tips];
+		this.#texts = [...obstacles];
 		this.#lines = [...lines, ...arrows.map(({ points }) => points)];
 	}
 
@@ -152,14 +185,20 @@ class Board {
 			if (cost >= best.cost) continue;
 			const base = nearestIn(box, target);
 			const pointer = [base, interpolate(target, base, pointerGapPx / Math.max(pointerGapPx, distance(base, target)))];
-			cost += this.#taken.filter((other) => polylineCrosses(pointer, other)).length * costs.tailOverText;
+			cost += this.#taken.filter((other) => polylineCrosses(pointer, other)).length * costs.pointerOverBox;
 			cost += this.#lines.filter((line) => line !== ownLine && polylineCrosses(line, box)).length * lineCost;
+			if (cost < best.cost && this.#coversText(tailBoxesOf(candidate))) cost += costs.covering;
 			if (cost < best.cost) best = { candidate, cost };
 		}
 		const { box, target } = best.candidate;
-		this.#taken.push(box);
+		this.#taken.push(box, ...tailBoxesOf(best.candidate));
+		this.#texts.push(box);
 		this.#lines.push([nearestIn(box, target), target]);
 		return best.candidate;
+	}
+
+	#coversText(boxes: readonly Box[]): boolean {
+		return boxes.some((box) => this.#texts.some((text) => overlapArea(box, text) > 0));
 	}
 }
 
@@ -223,12 +262,13 @@ function placeBubble(board: Board, owner: StoryReason, node: Box, backdrop: Stor
 			height: fontPx * (lines.length * bubbleEm.line + bubbleEm.padding * 1.4),
 		};
 		const form = { owner, lines, fontPx, headlineCount: headline.length };
+		const paddingPx = fontPx * bubbleEm.padding;
 		return board
 			.around(inflate(node, 3), size, tailPx)
-			.map(({ box, target, cost }) => ({ box, target, form, cost: cost + rank * costs.form + frameCost(box) }));
+			.map((spot) => ({ ...spot, form, paddingPx, cost: spot.cost + rank * costs.form + frameCost(spot.box) }));
 	});
-	const { box, target, form } = board.take(candidates, costs.lineUnderBubble);
-	return { ...form, box, target };
+	const { box, target, form, paddingPx } = board.take(candidates, costs.lineUnderBubble);
+	return { ...form, box, target, tail: tailOf({ box, target }, paddingPx) };
 }
 
 function gapBetween(a: Box, b: Box): number {

@@ -1,8 +1,8 @@
 /** Paints a story on its cluster, on any surface: numbered arrows, their labels, and the reasons in bubbles. Pure. */
 
 import type { Story } from "../../../shared/story/story.ts";
-import { areaOf, type Box, boxAround, centreOf, inflate } from "../boxes.ts";
-import { distance, type Point } from "../message-path.ts";
+import { areaOf, type Box, boxAround, centreOf } from "../boxes.ts";
+import { distance } from "../message-path.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
 import { estimateWidth, notePx } from "./item-sizes.ts";
@@ -34,7 +34,6 @@ export interface StoryPicture {
 
 const labelPxMin = 13.5;
 const bubbleTint = 0.18;
-const tailHalfWidthPx = 11;
 /** A text that is farther than this from its arrow or node is joined to it by a line. */
 const joinedPxMin = 19;
 
@@ -118,24 +117,14 @@ function paintLines(
 	}
 }
 
-/** From the side of the bubble that faces the node, just inside its border. */
-function tailOf({ box, target, fontPx }: Bubble): readonly number[] {
-	const edge = nearestIn(inflate(box, -1.5), target);
-	const middle = nearestIn(inflate(box, -fontPx * bubbleEm.padding - tailHalfWidthPx / 2), target);
-	const isUpright = Math.abs(target.y - edge.y) >= Math.abs(target.x - edge.x);
-	const corner = (offsetPx: number): Point =>
-		isUpright ? { x: middle.x + offsetPx, y: edge.y } : { x: edge.x, y: middle.y + offsetPx };
-	return [corner(-tailHalfWidthPx), target, corner(tailHalfWidthPx)].flatMap(({ x, y }) => [x, y]);
-}
-
 function paintBubble({ surface, palette }: Painter, bubble: Bubble): void {
-	const { box, lines, fontPx, headlineCount } = bubble;
+	const { box, lines, fontPx, headlineCount, tail } = bubble;
 	const styles = [
 		{ fill: palette.raised },
 		{ fill: palette.select, fillOpacity: bubbleTint, stroke: palette.select, widthPx: 2 },
 	];
 	for (const style of styles) surface.rect(areaOf(box, fontPx * 0.55), style);
-	for (const style of styles) surface.lines([tailOf(bubble)], style);
+	for (const style of styles) surface.lines([tail.flatMap(({ x, y }) => [x, y])], style);
 	// A file may be shown with a wider font than the layout assumes.
 	const widestPx = Math.max(...lines.map((line) => surface.widthOf(line, { sizePx: fontPx })));
 	const sizePx = fontPx * Math.min(1, (box.right - box.left - fontPx * bubbleEm.padding * 2) / widestPx);
