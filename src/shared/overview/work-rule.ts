@@ -143,7 +143,7 @@ class StreamJudge {
 		const isAbandoned = closed !== null && (recovery === null || closed.atUs <= recovery.endUs);
 		const end = isAbandoned ? { endUs: closed.atUs, endIndex: closed.index } : recovery;
 		return {
-			fromUs: this.#faults.onsetOf({ fromUs: (units[0] ?? latest).beganUs, noticedUs }),
+			fromUs: onsetOf(units[0] ?? latest, noticedUs, this.#ledger, this.#faults),
 			noticedUs,
 			endUs: end?.endUs ?? null,
 			endIndex: end?.endIndex ?? -1,
@@ -155,6 +155,20 @@ class StreamJudge {
 
 const endUsOf = ({ endUs }: Unit): number => endUs;
 
+/** When the trouble that begins with a unit began. */
+function onsetOf(
+	{ asker, kind, key, beganUs }: Unit,
+	noticedUs: number,
+	ledger: WorkLedger,
+	faults: FaultPeriods,
+): number {
+	const successes = ledger.successesOf(asker);
+	const count = countUntil(successes, beganUs, endUsOf);
+	const recent = successes.slice(Math.max(0, count - successStreak), count);
+	const served = recent.findLast((unit) => unit.kind === kind && unit.key === key && !isBad(unit));
+	return faults.onsetOf({ fromUs: beganUs, noticedUs }, served?.beganUs ?? -1);
+}
+
 /**
  * Later events can change the last troubles, because only its end shows that a wait was in vain, and only the next bad
  * unit that a success was luck.
@@ -165,8 +179,8 @@ export function troublesUntil(ledger: WorkLedger, faults: FaultPeriods, reachedU
 	const waiting = ledger.waiting
 		.filter(({ dueUs }) => dueUs < reachedUs)
 		.map((unit): Trouble => {
-			const { beganUs, dueUs: noticedUs } = unit;
-			const fromUs = faults.onsetOf({ fromUs: beganUs, noticedUs });
+			const { dueUs: noticedUs } = unit;
+			const fromUs = onsetOf(unit, noticedUs, ledger, faults);
 			return { fromUs, noticedUs, endUs: null, endIndex: -1, units: [unit], isAbandoned: false };
 		});
 	return [...ended, ...waiting];
