@@ -12,6 +12,7 @@ import type { MessageShapes } from "../../../../shared/plan/body-shape.ts";
 import { isEndless } from "../../../../shared/plan/free-play.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { programNodesOf } from "../../../../shared/projection/program-nodes.ts";
+import type { StorySubject } from "../../../../shared/story/story.ts";
 import { type Speed, toLiveSpeed } from "../../../maths/speed-scale.ts";
 import type { LineView, PausedPush, RunView, StatusPush, WaitFor } from "../../../state/contract-types.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
@@ -278,6 +279,15 @@ export class RunController {
 
 	async pause(): Promise<void> {
 		await this.#inTurn((run) => run.#pause());
+	}
+
+	/** Opens the story on the run that is shown once the earlier actions are done, which may replace this one. */
+	async showStory(subject: StorySubject): Promise<void> {
+		let shown: RunController | undefined;
+		await this.#inTurn((run) => {
+			shown = run;
+		});
+		await shown?.story.show(subject);
 	}
 
 	async setSpeed(speed: Speed): Promise<void> {

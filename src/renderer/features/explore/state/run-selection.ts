@@ -71,6 +71,14 @@ export class RunSelection {
 		this.tools.set({ armed: tool });
 	}
 
+	/** Keeps the tool when another run of the lab replaces the displayed one, which can be well after the user's click. */
+	adoptTool(previous: RunSelection): void {
+		this.tools.set(previous.tools.get());
+		const { plan, picked } = previous.#dependencies.store.get();
+		if (plan.nodes.length === this.#dependencies.store.get().plan.nodes.length)
+			this.#dependencies.store.set({ picked });
+	}
+
 	/** Sets the nodes that are selected for a partition. With none, it also disarms the tool. */
 	pick(nodes: Iterable<number>): void {
 		const picked = new Set(nodes);

@@ -12,8 +12,9 @@ interface Controller {
 		offer(failures: readonly object[]): Promise<void>;
 		show(subject: StorySubject): Promise<void>;
 		step(): Promise<void>;
-		close(): void;
+		close(options?: { resumes: boolean }): void;
 	};
+	readonly store: { set(changes: object): void };
 	readonly selection: { inspect(selection: object | null): void };
 	readonly panels: { setSide(side: string): void };
 	play(): Promise<void>;
@@ -74,6 +75,15 @@ test("a saved session returns to the time that the user had chosen", async () =>
 	run.seek(80);
 	await run.story.show(outage);
 	run.story.close();
+	expect(run.state.cursorUs).toBe(80);
+});
+
+test("a story opens although a replay, as it stops, rounds the time", async () => {
+	const { run } = setUp({ kind: "recording", mode: "ended" });
+	run.store.set({ cursorUs: 80.5, isReplaying: true });
+	await run.story.show(outage);
+	expect(run.story.store.get().open).not.toBeNull();
+	run.story.close({ resumes: false });
 	expect(run.state.cursorUs).toBe(80);
 });
 

@@ -103,6 +103,7 @@ export class StoryController {
 	#offered: readonly Failure[] = [];
 	/** Any other move of the clock is the user's. */
 	#cursorUs: number | null = null;
+	#wasReplaying = false;
 	#selection: Selection = null;
 	/** The end of the log when the open story was read. */
 	#readUs = 0;
@@ -155,7 +156,7 @@ export class StoryController {
 	close({ resumes = true } = {}): void {
 		const { origin } = this.store.get();
 		const { run } = this.#dependencies;
-		if (origin !== null) this.#moveTo(origin.state.cursorUs);
+		if (origin !== null) this.#moveTo(origin.state.cursorUs && Math.floor(origin.state.cursorUs));
 		this.#drop();
 		if (origin === null) return;
 		if (this.#state.side === "overview") run.panels.setSide(origin.state.side);
@@ -218,7 +219,9 @@ export class StoryController {
 	#onRunChanged(): void {
 		const { cursorUs, isReplaying, selection, run } = this.#state;
 		const { open, origin } = this.store.get();
-		const isMoved = cursorUs !== this.#cursorUs && !isReplaying;
+		// A replay moves the clock once more as it stops.
+		const isMoved = cursorUs !== this.#cursorUs && !isReplaying && !this.#wasReplaying;
+		this.#wasReplaying = isReplaying;
 		const [previous, isSelected] = [this.#selection, selection !== this.#selection];
 		this.#cursorUs = cursorUs;
 		this.#selection = selection;
