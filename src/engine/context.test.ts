@@ -82,7 +82,6 @@ const descriptor: ServiceDescriptor<ServiceProfiles, ServiceDefinition> = {
 			work: { noneBecause: "its checks judge it" },
 			unsafeSettings: [{ key: "source", safeValue: ({ source }) => (source === "memory" ? "clock" : null) }],
 			protectiveSettings: [],
-			quantities: [],
 		},
 	},
 	faultModels: { [stampsRise.name]: { tolerates: ["crash", "pause"] } },

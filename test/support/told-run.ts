@@ -147,7 +147,7 @@ export function storyLines({ title, arrows, reasons, sentences, notes }: Story, 
 			];
 			return [`${number ?? " "} ${nameOf(from)} → ${nameOf(to)} “${label}”`, ...remarks.filter(Boolean)].join(" ");
 		}),
-		...sentences.map(({ numbers, text }) => `[${numbers.join(",")}] ${text}`),
+		...sentences.map(({ number, text }) => `[${number}] ${text}`),
 		...reasons.map((reason) => `${reason.code} at ${nameOf(reason.node)}: ${reasonText(reason)}`),
 		...notes.map(({ node, text }) => `${nameOf(node)}: ${text}`),
 	];

@@ -126,6 +126,7 @@ const health = [
 	"test/simulator/pictures/shelves/storage.slow.test.ts",
 	"test/simulator/pictures/shelves/work-and-clocks.slow.test.ts",
 	"test/simulator/pictures/status.slow.test.ts",
+	"test/simulator/why/overlapping-faults.slow.test.ts",
 ];
 
 /** The main workflows in Chromium, above all those that end in a mark or a saved file. */
@@ -145,6 +146,7 @@ const workflows = [
 	"test/browser/one-file/storage.slow.test.ts",
 	"test/browser/progress/window.slow.test.ts",
 	"test/browser/window/timeline-states.slow.test.ts",
+	"test/browser/window/try-the-fix.slow.test.ts",
 ];
 
 export const gateFiles: readonly string[] = [

@@ -182,10 +182,17 @@ export const calls = {
 	"runs.rerun": { request: z.strictObject({ session: sessionId, branch: branchNumber }), reply: runReply },
 	/**
 	 * Repeats a run into a new session, with another variant or other parameters but the same seed and the user's commands
-	 * (see `carryOver`). Replies when it has paused at the time that the original has reached.
+	 * (see `carryOver`). Replies when it has paused at the time that the original has reached. `labText` replaces the
+	 * original's; see `Fix`.
 	 */
 	"runs.whatIf": {
-		request: z.strictObject({ runId, variant: text(63), parameters: z.record(text(63), text(1_024)), speed }),
+		request: z.strictObject({
+			runId,
+			variant: text(63),
+			parameters: z.record(text(63), text(1_024)),
+			labText: text(attachedSourceCharsMax).optional(),
+			speed,
+		}),
 		reply: runReply,
 	},
 	/** Resumes an interrupted recording. With `startPaused`, replies when the run has caught up with it. */

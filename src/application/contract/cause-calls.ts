@@ -1,6 +1,7 @@
 /** Calls that find the causes of a run's failures with `quorate why`, and run it without one of them. Pure. */
 import { commandOwners } from "../../shared/command/command-owners.ts";
 import { count, type Infer, list, runId, text, timeUs, z } from "../../shared/encoding/schema.ts";
+import { attachedSourceCharsMax } from "../../shared/program/attached-files.ts";
 import { stepKinds } from "../batch/explanation.ts";
 import { runView } from "./views.ts";
 
@@ -33,20 +34,41 @@ const step = z.strictObject({
 	index: count.nullable(),
 });
 
+/** See `Fix`. */
+const fix = z.strictObject({
+	variant: text(63),
+	parameters: z.record(text(63), text(1_024)),
+	labText: text(attachedSourceCharsMax).nullable(),
+	before: sentence,
+	after: sentence,
+});
+
+/** The lab's own fix if that cures a failure, or else the cheapest confirmed cure; see `Remedy`. */
+const cure = z.strictObject({
+	/** In the words of the lab's options. */
+	name: sentence,
+	/** Empty if it has none; see `Price.text`. */
+	price: sentence,
+	recoveredUs: timeUs.nullable(),
+	/** Null if no run can be started with it. */
+	fix: fix.nullable(),
+});
+
 /** A failure whose experiments have found at least one answer; see `ExplainedFailure`. */
 const failureCauses = z.strictObject({
 	/** Null for an outage. */
 	check: text(1_024).nullable(),
+	/** For an outage, the kind of work that it is about; see `Failure.witness`. */
+	work: z.strictObject({ noun: sentence, hasFailed: z.boolean() }).nullable(),
 	title: sentence,
 	atUs: timeUs,
 	/** Each set suffices, and none of its faults can be left out. Empty if no fault is to blame. */
 	causes: list(faults, listedMax),
 	notNeeded: faults,
+	/** Those of `notNeeded` without which the failure is much smaller. */
+	worsening: faults,
 	failsWithoutFaults: z.boolean(),
-	/** Changes to the lab that each prevent the failure, such as `sync: on`. The cheapest is first. */
-	settings: list(sentence, listedMax),
-	/** Of the first setting, if it has one; see `Price.text`. */
-	price: sentence.optional(),
+	cure: cure.nullable(),
 	/** The chain from the causes to the failure; see `Step`. */
 	steps: list(step, listedMax),
 });

@@ -4,7 +4,7 @@ import { serviceTables } from "../../os/registry.ts";
 import type { ConfigMap } from "../../shared/lab/settings.ts";
 import { configWithDefaults } from "./unsafe-settings.ts";
 
-const { faultModels, protectiveSettings, quantities, registry, unsafeSettings } = serviceTables;
+const { faultModels, protectiveSettings, registry, unsafeSettings } = serviceTables;
 const declared = [...unsafeSettings].flatMap(([service, settings]) =>
 	settings.map((setting) => ({ service, ...setting })),
 );
@@ -49,19 +49,6 @@ test.each(protections)("$key of $service has a protective value to try", ({ serv
 		...(value !== undefined && { [key]: value }),
 	});
 	expect(values.flatMap((value) => safeValue(configWith(value), 3, plan) ?? [])).not.toEqual([]);
-});
-
-test("every quantity reads a name that its service records", () => {
-	const namesOf = (service: string): readonly string[] => {
-		const { names = [], optionalNames } = registry.get(service) ?? {};
-		return [...names, ...((contexts[service] && optionalNames?.(contexts[service])) ?? [])];
-	};
-	const unknown = [...quantities].flatMap(([service, own]) =>
-		own.flatMap(({ signal }) =>
-			"name" in signal && !namesOf(service).includes(signal.name) ? [`${service} ${signal.name}`] : [],
-		),
-	);
-	expect(unknown).toEqual([]);
 });
 
 test("every deliberate mistake and every switch for syncing is declared unsafe", () => {

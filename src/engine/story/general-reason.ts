@@ -116,10 +116,18 @@ function meetingNode([earlier = [], later = []]: readonly (readonly LoggedMessag
 }
 
 /** For a failure whose path shows nothing wrong. */
-function failureReason(choice: Choice, scene: Scene, { log, atUs }: Stage, meeting?: string): GeneralReason | null {
+function failureReason(
+	{ choice, scene, paths }: Failure,
+	{ log, atUs }: Stage,
+	{ reading }: RunContext,
+): GeneralReason | null {
+	const meeting = meetingNode(paths);
 	const { plan, request, path } = scene;
 	const { check } = choice;
-	const stopped = plan.nodes.find(({ name }) => log.stopOf(name, atUs) !== null)?.name;
+	const stopped = reading.faultEvents
+		.filter((event) => event.atUs <= atUs && (event.kind === "nodeCrashed" || event.kind === "nodePaused"))
+		.map((event) => plan.nodes[event.node]?.name ?? "")
+		.findLast((name) => log.stopOf(name, atUs) !== null);
 	const node =
 		(meeting ?? check?.evidence?.node) || (request?.asker ?? path.at(-1)?.to ?? stopped ?? plan.nodes[0]?.name);
 	if (node === undefined) return null;
@@ -152,10 +160,11 @@ interface Failure {
 
 /** @returns the reasons, and for an overload a sentence with its measurement */
 export function generalReasons(
-	{ choice, scene, paths }: Failure,
+	failure: Failure,
 	stage: Stage,
 	context: RunContext,
 ): { readonly reasons: readonly NodeReason[]; readonly measurement?: string | undefined } {
+	const { choice, scene, paths } = failure;
 	const { check } = choice;
 	const stopped = programReason(check?.evidence?.node ?? "", stage.atUs, context);
 	if (stopped !== null) return { reasons: [stopped] };
@@ -163,7 +172,7 @@ export function generalReasons(
 	const showsCause = check?.invariant == null && (isBad || check?.measuresRequests === true);
 	const exchanges = toExchanges(paths.flat(), stage);
 	const ofPath = showsCause ? pathReason(exchanges, stage, stage.sentByUs - (scene.request?.beganUs ?? 0)) : null;
-	const general = ofPath ?? failureReason(choice, scene, stage, meetingNode(paths));
+	const general = ofPath ?? failureReason(failure, stage, context);
 	if (general === null) return { reasons: [] };
 	const nodes = new Set([general.reason.node, ...receiversOf(exchanges)]);
 	const [crash] = [...nodes].flatMap((node) => programReason(node, stage.atUs, context) ?? []);

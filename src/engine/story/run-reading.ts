@@ -28,7 +28,7 @@ function isSought(subject: StorySubject, { atUs, node, fields }: DecodedEvent): 
 export class RunReading {
 	readonly plan: Plan;
 	readonly services: ServiceTables;
-	readonly faultEvents: DecodedEvent[] = [];
+	readonly faultEvents: (DecodedEvent & { readonly index: number })[] = [];
 	readonly #account: TurningPointFold;
 	readonly #messageTypes: MessageTypes | null;
 	readonly #checks = new Map<string, { readonly check: Check; readonly fold: CheckFold }>();
@@ -59,7 +59,7 @@ export class RunReading {
 		for (const { fold } of this.#checks.values()) if (fold.kindIds.has(kind)) fold.onEvent(words, start, index);
 		if (faultKindIds.has(kind) && this.faultEvents.length < faultEventsMax) {
 			const event = decodeRecord(words, start);
-			if (typeof event !== "string") this.faultEvents.push({ ...event, body: event.body.slice() });
+			if (typeof event !== "string") this.faultEvents.push({ ...event, index, body: event.body.slice() });
 		}
 		for (const [subject, soughtKind] of this.#sought) {
 			const event = kind === soughtKind ? decodeRecord(words, start) : "";

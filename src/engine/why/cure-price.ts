@@ -4,10 +4,11 @@ import type { ComparedWork, Price, WorkOutcomes } from "../../application/batch/
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { checkLabel } from "../../shared/overview/failure-text.ts";
 import type { WorkTotal } from "../../shared/overview/health.ts";
+import { theService } from "../../shared/overview/work.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatThousands } from "../../shared/units.ts";
-import { differenceRatioMin } from "./failures.ts";
 import type { ObservedRun } from "./observed-run.ts";
+import { differenceRatioMin } from "./tracked-failure.ts";
 
 /** Clients that wait for each answer ask a little more or less often after any change. */
 const shortfallRatioMin = 0.1;
@@ -27,13 +28,26 @@ function countsOf(total: WorkTotal): WorkOutcomes {
 	};
 }
 
+/** The kinds of work that the askers of one kind ask for, such as reads and writes. */
+function mixOf(noun: string, { timelyWork }: ObservedRun): readonly string[] {
+	const askers = new Set(timelyWork.filter((stream) => stream.noun === noun).map(({ asker }) => asker));
+	askers.delete(theService);
+	return [...new Set(timelyWork.filter(({ asker }) => askers.has(asker)).map((stream) => stream.noun))];
+}
+
 function compareWork(run: ObservedRun, original: ObservedRun): readonly ComparedWork[] {
 	const kinds = new Map([...original.work, ...run.work].map((total) => [total.noun.many, total]));
 	const countsIn = ({ work }: ObservedRun, many: string): WorkOutcomes =>
 		work.filter(({ noun }) => noun.many === many).map(countsOf)[0] ?? noWork;
+	const doneIn = (one: ObservedRun, nouns: readonly string[]): number =>
+		nouns.reduce((sum, many) => sum + countsIn(one, many).served + countsIn(one, many).void, 0);
+	const isMixSteady = (many: string): boolean => {
+		const mix = mixOf(many, original).filter((other) => kinds.get(other)?.isLasting !== true);
+		return mix.length > 1 && doneIn(run, mix) > doneIn(original, mix) * (1 - shortfallRatioMin);
+	};
 	return [...kinds].map(([many, { noun, isLasting = false }]) => ({
 		noun,
-		isLasting,
+		canVary: isLasting || isMixSteady(many),
 		...countsIn(run, many),
 		original: countsIn(original, many),
 	}));
@@ -50,8 +64,8 @@ function growthRatio(work: ComparedWork, count: Loss): number {
 }
 
 function shortfallRatio(work: ComparedWork): number {
-	const { original, isLasting } = work;
-	if (isLasting || work.served >= original.served) return 0;
+	const { original, canVary } = work;
+	if (canVary || work.served >= original.served) return 0;
 	const ratio = 1 - (work.served + work.void) / (original.served + original.void);
 	return ratio >= shortfallRatioMin ? ratio : 0;
 }

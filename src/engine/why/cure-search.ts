@@ -2,24 +2,38 @@
 
 import type { Remedy } from "../../application/batch/explanation.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
+import { unlessInvalid } from "../../shared/errors.ts";
 import type { ServiceTables } from "../context.ts";
+import {
+	type CureTrials,
+	confirmPrevention,
+	confirmRecovery,
+	otherSeedCount,
+	recoversEarly,
+} from "./cure-confirmation.ts";
 import { comparePrices, priceOf, servesNothing } from "./cure-price.ts";
-import type { TrackedFailure } from "./failures.ts";
 import type { Laboratory } from "./fault-experiment.ts";
+import { fixOf } from "./fix.ts";
 import { identityOf, type LabChange, labChanges } from "./lab-changes.ts";
 import type { Depth, ObservedRun } from "./observed-run.ts";
-import { otherValues, type ValueSeries } from "./other-values.ts";
+import { defaultValues, otherValues, type ValueSeries } from "./other-values.ts";
 import type { SavedRun, Trial } from "./saved-run.ts";
 import { savedTrial } from "./saved-run.ts";
+import type { TrackedFailure } from "./tracked-failure.ts";
 import type { Trials } from "./why-runs.ts";
 
 const otherValueRunsMax = 12;
+const defaultValueRunsMax = 8;
+/** Keeps the seeds after the saved one within the safe integers. */
+const seedCount = Number.MAX_SAFE_INTEGER - otherSeedCount;
 
 export interface Cure {
 	readonly change: LabChange;
 	readonly remedy: Remedy;
 	/** Measured. */
 	readonly run: ObservedRun;
+	/** `shortens`: it does not prevent its outage, and only the confirmation shows whether it ends that. */
+	readonly standing: "prevents" | "shortens" | "confirmed" | "refuted";
 }
 
 /** A lab may set its limit close to its usual value, so even a small gain counts if the change restores the lab. */
@@ -55,11 +69,12 @@ export class CureSearch {
 	}
 
 	/**
-	 * The cheapest first. Of the other values of one parameter, only the cheapest, and changes of the load only if there
+	 * The cheapest first, including those that await their confirmation. Of the other values of one parameter, only the cheapest, and changes of the load only if there
 	 * is no other cure.
 	 */
 	curesOf(tracked: TrackedFailure): readonly Cure[] {
-		const found = this.#cures.get(tracked) ?? [];
+		const all = this.#cures.get(tracked) ?? [];
+		const found = all.filter(({ standing }) => standing === "prevents" || standing === "confirmed");
 		const cures = found.every(isOfLoad) ? found : found.filter((cure) => !isOfLoad(cure));
 		const sorted = cures.toSorted((a, b) => comparePrices(a.remedy.price, b.remedy.price));
 		const groups = Map.groupBy(sorted, ({ change }) => this.#seriesOf.get(change) ?? change);
@@ -72,15 +87,63 @@ export class CureSearch {
 
 	/** Combined changes if no single one helps, and then protections unless a cure is free. */
 	*tryLargerChanges(tracked: TrackedFailure, hasCause: boolean): Trials<void> {
+		yield* this.confirm(tracked);
 		if (this.curesOf(tracked).length === 0) yield* this.#tryCombined(tracked, hasCause);
+		yield* this.confirm(tracked);
 		if (!this.curesOf(tracked).some(isFree)) yield* this.#try(this.#changesOf("protective"), tracked, "result");
+		yield* this.confirm(tracked);
 	}
 
-	/** Each parameter gets one run before any gets a second, and none after it has cured all failures for free. */
+	/** Other values of the parameters, and then the defaults of settings, unless each failure has a cure for free. */
 	*tryOtherValues(failures: readonly TrackedFailure[]): Trials<void> {
+		const { plan, labText } = this.#saved;
+		yield* this.#trySeries(otherValues(this.#services, plan, labText), failures, otherValueRunsMax);
+		for (const tracked of failures) yield* this.confirm(tracked);
+		if (failures.every((tracked) => this.curesOf(tracked).some(isFree))) return;
+		yield* this.#trySeries(defaultValues(this.#services, plan, labText), failures, defaultValueRunsMax);
+	}
+
+	/** Confirms or refutes each cure that would be named. A refuted one can bring another to light. */
+	*confirm(tracked: TrackedFailure): Trials<void> {
+		const findOpen = (): Cure | undefined =>
+			this.curesOf(tracked).find(({ standing }) => standing === "prevents") ??
+			this.#cures.get(tracked)?.find(({ standing }) => standing === "shortens");
+		for (let open = findOpen(); open !== undefined; open = findOpen()) {
+			const judged = yield* this.#judge(open, tracked);
+			this.#cures.set(
+				tracked,
+				(this.#cures.get(tracked) ?? []).map((cure) => (cure === open ? judged : cure)),
+			);
+		}
+	}
+
+	*#judge(cure: Cure, tracked: TrackedFailure): Trials<Cure> {
+		const { change, remedy, standing } = cure;
 		const { runs } = this.#laboratory;
-		const runsMax = runs.size + otherValueRunsMax;
-		let open = otherValues(this.#services, this.#saved.plan, this.#saved.labText);
+		const trials = this.#cureTrials(change);
+		const { course } = tracked;
+		const isShortening = standing === "shortens" && course !== undefined;
+		const recoveredUs = isShortening ? yield* confirmRecovery(course, trials, runs) : undefined;
+		const isConfirmed = isShortening ? recoveredUs !== null : yield* confirmPrevention(tracked, trials, runs);
+		if (!isConfirmed) return { ...cure, standing: "refuted" };
+		// Only the window starts a run with it.
+		const fix = this.#saved.focus && unlessInvalid(() => fixOf(this.#services, this.#saved, change));
+		const findings = { isConfirmed, ...(fix && { fix }), ...(recoveredUs != null && { recoveredUs }) };
+		return { ...cure, standing: "confirmed", remedy: { ...remedy, ...findings } };
+	}
+
+	#cureTrials(change: LabChange): CureTrials {
+		const index = this.#changes.indexOf(change);
+		const seedAfter = (offset: number): number => (this.#saved.seed % seedCount) + offset + 1;
+		const seeds = Array.from({ length: otherSeedCount }, (_, offset) => seedAfter(offset));
+		return { own: this.#trialOf(change), otherSeeds: seeds.map((seed) => ({ kind: "change", index, seed })) };
+	}
+
+	/** Each series gets one run before any gets a second, and none after it has cured all failures for free. */
+	*#trySeries(all: readonly ValueSeries[], failures: readonly TrackedFailure[], budget: number): Trials<void> {
+		const { runs } = this.#laboratory;
+		const runsMax = runs.size + budget;
+		let open = all;
 		while (open.length > 0 && runs.size < runsMax) {
 			const round: LabChange[] = [];
 			for (const series of open) if (runs.size + round.length < runsMax) round.push(...this.#takeNext(series));
@@ -129,20 +192,50 @@ export class CureSearch {
 	*#try(changes: readonly LabChange[], tracked: TrackedFailure, depth: Depth): Trials<void> {
 		const known = this.#cures.get(tracked) ?? [];
 		const outcomes = yield* this.#laboratory.outcomes(tracked, this.#trialsOf(changes), depth);
-		const helpful = changes.filter(
-			(change, index) => outcomes[index]?.kind === "cured" && !known.some((cure) => cure.change === change),
+		const prevents = (change: LabChange): boolean => outcomes[changes.indexOf(change)]?.kind === "cured";
+		const shortening = yield* this.#findShortening(
+			changes.filter((change) => !prevents(change)),
+			tracked,
+			depth,
 		);
+		const helpful = changes
+			.filter((change) => prevents(change) || shortening.includes(change))
+			.filter((change) => !known.some((cure) => cure.change === change));
 		const [original, ...runs] = yield* this.#laboratory.runs.all([savedTrial, ...this.#trialsOf(helpful)], "measured");
-		const found = helpful.flatMap((change, index) => {
+		const found = helpful.flatMap((change, index): readonly Cure[] => {
 			const run = runs[index];
 			if (!run || !original || passesByLuck(change, tracked, run)) return [];
-			const { setting, condition, kind } = change;
+			const { setting, condition, kind, isOwnFix = false } = change;
 			const price = priceOf({ run, original });
 			// A change that undoes a mistake is worth knowing even if another check then fails.
 			const isHarmful = price.failedChecks.length > 0 && (kind === "protective" || kind === "otherValue");
-			return isHarmful || servesNothing(price) ? [] : { change, remedy: { setting, condition, price }, run };
+			if (isHarmful || servesNothing(price)) return [];
+			const recoveredUs = tracked.course?.recoveryUsIn(run) ?? Number.POSITIVE_INFINITY;
+			const remedy = {
+				setting,
+				condition,
+				price,
+				isOwnFix,
+				isConfirmed: false,
+				...(Number.isFinite(recoveredUs) && { recoveredUs }),
+			};
+			return [{ change, remedy, run, standing: prevents(change) ? "prevents" : "shortens" }];
 		});
 		this.#cures.set(tracked, [...known, ...found]);
+	}
+
+	/** Those that may end a lasting outage. The lab's own fix can need more time for that than the saved run has. */
+	*#findShortening(
+		changes: readonly LabChange[],
+		{ course }: TrackedFailure,
+		depth: Depth,
+	): Trials<readonly LabChange[]> {
+		if (course?.endUs !== null) return [];
+		const runs = yield* this.#laboratory.runs.all(this.#trialsOf(changes), depth);
+		return changes.filter(({ isOwnFix }, index) => {
+			const run = runs[index];
+			return isOwnFix === true || (run != null && recoversEarly(course, run));
+		});
 	}
 
 	/** Only the first that helps. Once faults are blamed, a change that replaces the scenario would say nothing new. */

@@ -1,6 +1,6 @@
 /** The changes to a lab that might prevent a failure: safer settings, and undoing the variant and parameters. Pure. */
 
-import type { Remedy } from "../../application/batch/explanation.ts";
+import type { Fix, Remedy } from "../../application/batch/explanation.ts";
 import type { PlainValue } from "../../shared/codec.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { isOpenSetting, readTask } from "../../shared/design/task.ts";
@@ -22,7 +22,7 @@ import {
 	type SettingUse,
 } from "../services/unsafe-settings.ts";
 
-export interface LabChange extends Omit<Remedy, "price"> {
+export interface LabChange extends Pick<Remedy, "setting" | "condition"> {
 	readonly plan: Plan;
 	/**
 	 * The kinds are tried in this order. `single` undoes one unsafe setting, parameter or change of the variant,
@@ -33,6 +33,10 @@ export interface LabChange extends Omit<Remedy, "price"> {
 	readonly isReverting?: boolean;
 	/** It changes only the load, which avoids the failure and leaves its cause. */
 	readonly isWorkload?: boolean;
+	/** It is a variant that `fixes` a check. */
+	readonly isOwnFix?: boolean;
+	/** Set if it was made from the lab's options. */
+	readonly options?: Pick<Fix, "variant" | "parameters">;
 }
 
 /** A new value for one setting on one node. Undefined stands for a computed default. */
@@ -110,6 +114,23 @@ export function editsTowards(
 	);
 }
 
+function withoutConfigs(plan: Plan): Plan {
+	const nodes = plan.nodes.map((node) => ({
+		...node,
+		services: node.services.map(({ service }) => ({ service, config: null })),
+	}));
+	return { ...plan, nodes };
+}
+
+/** Like `editsTowards`. @returns null if the plans also differ in their nodes, links, scenario or checks */
+export function serviceEdits(
+	services: ServiceTables,
+	plans: { readonly plan: Plan; readonly goal: Plan },
+): readonly SettingEdit[] | null {
+	const isAlike = identityOf(withoutConfigs(plans.plan)) === identityOf(withoutConfigs(plans.goal));
+	return isAlike ? editsTowards(services, plans) : null;
+}
+
 /** Undoes each parameter, each setting of the variant and its links, and then all of them. */
 function* revertingChanges(services: ServiceTables, plan: Plan, labText: string): Generator<LabChange> {
 	const overrides = recoverOverrides(services, plan, labText);
@@ -122,10 +143,11 @@ function* revertingChanges(services: ServiceTables, plan: Plan, labText: string)
 	const defaults = (unchanged ?? compileLabText(services, labText, { freePlay: overrides.freePlay })).parameters;
 	const changedDefaults = Object.entries(defaults).filter(([key, value]) => !isSame(value, plan.parameters[key]));
 	for (const [key, value] of changedDefaults) {
-		const reset = compile({ parameters: { ...overrides.parameters, [key]: String(value) } });
+		const options = { variant: plan.variant, parameters: { ...overrides.parameters, [key]: String(value) } };
+		const reset = compile(options);
 		const setting = settingText({ key, value });
-		if (reset !== null)
-			yield { setting, condition: `With the default parameter “${setting}”`, plan: reset, kind: "single" };
+		const condition = `With the default parameter “${setting}”`;
+		if (reset !== null) yield { setting, condition, plan: reset, kind: "single", options };
 	}
 	const parameters = Object.fromEntries(changedDefaults.map(([key]) => [key, String(plan.parameters[key])]));
 	const base = hasVariant ? compile({ variant: "", parameters }) : null;
@@ -134,20 +156,29 @@ function* revertingChanges(services: ServiceTables, plan: Plan, labText: string)
 		const ofLoad = edits.filter((edit) => isWorkload(services, edit, plan)).map(settingText);
 		for (const change of settingChanges(plan, edits)) yield { ...change, isWorkload: ofLoad.includes(change.setting) };
 		const condition = "Without the variant's changes to the links";
-		yield { setting: "links: default", condition, plan: { ...plan, links: base.links }, kind: "single" };
+		const options = { variant: "", parameters };
+		yield { setting: "links: default", condition, plan: { ...plan, links: base.links }, kind: "single", options };
 	}
 	if (unchanged === null) return;
 	const parts = [hasVariant && `the variant ${plan.variant}`, hasParameters && "the changed parameters"];
 	const undone = joinWithAnd(parts.filter((part) => part !== false));
-	yield { setting: `without ${undone}`, condition: `Without ${undone}`, plan: unchanged, kind: "combined" };
+	const options = { variant: "", parameters: {} };
+	yield { setting: `without ${undone}`, condition: `Without ${undone}`, plan: unchanged, kind: "combined", options };
 }
 
 /** The settings of each variant that is meant to fix a check, such as the operators' fix of a real outage. */
 function* fixingChanges(services: ServiceTables, plan: Plan, labText: string): Generator<LabChange> {
 	if (plan.variant !== "") return;
-	for (const { id } of describeLab(labText).variants.filter(({ fixes }) => fixes !== undefined)) {
-		const goal = compileLabText(services, labText, { ...recoverOverrides(services, plan, labText), variant: id });
-		yield { ...settingChange(plan, editsTowards(services, { plan, goal })), kind: "single" };
+	const overrides = recoverOverrides(services, plan, labText);
+	const { parameters: declared, variants } = describeLab(labText);
+	for (const { id, values } of variants.filter(({ fixes }) => fixes !== undefined)) {
+		// The user's value would hide the one that the fix sets.
+		const isSet = (name: string): boolean =>
+			declared.some((own) => own.name === name && own.default !== (values[name] ?? own.default));
+		const kept = Object.entries(overrides.parameters ?? {}).filter(([name]) => !isSet(name));
+		const options = { variant: id, parameters: Object.fromEntries(kept) };
+		const goal = compileLabText(services, labText, { ...overrides, ...options });
+		yield { ...settingChange(plan, editsTowards(services, { plan, goal })), kind: "single", isOwnFix: true, options };
 	}
 }
 

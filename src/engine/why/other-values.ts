@@ -12,12 +12,11 @@ import { nearbyValues } from "../design-test/neighbours.ts";
 import { compileLabText, recoverOverrides } from "../run/recover-overrides.ts";
 import { configWithDefaults, findUnsafeSettings } from "../services/unsafe-settings.ts";
 import {
-	editsTowards,
-	identityOf,
 	isWorkload,
 	type LabChange,
 	needsMissingService,
 	type SettingEdit,
+	serviceEdits,
 	settingChange,
 	settingText,
 } from "./lab-changes.ts";
@@ -44,31 +43,12 @@ function hasEffect(services: ServiceTables, { target, key }: SettingEdit): boole
 	return appliesTo(setting ?? {}, configWithDefaults(services, target));
 }
 
-function withoutConfigs(plan: Plan): Plan {
-	const nodes = plan.nodes.map((node) => ({
-		...node,
-		services: node.services.map(({ service }) => ({ service, config: null })),
-	}));
-	return { ...plan, nodes };
-}
-
-/** @returns null if the plans also differ in their nodes, links, scenario, checks or workload */
-function serviceEdits(
-	services: ServiceTables,
-	plans: { readonly plan: Plan; readonly goal: Plan },
-): readonly SettingEdit[] | null {
-	const { plan, goal } = plans;
-	if (identityOf(withoutConfigs(plan)) !== identityOf(withoutConfigs(goal))) return null;
-	const edits = editsTowards(services, plans);
-	return edits.some((edit) => isWorkload(services, edit, plan)) ? null : edits;
-}
-
 /** @param changes of one parameter or setting */
 function* worthwhile(services: ServiceTables, plan: Plan, changes: Iterable<LabChange>): ValueSeries {
 	for (const change of changes) {
 		const edits = serviceEdits(services, { plan, goal: change.plan });
 		// A parameter that sets something else does so with all its values.
-		if (edits === null) return;
+		if (edits === null || edits.some((edit) => isWorkload(services, edit, plan))) return;
 		// Another deliberate mistake can pass the check of this one.
 		const isUnsafe = findUnsafeSettings(services, change.plan).some((use) =>
 			edits.some(({ target, key }) => use.key === key && use.target.service === target.service),
@@ -89,7 +69,8 @@ function parameterChanges(services: ServiceTables, plan: Plan, labText: string):
 			const changed = unlessInvalid(() => compileLabText(services, labText, { ...overrides, parameters: values }));
 			const setting = settingText({ key, value });
 			const condition = `With the parameter “${setting}” (${title})`;
-			if (changed !== null) yield { setting, condition, plan: changed, kind: "otherValue" };
+			const options = { variant: plan.variant, parameters: values };
+			if (changed !== null) yield { setting, condition, plan: changed, kind: "otherValue", options };
 		}
 	});
 }
@@ -118,4 +99,25 @@ export function otherValues(services: ServiceTables, plan: Plan, labText: string
 			? (unlessInvalid(() => parameterChanges(services, plan, labText)) ?? [])
 			: openSettingChanges(services, plan, task);
 	return all.map((changes) => worthwhile(services, plan, changes));
+}
+
+/** A choice is left alone, because its default can turn off a whole service, or the facts that a check reads. */
+const amountKinds: readonly SettingType["kind"][] = ["duration", "integer", "number"];
+
+/** The default of each number and duration that the lab sets, on all nodes that set it. */
+export function defaultValues(services: ServiceTables, plan: Plan, labText: string): readonly ValueSeries[] {
+	const task = unlessInvalid(() => readTask(labText));
+	const instances = plan.nodes.flatMap((node) => node.services);
+	return [...Map.groupBy(instances, ({ service }) => service)].flatMap(([service, targets]) =>
+		(services.registry.get(service)?.settings ?? [])
+			.filter(({ type, default: value }) => amountKinds.includes(type.kind) && value !== undefined)
+			.filter(({ key }) => task === null || isOpenSetting(task, { service, key }))
+			.flatMap(({ key, default: value }) => {
+				const edits = targets
+					.filter((target) => configWithDefaults(services, target)[key] !== value)
+					.map((target) => ({ target, key, value, meaning: "the default" }));
+				const change: LabChange = { ...settingChange(plan, edits), kind: "otherValue" };
+				return edits.length === 0 ? [] : [worthwhile(services, plan, [change])];
+			}),
+	);
 }

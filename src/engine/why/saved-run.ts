@@ -47,8 +47,8 @@ export interface SavedRun {
 export type Trial =
 	| { readonly kind: "saved" }
 	| { readonly kind: "faults"; readonly story: readonly StoryCommand[]; readonly hasHiddenFaults: boolean }
-	/** By the index of the change. */
-	| { readonly kind: "change"; readonly index: number };
+	/** By the index of the change. Default: the saved run's seed. */
+	| { readonly kind: "change"; readonly index: number; readonly seed?: number };
 
 export const savedTrial: Trial = { kind: "saved" };
 
@@ -73,8 +73,10 @@ export function runInputOf(trial: Trial, saved: SavedRun, changes: readonly LabC
 	switch (trial.kind) {
 		case "saved":
 			return { ...common, plan, commands, saved: { eventCount, digest, story: wholeStory(saved) } };
-		case "change":
-			return { ...common, plan: (changes[trial.index] as LabChange).plan, commands: commands.filter(isTyped) };
+		case "change": {
+			const changed = (changes[trial.index] as LabChange).plan;
+			return { ...common, seed: trial.seed ?? seed, plan: changed, commands: commands.filter(isTyped) };
+		}
 		case "faults": {
 			const { hiddenFaults: _hiddenFaults, ...withoutHidden } = plan;
 			const story = trial.story.filter((command) => !isTyped(command));

@@ -23,20 +23,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ key: "maxUtilisation", safeValue: ({ maxUtilisation }) => (maxUtilisation === "off" ? 0.8 : null) },
 				choice("algorithm", { unsafe: "round-robin", safe: "least-connections" }),
 			],
-			quantities: [
-				{
-					signal: { kind: "spans", name: "balancer.retry" },
-					verb: "made",
-					unit: ["retry", "retries"],
-					rest: "on another server",
-				},
-				{
-					signal: { kind: "measurement", name: "balancer.waiting" },
-					verb: "had",
-					unit: ["request", "requests"],
-					rest: "waiting for a free server",
-				},
-			],
 		},
 	},
 	faultModels: {},

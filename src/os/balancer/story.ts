@@ -11,9 +11,11 @@ import type {
 	Tale,
 	Telling,
 } from "../../shared/story/storyteller.ts";
+import { formatAccountDuration } from "../../shared/time-text.ts";
 import { healthMessage, isHttpRequest, isIdempotent } from "../common/http/contract.ts";
 import { blameCallee, httpWords, isHttpCall, isHttpError, loadMeasurement, statusOf } from "../common/http/story.ts";
 import { hasArrived, inspected, secondsBefore, serversText, settingsOf, silenceClause } from "../common/story.ts";
+import { retryReasons } from "../crowd/story.ts";
 import { type BalancerConfig, balancerService, readBalancerConfig } from "./config.ts";
 
 /** One request at one balancer. */
@@ -103,7 +105,8 @@ function* foundNoServer(visit: Visit): Telling<Tale | null> {
 		const queue = `its queue holds ${pluralise(Number(waiting), "request")}`;
 		const detail = `it has ${pluralise(up.length, "server")} in use, and ${queue}.`;
 		const reason = reasonOf(visit, "overloaded", ["finds no server with spare capacity:", detail]);
-		return { reasons: [reason], path: [...path, loadMeasurement(scene, node, atUs)], notes, atUs };
+		const reasons = [reason, ...retryReasons(scene, atUs)];
+		return { reasons, path: [...path, loadMeasurement(scene, node, atUs)], notes, atUs };
 	}
 	const checks = scene.log
 		.messages(secondsBefore(atUs, 2), healthMessage)
@@ -200,6 +203,41 @@ function* tellDeepChecks(visit: Visit, reply: LoggedMessage): Telling<Tale | nul
 	};
 }
 
+/** @returns null unless the request was left without a server, because running ones answered their checks too late */
+function* tellLateChecks(visit: Visit): Telling<Tale | null> {
+	const { scene, node, subject, config, tries, reply } = visit;
+	const { healthTimeoutUs, healthPeriodUs, healthRule } = config;
+	const atUs = Math.min(reply?.endUs ?? reply?.atUs ?? scene.stuckUs, scene.untilUs);
+	const servers = serversIn(yield atUs, node);
+	const fromUs = atUs - healthTimeoutUs - (healthRule.successes + 1) * healthPeriodUs;
+	const isLate = (check: LoggedMessage): boolean => {
+		const dueUs = check.atUs + healthTimeoutUs;
+		const isHeard = hasArrived(check, dueUs) && silenceClause(scene, check, dueUs) === null;
+		return dueUs <= atUs && isHeard && !hasArrived(check.reply, dueUs);
+	};
+	const checks = scene.log.messages({ fromUs, toUs: atUs }, healthMessage).filter((one) => one.from === node);
+	const late = Object.keys(servers)
+		.filter((to) => asMap(servers[to]).state === "down" && silenceClause(scene, { from: node, to }, atUs) === null)
+		.flatMap((to) => checks.findLast((check) => check.to === to && isLate(check)) ?? []);
+	const check = late.find(({ to }) => to === (tries.at(-1)?.to ?? to));
+	if (check === undefined || (tries.length === 0 && believedUp(servers).length > 0)) return null;
+	const [they, theyAre] = late.length === 1 ? ["it", "it is"] : ["they", "they are"];
+	const reason = reasonOf(visit, "lateCheck", [
+		`has taken out ${serversText(late.map(({ to }) => to))}, although ${theyAre} running:`,
+		`${they} did not answer a health check within ${formatAccountDuration(healthTimeoutUs)}.`,
+	]);
+	const callee = blameCallee(scene, check, atUs);
+	return {
+		reasons: callee === null ? [reason] : [reason, callee],
+		path: [
+			{ ...arrival(visit), messages: [visit.call, ...tries.slice(-1)] },
+			{ text: `${check.to} fails its health check, because it does not answer in time.`, messages: [check] },
+			...(reply === null ? [] : [{ text: `${subject} answers with an error.`, messages: [reply] }]),
+		],
+		atUs,
+	};
+}
+
 function* explainVisit(scene: Scene): Telling<Tale | null> {
 	const { path, stuckUs, check, nodesOf } = scene;
 	const calls = path.filter((message) => isHttpCall(message) && nodesOf(balancerService).includes(message.to));
@@ -224,8 +262,8 @@ function* explainVisit(scene: Scene): Telling<Tale | null> {
 	}
 	const isUnserved =
 		reply !== null && [502, 503].includes(statusOf(reply)) && !hasArrived(last?.reply ?? null, reply.atUs);
-	const deep = isUnserved ? yield* tellDeepChecks(visit, reply) : null;
-	if (deep !== null) return deep;
+	const takenOut = isUnserved ? ((yield* tellDeepChecks(visit, reply)) ?? (yield* tellLateChecks(visit))) : null;
+	if (takenOut !== null) return takenOut;
 	// A server that has called another node has the deeper reason.
 	if (silence !== null || !hasArrived(call, stuckUs) || within.some(({ from }) => from === last?.to)) return null;
 	const status = statusOf(reply);
@@ -237,7 +275,8 @@ function* explainVisit(scene: Scene): Telling<Tale | null> {
 	}
 	if (reply !== null && last !== undefined && !isRelayed && (status === 502 || status === 504))
 		return yield* gaveUp(visit, reply);
-	if (status === 503 ? !isRelayed : reply === null && last === undefined) return yield* foundNoServer(visit);
+	if (status === 503 ? !isRelayed : reply === null && last === undefined)
+		return (isUnserved ? null : yield* tellLateChecks(visit)) ?? (yield* foundNoServer(visit));
 	return last === undefined ? null : yield* choseBadly(visit, tries.find(({ fate }) => fate === "lost") ?? last);
 }
 

@@ -4,7 +4,6 @@ import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, clockFaults, stalls } from "../common/fault-groups.ts";
 import { broadcastDefinition } from "./broadcast.ts";
-import { messageDelivered } from "./fact-names.ts";
 import { broadcastNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { broadcastStoryteller } from "./story.ts";
@@ -26,20 +25,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				},
 			],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "measurement", name: "broadcast.heldBack" },
-					verb: "held back",
-					unit: ["message", "messages"],
-					rest: "while an earlier one was missing",
-				},
-				{
-					signal: { kind: "facts", name: messageDelivered },
-					verb: "delivered",
-					unit: ["message", "messages"],
-					isProgress: true,
-				},
-			],
 		},
 	},
 	faultModels: {

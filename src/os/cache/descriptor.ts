@@ -3,11 +3,9 @@ import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor, UnsafeSetting } from "../../shared/service/descriptor.ts";
 import { tryParseDurationUs } from "../../shared/units.ts";
 import { clockFaults, crashes, networkFaults } from "../common/fault-groups.ts";
-import { factsWhere } from "../common/quantities.ts";
 import { switchedOff } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { cacheDefinition } from "./cache.ts";
-import { cacheUsed } from "./fact-names.ts";
 import { cacheNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { cacheStoryteller } from "./story.ts";
@@ -31,9 +29,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [{ ...switchedOff("leases"), givesUp: ["cache.freshReads"] }, longTtl],
 			protectiveSettings: [],
-			quantities: [
-				{ signal: factsWhere(cacheUsed, ({ did }) => did === "miss"), verb: "had", unit: ["miss", "misses"] },
-			],
 		},
 	},
 	faultModels: {

@@ -3,7 +3,6 @@
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { memoryLosses, storeDisksSurvive } from "../common/fault-groups.ts";
-import { requestBacklog, storeRetries } from "../common/quantities.ts";
 import { choice } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { cartServerDefinition } from "./cart-server.ts";
@@ -30,7 +29,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ ...choice("write", { unsafe: "last-writer-wins", safe: "compare-and-set" }), givesUp: ["carts.nothingLost"] },
 			],
 			protectiveSettings: [],
-			quantities: [storeRetries, requestBacklog],
 		},
 		shoppers: {
 			definition: shoppersDefinition,
@@ -38,7 +36,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: shoppersWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [{ signal: { kind: "timers", name: "carts.retry" }, verb: "sent", unit: ["retry", "retries"] }],
 		},
 	},
 	faultModels: {

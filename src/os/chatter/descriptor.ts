@@ -13,7 +13,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: { noneBecause: "does random things to test the kernel" },
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 	},
 	faultModels: {},

@@ -5,7 +5,6 @@ import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, disksSurvive, lateMessages, losses } from "../common/fault-groups.ts";
 import { choice, mistake } from "../common/unsafe-values.ts";
 import { commitDefinition } from "./commit.ts";
-import { transactionVoted } from "./fact-names.ts";
 import { commitNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { commitStoryteller } from "./story.ts";
@@ -27,26 +26,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				},
 			],
 			protectiveSettings: [choice("protocol", { unsafe: "two-phase", safe: "paxos" })],
-			quantities: [
-				{
-					signal: { kind: "sentMessages", name: "commit.state" },
-					verb: "sent",
-					unit: ["question", "questions"],
-					rest: "about the outcome of a transaction",
-				},
-				{
-					signal: { kind: "measurement", name: "commit.inDoubtUs" },
-					verb: "waited",
-					unit: "us",
-					rest: "for the outcome after voting yes",
-				},
-				{
-					signal: { kind: "facts", name: transactionVoted },
-					verb: "voted on",
-					unit: ["transaction", "transactions"],
-					isProgress: true,
-				},
-			],
 		},
 	},
 	storyteller: commitStoryteller,

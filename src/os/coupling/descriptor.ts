@@ -6,7 +6,6 @@ import { anyFault, crashes, running } from "../common/fault-groups.ts";
 import { choice, switchedOff } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { boxDefinition } from "./box.ts";
-import { partDone, partUnanswered, workDone } from "./fact-names.ts";
 import { leadDefinition } from "./lead.ts";
 import { couplingNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
@@ -29,15 +28,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: couplingWork,
 			unsafeSettings: [{ ...switchedOff("atomics"), givesUp: ["coupling.rightAnswer"] }],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "facts", name: partDone },
-					verb: "finished",
-					unit: ["part", "parts"],
-					rest: "of the work",
-					isProgress: true,
-				},
-			],
 		},
 		"coupling-lead": {
 			definition: leadDefinition,
@@ -52,20 +42,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ ...choice("onSilence", { unsafe: "start-over", safe: "give-again" }), givesUp: ["coupling.littleRedone"] },
 			],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "facts", name: partUnanswered },
-					verb: "got no answer to",
-					unit: ["request", "requests"],
-					rest: "for a part of the work",
-				},
-				{
-					signal: { kind: "facts", name: workDone },
-					verb: "finished",
-					unit: ["computation", "computations"],
-					isProgress: true,
-				},
-			],
 		},
 		"coupling-worker": {
 			definition: workerDefinition,
@@ -73,15 +49,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "facts", name: partDone },
-					verb: "finished",
-					unit: ["part", "parts"],
-					rest: "of the work",
-					isProgress: true,
-				},
-			],
 		},
 	},
 	faultModels: {

@@ -26,7 +26,7 @@ import { Arrivals } from "./arrivals.ts";
 import { type CrowdConfig, crowdSettings, readCrowdConfig } from "./config.ts";
 
 const arrivalTimer = "crowd.arrival";
-const retryTimer = "crowd.retry";
+export const retryTimer = "crowd.retry";
 const reportTimer = "crowd.report";
 export const visitSpan = "visit";
 /** Visitors waiting for an answer, once a second. */

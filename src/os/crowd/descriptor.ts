@@ -17,8 +17,12 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			protectiveSettings: [
 				// Retries hide a short fault, but can also keep a server overloaded.
 				{ key: "retries", safeValue: ({ retries }) => (retries === 0 ? 2 : 0) },
+				{
+					key: "callIds",
+					safeValue: ({ callIds, retries }) => (callIds === "off" && retries !== 0 ? "on" : null),
+					meaning: "call ids, by which a server recognises a retry",
+				},
 			],
-			quantities: [{ signal: { kind: "timers", name: "crowd.retry" }, verb: "sent", unit: ["retry", "retries"] }],
 		},
 	},
 	faultModels: {},

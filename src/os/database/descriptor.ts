@@ -5,17 +5,14 @@ import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
 import type { ServiceDescriptor, UnsafeSetting } from "../../shared/service/descriptor.ts";
 import { cacheGuarantees } from "../cache/fact-names.ts";
 import { disksSurvive } from "../common/fault-groups.ts";
-import { factsWhere, storeRetries } from "../common/quantities.ts";
 import { choice, switchedOff } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { clientDefinition, monitorDefinition, serverDefinition } from "./database.ts";
-import { clientService, viewStored } from "./fact-names.ts";
+import { clientService } from "./fact-names.ts";
 import { databaseNarrator } from "./narrator.ts";
 import { hasReplicas } from "./obstacles.ts";
-import { lagMeasure } from "./primary.ts";
 import { profiles } from "./profile.ts";
 import { readMessage, writeMessage } from "./protocol.ts";
-import { serveSpan } from "./server.ts";
 import { databaseStoryteller } from "./story.ts";
 import { clientWork } from "./work.ts";
 
@@ -39,8 +36,6 @@ const unrequested = (key: string): UnsafeSetting => ({
 	onlyIn: hasReplicas,
 });
 
-const failovers = factsWhere(viewStored, ({ primary }) => primary === null);
-
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	storyteller: databaseStoryteller,
@@ -59,16 +54,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ ...switchedOff("deduplicate"), givesUp: readGuarantees },
 			],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "measurement", name: lagMeasure },
-					verb: "had",
-					unit: ["entry", "entries"],
-					rest: "that a replica had not confirmed",
-				},
-				{ signal: { kind: "failedSpans", name: serveSpan }, verb: "refused", unit: ["attempt", "attempts"] },
-				{ signal: { kind: "spanDuration", name: serveSpan }, verb: "took", unit: "us", rest: "to answer a request" },
-			],
 		},
 		"db-monitor": {
 			definition: monitorDefinition,
@@ -76,7 +61,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [notInSync("promote")],
 			protectiveSettings: [],
-			quantities: [{ signal: failovers, verb: "began", unit: ["failover", "failovers"] }],
 		},
 		"db-client": {
 			definition: clientDefinition,
@@ -92,7 +76,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				},
 			],
 			protectiveSettings: [],
-			quantities: [storeRetries],
 		},
 	},
 	faultModels: {

@@ -88,6 +88,8 @@ export function whyOutOfReach(now: Situation, shard: string, node: string): Obst
 	const [primary] = primaries.toSorted((a, b) => (now.roles.get(b)?.epoch ?? 0) - (now.roles.get(a)?.epoch ?? 0));
 	if (primary === undefined || primaries.some((name) => silenceOf(now, node, name) === null)) return null;
 	const own = { code: "db.outOfReach", node, subject: node, lack: `no connection to the primary ${primary}` };
+	if (now.layout.serversOf(shard).length === 1)
+		return { ...own, detail: "the database has no other server for this data" };
 	if (monitor === null || now.log.stopOf(monitor, now.atUs) !== null)
 		return { ...own, detail: "no monitor is running that could promote a replica" };
 	const isWatched = silenceOf(now, monitor, primary) === null;

@@ -22,20 +22,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ ...choice("detector", { unsafe: "timeout", safe: "probes" }), givesUp: ["deadlock.noneImagined"] },
 			],
 			protectiveSettings: [choice("lockOrder", { unsafe: "random", safe: "ascending" })],
-			quantities: [
-				{
-					signal: { kind: "sentMessages", name: "deadlock.probe" },
-					verb: "sent",
-					unit: ["probe", "probes"],
-					rest: "to look for a deadlock",
-				},
-				{
-					signal: { kind: "spans", name: "deadlock.work" },
-					verb: "finished",
-					unit: ["task", "tasks"],
-					isProgress: true,
-				},
-			],
 		},
 	},
 	storyteller: deadlockStoryteller,

@@ -22,7 +22,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"drives-coordinator": {
 			definition: coordinatorDefinition,
@@ -30,21 +29,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: drivesWork,
 			unsafeSettings: [switchedOff("repair")],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "measurement", name: "drives.missing" },
-					verb: "counted",
-					unit: ["stripe", "stripes"],
-					rest: "with a missing unit",
-				},
-				{
-					signal: { kind: "sentMessages", name: "drives.rebuild" },
-					verb: "sent",
-					unit: ["order", "orders"],
-					rest: "to rebuild lost units",
-					isProgress: true,
-				},
-			],
 		},
 	},
 	faultModels: {

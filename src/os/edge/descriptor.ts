@@ -2,9 +2,7 @@
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
-import type { Quantity } from "../../shared/service/quantity.ts";
 import { anyFault } from "../common/fault-groups.ts";
-import { requestBacklog } from "../common/quantities.ts";
 import { choice, switchedOff } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { audienceDefinition } from "./audience.ts";
@@ -17,13 +15,6 @@ import { profiles } from "./profile.ts";
 import { edgeStoryteller } from "./story.ts";
 import { viewerWork } from "./work.ts";
 
-const downloadRetries: Quantity = {
-	signal: { kind: "timers", name: "player.again" },
-	verb: "made",
-	unit: ["further attempt", "further attempts"],
-	rest: "to download the film",
-};
-
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	storyteller: edgeStoryteller,
@@ -34,7 +25,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: viewerWork,
 			unsafeSettings: [],
 			protectiveSettings: [switchedOff("failover"), switchedOff("adapt")],
-			quantities: [downloadRetries],
 		},
 		edge: {
 			definition: edgeDefinition,
@@ -42,21 +32,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [switchedOff("coalesce"), choice("serveStale", { unsafe: "off", safe: "on-error" })],
-			quantities: [
-				{
-					signal: { kind: "spans", name: "edge.fetch" },
-					verb: "made",
-					unit: ["request", "requests"],
-					rest: "to the origin after cache misses",
-				},
-				{
-					signal: { kind: "failedSpans", name: "edge.fetch" },
-					verb: "had",
-					unit: ["failed download", "failed downloads"],
-					rest: "from the origin",
-				},
-				requestBacklog,
-			],
 		},
 		"name-service": {
 			definition: nameServiceDefinition,
@@ -64,7 +39,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [switchedOff("healthChecks")],
-			quantities: [],
 		},
 		origin: {
 			definition: originDefinition,
@@ -72,7 +46,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [requestBacklog],
 		},
 		player: {
 			definition: playerDefinition,
@@ -80,7 +53,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: viewerWork,
 			unsafeSettings: [],
 			protectiveSettings: [switchedOff("failover"), switchedOff("adapt")],
-			quantities: [downloadRetries],
 		},
 	},
 	faultModels: {

@@ -5,7 +5,6 @@ import type { FaultModel, ServiceDescriptor } from "../../shared/service/descrip
 import { crashes } from "../common/fault-groups.ts";
 import { mistake } from "../common/unsafe-values.ts";
 import { electionsDefinition } from "./elections.ts";
-import { electionWon } from "./fact-names.ts";
 import { electionsNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { electionsStoryteller } from "./story.ts";
@@ -22,14 +21,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: electionsWork,
 			unsafeSettings: [mistake],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "sentMessages", name: "election.election" },
-					verb: "sent",
-					unit: ["election message", "election messages"],
-				},
-				{ signal: { kind: "facts", name: electionWon }, verb: "won", unit: ["election", "elections"] },
-			],
 		},
 	},
 	storyteller: electionsStoryteller,

@@ -36,7 +36,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"exercise-balancing-judge": {
 			definition: balancingJudgeDefinition,
@@ -44,7 +43,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: visitWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"exercise-bank": {
 			definition: bankDefinition,
@@ -52,7 +50,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"exercise-broadcast-judge": {
 			definition: broadcastJudgeDefinition,
@@ -60,7 +57,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: workloadWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"exercise-customer": {
 			definition: payerDefinition,
@@ -68,7 +64,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: paymentWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"exercise-election-judge": {
 			definition: electionJudgeDefinition,
@@ -76,7 +71,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: leaderWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"exercise-lamport-judge": {
 			definition: lamportJudgeDefinition,
@@ -84,7 +78,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: timestampWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"exercise-leader-judge": {
 			definition: leadershipJudgeDefinition,
@@ -92,7 +85,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: leaderWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"exercise-plain-values": {
 			definition: plainValuesDefinition,
@@ -100,7 +92,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: { noneBecause: "only has an invariant" },
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"exercise-register-judge": {
 			definition: registerJudgeDefinition,
@@ -108,7 +99,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: workloadWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"exercise-register-probe": {
 			definition: registerProbeDefinition,
@@ -116,7 +106,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: probeWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"exercise-visitor": {
 			definition: visitorDefinition,
@@ -124,7 +113,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: visitWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 	},
 	faultModels: {

@@ -4,7 +4,6 @@ import type { ServiceDefinition } from "../../core/node-api.ts";
 import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { memoryLosses, storeDisksSurvive } from "../common/fault-groups.ts";
-import { replicaTimeouts, storeRetries } from "../common/quantities.ts";
 import { switchedOff } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { blocksDefinition } from "./blocks/block-server.ts";
@@ -30,9 +29,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ ...switchedOff("checksums"), givesUp: ["files.rightBytes"] },
 			],
 			protectiveSettings: [],
-			quantities: [
-				{ signal: { kind: "spanDuration", name: "files.serve" }, verb: "took", unit: "us", rest: "to serve a block" },
-			],
 		},
 		"files-steward": {
 			definition: stewardDefinition,
@@ -43,20 +39,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ ...switchedOff("repairs"), givesUp: ["files.noneLost"] },
 			],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "measurement", name: "files.missingCopies" },
-					verb: "counted",
-					unit: ["missing replica", "missing replicas"],
-				},
-				{
-					signal: { kind: "sentMessages", name: "files.make" },
-					verb: "sent",
-					unit: ["order", "orders"],
-					rest: "to make a new replica",
-				},
-				storeRetries,
-			],
 		},
 		"files-user": {
 			definition: filesUserDefinition,
@@ -64,7 +46,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: filesUserWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [storeRetries, replicaTimeouts],
 		},
 	},
 	faultModels: {

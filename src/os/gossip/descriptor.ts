@@ -21,15 +21,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ key: "interest", meaning: "members never stop", safeValue: ({ interest }) => (interest === 0 ? null : 0) },
 			],
 			protectiveSettings: [{ key: "mode", safeValue: ({ mode }) => (mode !== "push-pull" ? "push-pull" : null) }],
-			quantities: [
-				{
-					signal: { kind: "sentMessages", name: "gossip.rumour" },
-					verb: "made",
-					unit: ["call", "calls"],
-					rest: "to pass the rumour on",
-					isProgress: true,
-				},
-			],
 		},
 	},
 	faultModels: {

@@ -4,10 +4,8 @@ import type { ServiceDefinition } from "../../core/node-api.ts";
 import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { storeDisksSurvive } from "../common/fault-groups.ts";
-import { storeRetries } from "../common/quantities.ts";
 import { switchedOff } from "../common/unsafe-values.ts";
 import { statusMessage } from "./contract.ts";
-import { jobTakenOver } from "./fact-names.ts";
 import { jobsNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { jobsStoryteller } from "./story.ts";
@@ -28,10 +26,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ ...switchedOff("atomicEffects"), givesUp: ["jobs.effectsOnce"] },
 			],
 			protectiveSettings: [switchedOff("takeOver")],
-			quantities: [
-				{ signal: { kind: "facts", name: jobTakenOver }, verb: "took over", unit: ["job", "jobs"] },
-				storeRetries,
-			],
 		},
 	},
 	faultModels: {

@@ -25,20 +25,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				},
 			],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "measurement", name: "clock.fromFutureUs" },
-					verb: "received writes whose timestamps were",
-					unit: "us",
-					rest: "in the future",
-				},
-				{
-					signal: { kind: "measurement", name: "clock.hybridAheadUs" },
-					verb: "had a hybrid clock that was",
-					unit: "us",
-					rest: "ahead of the wall clock",
-				},
-			],
 		},
 	},
 	faultModels: {

@@ -27,7 +27,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"lin-tso": {
 			definition: linTsoDefinition,
@@ -35,7 +34,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"lww-kv": {
 			definition: lwwKvDefinition,
@@ -43,7 +41,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"maelstrom-client": {
 			definition: maelstromClientDefinition,
@@ -51,14 +48,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: workloadWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "spanDuration", name: "maelstrom.request" },
-					verb: "waited",
-					unit: "us",
-					rest: "for an answer",
-				},
-			],
 		},
 		"seq-kv": {
 			definition: seqKvDefinition,
@@ -66,7 +55,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 	},
 	faultModels: {

@@ -13,7 +13,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: { noneBecause: "only crashes" },
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 	},
 	faultModels: {},

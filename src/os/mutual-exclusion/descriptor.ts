@@ -4,7 +4,6 @@ import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, reliableFifoLinks } from "../common/fault-groups.ts";
 import { mistake } from "../common/unsafe-values.ts";
-import { sectionEntered } from "./fact-names.ts";
 import { mutualExclusionDefinition } from "./mutual-exclusion.ts";
 import { mutualExclusionNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
@@ -20,16 +19,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: mutualExclusionWork,
 			unsafeSettings: [mistake],
 			protectiveSettings: [],
-			quantities: [
-				{ signal: { kind: "spanDuration", name: "mutex.wait" }, verb: "waited", unit: "us", rest: "for the lock" },
-				{
-					signal: { kind: "facts", name: sectionEntered },
-					verb: "had",
-					unit: ["turn", "turns"],
-					rest: "in the critical section",
-					isProgress: true,
-				},
-			],
 		},
 	},
 	storyteller: mutualExclusionStoryteller,

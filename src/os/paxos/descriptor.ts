@@ -5,11 +5,9 @@ import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { crashes, disksSurvive } from "../common/fault-groups.ts";
 import { choice, mistake } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
-import { valueLearned } from "./fact-names.ts";
 import { paxosNarrator } from "./narrator.ts";
 import { acceptorDefinition, proposerDefinition } from "./paxos.ts";
 import { profiles } from "./profile.ts";
-import { backoffTimer } from "./proposer.ts";
 import { paxosStoryteller } from "./story.ts";
 import { paxosWork } from "./work.ts";
 
@@ -22,15 +20,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: paxosWork,
 			unsafeSettings: [mistake],
 			protectiveSettings: [],
-			quantities: [
-				{ signal: { kind: "timers", name: backoffTimer }, verb: "gave up", unit: ["ballot", "ballots"] },
-				{
-					signal: { kind: "facts", name: valueLearned },
-					verb: "completed",
-					unit: ["proposal", "proposals"],
-					isProgress: true,
-				},
-			],
 		},
 		"paxos-acceptor": {
 			definition: acceptorDefinition,
@@ -38,7 +27,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [{ ...choice("promises", { unsafe: "memory", safe: "disk" }), under: crashes }],
 			protectiveSettings: [],
-			quantities: [],
 		},
 	},
 	storyteller: paxosStoryteller,

@@ -18,14 +18,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "replies", name: "ping.echo" },
-					verb: "answered",
-					unit: ["ping", "pings"],
-					isProgress: true,
-				},
-			],
 		},
 		ping: {
 			definition: pingDefinition,
@@ -33,9 +25,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: pingWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [
-				{ signal: { kind: "measurement", name: "ping.rttUs" }, verb: "measured round trips of", unit: "us" },
-			],
 		},
 	},
 	faultModels: {},

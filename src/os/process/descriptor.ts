@@ -13,7 +13,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: { noneBecause: "only its workload knows what a process owes" },
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 	},
 	faultModels: {},

@@ -15,7 +15,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: { noneBecause: "only its judge or its workload knows what a program owes" },
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [{ signal: { kind: "logLines" }, verb: "logged", unit: ["line", "lines"] }],
 		},
 	},
 	faultModels: {

@@ -5,12 +5,9 @@ import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
 import type { ProtectiveSetting, ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { formatDurationUs, tryParseDurationUs } from "../../shared/units.ts";
 import { storeDisksSurvive } from "../common/fault-groups.ts";
-import { factsWhere } from "../common/quantities.ts";
 import { choice, switchedOff } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
-import { waitingMeasure } from "./broker.ts";
 import { appendMessage } from "./contract.ts";
-import { queueChanged, workerStepped } from "./fact-names.ts";
 import { queueNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { queueDefinition, workerDefinition } from "./queue.ts";
@@ -26,9 +23,6 @@ const longerVisibility: ProtectiveSetting = {
 	},
 };
 
-const expiries = factsWhere(queueChanged, ({ did }) => did === "expire");
-const failures = factsWhere(workerStepped, ({ step }) => step === "failed");
-
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
 	storyteller: queueStoryteller,
@@ -40,15 +34,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: queueWork,
 			unsafeSettings: [],
 			protectiveSettings: [longerVisibility],
-			quantities: [
-				{ signal: expiries, verb: "got no acknowledgement in time for", unit: ["delivery", "deliveries"] },
-				{
-					signal: { kind: "measurement", name: waitingMeasure },
-					verb: "had",
-					unit: ["message", "messages"],
-					rest: "waiting for a worker",
-				},
-			],
 		},
 		"queue-worker": {
 			definition: workerDefinition,
@@ -59,7 +44,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ ...choice("acknowledge", { unsafe: "before", safe: "after" }), givesUp: ["queue.noLostMessage"] },
 			],
 			protectiveSettings: [],
-			quantities: [{ signal: failures, verb: "failed", unit: ["time", "times"], rest: "to finish a message" }],
 		},
 	},
 	faultModels: { "queue.noDuplicate": storeDisksSurvive, "queue.noLostMessage": storeDisksSurvive },

@@ -12,9 +12,12 @@ import type {
 	Tale,
 } from "../../shared/story/storyteller.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
+import { usPerSecond } from "../../shared/units.ts";
+import { blameCallee, isHttpError } from "../common/http/story.ts";
 import {
 	evidenceFact,
 	fieldsOf,
+	hasArrived,
 	reasonAt,
 	secondsBefore,
 	serversText,
@@ -35,6 +38,8 @@ type Step = LoggedFact<FactValue<typeof workerStepped>>;
 
 /** How long before a reply its call is sought. */
 const historySeconds = 10;
+/** The latest job may not have made its call yet. */
+const jobsSearchedMax = 4;
 
 const messages: { readonly [name: string]: MessageWording } = {
 	[appendMessage]: (message) => {
@@ -206,6 +211,50 @@ function tellLost(scene: Scene, { id, queue, number }: Owed, atUs: number): Tale
 	return { ...(loss ?? { path: [], atUs }), title, reasons: [dropped, ...(loss?.reasons ?? [])] };
 }
 
+function workersOf(scene: Scene, queue: string): readonly string[] {
+	const queueOf = (node: string): string =>
+		settingsOf(scene, { node, service: workerService }, readWorkerLeniently).queue;
+	return scene.nodesOf(workerService).filter((node) => queueOf(node) === queue);
+}
+
+/** Continues "it" for a queue. @returns null if one of its workers can take a message */
+function whyNoWorker(scene: Scene, queue: string, atUs: number): string | null {
+	const workers = workersOf(scene, queue);
+	if (workers.length === 0 || !workers.every((to) => silenceClause(scene, { from: queue, to }, atUs))) return null;
+	return `depends on ${serversText(workers)}, ${whichClause(scene, workers, atUs)}`;
+}
+
+/** The call to another service that holds a job up, and what is wrong with that service. */
+function findHoldup(scene: Scene, job: Job, atUs: number): { call: LoggedMessage; reason: NodeReason } | null {
+	const call = job.messages.findLast((one) => one.expectsReply && one.name !== acknowledgeMessage);
+	const isServed = call === undefined || (hasArrived(call.reply, atUs) && !isHttpError(call.reply));
+	const reason = isServed ? null : blameCallee(scene, call, atUs);
+	return call === undefined || reason === null ? null : { call, reason: { ...reason, waitsFor: reason.node } };
+}
+
+/** A queue refuses messages because its workers take none out. */
+function explainNode(scene: Scene, queue: string): Pick<Tale, "reasons" | "evidence"> | null {
+	const { log, stuckUs: atUs } = scene;
+	const answers = log.messages(secondsBefore(atUs, 1), appendMessage).filter((one) => one.isReply && one.atUs <= atUs);
+	if (!answers.some((answer) => answer.from === queue && fieldsOf(answer).kind === "full")) return null;
+	const isFull = (detail: string): NodeReason => reasonAt(queue, "queue.full", `${queue} is full:`, detail);
+	const lack = whyNoWorker(scene, queue, atUs);
+	if (lack !== null) return { reasons: [isFull(`it ${lack}.`)] };
+	const steps = log
+		.facts(secondsBefore(atUs, historySeconds), workerStepped)
+		.filter(({ value }) => value.queue === queue);
+	const hasFinished = steps.some((step) => step.value.step === "finished" && step.atUs > atUs - usPerSecond);
+	if (hasFinished) return { reasons: [isFull("its workers do not keep up.")] };
+	const received = steps.filter(({ value }) => value.step === "received").slice(-jobsSearchedMax);
+	const holdup = received.flatMap((step) => findHoldup(scene, jobOf(scene, step, atUs), atUs) ?? []).at(-1);
+	if (holdup === undefined) return null;
+	const { call, reason } = holdup;
+	return {
+		reasons: [isFull(`its workers finish no message, because they need ${call.to}.`), reason],
+		evidence: [{ messages: [call] }],
+	};
+}
+
 /** For a message that is overdue or has failed. */
 function tellMessage(scene: Scene, { key: queue, beganUs, endUs, hasFailed }: StoryRequest): Tale | null {
 	const atUs = hasFailed ? Number(endUs) : scene.stuckUs;
@@ -213,19 +262,18 @@ function tellMessage(scene: Scene, { key: queue, beganUs, endUs, hasFailed }: St
 	const { id = "", number } = changes.find(({ value }) => ["append", "find"].includes(value.did))?.value.message ?? {};
 	const lost = lostBy(scene, atUs).find((message) => message.id === id);
 	if (lost !== undefined) return tellLost(scene, lost, atUs);
-	const isOwn = (node: string): boolean =>
-		settingsOf(scene, { node, service: workerService }, readWorkerLeniently).queue === queue;
-	const workers = scene.nodesOf(workerService).filter(isOwn);
-	if (!hasFailed && workers.length > 0 && workers.every((to) => silenceClause(scene, { from: queue, to }, atUs))) {
-		const detail = `it depends on ${serversText(workers)}, ${whichClause(scene, workers, atUs)}.`;
-		const waits = workers.map((to) => ({ from: queue, to, label: "waits", sinceUs: atUs }));
+	const lack = hasFailed ? null : whyNoWorker(scene, queue, atUs);
+	if (lack !== null) {
+		const detail = `it ${lack}.`;
+		const waits = workersOf(scene, queue).map((to) => ({ from: queue, to, label: "waits", sinceUs: atUs }));
 		const reason = reasonAt(queue, "queue.noWorker", `${queue} has no worker for message ${number}:`, detail);
 		return { title: "Why this message is stuck", reasons: [reason], path: [{ waits }], atUs };
 	}
 	const job = lastJobOf(scene, id, atUs);
 	if (job === null || mishapOf(job) === null) return null;
 	const dead = reasonAt(queue, "queue.deadLetter", `${queue} moves message ${number} to the dead-letter queue.`, "");
-	const reasons = [whyUnacknowledged(job, visibilityAt(scene, queue)), ...(hasFailed ? [dead] : [])];
+	const sequel = hasFailed ? dead : job.crashUs === null ? findHoldup(scene, job, atUs)?.reason : undefined;
+	const reasons = [whyUnacknowledged(job, visibilityAt(scene, queue)), ...(sequel === undefined ? [] : [sequel])];
 	return {
 		title: "Why this message has had no effect",
 		reasons,
@@ -243,4 +291,4 @@ function explain(scene: Scene): Tale | null {
 	return lost === undefined ? null : tellLost(scene, lost, failedUs);
 }
 
-export const queueStoryteller: Storyteller = { messages, explain };
+export const queueStoryteller: Storyteller = { messages, explain, explainNode };

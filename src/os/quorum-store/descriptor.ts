@@ -37,7 +37,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: quorumClientWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"quorum-store": {
 			definition: quorumStoreDefinition,
@@ -55,19 +54,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ ...choice("antiEntropy", { unsafe: "0us", safe: "1s" }), givesUp: ["quorum.converges"] },
 			],
 			protectiveSettings: [switchedOff("readRepair")],
-			quantities: [
-				{
-					signal: { kind: "failedSpans", name: "quorum.serve" },
-					verb: "could not gather a quorum in",
-					unit: ["attempt", "attempts"],
-				},
-				{
-					signal: { kind: "spanDuration", name: "quorum.serve" },
-					verb: "took",
-					unit: "us",
-					rest: "to answer a request",
-				},
-			],
 		},
 		"register-client": {
 			definition: registerClientDefinition,
@@ -75,7 +61,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: registerClientWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 	},
 	storyteller: quorumStoryteller,

@@ -3,7 +3,6 @@
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault } from "../common/fault-groups.ts";
-import { responseTime } from "../common/quantities.ts";
 import { choice } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { searchNarrator } from "./narrator.ts";
@@ -22,9 +21,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: searchWork,
 			unsafeSettings: [],
 			protectiveSettings: [choice("repeatAfter", { unsafe: "off", safe: "p95" })],
-			quantities: [
-				{ signal: { kind: "spanDuration", name: "query" }, verb: "waited", unit: "us", rest: "for the slowest server" },
-			],
 		},
 		"search-server": {
 			definition: searchServerDefinition,
@@ -32,15 +28,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [
-				responseTime("search.part"),
-				{
-					signal: { kind: "replies", name: "search.part" },
-					verb: "answered",
-					unit: ["request", "requests"],
-					isProgress: true,
-				},
-			],
 		},
 	},
 	faultModels: {

@@ -2,7 +2,6 @@
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
-import { replicaTimeouts, storeRetries } from "../common/quantities.ts";
 import { shellNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { shellDefinition } from "./shell.ts";
@@ -19,7 +18,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: shellWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [storeRetries, replicaTimeouts],
 		},
 	},
 	faultModels: {},

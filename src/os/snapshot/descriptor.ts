@@ -4,7 +4,6 @@ import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { reliableFifoLinks } from "../common/fault-groups.ts";
 import { mistake } from "../common/unsafe-values.ts";
-import { partFinished } from "./fact-names.ts";
 import { snapshotNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { snapshotDefinition } from "./snapshot.ts";
@@ -20,14 +19,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: snapshotWork,
 			unsafeSettings: [mistake],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "facts", name: partFinished },
-					verb: "completed",
-					unit: ["local snapshot", "local snapshots"],
-					isProgress: true,
-				},
-			],
 		},
 	},
 	storyteller: snapshotStoryteller,

@@ -4,10 +4,8 @@ import type { ServiceDefinition } from "../../core/node-api.ts";
 import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { disksSurvive, memoryLosses } from "../common/fault-groups.ts";
-import { factsWhere, storeRetries } from "../common/quantities.ts";
 import { choice, minority, switchedOff } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
-import { serverState } from "../raft/fact-names.ts";
 import { raftNarrator } from "../raft/narrator.ts";
 import { openMessage, readMessage, runMessage } from "./contract.ts";
 import { storeLoadDefinition } from "./load-generator.ts";
@@ -15,11 +13,6 @@ import { profiles } from "./profile.ts";
 import { storeDefinition } from "./store.ts";
 import { storeStoryteller } from "./story.ts";
 import { storeLoadWork } from "./work.ts";
-
-const electionsStarted = factsWhere(
-	serverState,
-	({ role, term }, previous) => role === "candidate" && term !== previous?.term,
-);
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -42,20 +35,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ ...choice("reads", { unsafe: "lease", safe: "index" }), givesUp: ["store.linearizable"], under: ["drift"] },
 			],
 			protectiveSettings: [switchedOff("preVote"), switchedOff("stickiness"), switchedOff("checkQuorum")],
-			quantities: [
-				{ signal: electionsStarted, verb: "started", unit: ["election", "elections"] },
-				{
-					signal: { kind: "sentMessages", name: "raft.preVote" },
-					verb: "sent",
-					unit: ["pre-vote request", "pre-vote requests"],
-				},
-				{
-					signal: { kind: "spanDuration", name: "store.serve" },
-					verb: "took",
-					unit: "us",
-					rest: "to answer a request",
-				},
-			],
 		},
 		"store-load": {
 			definition: storeLoadDefinition,
@@ -63,7 +42,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: storeLoadWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [storeRetries],
 		},
 	},
 	faultModels: {

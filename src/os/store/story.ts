@@ -10,7 +10,7 @@ import type {
 	Tale,
 	Telling,
 } from "../../shared/story/storyteller.ts";
-import { fieldsOf, hasArrived, listIn, reasonAt } from "../common/story.ts";
+import { fieldsOf, hasArrived, listIn, reasonAt, secondsBefore } from "../common/story.ts";
 import { lostElection, raftAnswers, raftServers, raftWords, whyNoService } from "../raft/story.ts";
 import { openMessage, readMessage, runMessage } from "./contract.ts";
 import { openSpan } from "./raft-connection.ts";
@@ -98,7 +98,8 @@ function* explainStuckRequest(scene: Scene): Telling<Tale | null> {
 	const endOf = ({ reply, endUs }: LoggedMessage): number => Math.min(stuckUs, reply?.endUs ?? endUs ?? stuckUs);
 	// If there is a leader again by the last try, the first one shows why the request was late.
 	const isWaiting = last === calls.at(-1);
-	for (const atUs of new Set([isWaiting ? stuckUs : endOf(last), endOf(first)])) {
+	const timesUs = [isWaiting ? stuckUs : endOf(last), endOf(first)].map((atUs) => Math.max(atUs, scene.sinceUs));
+	for (const atUs of new Set(timesUs)) {
 		const asked = failed.filter((call) => hasArrived(call, atUs)).map(({ to }) => to);
 		const tale = yield* whyNoService(scene, { atUs, client: last.from, asked: asked.toReversed() });
 		if (tale === null) continue;
@@ -115,6 +116,13 @@ function* explainRisingTerm(scene: Scene, { node, atUs }: { node: string; atUs: 
 		servers.filter(({ name }) => name === node),
 	);
 	return tale && { ...tale, path: [{ text: `${node} starts a new term with each election, even if it cannot win.` }] };
+}
+
+/** A server that cannot win can still depose the leader with its term. */
+function* explainNewLeader(scene: Scene, { node, atUs }: { node: string; atUs: number }): Telling<Tale | null> {
+	const requests = scene.log.messages(secondsBefore(atUs, 2), "raft.vote");
+	const rival = requests.findLast(({ from }) => from !== node && scene.log.stopOf(from, atUs) === null);
+	return rival === undefined ? null : yield* explainRisingTerm(scene, { node: rival.from, atUs: rival.atUs });
 }
 
 /** The appends that carry a write, and the answers of the followers. The leader often sends them for another request. */
@@ -144,6 +152,7 @@ export const storeStoryteller: Storyteller = {
 		if (check?.invariant === "store.linearizable") return explainStaleAnswer(scene);
 		if (check?.invariant) return explainRaftViolation(scene);
 		if (check?.subject === "raft.term" && check.evidence) return explainRisingTerm(scene, check.evidence);
+		if (check?.subject === "raft.leader" && check.evidence) return explainNewLeader(scene, check.evidence);
 		if (check === null && request === null) return whyNoService(scene, { atUs: stuckUs, client: null, asked: [] });
 		return explainStuckRequest(scene);
 	},

@@ -5,7 +5,6 @@ import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, memoryLosses } from "../common/fault-groups.ts";
 import { choice } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
-import { ticketGiven } from "./fact-names.ts";
 import { ticketsNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { ticketsStoryteller } from "./story.ts";
@@ -21,7 +20,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: ticketsWork,
 			unsafeSettings: [],
 			protectiveSettings: [],
-			quantities: [],
 		},
 		"ticket-server": {
 			definition: ticketServerDefinition,
@@ -31,14 +29,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ ...choice("storage", { unsafe: "memory", safe: "disk" }), givesUp: ["tickets.unique"], under: memoryLosses },
 			],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "facts", name: ticketGiven },
-					verb: "gave out",
-					unit: ["ticket", "tickets"],
-					isProgress: true,
-				},
-			],
 		},
 	},
 	storyteller: ticketsStoryteller,

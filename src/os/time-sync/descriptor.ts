@@ -4,7 +4,6 @@ import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { crashes, diskFaults, networkFaults } from "../common/fault-groups.ts";
 import { mistake } from "../common/unsafe-values.ts";
-import { clockSet } from "./fact-names.ts";
 import { timeSyncNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { timeSyncStoryteller } from "./story.ts";
@@ -22,20 +21,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: timeSyncWork,
 			unsafeSettings: [mistake],
 			protectiveSettings: [],
-			quantities: [
-				{
-					signal: { kind: "measurement", name: "time.roundTripUs" },
-					verb: "measured round trips of",
-					unit: "us",
-					rest: "to the time server",
-				},
-				{
-					signal: { kind: "facts", name: clockSet },
-					verb: "made",
-					unit: ["clock correction", "clock corrections"],
-					isProgress: true,
-				},
-			],
 		},
 	},
 	faultModels: {

@@ -164,7 +164,10 @@ export function* explainCalls(scene: Scene, request: LoggedMessage, config: WebS
 	const gaveUp = reasonAt(node, "web.timeout", `${node} gives up on ${key}`, `after its timeout of ${timeout}.`);
 	const ranked =
 		refusal === null ? [mechanism, callee, result === "timeout" ? gaveUp : null] : [refusal, misses ?? callee];
-	const reasons = ranked.filter((reason) => reason !== null);
+	const waitsFor = worst?.to ?? nodesOfDependency(scene, key)[0];
+	const reasons = ranked
+		.filter((reason) => reason !== null)
+		.map((reason) => (reason.node === node && waitsFor !== undefined ? { ...reason, waitsFor } : reason));
 	// An error alone is for the called server to explain.
 	if (reasons.every(({ code }) => code === "call.error")) return null;
 

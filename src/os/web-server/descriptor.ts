@@ -3,12 +3,9 @@
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { cacheGuarantees } from "../cache/fact-names.ts";
-import { requestMessage } from "../common/http/contract.ts";
 import { httpRequestRules } from "../common/http/request-rules.ts";
-import { requestBacklog, responseTime } from "../common/quantities.ts";
 import { servesOthers } from "../common/work.ts";
 import { hasReplicas } from "../database/obstacles.ts";
-import { callSpan, retryTimer } from "./dependency.ts";
 import { breakerNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { callProtections } from "./protections.ts";
@@ -46,18 +43,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 					safeValue: ({ queueLimit }) => (Number(queueLimit) > shortQueueLimit ? shortQueueLimit : null),
 				},
 				...callProtections,
-			],
-			quantities: [
-				{ signal: { kind: "timers", name: retryTimer }, verb: "repeated", unit: ["attempt", "attempts"] },
-				{ signal: { kind: "failedSpans", name: callSpan }, verb: "had", unit: ["failed call", "failed calls"] },
-				requestBacklog,
-				responseTime(requestMessage),
-				{
-					signal: { kind: "replies", name: requestMessage },
-					verb: "answered",
-					unit: ["request", "requests"],
-					isProgress: true,
-				},
 			],
 		},
 	},

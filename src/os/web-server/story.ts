@@ -1,18 +1,30 @@
 /** Why a web server refuses a request or answers it too late. Pure. */
 import { pluralise } from "../../shared/plural.ts";
+import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { Scene, Storyteller, Tale, Telling } from "../../shared/story/storyteller.ts";
+import { balancerService } from "../balancer/config.ts";
 import { httpWords, isComputing, isHttpCall, loadMeasurement, statusOf } from "../common/http/story.ts";
 import { fieldsOf, hasArrived, inspected, settingsOf } from "../common/story.ts";
+import { retryReasons } from "../crowd/story.ts";
 import { explainCalls } from "./call-story.ts";
 import { readWebServerConfig, type WebServerConfig } from "./config.ts";
 
 const configAt = (scene: Scene, node: string): WebServerConfig =>
 	settingsOf(scene, { node, service: "web-server" }, readWebServerConfig);
 
+/** A balancer abandons the requests at a server that it takes out, and explains why. */
+function isAbandoned({ path, nodesOf }: Scene, request: LoggedMessage): boolean {
+	const answer = path.find((one) => one.isReply && one.from === request.from && [502, 503].includes(statusOf(one)));
+	return (
+		nodesOf(balancerService).includes(request.from) && answer !== undefined && !hasArrived(request.reply, answer.atUs)
+	);
+}
+
 function* explainOverload(scene: Scene): Telling<Tale | null> {
 	const { path, stuckUs, log, check, nodesOf } = scene;
 	const call = path.findLast((message) => isHttpCall(message) && hasArrived(message, stuckUs));
 	if (call === undefined || check?.invariant || !nodesOf("web-server").includes(call.to)) return null;
+	if (isAbandoned(scene, call)) return null;
 	const { to: node, reply } = call;
 	const isAnswered = reply !== null && reply.atUs <= stuckUs;
 	if ((isAnswered && statusOf(reply) !== 503) || log.stopOf(node, stuckUs) !== null) return null;
@@ -39,7 +51,7 @@ function* explainOverload(scene: Scene): Telling<Tale | null> {
 				detail: `${pluralise(waiting, "request")} wait for its ${pluralise(workers, "worker")}.`,
 			};
 	return {
-		reasons: [{ ...reason, node }],
+		reasons: [{ ...reason, node }, ...retryReasons(scene, atUs)],
 		evidence: [loadMeasurement(scene, node, atUs)],
 		...(!isAnswered && { atUs }),
 	};
@@ -57,9 +69,7 @@ function* explain(scene: Scene): Telling<Tale | null> {
 	for (const request of [...byServer.values()].reverse()) {
 		const config = configAt(scene, request.to);
 		if (!config.hasDependencies || log.stopOf(request.to, stuckUs) !== null) continue;
-		// A balancer abandons the requests at a server that it takes out, and explains why.
-		const answer = path.find((one) => one.isReply && one.from === request.from && [502, 503].includes(statusOf(one)));
-		if (config.healthCheck === "deep" && answer !== undefined && !hasArrived(request.reply, answer.atUs)) return null;
+		if (config.healthCheck === "deep" && isAbandoned(scene, request)) return null;
 		const tale = yield* explainCalls(scene, request, config);
 		if (tale !== null) return tale;
 	}

@@ -1,5 +1,6 @@
 /** Starts, opens, closes and swaps the second run of a side-by-side comparison, and finishes both. No rendering. */
 
+import type { Fix } from "../../application/batch/explanation.ts";
 import type { FaultCommand } from "../../application/contract/cause-calls.ts";
 import { type ErrorCode, QuorateError } from "../../shared/errors.ts";
 import { attemptToContinue } from "../features/explore/state/outdated-session.ts";
@@ -51,23 +52,28 @@ export class ComparisonController {
 	async openWhatIf(settings: WhatIfSettings): Promise<string> {
 		const open = async (current: RunController): Promise<string> => {
 			const problem = await this.#repeat(current, settings);
-			// The timeline opens together with the settings, and would leave each drawing a quarter of the stage.
-			if (this.#app.state.beside?.current === current && current.state.stage === "split")
-				current.panels.setStage("topology");
+			if (this.#app.state.beside?.current === current) current.panels.setStage("topology");
 			return problem;
 		};
 		return (await this.#app.actions.addForRun(open, "what if")) ?? "";
+	}
+
+	/** Repeats the current run with a cure, and shows the drawings of both. */
+	async tryFix({ variant, parameters, ...fix }: Fix): Promise<void> {
+		const problem = await this.openWhatIf({ variant, parameters, names: strings.whatIf.fixNames, fix });
+		if (problem !== "") this.#app.notify("warning", problem);
 	}
 
 	async #repeat(current: RunController, settings: WhatIfSettings): Promise<string> {
 		const app = this.#app;
 		const { id: runId, state } = current;
 		const wasPlaying = state.cursorUs === null && isPlaying(state);
-		const { variant, parameters, names } = settings;
+		const { variant, parameters, names, fix } = settings;
+		const lab = { variant, parameters, ...(fix?.labText && { labText: fix.labText }) };
 		current.busyIndicator.setOperation("repeating");
 		try {
 			if (wasPlaying) await app.client.call("runs.pause", { runId }).catch(ignoreEndedRun);
-			const { run } = await app.client.call("runs.whatIf", { runId, variant, parameters, speed: state.speed });
+			const { run } = await app.client.call("runs.whatIf", { runId, ...lab, speed: state.speed });
 			if (!(await this.#showBeside(current, run, names, settings)))
 				await app.client.call("runs.stop", { runId: run.id });
 		} catch (error) {
@@ -130,6 +136,7 @@ export class ComparisonController {
 		const reply = await attemptToContinue(app, current.state.run, app.client.call("causes.branchWithout", request));
 		const isShown = reply !== undefined && (await this.#showBeside(current, reply.run, labels.withAndWithout(name)));
 		current.busyIndicator.setOperation(null);
+		if (isShown) current.panels.setStage("topology");
 		if (reply === undefined) return undefined;
 		// A paused run has already applied the commands of its latest time.
 		const goalUs = Math.min(current.state.run.virtualUs + 1, reply.run.untilUs);
@@ -149,22 +156,27 @@ export class ComparisonController {
 		await app.attempt(app.client.call("runs.stop", { runId }));
 	}
 
-	/** Closes the comparison. If it had stopped the user's run, that is ready to play again. */
+	/**
+	 * Closes the comparison. If it had stopped the user's run, it stays until that is ready to play again: the continuation
+	 * replaces the screen, and would take an open menu or story with it.
+	 */
 	async closeAndResume(): Promise<void> {
 		const { beside } = this.#app.state;
-		this.close();
-		if (beside === null || !this.#interruptions.has(beside)) return;
-		await this.#interruptions.get(beside);
-		const { current } = beside;
-		if (this.#app.state.current === current && commandDestination(current.state) === "continuation")
-			await current.commands.resume();
+		const recording = beside === null ? undefined : this.#interruptions.get(beside);
+		if (beside !== null && recording !== undefined && commandDestination(beside.current.state) === "continuation") {
+			if (beside.store.get().isClosing) return;
+			beside.store.set({ isClosing: true });
+			await Promise.all([this.#app.actions.add(() => recording), beside.current.commands.resume()]);
+		}
+		if (this.#app.state.beside === beside) this.close();
 	}
 
-	/** Resolves when the second run has reached a time or has ended, or the comparison is closed. */
+	/** Resolves when the second run has reached a time or has ended, or the user closes the comparison. */
 	#untilReached(atUs: number): Promise<void> {
 		const { beside } = this.#app.state;
-		return until([this.#app.store, ...(beside === null ? [] : [beside.other.store])], () => {
-			const run = this.#app.state.beside === beside ? beside?.other.state.run : undefined;
+		return until([this.#app.store, ...(beside === null ? [] : [beside.store, beside.other.store])], () => {
+			const isOpen = this.#app.state.beside === beside && beside?.store.get().isClosing === false;
+			const run = isOpen ? beside.other.state.run : undefined;
 			return run === undefined || !canAdvance(run) || run.virtualUs >= atUs;
 		});
 	}
@@ -186,7 +198,7 @@ export class ComparisonController {
 		const failing = await app.start({ ...request, variant });
 		const { current } = app.state;
 		if (current === null || current.id !== failing?.id || !(await this.#showBeside(current, other, names))) return;
-		current.panels.setStage("services");
+		current.panels.setStage("topology");
 		await app.attempt(app.client.call("runs.toEnd", { runId: other.id }));
 		await current.play();
 	}

@@ -12,7 +12,6 @@ import type { FaultKind } from "../search/fault-kinds.ts";
 import type { Storyteller } from "../story/storyteller.ts";
 import type { HistoryMeter } from "./history-meter.ts";
 import type { ServiceProfiles } from "./profile.ts";
-import type { Quantity } from "./quantity.ts";
 
 /**
  * The faults that an invariant tolerates. A search draws others only on request, and says so if a failure needs one.
@@ -61,8 +60,8 @@ export interface DescribedService<Definition> {
 	readonly unsafeSettings: readonly UnsafeSetting[];
 	/** Those on which no guarantee depends, such as Raft's pre-vote. They are tried if no unsafe one is to blame. */
 	readonly protectiveSettings: readonly ProtectiveSetting[];
-	/** What shows how the service reacts to a fault, the most telling first. */
-	readonly quantities: readonly Quantity[];
+	/** Has no effect. It is accepted so that services written for earlier releases still compile. */
+	readonly quantities?: readonly unknown[];
 }
 
 /** `Definition` is the kernel's `ServiceDefinition`, which this layer cannot import. */

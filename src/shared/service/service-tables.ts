@@ -8,7 +8,6 @@ import type { Storyteller } from "../story/storyteller.ts";
 import type { FaultModel, ProtectiveSetting, ServiceDescriptor, UnsafeSetting } from "./descriptor.ts";
 import type { HistoryMeter } from "./history-meter.ts";
 import type { ServiceProfile, ServiceProfiles } from "./profile.ts";
-import type { Quantity } from "./quantity.ts";
 
 /** `Definition` is the kernel's `ServiceDefinition`, which this layer cannot import. */
 export interface TablesOf<Definition> extends AccountTables {
@@ -20,10 +19,6 @@ export interface TablesOf<Definition> extends AccountTables {
 	readonly unsafeSettings: ReadonlyMap<string, readonly UnsafeSetting[]>;
 	/** By the name of the service. */
 	readonly protectiveSettings: ReadonlyMap<string, readonly ProtectiveSetting[]>;
-	/** By the name of the service. */
-	readonly quantities: ReadonlyMap<string, readonly Quantity[]>;
-	/** Each once, although services can share one. */
-	readonly allQuantities: readonly Quantity[];
 	/** By the name of the invariant. */
 	readonly faultModels: ReadonlyMap<string, FaultModel>;
 	/** By the names of the services and of the invariants of its folder. */
@@ -52,8 +47,6 @@ export function deriveServiceTables<Definition>(
 		work: new Map(services.flatMap(({ name, work }) => (typeof work === "function" ? [[name, work] as const] : []))),
 		unsafeSettings: new Map(services.map((service) => [service.name, service.unsafeSettings])),
 		protectiveSettings: new Map(services.map((service) => [service.name, service.protectiveSettings])),
-		quantities: new Map(services.map((service) => [service.name, service.quantities])),
-		allQuantities: [...new Set(services.flatMap((service) => service.quantities))],
 		faultModels: new Map(descriptors.flatMap((descriptor) => Object.entries(descriptor.faultModels))),
 		storytellers: new Map(
 			descriptors.flatMap(({ storyteller, services, faultModels }) =>

@@ -12,6 +12,7 @@ export const storyLimits = {
 	sentences: 3,
 	reasons: 2,
 	notes: 12,
+	obstacles: 16,
 	peers: 1_024,
 	labelChars: 40,
 	sentenceChars: 400,
@@ -19,12 +20,12 @@ export const storyLimits = {
 
 const label = text(storyLimits.labelChars);
 const sentence = text(storyLimits.sentenceChars);
-const number = z.int().min(1).max(storyLimits.numberedArrows);
+const number = z.int().min(1).max(storyLimits.sentences);
 /** A safety failure has two requests, which are drawn in two colours. All other stories have only the first. */
 const strand = z.union([z.literal(0), z.literal(1)]);
 
 const storyArrow = z.strictObject({
-	/** In order of time. Simultaneous sends share one. Null for a reply that directly follows its call. */
+	/** That of its sentence. Null for a reply that directly follows its call. */
 	number: number.nullable(),
 	/** `refusal` is a reply that reports an error. `wait` is no message: `from` waits for `to`. */
 	kind: z.enum(["message", "reply", "refusal", "wait"]),
@@ -62,8 +63,8 @@ export type StoryReason = Infer<typeof storyReason>;
 
 const storySentence = z.strictObject({
 	text: sentence,
-	/** Those of its arrows, ascending. A measurement has none. */
-	numbers: list(number, storyLimits.numberedArrows),
+	/** Its position, from 1. */
+	number,
 	strand,
 	/** Its last numbered arrow is a refusal. */
 	isRefusal: z.boolean(),
@@ -72,8 +73,8 @@ export type StorySentence = Infer<typeof storySentence>;
 
 /** What a story is about. */
 export const storySubject = z.discriminatedUnion("kind", [
-	/** The outage, or the time without service, that began at `fromUs`. */
-	z.strictObject({ kind: z.literal("outage"), fromUs: timeUs }),
+	/** The outage, or the time without service, that began at `fromUs`. `work` selects a kind by its plural noun. */
+	z.strictObject({ kind: z.literal("outage"), fromUs: timeUs, work: sentence.optional() }),
 	z.strictObject({ kind: z.literal("check"), check: text(1_024) }),
 	/** The request whose span has this node and number. A trace has those of its root span. */
 	z.strictObject({ kind: z.literal("span"), node: nodeIndex, sequence: count }),
@@ -98,6 +99,10 @@ export const story = z.strictObject({
 	sentences: list(storySentence, storyLimits.sentences),
 	/** A few words under a node's name, such as "not tried". Nodes with no arrow, reason or note are faded. */
 	notes: list(z.strictObject({ node: nodeIndex, text: label }), storyLimits.notes),
+	/** The plural noun of its request's kind of work; null if it has none. */
+	work: sentence.nullable(),
+	/** The commands of the faults that stop one of its arrows. */
+	obstacles: list(z.strictObject({ atUs: timeUs, line: text(65_536) }), storyLimits.obstacles),
 	/** The latest request of the same kind that worked before this one; null if there is none. */
 	worked: storySubject.nullable(),
 });

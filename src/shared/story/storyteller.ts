@@ -52,6 +52,8 @@ export interface Scene {
 	readonly path: readonly LoggedMessage[];
 	/** When the request failed, or became overdue if that was much earlier. Without one, when the failure showed. */
 	readonly stuckUs: number;
+	/** The story's time must not be earlier, because the fault or repair of this time belongs to it. Else 0. */
+	readonly sinceUs: number;
 	/** Nothing later is known. */
 	readonly untilUs: number;
 	/** The nodes that run a service, in the plan's order. */
@@ -82,6 +84,8 @@ export interface NodeReason {
 	readonly node: string;
 	readonly headline: string;
 	readonly detail: string;
+	/** The node that `node` waits for, or that refuses it. The service of that one can continue the story. */
+	readonly waitsFor?: string;
 }
 
 export interface Tale {
@@ -141,6 +145,11 @@ export interface Storyteller {
 	 * on the path from its far end back, then the rest. So it must check that the failure is its own.
 	 */
 	explain?(scene: Scene): Telling<Tale | null> | Tale | null;
+	/**
+	 * Continues a story whose reason `waitsFor` a node of this folder: why does that node not serve at `stuckUs`? Only the
+	 * reasons and the evidence of the answer count.
+	 */
+	explainNode?(scene: Scene, node: string): Pick<Tale, "reasons" | "evidence"> | null;
 	/** The name of a span that prepares a request, like opening a session. Once it has worked, it is not drawn. */
 	readonly setUpSpan?: string;
 	/** The messages that served a request but carry no trace, such as the replication of a write. */

@@ -65,8 +65,9 @@ test("What if refuses an invalid value, and names the fault that fewer servers l
 	await page.locator("#parameter-servers").fill("5");
 	await driver.button("Repeat and compare").click();
 	await page.getByText("Left out: web-6 does not exist in the new run.").waitFor();
+	await driver.showView("Differences");
 	await page.locator(".beside-verdict", { hasText: "(6 vs. 5)" }).waitFor();
-	await driver.button("Keep right run").click();
+	await driver.button("Keep the new run").click();
 	await page.getByText(/^The other run is saved in/).waitFor();
 	expect(await page.locator("#parameter-servers").inputValue()).toBe("5");
 });

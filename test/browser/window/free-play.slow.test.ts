@@ -123,7 +123,7 @@ test("What if gives the drawings the whole height, and the scenario says that it
 	await page.locator("#parameter-shoppers").fill("9");
 	await driver.button("Repeat and compare").click();
 	await page.getByRole("button", { name: "Topology", expanded: true }).waitFor();
-	await driver.button("Keep right run").click();
+	await driver.button("Keep the new run").click();
 	await page.getByText(/^The other run is saved in/).waitFor();
 	await driver.chooseMenuItem("Menu", "Play the scenario");
 	expect(await page.getByText(/may end differently/).innerText()).toMatch(/^The scenario keeps your changes/);

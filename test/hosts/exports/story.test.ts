@@ -7,7 +7,6 @@ import {
 	noFaultFindings,
 } from "../../../src/application/batch/explanation.ts";
 import { palettes } from "../../../src/application/drawing/palette.ts";
-import { badgeOf } from "../../../src/application/drawing/topology/story-caption.ts";
 import { lessonTitleFile } from "../../../src/application/session/session.ts";
 import { withStories } from "../../../src/main/batch/why/failure-stories.ts";
 import { findStory } from "../../../src/main/cli/sessions/export-story.ts";
@@ -82,7 +81,7 @@ test("the cluster has the story's picture, title and sentences, in the place of 
 	const svg = parseMarkup(markup, "image/svg+xml");
 	expectPicture(svg, story);
 	expect(drawnTexts(svg).join(" ")).toContain(
-		[story.title, ...story.sentences.flatMap((sentence) => [badgeOf(sentence).label, sentence.text])].join(" "),
+		[story.title, ...story.sentences.flatMap((sentence) => [sentence.number, sentence.text])].join(" "),
 	);
 	expect(markup).not.toContain(palettes.light.message);
 	const plain = drawnTexts(parseMarkup(await exportText(session, "svg-topology"), "image/svg+xml"));
@@ -90,22 +89,12 @@ test("the cluster has the story's picture, title and sentences, in the place of 
 	expect(plain).not.toContain(story.title);
 });
 
-test.each([
-	[[], ""],
-	[[3], "3"],
-	[[2, 3, 4], "2–4"],
-	[[1, 3], "1,3"],
-])("a sentence about the arrows %j has the badge “%s”", (numbers, label) => {
-	expect(badgeOf({ text: "", numbers, strand: 0, isRefusal: false }).label).toBe(label);
-});
-
 describe("the report", () => {
 	test("draws the first story on its first page, and folds the whole answer", async () => {
 		const { html, blocks, sheet } = await reportOf(outageOf(1_000_000, null, story));
 		const [block] = blocks;
 		expectPicture(descendants(sheet, "svg")[1]!, story);
-		for (const sentence of story.sentences)
-			expect(textOf(sheet)).toContain(`${badgeOf(sentence).label} ${sentence.text}`);
+		for (const sentence of story.sentences) expect(textOf(sheet)).toContain(`${sentence.number} ${sentence.text}`);
 		expect(textOf(descendants(block!, "h4")[0]!)).toContain(story.title);
 		const told = [...story.sentences.map(({ text }) => text), ...story.reasons.map(reasonText)];
 		const paragraphs = descendants(block!, "p").map(textOf);

@@ -68,7 +68,15 @@ function sectionsOf(
 }
 
 function answer(changes: Partial<FailureCauses>): FailureCauses {
-	const nothing = { causes: [], notNeeded: [], failsWithoutFaults: false, settings: [], steps: [] };
+	const nothing = {
+		causes: [],
+		notNeeded: [],
+		worsening: [],
+		failsWithoutFaults: false,
+		work: null,
+		cure: null,
+		steps: [],
+	};
 	return { check: null, title: "", atUs: 2_000_000, lastUs: 2_000_000, ...nothing, ...changes };
 }
 
@@ -76,6 +84,7 @@ function stepAt(seconds: number, text: string, kind: Step["kind"] = "reaction"):
 	return { kind, atUs: seconds * 1_000_000, text, nodes: [], index: null };
 }
 
+const cureOf = (name: string) => ({ name, price: "", recoveredUs: null, fix: null });
 const fault = (seconds: number, line: string) => ({ atUs: seconds * 1_000_000, line, owner: "user" }) as const;
 const cut = fault(0.5, "cut server-1 server-2");
 const crashes = fault(1, "crash server-4 server-5");
@@ -290,9 +299,7 @@ test("without a fault to blame, the Overview names the setting, or says that Quo
 			points: [],
 			failures: [failure],
 		})[0]?.note;
-	expect(noteOf(answer({ failsWithoutFaults: true, settings: ["sync: on"] }))).toBe(
-		"It happens without any fault. The setting “sync: on” would prevent it in this run.",
-	);
+	expect(noteOf(answer({ failsWithoutFaults: true, cure: cureOf("sync: on") }))).toBe("It happens without any fault.");
 	expect(noteOf(answer({}))).toBe("Quorate cannot tell why.");
 });
 
@@ -390,11 +397,11 @@ test("causes that each suffice share one chain, and no card is empty", () => {
 		faults: activeFaultsOf(snapshot!.view, plan),
 		periods: health.faults,
 		points: [],
-		failures: [answer({ causes: [[cut], [crash]], steps: [stepAt(2.2, "a step")], settings: ["preVote: on"] })],
+		failures: [answer({ causes: [[cut], [crash]], steps: [stepAt(2.2, "a step")], cure: cureOf("preVote: on") })],
 	});
 	expect(needed).toMatchObject({
 		chain: [{ text: "a step" }],
-		cure: "The setting “preVote: on” would prevent it in this run.",
+		cure: { text: "“preVote: on” would prevent it." },
 	});
 	expect(needed?.cards.map(({ verdict }) => verdict)).toEqual(["It is enough by itself.", "It is enough by itself."]);
 });
@@ -415,10 +422,10 @@ test("a needed fault keeps its card after its end, and an untested one stays “
 	]);
 });
 
-test("a card tells its repair, and a reaction and the aftermath are measurements", () => {
+test("a card tells its repair, and the reactions are measurements", () => {
 	const input = inputAt("two-phase-commit", 1.9, [1.17, "crash coordinator"], [1.5, "restart coordinator"]);
 	const lostWrites = "coordinator lost writes that were not yet synced";
-	const steps = [stepAt(1.17, lostWrites), stepAt(1.5, "it went on", "aftermath")];
+	const steps = [stepAt(1.17, lostWrites), stepAt(1.5, "it went on")];
 	const restart = {
 		atUs: 1_600_000,
 		tone: "repair",
@@ -427,7 +434,7 @@ test("a card tells its repair, and a reaction and the aftermath are measurements
 	} as unknown as TurningPoint;
 	const failure = answer({ causes: [[fault(1.17, "crash coordinator")]], steps });
 	expect(sectionsOf({ ...input, points: [restart] }, failure)).toMatchObject([
-		[expect.any(String), [expect.any(String), "", "coordinator restarted"], lostWrites, "after the repair, it went on"],
+		[expect.any(String), [expect.any(String), "", "coordinator restarted"], lostWrites, "it went on"],
 	]);
 });
 

@@ -41,17 +41,17 @@ function arrowClaims(arrow: StoryArrow, { atUs }: Story, truth: RunTruth): Claim
 function numberingClaims({ arrows, sentences }: Story): Claims {
 	const numbered = arrows.filter(({ number }) => number !== null);
 	const numbers = [...new Set(numbered.map(({ number }) => number))];
-	const sentUsOf = (number: number | null): number => numbered.find((arrow) => arrow.number === number)?.sentUs ?? 0;
 	const indexes = arrows.flatMap(({ index }) => index ?? []);
 	const isReply = ({ kind }: StoryArrow): boolean => kind === "reply" || kind === "refusal";
 	return {
 		"at most eight arrows have a number": numbered.length <= storyLimits.numberedArrows,
 		"the arrows are in order of time": arrows.every(({ sentUs }, at) => sentUs >= (arrows[at - 1]?.sentUs ?? 0)),
 		"the numbers count from 1 as time passes": numbers.every((number, at) => number === at + 1),
-		"arrows that share a number are simultaneous": numbered.every(({ number, sentUs }) => sentUs === sentUsOf(number)),
 		"only replies lack a number": arrows.every((arrow) => arrow.number !== null || isReply(arrow)),
 		"no message is drawn twice": new Set(indexes).size === indexes.length,
-		"sentences cite drawn numbers": sentences.every((one) => one.numbers.every((number) => numbers.includes(number))),
+		"the sentences are numbered 1, 2, 3": sentences.every(({ number }, at) => number === at + 1),
+		"each arrow has the number of a sentence": numbers.length <= Math.max(1, sentences.length),
+		"no sentence is said twice": new Set(sentences.map(({ text }) => text)).size === sentences.length,
 	};
 }
 

@@ -56,8 +56,8 @@ export function checkStory(story: Story, verdict: CheckVerdict | null, truth: Ru
 		...reasons.flatMap((reason) =>
 			checkReason(reason, { truth, story, atUs, fromUs, drawn, verdict, node: truth.nameOf(reason.node) }),
 		),
-		...sentences.flatMap(({ text, numbers }) => {
-			const sinceUs = arrows.find(({ number }) => number === numbers[0])?.sentUs ?? fromUs;
+		...sentences.flatMap(({ text, number }) => {
+			const sinceUs = arrows.find((arrow) => arrow.number === number)?.sentUs ?? fromUs;
 			return falseClaims(`“${text}”`, {
 				"it is a whole sentence": isWhole(text),
 				...phraseClaims(text, speaker, { fromUs: sinceUs, toUs: atUs }, truth),

@@ -189,7 +189,7 @@ test.each([
 	["db.cannotRemove at db-1", replicas(), ["1s crash monitor db-2"]],
 	["db.noConfirmation at db-1", replicas({ acknowledge: "one-replica" }), ["1s crash db-2 db-3"]],
 	["db.tooFewReplicas at db-1", replicas({ acknowledge: "primary", replicasMin: "2" }), ["500ms crash db-2"]],
-	["db.tooFewReplicas at db-1", replicas({ replicasMin: "2" }), ["0s crash db-2", "2800ms crash db-1"]],
+	["db.noPrimary at monitor", replicas({ replicasMin: "2" }), ["0s crash db-2", "2800ms crash db-1"]],
 	["db.noServer at b-1", loneServers, ["1s crash b-1"]],
 	["db.oldMap at b-1", loneServers, ["1s partition {monitor} {b-1}", "1s ask monitor add E"]],
 	["db.keyMoving at e-1", loneServers, ["1s partition {e-1} {b-1}", "1s ask monitor add E"]],

@@ -132,7 +132,7 @@ const cases: readonly ReasonCase[] = [
 		lab: "ten-thousand-drives",
 		variant: "one-copy",
 		until: "30d",
-		text: "coordinator counts 62 stripes as lost: it knows of no replica that is left.",
+		text: "coordinator counts 10 stripes as lost: it knows of no replica that is left.",
 	},
 ];
 

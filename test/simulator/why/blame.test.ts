@@ -16,7 +16,7 @@ test("a fault that only postpones a failure is not needed", () => {
 test("a fault that causes one abort is not enough for ten", () => {
 	const typed = ["1.76s crash participant-2"];
 	const explanation = explain(labText("two-phase-commit"), { seed: 42, untilUs: 6_000_000, typed });
-	const aborts = explanation.failures.find(({ amount }) => amount.startsWith("10 transactions"));
+	const aborts = explanation.failures.find(({ title }) => title.includes("10 aborted"));
 	expect(aborts).toMatchObject({ causes: [[{ line: typed[0] }]], withoutCauses: { kind: "milder" } });
 	expect(wordsOf(explanation)).toContain("Without it, the outage is smaller: 1 transaction");
 });

@@ -7,6 +7,7 @@ import { serviceTables } from "../../../src/os/registry.ts";
 import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { labPlan, labText, runPlan } from "../../support/lab-run.ts";
+import { ToldRun } from "../../support/told-run.ts";
 import { briefly, explain, explainSaved, incident, saveRun, wordsOf } from "./explain-inline.ts";
 
 const triesOtherValues = true;
@@ -31,8 +32,11 @@ describe("writes that were lost with W = 1", () => {
 	const explanation = explainSaved(saved);
 	const failure = explanation.failures[0]!;
 
-	test("get a larger W first, because a larger R refuses more requests", () => {
-		expect(briefly(failure).settings).toEqual(["write: 2", "read: 3"]);
+	test("get a larger W, but no larger R, which passes only with some seeds", () => {
+		expect(briefly(failure).settings).toEqual(["write: 2"]);
+		const largerRead = labPlan("lab", {}, oneCopy.replace("read: 1", "read: 3"));
+		const losses = [1, 2, 3].map((seed) => new ToldRun(largerRead, { seed }).failedChecks.length);
+		expect([losses[0], Math.max(...losses)]).toEqual([0, 1]);
 	});
 
 	test("have the price that plain runs show, in the text and in the window", () => {
@@ -43,7 +47,7 @@ describe("writes that were lost with W = 1", () => {
 		expect(wordsOf(explanation)).toContain(
 			`“write: 2” (Copies before the acknowledgement), the check passes, but ${price}.`,
 		);
-		expect(toCausesView(explanation, saved).failures[0]!.price).toBe(`by 16.0 s, ${price}`);
+		expect(toCausesView(explanation, saved).failures[0]!.cure?.price).toBe(`by 16.0 s, ${price}`);
 	});
 });
 
@@ -53,11 +57,12 @@ test("a setting with which nothing is served is no cure", () => {
 	expect(briefly(failure!)).toMatchObject({ check: "kept", settings: [] });
 });
 
-test("a value that makes another check fail is no cure", () => {
+test("a value that makes another check fail is no cure, unless it undoes the user's change", () => {
 	const lab = `${oneCopy.trimEnd()}\n  - { id: available, expression: errors of quorum-client.add == 0, shows: No write fails. }`;
-	const { remedies } = explain(lab, { triesOtherValues }).failures[0]!;
-	expect(remedies).toMatchObject([
-		{ setting: "read: 3", price: { failedChecks: ["available"], text: expect.stringContaining("No write fails") } },
+	expect(explain(lab, { triesOtherValues }).failures[0]!.remedies).toEqual([]);
+	const changed = explain(lab.replace("default: 1", "default: 2"), { parameters: { write: "1" } });
+	expect(changed.failures[0]!.remedies).toMatchObject([
+		{ setting: "write: 2", price: { failedChecks: ["available"], text: expect.stringContaining("No write fails") } },
 	]);
 });
 
@@ -68,10 +73,10 @@ test("a few more failed requests than before are a shift of the timing, and no p
 	expect(remedies).toMatchObject([{ setting: "versions: vector", price: { text: "" } }]);
 });
 
-test("a timeout that is too short is doubled, in one further run", () => {
+test("a timeout that is too short is doubled, in one further run and three that confirm it", () => {
 	const { failures, runCount } = explain(hastyFailover, { triesOtherValues });
 	expect(failures[0]!.remedies).toMatchObject([{ setting: "timeout: 800ms", price: { text: "" } }]);
-	expect(runCount).toBe(explain(hastyFailover).runCount + 1);
+	expect(runCount).toBe(explain(hastyFailover).runCount + 1 + 3);
 });
 
 test("a run with a hidden fault gets no other values", () => {
@@ -101,11 +106,10 @@ scenario: [500ms crash web]
 checks: [{ id: served, expression: errors of visit == 0, shows: No visit fails. }]
 `;
 	const tried: string[] = [];
-	const { runCount } = explainSaved(saveRun(lab, { triesOtherValues }), (_run, { plan }) => {
+	explainSaved(saveRun(lab, { triesOtherValues }), (_run, { plan }) => {
 		tried.push(...keys.filter((key) => plan.parameters[key] !== 6));
 	});
 	expect(tried).toEqual([...keys, ...keys, ...keys.slice(0, 2)]);
-	expect(runCount).toBe(explain(lab).runCount + 12);
 });
 
 function candidatesOf(text: string, overrides: LabOverrides = {}): readonly (readonly string[])[] {

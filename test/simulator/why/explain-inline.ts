@@ -7,6 +7,7 @@ import { Kernel } from "../../../src/core/kernel.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";
 import { Explainer } from "../../../src/engine/why/explainer.ts";
 import { explanationBlocks } from "../../../src/engine/why/explanation-text.ts";
+import { questionOf, withStory } from "../../../src/engine/why/failure-story.ts";
 import { type ObservedRun, observedRun, type RunInput } from "../../../src/engine/why/observed-run.ts";
 import type { SavedRun } from "../../../src/engine/why/saved-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
@@ -14,6 +15,7 @@ import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { labPlan } from "../../support/lab-run.ts";
+import { ToldRun } from "../../support/told-run.ts";
 
 export const incident = (name: string): string =>
 	readFileSync(new URL(`../../fixtures/incidents/${name}.yaml`, import.meta.url), "utf8");
@@ -45,13 +47,19 @@ export function saveRun(labText: string, options: RunOptions = {}): SavedRun {
 	};
 }
 
-export function explainSaved(saved: SavedRun, onRun?: (run: ObservedRun, input: RunInput) => void): Explanation {
+export function explainSaved(
+	saved: SavedRun,
+	onRun?: (run: ObservedRun, input: RunInput) => void,
+	{ seeksCures = true } = {},
+): Explanation {
 	const explainer = new Explainer(serviceTables, saved);
 	const experiments = explainer.experiments();
 	let step = experiments.next();
 	while (step.done !== true) {
-		const input = explainer.inputOf(step.value.trials[0]!);
-		const run = executeInline(engineContext, observedRun(serviceTables, input));
+		const job = step.value.trials[0]!;
+		const input = explainer.inputOf(job);
+		const isSkipped = !seeksCures && job.trial.kind === "change";
+		const run = isSkipped ? null : executeInline(engineContext, observedRun(serviceTables, input));
 		if (run !== null) onRun?.(run, input);
 		step = experiments.next([run]);
 	}
@@ -59,6 +67,15 @@ export function explainSaved(saved: SavedRun, onRun?: (run: ObservedRun, input: 
 }
 
 export const explain = (labText: string, options?: RunOptions): Explanation => explainSaved(saveRun(labText, options));
+
+/** The same run, for its stories. */
+export const toldRunOf = ({ plan, seed, commands, untilUs }: SavedRun): ToldRun =>
+	new ToldRun(plan, { seed, untilUs, commands: commands.map(({ atUs, line }) => `${atUs}us ${line}`) });
+
+/** The failures with their stories, as the command line has them. */
+export function withStories({ failures, ...rest }: Explanation, run: ToldRun): Explanation {
+	return { ...rest, failures: failures.map((failure) => withStory(failure, run.tell(questionOf(failure)), run.plan)) };
+}
 
 const linesOf = (faults: readonly ExplainedFault[]): readonly string[] => faults.map(({ line }) => line);
 

@@ -10,43 +10,33 @@ const badgeFont = { sizePx: 13, weight: 600 };
 const rowPx = 22;
 const gapPx = 8;
 
-/** The numbers and the colour of a sentence's arrows. The label is empty if it has none. */
-export function badgeOf({ numbers, isRefusal, strand }: StorySentence): {
-	readonly label: string;
-	readonly colour: DrawingColour;
-} {
-	const [first = 0] = numbers;
-	const isRange = numbers.length > 1 && numbers.every((number, position) => number === first + position);
-	const label = isRange ? `${first}–${numbers.at(-1)}` : numbers.join(",");
-	if (isRefusal) return { label, colour: "bad" };
-	return { label, colour: strand === 1 ? "accent" : "message" };
+/** The colour of a sentence's number, which is that of its arrows. */
+export function badgeColourOf({ isRefusal, strand }: StorySentence): DrawingColour {
+	if (isRefusal) return "bad";
+	return strand === 1 ? "accent" : "message";
 }
 
 /** @returns its lower edge */
 export function paintStoryCaption(
 	{ surface, palette }: { readonly surface: Surface; readonly palette: DrawingPalette },
-	{ title, sentences: told, reasons }: Story,
+	{ title, sentences, reasons }: Story,
 	{ left, top, right }: { readonly left: number; readonly top: number; readonly right: number },
 ): number {
-	const toSentence = (text: string): StorySentence => ({ text, numbers: [], strand: 0, isRefusal: false });
-	const sentences = told.length > 0 ? told : reasons.map(reasonText).map(toSentence);
+	const texts = sentences.length > 0 ? sentences.map(({ text }) => text) : reasons.map(reasonText);
 	const baselineOf = (rowTop: number, sizePx: number): number => rowTop + rowPx / 2 + sizePx * 0.35;
-	const badgeWidthOf = (label: string): number =>
-		label === "" ? 0 : Math.max(rowPx, surface.widthOf(label, badgeFont) + gapPx);
-	const columnPx = Math.max(0, ...sentences.map((sentence) => badgeWidthOf(badgeOf(sentence).label)));
-	const textLeft = columnPx === 0 ? left : left + columnPx + gapPx;
+	const textLeft = sentences.length === 0 ? left : left + rowPx + gapPx;
 	surface.text(title, { ...titleFont, x: left, y: baselineOf(top, titleFont.sizePx), fill: palette.ink });
 	let bottom = top + rowPx;
-	for (const sentence of sentences) {
+	for (const [position, text] of texts.entries()) {
 		bottom += gapPx;
-		const { label, colour } = badgeOf(sentence);
-		if (label !== "") {
-			const width = badgeWidthOf(label);
-			const place = { x: left + width / 2, y: baselineOf(bottom, badgeFont.sizePx) };
-			surface.rect({ x: left, y: bottom, width, height: rowPx, cornerRadiusPx: rowPx / 2 }, { fill: palette[colour] });
-			surface.text(label, { ...badgeFont, ...place, anchor: "middle", fill: palette.raised });
+		const sentence = sentences[position];
+		if (sentence !== undefined) {
+			const place = { x: left + rowPx / 2, y: baselineOf(bottom, badgeFont.sizePx) };
+			const badge = { x: left, y: bottom, width: rowPx, height: rowPx, cornerRadiusPx: rowPx / 2 };
+			surface.rect(badge, { fill: palette[badgeColourOf(sentence)] });
+			surface.text(String(sentence.number), { ...badgeFont, ...place, anchor: "middle", fill: palette.raised });
 		}
-		for (const row of wrapText(sentence.text, sentenceFont.sizePx, right - textLeft)) {
+		for (const row of wrapText(text, sentenceFont.sizePx, right - textLeft)) {
 			surface.text(row, {
 				...sentenceFont,
 				x: textLeft,

@@ -147,7 +147,7 @@ export function toldArrows(layout: TopologyLayout, scene: TopologyScene, story: 
 				? (deadFrameOf(layout, scene, to, from) ?? foldOf(layout, to)?.body ?? symbolBoxOf(receiver))
 				: undefined;
 		return {
-			number,
+			number: story.sentences.length === 0 ? null : number,
 			kind,
 			strand,
 			from,

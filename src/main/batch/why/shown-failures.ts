@@ -54,10 +54,19 @@ export function shownRunOf(
 	};
 }
 
-/** The counts are those at the end of the experiments, which is not the displayed time. */
-function priceView([cheapest]: readonly Remedy[], untilUs: number): Pick<FailureCauses, "price"> {
-	const text = cheapest?.price.text ?? "";
-	return text === "" ? {} : { price: `by ${formatAccountTime(untilUs)}, ${text}` };
+/** The counts of its price are those at the end of the experiments, which is not the displayed time. */
+function cureView(remedies: readonly Remedy[], untilUs: number): FailureCauses["cure"] {
+	const confirmed = remedies.filter(({ isConfirmed }) => isConfirmed);
+	const startable = confirmed.filter(({ fix }) => fix !== undefined);
+	const remedy = startable.find(({ isOwnFix }) => isOwnFix) ?? startable[0] ?? confirmed[0];
+	if (remedy === undefined) return null;
+	const { setting, price, recoveredUs = null, fix = null } = remedy;
+	return {
+		name: fix?.after ?? setting,
+		price: price.text === "" ? "" : `by ${formatAccountTime(untilUs)}, ${price.text}`,
+		recoveredUs,
+		fix,
+	};
 }
 
 export function toCausesView({ failures, runCount, obstacle }: Explanation, { untilUs }: SavedRun): CausesView {
@@ -69,13 +78,14 @@ export function toCausesView({ failures, runCount, obstacle }: Explanation, { un
 	return {
 		failures: answered.map((failure) => ({
 			check: failure.check,
+			work: failure.witness ? { noun: failure.witness.noun, hasFailed: failure.witness.hasFailed } : null,
 			title: failure.title,
 			atUs: failure.atUs,
 			causes: blamedFaults(failure).map(describe),
 			notNeeded: describe(failure.notNeeded),
+			worsening: describe(failure.worsening.map(({ fault }) => fault)),
 			failsWithoutFaults: failure.failsWithoutFaults,
-			settings: failure.remedies.map(({ setting }) => setting),
-			...priceView(failure.remedies, untilUs),
+			cure: cureView(failure.remedies, untilUs),
 			steps: failure.steps.map((step) => ({ ...step, nodes: [...step.nodes] })),
 		})),
 		runCount,

@@ -61,5 +61,6 @@ export function fixText(incident: Incident): string {
 			? "Quorate could not finish its search for a fix."
 			: "Quorate found no setting that prevents this.";
 	const both = fixes.slice(0, 2).join(" ");
-	return `${both.length <= fixCharsMax ? both : fixes[0]} Only this seed was tried.`;
+	const isConfirmed = incident.every(({ remedies }) => remedies.every((remedy) => remedy.isConfirmed));
+	return `${both.length <= fixCharsMax ? both : fixes[0]} ${isConfirmed ? "Three seeds were" : "Only this seed was"} tried.`;
 }

@@ -3,7 +3,7 @@
 import type { ExplainedFailure, Explanation } from "../../../application/batch/explanation.ts";
 import { pagePalette } from "../../../application/drawing/palette.ts";
 import { type PrintedStory, printedStorySvg } from "../../../application/drawing/topology/printed-story.ts";
-import { badgeOf } from "../../../application/drawing/topology/story-caption.ts";
+import { badgeColourOf } from "../../../application/drawing/topology/story-caption.ts";
 import { incidentsOf } from "../../../engine/why/explanation-text.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { reasonText, type Story, type StorySentence } from "../../../shared/story/story.ts";
@@ -69,20 +69,19 @@ export function* readStoryFigures(
 	return figures;
 }
 
-function sentenceHtml(sentence: StorySentence): string {
-	const { label, colour } = badgeOf(sentence);
-	const badge = label === "" ? "" : `${htmlElement("b", label, `badge ${colour}`)} `;
+function sentenceHtml(sentence: StorySentence, isNumbered: boolean): string {
+	const badge = isNumbered ? `${htmlElement("b", String(sentence.number), `badge ${badgeColourOf(sentence)}`)} ` : "";
 	return htmlElement("p", badge + text(sentence.text));
 }
 
 /** The words that go with a story's picture, or stand for it. */
 export function storyWordsHtml({ sentences, reasons }: Story, figure: PrintedStory | undefined): string {
 	// The numbers refer to the arrows of the picture, whose bubbles have the reasons.
-	const told = figure === undefined ? sentences.map((sentence) => ({ ...sentence, numbers: [] })) : sentences;
+	const told = sentences.map((sentence) => sentenceHtml(sentence, figure !== undefined));
 	const because = figure === undefined ? reasons : [];
 	const omittedCount = figure?.omittedNodeCount ?? 0;
 	return [
-		...told.map(sentenceHtml),
+		...told,
 		...because.map((reason) => htmlElement("p", text(reasonText(reason)), "reason")),
 		omittedCount === 0
 			? ""

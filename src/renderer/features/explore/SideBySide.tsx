@@ -1,4 +1,4 @@
-/** Shows two runs side by side in the selected view, at the same time, below a summary of their differences. */
+/** Shows two runs side by side in the selected view, at the same time and on the same scale. */
 
 import type { ReactElement, ReactNode } from "react";
 import { abridgedCommand } from "../../../shared/command/command-notices.ts";
@@ -9,6 +9,7 @@ import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { summariseChecks } from "./panels/check-summary.ts";
+import { ComparedWork } from "./panels/summary/WorkSummary.tsx";
 import { comparisonHeadline, whatIfHeadline } from "./state/comparison-text.ts";
 import { canAdvance } from "./state/run-commands.ts";
 import type { RunComparison } from "./state/run-comparison.ts";
@@ -31,7 +32,7 @@ export function SideBySide({ comparison, children }: ComparisonProps & { readonl
 	return (
 		<div className="side-by-side">
 			<div>
-				<Headline comparison={comparison} />
+				{isJoint && <Headline comparison={comparison} />}
 				{comparison.whatIf !== null && <Remarks whatIf={comparison.whatIf} />}
 			</div>
 			{isJoint ? (
@@ -127,18 +128,22 @@ function Pane({
 }: ComparisonProps & { readonly isCurrent: boolean; readonly children: ReactNode }): ReactElement {
 	const session = useRunState((state) => state.run.session);
 	const name = comparison.names[isCurrent ? 0 : 1];
+	const settings = comparison.whatIf?.settings.fix?.[isCurrent ? "before" : "after"];
+	const showsWork = useStore(comparison.current.store, ({ stage }) => stage === "topology");
 	return (
 		<section
 			className={`beside-pane ${isCurrent ? "is-here" : ""}`}
 			aria-label={isCurrent ? labels.thisRun(name) : labels.otherRun(name)}
 		>
+			<StatusLine />
 			<header>
 				<strong title={session}>{name}</strong>
+				<span className="beside-settings soft">{settings}</span>
 				{!isCurrent && <BehindWarning comparison={comparison} />}
 				<PaneChecks comparison={comparison} />
 			</header>
-			<StatusLine />
 			{children}
+			{showsWork && <ComparedWork runs={comparison.runs} />}
 		</section>
 	);
 }

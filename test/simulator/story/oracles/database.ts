@@ -110,11 +110,14 @@ export const databaseOracles: Oracles = {
 		"NODE has no connection to the primary NODE: TEXT.": (told, client, primary, detail) => {
 			const isWatched = hasMonitor(told) && canAnswer(told, { from: monitorOf(told) ?? "", to: primary });
 			const watching = isWatched ? "still reaches it" : "has not replaced it yet";
+			const shardOf = (node: string): unknown => told.truth.settingsOf(node, service).shard;
+			const isAlone = told.truth.nodesOf(service).filter((node) => shardOf(node) === shardOf(primary)).length === 1;
+			const part = hasMonitor(told) ? watching : "no monitor is running";
 			return {
 				...speaks(told, client),
 				...areSilent(told, [primary]),
 				[`${primary} is a primary`]: isPrimary(told, primary),
-				"it tells the monitor's part": detail.includes(hasMonitor(told) ? watching : "no monitor is running"),
+				"it tells the monitor's part, if there is a replica": detail.includes(isAlone ? "no other server" : part),
 			};
 		},
 	},

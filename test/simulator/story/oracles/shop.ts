@@ -89,6 +89,16 @@ function retryClaims(told: Told, node: string, key: string, attempts: string, ca
 	};
 }
 
+const isFull = (told: Told, queue: string): Claims => ({
+	...speaks(told, queue),
+	"it has refused a message": lastSecond(told).some((one) => one.from === queue && bodyOf(one).kind === "full"),
+});
+
+const finishedLately = (told: Told, queue: string): boolean =>
+	facts(told, workerStepped).some(
+		({ atUs, body }) => body.queue === queue && body.step === "finished" && atUs > told.atUs - usPerSecond,
+	);
+
 function deepCheckClaims(told: Told, _: string, servers: string, callees: string): Claims {
 	const state = told.truth.inspect<{ servers: { [name: string]: { state: string } } }>(
 		told.node,
@@ -250,6 +260,39 @@ export const shopOracles: Oracles = {
 		"TEXT has taken out NODES, although (?:it is|they are) running: (?:its|their) deep health checks depend on NODES.":
 			deepCheckClaims,
 	},
+	"balancer.lateCheck": {
+		"TEXT has taken out NODES, although (?:it is|they are) running: (?:it|they) did not answer a health check within DURATION.":
+			(told, _, servers, timeout) => {
+				const { node: from, truth, atUs } = told;
+				const { healthTimeoutUs } = readBalancerConfig(truth.settingsOf(from, "balancer"));
+				const state = truth.inspect<{ servers: { [name: string]: { state: string } } }>(from, "balancer", atUs);
+				const wasLate = (to: string): boolean =>
+					sent(told, { name: "http.health", from, to }).some(
+						(check) => arrivalUs(check) <= atUs && !isAnswered(check, check.atUs + healthTimeoutUs),
+					);
+				const late = Object.entries(state?.servers ?? {})
+					.filter(([to, server]) => server.state === "down" && canAnswer(told, { from, to }) && wasLate(to))
+					.map(([to]) => to);
+				return {
+					"those servers are out, are running, and missed a check": isAmong(servers, late),
+					"that is its timeout": isDuration(timeout, healthTimeoutUs),
+				};
+			},
+	},
+	"crowd.retries": {
+		"The retries of NODE keep the load high: (?:so far|in the last second), NUMBER of NUMBER requests? (?:was a retry|were retries).":
+			(told, node, retries, total) => {
+				const requests = sent(told, { name: "http.request", from: node });
+				const isRetry = (one: TrueMessage): boolean => requests.find(({ trace }) => trace === one.trace) !== one;
+				// The story can end a moment after the count, when its last message has arrived.
+				const endsUs = [told.atUs, ...told.drawn.map(({ atUs }) => atUs)];
+				const hasCounts = (toUs: number): boolean => {
+					const recent = requests.filter(({ atUs }) => atUs > toUs - usPerSecond && atUs <= toUs);
+					return recent.length === numberOf(total) && recent.filter(isRetry).length === numberOf(retries);
+				};
+				return { ...speaks(told, node), "it sent these requests and retries": endsUs.some(hasCounts) };
+			},
+	},
 	"cache.silent": {
 		"SILENCE, so the database gets all reads of its items.": (told) => ({
 			"it is a cache": told.truth.nodesOf("cache").includes(told.node),
@@ -384,6 +427,26 @@ export const shopOracles: Oracles = {
 				"there was a failover or a wipe": primaries.size > 1 || told.truth.events("diskWiped").length > 0,
 			};
 		},
+	},
+	"queue.full": {
+		"NODE is full: it depends on NODES, which (?:is|are) (?:down|paused|out of reach).": (told, queue, workers) => ({
+			...isFull(told, queue),
+			"they cannot answer": isAmong(
+				workers,
+				told.truth.nodesOf("queue-worker").filter((to) => !canAnswer(told, { from: queue, to })),
+			),
+		}),
+		"NODE is full: its workers do not keep up.": (told, queue) => ({
+			...isFull(told, queue),
+			"they finish messages": finishedLately(told, queue),
+		}),
+		"NODE is full: its workers finish no message, because they need NODE.": (told, queue, callee) => ({
+			...isFull(told, queue),
+			"they finish none": !finishedLately(told, queue),
+			"a worker has called it": told.truth
+				.nodesOf("queue-worker")
+				.some((from) => sent(told, { from, to: callee }).length > 0),
+		}),
 	},
 	"queue.noWorker": {
 		"NODE has no worker for message NUMBER: it depends on NODES, which (?:is|are) (?:down|paused|out of reach).": (

@@ -33,6 +33,8 @@ export interface ComparisonState {
 	readonly events: CompareView | null;
 	/** The runs are being run to their ends. */
 	readonly isFinishing: boolean;
+	/** It closes once the current run can go on. */
+	readonly isClosing: boolean;
 }
 
 export class RunComparison {
@@ -41,6 +43,7 @@ export class RunComparison {
 		shownChecks: { checks: [], isFinal: false },
 		events: null,
 		isFinishing: false,
+		isClosing: false,
 	});
 	readonly current: RunController;
 	readonly other: RunController;

@@ -2,6 +2,7 @@
  * Keeps a run with other settings in step with its original: it runs to the same time and gets the same commands.
  * Also finds the commands that do not act in it as they did in the original. No rendering.
  */
+import type { Fix } from "../../../../application/batch/explanation.ts";
 import { readEventPage } from "../../../../application/contract/event-page.ts";
 import { roleResolver } from "../../../../os/profiles.ts";
 import { type CommandChange, carryOver, targetNames } from "../../../../shared/command/carry-over.ts";
@@ -28,6 +29,8 @@ export interface WhatIfSettings {
 	readonly parameters: { readonly [name: string]: string };
 	/** Of the original and the new run. */
 	readonly names: Pair<string>;
+	/** Set if the new run tries a cure. */
+	readonly fix?: Pick<Fix, "labText" | "before" | "after">;
 }
 
 /** Says how a command acts differently in the new run. */

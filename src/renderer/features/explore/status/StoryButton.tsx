@@ -30,7 +30,7 @@ function backLabel(origin: Origin | null): string {
 }
 
 function announcementOf({ story: { title, sentences, reasons }, untilNumber }: OpenStory): string {
-	if (untilNumber !== null) return sentences.find(({ numbers }) => numbers.includes(untilNumber))?.text ?? "";
+	if (untilNumber !== null) return sentences.find(({ number }) => number === untilNumber)?.text ?? "";
 	return [`${title}.`, ...sentences.map(({ text }) => text), ...reasons.map(reasonText)].join(" ");
 }
 
@@ -54,7 +54,7 @@ export function StoryButton({ situation }: { readonly situation: Situation }): R
 		// The second click of a double click would undo the first.
 		if (detail > 1) return;
 		if (isOpen) stories.close();
-		else if (first !== undefined) void stories.show(first.subject);
+		else if (first !== undefined) void run.showStory(first.subject);
 	};
 	return (
 		<>

@@ -24,6 +24,7 @@ export const overviewStrings = {
 			label: "Faults",
 			broken: "Broken now",
 			subjects: { outage: "the outage", reason: "the problem", check: "the failed check" },
+			workSubject: (noun: string, hasFailed: boolean) => `the ${hasFailed ? "failed" : "late"} ${noun}`,
 			needed: (count: number, subject: string) =>
 				`${count === 1 ? "This fault was" : count === 2 ? "Both faults were" : `All ${count} faults were`} needed for ${subject}`,
 			enough: (count: number, subject: string) =>
@@ -33,12 +34,19 @@ export const overviewStrings = {
 			combinations: (subject: string) => `Several sets of these faults cause ${subject}`,
 			noCause: (subject: string) => `No fault explains ${subject}`,
 			notNeeded: (subject: string) => `Not needed for ${subject}`,
+			worsened: (subject: string) => `Made ${subject} worse`,
+			smallerWithout: "Without it, the harm is much smaller.",
+			obstructs: "Also in this story",
+			stopsMessage: (work: { readonly noun: string; readonly hasFailed: boolean } | null) =>
+				`It stops a message here. Without it, ${work === null ? "the run still fails" : `${work.noun} still ${work.hasFailed ? "fail" : "wait"}`}.`,
+			cure: (name: string, endTime: string | null, price: string) =>
+				`“${name}” would ${endTime === null ? "prevent it" : `end it at ${endTime}`}${price === "" ? "" : `, but ${price}`}.`,
+			tryFix: "Try the fix",
 			failsWithout: "The run fails without it too.",
 			enoughAlone: "It is enough by itself.",
 			enoughTogether: "It causes the failure only together with other faults.",
 			ended: (fault: string) => `${fault} was over`,
 			byRule: (line: string) => `this came from the command “${line}”`,
-			afterRepair: (clause: string) => `after the repair, ${clause}`,
 			measurements: "Measurements",
 			backTo: (time: string) => `Back to ${time}`,
 			now: "now",
@@ -63,6 +71,7 @@ export const overviewStrings = {
 			failures: "Failures",
 			otherFailures: "Other failures",
 			outage: (time: string) => `The outage from ${time}`,
+			work: (noun: string, hasFailed: boolean) => `The ${hasFailed ? "failed" : "late"} ${noun}`,
 			check: (label: string) => `The ${label}`,
 			missing: "Quorate found no request to draw.",
 		},

@@ -32,7 +32,5 @@ export const statusStrings = {
 	checksFailed: (count: number) => `${pluralise(count, "check")} failed during the run`,
 	checksPassed: "all checks passed",
 	withoutFaults: "It happens without any fault.",
-	setting: (setting: string, price?: string) =>
-		`The setting “${setting}” would prevent it in this run${price === undefined ? "" : `, but ${price}`}.`,
 	cannotTell: "Quorate cannot tell why.",
 } as const;

@@ -24,7 +24,9 @@ export const whatIfStrings = {
 	actions: "What you do on the left happens in both runs.",
 	command: (line: string, at: string) => `“${line}” at ${at}.`,
 	remarksLabel: "Commands that act differently in the new run",
-	keep: ["Keep left run", "Keep right run"],
+	fixNames: ["Your run", "With the fix"],
+	keep: "Keep the new run",
+	keepFix: "Keep the fix",
 	otherSaved: "The other run is saved in your list of sessions.",
 	remarks: {
 		leftOut: "Left out: ",

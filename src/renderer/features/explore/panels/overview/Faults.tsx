@@ -7,6 +7,7 @@ import { Scroll } from "../../../../parts/Scroll.tsx";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
 import { commandDestination } from "../../state/run-commands.ts";
+import { CureView } from "./CureView.tsx";
 import { Effects, FaultCardView, FaultRows, rowsMax, useCanRepair } from "./FaultCardView.tsx";
 import type { FaultSection } from "./fault-sections.ts";
 import { useOwnState } from "./use-fault-sections.ts";
@@ -36,6 +37,8 @@ export function Faults({
 	const startsBranch = useOwnState((state) => commandDestination(state) === "branch");
 	const active = sections.flatMap(({ cards, folded }) => [...folded, ...cards.flatMap((card) => card.active)]);
 	const { scrollerRef, aboveCount, belowCount, showMore } = useHiddenRows(".fault-card");
+	// A story fills the column, and its cure must stay in view.
+	const storyCure = story === undefined ? null : sections[0]?.cure;
 	const Arrow = belowCount > 0 ? ArrowDown : ArrowUp;
 	return (
 		<div className="overview-part overview-faults">
@@ -58,7 +61,7 @@ export function Faults({
 							))}
 							{own.length > rowsMax && <li className="overview-note">{labels.more(own.length - rowsMax)}</li>}
 						</ul>
-						{cure !== "" && <p className="overview-text">{cure}</p>}
+						{cure !== null && story === undefined && <CureView cure={cure} />}
 						{chain.length > 0 && (
 							<section className="fault-chain">
 								<button
@@ -81,6 +84,7 @@ export function Faults({
 					{labels.hidden(aboveCount + belowCount)} <Arrow aria-hidden="true" />
 				</button>
 			)}
+			{storyCure != null && <CureView cure={storyCure} />}
 			{startsBranch && canRepair && active.some(({ repair }) => repair !== null) && (
 				<p className="overview-note">{labels.startsBranch}</p>
 			)}

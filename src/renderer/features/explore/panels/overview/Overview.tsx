@@ -21,7 +21,7 @@ export function Overview({ isCausesOnly = false }: { readonly isCausesOnly?: boo
 	const run = useRun();
 	const open = useStore(run.story.store, (state) => state.open);
 	const heldUs = useStore(run.causes.store, ({ held }) => held?.atUs);
-	const sections = useFaultSections(open?.subject);
+	const sections = useFaultSections(open);
 	// It outlasts a story, which a visit to a measurement ends.
 	const [showsMeasurements, setShowsMeasurements] = useState(false);
 	const faults = { sections, showsMeasurements, onToggleMeasurements: () => setShowsMeasurements(!showsMeasurements) };

@@ -1,15 +1,16 @@
 /** The text beside a story: its title, its numbered sentences, and the ways to go on from it. */
 import { StepForward } from "lucide-react";
 import { type ReactElement, useEffect, useRef } from "react";
-import { badgeOf } from "../../../../../application/drawing/topology/story-caption.ts";
+import type { FailureCauses } from "../../../../../application/contract/cause-calls.ts";
 import { reasonText, type StorySentence } from "../../../../../shared/story/story.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { isFocusLost } from "../../../../parts/focus.ts";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
-import type { OpenStory } from "../../state/story-controller.ts";
+import type { Failure, OpenStory } from "../../state/story-controller.ts";
 import { Sentence } from "./Sentence.tsx";
+import { isToldBy } from "./use-fault-sections.ts";
 import "./story.css";
 
 const labels = strings.overview.story;
@@ -30,7 +31,7 @@ export function StoryPanel({ open }: { readonly open: OpenStory }): ReactElement
 			{snapshot !== null && <p className="soft">{labels.drawnAt(formatAccountTime(story.atUs))}</p>}
 			<ol>
 				{sentences.map((sentence) => (
-					<Line key={`${sentence.numbers} ${sentence.text}`} sentence={sentence} untilNumber={untilNumber} />
+					<Line key={sentence.number} sentence={sentence} untilNumber={untilNumber} />
 				))}
 			</ol>
 			{untilNumber === null && (
@@ -58,13 +59,31 @@ interface LineProps {
 }
 
 function Line({ sentence, untilNumber }: LineProps): ReactElement {
-	const { text, numbers, strand, isRefusal } = sentence;
-	const isAhead = untilNumber !== null && (numbers[0] ?? Number.POSITIVE_INFINITY) > untilNumber;
+	const { text, number, strand, isRefusal } = sentence;
+	const isAhead = untilNumber !== null && number > untilNumber;
 	const colour = isRefusal ? "is-refusal" : strand === 1 ? "is-second" : "";
 	return (
-		<li className={isAhead ? "is-ahead" : undefined} aria-current={numbers.includes(untilNumber ?? 0) && "step"}>
-			<span className={`story-number ${colour}`}>{badgeOf(sentence).label}</span> <Sentence text={text} />
+		<li className={isAhead ? "is-ahead" : undefined} aria-current={number === untilNumber && "step"}>
+			<span className={`story-number ${colour}`}>{number}</span> <Sentence text={text} />
 		</li>
+	);
+}
+
+const causesKeyOf = ({ causes }: FailureCauses): string => JSON.stringify(causes);
+
+/** The kinds of work that suffer in the same outage for other reasons than the open story's. */
+function listOtherWork(open: OpenStory, explained: readonly FailureCauses[]): readonly Failure[] {
+	const { subject } = open;
+	const own = explained.find((failure) => isToldBy(open, failure));
+	if (subject.kind !== "outage" || own === undefined) return [];
+	const byCauses = Map.groupBy(
+		explained.filter((failure) => failure.work !== null && causesKeyOf(failure) !== causesKeyOf(own)),
+		causesKeyOf,
+	);
+	return [...byCauses.values()].flatMap(([first]) =>
+		first?.work
+			? { subject: { ...subject, work: first.work.noun }, label: labels.work(first.work.noun, first.work.hasFailed) }
+			: [],
 	);
 }
 
@@ -72,11 +91,16 @@ function Line({ sentence, untilNumber }: LineProps): ReactElement {
 export function OtherFailures({ open }: { readonly open: OpenStory }): ReactElement | null {
 	const stories = useRun().story;
 	const failures = useStore(stories.store, (state) => state.failures);
-	const others = failures.filter(({ subject }) => JSON.stringify(subject) !== JSON.stringify(open.subject));
+	const explained = useStore(useRun().causes.store, (state) => state.failures);
+	const isOpen = ({ subject }: Failure): boolean =>
+		subject.kind === "outage"
+			? open.subject.kind === "outage"
+			: JSON.stringify(subject) === JSON.stringify(open.subject);
+	const others = [...listOtherWork(open, explained), ...failures.filter((failure) => !isOpen(failure))];
 	if (others.length === 0) return null;
 	return (
 		<>
-			<h2>{others.length < failures.length ? labels.otherFailures : labels.failures}</h2>
+			<h2>{failures.some(isOpen) ? labels.otherFailures : labels.failures}</h2>
 			<ul className="story-others">
 				{others.map(({ subject, label }) => (
 					<li key={JSON.stringify(subject)}>

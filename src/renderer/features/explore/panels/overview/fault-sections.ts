@@ -1,5 +1,6 @@
 /** Sorts the faults at the displayed time into the Overview's sections: needed, broken now, and not needed. Pure. */
 import { readableLine } from "../../../../../application/batch/cause-text.ts";
+import type { Fix } from "../../../../../application/batch/explanation.ts";
 import type { FailureCauses, FaultCommand } from "../../../../../application/contract/cause-calls.ts";
 import { isInvariantCheck } from "../../../../../shared/check/check.ts";
 import { capitalise } from "../../../../../shared/check/check-sentence.ts";
@@ -13,6 +14,8 @@ import type { TurningPoint } from "../../../../../shared/overview/turning-point.
 import { quoted } from "../../../../../shared/overview/turning-point-text.ts";
 import type { Plan } from "../../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../../shared/plan/plan-index.ts";
+import type { Story } from "../../../../../shared/story/story.ts";
+import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { strings } from "../../../../strings.ts";
 import {
 	type FaultGroup,
@@ -25,16 +28,27 @@ import {
 
 const labels = strings.overview.faults;
 
-/** Why a failure has no fault to blame. */
+/** Why a failure has no fault to blame. A cure has its own sentence. */
 function remarksWithoutCause(
-	{ failsWithoutFaults, settings: [setting], price }: FailureCauses,
+	{ failsWithoutFaults, cure }: FailureCauses,
 	unhandled: Health["unhandled"],
 ): readonly string[] {
+	const finding = failsWithoutFaults ? [strings.runStatus.withoutFaults] : [];
+	if (cure !== null) return finding;
+	if (unhandled !== undefined) return [...finding, `${capitalise(unhandled)}.`];
 	// The Overview then lists the run's problems, which often say why.
-	if (failsWithoutFaults && setting === undefined && unhandled === undefined) return [strings.runStatus.withoutFaults];
-	const lastResort = unhandled === undefined ? strings.runStatus.cannotTell : `${capitalise(unhandled)}.`;
-	const answer = setting === undefined ? lastResort : strings.runStatus.setting(setting, price);
-	return failsWithoutFaults ? [strings.runStatus.withoutFaults, answer] : [answer];
+	return failsWithoutFaults ? finding : [strings.runStatus.cannotTell];
+}
+
+export interface SectionCure {
+	readonly text: string;
+	readonly fix: Fix | null;
+}
+
+function toSectionCure({ cure }: FailureCauses): SectionCure | null {
+	if (cure === null) return null;
+	const { name, recoveredUs, price, fix } = cure;
+	return { text: labels.cure(name, recoveredUs === null ? null : formatAccountTime(recoveredUs), price), fix };
 }
 
 export interface Effect {
@@ -64,7 +78,7 @@ export interface FaultCard {
 }
 
 export interface FaultSection {
-	readonly kind: "needed" | "broken" | "notNeeded";
+	readonly kind: "needed" | "worsening" | "obstructing" | "broken" | "notNeeded";
 	readonly heading: string;
 	readonly note: string;
 	/** Like faults that have several cards, or none. */
@@ -72,8 +86,7 @@ export interface FaultSection {
 	readonly cards: readonly FaultCard[];
 	/** The measurements. The experiments do not show which of the faults caused each. */
 	readonly chain: readonly Effect[];
-	/** A sentence about a setting that prevents the failure; can be empty. */
-	readonly cure: string;
+	readonly cure: SectionCure | null;
 }
 
 export interface SectionInput {
@@ -90,6 +103,8 @@ export interface SectionInput {
 	readonly isSearching?: boolean;
 	/** The run has a reason at `explainedUs`, such as a missing leader, but no outage. */
 	readonly isWithoutOutage?: boolean;
+	/** Those of the open story. */
+	readonly obstacles?: Story["obstacles"] | undefined;
 }
 
 /** A node's name keeps its spelling. */
@@ -166,9 +181,13 @@ function toBlamedCard(fault: TestedFault, groups: readonly FaultGroup[], input: 
 	return { ...card, owner, command, effects: [...origin, ...card.effects, ...repairEffects(period, input)] };
 }
 
-function subjectOf(failures: readonly FailureCauses[], { isWithoutOutage }: SectionInput): string {
+/** An outage is named by its work if other work suffers for another reason. */
+function subjectOf(failures: readonly FailureCauses[], input: SectionInput): string {
 	if (failures.every(({ check }) => check !== null)) return labels.subjects.check;
-	return isWithoutOutage ? labels.subjects.reason : labels.subjects.outage;
+	const work = failures[0]?.work ?? null;
+	const isPart = input.failures.some((other) => other.work !== null && !failures.includes(other));
+	if (isPart && work !== null) return labels.workSubject(work.noun, work.hasFailed);
+	return input.isWithoutOutage ? labels.subjects.reason : labels.subjects.outage;
 }
 
 const faultKey = ({ atUs, line }: TestedFault): string => `${atUs} ${line}`;
@@ -203,8 +222,6 @@ function chainOf(
 	cards: readonly FaultCard[],
 	input: SectionInput,
 ): readonly Effect[] {
-	// A card tells a restart when the node has booted, which is later than the command.
-	const repairedUs = Math.max(0, ...cards.flatMap((card) => card.effects.map(({ atUs }) => atUs ?? 0)));
 	const invariant = failures.find(({ check }) => isInvariantCheck(check, input.plan.checks));
 	const hasOutage = failures[0]?.check === null;
 	const chainPosition = hasOutage && invariant !== undefined ? failures.indexOf(invariant) : 0;
@@ -221,8 +238,7 @@ function chainOf(
 		if (known.has(key)) return [];
 		known.add(key);
 		const label = checkLabel({ shows: title, expression: title });
-		const worded = kind === "check" ? `${text} (${label})` : kind === "aftermath" ? labels.afterRepair(text) : text;
-		return [{ atUs: kind === "aftermath" ? Math.max(atUs, repairedUs) : atUs, text: worded, nodes, isFailure }];
+		return [{ atUs, text: kind === "check" ? `${text} (${label})` : text, nodes, isFailure }];
 	});
 	return inOrder(effects).filter(({ atUs }) => (atUs ?? 0) <= (input.explainedUs ?? input.atUs));
 }
@@ -251,7 +267,6 @@ function neededSection(
 	const cards = [...faults.values()]
 		.map((fault) => ({ ...toBlamedCard(fault, groups, input), verdict: verdictOf(fault, first) }))
 		.sort((a, b) => (a.atUs ?? 0) - (b.atUs ?? 0));
-	const [setting] = first.settings;
 	return {
 		kind: "needed",
 		heading: neededHeading(first, subjectOf(failures, input), input),
@@ -259,8 +274,7 @@ function neededSection(
 		folded: [],
 		cards: cards.map((card) => ({ ...card, effects: inOrder(card.effects) })),
 		chain: chainOf(failures, cards, input),
-		// Without a cause, the note names the setting.
-		cure: setting === undefined || cards.length === 0 ? "" : strings.runStatus.setting(setting, first.price),
+		cure: failures.map(toSectionCure).find((cure) => cure !== null) ?? null,
 	};
 }
 
@@ -278,29 +292,31 @@ export function listFaultSections(input: SectionInput): readonly FaultSection[] 
 	// Like faults that the account does not have, such as worn drives, need no card around their row.
 	const withCard = groups.filter(({ period, active }) => period !== null || active[0]?.members.length === 0);
 	const others = withCard.filter(({ active }) => !active.some((fault) => blamed.has(fault)));
-	// A fault that the experiments have not tested stays under "Broken now".
-	const isExcused = ({ period }: FaultGroup): boolean =>
-		period !== null && failures[0]?.notNeeded.some((fault) => periodsOf(fault, [period], plan).length > 0) === true;
+	const [main] = failures;
+	const isAmong = ({ period }: FaultGroup, tested: readonly TestedFault[] = []): boolean =>
+		period !== null && tested.some((fault) => periodsOf(fault, [period], plan).length > 0);
+	const kindOf = (group: FaultGroup): FaultSection["kind"] => {
+		if (failures.some(({ worsening }) => isAmong(group, worsening))) return "worsening";
+		// A fault that the experiments have not tested stays under "Broken now".
+		if (!isAmong(group, main?.notNeeded)) return "broken";
+		const isObstacle = input.obstacles?.some(
+			({ atUs, line }) => atUs === group.period?.atUs && line === group.period.line,
+		);
+		return isObstacle ? "obstructing" : "notNeeded";
+	};
+	const section = (kind: FaultSection["kind"], heading: string, verdict: string): FaultSection => {
+		const cards = others
+			.filter((group) => kindOf(group) === kind)
+			.map((group) => ({ ...toCard(group, input), verdict }));
+		return { kind, heading, note: "", folded: [], cards, chain: [], cure: null };
+	};
+	const subject = subjectOf(failures, input);
 	const folded = faults.filter((fault) => !withCard.some(({ active }) => active.includes(fault)));
 	const rest: readonly FaultSection[] = [
-		{
-			kind: "broken",
-			heading: labels.broken,
-			note: "",
-			folded,
-			cards: others.filter((group) => !isExcused(group)).map((group) => toCard(group, input)),
-			chain: [],
-			cure: "",
-		},
-		{
-			kind: "notNeeded",
-			heading: labels.notNeeded(subjectOf(failures, input)),
-			note: "",
-			folded: [],
-			cards: others.filter(isExcused).map((group) => ({ ...toCard(group, input), verdict: labels.failsWithout })),
-			chain: [],
-			cure: "",
-		},
+		section("worsening", labels.worsened(subject), labels.smallerWithout),
+		{ ...section("obstructing", labels.obstructs, ""), note: labels.stopsMessage(main?.work ?? null) },
+		{ ...section("broken", labels.broken, ""), folded },
+		section("notNeeded", labels.notNeeded(subject), labels.failsWithout),
 	];
-	return [...needed, ...rest.filter((section) => section.cards.length + section.folded.length > 0)];
+	return [...needed, ...rest.filter(({ cards, folded }) => cards.length + folded.length > 0)];
 }

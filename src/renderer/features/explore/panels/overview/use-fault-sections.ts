@@ -1,9 +1,11 @@
 /** The Overview's faults at the user's own time. A story moves the clock, but its faults and repairs stay there. */
+
+import type { FailureCauses } from "../../../../../application/contract/cause-calls.ts";
 import { isActiveAt } from "../../../../../shared/overview/health.ts";
-import type { StorySubject } from "../../../../../shared/story/story.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { useDerived, useStore } from "../../../../state/store.ts";
 import type { RunState } from "../../state/run-state.ts";
+import type { OpenStory } from "../../state/story-controller.ts";
 import { type Account, accountFeedOf } from "../../state/turning-point-feed.ts";
 import { activeFaultsOf } from "../../status/fault-groups.ts";
 import { type FaultSection, listFaultSections } from "./fault-sections.ts";
@@ -20,8 +22,16 @@ function useOwnAccount<Part>(select: (account: Account) => Part): Part {
 	return useStore(accountFeedOf(run), (account) => select(origin?.account ?? account));
 }
 
-/** @param subject leaves only the faults that this failure needed */
-export function useFaultSections(subject: StorySubject | undefined): readonly FaultSection[] {
+/** Whether the experiments about a failure asked about the request that a story draws. */
+export function isToldBy({ subject, story }: OpenStory, { check, work }: FailureCauses): boolean {
+	if (subject.kind === "check") return check === subject.check;
+	return (
+		subject.kind === "outage" && check === null && (work === null || story.work === null || work.noun === story.work)
+	);
+}
+
+/** @param open leaves only the faults that matter for this story's failure */
+export function useFaultSections(open: OpenStory | null): readonly FaultSection[] {
 	const run = useRun();
 	const { plan } = run;
 	const origin = useStore(run.story.store, (state) => state.origin);
@@ -35,8 +45,6 @@ export function useFaultSections(subject: StorySubject | undefined): readonly Fa
 	const failures = useStore(run.causes.store, (state) => (state.held ?? state).failures);
 	const isSearching = useStore(run.causes.store, (state) => (state.held ?? state).status !== "done");
 	const heldUs = useStore(run.causes.store, ({ held }) => held?.atUs);
-	const isMeant = ({ check }: (typeof failures)[number]): boolean =>
-		subject === undefined || (subject.kind === "check" ? check === subject.check : subject.kind === "outage" && !check);
 	const sections = useDerived(
 		run.store,
 		(state) => (origin?.state ?? state).listed?.view,
@@ -51,10 +59,11 @@ export function useFaultSections(subject: StorySubject | undefined): readonly Fa
 						periods,
 						unhandled,
 						points,
-						failures: failures.filter(isMeant),
+						failures: failures.filter((failure) => open === null || isToldBy(open, failure)),
+						obstacles: open?.story.obstacles,
 						isSearching,
 						isWithoutOutage: hasOnlyReason(heldUs ?? view.virtualUs),
 					}),
 	);
-	return subject === undefined ? sections : sections.filter(({ kind }) => kind === "needed");
+	return open === null ? sections : sections.filter(({ kind }) => kind !== "broken" && kind !== "notNeeded");
 }

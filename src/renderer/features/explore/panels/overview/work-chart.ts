@@ -49,17 +49,23 @@ export function totalWork(rows: readonly WorkRow[]): ChartedWork | null {
 	};
 }
 
-/** For the summary, which stacks failed on served work. The heights are shares (0 to 1) of the highest bar. */
+/** The count of the highest of the `stackedBars`. */
+export function highestStack(row: Pick<WorkRow, "served" | "failed">, stepsPerBar: number): number {
+	const totals = row.served.map((count, step) => count + (row.failed[step] ?? 0));
+	return Math.max(1, ...byBar(totals, stepsPerBar).map(sum));
+}
+
+/** For the summary, which stacks failed on served work. The heights are shares (0 to 1) of `countMax`. */
 export function stackedBars(
 	row: Pick<WorkRow, "served" | "failed">,
 	stepsPerBar: number,
+	countMax = highestStack(row, stepsPerBar),
 ): readonly { readonly step: number; readonly served: number; readonly failed: number }[] {
 	const failedCounts = byBar(row.failed, stepsPerBar).map(sum);
 	const bars = byBar(row.served, stepsPerBar).map((counts, bar) => ({
 		served: sum(counts),
 		failed: failedCounts[bar] as number,
 	}));
-	const countMax = Math.max(1, ...bars.map(({ served, failed }) => served + failed));
 	return bars.map(({ served, failed }, bar) => ({
 		step: bar * stepsPerBar,
 		served: served / countMax,

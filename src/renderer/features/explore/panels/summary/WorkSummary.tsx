@@ -6,8 +6,10 @@ import { formatThousands } from "../../../../../shared/units.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
+import type { RunController } from "../../state/run-controller.ts";
+import type { Pair } from "../../state/run-differences.ts";
 import { accountFeedOf } from "../../state/turning-point-feed.ts";
-import { type ChartedWork, describeWork, stackedBars, totalWork } from "../overview/work-chart.ts";
+import { type ChartedWork, describeWork, highestStack, stackedBars, totalWork } from "../overview/work-chart.ts";
 
 const labels = strings.overview;
 const stepsPerBar = 4;
@@ -21,6 +23,22 @@ export function WorkSummary(): ReactElement | null {
 			<h2>{labels.summary.work(row.label)}</h2>
 			<Counts row={row} />
 			<Chart row={row} stepUs={stepUs} />
+		</div>
+	);
+}
+
+/** The work of one of two compared runs, on the scale of both. */
+export function ComparedWork({ runs }: { readonly runs: Pair<RunController> }): ReactElement | null {
+	const { rows, stepUs } = useStore(accountFeedOf(useRun()), ({ health }) => health.work);
+	const left = useStore(accountFeedOf(runs[0]), ({ health }) => health.work.rows);
+	const right = useStore(accountFeedOf(runs[1]), ({ health }) => health.work.rows);
+	const row = totalWork(rows);
+	if (row === null) return null;
+	const countMax = Math.max(...[left, right].map((own) => highestStack(totalWork(own) ?? row, stepsPerBar)));
+	return (
+		<div className="beside-work">
+			<Counts row={row} />
+			<Chart row={row} stepUs={stepUs} countMax={countMax} />
 		</div>
 	);
 }
@@ -43,11 +61,17 @@ function Counts({ row }: { readonly row: ChartedWork }): ReactElement {
 	);
 }
 
-function Chart({ row, stepUs }: { readonly row: ChartedWork; readonly stepUs: number }): ReactElement {
+interface ChartProps {
+	readonly row: ChartedWork;
+	readonly stepUs: number;
+	readonly countMax?: number;
+}
+
+function Chart({ row, stepUs, countMax }: ChartProps): ReactElement {
 	return (
 		<div role="img" aria-label={describeWork(row, stepUs)}>
 			<div className="run-summary-bars" style={{ gridTemplateColumns: `repeat(${stepsMax / stepsPerBar}, 1fr)` }}>
-				{stackedBars(row, stepsPerBar).map(({ step, served, failed }) => (
+				{stackedBars(row, stepsPerBar, countMax).map(({ step, served, failed }) => (
 					<div key={step}>
 						{failed > 0 && <span className="is-failed" style={{ flexGrow: failed }} />}
 						{served > 0 && <span style={{ flexGrow: served }} />}

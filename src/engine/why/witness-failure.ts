@@ -1,0 +1,221 @@
+/** Whether another run has the failure that a witness stands for. No run has the very same request. Pure. */
+
+import type { Outcome } from "../../application/batch/explanation.ts";
+import type { BadWork, Witness } from "../../shared/overview/witnesses.ts";
+import {
+	describeHarms,
+	filterHarms,
+	type Harm,
+	harmsWithin,
+	lastUsOf,
+	type ObservedOutage,
+	sizeUsOf,
+	type TimelyWork,
+} from "./harm.ts";
+import type { ObservedRun } from "./observed-run.ts";
+import { sizeRatioMin, type TrackedFailure } from "./tracked-failure.ts";
+
+/** Outages that follow each other closely, with no fault or repair since the first began. */
+export interface Incident extends ObservedOutage {
+	readonly count: number;
+}
+
+export interface IncidentWitness extends Witness {
+	readonly incident: Incident;
+	/** The beginning of its own outage. */
+	readonly outageUs: number;
+}
+
+/** How the work that stands in for the witness fares in its phase. */
+interface Fate {
+	/** The share that is bad; 0 unless some of it suffers as much as the witness. */
+	readonly badRatio: number;
+	/** Counts late work too. */
+	readonly servedRatio: number;
+}
+
+type Stream = Pick<BadWork, "noun" | "asker" | "key">;
+
+/** Work that is served this often after its last bad unit has recovered. */
+const recoveredCountMin = 3;
+/** Work is at a standstill if at most this share of it is served, and is only slow from the other share on. */
+const servedRatios = { standstillMax: 0.1, slowMin: 0.5 };
+
+const harmsOf = ({ outages }: ObservedRun): readonly Harm[] => outages.flatMap(({ harms }) => harms);
+
+function countTimely(streams: readonly TimelyWork[], fromUs: number, toUs: number): number {
+	const batches = streams.flatMap((stream) => stream.batches);
+	return batches.reduce((sum, { askedUs, count }) => (askedUs >= fromUs && askedUs < toUs ? sum + count : sum), 0);
+}
+
+class WitnessComparison {
+	readonly fromUs: number;
+	/** Exclusive. Work that begins later is not compared. */
+	readonly toUs: number;
+	readonly #witness: IncidentWitness;
+	readonly #toleranceUs: number;
+
+	constructor(witness: IncidentWitness, { outages }: ObservedRun, toleranceUs: number) {
+		const { phase, work, incident } = witness;
+		const lastUs = lastUsOf(incident.harms);
+		// The neighbouring outages must not pass for this one.
+		const previousUs = outages.findLast(({ fromUs }) => fromUs < incident.fromUs)?.endUs ?? Number.NEGATIVE_INFINITY;
+		const nextUs = outages.find(({ fromUs }) => fromUs > lastUs)?.fromUs ?? Number.POSITIVE_INFINITY;
+		const phaseUs = Math.min(phase.fromUs, Math.max(work.askedUs, phase.fromUs - toleranceUs));
+		this.fromUs = Math.max(phaseUs, Math.min(work.askedUs, (previousUs + incident.fromUs) / 2));
+		this.toUs = Math.min(phase.toUs, lastUs + toleranceUs, (lastUs + nextUs) / 2 + 1);
+		this.#witness = witness;
+		this.#toleranceUs = toleranceUs;
+	}
+
+	/** What a later fault does is no part of the question. */
+	nextFaultUsIn({ faults }: ObservedRun): number {
+		return faults.find(({ atUs }) => atUs > this.#witness.atUs)?.atUs ?? Number.POSITIVE_INFINITY;
+	}
+
+	/** Work that began in the phase may show only after it that it is bad. */
+	knownUsIn(run: ObservedRun): number {
+		return Math.min(this.toUs + this.#toleranceUs, this.nextFaultUsIn(run) - 1);
+	}
+
+	/** The harm to the witness's kind of work in its phase, as it is known by a time. */
+	harmsIn(run: ObservedRun, knownUs: number): readonly Harm[] {
+		const { fromUs, toUs } = this;
+		const isInPhase = ({ askedUs, endUs }: BadWork): boolean =>
+			askedUs < toUs && (askedUs >= fromUs || endUs >= this.#witness.atUs);
+		const harms = filterHarms(harmsOf(run), (unit) => this.#isAlike(unit) && isInPhase(unit));
+		return harmsWithin(harms, { fromUs, toUs: knownUs });
+	}
+
+	/** The same from the beginning of the outage. */
+	earlierHarmsIn(run: ObservedRun): readonly Harm[] {
+		const harms = filterHarms(harmsOf(run), (unit) => this.#isAlike(unit) && unit.askedUs < this.toUs);
+		return harmsWithin(harms, { fromUs: this.#witness.incident.fromUs, toUs: this.knownUsIn(run) });
+	}
+
+	/** The same from the end of the phase to the next fault. */
+	laterHarmsIn(run: ObservedRun): readonly Harm[] {
+		const harms = filterHarms(harmsOf(run), (unit) => this.#isAlike(unit) && unit.askedUs >= this.toUs);
+		return harmsWithin(harms, { fromUs: this.toUs, toUs: this.nextFaultUsIn(run) - 1 });
+	}
+
+	/** Compares the witness's own stream. If the run has no such work then, its key stands in, or else its kind. */
+	fateIn(run: ObservedRun): Fate {
+		const { work } = this.#witness;
+		const knownUs = this.knownUsIn(run);
+		const all = this.harmsIn(run, knownUs).flatMap(({ units }) => units);
+		const scopes: readonly ((stream: Stream) => boolean)[] = [
+			({ key, asker }) => key === work.key && asker === work.asker,
+			({ key }) => key === work.key,
+			() => true,
+		];
+		for (const isInScope of scopes) {
+			const inScope = all.filter(isInScope);
+			const streams = run.timelyWork.filter((stream) => this.#isAlike(stream) && isInScope(stream));
+			const timelyCount = countTimely(streams, this.fromUs, this.toUs);
+			// Older work stands in for a new request only if its asker has got no further.
+			const fresh = inScope.filter(({ askedUs }) => askedUs >= this.fromUs);
+			const isFresh = work.askedUs >= this.#witness.phase.fromUs && fresh.length + timelyCount > 0;
+			const bad = isFresh ? fresh : inScope;
+			const total = bad.length + timelyCount;
+			if (total === 0) continue;
+			const lateCount = bad.filter(
+				({ hasFailed, endUs }) => !hasFailed && endUs < Math.min(knownUs, run.untilUs),
+			).length;
+			const badRatio = bad.some((unit) => this.#suffersAsMuch(unit)) ? bad.length / total : 0;
+			return { badRatio, servedRatio: (timelyCount + lateCount) / total };
+		}
+		return { badRatio: 0, servedRatio: 0 };
+	}
+
+	recoveryUsIn(run: ObservedRun): number | null {
+		const { work, incident } = this.#witness;
+		const isOwn = (stream: Stream): boolean => this.#isAlike(stream) && (work.key === "" || stream.key === work.key);
+		const period = { fromUs: incident.fromUs, toUs: this.nextFaultUsIn(run) - 1 };
+		const harms = harmsWithin(filterHarms(harmsOf(run), isOwn), period);
+		if (harms.length === 0) return null;
+		const lastUs = lastUsOf(harms);
+		// Other work can keep the outage going.
+		const isOver = run.outages.every(
+			({ fromUs, endUs }) => fromUs > lastUs || ((endUs ?? Infinity) <= period.toUs && endUs !== null),
+		);
+		const isServed = countTimely(run.timelyWork.filter(isOwn), lastUs, period.toUs) >= recoveredCountMin;
+		return isOver || isServed ? lastUs : Number.POSITIVE_INFINITY;
+	}
+
+	/** Reads and writes of one key suffer together, and either can be rare. */
+	#isAlike({ noun, key }: Stream): boolean {
+		const { work } = this.#witness;
+		return noun === work.noun || (key !== "" && key === work.key);
+	}
+
+	#suffersAsMuch(unit: BadWork): boolean {
+		const { work } = this.#witness;
+		const waitUsOf = ({ askedUs, endUs }: BadWork): number =>
+			Math.min(endUs, this.toUs) - Math.max(askedUs, this.fromUs);
+		return (unit.hasFailed && work.hasFailed) || waitUsOf(unit) >= waitUsOf(work) * sizeRatioMin;
+	}
+}
+
+/** Work that is served slowly is no repetition of a standstill. */
+const isOnlySlow = (own: Fate, other: Fate): boolean =>
+	own.servedRatio <= servedRatios.standstillMax && other.servedRatio >= servedRatios.slowMin;
+
+/** Another run has the same failure if, in the phase, the witness's work suffers as much and at least half as often. */
+export function trackWitness(witness: IncidentWitness, original: ObservedRun, toleranceUs: number): TrackedFailure {
+	const { phase, work, atUs, incident, outageUs } = witness;
+	const { fromUs, endUs, count, harms } = incident;
+	const comparison = new WitnessComparison(witness, original, toleranceUs);
+	const knownUs = comparison.knownUsIn(original);
+	const own = comparison.harmsIn(original, knownUs);
+	const ownFate = comparison.fateIn(original);
+	const severity = sizeUsOf(own);
+	const title = count === 1 ? incident.text : describeHarms(harms);
+	const isOpen = endUs === null && phase.toUs > original.untilUs;
+	return {
+		failure: {
+			check: null,
+			outage: { fromUs, endUs, count },
+			witness: { outageUs, noun: work.noun, hasFailed: work.hasFailed, atUs },
+			title,
+			atUs,
+			isTimeExact: true,
+			happened: title,
+			observed: "",
+			amount: describeHarms(own),
+		},
+		onset: title,
+		harms,
+		course: {
+			fromUs: Math.max(fromUs, phase.fromUs),
+			askedUs: Math.max(fromUs, work.askedUs),
+			endUs: isOpen ? null : Math.min(endUs ?? phase.toUs, phase.toUs),
+			spentFaultsUs: original.faults
+				.filter((fault) => fault.endUs !== null && fault.endUs > fault.atUs && fault.endUs < fromUs)
+				.map((fault) => fault.atUs),
+			recoveryUsIn: (run) => comparison.recoveryUsIn(run),
+		},
+		isAnchored: false,
+		causedByUs: atUs,
+		question: { untilUs: comparison.toUs + toleranceUs },
+		severity,
+		lastUs: lastUsOf(own),
+		outcomeIn(run): Outcome {
+			if (run === null) return { kind: "undecided" };
+			const found = comparison.harmsIn(run, comparison.knownUsIn(run));
+			if (found.length === 0) {
+				const rest = comparison.earlierHarmsIn(run);
+				return { kind: "cured", ...(rest.length > 0 && { restAmount: describeHarms(rest) }) };
+			}
+			// A run without the next fault is known for longer, which must not make it look worse.
+			const comparable = harmsWithin(found, { fromUs: comparison.fromUs, toUs: knownUs });
+			const measured = comparable.length > 0 ? comparable : found;
+			const amount = describeHarms(measured);
+			const fate = comparison.fateIn(run);
+			const isServed = isOnlySlow(ownFate, fate);
+			if (isServed || fate.badRatio < ownFate.badRatio * sizeRatioMin) return { kind: "milder", amount, isServed };
+			return { kind: "same", amount, severity: sizeUsOf(measured), isSooner: false };
+		},
+		isPostponedIn: (run) => sizeUsOf(comparison.laterHarmsIn(run)) >= severity * sizeRatioMin,
+	};
+}
