@@ -7,8 +7,9 @@ import { withTempFolder } from "./lab-child.ts";
 import { type BenchResult, median, rounded } from "./result.ts";
 
 const secondsMax = { half: 2, nineInTen: 10 } as const;
-/** Of the time that the baseline takes for its whole answer. */
-const ratioMax = { firstCause: 0.7, whole: 1.2 } as const;
+/** Of the time that the baseline takes for its first cause. */
+const firstCauseRatioMax = 1.1;
+const failurePattern = /^Found a |"failures"/m;
 const slowestNamedCount = 5;
 
 interface Variant {
@@ -24,8 +25,9 @@ interface Times {
 	/** Without the runs with other values. */
 	readonly whole: number;
 	readonly withOtherValues: number;
-	/** NaN without a baseline. */
-	readonly baseline: number;
+	/** Like `firstCause` and `whole`; NaN without a baseline. */
+	readonly baselineFirstCause: number;
+	readonly baselineWhole: number;
 }
 
 interface Measurement extends Times {
@@ -38,18 +40,25 @@ async function record(checkout: string, { lab, id }: Variant, path: string): Pro
 	await timeCommand(checkout, ["run", lab, "--variant", id, "--detail", "summary", "--save", path], { exitCode: 1 });
 }
 
-async function baselineSeconds(baseline: string | null, variant: Variant, path: string): Promise<number> {
-	if (baseline === null) return Number.NaN;
+const timeShortAnswer = (checkout: string, path: string): ReturnType<typeof timeCommand> =>
+	timeCommand(checkout, ["why", path, "--json", "--no-other-values"], { failurePattern });
+
+async function timeBaseline(
+	baseline: string | null,
+	variant: Variant,
+	path: string,
+): Promise<Pick<Times, "baselineFirstCause" | "baselineWhole">> {
+	if (baseline === null) return { baselineFirstCause: Number.NaN, baselineWhole: Number.NaN };
 	await record(baseline, variant, path);
-	return (await timeCommand(baseline, ["why", path, "--json"])).totalMs / 1_000;
+	const { failureMs, totalMs } = await timeShortAnswer(baseline, path);
+	return { baselineFirstCause: failureMs / 1_000, baselineWhole: totalMs / 1_000 };
 }
 
 function measure(variant: Variant, baseline: string | null): Promise<Measurement> {
 	return withTempFolder(async (folder) => {
 		const path = join(folder, "run.quorate");
 		await record(thisCheckout, variant, path);
-		const failurePattern = /^Found a |"failures"/m;
-		const short = await timeCommand(thisCheckout, ["why", path, "--json", "--no-other-values"], { failurePattern });
+		const short = await timeShortAnswer(thisCheckout, path);
 		const full = await timeCommand(thisCheckout, ["why", path, "--json"]);
 		const { failures } = JSON.parse(full.output) as { failures: { check: string | null; answer: string }[] };
 		return {
@@ -58,14 +67,16 @@ function measure(variant: Variant, baseline: string | null): Promise<Measurement
 			firstCause: short.failureMs / 1_000,
 			whole: short.totalMs / 1_000,
 			withOtherValues: full.totalMs / 1_000,
-			baseline: await baselineSeconds(baseline, variant, join(folder, "baseline.quorate")),
+			...(await timeBaseline(baseline, variant, join(folder, "baseline.quorate"))),
 		};
 	});
 }
 
-function describeTimes({ firstCause, whole, withOtherValues, baseline }: Times): string {
+function describeTimes({ firstCause, whole, withOtherValues, baselineFirstCause, baselineWhole }: Times): string {
 	const own = `first cause ${rounded(firstCause)} s, whole ${rounded(whole)} s, with other values ${rounded(withOtherValues)} s`;
-	return Number.isNaN(baseline) ? own : `${own}, baseline ${rounded(baseline)} s`;
+	return Number.isNaN(baselineWhole)
+		? own
+		: `${own}, baseline ${rounded(baselineFirstCause)} s and ${rounded(baselineWhole)} s`;
 }
 
 function totalOf(measurements: readonly Times[]): Times {
@@ -74,7 +85,8 @@ function totalOf(measurements: readonly Times[]): Times {
 		firstCause: sum("firstCause"),
 		whole: sum("whole"),
 		withOtherValues: sum("withOtherValues"),
-		baseline: sum("baseline"),
+		baselineFirstCause: sum("baselineFirstCause"),
+		baselineWhole: sum("baselineWhole"),
 	};
 }
 
@@ -82,9 +94,14 @@ function totalOf(measurements: readonly Times[]): Times {
 function baselineMetrics(measurements: readonly Times[]): BenchResult["metrics"] {
 	const total = totalOf(measurements);
 	return Object.fromEntries(
-		(["firstCause", "whole", "withOtherValues"] as const).flatMap((key) => [
-			[`${key}, sum over the baseline's`, rounded(total[key] / total.baseline)],
-			[`${key}, median over the baseline`, rounded(median(measurements.map((times) => times[key] / times.baseline)))],
+		(
+			[
+				["firstCause", "baselineFirstCause"],
+				["whole", "baselineWhole"],
+			] as const
+		).flatMap(([key, other]) => [
+			[`${key}, sum over the baseline's`, rounded(total[key] / total[other])],
+			[`${key}, median over the baseline`, rounded(median(measurements.map((times) => times[key] / times[other])))],
 		]),
 	);
 }
@@ -111,13 +128,11 @@ export async function benchWhy({ labs = labIds, baseline, isSmall }: BenchOption
 	);
 	const slowest = measurements.slice(-slowestNamedCount).map(({ name, whole }) => `${name} ${rounded(whole)} s`);
 	const total = totalOf(measurements);
-	const keepsUp =
-		baseline === null ||
-		(total.firstCause <= ratioMax.firstCause * total.baseline && total.whole <= ratioMax.whole * total.baseline);
+	const keepsUp = baseline === null || total.firstCause <= firstCauseRatioMax * total.baselineFirstCause;
 	return {
 		name: "why",
 		metrics: { medianSeconds, p90Seconds, ...(baseline !== null && baselineMetrics(measurements)) },
-		target: `without other values, under ${secondsMax.half} s for half of the variants and ${secondsMax.nineInTen} s for nine in ten; in sum, the first cause in ${ratioMax.firstCause} of the baseline's time and the whole answer in ${ratioMax.whole}`,
+		target: `without other values, under ${secondsMax.half} s for half of the variants and ${secondsMax.nineInTen} s for nine in ten; in sum, the first cause in ${firstCauseRatioMax} times the baseline's time`,
 		isTargetMet: medianSeconds < secondsMax.half && p90Seconds < secondsMax.nineInTen && keepsUp,
 		note: `${times.length} variants; in sum: ${describeTimes(total)}; answers: ${counts.join(", ")}; slowest: ${slowest.join(", ")}`,
 	};

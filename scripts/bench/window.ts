@@ -148,19 +148,20 @@ export async function withWindow<Result>(
 	}
 }
 
-/** Time from clicking a session until its nodes, timeline and clock are drawn. */
-async function measureOpenMs(page: Page): Promise<number> {
+/** Times from clicking a session until its nodes and clock are drawn, and until its timeline is too. */
+async function measureOpening(page: Page): Promise<{ readonly paintMs: number; readonly timelineMs: number }> {
 	await new WindowDriver(page).toLabs();
 	await page.locator(".session-open").first().waitFor();
 	const startedMs = performance.now();
 	await page.locator(".session-open").first().click();
 	await page.locator(".run-summary").waitFor();
+	const paintMs = performance.now() - startedMs;
 	await page.keyboard.press("1");
 	await page.getByRole("list", { name: "Rows of the timeline" }).waitFor({ state: "attached" });
 	await page.evaluate(
 		() => new Promise((resolve) => (globalThis as unknown as PageGlobal).requestAnimationFrame(() => resolve(null))),
 	);
-	return performance.now() - startedMs;
+	return { paintMs, timelineMs: performance.now() - startedMs };
 }
 
 /** Drags the scrubber back and forth over the whole run. */
@@ -231,7 +232,7 @@ export async function benchWindow(): Promise<BenchResult> {
 			join(folder, "million.quorate"),
 		]);
 		return withWindow(folder, async (page) => {
-			const paintMs = await measureOpenMs(page);
+			const { paintMs, timelineMs } = await measureOpening(page);
 			const scrubbing = await traceFrames(page, () => scrub(page, phaseMs));
 			const playing = await measureFrames(page, () => playFromStart(page, phaseMs));
 			const zooming = await measureFrames(page, () => zoom(page, phaseMs));
@@ -239,6 +240,7 @@ export async function benchWindow(): Promise<BenchResult> {
 				name: "window",
 				metrics: {
 					firstPaintSeconds: rounded(paintMs / 1_000),
+					timelineSeconds: rounded(timelineMs / 1_000),
 					scrubbingFrameP95Ms: scrubbing.p95Ms,
 					playingFrameP95Ms: playing.p95Ms,
 					zoomingFrameP95Ms: zooming.p95Ms,

@@ -137,7 +137,7 @@ class WitnessComparison {
 		const lastUs = lastUsOf(harms);
 		// Other work can keep the outage going.
 		const isOver = run.outages.every(
-			({ fromUs, endUs }) => fromUs > lastUs || ((endUs ?? Infinity) <= period.toUs && endUs !== null),
+			({ fromUs, endUs }) => fromUs > lastUs || (endUs !== null && endUs <= period.toUs),
 		);
 		const isServed = countTimely(run.timelyWork.filter(isOwn), lastUs, period.toUs) >= recoveredCountMin;
 		return isOver || isServed ? lastUs : Number.POSITIVE_INFINITY;
