@@ -150,6 +150,8 @@ export const calls = {
 			workbench: z.boolean().optional(),
 			/** A lab file's text, compiled in place of `lab` or `sourceId`. Its modules are references from the editor. */
 			labText: text(attachedSourceCharsMax).optional(),
+			/** It tries a cure, which the name of the session says. */
+			isFix: z.boolean().optional(),
 			/** The guide that belongs to `labText`. */
 			guide: text(guideCharsMax).optional(),
 		}),
@@ -191,6 +193,8 @@ export const calls = {
 			variant: text(63),
 			parameters: z.record(text(63), text(1_024)),
 			labText: text(attachedSourceCharsMax).optional(),
+			/** It tries a cure, which the name of the session says. */
+			isFix: z.boolean().optional(),
 			speed,
 		}),
 		reply: runReply,

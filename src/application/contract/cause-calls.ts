@@ -41,6 +41,7 @@ const fix = z.strictObject({
 	labText: text(attachedSourceCharsMax).nullable(),
 	before: sentence,
 	after: sentence,
+	name: sentence,
 });
 
 /** The lab's own fix if that cures a failure, or else the cheapest confirmed cure; see `Remedy`. */

@@ -4,6 +4,7 @@ import type { Remedy } from "../../application/batch/explanation.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { unlessInvalid } from "../../shared/errors.ts";
 import type { ServiceTables } from "../context.ts";
+import { isTyped } from "../faults/omitted-faults.ts";
 import {
 	type CureTrials,
 	confirmPrevention,
@@ -41,6 +42,9 @@ function passesByLuck({ isReverting = false }: LabChange, tracked: TrackedFailur
 	return !isReverting && tracked.isSimilarIn?.(run) === true;
 }
 
+/** At the same price, the lab's own fix comes first, and then going back to the lab's values. */
+const familiarityOf = ({ change }: Cure): number => (change.isOwnFix ? 2 : Number(change.isReverting === true));
+
 const isOfLoad = ({ change }: Cure): boolean => change.isWorkload === true;
 const isFree = ({ remedy }: Cure): boolean => remedy.price.text === "";
 
@@ -76,7 +80,9 @@ export class CureSearch {
 		const all = this.#cures.get(tracked) ?? [];
 		const found = all.filter(({ standing }) => standing === "prevents" || standing === "confirmed");
 		const cures = found.every(isOfLoad) ? found : found.filter((cure) => !isOfLoad(cure));
-		const sorted = cures.toSorted((a, b) => comparePrices(a.remedy.price, b.remedy.price));
+		const sorted = cures.toSorted(
+			(a, b) => comparePrices(a.remedy.price, b.remedy.price) || familiarityOf(b) - familiarityOf(a),
+		);
 		const groups = Map.groupBy(sorted, ({ change }) => this.#seriesOf.get(change) ?? change);
 		return [...groups.values()].map(([cheapest]) => cheapest as Cure);
 	}
@@ -204,7 +210,8 @@ export class CureSearch {
 		const [original, ...runs] = yield* this.#laboratory.runs.all([savedTrial, ...this.#trialsOf(helpful)], "measured");
 		const found = helpful.flatMap((change, index): readonly Cure[] => {
 			const run = runs[index];
-			if (!run || !original || passesByLuck(change, tracked, run)) return [];
+			if (!run || !original || passesByLuck(change, tracked, run) || this.#evadesFault(tracked, original, run))
+				return [];
 			const { setting, condition, kind, isOwnFix = false } = change;
 			const price = priceOf({ run, original });
 			// A change that undoes a mistake is worth knowing even if another check then fails.
@@ -222,6 +229,14 @@ export class CureSearch {
 			return [{ change, remedy, run, standing: prevents(change) ? "prevents" : "shortens" }];
 		});
 		this.#cures.set(tracked, [...known, ...found]);
+	}
+
+	/** With some changes, a fault of the user's hits nothing, such as the crash of a node that is down already. */
+	#evadesFault({ causedByUs }: TrackedFailure, original: ObservedRun, run: ObservedRun): boolean {
+		const hasFault = ({ faults }: ObservedRun, atUs: number): boolean => faults.some((fault) => fault.atUs === atUs);
+		return this.#saved.commands
+			.filter((command) => isTyped(command) && command.atUs <= causedByUs)
+			.some(({ atUs }) => hasFault(original, atUs) && !hasFault(run, atUs));
 	}
 
 	/** Those that may end a lasting outage. The lab's own fix can need more time for that than the saved run has. */

@@ -20,7 +20,7 @@ interface Lab {
 	readonly labText: string;
 }
 
-type Start = Omit<Fix, "before" | "after">;
+type Start = Omit<Fix, "before" | "after" | "name">;
 
 /** One option with its value in the saved run and with the fix. */
 interface Option {
@@ -121,15 +121,12 @@ export function fixOf(services: ServiceTables, lab: Lab, change: LabChange): Fix
 		const options = parameters.length > 0 ? parameters : settings;
 		const titleOf = (id: string): string | undefined =>
 			describeLab(lab.labText).variants.find((variant) => variant.id === id)?.title;
-		const after = (start.variant === plan.variant ? undefined : titleOf(start.variant)) ?? listOptions(options, 1);
-		return {
-			...start,
-			before: listOptions(options, 0) || (titleOf(plan.variant) ?? ""),
-			after: after || change.setting,
-		};
+		const title = start.variant === plan.variant ? undefined : titleOf(start.variant);
+		const after = listOptions(options, 1) || (title ?? change.setting);
+		return { ...start, before: listOptions(options, 0) || (titleOf(plan.variant) ?? ""), after, name: title ?? after };
 	}
 	const words = { before: listOptions(settings, 0), after: listOptions(settings, 1) };
 	const start = { ...withFixVariant(lab, edits, words.after), parameters: overrides.parameters ?? {} };
 	const isUsable = edits.length > 0 && start.labText.length <= attachedSourceCharsMax && compile(start) !== null;
-	return isUsable ? { ...start, ...words } : null;
+	return isUsable ? { ...start, ...words, name: words.after } : null;
 }

@@ -69,7 +69,7 @@ export class ComparisonController {
 		const { id: runId, state } = current;
 		const wasPlaying = state.cursorUs === null && isPlaying(state);
 		const { variant, parameters, names, fix } = settings;
-		const lab = { variant, parameters, ...(fix?.labText && { labText: fix.labText }) };
+		const lab = { variant, parameters, isFix: fix !== undefined, ...(fix?.labText && { labText: fix.labText }) };
 		current.busyIndicator.setOperation("repeating");
 		try {
 			if (wasPlaying) await app.client.call("runs.pause", { runId }).catch(ignoreEndedRun);
@@ -100,6 +100,8 @@ export class ComparisonController {
 			else {
 				this.#closeView();
 				if (canAdvance(kept)) await app.client.call("runs.setSpeed", { runId: kept.id, speed }).catch(ignoreEndedRun);
+				// The lab's suggestion describes what happens without the fix.
+				if (beside.whatIf?.settings.fix !== undefined) current.panels.setExperimentDismissed(true);
 				await app.openRun(kept, cursorUs ?? (canAdvance(kept) ? undefined : kept.virtualUs));
 				await app.attempt(app.client.call("runs.stop", { runId: dropped.id }));
 			}
@@ -302,6 +304,8 @@ export class ComparisonController {
 			other.close();
 			return false;
 		}
+		// No sooner, or the second click of a double click would hit whatever was behind the story's button.
+		current.story.close({ resumes: false });
 		this.close();
 		this.#app.store.set({ beside: new RunComparison([current, other], names, settings), dialog: null });
 		if (!comparisonStages.includes(current.state.stage)) current.panels.setStage("topology");

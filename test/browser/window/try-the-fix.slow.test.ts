@@ -16,20 +16,21 @@ const brokenPair = {
 test("the fix repeats the user's fault beside the original, and keeping it goes on there", async () => {
 	await openRun(brokenPair);
 	await driver.button("Show why").click();
-	await driver.page.getByText("“Condition for a takeover, besides silence: quorum” would prevent it").waitFor();
-	await driver.button("Try the fix").click();
-	await pane("This run: Your run").getByText("Condition for a takeover, besides silence: none").waitFor();
+	await driver.page.getByText("“Fencing tokens in the database: checked” would prevent it").waitFor();
+	await driver.button("Try the fix").dblclick();
+	await pane("This run: Your run").getByText("Fencing tokens in the database: ignored").waitFor();
 	const fixed = pane("Other run: With the fix");
-	await fixed.getByText("Condition for a takeover, besides silence: quorum").waitFor();
-	await fixed.locator(".status-sentence", { hasText: /^Working.*cut/ }).waitFor();
-	await pane("This run: Your run").locator(".status-line.is-bad").waitFor();
+	await fixed.getByText("Fencing tokens in the database: checked").waitFor();
+	await fixed.locator(".status-sentence", { hasText: /is cut/ }).waitFor();
+	await fixed.getByText("3 checks OK so far").waitFor();
+	await pane("This run: Your run").getByText("2 checks failed").waitFor();
 	expect(await driver.clock.textContent()).toBe("00:07.000000");
 	expect(await driver.axe()).toEqual([]);
 
 	await driver.button("Keep the fix").click();
 	await fixed.waitFor({ state: "detached" });
 	await driver.showPanel("What if?");
-	expect(await driver.page.locator("#parameter-guard").inputValue()).toBe("quorum");
+	expect(await driver.page.locator("#parameter-tokens").inputValue()).toBe("checked");
 	await driver.runUntil("8s");
 });
 

@@ -72,14 +72,15 @@ test("the default of a timeout is a cure, which runs as a variant that is added 
 });
 
 test("a cure that is a parameter of the lab is started and named as that", () => {
-	const options = { freePlay: true, parameters: { tokens: "ignored", think: "300ms" }, untilUs: 8_000_000 };
+	const options = { freePlay: true, seed: 42, parameters: { tokens: "ignored", think: "300ms" }, untilUs: 7_000_000 };
 	const { fix } = shownCure(saveRun(labText("split-brain"), { ...options, typed: ["2s cut server-1 server-2"] }));
 	expect(fix).toEqual({
 		variant: "",
-		parameters: { guard: "quorum", tokens: "ignored", think: "300ms" },
+		parameters: { tokens: "checked", think: "300ms" },
 		labText: null,
-		before: "Condition for a takeover, besides silence: none",
-		after: "Condition for a takeover, besides silence: quorum",
+		before: "Fencing tokens in the database: ignored",
+		after: "Fencing tokens in the database: checked",
+		name: "Fencing tokens in the database: checked",
 	});
 });
 
@@ -87,7 +88,7 @@ test("the lab's own fix is offered for an outage that it ends only after the dis
 	const typed = ["3s crash cache for 100ms"];
 	const saved = saveRun(labText("slack-2022"), { freePlay: true, untilUs: 6_000_000, typed });
 	const { fix, recoveredUs } = shownCure({ ...saved, plan: { ...saved.plan, checks: [] } });
-	expect(fix?.after).toBe("Slack's fix: throttle the requests");
+	expect(fix?.name).toBe("Slack's fix: throttle the requests");
 	const fixed = new ToldRun(labPlan("slack-2022", { ...fix, freePlay: true }), {
 		commands: typed,
 		untilUs: 20_000_000,
@@ -96,6 +97,20 @@ test("the lab's own fix is offered for an outage that it ends only after the dis
 		...fixed.outagesAt(fixed.untilUs).flatMap(({ badUnits }) => badUnits.map(({ endUs }) => endUs)),
 	);
 	expect(recoveredUs).toBe(lastBadUs);
+});
+
+test("a setting with which the user's fault hits nothing is no cure", () => {
+	const typed = ["2s cut server-1 server-2", "6s crash server-1"];
+	const options = {
+		freePlay: true,
+		seed: 42,
+		parameters: { guard: "quorum", think: "300ms" },
+		untilUs: 8_000_000,
+		typed,
+	};
+	const { failures } = explain(labText("split-brain"), { ...options, triesOtherValues });
+	expect(failures).not.toEqual([]);
+	expect(failures.flatMap((failure) => briefly(failure).settings)).not.toContain("guard: stonith");
 });
 
 test("a timeout that only moves a duplicate past the end of the lab is no cure", () => {

@@ -62,7 +62,7 @@ function cureView(remedies: readonly Remedy[], untilUs: number): FailureCauses["
 	if (remedy === undefined) return null;
 	const { setting, price, recoveredUs = null, fix = null } = remedy;
 	return {
-		name: fix?.after ?? setting,
+		name: fix?.name ?? setting,
 		price: price.text === "" ? "" : `by ${formatAccountTime(untilUs)}, ${price.text}`,
 		recoveredUs,
 		fix,

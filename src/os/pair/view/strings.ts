@@ -65,7 +65,7 @@ const standings = { majority: "a majority", minority: "no majority", lease: "lea
 type Refusal = NonNullable<PairModel["fenced"]>;
 
 export const pairShelfStrings = {
-	records: { title: "Orders saved by", sample: "#999", noun: ["order", "orders"] },
+	records: { title: "Orders saved by", sample: "#999", noun: ["recent order", "recent orders"] },
 	record: (number: number) => (number < 1_000 ? `#${number}` : String(number)),
 	orderLegends: { saved: "saved order", overwritten: "overwritten order", wiped: "lost with the disk" },
 	order: (record: number, { order, by }: Content, fate: keyof typeof orderFates) =>

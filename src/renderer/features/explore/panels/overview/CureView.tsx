@@ -1,13 +1,12 @@
 /** The cure of a failure, and the button that shows the run with it beside the user's own. */
 import { Wrench } from "lucide-react";
 import type { ReactElement } from "react";
-import { useApp, useRun, useRunState } from "../../../../parts/context.ts";
+import { useApp, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import type { SectionCure } from "./fault-sections.ts";
 
 export function CureView({ cure: { text, fix } }: { readonly cure: SectionCure }): ReactElement {
 	const app = useApp();
-	const run = useRun();
 	const isRepeating = useRunState((state) => state.busy === "repeating");
 	return (
 		<div className="fault-cure">
@@ -17,10 +16,7 @@ export function CureView({ cure: { text, fix } }: { readonly cure: SectionCure }
 					type="button"
 					className="button primary"
 					aria-busy={isRepeating}
-					onClick={() => {
-						run.story.close({ resumes: false });
-						void app.beside.tryFix(fix);
-					}}
+					onClick={() => void app.beside.tryFix(fix)}
 				>
 					<Wrench aria-hidden="true" /> {strings.overview.faults.tryFix}
 				</button>

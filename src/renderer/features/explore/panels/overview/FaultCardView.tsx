@@ -48,10 +48,7 @@ export function FaultCardView({ card, kind, isBrief, isOneOfSeveral }: FaultCard
 			title={isOneLine ? withoutLabel : undefined}
 			aria-label={withoutLabel}
 			aria-description={title}
-			onClick={() => {
-				run.story.close({ resumes: false });
-				void app.beside.openWithout(command, command.name);
-			}}
+			onClick={() => void app.beside.openWithout(command, command.name)}
 		>
 			<GitCompareArrows aria-hidden="true" /> {!isOneLine && withoutLabel}
 		</button>
