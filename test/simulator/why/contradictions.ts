@@ -17,7 +17,7 @@ import { explainSaved, saveRun, toldRunOf, withStories } from "./explain-inline.
 const untilUs = 14_000_000;
 
 /** Each begins between 2 s and 8 s, and is still active when the last one does, or is never repaired. */
-export function overlappingFaults(plan: Plan, seed: number): readonly string[] {
+function overlappingFaults(plan: Plan, seed: number): readonly string[] {
 	const { vertexNames } = planIndexOf(plan);
 	const servers = plan.nodes.filter(({ role }) => !/client|crowd|laptop/.test(role)).map(({ name }) => name);
 	const line = fc.oneof(

@@ -76,11 +76,11 @@ test("a cure that is a parameter of the lab is started and named as that", () =>
 	const { fix } = shownCure(saveRun(labText("split-brain"), { ...options, typed: ["2s cut server-1 server-2"] }));
 	expect(fix).toEqual({
 		variant: "",
-		parameters: { tokens: "checked", think: "300ms" },
+		parameters: { guard: "quorum", tokens: "ignored", think: "300ms" },
 		labText: null,
-		before: "Fencing tokens in the database: ignored",
-		after: "Fencing tokens in the database: checked",
-		name: "Fencing tokens in the database: checked",
+		before: "Condition for a takeover, besides silence: none",
+		after: "Condition for a takeover, besides silence: quorum",
+		name: "Condition for a takeover, besides silence: quorum",
 	});
 });
 
