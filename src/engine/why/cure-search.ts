@@ -42,8 +42,10 @@ function passesByLuck({ isReverting = false }: LabChange, tracked: TrackedFailur
 	return !isReverting && tracked.isSimilarIn?.(run) === true;
 }
 
-/** At the same price, the lab's own fix comes first, and then going back to the lab's values. */
-const familiarityOf = ({ change }: Cure): number => (change.isOwnFix ? 2 : Number(change.isReverting === true));
+/** At the same price, the lab's own fix comes first, and then undoing a parameter that the user has changed. */
+function familiarityOf({ change: { isOwnFix, isReverting, plan } }: Cure): number {
+	return isOwnFix ? 2 : Number(isReverting === true && plan.variant === "");
+}
 
 const isOfLoad = ({ change }: Cure): boolean => change.isWorkload === true;
 const isFree = ({ remedy }: Cure): boolean => remedy.price.text === "";

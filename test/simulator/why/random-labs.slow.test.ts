@@ -127,10 +127,13 @@ interface PlainRun {
 	readonly errorTimesUs: readonly number[];
 	/** `isNew` is false if the same target had such a fault before, which may still be active. */
 	readonly faults: readonly { readonly atUs: number; readonly isNew: boolean }[];
+	/** Of all faults and repairs. */
+	readonly changesUs: readonly number[];
 }
 
 const never = Number.POSITIVE_INFINITY;
 const faultKinds = ["nodeCrashed", "nodePaused", "linkCut", "nodeSlowed"] as const;
+const changeKinds = [...faultKinds, "nodeRestarting", "nodeResumed", "linkHealed"] as const;
 
 const withScenario = (text: string, lines: readonly string[]): string => `${text}scenario: ${JSON.stringify(lines)}\n`;
 
@@ -151,10 +154,12 @@ function rerun({ text, span }: Lab, seed: number, lines: readonly string[]): Pla
 	const faults: PlainRun["faults"][number][] = [];
 	const requests = new Map<string, Request>();
 	const targets = new Set<string>();
+	const changesUs: number[] = [];
 	const onEvent = (words: Int32Array, start: number): void => {
 		const event = decodeRecord(words, start);
 		if (typeof event === "string") return;
 		const { kind, node, atUs, fields } = event;
+		if (changeKinds.some((change) => change === kind)) changesUs.push(atUs);
 		if (kind === "spanStarted" || kind === "spanFinished") {
 			if (plan.names[Number(fields.name)] !== span) return;
 			const id = `${node} ${fields.spanSequence}`;
@@ -168,10 +173,10 @@ function rerun({ text, span }: Lab, seed: number, lines: readonly string[]): Pla
 			targets.add(target);
 		}
 	};
-	const kindIds = new Set([kindId("spanStarted"), kindId("spanFinished"), ...faultKinds.map(kindId)]);
+	const kindIds = new Set([kindId("spanStarted"), kindId("spanFinished"), ...changeKinds.map(kindId)]);
 	runPlan(plan, seed, { observers: [checks, { kindIds, onEvent }] });
 	const failedUs = checks.verdicts(durationUs)[0]?.evidence[0]?.atUs ?? never;
-	return { failedUs, requests: [...requests.values()], errorTimesUs, faults };
+	return { failedUs, requests: [...requests.values()], errorTimesUs, faults, changesUs };
 }
 
 /** Whether a run has the failure; null if that depends on a detail that the manual leaves open. */
@@ -198,34 +203,24 @@ function checkJudge(original: PlainRun): Judge {
 const secondUs = 1_000_000;
 const mayBeBad = ({ beganUs, endUs, hasFailed }: Request): boolean => hasFailed || endUs - beganUs >= secondUs;
 
-/** The failed requests, which certainly count. */
-const sizeUsMin = ({ errorTimesUs }: PlainRun, fromUs: number, toUs: number): number =>
-	secondUs * errorTimesUs.filter((us) => us >= fromUs && us <= toUs).length;
-
-/** The whole wait of all requests that may have been late. */
-const sizeUsMax = ({ requests }: PlainRun, fromUs: number, toUs: number): number =>
-	requests
-		.filter((request) => mayBeBad(request) && request.endUs >= fromUs && request.beganUs <= toUs)
-		.reduce((sumUs, { beganUs, endUs }) => sumUs + Math.max(secondUs, endUs - beganUs), 0);
-
 /**
- * At least half as much work fails or waits, at about that time or sooner, and nearer to this outage than to another.
- * That must also hold for what follows each later fault.
+ * In the witness's phase, work fails at least half as often. A run in which nothing suffers then has no such failure.
+ * Requests of other kinds than visits have streams and keys, which this judge does not know.
  */
-function outageJudge(original: PlainRun, { outage }: ExplainedFailure): Judge {
-	const { errorTimesUs } = original;
-	const [fromUs, endUs] = [outage!.fromUs, outage!.endUs ?? durationUs];
-	const lastErrorUs = errorTimesUs.findLast((us) => us <= endUs) ?? 0;
-	const earliestUs = (fromUs + (errorTimesUs.findLast((us) => us < fromUs) ?? -never)) / 2;
-	const startsUs = [fromUs, ...original.faults.map(({ atUs }) => atUs).filter((us) => us > fromUs && us < endUs)];
-	const latestUs = Math.min(endUs + toleranceUs, (endUs + (errorTimesUs.find((us) => us > endUs) ?? never)) / 2);
+function outageJudge(original: PlainRun, { witness }: ExplainedFailure): Judge {
+	const { atUs, hasFailed, noun } = witness!;
+	const fromUs = original.changesUs.findLast((us) => us <= atUs) ?? 0;
+	const toUs = original.changesUs.find((us) => us > atUs) ?? durationUs;
+	const shareOf = ({ requests }: PlainRun, isBad: (request: Request) => boolean): number => {
+		const own = requests.filter(({ beganUs }) => beganUs >= fromUs && beganUs < toUs);
+		return own.filter(isBad).length / Math.max(1, own.length);
+	};
+	const shareMax = shareOf(original, mayBeBad);
 	return (run) => {
-		if (2 * sizeUsMax(run, earliestUs, latestUs) < Math.max(secondUs, sizeUsMin(original, fromUs, endUs))) return false;
-		const hasPhase = (startUs: number, index: number): boolean => {
-			const nextUs = startsUs[index + 1];
-			return 2 * sizeUsMin(run, startUs, nextUs ?? lastErrorUs) >= sizeUsMax(original, startUs, nextUs ?? endUs);
-		};
-		return startsUs.every(hasPhase) ? true : null;
+		const overlaps = ({ beganUs, endUs }: Request): boolean => endUs >= fromUs && beganUs < toUs;
+		if (!run.requests.some((request) => mayBeBad(request) && overlaps(request))) return false;
+		const isKnown = noun === "visits" && hasFailed && shareMax > 0;
+		return isKnown && shareOf(run, (request) => request.hasFailed && request.endUs < toUs) >= shareMax ? true : null;
 	};
 }
 
@@ -265,7 +260,12 @@ function verifyAnswers(lab: Lab, commands: { story: string[]; typed: string[] },
 			const judge = check === null ? outageJudge(original, failure) : checkJudge(original);
 			expect(judge(runWith([]))).not.toBe(!failsWithoutFaults);
 			expect(causes.length === 0).toBe(failsWithoutFaults);
-			for (const cause of causes) expectMinimal(cause, (faults) => judge(runWith(faults)));
+			for (const cause of causes) {
+				// An outage also needs a fault without which, but with all others, it does not happen.
+				const isSpare = (faults: Faults): boolean =>
+					check !== null || judge(runWith(all.filter((one) => faults.includes(one) || !cause.includes(one)))) === true;
+				expectMinimal(cause, (faults) => (faults === cause || isSpare(faults) ? judge(runWith(faults)) : null));
+			}
 			expect(notNeeded.filter((fault) => causes.flat().includes(fault))).toEqual([]);
 			if (check !== null) expectRemainder(failure, runWith);
 			if (causes.length > 0) expect(steps).not.toEqual([]);

@@ -45,7 +45,7 @@ shows: A test.
 duration: 5s
 nodes:
   - { name: visitors, services: [{ service: crowd, config: { target: app, ratePerSecond: 30, timeout: 1s } }] }
-  - { name: app, services: [{ service: web-server, config: { concurrency: 8, optionalCalls: reviews, callTimeout: 5s } }] }
+  - { name: app, services: [{ service: web-server, config: { concurrency: 8, optionalCalls: reviews, callTimeout: 30s } }] }
   - { name: reviews, services: [{ service: web-server, config: { shape: constant } }] }
 links: [{ between: [app, [visitors, reviews]], latency: 1ms }]
 scenario: [0s pause reviews]
