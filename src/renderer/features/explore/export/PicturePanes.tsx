@@ -8,7 +8,7 @@ import { copyPicture, type Picture, savePicture } from "./picture-output.ts";
 import { svgUrl } from "./png.ts";
 import { drawTimeline, visibleTimelineScope } from "./timeline-picture.ts";
 import { useClusterPicture } from "./use-picture.ts";
-import { type Preview, usePreview } from "./use-preview.ts";
+import { type Preview, type ReloadablePreview, usePreview } from "./use-preview.ts";
 
 const labels = strings.export;
 
@@ -21,7 +21,7 @@ export function PicturePreview({ preview }: { readonly preview: Preview<Picture>
 }
 
 interface PicturePaneProps extends PaneProps {
-	readonly preview: Preview<Picture>;
+	readonly preview: ReloadablePreview<Picture>;
 	readonly children: ReactNode;
 }
 
@@ -36,7 +36,7 @@ function PicturePane({ preview, settings, change, children }: PicturePaneProps):
 	};
 	const actions = (["svg", "png"] as const).map((extension) => ({
 		label: labels.saveAs[extension],
-		perform: async () => picture && savePicture(app, run, picture, extension),
+		perform: async () => savePicture(app, run, await preview.current(), extension),
 	}));
 	const aside = (
 		<>
@@ -46,8 +46,9 @@ function PicturePane({ preview, settings, change, children }: PicturePaneProps):
 			<span role="status">{copied === picture && labels.copied}</span>
 		</>
 	);
+	// A preview can reload by itself. A button that is disabled between press and release would lose the click.
 	return (
-		<Pane actions={actions} isDisabled={picture === undefined} aside={aside}>
+		<Pane actions={actions} isDisabled={preview.value === undefined} aside={aside}>
 			<PicturePreview preview={preview} />
 			<div className="export-options">
 				{children}

@@ -6,7 +6,7 @@ import { isPlaying } from "../state/run-state.ts";
 import { useStatusSentence } from "../status/use-status-sentence.ts";
 import type { Picture } from "./picture-output.ts";
 import { type ClusterMoment, renderTopologySvg, type StoryChoice } from "./screen-svg.ts";
-import { type Preview, usePreview } from "./use-preview.ts";
+import { type ReloadablePreview, usePreview } from "./use-preview.ts";
 
 /** Null if there is no story, or if it is withheld. A playing run keeps the one from when the dialog opened. */
 export function useStoryChoice(): StoryChoice | null {
@@ -31,7 +31,7 @@ export function useClusterMoment(): ShownMoment {
 	return { shown, sentence: { tone, text: text === "" ? headline : `${headline}: ${text}` } };
 }
 
-export function useClusterPicture(moment: ClusterMoment): Preview<Picture> {
+export function useClusterPicture(moment: ClusterMoment): ReloadablePreview<Picture> {
 	const run = useRun();
 	return usePreview<Picture>([moment.theme, moment.sentence, moment.storyChoice?.subject], async () => ({
 		subject: "topology",

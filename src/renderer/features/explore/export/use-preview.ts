@@ -10,11 +10,16 @@ export interface Preview<Value> {
 	readonly value: Value | undefined;
 }
 
+export interface ReloadablePreview<Value> extends Preview<Value> {
+	/** The value for the current inputs. Closing the dialog does not cancel this load. */
+	current(): Promise<Value>;
+}
+
 /** @param inputs everything that the result depends on, compared as JSON; null loads nothing yet */
 export function usePreview<Value>(
 	inputs: object | null,
 	load: (signal: AbortSignal) => Promise<Value>,
-): Preview<Value> {
+): ReloadablePreview<Value> {
 	const app = useApp();
 	const { id } = useRun();
 	const key = inputs === null ? null : JSON.stringify([id, inputs]);
@@ -38,8 +43,10 @@ export function usePreview<Value>(
 		return () => controller.abort();
 	}, [app, key]);
 	const value = loaded?.value;
-	if (loaded?.key !== key) return { status: "loading", value };
-	return { status: value === undefined ? "failed" : "ready", value };
+	const reload = (): Promise<Value> => load(new AbortController().signal);
+	if (loaded?.key !== key) return { status: "loading", value, current: reload };
+	if (value === undefined) return { status: "failed", value, current: reload };
+	return { status: "ready", value, current: async () => value };
 }
 
 /** The text as it was at the last pause in typing. */
