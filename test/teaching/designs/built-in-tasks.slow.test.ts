@@ -171,7 +171,7 @@ describe("the explanation of a failed run", () => {
 		["design-failover", "the starting design", "; server-2 had no link to server-1"],
 		["design-failover", "a witness for one server", "failed; server-1 had no link to witness-1"],
 		["design-failover", "fencing tokens without heartbeats", "server-1 had no link to server-2"],
-		["design-failover", "only fencing tokens", "nodes became active 4 times"],
+		["design-failover", "only fencing tokens", "the active role was taken 4 times"],
 		["design-failover", "a quorum without fencing tokens", "With “tokens: checked”"],
 		["design-failover", "crossed power controllers", "bmc-1 had no link to server-1"],
 		["design-failover", "one power controller", "server-2 could not be switched off"],
