@@ -136,7 +136,7 @@ function describeSurplus({ first, nodes, count, otherCount }: Surplus, runs: Com
 	return `${subject} logged ${lines} ${first.line} (${contrast})`;
 }
 
-/** @param times of the first fault, of the last sign of the failure, and the one after which nothing is told */
+/** @param times of the first fault, of the last sign of the failure, and the cutoff for log lines */
 export function logLineSteps(
 	runs: ComparedLines,
 	{ fromUs, lastUs, limitUs }: { readonly fromUs: number; readonly lastUs: number; readonly limitUs: number | null },

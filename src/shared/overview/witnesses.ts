@@ -132,7 +132,7 @@ export function findWitnesses<Work extends BadWork>(
 	return witnesses;
 }
 
-/** The witnesses of the latest phase that has any. The first is of a kind that still hurts, if there is one. */
+/** The witnesses of the latest phase that has any. Those seen within `reactionUs` of the last one come first. */
 export function latestWitnesses<Item extends Witness>(all: readonly Item[]): readonly Item[] {
 	const latest = all.filter(({ phase }) => phase === all.at(-1)?.phase);
 	const lastUs = Math.max(...latest.map((witness) => witness.lastUs));

@@ -72,7 +72,7 @@ test("a cut that stops the drawn request is not called unneeded, and no monitor 
 	expect(storyLines(failure.story!, saved.plan).join()).not.toMatch(/monitor|replica/);
 });
 
-test("a repeated try is told once, and all its arrows have that sentence's number", () => {
+test("repeated retries share one sentence, and all their arrows have its number", () => {
 	const { story } = explainPlay("paxos", 9, ["2123904us crash acceptor-1", "2123904us cut bob acceptor-3"])
 		.failures[0]!;
 	expect(story!.sentences.map(({ number }) => number)).toEqual([1]);
