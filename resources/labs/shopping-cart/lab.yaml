@@ -131,8 +131,8 @@ freePlay:
 card:
   parameters: { carts: memory, shoppers: 6 }
   experiment: >-
-    Crash a web server that has carts in memory, and their items are lost. To keep the carts in the database, open
-    “Timeline and details”, then “What if?”.
+    Crash a web server that has carts in memory, and their items are lost. Then press “Show why”, and try the
+    fix.
 
 variants:
   - id: in-memory
