@@ -75,8 +75,8 @@ export class CureSearch {
 	}
 
 	/**
-	 * The cheapest first, including those that await their confirmation. Of the other values of one parameter, only the cheapest, and changes of the load only if there
-	 * is no other cure.
+	 * The cheapest first, including those that await their confirmation. Of the other values of one parameter, only the
+	 * cheapest, and changes of the load only if there is no other cure.
 	 */
 	curesOf(tracked: TrackedFailure): readonly Cure[] {
 		const all = this.#cures.get(tracked) ?? [];
