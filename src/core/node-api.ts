@@ -364,6 +364,11 @@ export interface InvariantFold {
 	finding?(): Finding | null;
 	/** How many things the violation has affected so far, such as lost orders. The service's profile has their noun. */
 	affectedCount?(): number;
+	/**
+	 * For an invariant with a `version`: whether its first version may have judged the events so far differently. Marking
+	 * then leaves an answer from an earlier release to the teacher. If omitted, any run may be affected.
+	 */
+	differsFromFirstVersion?(): boolean;
 }
 
 /**
@@ -376,6 +381,8 @@ export interface Invariant {
 	readonly name: string;
 	/** The property in one user-facing sentence, with its source. */
 	readonly shows: string;
+	/** Default: 1. Increment whenever the same events can get another result. Sessions record it. */
+	readonly version?: number;
 	/** Names of the facts that the fold receives. */
 	readonly facts: readonly string[];
 	/**
