@@ -10,7 +10,9 @@ export const cacheGuarantees: readonly string[] = ["cache.freshReads", "cache.bo
 /** The version of an item that has never been written. */
 export const firstVersion = 1;
 
-export const itemName = (number: number): string => `item-${number}`;
+const itemPrefix = "item-";
+export const itemName = (number: number): string => `${itemPrefix}${number}`;
+export const isItemName = (key: string): boolean => key.startsWith(itemPrefix);
 
 /** A cache that holds at most this many items lists them in its facts. */
 export const listedItemsMax = 6;

@@ -1,57 +1,66 @@
 /** How old a version from the cache can be. Only hits are judged: a miss is answered by the database. Pure. */
-import type { ClusterView, Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { formatDurationUs } from "../../shared/units.ts";
+import { CommittedChanges } from "../database/committed-changes.ts";
+import { Layout } from "../database/config.ts";
 import { readCacheConfig } from "./config.ts";
-import { cacheService, cacheUsed, itemWritten } from "./fact-names.ts";
+import { cacheService, cacheUsed, firstVersion, isItemName, itemWritten } from "./fact-names.ts";
 
 interface Write {
 	readonly version: number;
 	readonly atUs: number;
 }
 
+interface Hit extends Write {
+	readonly cache: string;
+	readonly item: string;
+}
+
+function hitOf(fact: Fact): Hit | null {
+	if (!isFact(fact, cacheUsed)) return null;
+	const { did, item, version } = fact.value;
+	return did === "hit" && item !== null && version !== null
+		? { cache: fact.node, item, version, atUs: fact.atUs }
+		: null;
+}
+
 /** Of an item's further writes, every second one is forgotten, which can only understate a hit's staleness. */
 const writesMax = 64;
 
-interface StalenessRule {
-	/** Whether the time counts from the end of a write, rather than from the database's answer. */
-	readonly countsFromEnd: boolean;
-	/** For how long a cache may still return the older version; null for not at all. */
-	limitUsOf(cache: string): number | null;
-}
-
-class StaleHits implements InvariantFold {
-	readonly #rule: StalenessRule;
+/** The writes that web servers have reported. */
+class ReportedWrites {
 	/** By item, with ascending versions. */
 	readonly #writes = new Map<string, Write[]>();
-	#hasHit = false;
-	#staleCount = 0;
 
-	constructor(rule: StalenessRule) {
-		this.#rule = rule;
-	}
-
-	onFact(fact: Fact): string | null {
-		if (isFact(fact, itemWritten) && (fact.value.step !== "saved") === this.#rule.countsFromEnd)
-			this.#addWrite(fact.value.key, { version: fact.value.version, atUs: fact.atUs });
-		if (!isFact(fact, cacheUsed)) return null;
-		const { did, item, version } = fact.value;
-		if (did !== "hit" || item === null || version === null) return null;
-		this.#hasHit = true;
-		const newer = this.#writes.get(item)?.find((write) => write.version > version);
-		if (newer === undefined) return null;
-		const ageUs = fact.atUs - newer.atUs;
-		const limitUs = this.#rule.limitUsOf(fact.node);
-		if (limitUs !== null && ageUs <= limitUs) return null;
-		this.#staleCount++;
-		return `${fact.node} returned version ${version} of ${item}, ${formatDurationUs(ageUs)} after version ${newer.version} was written`;
-	}
-
-	#addWrite(item: string, write: Write): void {
+	add(item: string, write: Write): void {
 		const writes = this.#writes.get(item) ?? [];
 		if (write.version <= (writes.at(-1)?.version ?? 0)) return;
 		const kept = writes.length < writesMax ? writes : writes.filter((_, index) => index % 2 === 0);
 		this.#writes.set(item, [...kept, write]);
+	}
+
+	firstAfter({ item, version }: Hit): Write | undefined {
+		return this.#writes.get(item)?.find((write) => write.version > version);
+	}
+}
+
+abstract class StaleHits implements InvariantFold {
+	#hasHit = false;
+	#staleCount = 0;
+
+	/** @returns the write that makes the hit a violation */
+	protected abstract judge(hit: Hit): Write | undefined;
+
+	onFact(fact: Fact): string | null {
+		const hit = hitOf(fact);
+		if (hit === null) return null;
+		this.#hasHit = true;
+		const newer = this.judge(hit);
+		if (newer === undefined) return null;
+		this.#staleCount++;
+		const age = formatDurationUs(hit.atUs - newer.atUs);
+		return `${hit.cache} returned version ${hit.version} of ${hit.item}, ${age} after version ${newer.version} was written`;
 	}
 
 	undecided(): string | null {
@@ -63,13 +72,64 @@ class StaleHits implements InvariantFold {
 	}
 }
 
-function startBoundedStaleness(cluster: ClusterView): InvariantFold {
-	const limits = cluster.nodesWith(cacheService).map(({ name, config }) => {
-		const { staleLimitUs, ttlUs } = readCacheConfig(config);
-		return [name, staleLimitUs ?? ttlUs] as const;
-	});
-	const limitsUs = new Map(limits);
-	return new StaleHits({ countsFromEnd: false, limitUsOf: (cache) => limitsUs.get(cache) ?? null });
+/** A write is complete when its web server has finished it, so this is about what visitors were told. */
+class FreshReads extends StaleHits {
+	readonly #complete = new ReportedWrites();
+
+	override onFact(fact: Fact): string | null {
+		if (isFact(fact, itemWritten) && fact.value.step !== "saved")
+			this.#complete.add(fact.value.key, { version: fact.value.version, atUs: fact.atUs });
+		return super.onFact(fact);
+	}
+
+	protected judge(hit: Hit): Write | undefined {
+		return this.#complete.firstAfter(hit);
+	}
+}
+
+/** A copy is stale from the commit of a newer version, for as long as the database holds that. */
+class BoundedStaleness extends StaleHits {
+	readonly #limitsUs: ReadonlyMap<string, number>;
+	readonly #changes: CommittedChanges;
+	/** The first version counted from the moment at which a web server had the database's answer. */
+	readonly #answered = new ReportedWrites();
+	#hasDiffered = false;
+
+	constructor(cluster: ClusterView) {
+		super();
+		const limits = cluster.nodesWith(cacheService).map(({ name, config }) => {
+			const { staleLimitUs, ttlUs } = readCacheConfig(config);
+			return [name, staleLimitUs ?? ttlUs] as const;
+		});
+		this.#limitsUs = new Map(limits);
+		this.#changes = new CommittedChanges(new Layout(cluster), { isCounter: isItemName, firstCount: firstVersion });
+	}
+
+	override onFact(fact: Fact): string | null {
+		this.#changes.onFact(fact);
+		if (isFact(fact, itemWritten) && fact.value.step === "saved")
+			this.#answered.add(fact.value.key, { version: fact.value.version, atUs: fact.atUs });
+		return super.onFact(fact);
+	}
+
+	onNodeEvent(event: NodeEvent): null {
+		this.#changes.onNodeEvent(event);
+		return null;
+	}
+
+	protected judge(hit: Hit): Write | undefined {
+		const isTooOld = (write: Write | undefined): boolean =>
+			write !== undefined && hit.atUs - write.atUs > (this.#limitsUs.get(hit.cache) ?? 0);
+		const change = this.#changes.heldOf(hit.item).find(({ count }) => count > hit.version);
+		const newer = change && { version: change.count, atUs: change.committedUs ?? hit.atUs };
+		// After a violation in both versions, the result no longer changes.
+		if (this.affectedCount() === 0) this.#hasDiffered ||= isTooOld(newer) !== isTooOld(this.#answered.firstAfter(hit));
+		return isTooOld(newer) ? newer : undefined;
+	}
+
+	differsFromFirstVersion(): boolean {
+		return this.#hasDiffered;
+	}
 }
 
 export const cacheInvariants: readonly Invariant[] = [
@@ -77,12 +137,13 @@ export const cacheInvariants: readonly Invariant[] = [
 		name: "cache.freshReads",
 		shows: "Once a write is complete, no cache returns an older version.",
 		facts: [cacheUsed, itemWritten],
-		start: () => new StaleHits({ countsFromEnd: true, limitUsOf: () => null }),
+		start: () => new FreshReads(),
 	},
 	{
 		name: "cache.boundedStaleness",
 		shows: "No cache returns a version that has been stale for longer than its limit.",
-		facts: [cacheUsed, itemWritten],
-		start: startBoundedStaleness,
+		version: 2,
+		facts: [cacheUsed, itemWritten, ...CommittedChanges.facts],
+		start: (cluster) => new BoundedStaleness(cluster),
 	},
 ];

@@ -2,7 +2,7 @@
 import type { ClusterView, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { answerReceived, requestSent } from "../store/fact-names.ts";
 import { Linearizable, onlyClients } from "../store/invariants.ts";
-import { clientService, keyArrived, keyReleased, logChanged, roleChanged, writeAcknowledged } from "./fact-names.ts";
+import { clientService } from "./fact-names.ts";
 import { LostWrites } from "./lost-writes.ts";
 import { SessionGuarantee } from "./session-guarantees.ts";
 
@@ -32,7 +32,8 @@ export const databaseInvariants: readonly Invariant[] = [
 	{
 		name: "db.noLostWrite",
 		shows: "No acknowledged write is lost.",
-		facts: [writeAcknowledged, roleChanged, logChanged, keyArrived, keyReleased],
+		version: 2,
+		facts: LostWrites.facts,
 		start: (cluster) => new LostWrites(cluster),
 	},
 	historyInvariant(

@@ -1,115 +1,74 @@
 /** Whether each message of a queue takes effect at least once, and at most once. Pure. */
-import type { Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
-import { type FactValue, isFact } from "../../shared/fact.ts";
+import type { ClusterView, Fact, FaultState, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
+import { isFact } from "../../shared/fact.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { entryAppended } from "../database/fact-names.ts";
-import { effectKey, queueChanged, queueLoaded, workerStepped } from "./fact-names.ts";
+import { Layout } from "../database/config.ts";
+import { serverService } from "../database/fact-names.ts";
+import { workerStepped } from "./fact-names.ts";
+import { type Fate, MessageFates, type TrackedMessage } from "./message-fates.ts";
 
-/** A write that its worker has given up can still reach the database, so it gets this much time. */
-const lateWriteUs = 2_000_000;
+/** Feeds the fates, and returns the first violation that an event has brought. */
+abstract class FateFold implements InvariantFold {
+	protected readonly fates: MessageFates;
+	readonly #servers: readonly string[];
+	#violation: string | null = null;
 
-/** A message that was appended, and has not taken effect. */
-export interface Owed {
-	readonly id: string;
-	readonly queue: string;
-	readonly number: number;
-	isInQueue: boolean;
-	readonly workers: Set<string>;
-	/** When a worker last sent its effect to the database. */
-	savingUs: number | null;
-}
+	constructor(cluster: ClusterView) {
+		this.#servers = cluster.nodesWith(serverService).map(({ name }) => name);
+		this.fates = new MessageFates(new Layout(cluster), (fate, message) => {
+			const description = this.onFate(fate, message);
+			this.#violation ??= description;
+		});
+	}
 
-/** Lets the account and the stories of a run agree with the invariant. */
-export type FateListener = (fate: "appended" | "done" | "lost", message: Owed) => void;
+	protected abstract onFate(fate: Fate, message: TrackedMessage): string | null;
 
-export class LostMessages implements InvariantFold {
-	static readonly facts = [queueChanged, queueLoaded, workerStepped, entryAppended] as const;
-	readonly #listener: FateListener | undefined;
-	/** By the key of the effect. */
-	readonly #owed = new Map<string, Owed>();
-	/** The keys of those that are no longer in their queue. */
-	readonly #removed = new Set<string>();
-	/** A producer can append a message again after it has taken effect. */
-	readonly #done = new RecentMap<string, null>();
-	#hasAppend = false;
-	#lostCount = 0;
-
-	constructor(listener?: FateListener) {
-		this.#listener = listener;
+	protected takeViolation(): string | null {
+		const violation = this.#violation;
+		this.#violation = null;
+		return violation;
 	}
 
 	onFact(fact: Fact): string | null {
-		if (isFact(fact, entryAppended) && fact.value.about !== null) this.#markDone(fact.value.about);
-		else if (isFact(fact, queueChanged)) this.#onChange(fact.node, fact.value);
-		else if (isFact(fact, workerStepped)) this.#onStep(fact.node, fact.value, fact.atUs);
-		else if (isFact(fact, queueLoaded)) {
-			const loaded = new Set(fact.value.ids.map(effectKey));
-			for (const [key, { queue }] of this.#owed) if (queue === fact.node) this.#setInQueue(key, loaded.has(key));
-		}
-		return this.#findLost(fact.atUs);
+		this.fates.onFact(fact);
+		return this.takeViolation();
 	}
 
-	#onChange(queue: string, { did, message }: FactValue<typeof queueChanged>): void {
-		if (message === null) return;
-		const key = effectKey(message.id);
-		if ((did === "append" || did === "find") && !this.#owed.has(key) && !this.#done.has(key)) {
-			this.#hasAppend = true;
-			const { id, number } = message;
-			const owed: Owed = { id, queue, number, isInQueue: true, workers: new Set(), savingUs: null };
-			this.#owed.set(key, owed);
-			this.#listener?.("appended", owed);
-		}
-		this.#setInQueue(key, message.copies > 0);
+	onNodeEvent(event: NodeEvent): string | null {
+		this.fates.onNodeEvent(event);
+		return this.takeViolation();
 	}
 
-	#setInQueue(key: string, isInQueue: boolean): void {
-		const owed = this.#owed.get(key);
-		if (owed === undefined) return;
-		owed.isInQueue = isInQueue;
-		if (!isInQueue) this.#removed.add(key);
+	onFaults({ stopped }: FaultState, atUs: number): void {
+		for (const server of this.#servers) this.fates.setPaused(server, stopped.get(server) === "paused", atUs);
 	}
+}
 
-	#onStep(worker: string, { id, step }: FactValue<typeof workerStepped>, atUs: number): void {
-		const owed = this.#owed.get(effectKey(id));
-		if (owed === undefined) return;
-		if (step === "received") owed.workers.add(worker);
-		else if (step === "saving") owed.savingUs = atUs;
-		else if (step === "failed") owed.workers.delete(worker);
-		else if (step !== "working") this.#markDone(effectKey(id));
-	}
+function describeLoss({ number, queue, hadEffect }: TrackedMessage): string {
+	const effect = hadEffect
+		? `the database has lost the effect of message ${number}`
+		: `message ${number} has had no effect`;
+	return `${effect}, and neither ${queue} nor a worker has it any more`;
+}
 
-	#markDone(key: string): void {
-		const owed = this.#owed.get(key);
-		if (owed === undefined) return;
-		this.#owed.delete(key);
-		this.#done.set(key, null);
-		this.#listener?.("done", owed);
-	}
+class LostMessages extends FateFold {
+	#hasAppend = false;
+	#lostCount = 0;
+	/** The first version took any entry for an effect. */
+	#hasLostEffect = false;
 
-	onNodeEvent({ node, kind, atUs }: NodeEvent): string | null {
-		if (kind === "crashed") for (const { workers } of this.#owed.values()) workers.delete(node);
-		return this.#findLost(atUs);
+	protected onFate(fate: Fate, message: TrackedMessage): string | null {
+		this.#hasAppend = true;
+		if (fate !== "lost") return null;
+		this.#lostCount++;
+		this.#hasLostEffect ||= message.hadEffect;
+		return describeLoss(message);
 	}
 
 	end(untilUs: number): string | null {
-		return this.#findLost(untilUs);
-	}
-
-	#findLost(nowUs: number): string | null {
-		let description: string | null = null;
-		for (const key of this.#removed) {
-			const owed = this.#owed.get(key);
-			const isOpen = owed !== undefined && !owed.isInQueue;
-			if (isOpen && (owed.workers.size > 0 || (owed.savingUs !== null && nowUs < owed.savingUs + lateWriteUs)))
-				continue;
-			this.#removed.delete(key);
-			if (!isOpen) continue;
-			this.#owed.delete(key);
-			this.#lostCount++;
-			this.#listener?.("lost", owed);
-			description ??= `message ${owed.number} has had no effect, and neither ${owed.queue} nor a worker has it any more`;
-		}
-		return description;
+		this.fates.advanceTo(untilUs);
+		const [unnoticed] = this.fates.listUnnoticedLosses();
+		return this.takeViolation() ?? (unnoticed === undefined ? null : describeLoss(unnoticed));
 	}
 
 	undecided(): string | null {
@@ -117,25 +76,49 @@ export class LostMessages implements InvariantFold {
 	}
 
 	affectedCount(): number {
-		return this.#lostCount;
+		return this.#lostCount + this.fates.listUnnoticedLosses().length;
+	}
+
+	differsFromFirstVersion(): boolean {
+		return this.#hasLostEffect || this.fates.listUnnoticedLosses().length > 0 || this.fates.hasSpared;
 	}
 }
 
-/** The count comes from the database, so it includes an effect whose worker crashed before it got the answer. */
-class RepeatedEffects implements InvariantFold {
+const describeRepeat = ({ number, saving }: TrackedMessage): string =>
+	`message ${number} had already taken effect, and ${saving?.worker ?? "a worker"} made it take effect again`;
+
+class RepeatedEffects extends FateFold {
 	readonly #repeated = new RecentMap<string, null>();
 	#hasEffect = false;
 	#repeatedCount = 0;
+	/** The first version counted the repeats that workers had heard of. */
+	readonly #heard = { ids: new RecentMap<string, null>(), count: 0, hasDiffered: false };
 
-	onFact(fact: Fact): string | null {
-		if (!isFact(fact, workerStepped)) return null;
-		const { id, number, step, times } = fact.value;
-		if (step !== "saved" || times === null) return null;
-		this.#hasEffect = true;
-		if (times === 1 || this.#repeated.has(id)) return null;
-		this.#repeated.set(id, null);
+	override onFact(fact: Fact): string | null {
+		const heard = this.#heard;
+		if (isFact(fact, workerStepped) && (fact.value.step === "saved" || fact.value.step === "skipped")) {
+			const { id, step, times } = fact.value;
+			this.#hasEffect = true;
+			if (step === "saved" && times !== 1 && !heard.ids.has(id)) {
+				heard.ids.set(id, null);
+				heard.count++;
+			}
+		}
+		const violation = super.onFact(fact);
+		heard.hasDiffered ||= heard.count !== this.#repeatedCount;
+		return violation;
+	}
+
+	protected onFate(fate: Fate, message: TrackedMessage): string | null {
+		if (fate !== "repeated" || this.#repeated.has(message.id)) return null;
+		this.#repeated.set(message.id, null);
 		this.#repeatedCount++;
-		return `message ${number} had already taken effect, and ${fact.node} made it take effect again`;
+		return describeRepeat(message);
+	}
+
+	end(): string | null {
+		const [unreported] = this.fates.listUnreportedRepeats();
+		return unreported === undefined ? null : describeRepeat(unreported);
 	}
 
 	undecided(): string | null {
@@ -143,7 +126,12 @@ class RepeatedEffects implements InvariantFold {
 	}
 
 	affectedCount(): number {
-		return this.#repeatedCount;
+		const unreported = this.fates.listUnreportedRepeats().filter(({ id }) => !this.#repeated.has(id));
+		return this.#repeatedCount + unreported.length;
+	}
+
+	differsFromFirstVersion(): boolean {
+		return this.#heard.hasDiffered || this.#heard.count !== this.affectedCount();
 	}
 }
 
@@ -151,13 +139,15 @@ export const queueInvariants: readonly Invariant[] = [
 	{
 		name: "queue.noLostMessage",
 		shows: "A message stays with the queue or a worker until it has taken effect.",
-		facts: LostMessages.facts,
-		start: () => new LostMessages(),
+		version: 2,
+		facts: MessageFates.facts,
+		start: (cluster) => new LostMessages(cluster),
 	},
 	{
 		name: "queue.noDuplicate",
 		shows: "No message takes effect twice.",
-		facts: [workerStepped],
-		start: () => new RepeatedEffects(),
+		version: 2,
+		facts: MessageFates.facts,
+		start: (cluster) => new RepeatedEffects(cluster),
 	},
 ];

@@ -26,13 +26,14 @@ import {
 	upTo,
 	whichClause,
 } from "../common/story.ts";
+import { layoutOf } from "../database/obstacles.ts";
 import { writeMessage } from "../database/protocol.ts";
 import { tellLoss } from "../database/safety-story.ts";
 import { readQueueConfig } from "./config.ts";
 import { acknowledgeMessage, appendMessage, receiveMessage } from "./contract.ts";
 import { queueChanged, queueService, workerService, workerStepped } from "./fact-names.ts";
-import { LostMessages, type Owed } from "./invariants.ts";
-import { messageNoun, readWorkerLeniently } from "./work.ts";
+import { MessageFates, type TrackedMessage } from "./message-fates.ts";
+import { feedNodeEvent, messageNoun, nodeEventKinds, readWorkerLeniently } from "./work.ts";
 
 type Step = LoggedFact<FactValue<typeof workerStepped>>;
 
@@ -170,21 +171,24 @@ function tellDuplicate(scene: Scene): Tale | null {
 }
 
 /** The messages that are lost by a time, in order. */
-function lostBy({ log }: Scene, atUs: number): readonly Owed[] {
-	const lost: Owed[] = [];
-	const fold = new LostMessages((fate, message) => fate === "lost" && lost.push(message));
-	const facts = LostMessages.facts.flatMap((name) =>
+function lostBy({ log, plan }: Scene, atUs: number): readonly TrackedMessage[] {
+	const lost: TrackedMessage[] = [];
+	const fates = new MessageFates(layoutOf(plan), (fate, message) => fate === "lost" && lost.push(message));
+	const facts = MessageFates.facts.flatMap((name) =>
 		log.facts<PlainValue>(upTo(atUs), name).map((fact) => ({ ...fact, name })),
 	);
-	for (const event of [...facts, ...log.events(upTo(atUs), "nodeCrashed")].sort((a, b) => a.index - b.index)) {
-		if ("name" in event) fold.onFact(event);
-		else fold.onNodeEvent({ ...event, kind: "crashed" });
+	const nodeEvents = nodeEventKinds.flatMap(([eventKind, kind]) =>
+		log.events(upTo(atUs), eventKind).map(({ node, index, atUs }) => ({ node, index, atUs, kind })),
+	);
+	for (const event of [...facts, ...nodeEvents].sort((a, b) => a.index - b.index)) {
+		if ("name" in event) fates.onFact(event);
+		else feedNodeEvent(fates, event);
 	}
-	fold.end(atUs);
-	return lost;
+	fates.advanceTo(atUs);
+	return [...lost, ...fates.listUnnoticedLosses()];
 }
 
-function tellLost(scene: Scene, { id, queue, number }: Owed, atUs: number): Tale | null {
+function tellLost(scene: Scene, { id, queue, number }: TrackedMessage, atUs: number): Tale | null {
 	const title = "Why this message was lost";
 	const own = scene.log.facts(upTo(atUs), queueChanged).filter(({ value }) => value.message?.id === id);
 	const job = lastJobOf(scene, id, atUs);

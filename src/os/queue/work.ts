@@ -5,20 +5,43 @@ import type { RunEvents } from "../../shared/overview/narration.ts";
 import { theService, type WorkDeclaration } from "../../shared/overview/work.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { configOf } from "../common/work.ts";
+import { layoutOf } from "../database/obstacles.ts";
 import { readWorkerConfig, type WorkerConfig } from "./config.ts";
-import { queueChanged, workerService } from "./fact-names.ts";
-import { type FateListener, LostMessages } from "./invariants.ts";
+import { workerService } from "./fact-names.ts";
+import { type FateListener, MessageFates } from "./message-fates.ts";
 
 export const messageNoun = { one: "message", many: "messages" };
 
 /** Enough for a second delivery after the default visibility timeout. */
 const redeliveryUs = 3 * usPerSecond;
 
+/** What happens to a node, as `MessageFates` needs it. */
+export const nodeEventKinds = [
+	["nodeBooted", "booted"],
+	["nodeCrashed", "crashed"],
+	["diskWiped", "wiped"],
+	["nodePaused", "paused"],
+	["nodeResumed", "resumed"],
+] as const;
+
+export function feedNodeEvent(
+	fates: MessageFates,
+	{
+		node,
+		kind,
+		atUs,
+	}: { readonly node: string; readonly kind: (typeof nodeEventKinds)[number][1]; readonly atUs: number },
+): void {
+	if (kind === "paused" || kind === "resumed") fates.setPaused(node, kind === "paused", atUs);
+	else fates.onNodeEvent({ node, kind, atUs });
+}
+
 export function watchFates(run: RunEvents, listener: FateListener): void {
-	const fold = new LostMessages(listener);
-	for (const name of LostMessages.facts)
-		run.onFact<PlainValue>(name, (value, { name: node, atUs }) => fold.onFact({ node, name, value, atUs }));
-	run.onEvent("nodeCrashed", (_event, { name, atUs }) => fold.onNodeEvent({ node: name, kind: "crashed", atUs }));
+	const fates = new MessageFates(layoutOf(run.plan), listener);
+	for (const name of MessageFates.facts)
+		run.onFact<PlainValue>(name, (value, { name: node, atUs }) => fates.onFact({ node, name, value, atUs }));
+	for (const [eventKind, kind] of nodeEventKinds)
+		run.onEvent(eventKind, (_event, { name: node, atUs }) => feedNodeEvent(fates, { node, kind, atUs }));
 }
 
 /** For `configOf`, whose fallback to the defaults would fail on the required setting. */
@@ -47,10 +70,7 @@ export const queueWork: WorkDeclaration = (run, openBook) => {
 	watchFates(run, (fate, { id, queue }) => {
 		if (fate === "appended") book.begin(id, { asker: theService, key: queue });
 		else if (fate === "done") book.end(id, "served");
-		else book.end(id, "failed", { reason: "it was lost" });
-	});
-	run.onFact(queueChanged, ({ did, message }) => {
-		if (did === "deadLetter" && message !== null)
-			book.end(message.id, "failed", { reason: "it went to the dead-letter queue" });
+		else if (fate === "lost") book.end(id, "failed", { reason: "it was lost" });
+		else if (fate === "dead") book.end(id, "failed", { reason: "it went to the dead-letter queue" });
 	});
 };

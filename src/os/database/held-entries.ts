@@ -1,0 +1,147 @@
+/**
+ * Tells which log entries the database still holds. An entry survives while the log of its shard's newest primary has
+ * it, or while another shard's log has the entry with which its key moved there. Pure.
+ */
+import type { Fact, NodeEvent } from "../../core/node-api.ts";
+import { type FactValue, isFact } from "../../shared/fact.ts";
+import type { Layout } from "./config.ts";
+import {
+	type History,
+	includes,
+	keyArrived,
+	keyReleased,
+	logChanged,
+	type Position,
+	roleChanged,
+} from "./fact-names.ts";
+
+/** An entry of a shard's log that writes the key `about`. */
+export type KeyEntry = Position & { readonly shard: string; readonly about: string };
+
+type Move = FactValue<typeof keyArrived> & { readonly release?: Position };
+
+/** A shard's newest primary, and its log when its epoch began. */
+interface Lineage {
+	readonly epoch: number;
+	readonly history: History;
+	/** Completes "because". */
+	readonly cause: string;
+	/** All copies were wiped, and there is no primary yet. A wiped monitor can give that an earlier epoch. */
+	readonly isErased: boolean;
+}
+
+type LogTest = (shard: string, entry: Position) => boolean;
+
+export class HeldEntries {
+	static readonly facts = [roleChanged, logChanged, keyArrived, keyReleased] as const;
+	readonly #layout: Layout;
+	readonly #shards: ReadonlyMap<string, string>;
+	readonly #running = new Set<string>();
+	/** The servers that have kept their memory since a wipe. */
+	readonly #wiped = new Set<string>();
+	/** The servers that have lost both disk and memory, and have got no entry since. */
+	readonly #erased = new Set<string>();
+	readonly #logs = new Map<string, History>();
+	readonly #lineages = new Map<string, Lineage>();
+	readonly #moves = new Map<string, readonly Move[]>();
+	#hasErasure = false;
+
+	constructor(layout: Layout) {
+		this.#layout = layout;
+		this.#shards = new Map(layout.shards.flatMap((shard) => layout.serversOf(shard).map((name) => [name, shard])));
+	}
+
+	/** Undefined for a node that is no database server. */
+	shardOf(node: string): string | undefined {
+		return this.#shards.get(node);
+	}
+
+	logOf(server: string): History {
+		return this.#logs.get(server) ?? [];
+	}
+
+	/** @returns whether a shard has another log now */
+	onFact(fact: Fact): boolean {
+		if (isFact(fact, roleChanged)) return this.#onRole(fact.node, fact.value);
+		if (isFact(fact, logChanged)) {
+			this.#logs.set(fact.node, fact.value.history);
+			if (fact.value.history.length > 0) this.#erased.delete(fact.node);
+		} else if (isFact(fact, keyArrived) || isFact(fact, keyReleased))
+			this.#moves.set(fact.value.key, [...this.#movesOf(fact.value.key), fact.value]);
+		return false;
+	}
+
+	/**
+	 * A shard loses its entries once no server has its disk or its memory, even if none of them restarts.
+	 * @returns whether that has just happened
+	 */
+	onNodeEvent({ node, kind }: NodeEvent): boolean {
+		const shard = this.shardOf(node);
+		if (shard === undefined) return false;
+		if (kind === "booted") this.#running.add(node);
+		if (kind === "crashed") this.#running.delete(node);
+		if (kind === "wiped") this.#wiped.add(node);
+		if (this.#running.has(node) || !this.#wiped.delete(node)) return false;
+		this.#erased.add(node);
+		this.#logs.delete(node);
+		this.#hasErasure = true;
+		const servers = this.#layout.serversOf(shard);
+		if (!servers.every((server) => this.#erased.has(server))) return false;
+		const cause =
+			servers.length === 1
+				? `the only copy was on the disk of ${node}, which was wiped`
+				: `the disks of all ${servers.length} servers that had a copy were wiped`;
+		const epoch = (this.#lineages.get(shard)?.epoch ?? 1) + 1;
+		this.#lineages.set(shard, { epoch, history: [], cause, isErased: true });
+		return true;
+	}
+
+	#onRole(node: string, { role, shard, epoch }: FactValue<typeof roleChanged>): boolean {
+		const known = this.#lineages.get(shard);
+		if (role !== "primary" || (epoch <= (known?.epoch ?? 1) && known?.isErased !== true)) return false;
+		const cause = known?.isErased ? known.cause : `${node} became the primary without it`;
+		this.#lineages.set(shard, { epoch, history: this.logOf(node), cause, isErased: false });
+		return true;
+	}
+
+	survives(entry: KeyEntry): boolean {
+		return this.#follow(entry.shard, entry, this.#movesOf(entry.about), this.#isInLineage);
+	}
+
+	/**
+	 * As `survives`, but a server must also have a copy. Only the end of a run can rely on this, because an entry can
+	 * still be on its way to a replica when its primary is wiped.
+	 */
+	hasCopy(entry: KeyEntry): boolean {
+		const isCopied: LogTest = (shard, position) =>
+			this.#isInLineage(shard, position) &&
+			(!this.#hasErasure || this.#layout.serversOf(shard).some((server) => includes(this.logOf(server), position)));
+		return this.#follow(entry.shard, entry, this.#movesOf(entry.about), isCopied);
+	}
+
+	/** For an entry without a copy. Completes "because". */
+	causeOfLoss(entry: KeyEntry): string | undefined {
+		if (this.survives(entry)) return "no replica had received it when the disk of its primary was wiped";
+		const home = this.#movesOf(entry.about).at(-1)?.to ?? entry.shard;
+		return this.#lineages.get(this.#isInLineage(entry.shard, entry) ? home : entry.shard)?.cause;
+	}
+
+	#movesOf(key: string): readonly Move[] {
+		return this.#moves.get(key) ?? [];
+	}
+
+	readonly #isInLineage: LogTest = (shard, entry) => {
+		const lineage = this.#lineages.get(shard);
+		return lineage === undefined || entry.epoch >= lineage.epoch || includes(lineage.history, entry);
+	};
+
+	/** @param moves those of the entry's key that can follow it, oldest first */
+	#follow(shard: string, entry: Position, moves: readonly Move[], isInLog: LogTest): boolean {
+		const departures = moves.filter(({ from, sourceLog }) => from === shard && includes(sourceLog, entry));
+		const isReleased = departures.some(({ release }) => release !== undefined && isInLog(shard, release));
+		if (!isReleased && isInLog(shard, entry)) return true;
+		// A key is handed over again if its arrival was lost in a failover, so the last arrival before the release counts.
+		const move = departures.find(({ release }) => release !== undefined) ?? departures.at(-1);
+		return move !== undefined && this.#follow(move.to, move.arrival, moves.slice(moves.indexOf(move) + 1), isInLog);
+	}
+}
