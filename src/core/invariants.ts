@@ -57,6 +57,8 @@ interface InvariantState {
 	unmetEndCondition: string;
 	/** History of the reason for being undecided, by starting event; an empty reason means decided. */
 	readonly reasons: { readonly fromEvent: number; readonly reason: string }[];
+	/** The extent of the violation after the events that violated the invariant. */
+	extents: { readonly fromEvent: number; readonly finding: Finding | null }[];
 }
 
 const noFactReason = "no program has published a fact about it";
@@ -72,6 +74,7 @@ function initialState(invariant: Invariant, cluster: ClusterView): InvariantStat
 		isConcluded: false,
 		unmetEndCondition: "",
 		reasons: [{ fromEvent: -1, reason }],
+		extents: [],
 	};
 }
 
@@ -93,10 +96,20 @@ function countFinding(fold: InvariantFold): Finding | null {
 	return value === 0 ? null : { code: "number", value };
 }
 
+/** Beyond this many, every second extent is forgotten. */
+const extentsMax = 10_000;
+
+function recordExtent(state: InvariantState, fromEvent: number): void {
+	if (state.fold.affectedCount === undefined) return;
+	if (state.extents.length === extentsMax) state.extents = state.extents.filter((_, position) => position % 2 === 0);
+	state.extents.push({ fromEvent, finding: countFinding(state.fold) });
+}
+
 function recordResult(state: InvariantState, description: string | null, event: Omit<Violation, "description">): void {
 	state.isConcluded = false;
 	// A run may continue past the lab's end. Its result must not depend on when results were requested earlier.
 	if (state.violation?.eventIndex === -1) state.violation = null;
+	if (description !== null) recordExtent(state, event.eventIndex);
 	if (description === null || state.violation !== null) return;
 	const history = state.fold.history?.() ?? null;
 	state.violation = { ...event, description, ...requestsOf(state.fold), ...(history !== null && { history }) };
@@ -182,13 +195,26 @@ export class InvariantMonitor implements EventObserver {
 		});
 	}
 
+	/**
+	 * Whether the first version of any invariant may have judged the events so far differently.
+	 * @param hasRunEnded whether to evaluate end conditions first
+	 */
+	differsFromFirstVersions(hasRunEnded: boolean): boolean {
+		return this.#states.some((state) => {
+			if (hasRunEnded) this.#conclude(state);
+			return state.fold.differsFromFirstVersion?.() ?? true;
+		});
+	}
+
 	/** The results as of the event at `index`, without end conditions. */
 	verdictsAfter(index: number): readonly InvariantResult[] {
-		return this.#states.map(({ invariant: { name, shows, isAboutEnd }, violation, reasons }) => {
+		return this.#states.map(({ invariant: { name, shows, isAboutEnd }, violation, reasons, extents }) => {
 			const isViolated = violation !== null && violation.eventIndex >= 0 && violation.eventIndex <= index;
 			const reason =
 				isAboutEnd === true ? onlyAtEndReason : (reasons.findLast(({ fromEvent }) => fromEvent <= index)?.reason ?? "");
-			return { name, shows, violation: isViolated ? violation : null, undecided: isViolated ? "" : reason };
+			if (!isViolated) return { name, shows, violation: null, undecided: reason };
+			const finding = extents.findLast(({ fromEvent }) => fromEvent <= index)?.finding;
+			return { name, shows, violation, undecided: "", ...(finding && { finding }) };
 		});
 	}
 
