@@ -2,7 +2,7 @@
 import type { NodeContext, PlainValue } from "../../core/node-api.ts";
 import { required } from "../../shared/errors.ts";
 import type { PlacementRule } from "../../shared/hashing/key-placement.ts";
-import type { LabContext } from "../../shared/lab/lab-context.ts";
+import { type LabContext, settingsOf } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { settingsOfOthers } from "../common/config/agreement.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
@@ -117,6 +117,11 @@ export function readServerConfig(given: PlainValue, lab?: LabContext): ServerCon
 	const replicas = others.filter((other) => other.config.shard === config.shard);
 	if (replicas.length < config.replicasMin)
 		lab.remark("replicasMin", "there are fewer replicas than replicasMin, so the primary refuses every write");
+	const firstServer = lab.nodes.find(({ name }) => name === lab.self || replicas.some(({ node }) => node === name));
+	if (replicas.length > 0 && firstServer?.name === lab.self && settingsOf(monitorService, lab) === undefined)
+		lab.warnOfWeakness?.(
+			`${lab.self} has replicas, but no node runs ${monitorService}, so no replica takes over if it fails`,
+		);
 	const laxer = replicas.find((other) => other.config.acknowledge !== "in-sync");
 	if (config.acknowledge === "in-sync" && laxer !== undefined) {
 		const {

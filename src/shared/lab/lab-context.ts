@@ -21,6 +21,8 @@ export interface LabContext {
 	readonly untilUs: number;
 	/** Adds a warning, shown before the run, that the configuration value at `key` will not take full effect. */
 	remark(key: string, text: string): void;
+	/** Warns of a weakness of the architecture. Absent in a design task, where the student must find it. */
+	warnOfWeakness?(text: string): void;
 }
 
 export interface SettingProblem extends Pick<SettingCause, "reason" | "requirement"> {

@@ -11,7 +11,7 @@ import { isOfferedService, type ProgramConfig, programService } from "../program
 import { isWasmPath } from "../program/source-path.ts";
 import { findIgnoringCase, suggestionHint } from "../text/nearest.ts";
 import { normaliseDashes } from "../text/typed-text.ts";
-import { formatDurationUs, tryParseDurationUs } from "../units.ts";
+import { formatDurationUs } from "../units.ts";
 import { type LabContext, SettingError, SettingErrors, type SettingProblem } from "./lab-context.ts";
 import type { SettingCause } from "./problem-cause.ts";
 import type { Path, Problems, SourceRange } from "./problems.ts";
@@ -77,11 +77,9 @@ function findDefiningLayer(
 	return key === undefined ? undefined : layers.findLast(({ config }) => Object.hasOwn(config, key));
 }
 
-/** True for a number of microseconds so far below the setting's default that its author probably meant another unit. */
-function isImplausibleDuration({ type, default: usual }: Setting, value: PlainValue | undefined): value is number {
-	if (type.kind !== "duration" || typeof value !== "number" || value <= 0) return false;
-	const usualUs = typeof usual === "string" ? (tryParseDurationUs(usual) ?? 0) : 0;
-	return usualUs === 0 ? value < 1_000 : value < 100_000 && value * 100 <= usualUs;
+/** Zero is the same in every unit. */
+function lacksUnit({ type }: Setting, value: PlainValue | undefined): value is number {
+	return type.kind === "duration" && typeof value === "number" && value > 0;
 }
 
 /** A duration that has no unit, written with one. */
@@ -113,6 +111,7 @@ export interface BinderOptions {
 	readonly programs: LabPrograms;
 	/** Gives each service the settings that it declares for free play. */
 	readonly isFreePlay: boolean;
+	readonly isDesignTask: boolean;
 	/** Those of free play, then those of the selected variant. */
 	readonly overrides: readonly Entry<ServiceOverride>[];
 	/** Those of all variants. */
@@ -136,11 +135,12 @@ export class ServiceBinder {
 	readonly #originOf: BinderOptions["originOf"];
 	readonly #programs: LabPrograms;
 	readonly #isFreePlay: boolean;
+	readonly #isDesignTask: boolean;
 
 	constructor(
 		source: FileSource,
 		services: Iterable<ServiceInfo>,
-		{ programs, isFreePlay, overrides, allOverrides, originOf }: BinderOptions,
+		{ programs, isFreePlay, isDesignTask, overrides, allOverrides, originOf }: BinderOptions,
 	) {
 		this.#source = source;
 		this.locatedRemarks = source.warnings.createEmpty();
@@ -150,6 +150,7 @@ export class ServiceBinder {
 		this.#originOf = originOf;
 		this.#programs = programs;
 		this.#isFreePlay = isFreePlay;
+		this.#isDesignTask = isDesignTask;
 	}
 
 	/** @returns the nodes with their services */
@@ -163,7 +164,13 @@ export class ServiceBinder {
 		// If invalid entries were skipped, omit the context: an unknown node name could be a follow-on error.
 		for (const instance of this.#instances) {
 			const remark = (key: string, text: string): void => this.#remark(instance, key, text);
-			this.#validate(instance, isComplete ? { self: instance.node, nodes: boundNodes, untilUs, remark } : undefined);
+			const warnOfWeakness = (text: string): void => {
+				const range = this.#source.locate(instance.namePath);
+				this.#source.warnings.add(range.offset, text, range);
+			};
+			const lab = { self: instance.node, nodes: boundNodes, untilUs, remark };
+			const context = this.#isDesignTask ? lab : { ...lab, warnOfWeakness };
+			this.#validate(instance, isComplete ? context : undefined);
 		}
 		return boundNodes;
 	}
@@ -294,7 +301,7 @@ export class ServiceBinder {
 		}
 		for (const setting of service.settings ?? []) {
 			const value = config[setting.key];
-			if (!isImplausibleDuration(setting, value)) continue;
+			if (!lacksUnit(setting, value)) continue;
 			const range = this.#source.locate([
 				...(findDefiningLayer(instance.layers, setting.key)?.path ?? []),
 				setting.key,
