@@ -70,7 +70,7 @@ card:
 
 variants:
   - id: no-health-check
-    title: "Stack Overflow's fix: disable the health check"
+    title: "Stack Overflow's planned follow-up: disable the health check"
     fixes: served
     parameters: { healthFailures: "1000" }
   - id: no-faults
