@@ -26,6 +26,7 @@ import {
 	requestMessage,
 } from "../common/http/contract.ts";
 import { eitherStore, storeClientNames } from "../store/client.ts";
+import { hasShortPatience } from "../store/client-versions.ts";
 import { type CartResult, type CartStorage, type Change, DatabaseCarts, MemoryCarts } from "./cart-storage.ts";
 import { type CartContent, cartPath, isCartRequest, withItem, withoutItem } from "./contract.ts";
 import { cartKept, cartShelf } from "./fact-names.ts";
@@ -186,6 +187,8 @@ class CartServer {
 export const cartServerDefinition: ServiceDefinition = {
 	name: "cart-server",
 	version: 2,
+	// Version 2 forgot between requests which servers had failed. The next version for all labs is 4.
+	versionIn: (nodes) => (hasShortPatience(nodes, "cart-server") ? 3 : 2),
 	names: [requestMessage, healthMessage, ...storeClientNames, cartKept, cartShelf],
 	errorReplies: httpErrorReplies,
 	settings,

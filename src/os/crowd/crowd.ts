@@ -10,9 +10,11 @@
 
 import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { required } from "../../shared/errors.ts";
+import { listInstances } from "../../shared/plan/plan.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { endlessConfig } from "../common/config/endless.ts";
 import { drawBackoffUs } from "../common/http/backoff.ts";
+import { callPathsOf, namesCaller } from "../common/http/call-ids.ts";
 import {
 	type HttpRequest,
 	type HttpResponse,
@@ -49,6 +51,7 @@ class Crowd {
 	readonly #targets: Targets;
 	readonly #arrivals: Arrivals;
 	readonly #pathWeightSum: number;
+	readonly #callIdPrefix: string;
 	readonly #callOptions: { readonly timeoutUs: number };
 	/** Start of the arrivals, on the node's clock. */
 	#originUs = 0;
@@ -63,6 +66,8 @@ class Crowd {
 		this.#config = config;
 		this.#arrivals = new Arrivals(config, ctx.random);
 		this.#pathWeightSum = config.paths.reduce((sum, [, weight]) => sum + weight, 0);
+		const caller = config.callIds && namesCaller(callPathsOf(ctx)) ? `${ctx.self.name}.` : "";
+		this.#callIdPrefix = `${caller}${ctx.incarnation}.`;
 		this.#callOptions = { timeoutUs: config.timeoutUs };
 	}
 
@@ -164,7 +169,7 @@ class Crowd {
 		};
 		if (idempotentRatio < 1 && !random.chance(idempotentRatio)) request.method = "POST";
 		if (work !== undefined) request.workUs = drawWorkUs(work, random);
-		if (this.#config.callIds) request.callId = `${this.#ctx.incarnation}.${this.#visits}`;
+		if (this.#config.callIds) request.callId = `${this.#callIdPrefix}${this.#visits}`;
 		return request;
 	}
 
@@ -188,6 +193,8 @@ class Crowd {
 export const crowdDefinition: ServiceDefinition = {
 	name: "crowd",
 	version: 1,
+	// The call ids of version 1 never named their crowd. The next version for all labs is 3.
+	versionIn: (nodes) => (namesCaller(callPathsOf({ nodesWith: (service) => listInstances(nodes, service) })) ? 2 : 1),
 	names: [requestMessage, arrivalTimer, retryTimer, reportTimer, visitSpan, waitingMeasure],
 	freePlay: { config: endlessConfig, actions: [{ title: "Send a rush of visitors", request: "rush" }] },
 	settings: crowdSettings,

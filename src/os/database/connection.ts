@@ -4,7 +4,7 @@
  *
  * @source Terry and others, Session Guarantees for Weakly Consistent Replicated Data (PDIS 1994)
  */
-import type { NodeContext, Task } from "../../core/node-api.ts";
+import type { CallResult, NodeContext, Task } from "../../core/node-api.ts";
 import { required } from "../../shared/errors.ts";
 import { KeyPlacement } from "../../shared/hashing/key-placement.ts";
 import {
@@ -15,6 +15,7 @@ import {
 	type Ran,
 	Sequences,
 	type StoreResult,
+	type TryOptions,
 	timedOut,
 } from "../store/connection.ts";
 import type { ReadOperation, StoreReply, Transaction } from "../store/contract.ts";
@@ -30,6 +31,7 @@ import {
 	writeMessage,
 } from "./protocol.ts";
 import { keysOf } from "./shard-state.ts";
+import { SilentReplicas } from "./silent-replicas.ts";
 
 export interface DatabaseReads {
 	readonly readFrom: "primary" | "replica";
@@ -50,30 +52,38 @@ interface Route {
 
 /** Tells the connections of one node apart. */
 const connectionIdsMax = 0x7fff_ffff;
+/** A client with few tries looks for a newer map when no shard has served it for this long. */
+const mapDoubtUs = 3_000_000;
 
 export class DatabaseConnection implements Connection {
 	readonly #ctx: NodeContext;
 	readonly #layout: Layout;
 	readonly #reads: DatabaseReads;
 	readonly #tryTimeoutUs: number;
+	readonly #remembersFailures: boolean;
+	readonly #silentReplicas: SilentReplicas;
 	readonly #client: string;
 	readonly #sequences = new Sequences();
 	readonly #routes: ReadonlyMap<string, Route>;
 	#map: ShardMap;
 	#placement: KeyPlacement;
+	/** When a request first ran out of time, since a shard last served one under the present map. */
+	#unservedSinceUs: number | null = null;
 
-	constructor(ctx: NodeContext, tryTimeoutUs: number, reads = primaryReads) {
+	constructor(ctx: NodeContext, tries: TryOptions, reads = primaryReads) {
 		const layout = new Layout(ctx);
 		this.#ctx = ctx;
 		this.#layout = layout;
 		this.#reads = reads;
-		this.#tryTimeoutUs = tryTimeoutUs;
+		this.#tryTimeoutUs = tries.tryTimeoutUs;
+		this.#remembersFailures = tries.remembersFailures === true;
+		this.#silentReplicas = new SilentReplicas(ctx);
 		this.#client = `${ctx.self.name}.${ctx.incarnation}.${ctx.random.below(connectionIdsMax)}`;
 		this.#map = layout.firstMap;
 		this.#placement = new KeyPlacement(this.#map.shards, layout.rule);
 		const routes = layout.shards.map((shard): Route => {
 			const servers = { servers: layout.serversOf(shard), first: layout.firstPrimaryOf(shard) };
-			return { shard, search: new LeaderSearch(ctx, { ...servers, tryTimeoutUs, forwards: false }), seen: origin };
+			return { shard, search: new LeaderSearch(ctx, { ...servers, ...tries, forwards: false }), seen: origin };
 		});
 		this.#routes = new Map(routes.map((route) => [route.shard, route]));
 	}
@@ -106,16 +116,17 @@ export class DatabaseConnection implements Connection {
 		const { readFrom, replica: preferred } = this.#reads;
 		const servers = this.#layout.serversOf(shard);
 		if (readFrom === "primary" || servers.length === 1) return null;
-		const replica =
-			servers.find((name) => name === preferred) ??
-			this.#ctx.random.pick(servers.filter((name) => name !== search.server));
-		const timeoutUs = Math.min(this.#tryTimeoutUs, deadlineUs - this.#ctx.monoUs());
-		const result = yield* this.#ctx.call<ReadReply>(
-			replica,
-			readMessage,
-			{ ...request, isForReplica: true },
-			{ timeoutUs },
-		);
+		const candidates = servers.filter((name) => name !== search.server && !this.#silentReplicas.has(name));
+		if (candidates.length === 0) return null;
+		const replica = servers.find((name) => name === preferred) ?? this.#ctx.random.pick(candidates);
+		const send = (timeoutUs: number): Task<CallResult<ReadReply>> =>
+			this.#ctx.call<ReadReply>(replica, readMessage, { ...request, isForReplica: true }, { timeoutUs });
+		const result = yield* send(Math.min(this.#tryTimeoutUs, deadlineUs - this.#ctx.monoUs()));
+		const fullTimeoutUs = this.#tryTimeoutUs;
+		if (!result.ok && this.#remembersFailures)
+			this.#silentReplicas.add(replica, function* () {
+				return (yield* send(fullTimeoutUs)).ok;
+			});
 		return result.ok && result.body.kind === "read" ? result.body : null;
 	}
 
@@ -163,10 +174,29 @@ export class DatabaseConnection implements Connection {
 	): Task<Reply | null> {
 		const hasNewMap = (): Task<boolean> => this.#lookForMap(route, request.mapVersion, deadlineUs);
 		const { reply } = yield* route.search.ask<Reply>(name, request, deadlineUs, hasNewMap);
+		if (reply !== null) this.#unservedSinceUs = null;
+		else if (this.#remembersFailures) this.#doubtMap(route);
 		if (reply?.kind !== "moved") return reply;
 		this.#adopt(reply.map);
 		if (this.#map.version === request.mapVersion) yield* backOff(this.#ctx);
 		return null;
+	}
+
+	/** A request with few tries has no time to look for a map, so this happens beside the requests. */
+	#doubtMap(silent: Route): void {
+		const nowUs = this.#ctx.monoUs();
+		this.#unservedSinceUs ??= nowUs;
+		if (!this.#layout.isSharded || nowUs - this.#unservedSinceUs < mapDoubtUs) return;
+		this.#unservedSinceUs = nowUs;
+		this.#ctx.spawn(this.#askAllForMap(silent));
+	}
+
+	*#askAllForMap(silent: Route): Task {
+		const others = this.#layout.shards.filter((shard) => shard !== silent.shard);
+		for (const server of others.flatMap((shard) => this.#layout.serversOf(shard))) {
+			const answer = yield* this.#ctx.call<ShardMap>(server, mapMessage, null, { timeoutUs: this.#tryTimeoutUs });
+			if (answer.ok) return this.#adopt(answer.body);
+		}
 	}
 
 	/** A silent shard may have been removed and switched off. @returns whether there is a newer map than `version` */

@@ -1,9 +1,11 @@
 /** A queue whose messages are in the database with a primary: the definitions of its two services. */
 import type { ServiceDefinition } from "../../core/node-api.ts";
+import type { NamedNode } from "../../shared/lab/lab-context.ts";
 import type { ServiceNeeds } from "../../shared/lab/service-needs.ts";
 import { requestMessage } from "../common/http/contract.ts";
 import { entryAppended, serverService } from "../database/fact-names.ts";
 import { storeClientNames } from "../store/client.ts";
+import { hasSeveralDatabaseServers } from "../store/client-versions.ts";
 import { Broker, deadMeasure, pollTimer, visibilityTimer, waitingMeasure } from "./broker.ts";
 import {
 	type QueueConfig,
@@ -24,9 +26,13 @@ const databaseNeeds: ServiceNeeds = {
 	linksTo: [{ to: serverService }],
 };
 
+/** Version 1 forgot between requests which servers had failed. The next version for all labs is 3. */
+const versionIn = (nodes: readonly NamedNode[]): number => (hasSeveralDatabaseServers(nodes) ? 2 : 1);
+
 export const queueDefinition: ServiceDefinition = {
 	name: queueService,
 	version: 1,
+	versionIn,
 	names: [
 		...storeClientNames,
 		...queueInvariants.map(({ name }) => name),
@@ -60,6 +66,7 @@ export const queueDefinition: ServiceDefinition = {
 export const workerDefinition: ServiceDefinition = {
 	name: workerService,
 	version: 1,
+	versionIn,
 	names: [
 		...storeClientNames,
 		receiveMessage,

@@ -17,6 +17,7 @@ import { filesClientNames } from "../files/client.ts";
 import { checkpointFolder } from "../jobs/checkpoints.ts";
 import { JobsClient, jobsClientNames } from "../jobs/client.ts";
 import { StoreClient, storeClientNames } from "../store/client.ts";
+import { hasShortPatience } from "../store/client-versions.ts";
 import { BlockFiles } from "./block-files.ts";
 import { type Answer, bad, type Command, good } from "./command.ts";
 import { helpOf, helpText, parseLine } from "./command-line.ts";
@@ -244,6 +245,8 @@ function knownCommand({ word, usage, means, options = [] }: Command): KnownComma
 export const shellDefinition: ServiceDefinition = {
 	name: "shell",
 	version: 3,
+	// Version 3 forgot between requests which servers had failed. The next version for all labs is 5.
+	versionIn: (nodes) => (hasShortPatience(nodes, "shell") ? 4 : 3),
 	faultRequests: [{ word: "rm" }, { word: "kill" }],
 	names: [
 		...new Set([

@@ -10,7 +10,16 @@ import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
 import { assert } from "../../shared/errors.ts";
 import { DatabaseConnection, type DatabaseReads } from "../database/connection.ts";
 import { serverService } from "../database/fact-names.ts";
-import { backoffTimer, type Connection, failed, type Ran, type StoreResult, timedOut } from "./connection.ts";
+import {
+	backoffTimer,
+	type Connection,
+	defaultTryTimeoutUs,
+	failed,
+	hasFewTries,
+	type Ran,
+	type StoreResult,
+	timedOut,
+} from "./connection.ts";
 import {
 	type Condition,
 	type Operation,
@@ -57,11 +66,16 @@ export const eitherStore = { service: "store", orElse: serverService } as const;
 /** One result for each operation. */
 type ResultsOf<Operations extends readonly ReadOperation[]> = { readonly [Index in keyof Operations]: OperationResult };
 
-function connect(ctx: NodeContext, { tryTimeoutUs = 300_000, database, needsRaft }: StoreClientOptions): Connection {
+const defaultPatienceUs = 10_000_000;
+
+function connect(ctx: NodeContext, options: StoreClientOptions): Connection {
+	const { tryTimeoutUs = defaultTryTimeoutUs, patienceUs = defaultPatienceUs, database, needsRaft } = options;
+	// Those that need Raft make several requests in a row, for which so short a patience would not do in any case.
+	const tries = { tryTimeoutUs, remembersFailures: needsRaft !== true && hasFewTries({ tryTimeoutUs, patienceUs }) };
 	const servers = ctx.nodes.filter(({ services }) => services.includes("store")).map(({ name }) => name);
-	if (servers.length > 0 && database === undefined) return new RaftConnection(ctx, servers, tryTimeoutUs);
+	if (servers.length > 0 && database === undefined) return new RaftConnection(ctx, servers, tries);
 	if (needsRaft || ctx.nodesWith(serverService).length === 0) throw new Error("no node of this lab runs the store");
-	return new DatabaseConnection(ctx, tryTimeoutUs, database);
+	return new DatabaseConnection(ctx, tries, database);
 }
 
 export class StoreClient {
@@ -72,7 +86,7 @@ export class StoreClient {
 	constructor(ctx: NodeContext, options: StoreClientOptions = {}) {
 		this.#ctx = ctx;
 		this.#connection = connect(ctx, options);
-		this.#patienceUs = options.patienceUs ?? 10_000_000;
+		this.#patienceUs = options.patienceUs ?? defaultPatienceUs;
 	}
 
 	/** Waits without a time limit. It is no request of a user, so it has no span. */

@@ -64,14 +64,28 @@ const answerDecayRatio = 0.875;
 /** A single failure is usual while a primary waits for the removal of a replica. */
 const leaderFailuresMax = 2;
 
+export const defaultTryTimeoutUs = 300_000;
+/** A request can need this many timeouts to give up on a leader that others recommend. */
+const searchTimeouts = leaderFailuresMax + 1;
+
+/** Whether a request can run out of time before it has found a server. Its connection must then remember failures. */
+export function hasFewTries(times: { readonly tryTimeoutUs: number; readonly patienceUs: number }): boolean {
+	return times.patienceUs <= searchTimeouts * times.tryTimeoutUs;
+}
+
+export interface TryOptions {
+	readonly tryTimeoutUs: number;
+	/** See `hasFewTries`. */
+	readonly remembersFailures?: boolean;
+}
+
 export function backOff(ctx: NodeContext): Task {
 	return ctx.sleep(backoffUs + ctx.random.below(backoffUs), backoffTimer);
 }
 
-interface SearchOptions {
+interface SearchOptions extends TryOptions {
 	readonly servers: readonly string[];
 	readonly first: string;
-	readonly tryTimeoutUs: number;
 	/** Whether the servers can forward a request to their leader. */
 	readonly forwards: boolean;
 }
@@ -85,6 +99,8 @@ export class LeaderSearch {
 	#answerUs = 0;
 	/** A server that has failed one request repeatedly although it was recommended, since the last answer. */
 	#failed: string | null = null;
+	/** How far the requests have got that ran out of time since the last answer. The next one goes on from there. */
+	#unfinished: { readonly hasTimedOut: boolean; readonly leaderFailures: number } | null = null;
 
 	constructor(ctx: NodeContext, options: SearchOptions) {
 		this.#ctx = ctx;
@@ -109,10 +125,11 @@ export class LeaderSearch {
 		shouldGiveUp?: () => Task<boolean>,
 	): Task<{ readonly reply: Reply | null; readonly tries: number }> {
 		const ctx = this.#ctx;
-		const { servers, tryTimeoutUs, forwards } = this.#options;
+		const { servers, tryTimeoutUs, forwards, remembersFailures = false } = this.#options;
+		const earlier = this.#unfinished;
 		let timeouts = 0;
 		let leader: string | null = null;
-		let leaderFailures = 0;
+		let leaderFailures = earlier?.leaderFailures ?? 0;
 		for (let tries = 1; ; tries++) {
 			const server = this.#server;
 			// If all servers were tried without an answer, they may be far away: wait longer.
@@ -120,14 +137,21 @@ export class LeaderSearch {
 			const patienceUs = Math.min(tryTimeoutUsMax, Math.max(tryTimeoutUs, answersPerTry * this.#answerUs));
 			const askedUs = ctx.monoUs();
 			const timeoutUs = Math.min(patienceUs << cycles, deadlineUs - askedUs);
-			if (timeoutUs <= 0) return { reply: null, tries };
+			const hasTimedOut = timeouts > 0 || earlier?.hasTimedOut === true;
+			if (timeoutUs <= 0) {
+				if (remembersFailures) this.#remember(hasTimedOut, leaderFailures);
+				return { reply: null, tries };
+			}
 			// After a timeout, a server that answers may be the only way to the leader.
-			const request = forwards && timeouts > 0 ? { ...body, forward: true } : body;
+			const request = forwards && hasTimedOut ? { ...body, forward: true } : body;
 			const result = yield* ctx.call<Reply | Redirect>(server, name, request, { timeoutUs });
 			const reply = result.ok ? result.body : null;
 			if (reply !== null && !isRedirect(reply)) {
 				this.#answerUs = Math.max(ctx.monoUs() - askedUs, Math.floor(this.#answerUs * answerDecayRatio));
 				this.#failed = null;
+				// A leader that is reached only through a follower stays out of reach.
+				const isForwarded = forwards && hasTimedOut && earlier !== null;
+				if (!isForwarded) this.#unfinished = null;
 				return { reply, tries };
 			}
 			const hasLeaderFailed = server === leader && (reply === null || !("leader" in reply));
@@ -143,5 +167,12 @@ export class LeaderSearch {
 			else if (shouldGiveUp !== undefined && (yield* shouldGiveUp())) return { reply: null, tries };
 			else timeouts++;
 		}
+	}
+
+	#remember(hasTimedOut: boolean, leaderFailures: number): void {
+		this.#unfinished = {
+			hasTimedOut: hasTimedOut || this.#unfinished?.hasTimedOut === true,
+			leaderFailures: Math.max(leaderFailures, this.#unfinished?.leaderFailures ?? 0),
+		};
 	}
 }

@@ -8,6 +8,7 @@ import { endlessConfig, endlessSetting } from "../common/config/endless.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { think } from "../common/config/think-time.ts";
 import { eitherStore, StoreClient, storeClientNames } from "./client.ts";
+import { hasShortPatience } from "./client-versions.ts";
 import { keyLengthMax, type Transaction, type Versioned } from "./contract.ts";
 import { answerReceived, requestSent } from "./fact-names.ts";
 
@@ -232,6 +233,8 @@ class Load {
 export const storeLoadDefinition: ServiceDefinition = {
 	name: "store-load",
 	version: 3,
+	// Version 3 forgot between requests which servers had failed. The next version for all labs is 5.
+	versionIn: (nodes) => (hasShortPatience(nodes, "store-load") ? 4 : 3),
 	names: [...storeClientNames, thinkTimer, requestSpan, requestSent, answerReceived],
 	settings,
 	needs: {

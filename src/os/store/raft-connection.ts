@@ -10,6 +10,7 @@ import {
 	type Ran,
 	Sequences,
 	type StoreResult,
+	type TryOptions,
 	timedOut,
 } from "./connection.ts";
 import {
@@ -29,9 +30,9 @@ export class RaftConnection implements Connection {
 	readonly #sequences = new Sequences();
 	#session: Signal<number> | null = null;
 
-	constructor(ctx: NodeContext, servers: readonly string[], tryTimeoutUs: number) {
+	constructor(ctx: NodeContext, servers: readonly string[], tries: TryOptions) {
 		this.#ctx = ctx;
-		this.#search = new LeaderSearch(ctx, { servers, first: ctx.random.pick(servers), tryTimeoutUs, forwards: true });
+		this.#search = new LeaderSearch(ctx, { servers, first: ctx.random.pick(servers), ...tries, forwards: true });
 	}
 
 	*read(operations: readonly ReadOperation[], deadlineUs: number): Task<StoreReply | null> {

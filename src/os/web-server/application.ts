@@ -8,6 +8,7 @@ import { itemName } from "../cache/fact-names.ts";
 import { type HttpRequest, isIdempotent } from "../common/http/contract.ts";
 import { Upstream } from "../common/http/upstream.ts";
 import { appendToQueue } from "../queue/contract.ts";
+import { queueService } from "../queue/fact-names.ts";
 import type { WebServerConfig } from "./config.ts";
 import { type CallOutcome, Dependency, type DependencyState } from "./dependency.ts";
 import { Items } from "./items.ts";
@@ -57,12 +58,9 @@ export class Application {
 		for (const dependency of this.#dependencies) dependency.publish();
 	}
 
-	/**
-	 * @param callId unique in the lab, if the request has one
-	 * @returns the status of the answer. 503 promises that a POST has had no effect, because clients repeat it.
-	 */
-	*handle(request: HttpRequest, callId: string | undefined): Task<number> {
-		const { visitor, path, method } = request;
+	/** @returns the status of the answer. 503 promises that a POST has had no effect, because clients repeat it. */
+	*handle(request: HttpRequest): Task<number> {
+		const { visitor, path, method, callId } = request;
 		const forwarded: HttpRequest = { visitor, path, ...(method && { method }), ...(callId && { callId }) };
 		let mayHaveRun = false;
 		for (const step of this.#requiredSteps(forwarded)) {
@@ -87,12 +85,20 @@ export class Application {
 		}
 		if (queue !== null && isWrite) {
 			steps.push(() => {
-				const id = request.callId ?? `${this.#ctx.self.name}.${this.#ctx.incarnation}.${++this.#appended}`;
+				const id = this.#messageIdOf(request, queue.node);
 				const { callTimeoutUs: timeoutUs } = this.#config;
 				return queue.dependency.call(() => appendToQueue(this.#ctx, { queue: queue.node, id, timeoutUs }), true);
 			});
 		}
 		return steps;
+	}
+
+	/** One call can put a message into each queue, and each of these has an effect of its own. */
+	#messageIdOf({ callId }: HttpRequest, queue: string): string {
+		const { self, incarnation, nodes } = this.#ctx;
+		if (callId === undefined) return `${self.name}.${incarnation}.${++this.#appended}`;
+		const queueCount = nodes.filter(({ services }) => services.includes(queueService)).length;
+		return queueCount > 1 ? `${queue} ${callId}` : callId;
 	}
 
 	#call({ upstream, dependency }: CalledService, request: HttpRequest): Task<CallOutcome> {

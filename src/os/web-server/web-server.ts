@@ -24,11 +24,15 @@ import type {
 	Signal,
 	Task,
 } from "../../core/node-api.ts";
+import { asMap } from "../../shared/encoding/plain-value.ts";
 import { formatDrainAnswer } from "../../shared/events/recorded-texts.ts";
 import type { FactValue } from "../../shared/fact.ts";
+import type { NamedNode } from "../../shared/lab/lab-context.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
+import { listInstances } from "../../shared/plan/plan.ts";
 import { cacheClientNames, getMessage } from "../cache/client.ts";
 import { Fifo } from "../common/fifo.ts";
+import { callPathsOf, isRelayed, namesCaller } from "../common/http/call-ids.ts";
 import {
 	type HealthReport,
 	type HttpRequest,
@@ -43,6 +47,7 @@ import { drawWorkUs } from "../common/http/work.ts";
 import { serverService } from "../database/fact-names.ts";
 import { appendMessage } from "../queue/contract.ts";
 import { storeClientNames } from "../store/client.ts";
+import { hasSeveralDatabaseServers } from "../store/client-versions.ts";
 import { Application } from "./application.ts";
 import { withDatabase } from "./call-settings.ts";
 import { readWebServerConfig, type WebServerConfig, webServerSettings } from "./config.ts";
@@ -68,8 +73,10 @@ class WebServer {
 	readonly #cores: number;
 	readonly #application: Application | null;
 	readonly #waiting = new Fifo<Signal<null>>();
-	/** The answers to recent requests with a call id, by sender and id. */
+	/** The answers to recent requests with a call id. */
 	readonly #calls = new RecentMap<string, { readonly row: ReplyRow; readonly answer: Signal<HttpResponse> }>();
+	/** A retry can then come from another sender. Otherwise each sender numbers its own calls. */
+	readonly #isRelayed: boolean;
 	#working = 0;
 	#isDraining = false;
 	#tally = { served: 0, refused: 0, healthChecks: 0, cpuUs: 0 };
@@ -78,6 +85,7 @@ class WebServer {
 		this.#ctx = ctx;
 		this.#config = config;
 		this.#cores = ctx.cpu().cores;
+		this.#isRelayed = isRelayed(callPathsOf(ctx));
 		this.#application = config.hasDependencies ? new Application(ctx, config) : null;
 		const usualWorkers = config.hasDependencies ? applicationWorkers : this.#cores;
 		this.#workers = config.concurrency === 0 ? usualWorkers : config.concurrency;
@@ -98,7 +106,8 @@ class WebServer {
 		if (!isHttpRequest(message.body)) return this.#answer(message, { status: 400 });
 		const { callId } = message.body;
 		const key = `${message.from} ${callId}`;
-		const earlier = callId === undefined ? undefined : this.#calls.get(key);
+		const callKey = this.#isRelayed ? `${callId}` : key;
+		const earlier = callId === undefined ? undefined : this.#calls.get(callKey);
 		if (earlier !== undefined) {
 			earlier.row.retries++;
 			this.#publishReply(earlier.row);
@@ -108,15 +117,15 @@ class WebServer {
 			this.#tally.refused++;
 			return this.#answer(message, { status: 503, retryAfterUs });
 		}
-		if (callId === undefined) return this.#answer(message, yield* this.#execute(message.body, undefined));
+		if (callId === undefined) return this.#answer(message, yield* this.#execute(message.body));
 		const answer = this.#ctx.signal<HttpResponse>();
 		const row: ReplyRow = { key, client: message.from, callId, status: null, retries: 0 };
-		this.#calls.set(key, { row, answer });
+		this.#calls.set(callKey, { row, answer });
 		this.#publishReply(row);
-		const response = yield* this.#execute(message.body, key);
+		const response = yield* this.#execute(message.body);
 		row.status = response.status;
 		// A retry of a request whose calls have failed must try them again.
-		if (response.status !== 200) this.#calls.delete(key);
+		if (response.status !== 200) this.#calls.delete(callKey);
 		this.#publishReply(response.status === 200 ? row : { key, gone: true });
 		this.#answer(message, response);
 		answer.fire(response);
@@ -126,7 +135,7 @@ class WebServer {
 		if (this.#config.publishReplies) this.#ctx.fact(replyRemembered, { ...row });
 	}
 
-	*#execute(request: HttpRequest, callId: string | undefined): Task<HttpResponse> {
+	*#execute(request: HttpRequest): Task<HttpResponse> {
 		if (this.#working < this.#workers) this.#working++;
 		else yield* this.#waitForWorker();
 		this.#publishWorkers();
@@ -134,7 +143,7 @@ class WebServer {
 		const startedUs = this.#ctx.monoUs();
 		yield* this.#ctx.compute(request.workUs ?? drawWorkUs(this.#config.work, this.#ctx.random));
 		const cpuUs = this.#ctx.monoUs() - startedUs;
-		const status = this.#application === null ? 200 : yield* this.#application.handle(request, callId);
+		const status = this.#application === null ? 200 : yield* this.#application.handle(request);
 		this.#releaseWorker();
 		this.#publishWorkers();
 		this.#tally.served++;
@@ -231,9 +240,24 @@ function findOptionalNames(given: PlainValue): readonly string[] {
 	];
 }
 
+/**
+ * Version 2 put its sender's name before a call id, and forgot between requests which database servers had failed. The
+ * next version for all labs is 4.
+ */
+function versionIn(nodes: readonly NamedNode[]): number {
+	const paths = callPathsOf({ nodesWith: (service) => listInstances(nodes, service) });
+	const hasOtherIds =
+		namesCaller(paths) || (paths.callerCount > 0 && (paths.hasApplication || paths.balancerCount > 1));
+	const usesDatabase = listInstances(nodes, "web-server").some(
+		({ config }) => (asMap(config).database ?? "none") !== "none",
+	);
+	return hasOtherIds || (usesDatabase && hasSeveralDatabaseServers(nodes)) ? 3 : 2;
+}
+
 export const webServerDefinition: ServiceDefinition = {
 	name: "web-server",
 	version: 2,
+	versionIn,
 	faultRequests: [{ word: "drain", repair: "undrain" }],
 	names: [requestMessage, healthMessage],
 	optionalNames: findOptionalNames,
