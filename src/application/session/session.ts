@@ -56,7 +56,7 @@ export interface SessionHeader {
 	readonly formatVersion: number;
 	/** Version of the kernel. */
 	readonly engineVersion: number;
-	/** Version of each service that the run uses. */
+	/** Version of each service that the run uses, and of each of their invariants that is above 1. */
 	readonly serviceVersions: { readonly [service: string]: number };
 	readonly eventSchemaVersion: number;
 	readonly labId: string;

@@ -1,14 +1,22 @@
 /**
  * Versions of the "parts" (kernel and services) that a run uses, and which have changed since a session was recorded.
- * An unchanged part reproduces its events.
+ * An unchanged part reproduces its events. Invariants have versions too, but they affect only the results of checks.
  */
 
 import type { SessionHeader } from "../../application/session/session.ts";
 import { engineVersion } from "../../core/event-log.ts";
+import { collectInvariants } from "../../core/invariants.ts";
 import { checkRuleDiffers, kernelDiffers } from "../../core/kernel-changes.ts";
-import type { ServiceDefinition, ServiceRegistry } from "../../core/node-api.ts";
+import type { Invariant, ServiceDefinition, ServiceRegistry } from "../../core/node-api.ts";
+import {
+	correctionsIn,
+	describeCorrection,
+	invariantsIn,
+	invariantVersion,
+} from "../../engine/services/corrections.ts";
 import { programErrorsCheck } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
+import { nullOnError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { Session } from "../session-store/reader.ts";
 
@@ -23,11 +31,22 @@ export interface ChangedPart {
 	readonly present: number;
 }
 
-export function collectServiceVersions({ nodes }: Plan, registry: ServiceRegistry): SessionHeader["serviceVersions"] {
+function versionsOfServices({ nodes }: Plan, registry: ServiceRegistry): SessionHeader["serviceVersions"] {
 	const services = new Set(nodes.flatMap((node) => node.services.map(({ service }) => service)));
 	const versionOf = (service?: ServiceDefinition): number => service?.versionIn?.(nodes) ?? service?.version ?? 0;
 	return Object.fromEntries([...services].sort().map((service) => [service, versionOf(registry.get(service))]));
 }
+
+/** For a session's header. Invariants are further keys, which releases without their versions ignore. */
+export function collectServiceVersions(plan: Plan, registry: ServiceRegistry): SessionHeader["serviceVersions"] {
+	const invariants = collectInvariants(plan, registry)
+		.map((invariant) => [invariant.name, invariantVersion(invariant)] as const)
+		.filter(([, version]) => version > 1);
+	return { ...versionsOfServices(plan, registry), ...Object.fromEntries(invariants) };
+}
+
+export const recordedInvariantVersion = ({ serviceVersions }: SessionHeader, { name }: Invariant): number =>
+	serviceVersions[name] ?? 1;
 
 type RecordedSession = Pick<Session, "header" | "plan" | "branches" | "commands">;
 
@@ -35,7 +54,7 @@ type RecordedSession = Pick<Session, "header" | "plan" | "branches" | "commands"
 export function changedParts(session: RecordedSession, registry: ServiceRegistry): readonly ChangedPart[] {
 	const { header, plan, branches } = session;
 	const recordedVersions = new Map(Object.entries(header.serviceVersions));
-	const services = Object.entries(collectServiceVersions(plan, registry))
+	const services = Object.entries(versionsOfServices(plan, registry))
 		.map(([part, present]) => ({ part, recorded: recordedVersions.get(part) ?? 0, present }))
 		.filter((service) => service.recorded !== service.present);
 	const commandLines = branches.flatMap(({ branch }) => [...session.commands(branch)].map(({ line }) => line));
@@ -51,6 +70,17 @@ export function changedPartNames(session: Session, registry: ServiceRegistry): r
 	return session.unknownFields.length > 0 ? [...names, "the lab format"] : names;
 }
 
+/** One sentence for each correction since the recording that can change this run's events or check results. */
+export function correctionNotes(
+	{ header, plan }: Pick<Session, "header" | "plan">,
+	registry: ServiceRegistry,
+): readonly string[] {
+	// A service can reject the options in an old or forged plan.
+	return (nullOnError(() => correctionsIn(plan, registry)) ?? [])
+		.filter(({ name, version }) => (header.serviceVersions[name] ?? 1) < version)
+		.map(describeCorrection);
+}
+
 /** Whether the version that recorded the session may have judged this check by another rule. */
 export function hasCheckRuleChanged(session: RecordedSession, checkId: string, registry: ServiceRegistry): boolean {
 	const { header, plan } = session;
@@ -61,6 +91,9 @@ export function hasCheckRuleChanged(session: RecordedSession, checkId: string, r
 	const dependsOnServices = check.subject.kind === "invariant" || checkId === programErrorsCheck.id;
 	return (
 		checkRuleDiffers(header.engineVersion, check) ||
+		invariantsIn([expression], plan, registry).some(
+			(invariant) => recordedInvariantVersion(header, invariant) !== invariantVersion(invariant),
+		) ||
 		(dependsOnServices && changedParts(session, registry).some(({ part }) => part !== kernelPart))
 	);
 }
