@@ -113,6 +113,8 @@ export const runView = z.strictObject({
 	seed: z.int().min(0),
 	/** The run has a hidden fault, which a lesson may ask about. */
 	hasHiddenFault: z.boolean(),
+	/** For an opened session: a sentence for each correction since it was saved. Absent if there are none. */
+	corrections: list(text(1_024), 1_000).optional(),
 	/** The capabilities that simulating it takes. Absent if there are none. */
 	needs: z.array(capability).optional(),
 	detail,

@@ -38,7 +38,7 @@ import { resolveLabName } from "../run/lab-catalog.ts";
 import { listLessons, readLesson } from "../run/lesson-catalog.ts";
 import { readLessonWithHistory } from "../run/lesson-history.ts";
 import { defaultTask, prepareLab } from "../run/options.ts";
-import { changedPartNames } from "../run/parts.ts";
+import { changedPartNames, correctionNotes } from "../run/parts.ts";
 import type { PastNodes, RerunSource } from "../run/past-nodes.ts";
 import { prepareFork, requireReproducible } from "../run/session-fork.ts";
 import { prepareRerun } from "../run/session-rerun.ts";
@@ -324,6 +324,7 @@ export class LogReader {
 				labText: session.labText,
 				problem: serialiseProblem(session),
 				guide: session.guide() ?? "",
+				corrections: correctionNotes(session, this.#registry),
 			};
 		},
 		summary: ({ path }) =>

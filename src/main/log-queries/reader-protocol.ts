@@ -56,6 +56,8 @@ export interface OpenedBranch {
 	readonly problem: SerialisedError | null;
 	/** Empty when the session has none. */
 	readonly guide: string;
+	/** A sentence for each correction since the session was saved. */
+	readonly corrections: readonly string[];
 }
 
 /** A compiled lab, ready to run. */

@@ -1,6 +1,7 @@
 /** Re-runs one or all branches of a session and reports a result for each. */
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { executorOptionsFor } from "../run/options.ts";
+import { correctionNotes } from "../run/parts.ts";
 import { type BranchVerification, obstacleMessages, overallResult, verifyBranch } from "../run/verify-session.ts";
 import { openSession } from "../session-store/reader.ts";
 import type { ProgressListener } from "../threads/worker-protocol.ts";
@@ -15,13 +16,20 @@ export interface VerifyJobOptions {
 	readonly onProgress: ProgressListener;
 }
 
-function toBranchReport(verification: BranchVerification, events: number): BranchReport {
-	const { branch } = verification;
+/** @param corrections sentences that can explain why the branch does not verify */
+function toBranchReport(
+	verification: BranchVerification,
+	events: number,
+	corrections: readonly string[],
+): BranchReport {
+	const { branch, kind } = verification;
+	const explain = (text: string): string =>
+		kind === "same" || corrections.length === 0 ? text : `${text.replace(/\.$/, "")}. ${corrections.join(" ")}`;
 	const report = (text: string): BranchReport => ({
 		branch,
 		same: false,
 		events,
-		text: text.slice(0, 4_000),
+		text: explain(text).slice(0, 4_000),
 		index: null,
 		recorded: null,
 		repeated: null,
@@ -80,7 +88,7 @@ export async function verifySession(
 		}
 		const result = overallResult(verifications);
 		const branches = verifications.map((verification) =>
-			toBranchReport(verification, session.head(verification.branch).eventCount),
+			toBranchReport(verification, session.head(verification.branch).eventCount, correctionNotes(session, registry)),
 		);
 		return { same: result === "same", result, branches };
 	} finally {

@@ -167,6 +167,8 @@ export class AppController implements AppHost {
 			this.store.set({ current: opened, isExploring: true, notices: noticesForRun(this.state.notices, run.id) });
 			const unmet = describeUnmetNeeds(strings.host.subjects.run, { needs: run.needs, lacks: this.state.lacks });
 			if (unmet !== null) this.notify("warning", unmet, { advice: strings.host.viewOnly, runId: run.id });
+			if (isReturning && run.corrections !== undefined)
+				this.notify("warning", strings.run.corrected, { advice: run.corrections.join(" "), runId: run.id });
 		} catch (error) {
 			this.fail(error);
 		}

@@ -1,5 +1,6 @@
 /** `quorate replay`: lists the saved events, or summarises them. */
 
+import { registry } from "../../../os/registry.ts";
 import { offsetOf, recordKindWord, recordNodeWord } from "../../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../../shared/events/event-schema.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -7,6 +8,7 @@ import { pluralise } from "../../../shared/plural.ts";
 import { eventText } from "../../../shared/projection/event-text.ts";
 import { formatTimestamp } from "../../../shared/time-text.ts";
 import { explainFailures } from "../../batch/why/explain-session.ts";
+import { correctionNotes } from "../../run/parts.ts";
 import type { Session, StoredEvent } from "../../session-store/reader.ts";
 import { decodeStoredEvent } from "../../session-store/stored-event.ts";
 import type { CommandContext } from "../command-context.ts";
@@ -122,6 +124,11 @@ async function replayCommand(path: string, flags: ReplayFlags, terminal: Termina
 		const omission = `The run was saved with detail ${detail}, not with every event`;
 		if (flags.summary === true) {
 			printSummary(session, branch, selection, terminal);
+			const corrections = correctionNotes(session, registry);
+			if (corrections.length > 0)
+				terminal.note(
+					["An earlier version of Quorate saved this run and its check results.", ...corrections].join(" "),
+				);
 			if (detail !== "full") terminal.note(`${omission}, so turning points may be missing`);
 			return flags.why ? printCauses(session, branch, terminal) : exitCodes.ok;
 		}

@@ -4,7 +4,7 @@ import { registry } from "../../../os/registry.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { branchLabel } from "../../../shared/projection/common-labels.ts";
 import { executorDefaultsFor, executorOptionsFor } from "../../run/options.ts";
-import { type ChangedPart, changedParts } from "../../run/parts.ts";
+import { type ChangedPart, changedParts, correctionNotes } from "../../run/parts.ts";
 import {
 	type BranchVerification,
 	obstacleMessages,
@@ -53,12 +53,15 @@ async function verifyCommand(paths: readonly string[], flags: VerifyFlags, termi
 			verdicts.push(await verifyBranch(session, branch, { registry, executor }));
 		const result = overallResult(verdicts);
 		const changed = changedParts(session, registry);
-		if (flags.json === true) terminal.line(JSON.stringify(toJson(session, { result, changed, verdicts })));
+		const corrections = result === "same" ? [] : correctionNotes(session, registry);
+		const verified = { result, changed, corrections, verdicts };
+		if (flags.json === true) terminal.line(JSON.stringify(toJson(session, verified)));
 		else if (batchItem === null) {
 			for (const verification of verdicts)
 				for (const line of branchLines(session, verification, terminal)) terminal.line(line);
 			for (const line of changedLines(changed)) terminal.line(line);
-		} else terminal.line(`${batchItem.label}: ${summaryLine(session, { result, changed, verdicts }, terminal)}`);
+			for (const note of corrections) terminal.line(`  ${note}`);
+		} else terminal.line(`${batchItem.label}: ${summaryLine(session, verified, terminal)}`);
 		return exitCodeByResult[result];
 	});
 }
@@ -66,10 +69,15 @@ async function verifyCommand(paths: readonly string[], flags: VerifyFlags, termi
 interface SessionVerification {
 	readonly result: VerifyResult;
 	readonly changed: readonly ChangedPart[];
+	/** The corrections that can explain a result other than `same`. */
+	readonly corrections: readonly string[];
 	readonly verdicts: readonly BranchVerification[];
 }
 
-function toJson({ path, header, run, runCount }: Session, { result, changed, verdicts }: SessionVerification): object {
+function toJson(
+	{ path, header, run, runCount }: Session,
+	{ result, changed, corrections, verdicts }: SessionVerification,
+): object {
 	const runField = runCount === 1 ? {} : { run: run + 1 };
 	return {
 		file: path,
@@ -79,6 +87,7 @@ function toJson({ path, header, run, runCount }: Session, { result, changed, ver
 		same: result === "same",
 		result,
 		changed,
+		...(corrections.length > 0 && { corrections }),
 		branches: verdicts,
 	};
 }
@@ -91,7 +100,11 @@ function changedLines(changed: readonly ChangedPart[]): readonly string[] {
 }
 
 /** One-line summary for a batch, taken from the worst branch. */
-function summaryLine(session: Session, { result, changed, verdicts }: SessionVerification, terminal: Terminal): string {
+function summaryLine(
+	session: Session,
+	{ result, changed, corrections, verdicts }: SessionVerification,
+	terminal: Terminal,
+): string {
 	if (result === "same") {
 		const events = verdicts.reduce(
 			(sum, verification) => sum + (verification.kind === "same" ? verification.events : 0),
@@ -103,7 +116,8 @@ function summaryLine(session: Session, { result, changed, verdicts }: SessionVer
 		verdicts.find((verification) => overallResult([verification]) === result) ??
 		verdicts.find(({ kind }) => kind !== "same");
 	const [firstLine = ""] = worst === undefined ? [] : branchLines(session, worst, terminal);
-	return [firstLine, ...changedLines(changed).map((line) => line.trim())].join("; ");
+	const summary = [firstLine, ...changedLines(changed).map((line) => line.trim())].join("; ");
+	return corrections.length === 0 ? summary : `${summary}. ${corrections.join(" ")}`;
 }
 
 /** The first line states the result. */

@@ -75,6 +75,7 @@ export function toRunView({
 		seed,
 		hasHiddenFault: hiddenFaults !== undefined,
 		...(needs.length > 0 && { needs }),
+		...(opened !== null && opened.corrections.length > 0 && { corrections: [...opened.corrections] }),
 		detail,
 	};
 	if (live !== null) {

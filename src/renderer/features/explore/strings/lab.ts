@@ -13,6 +13,7 @@ export const labStrings = {
 		rejected: (line: string, reason: string) => `“${line}” had no effect: ${reason}.`,
 		planned: (line: string, atUs: number) => `Planned for ${formatAccountTime(atUs)}: “${line}”.`,
 		withdrawn: (line: string) => `No longer planned: “${line}”.`,
+		corrected: "An earlier version of Quorate saved this run, and this version can give other results.",
 		runAgain: "Run again with this version",
 		ranAgain: "This is a new session with the same lab, seed and commands.",
 		continued: (atUs: number) => `Ready to continue from ${formatAccountTime(atUs)}. Press Play.`,
