@@ -23,6 +23,7 @@ import { scenarioFaults } from "../faults/scenario-faults.ts";
 import { soleNodes } from "../faults/sole-nodes.ts";
 import { type RunLimits, runLimitsDefault } from "../run/headless-run.ts";
 import { compile, type LabText } from "../run/lab-text.ts";
+import { type Correction, correctionsIn } from "../services/corrections.ts";
 import type { SearchTargets } from "./search-kinds.ts";
 import { testKinds, toleratedKinds } from "./search-kinds.ts";
 
@@ -57,6 +58,8 @@ export interface SearchSetup extends SeedSetup {
 	/** The ids of the checks that only the run without added faults watches. */
 	readonly withoutFaultsOnly: readonly string[];
 	readonly warnings: readonly string[];
+	/** Earlier releases can have other results because of these. */
+	readonly corrections: readonly Correction[];
 	/** The same test with requests only until shortly after this time; null if that saves little. */
 	readonly shorten?: (failedUs: number) => SearchSetup | null;
 }
@@ -256,6 +259,11 @@ export function prepareSearch(
 		plan,
 		withoutFaultsOnly: leftOut.map(({ id }) => id),
 		warnings,
+		corrections: correctionsIn(
+			plan,
+			services.registry,
+			checks.map(({ expression }) => expression),
+		),
 		...(design !== undefined && { design }),
 	};
 }

@@ -3,6 +3,7 @@
 import type { SweepLayout } from "../../application/batch/sweep-row.ts";
 import {
 	combinationAt,
+	combinationCount,
 	combinationLabel,
 	resolveGrid,
 	type SweepGrid,
@@ -12,13 +13,14 @@ import {
 import { builtInCheck } from "../../core/checks/program-errors.ts";
 import { type ParsedValue, parseValueExpression } from "../../shared/check/value-expression.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { nullOnError, QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { EngineContext, ServiceTables } from "../context.ts";
 import type { RunLimits } from "../run/headless-run.ts";
 import { runLimitsDefault } from "../run/headless-run.ts";
 import { compile, type LabText } from "../run/lab-text.ts";
+import { type Correction, correctionsIn, mayHaveCorrections } from "../services/corrections.ts";
 
 export interface SweepSetup {
 	/** Identifies the lab and the specification in the threads' caches. */
@@ -29,6 +31,8 @@ export interface SweepSetup {
 	readonly limits: RunLimits;
 	/** The first combination. A sweep over seeds has no other, so its threads need not run the compiler. */
 	readonly first: CompiledCombination;
+	/** Earlier releases can have other rows because of these. */
+	readonly corrections: readonly Correction[];
 }
 
 export interface CompiledCombination {
@@ -71,6 +75,25 @@ export function compileCombination(
 	});
 }
 
+/** Those of the first combination that has any. A parameter can add replicas, so the first alone does not tell. */
+function findCorrections(
+	services: ServiceTables,
+	setup: Pick<SweepSetup, "lab" | "spec" | "first">,
+	grid: SweepGrid,
+): readonly Correction[] {
+	const { lab, spec, first } = setup;
+	if (!mayHaveCorrections(canonicalJson([lab.text, spec]), services.registry)) return [];
+	for (let combination = 0; combination < combinationCount(grid); combination++) {
+		const compiled =
+			combination === 0 ? first : nullOnError(() => compileCombination(services, setup, grid, combination));
+		// An invalid combination is reported when the sweep starts.
+		if (compiled === null) break;
+		const corrections = correctionsIn(compiled.plan, services.registry, spec.measures);
+		if (corrections.length > 0) return corrections;
+	}
+	return [];
+}
+
 /**
  * Validates the specification and the first combination. Starts no run.
  * @throws QuorateError `usage`, `lab-invalid`, `command-invalid`, `check-invalid`
@@ -102,5 +125,6 @@ export function prepareSweep(
 		layout,
 		limits,
 		first,
+		corrections: findCorrections(context.services, { lab, spec, first }, grid),
 	};
 }

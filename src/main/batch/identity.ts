@@ -4,6 +4,7 @@
  */
 import { hash } from "node:crypto";
 import { engineVersion } from "../../core/event-log.ts";
+import type { Correction } from "../../engine/services/corrections.ts";
 import { registry } from "../../os/registry.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
@@ -52,14 +53,16 @@ const equivalentVersions: { readonly [version: string]: string } = {
 	"0.7.0": "0.3.0",
 };
 
-/**
- * @param kind the command, such as `sweep`
- * @param options everything else that a result depends on, as JSON
- */
-export function identifyBatch(
-	kind: string,
-	{ labText, options }: { readonly labText: string; readonly options: unknown },
-): BatchIdentity {
+interface BatchInputs {
+	readonly labText: string;
+	/** Everything else that a result depends on, as JSON. */
+	readonly options: unknown;
+	/** Those of the batch's setup. A batch without any has the identity that it had before them. */
+	readonly corrections?: readonly Correction[];
+}
+
+/** @param kind the command, such as `sweep` */
+export function identifyBatch(kind: string, { labText, options, corrections = [] }: BatchInputs): BatchIdentity {
 	// Checks and measures have no version of their own, so the program's version counts too.
 	const version = programVersion();
 	// Sandboxes 2 to 4 differ only at limits and in corners of Python's asyncio, so a batch of programs continues.
@@ -68,7 +71,7 @@ export function identifyBatch(
 		kind,
 		lab: Object.values(rewordedLabs).find(({ present }) => present === lab)?.released ?? lab,
 		options: hashJson(options),
-		simulator: hashJson([equivalentVersions[version] ?? version, simulatorVersions()]),
+		simulator: hashJson([equivalentVersions[version] ?? version, simulatorVersions(), ...corrections]),
 	};
 }
 

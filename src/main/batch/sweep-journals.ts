@@ -111,7 +111,7 @@ function hasRunsOf(journal: SweepJournal, { setup, identityWith }: JournaledSwee
 	if (identityDifference(journal.identity, { ...expected, simulator }) !== null) return false;
 	if (simulator === expected.simulator) return true;
 	const changed = servicesChangedSince(simulator);
-	return changed !== null && !usesAnyOf(changed, setup);
+	return changed !== null && setup.corrections.length === 0 && !usesAnyOf(changed, setup);
 }
 
 /** An archive with as many seeds is no earlier stage of this sweep, unless an earlier release wrote it. */

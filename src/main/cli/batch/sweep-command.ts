@@ -119,11 +119,11 @@ function readSweep(labName: string, flags: SweepFlags): Sweep {
 		spec,
 		parseRunLimits(flags),
 	);
-	const { lab, layout, limits } = setup;
+	const { lab, layout, limits, corrections } = setup;
 	// The grid replaces the settings, so that `3..5` and `3,4,5` are the same sweep.
 	const options = { ...spec, settings: layout.grid.axes, limits, workLimits: { ...workLimits, threads: undefined } };
 	const identityWith = (seeds: number): BatchIdentity =>
-		identifyBatch("sweep", { labText: lab.text, options: { ...options, seeds } });
+		identifyBatch("sweep", { labText: lab.text, options: { ...options, seeds }, corrections });
 	const header: SweepHeader = {
 		format: 1,
 		identity: identityWith(spec.seeds),

@@ -5,6 +5,7 @@
 
 import type { BatchJobView } from "../../../application/contract/batch-calls.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";
+import type { Correction } from "../../../engine/services/corrections.ts";
 import { isHiddenFault } from "../../../shared/command/hidden-fault.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { isSameExceptPresentation } from "../../../shared/lab/presentation-text.ts";
@@ -18,6 +19,7 @@ import type { BatchFiles } from "./batch-files.ts";
 interface SetupBase {
 	readonly lab: LabText;
 	readonly spec: { readonly story: readonly string[] };
+	readonly corrections: readonly Correction[];
 }
 
 /** `State` holds the results, which the job adds to. */
@@ -112,7 +114,7 @@ export class BatchList<Setup extends SetupBase, State> {
 	async startLab(lab: LabText, spec: Setup["spec"]): Promise<Batch<Setup, State>> {
 		const setup = await this.#work.prepare(lab, spec);
 		await this.#restore(lab);
-		const id = this.#idOf(lab, spec);
+		const id = this.#idOf(lab, spec, setup);
 		const listed = this.#batches.get(id);
 		const known = this.#dependencies.saved !== null || listed?.job.state === "running" ? listed : undefined;
 		const isUsable = known?.job.state === "running" || known?.job.state === "done";
@@ -121,8 +123,8 @@ export class BatchList<Setup extends SetupBase, State> {
 		return this.#retain(this.#startJob({ id, labText: lab.text, setup, state }));
 	}
 
-	#idOf(lab: LabText, spec: unknown): string {
-		return hashJson(identifyBatch(this.#work.kind, { labText: lab.text, options: spec }));
+	#idOf(lab: LabText, spec: unknown, { corrections }: Setup): string {
+		return hashJson(identifyBatch(this.#work.kind, { labText: lab.text, options: spec, corrections }));
 	}
 
 	#batchesOf({ text }: LabText): readonly Batch<Setup, State>[] {
@@ -143,8 +145,13 @@ export class BatchList<Setup extends SetupBase, State> {
 	async #restore(lab: LabText): Promise<void> {
 		if (this.#batchesOf(lab).length > 0) return;
 		const saved = await this.#dependencies.saved?.read(this.#work.kind, lab.text);
-		if (saved?.kind !== this.#work.kind || saved.id !== this.#idOf(lab, saved.spec)) return;
-		const setup = await this.#work.prepare(lab, saved.spec);
+		if (saved?.kind !== this.#work.kind) return;
+		const setup = await this.#work.prepare(lab, saved.spec).catch((error: unknown) => {
+			// Another version can have saved a specification that this one rejects.
+			if (error instanceof QuorateError && error.code !== "internal") return null;
+			throw error;
+		});
+		if (setup === null || saved.id !== this.#idOf(lab, saved.spec, setup)) return;
 		const job = { jobId: null, state: saved.isDone ? "done" : "cancelled", error: null } as const;
 		if (this.#batchesOf(lab).length === 0)
 			this.#retain({ id: saved.id, labText: lab.text, setup, state: saved.state as State, job });
