@@ -81,6 +81,7 @@ const questionMark = z.strictObject({
 	test: programTest.optional(),
 	askedIn: z.int().min(1).optional(),
 	isUnseen: z.literal(true).optional(),
+	hasVersionMismatch: z.literal(true).optional(),
 });
 
 export const markedHandIn = z.strictObject({

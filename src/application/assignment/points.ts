@@ -57,6 +57,8 @@ export interface QuestionMark {
 	readonly askedIn?: number | undefined;
 	/** The question was added after the hand-in's edition, so the teacher decides. */
 	readonly isUnseen?: true | undefined;
+	/** The student's version of Quorate may have given the answer another result, so the teacher decides. */
+	readonly hasVersionMismatch?: true | undefined;
 }
 
 /** The outcome of one test of a student's program. The texts are plain, and can contain text that it produced. */

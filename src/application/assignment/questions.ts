@@ -33,6 +33,10 @@ export function questionsOf({ steps }: Pick<Lesson, "steps">): readonly Gradable
 	return steps.flatMap(({ blocks }) => blocks.filter(isGradable));
 }
 
+/** A selected node or link is right or wrong in every run of the lab. */
+export const needsOnlyLab = (question: GradableBlock): boolean =>
+	question.kind === "select" && /^\s*(node|link)\s/.test(question.condition);
+
 export const findQuestion = (lesson: Pick<Lesson, "steps">, id: string): GradableBlock | undefined =>
 	questionsOf(lesson).find((block) => block.id === id);
 

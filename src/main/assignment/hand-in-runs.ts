@@ -18,7 +18,7 @@ import { runIdentity } from "../../shared/plan/run-identity.ts";
 import { formatDurationText } from "../../shared/time-text.ts";
 import { sha256 } from "../files/hash.ts";
 import { externalCommands } from "../run/external-commands.ts";
-import { changedPartNames } from "../run/parts.ts";
+import { changedPartNames, correctionNotes } from "../run/parts.ts";
 import { atUsOf, idOf, kindOf } from "../session-store/log-location.ts";
 import type { Session } from "../session-store/reader.ts";
 import { findFirstDifference, type RecordedLog } from "./compare-replay.ts";
@@ -171,8 +171,10 @@ function findDiscrepancy(session: Session, claims: readonly ClaimedRun[], contex
 		: { kind: "commands", reason: `Run ${run + 1} is not the run that the answers describe.` };
 }
 
-function versionMismatch({ run, header }: Session, changedComponents: readonly string[]): RunVerification {
-	const reason = `Run ${run + 1} (${header.labId}) cannot be repeated, because this differs in your Quorate: ${changedComponents.join(", ")}. Mark the questions about it yourself.`;
+function versionMismatch(session: Session, changedComponents: readonly string[]): RunVerification {
+	const { run, header } = session;
+	const problem = `Run ${run + 1} (${header.labId}) cannot be repeated, because this differs in your Quorate: ${changedComponents.join(", ")}. Mark the questions about it yourself.`;
+	const reason = [problem, ...correctionNotes(session, registry)].join(" ");
 	return { flags: [{ kind: "version", reason }], isUsable: false };
 }
 

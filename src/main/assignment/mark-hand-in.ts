@@ -20,6 +20,7 @@ import {
 	findQuestion,
 	type GradableBlock,
 	isGradable,
+	needsOnlyLab,
 	qualifiedQuestionId,
 } from "../../application/assignment/questions.ts";
 import { type AssignedCase, assignCases } from "../../application/assignment/student.ts";
@@ -28,6 +29,7 @@ import type { Lesson } from "../../application/lesson/lesson.ts";
 import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { findCorrectedAnswers, flagCorrectedAnswers } from "./corrected-answers.ts";
 import { openHandIn } from "./hand-in-file.ts";
 import { type HandInLog, type HandInSource, readHandInLog } from "./hand-in-logs.ts";
 import { type VerifyContext, verifyRun } from "./hand-in-runs.ts";
@@ -93,9 +95,17 @@ export function markHandIn(
 	}
 }
 
-/** Keeps the first flag of each kind, which is enough to follow up with the student. */
+/**
+ * Keeps the first flag of each kind, which is enough to follow up with the student. A `version` flag names answers for
+ * the teacher to mark, so it gets the sentences of all, each once.
+ */
 function firstFlagPerKind(flags: readonly Flag[]): Flag[] {
-	return flags.filter(({ kind }, index) => flags.findIndex((other) => other.kind === kind) === index);
+	const versionSentences = new Set(
+		flags.flatMap(({ kind, reason }) => (kind === "version" ? reason.split(/(?<=\.) /) : [])),
+	);
+	return flags
+		.filter(({ kind }, index) => flags.findIndex((other) => other.kind === kind) === index)
+		.map((flag) => (flag.kind === "version" ? { ...flag, reason: [...versionSentences].join(" ") } : flag));
 }
 
 interface MarksAndFlags {
@@ -145,12 +155,12 @@ function markPart(
 		blocks.flatMap((block) => ("untilUs" in block ? [block.untilUs] : [])),
 	);
 	return simulator.withStops([...blockEndsUs, ...ownLog.timesUs], () => {
-		const { flags, unusable } = verifyLesson(source, { assigned, solved: own.solved, logged: ownLog }, simulator);
+		const { flags, ...verified } = verifyLesson(source, { assigned, solved: own.solved, logged: ownLog }, simulator);
 		const markIn = (marked: NumberedCase): readonly QuestionMark[] => {
 			const logged = marked === own ? ownLog : readHandInLog(source, { ...assigned, lesson: marked.asked });
 			const solved = withPresentAnswers(marked, present);
 			const firstSolved = firstCases[editions.indexOf(marked)]?.solved ?? solved;
-			return markLesson(source, { solved, firstSolved, logged, unusable, pointsMaxOf }, simulator);
+			return markLesson(source, { solved, firstSolved, logged, ...verified, pointsMaxOf }, simulator);
 		};
 		const questions = completeMarks(markIn(present), superseded, markIn).map((mark) => {
 			const isUnseen = mark.state === "none" && wasAddedAfter(answerKey.assignment, { ...mark, edition });
@@ -188,6 +198,8 @@ interface Verification {
 	readonly flags: readonly Flag[];
 	/** The questions whose recording this version cannot reproduce. */
 	readonly unusable: ReadonlySet<string>;
+	/** The questions whose result a corrected check or service may have changed. */
+	readonly corrected: ReadonlySet<string>;
 }
 
 function verifyLesson(
@@ -197,15 +209,21 @@ function verifyLesson(
 ): Verification {
 	const watch = expressionsToMark(solved);
 	const answers = simulator.run(deriveAnswers(logged), watch);
-	const { flags, unusable } = verifyRecordings(answers, logged, { recordings, simulator, watch });
+	const context = { recordings, simulator, watch };
+	const corrections = findCorrectedAnswers(answers, { ...context, handIn, solved, logged });
+	const corrected = new Set(corrections.keys());
+	// A corrected goal can be reached at another time, which must not look like an edited recording.
+	const comparable = answers.filter(({ question }) => !corrected.has(question.id));
+	const { flags: recordingFlags, unusable } = verifyRecordings(comparable, logged, context);
+	const flags = [...recordingFlags, ...flagCorrectedAnswers(solved, corrections)];
 	const ownSeeds = allowedSeeds(assigned, handIn);
 	const foreignSeed = answers.find(({ point }) => point !== null && !ownSeeds.has(point.seed))?.point?.seed;
-	if (foreignSeed === undefined) return { flags, unusable };
+	if (foreignSeed === undefined) return { flags, unusable, corrected };
 	const reason = `The run of “${solved.title}” is that of another student: its seed is ${foreignSeed}, and this student has ${assigned.seed}.`;
-	return { flags: [{ kind: "student", reason }, ...flags], unusable };
+	return { flags: [{ kind: "student", reason }, ...flags], unusable, corrected };
 }
 
-interface LessonToMark extends SolvedLog, Pick<Verification, "unusable"> {
+interface LessonToMark extends SolvedLog, Omit<Verification, "flags"> {
 	/** Like `solved`, for the first case. */
 	readonly firstSolved: Lesson;
 	pointsMaxOf(question: GradableBlock): number;
@@ -213,7 +231,7 @@ interface LessonToMark extends SolvedLog, Pick<Verification, "unusable"> {
 
 function markLesson(
 	{ handIn }: HandInSource,
-	{ solved, firstSolved, logged, unusable, pointsMaxOf }: LessonToMark,
+	{ solved, firstSolved, logged, unusable, corrected, pointsMaxOf }: LessonToMark,
 	simulator: LessonSimulator,
 ): readonly QuestionMark[] {
 	const watch = expressionsToMark(solved);
@@ -229,16 +247,20 @@ function markLesson(
 			runReference === undefined
 				? loggedAnswer.input !== null && (handIn.version === 1 || unusable.size > 0)
 				: unusable.has(question.id);
-		const answer = isRunUnknown ? withoutRun(question, loggedAnswer) : loggedAnswer;
+		const isCorrected = corrected.has(question.id);
+		const answer = isRunUnknown || isCorrected ? withoutRun(question, loggedAnswer) : loggedAnswer;
 		const pointsMax = pointsMaxOf(question);
 		const firstCase = findQuestion(firstSolved, question.id);
 		const automaticMark = simulator.run(markAnswer(question, answer, { pointsMax, firstCase }), watch);
+		const isAboutRun = question.kind !== "write" && question.kind !== "program";
+		const hasVersionMismatch = isCorrected || (isRunUnknown && isAboutRun && automaticMark.state === "toMark");
 		const mark = {
 			lesson: solved.id,
 			...automaticMark,
 			run: runReference?.run ?? null,
 			branch: runReference?.branch ?? 0,
 			atUs: loggedAnswer.point?.atUs ?? 0,
+			...(hasVersionMismatch && { hasVersionMismatch }),
 		};
 		if (handIn.version !== 1) return [mark];
 		const typedText = handIn.answers.find(
@@ -266,7 +288,7 @@ function verifyRecordings(
 	answers: readonly StudentAnswer[],
 	{ runs }: HandInLog,
 	context: VerifyContext,
-): Verification {
+): Omit<Verification, "corrected"> {
 	const claims = answers.flatMap(({ question: { id }, point }) => {
 		const runReference = runs.get(id);
 		return runReference === undefined || point === null ? [] : [{ ...runReference, point, id }];
@@ -286,8 +308,7 @@ function verifyRecordings(
  * link needs only the lab.
  */
 function withoutRun(question: GradableBlock, answer: StudentAnswer): StudentAnswer {
-	const needsOnlyLab = question.kind === "select" && /^\s*(node|link)\s/.test(question.condition);
-	return { ...answer, before: null, point: needsOnlyLab ? answer.point : null, verdict: null };
+	return { ...answer, before: null, point: needsOnlyLab(question) ? answer.point : null, verdict: null };
 }
 
 /**

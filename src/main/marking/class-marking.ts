@@ -224,9 +224,9 @@ export class ClassMarking {
 		const input = { file: { path, hash, file: "", platformId: null, name: "" }, key: this.key };
 		if (earlier === undefined) return pool.run("markHandIn", input);
 		const { parts, complete } = planMarking(this.key, this.#resultCache.digests, earlier);
-		if (parts.length === 0) return complete([]);
+		if (parts.length === 0) return complete({ questions: [], flags: [] });
 		const replayed = await pool.run("markHandIn", { ...input, parts });
-		return replayed.isMarked ? complete(replayed.questions) : replayed;
+		return replayed.isMarked ? complete(replayed) : replayed;
 	}
 
 	/**

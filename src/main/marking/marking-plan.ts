@@ -14,7 +14,7 @@ export interface MarkingPlan {
 	/** Indexes of the assignment's parts to replay. */
 	readonly parts: readonly number[];
 	/** Combines the marks that still hold with those of the replayed parts. */
-	complete(replayed: readonly QuestionMark[]): MarkedHandIn;
+	complete(replayed: Pick<MarkedHandIn, "questions" | "flags">): MarkedHandIn;
 }
 
 const indexByName = (marks: readonly QuestionMark[]): Map<string, QuestionMark> =>
@@ -33,9 +33,13 @@ export function planMarking(key: AssignmentKey, digests: KeyDigests, earlier: Ea
 	return {
 		parts: [...new Set(questions.flatMap(({ part, kept }) => (kept === undefined ? part : [])))],
 		complete(replayed) {
-			const replayedMarks = indexByName(replayed);
+			const replayedMarks = indexByName(replayed.questions);
 			const marks = questions.flatMap(({ name, kept }) => kept ?? replayedMarks.get(name) ?? []);
-			return { ...earlier.result, questions: marks as MarkedHandIn["questions"] };
+			// An earlier result is final, so it has no such flag, but it can be from an earlier release.
+			const isLeftToTeacher = marks.some(({ hasVersionMismatch }) => hasVersionMismatch);
+			const versionFlags = replayed.flags.filter(({ kind }) => isLeftToTeacher && kind === "version");
+			const flags = [...earlier.result.flags, ...versionFlags];
+			return { ...earlier.result, flags, questions: marks as MarkedHandIn["questions"] };
 		},
 	};
 }

@@ -64,6 +64,7 @@ function markProgram(mark: QuestionMark, verdict: ProgramVerdict): QuestionMark 
 	const levels = verdict.levels?.map(toMarkedLevel);
 	const design = verdict.design && { cost: verdict.design.cost, budget: verdict.design.budget };
 	const test = { ...toOutcome(verdict), ...(levels && { levels }), ...(design && { design }) };
+	if (mark.hasVersionMismatch) return { ...mark, test };
 	const isPartly = levels?.some(({ isPassed, weight }) => isPassed && weight > 0) === true;
 	const state = verdict.status === "passed" ? "right" : isPartly ? "partly" : "wrong";
 	return withProgramPointsMax({ ...mark, test, state }, mark.pointsMax);

@@ -1,0 +1,147 @@
+/**
+ * Finds the answers that the student's version of Quorate may have judged differently, although their recording replays
+ * exactly or they have none. They are left to the teacher, so that a corrected check or service changes no points by
+ * itself.
+ */
+
+import type { StudentAnswer } from "../../application/assignment/answers.ts";
+import type { Flag } from "../../application/assignment/marked-hand-in.ts";
+import { findQuestion, needsOnlyLab, qualifiedQuestionId } from "../../application/assignment/questions.ts";
+import { testSpec } from "../../application/batch/test-spec.ts";
+import { storedLanguage } from "../../application/lesson/action-log.ts";
+import { inLanguage } from "../../application/lesson/exercise.ts";
+import { conditionParts, isExpression } from "../../application/lesson/expressions.ts";
+import type { Lesson } from "../../application/lesson/lesson.ts";
+import type { RunPoint } from "../../application/lesson/simulation.ts";
+import { tryInput } from "../../application/lesson/tasks.ts";
+import { InvariantMonitor } from "../../core/invariants.ts";
+import type { Invariant } from "../../core/node-api.ts";
+import { LessonRun } from "../../engine/lesson/lesson-run.ts";
+import { labWithCode } from "../../engine/program-test/lab-with-code.ts";
+import { testOverrides } from "../../engine/program-test/program-tests.ts";
+import { prepareSearch } from "../../engine/search/search-setup.ts";
+import {
+	type Correction,
+	correctedServices,
+	describeCorrection,
+	invariantsIn,
+	invariantVersion,
+	predatesCorrections,
+	toCorrection,
+} from "../../engine/services/corrections.ts";
+import { registry, serviceTables } from "../../os/registry.ts";
+import { nullOnError } from "../../shared/errors.ts";
+import { describeLab } from "../../shared/lab/compile.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { engineContext } from "../run/engine-context.ts";
+import { recordedInvariantVersion } from "../run/parts.ts";
+import type { HandInLog, HandInSource } from "./hand-in-logs.ts";
+import type { VerifyContext } from "./hand-in-runs.ts";
+
+interface AnswerContext extends HandInSource, VerifyContext {
+	/** The lesson as stored in the answer key, with its solutions. */
+	readonly solved: Lesson;
+	readonly logged: HandInLog;
+}
+
+/**
+ * The expressions that can decide a question's points: its own, and the earlier goals in its run, because a run stops
+ * when it reaches a goal.
+ */
+function decidingExpressions({ steps }: Lesson, questionId: string): readonly string[] {
+	let goals: readonly string[] = [];
+	for (const block of steps.flatMap(({ blocks }) => blocks)) {
+		if (block.kind === "run" || block.kind === "try") goals = [];
+		const hasGoal = block.kind === "wait" || block.kind === "task" || block.kind === "try";
+		if (hasGoal) goals = [...goals, ...conditionParts(block.condition)];
+		if (!("id" in block) || block.id !== questionId) continue;
+		if (block.kind === "number") return isExpression(block.answer) ? [...goals, block.answer] : [];
+		return hasGoal || (block.kind === "select" && !needsOnlyLab(block)) ? goals : [];
+	}
+	return [];
+}
+
+/** The ends of the runs that decide an answer. A `try` block also runs adjacent values, which no hand-in records. */
+function decidingPoints(
+	{ question, input, point }: StudentAnswer,
+	{ logged, simulator, watch }: AnswerContext,
+): readonly RunPoint[] {
+	if (point === null || input === null) return [];
+	if (question.kind !== "try") return [point];
+	const points: RunPoint[] = [];
+	const trial = tryInput({ ...logged, isAssigned: true }, question, input);
+	for (let next = trial.next(); next.done !== true; next = trial.next(simulator.answer({ query: next.value, watch })))
+		if (next.value.kind === "goal") points.push(next.value.point);
+	return points;
+}
+
+/** Replays the run only up to the point, so that a later difference does not affect an earlier answer. */
+function differsFromFirstVersion(invariant: Invariant, plan: Plan, point: RunPoint): boolean {
+	const run = new LessonRun(engineContext, plan, point);
+	const monitor = new InvariantMonitor(plan, [invariant]);
+	run.kernel.log.observe(monitor);
+	run.advanceTo({ ...point, atUs: Math.min(point.atUs, plan.untilUs) });
+	if (monitor.differsFromFirstVersions(point.atUs >= plan.untilUs)) return true;
+	run.advanceTo(point);
+	return monitor.differsFromFirstVersions(false);
+}
+
+function runCorrections(answer: StudentAnswer, context: AnswerContext): readonly Correction[] {
+	const { handIn, recordings, solved, logged, simulator } = context;
+	const expressions = decidingExpressions(solved, answer.question.id);
+	if (expressions.length === 0) return [];
+	const isOldRelease = predatesCorrections(handIn.quorate);
+	const recording = logged.runs.get(answer.question.id);
+	const studentsVersion = (invariant: Invariant): number => {
+		if (recording === undefined) return isOldRelease ? 1 : invariantVersion(invariant);
+		return recordings.use(recording.run, ({ header }) => recordedInvariantVersion(header, invariant));
+	};
+	return decidingPoints(answer, context).flatMap((point, index) => {
+		const plan = simulator.planOf(point.setup);
+		const invariants = invariantsIn(expressions, plan, registry).filter((invariant) => {
+			const version = studentsVersion(invariant);
+			if (version === invariantVersion(invariant)) return false;
+			return version !== 1 || differsFromFirstVersion(invariant, plan, point);
+		});
+		// `verifyRun` compares the events of a recorded run.
+		const isRecorded = index === 0 && recording !== undefined;
+		const services = isOldRelease && !isRecorded ? correctedServices(plan, registry) : [];
+		return [...services, ...invariants.map(toCorrection)];
+	});
+}
+
+/** A test has no recording, so every correction that its lab uses counts. Code that is refused stays refused. */
+function testCorrections(answer: StudentAnswer, { handIn, solved }: AnswerContext): readonly Correction[] {
+	const question = findQuestion(solved, answer.question.id);
+	if (question?.kind !== "program" || answer.input === null || !predatesCorrections(handIn.quorate)) return [];
+	const toTest = { lesson: solved, block: inLanguage(question, storedLanguage(answer)), code: answer.input.text };
+	const setup = nullOnError(() => {
+		const lab = labWithCode(serviceTables, solved, toTest.block, toTest.code);
+		const spec = testSpec(describeLab(lab.text, lab.fileName).search, testOverrides(toTest));
+		return prepareSearch(engineContext, lab, spec);
+	});
+	return setup?.corrections ?? [];
+}
+
+/** @returns the corrections by question id, only for the questions that have some */
+export function findCorrectedAnswers(
+	answers: readonly StudentAnswer[],
+	context: AnswerContext,
+): ReadonlyMap<string, readonly Correction[]> {
+	const entries = answers.map((answer) => {
+		const find = answer.question.kind === "program" ? testCorrections : runCorrections;
+		return [answer.question.id, find(answer, context)] as const;
+	});
+	return new Map(entries.filter(([, corrections]) => corrections.length > 0));
+}
+
+export function flagCorrectedAnswers(
+	{ id }: Lesson,
+	corrected: ReadonlyMap<string, readonly Correction[]>,
+): readonly Flag[] {
+	if (corrected.size === 0) return [];
+	const names = [...corrected.keys()].map((question) => qualifiedQuestionId(id, question)).join(", ");
+	const reasons = [...new Set([...corrected.values()].flat().map(describeCorrection))].join(" ");
+	const reason = `Mark ${names} yourself, because the student's version of Quorate may have shown another result. ${reasons}`;
+	return [{ kind: "version", reason }];
+}
