@@ -1,0 +1,182 @@
+/**
+ * Files of release 7043e85d whose results a corrected check or service can change. If a test here fails, change the
+ * product and not the archive; test/fixtures/releases/README.md describes it.
+ */
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { parse } from "csv-parse/sync";
+import { describe, expect, test } from "vitest";
+import { readKey } from "../../src/application/assignment/assignment.ts";
+import { labSearchSpec, testSpec } from "../../src/application/batch/test-spec.ts";
+import { programBlocksOf, starterCode } from "../../src/application/lesson/exercise.ts";
+import { labWithCode } from "../../src/engine/program-test/lab-with-code.ts";
+import { prepareSearch } from "../../src/engine/search/search-setup.ts";
+import { prepareSweep } from "../../src/engine/sweep/sweep-setup.ts";
+import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
+import { markCommand, type PoolFactory } from "../../src/main/cli/marking/mark-command.ts";
+import { Terminal } from "../../src/main/cli/terminal.ts";
+import { verifySession } from "../../src/main/log-queries/verify-job.ts";
+import { engineContext } from "../../src/main/run/engine-context.ts";
+import { readLab } from "../../src/main/run/lab-catalog.ts";
+import { lessonIds, parseWithLabs, readListedLessonText } from "../../src/main/run/lesson-catalog.ts";
+import { changedParts } from "../../src/main/run/parts.ts";
+import { openSession } from "../../src/main/session-store/reader.ts";
+import { registry, serviceTables } from "../../src/os/registry.ts";
+import { describeLab } from "../../src/shared/lab/compile.ts";
+import { record, runCli } from "../support/command-line.ts";
+import { testLab } from "../support/lab-window.ts";
+import { setUpFilesOf } from "../support/release-archive.ts";
+
+setUpFilesOf("7043e85d-corrected");
+
+const correctedRule = "The rule of the check queue.noLostMessage was corrected: ";
+const correctedService = "The service web-server was corrected: ";
+const read = (path: string): string => readFileSync(path, "utf8");
+
+describe("a session", () => {
+	test.each([
+		{ session: "rule", reason: "The rule of the check db.noLostWrite was corrected: " },
+		{ session: "events", reason: correctedService },
+	])("with corrected $session opens whole, and says why it no longer verifies", async ({ session, reason }) => {
+		const path = `${session}.quorate`;
+		expect(await runCli(["verify", path])).toMatchObject({
+			out: expect.stringMatching(new RegExp(`^PARTLY VERIFIED[^]*${reason}`)),
+		});
+		expect((await runCli(["replay", path, "--summary"])).err).toContain(reason);
+		expect(await verifySession(path, { branch: null, registry, onProgress: () => {} })).toMatchObject({
+			result: "partly",
+			branches: [{ text: expect.stringContaining(reason) }],
+		});
+
+		mkdirSync("library");
+		copyFileSync(path, `library/${path}`);
+		const { service, connectClient } = testLab(`${process.cwd()}/library`);
+		const opening = connectClient().call("runs.open", { session, branch: 0, salvage: false });
+		const { run } = await opening.finally(() => service.close());
+		expect(run).toMatchObject({ finished: true, error: null });
+		expect(run.corrections?.join()).toContain(reason);
+	});
+
+	test("is not outdated by a corrected rule, and a new one records the rule's version", async () => {
+		await record("new.quorate", ["primary-replicas", "--until", "1s"]);
+		const versions = ["rule.quorate", "new.quorate"].map((path) => {
+			const session = openSession(path);
+			expect(changedParts(session, registry)).toEqual([]);
+			session.close();
+			return session.header.serviceVersions["db.noLostWrite"];
+		});
+		expect(versions).toEqual([undefined, 2]);
+		expect((await runCli(["verify", "new.quorate"])).out).toMatch(/^PASS[^\n]*\n$/);
+	});
+});
+
+describe("marking", () => {
+	const questions = ["dropped", "lose", "keep", "break", "site"];
+	const pool = {
+		threads: 1,
+		run: async (task: keyof typeof workerTasks, input: never) => workerTasks[task](input),
+		close: async () => {},
+	} as ReturnType<PoolFactory>;
+
+	function readMarks(out: string) {
+		const rows = parse<Record<string, string>>(read(out), { bom: true, columns: true });
+		const toMarks = (row: Record<string, string>) => ({
+			points: questions.map((question) => row[`corrected/${question}`]),
+			remarks: row.remarks,
+		});
+		return Object.fromEntries(rows.map((row) => [row.name, toMarks(row)]));
+	}
+
+	async function mark(out: string) {
+		const stream = { on: () => {}, write: () => {} } as never;
+		const flags = { key: "corrected.key.json", out, for: "table", timeLimit: "5min", memoryMb: "1024" };
+		await markCommand("in", { ...flags, assign: [], set: [] }, new Terminal(stream, stream, {}), () => pool);
+		return readMarks(out);
+	}
+
+	test("leaves touched answers to the teacher with the reasons, and keeps the points of all others", async () => {
+		const released = readMarks("marks.csv");
+		const { touched, untouched } = await mark("new.csv");
+		expect(untouched).toEqual(released.untouched);
+		expect(touched?.points).toEqual(["2", "to mark", "to mark", "to mark", "to mark"]);
+		expect(touched?.remarks).toContain("Mark corrected/lose, corrected/keep, corrected/site yourself");
+		expect(touched?.remarks).toContain(
+			"cannot be repeated, because this differs in your Quorate: the service web-server",
+		);
+		expect(touched?.remarks).toContain(correctedRule);
+		expect(touched?.remarks).toContain(correctedService);
+	});
+
+	test("keeps the marks that the release saved", async () => {
+		const released = readMarks("marks.csv");
+		rmSync("marks.csv");
+		expect(await mark("marks.csv")).toEqual(released);
+	});
+
+	test("says why a saved mark goes to the teacher when its question gets other points", async () => {
+		const key = readKey(read("corrected.key.json"), "key");
+		writeFileSync("corrected.key.json", JSON.stringify({ ...key, points: { "corrected/lose": 3 } }));
+		const { touched, untouched } = await mark("marks.csv");
+		expect(untouched).toEqual({ points: ["2", "3", "2", "2", "2"], remarks: "" });
+		expect(touched?.points).toEqual(["2", "to mark", "2", "2", "2"]);
+		expect(touched?.remarks).toContain(correctedRule);
+	});
+
+	test("gives the same answers automatic marks if this version handed them in", async () => {
+		rmSync("in", { recursive: true });
+		const work = ["assignment", "work", "corrected.assignment.json", "--name", "touched"];
+		await runCli([...work, "--answers", "sources/touched.yaml", "--out", "in"]);
+		const { touched } = await mark("new.csv");
+		expect(touched?.remarks).toBe("");
+		expect(touched?.points).toEqual(["2", "2", "0", expect.stringMatching(/^\d$/), "2"]);
+	});
+
+	test("leaves no built-in design task or exercise to the teacher", () => {
+		const touched = lessonIds()
+			.filter((id) => /^(design|exercise)-/.test(id))
+			.flatMap((id) => {
+				const { lesson } = parseWithLabs(readListedLessonText(id, "en"));
+				return programBlocksOf(lesson.steps).flatMap((block) => {
+					const lab = labWithCode(serviceTables, lesson, block, starterCode(lesson, block));
+					const spec = testSpec(describeLab(lab.text, lab.fileName).search);
+					return prepareSearch(engineContext, lab, spec).corrections.map(({ name }) => `${id}: ${name}`);
+				});
+			});
+		expect(touched).toEqual([]);
+	});
+});
+
+describe("a sweep of a lab with a corrected service", () => {
+	const sweep = ["sweep", "./sources/corrected/site.yaml", "--seeds", "2", "--threads", "1", "--out", "site.csv"];
+
+	test("does not continue the release's journal", async () => {
+		expect((await runCli([...sweep, "--part", "1/2"])).err).toContain("made with another version of Quorate");
+	});
+
+	test("does not merge the release's part with a new one", async () => {
+		await runCli([...sweep, "--part", "2/2"]);
+		expect((await runCli([...sweep, "--merge"])).err).toContain("another version of Quorate");
+	});
+});
+
+describe("the corrections of a batch", () => {
+	const labOf = (text: string) => ({ ...readLab("ping"), text });
+	const namesIn = ({ corrections }: { readonly corrections: readonly { name: string }[] }) =>
+		corrections.map(({ name }) => name);
+
+	test("include those of a later combination, and of a measure", () => {
+		const parameter = "{ name: servers, title: Servers, type: integer, min: 1, max: 3, default: 1 }";
+		const site = read("sources/corrected/site.yaml").replace("count: 3", `count: "\${servers}"`);
+		const lab = labOf(`${site}parameters: [${parameter}]\n`);
+		const spec = { variant: "", firstSeed: 1, seeds: 1, story: [], untilUs: null, exploreRaces: false };
+		const namesWith = (values: string, measures: string[] = []) =>
+			namesIn(prepareSweep(engineContext, lab, { ...spec, settings: [{ name: "servers", values }], measures }));
+		expect(namesWith("1")).toEqual([]);
+		expect(namesWith("1,3")).toEqual(["web-server"]);
+		expect(namesWith("1", ["holds db.noLostWrite"])).toEqual(["db.noLostWrite"]);
+	});
+
+	test("include an invariant that only the search adds", () => {
+		const lab = labOf(read("sources/corrected/model.yaml"));
+		expect(namesIn(prepareSearch(engineContext, lab, labSearchSpec()))).toContain("db.noLostWrite");
+	});
+});
