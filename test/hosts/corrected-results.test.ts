@@ -6,9 +6,8 @@ import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "no
 import { parse } from "csv-parse/sync";
 import { describe, expect, test } from "vitest";
 import { readKey } from "../../src/application/assignment/assignment.ts";
-import { labSearchSpec, testSpec } from "../../src/application/batch/test-spec.ts";
+import { labSearchSpec } from "../../src/application/batch/test-spec.ts";
 import { programBlocksOf, starterCode } from "../../src/application/lesson/exercise.ts";
-import { labWithCode } from "../../src/engine/program-test/lab-with-code.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { prepareSweep } from "../../src/engine/sweep/sweep-setup.ts";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
@@ -20,8 +19,7 @@ import { readLab } from "../../src/main/run/lab-catalog.ts";
 import { lessonIds, parseWithLabs, readListedLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { changedParts } from "../../src/main/run/parts.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import { registry, serviceTables } from "../../src/os/registry.ts";
-import { describeLab } from "../../src/shared/lab/compile.ts";
+import { registry } from "../../src/os/registry.ts";
 import { record, runCli } from "../support/command-line.ts";
 import { testLab } from "../support/lab-window.ts";
 import { setUpFilesOf } from "../support/release-archive.ts";
@@ -98,7 +96,8 @@ describe("marking", () => {
 		const { touched, untouched } = await mark("new.csv");
 		expect(untouched).toEqual(released.untouched);
 		expect(touched?.points).toEqual(["2", "to mark", "to mark", "to mark", "to mark"]);
-		expect(touched?.remarks).toContain("Mark corrected/lose, corrected/keep, corrected/site yourself");
+		expect(touched?.remarks).toContain("Mark corrected/lose, corrected/keep yourself");
+		expect(touched?.remarks).toContain("Mark corrected/site yourself");
 		expect(touched?.remarks).toContain(
 			"cannot be repeated, because this differs in your Quorate: the service web-server",
 		);
@@ -130,18 +129,28 @@ describe("marking", () => {
 		expect(touched?.points).toEqual(["2", "2", "0", expect.stringMatching(/^\d$/), "2"]);
 	});
 
-	test("leaves no built-in design task or exercise to the teacher", () => {
-		const touched = lessonIds()
-			.filter((id) => /^(design|exercise)-/.test(id))
-			.flatMap((id) => {
-				const { lesson } = parseWithLabs(readListedLessonText(id, "en"));
-				return programBlocksOf(lesson.steps).flatMap((block) => {
-					const lab = labWithCode(serviceTables, lesson, block, starterCode(lesson, block));
-					const spec = testSpec(describeLab(lab.text, lab.fileName).search);
-					return prepareSearch(engineContext, lab, spec).corrections.map(({ name }) => `${id}: ${name}`);
-				});
-			});
-		expect(touched).toEqual([]);
+	test("counts a corrected rule against a design only if it differs in a run of the test", () => {
+		const [lesson] = readKey(read("corrected.key.json"), "key").parts.flatMap(({ cases }) => cases);
+		const [block] = programBlocksOf(lesson!.steps);
+		const correctionsWith = (commands: string) => {
+			const task = lesson!
+				.labs![block!.lab]!.replace("answered 100% of visit within 800ms after 1.5s", "holds db.noLostWrite")
+				.replace("ratePerSecond: 5", "ratePerSecond: 5, idempotentRatio: 0")
+				.replace('"1s crash <web>"', commands);
+			const code = read("sources/replicated.yaml").replace("Second: 5", "Second: 5, idempotentRatio: 0");
+			const toMark = { lesson: { labs: { [block!.lab]: task } }, block: block!, code, predatesCorrections: true };
+			return workerTasks.testCode(toMark).corrections?.map(({ name }) => name);
+		};
+		expect(correctionsWith('"1s crash <web>"')).toEqual(["web-server"]);
+		expect(correctionsWith('"1s crash db-*", "2s wipe db-*"')).toEqual(["web-server", "db.noLostWrite"]);
+	});
+
+	test.each(lessonIds().filter((id) => id.startsWith("design-")))("marks the starting design of %s itself", (id) => {
+		const { lesson } = parseWithLabs(readListedLessonText(id, "en"));
+		for (const block of programBlocksOf(lesson.steps)) {
+			const toMark = { lesson, block, code: starterCode(lesson, block), predatesCorrections: true };
+			expect(workerTasks.testCode(toMark).corrections ?? []).toEqual([]);
+		}
 	});
 });
 

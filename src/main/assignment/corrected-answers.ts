@@ -1,15 +1,11 @@
 /**
  * Finds the answers that the student's version of Quorate may have judged differently, although their recording replays
  * exactly or they have none. They are left to the teacher, so that a corrected check or service changes no points by
- * itself.
+ * itself. For programs and designs, see corrected-tests.ts.
  */
 
 import type { StudentAnswer } from "../../application/assignment/answers.ts";
-import type { Flag } from "../../application/assignment/marked-hand-in.ts";
-import { findQuestion, needsOnlyLab, qualifiedQuestionId } from "../../application/assignment/questions.ts";
-import { testSpec } from "../../application/batch/test-spec.ts";
-import { storedLanguage } from "../../application/lesson/action-log.ts";
-import { inLanguage } from "../../application/lesson/exercise.ts";
+import { needsOnlyLab } from "../../application/assignment/questions.ts";
 import { conditionParts, isExpression } from "../../application/lesson/expressions.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import type { RunPoint } from "../../application/lesson/simulation.ts";
@@ -17,21 +13,15 @@ import { tryInput } from "../../application/lesson/tasks.ts";
 import { InvariantMonitor } from "../../core/invariants.ts";
 import type { Invariant } from "../../core/node-api.ts";
 import { LessonRun } from "../../engine/lesson/lesson-run.ts";
-import { labWithCode } from "../../engine/program-test/lab-with-code.ts";
-import { testOverrides } from "../../engine/program-test/program-tests.ts";
-import { prepareSearch } from "../../engine/search/search-setup.ts";
 import {
 	type Correction,
 	correctedServices,
-	describeCorrection,
 	invariantsIn,
 	invariantVersion,
 	predatesCorrections,
 	toCorrection,
 } from "../../engine/services/corrections.ts";
-import { registry, serviceTables } from "../../os/registry.ts";
-import { nullOnError } from "../../shared/errors.ts";
-import { describeLab } from "../../shared/lab/compile.ts";
+import { registry } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { engineContext } from "../run/engine-context.ts";
 import { recordedInvariantVersion } from "../run/parts.ts";
@@ -110,38 +100,11 @@ function runCorrections(answer: StudentAnswer, context: AnswerContext): readonly
 	});
 }
 
-/** A test has no recording, so every correction that its lab uses counts. Code that is refused stays refused. */
-function testCorrections(answer: StudentAnswer, { handIn, solved }: AnswerContext): readonly Correction[] {
-	const question = findQuestion(solved, answer.question.id);
-	if (question?.kind !== "program" || answer.input === null || !predatesCorrections(handIn.quorate)) return [];
-	const toTest = { lesson: solved, block: inLanguage(question, storedLanguage(answer)), code: answer.input.text };
-	const setup = nullOnError(() => {
-		const lab = labWithCode(serviceTables, solved, toTest.block, toTest.code);
-		const spec = testSpec(describeLab(lab.text, lab.fileName).search, testOverrides(toTest));
-		return prepareSearch(engineContext, lab, spec);
-	});
-	return setup?.corrections ?? [];
-}
-
 /** @returns the corrections by question id, only for the questions that have some */
 export function findCorrectedAnswers(
 	answers: readonly StudentAnswer[],
 	context: AnswerContext,
 ): ReadonlyMap<string, readonly Correction[]> {
-	const entries = answers.map((answer) => {
-		const find = answer.question.kind === "program" ? testCorrections : runCorrections;
-		return [answer.question.id, find(answer, context)] as const;
-	});
+	const entries = answers.map((answer) => [answer.question.id, runCorrections(answer, context)] as const);
 	return new Map(entries.filter(([, corrections]) => corrections.length > 0));
-}
-
-export function flagCorrectedAnswers(
-	{ id }: Lesson,
-	corrected: ReadonlyMap<string, readonly Correction[]>,
-): readonly Flag[] {
-	if (corrected.size === 0) return [];
-	const names = [...corrected.keys()].map((question) => qualifiedQuestionId(id, question)).join(", ");
-	const reasons = [...new Set([...corrected.values()].flat().map(describeCorrection))].join(" ");
-	const reason = `Mark ${names} yourself, because the student's version of Quorate may have shown another result. ${reasons}`;
-	return [{ kind: "version", reason }];
 }

@@ -28,8 +28,10 @@ import { expressionsInLesson } from "../../application/lesson/expressions.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
+import { predatesCorrections } from "../../engine/services/corrections.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { findCorrectedAnswers, flagCorrectedAnswers } from "./corrected-answers.ts";
+import { findCorrectedAnswers } from "./corrected-answers.ts";
+import { firstFlagPerKind, flagCorrectedAnswers } from "./flags.ts";
 import { openHandIn } from "./hand-in-file.ts";
 import { type HandInLog, type HandInSource, readHandInLog } from "./hand-in-logs.ts";
 import { type VerifyContext, verifyRun } from "./hand-in-runs.ts";
@@ -93,19 +95,6 @@ export function markHandIn(
 	} finally {
 		recordings?.close();
 	}
-}
-
-/**
- * Keeps the first flag of each kind, which is enough to follow up with the student. A `version` flag names answers for
- * the teacher to mark, so it gets the sentences of all, each once.
- */
-function firstFlagPerKind(flags: readonly Flag[]): Flag[] {
-	const versionSentences = new Set(
-		flags.flatMap(({ kind, reason }) => (kind === "version" ? reason.split(/(?<=\.) /) : [])),
-	);
-	return flags
-		.filter(({ kind }, index) => flags.findIndex((other) => other.kind === kind) === index)
-		.map((flag) => (flag.kind === "version" ? { ...flag, reason: [...versionSentences].join(" ") } : flag));
 }
 
 interface MarksAndFlags {
@@ -215,7 +204,7 @@ function verifyLesson(
 	// A corrected goal can be reached at another time, which must not look like an edited recording.
 	const comparable = answers.filter(({ question }) => !corrected.has(question.id));
 	const { flags: recordingFlags, unusable } = verifyRecordings(comparable, logged, context);
-	const flags = [...recordingFlags, ...flagCorrectedAnswers(solved, corrections)];
+	const flags = [...recordingFlags, ...flagCorrectedAnswers(solved.id, corrections)];
 	const ownSeeds = allowedSeeds(assigned, handIn);
 	const foreignSeed = answers.find(({ point }) => point !== null && !ownSeeds.has(point.seed))?.point?.seed;
 	if (foreignSeed === undefined) return { flags, unusable, corrected };
@@ -254,6 +243,7 @@ function markLesson(
 		const automaticMark = simulator.run(markAnswer(question, answer, { pointsMax, firstCase }), watch);
 		const isAboutRun = question.kind !== "write" && question.kind !== "program";
 		const hasVersionMismatch = isCorrected || (isRunUnknown && isAboutRun && automaticMark.state === "toMark");
+		const isOldProgram = question.kind === "program" && answer.input !== null && predatesCorrections(handIn.quorate);
 		const mark = {
 			lesson: solved.id,
 			...automaticMark,
@@ -261,6 +251,7 @@ function markLesson(
 			branch: runReference?.branch ?? 0,
 			atUs: loggedAnswer.point?.atUs ?? 0,
 			...(hasVersionMismatch && { hasVersionMismatch }),
+			...(isOldProgram && { predatesCorrections: isOldProgram }),
 		};
 		if (handIn.version !== 1) return [mark];
 		const typedText = handIn.answers.find(

@@ -5,18 +5,17 @@
 
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
-import type { ProgramVerdict } from "../../application/assignment/program-verdict.ts";
 import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
 import type { SimulationRequest, SimulationResult } from "../../application/lesson/simulation.ts";
 import { compareAnswers } from "../../application/marking/similarity/compare-answers.ts";
 import { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
 import { type Finding, walkLesson } from "../../engine/lesson/lesson-walk.ts";
-import type { CodeToTest } from "../../engine/program-test/program-tests.ts";
-import { checkExercises, testCode } from "../../engine/program-test/program-tests.ts";
+import { checkExercises } from "../../engine/program-test/program-tests.ts";
 import type { ProgramLanguage } from "../../shared/program/language.ts";
 import { engineContext } from "../run/engine-context.ts";
 import { createPlanCache } from "../run/lesson-catalog.ts";
 import { type TaskDeclarations, withFiles, withoutFiles } from "../threads/task-needs.ts";
+import { type CodeToMark, type MarkingVerdict, testForMarking } from "./corrected-tests.ts";
 import { lessonEditorTaskNeeds, lessonEditorTasks } from "./lesson-editor-tasks.ts";
 import { type HandInFile, markHandIn } from "./mark-hand-in.ts";
 import { type HandInWork, type RecordedHandIn, recordHandIn, writeHandIn } from "./save-hand-in.ts";
@@ -47,7 +46,7 @@ export const workerTasks = {
 		return checkExercises(engineContext, lesson, firstSeed, languages);
 	},
 
-	testCode: (toTest: CodeToTest): ProgramVerdict => testCode(engineContext, toTest),
+	testCode: (toTest: CodeToMark): MarkingVerdict => testForMarking(engineContext, toTest),
 
 	/** Leaves programs unmarked; see `ProgramMarker`. */
 	markHandIn({

@@ -25,6 +25,8 @@ import { compile } from "../../engine/run/lab-text.ts";
 import { labOverridesOf, prepareSearch } from "../../engine/search/search-setup.ts";
 import { registry, serviceTables } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import type { CodeToMark, MarkingVerdict } from "../assignment/corrected-tests.ts";
+import { firstFlagPerKind, flagCorrectedAnswers } from "../assignment/flags.ts";
 import { hashJson } from "../batch/identity.ts";
 import { failureOverrides, saveFailure } from "../batch/search-session.ts";
 import { engineContext } from "../run/engine-context.ts";
@@ -60,11 +62,11 @@ function toMarkedLevel(verdict: LevelVerdict): MarkedLevel {
 }
 
 /** @param verdict must be conclusive */
-function markProgram(mark: QuestionMark, verdict: ProgramVerdict): QuestionMark {
+function markProgram(mark: QuestionMark, verdict: MarkingVerdict): QuestionMark {
 	const levels = verdict.levels?.map(toMarkedLevel);
 	const design = verdict.design && { cost: verdict.design.cost, budget: verdict.design.budget };
 	const test = { ...toOutcome(verdict), ...(levels && { levels }), ...(design && { design }) };
-	if (mark.hasVersionMismatch) return { ...mark, test };
+	if (verdict.corrections?.length) return { ...mark, test, hasVersionMismatch: true };
 	const isPartly = levels?.some(({ isPassed, weight }) => isPassed && weight > 0) === true;
 	const state = verdict.status === "passed" ? "right" : isPartly ? "partly" : "wrong";
 	return withProgramPointsMax({ ...mark, test, state }, mark.pointsMax);
@@ -72,10 +74,10 @@ function markProgram(mark: QuestionMark, verdict: ProgramVerdict): QuestionMark 
 
 export class ProgramMarker {
 	readonly #key: AssignmentKey;
-	readonly #runTest: (toTest: CodeToTest) => Promise<ProgramVerdict>;
-	readonly #verdicts = new Map<string, Promise<ProgramVerdict>>();
+	readonly #runTest: (toTest: CodeToMark) => Promise<MarkingVerdict>;
+	readonly #verdicts = new Map<string, Promise<MarkingVerdict>>();
 
-	constructor(key: AssignmentKey, runTest: (toTest: CodeToTest) => Promise<ProgramVerdict>) {
+	constructor(key: AssignmentKey, runTest: (toTest: CodeToMark) => Promise<MarkingVerdict>) {
 		this.#key = key;
 		this.#runTest = runTest;
 	}
@@ -87,14 +89,17 @@ export class ProgramMarker {
 	async mark(result: MarkedHandIn): Promise<MarkedHandIn> {
 		const questions: QuestionMark[] = [];
 		const flags: Flag[] = [];
-		for (const mark of result.questions) {
+		for (const { predatesCorrections = false, ...mark } of result.questions as readonly QuestionMark[]) {
 			if (mark.kind !== "program" || mark.state !== "toMark" || mark.isUnseen) {
 				questions.push(mark);
 				continue;
 			}
-			const verdict = await this.#test(codeToTest(this.#key, result, mark));
+			const verdict = await this.#test({ ...codeToTest(this.#key, result, mark), predatesCorrections });
 			if (isConclusive(verdict)) {
 				questions.push(markProgram(mark, verdict));
+				const { corrections = [] } = verdict;
+				if (corrections.length > 0)
+					flags.push(...flagCorrectedAnswers(mark.lesson, new Map([[mark.question, corrections]])));
 				continue;
 			}
 			const subject = mark.isDesign ? "design" : "program";
@@ -103,10 +108,10 @@ export class ProgramMarker {
 			const unfinished = [verdict, ...(verdict.levels ?? [])].find(({ status }) => status === "incomplete");
 			questions.push({ ...mark, test: toOutcome(unfinished ?? verdict) });
 		}
-		return { ...result, questions, flags: [...result.flags, ...flags.slice(0, 1)] };
+		return { ...result, questions, flags: firstFlagPerKind([...result.flags, ...flags]) };
 	}
 
-	#test(toTest: CodeToTest): Promise<ProgramVerdict> {
+	#test(toTest: CodeToMark): Promise<MarkingVerdict> {
 		const id = hashJson(toTest);
 		const verdict =
 			this.#verdicts.get(id) ??
