@@ -4,7 +4,7 @@
  *
  * @source Terry and others, Session Guarantees for Weakly Consistent Replicated Data (PDIS 1994)
  */
-import type { CallResult, NodeContext, Task } from "../../core/node-api.ts";
+import type { NodeContext, Task } from "../../core/node-api.ts";
 import { required } from "../../shared/errors.ts";
 import { KeyPlacement } from "../../shared/hashing/key-placement.ts";
 import {
@@ -52,7 +52,7 @@ interface Route {
 
 /** Tells the connections of one node apart. */
 const connectionIdsMax = 0x7fff_ffff;
-/** A client with few tries looks for a newer map when no shard has served it for this long. */
+/** A client with few tries looks for a newer map when no shard has answered it for this long. */
 const mapDoubtUs = 3_000_000;
 
 export class DatabaseConnection implements Connection {
@@ -67,7 +67,7 @@ export class DatabaseConnection implements Connection {
 	readonly #routes: ReadonlyMap<string, Route>;
 	#map: ShardMap;
 	#placement: KeyPlacement;
-	/** When a request first ran out of time, since a shard last served one under the present map. */
+	/** When a request first ran out of time, since a shard last answered one. */
 	#unservedSinceUs: number | null = null;
 
 	constructor(ctx: NodeContext, tries: TryOptions, reads = primaryReads) {
@@ -77,7 +77,7 @@ export class DatabaseConnection implements Connection {
 		this.#reads = reads;
 		this.#tryTimeoutUs = tries.tryTimeoutUs;
 		this.#remembersFailures = tries.remembersFailures === true;
-		this.#silentReplicas = new SilentReplicas(ctx);
+		this.#silentReplicas = new SilentReplicas(ctx, tries.tryTimeoutUs);
 		this.#client = `${ctx.self.name}.${ctx.incarnation}.${ctx.random.below(connectionIdsMax)}`;
 		this.#map = layout.firstMap;
 		this.#placement = new KeyPlacement(this.#map.shards, layout.rule);
@@ -119,14 +119,14 @@ export class DatabaseConnection implements Connection {
 		const candidates = servers.filter((name) => name !== search.server && !this.#silentReplicas.has(name));
 		if (candidates.length === 0) return null;
 		const replica = servers.find((name) => name === preferred) ?? this.#ctx.random.pick(candidates);
-		const send = (timeoutUs: number): Task<CallResult<ReadReply>> =>
-			this.#ctx.call<ReadReply>(replica, readMessage, { ...request, isForReplica: true }, { timeoutUs });
-		const result = yield* send(Math.min(this.#tryTimeoutUs, deadlineUs - this.#ctx.monoUs()));
-		const fullTimeoutUs = this.#tryTimeoutUs;
-		if (!result.ok && this.#remembersFailures)
-			this.#silentReplicas.add(replica, function* () {
-				return (yield* send(fullTimeoutUs)).ok;
-			});
+		const timeoutUs = Math.min(this.#tryTimeoutUs, deadlineUs - this.#ctx.monoUs());
+		const result = yield* this.#ctx.call<ReadReply>(
+			replica,
+			readMessage,
+			{ ...request, isForReplica: true },
+			{ timeoutUs },
+		);
+		if (!result.ok && this.#remembersFailures) this.#silentReplicas.add(replica, request.mapVersion);
 		return result.ok && result.body.kind === "read" ? result.body : null;
 	}
 
@@ -175,11 +175,18 @@ export class DatabaseConnection implements Connection {
 		const hasNewMap = (): Task<boolean> => this.#lookForMap(route, request.mapVersion, deadlineUs);
 		const { reply } = yield* route.search.ask<Reply>(name, request, deadlineUs, hasNewMap);
 		if (reply !== null) this.#unservedSinceUs = null;
-		else if (this.#remembersFailures) this.#doubtMap(route);
+		else if (this.#remembersFailures) this.#rememberFailure(route);
 		if (reply?.kind !== "moved") return reply;
 		this.#adopt(reply.map);
 		if (this.#map.version === request.mapVersion) yield* backOff(this.#ctx);
 		return null;
+	}
+
+	#rememberFailure(route: Route): void {
+		const { failedLeader } = route.search;
+		if (failedLeader !== null && this.#reads.readFrom === "replica")
+			this.#silentReplicas.add(failedLeader, this.#map.version);
+		this.#doubtMap(route);
 	}
 
 	/** A request with few tries has no time to look for a map, so this happens beside the requests. */

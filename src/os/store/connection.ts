@@ -113,6 +113,11 @@ export class LeaderSearch {
 		return this.#server;
 	}
 
+	/** A server that others recommend, but that has failed repeatedly since the last answer. */
+	get failedLeader(): string | null {
+		return this.#failed;
+	}
+
 	/**
 	 * Asks the servers one by one until one can answer.
 	 * @param shouldGiveUp runs after each timeout
