@@ -8,7 +8,7 @@ import type { Fact, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import type { Layout } from "./config.ts";
-import { entryAppended, includes, logChanged, writeAcknowledged } from "./fact-names.ts";
+import { entryAppended, includes, logChanged, roleChanged, writeAcknowledged } from "./fact-names.ts";
 import { HeldEntries, type KeyEntry } from "./held-entries.ts";
 
 export interface Change extends KeyEntry {
@@ -37,6 +37,15 @@ const pendingMax = 4_096;
 /** A run without an end keeps at least half as many of its latest keys. */
 const keysMax = 100_000;
 
+/** A crash of a primary, whose next entry can have reached the disk although its fact was never published. */
+interface Crash {
+	readonly server: string;
+	readonly atUs: number;
+	readonly nextEntry: KeyEntry;
+	hasRestarted: boolean;
+}
+const crashesMax = 100;
+
 const idOf = ({ shard, epoch, index }: KeyEntry): string => `${shard} ${epoch} ${index}`;
 
 export class CommittedChanges {
@@ -49,6 +58,11 @@ export class CommittedChanges {
 	#pending: readonly Change[] = [];
 	/** The latest entries for counters, including those whose condition has failed. */
 	readonly #recent = new RecentMap<string, Change>();
+
+	/** The epochs of the servers that are primaries. */
+	readonly #epochs = new Map<string, number>();
+	/** Without those after which the restarted server had no such entry. */
+	#crashes: readonly Crash[] = [];
 
 	constructor(layout: Layout, counters: Counters, listener: ChangeListener = {}) {
 		this.entries = new HeldEntries(layout);
@@ -66,15 +80,43 @@ export class CommittedChanges {
 		return this.#allOf(key).some((change) => change.committedUs === null && this.entries.survives(change));
 	}
 
+	/**
+	 * Whether a write from this period can be in the log without a fact.
+	 * @returns `unknown` while its primary is down
+	 */
+	mayBeUnseen(fromUs: number, toUs: number): "no" | "unknown" | "yes" {
+		const crashes = this.#crashes.filter(
+			({ atUs, nextEntry }) => atUs >= fromUs && atUs <= toUs && this.entries.survives(nextEntry),
+		);
+		if (crashes.length === 0) return "no";
+		return crashes.some(({ hasRestarted }) => hasRestarted) ? "yes" : "unknown";
+	}
+
 	onFact(fact: Fact): void {
 		if (this.entries.onFact(fact)) this.#listener.onNewLog?.();
 		if (isFact(fact, entryAppended)) this.#onEntry(fact.node, fact.value);
 		else if (isFact(fact, logChanged)) this.#onLog(fact.node, fact.value, fact.atUs);
+		else if (isFact(fact, roleChanged)) this.#onRole(fact.node, fact.value);
 		else if (isFact(fact, writeAcknowledged)) this.#onAcknowledged(fact.value, fact.atUs);
 	}
 
 	onNodeEvent(event: NodeEvent): void {
+		if (event.kind === "crashed") this.#onCrash(event.node, event.atUs);
 		if (this.entries.onNodeEvent(event)) this.#listener.onNewLog?.();
+	}
+
+	#onRole(server: string, { role, epoch }: FactValue<typeof roleChanged>): void {
+		if (role === "primary") this.#epochs.set(server, epoch);
+		else this.#epochs.delete(server);
+	}
+
+	#onCrash(server: string, atUs: number): void {
+		const [shard, epoch] = [this.entries.shardOf(server), this.#epochs.get(server)];
+		this.#epochs.delete(server);
+		if (shard === undefined || epoch === undefined) return;
+		const index = (this.entries.logOf(server).at(-1)?.index ?? 0) + 1;
+		const crash = { server, atUs, nextEntry: { shard, epoch, index, about: "" }, hasRestarted: false };
+		this.#crashes = [...this.#crashes.slice(-crashesMax), crash];
 	}
 
 	#allOf(key: string): readonly Change[] {
@@ -96,6 +138,9 @@ export class CommittedChanges {
 	}
 
 	#onLog(server: string, { history, committed }: FactValue<typeof logChanged>, atUs: number): void {
+		const crash = this.#crashes.find((one) => one.server === server && !one.hasRestarted);
+		if (crash !== undefined && includes(history, crash.nextEntry)) crash.hasRestarted = true;
+		else if (crash !== undefined) this.#crashes = this.#crashes.filter((one) => one !== crash);
 		if (committed === 0 || this.#pending.length === 0) return;
 		const shard = this.entries.shardOf(server);
 		const isCommitted = (change: Change): boolean =>

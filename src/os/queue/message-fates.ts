@@ -68,7 +68,7 @@ export class MessageFates {
 		});
 	}
 
-	/** Whether a message that left its queue and its workers was kept by a paused server, or by a lost removal. */
+	/** Whether a message that left its queue and its workers was spared by a stopped server, or by a lost removal. */
 	get hasSpared(): boolean {
 		return this.#hasSpared;
 	}
@@ -114,14 +114,15 @@ export class MessageFates {
 		const isGone = (message: TrackedMessage): boolean =>
 			message.workers.size === 0 &&
 			!this.#changes.heldOf(effectKey(message.id)).some((change) => entries.hasCopy(change)) &&
-			message.stored !== null &&
-			(!entries.hasCopy(message.stored) || (message.hadEffect && this.#isRemoved(message)));
+			!this.#isStillQueued(message);
 		const owed = [...this.#owed.values()].filter((message) => !this.#mayTakeEffect(message));
 		return [...owed, ...this.#done.values()].filter(isGone);
 	}
 
-	#isRemoved({ removal }: TrackedMessage): boolean {
-		return removal !== null && this.#changes.entries.hasCopy(removal);
+	#isStillQueued({ isInQueue, stored, removal }: TrackedMessage): boolean {
+		const { entries } = this.#changes;
+		if (stored === null) return isInQueue;
+		return entries.hasCopy(stored) && (isInQueue || (removal !== null && !entries.hasCopy(removal)));
 	}
 
 	#find(id: string): TrackedMessage | undefined {
@@ -221,7 +222,7 @@ export class MessageFates {
 		const isPending = this.#changes.isPending(key);
 		message.hadEffect ||= isPending;
 		if (message.workers.size > 0 || isPending) return;
-		if (!message.isInQueue && this.#mayTakeEffect(message)) return;
+		if (!message.isInQueue && (this.#mayTakeEffect(message) || this.#isUnseen(message) === "unknown")) return;
 		this.#inDoubt.delete(message);
 		if (message.isInQueue) {
 			if (message.isDead) this.#listener("dead", message);
@@ -233,13 +234,20 @@ export class MessageFates {
 		}
 	}
 
-	#mayTakeEffect({ id, saving }: TrackedMessage): boolean {
+	#mayTakeEffect(message: TrackedMessage): boolean {
+		const { id, saving } = message;
 		if (this.#changes.isPending(effectKey(id))) return true;
 		if (saving === null || saving.sentUs === null) return false;
 		if (this.#nowUs < saving.sentUs + lateWriteUs) return true;
 		const isInMailbox = this.#pausedServers.size > 0 || this.#nowUs < this.#resumedUs + lateWriteUs;
-		this.#hasSpared ||= isInMailbox;
-		return isInMailbox;
+		const isUnseen = this.#isUnseen(message);
+		this.#hasSpared ||= isInMailbox || isUnseen !== "no";
+		return isInMailbox || isUnseen === "yes";
+	}
+
+	#isUnseen({ saving }: TrackedMessage): ReturnType<CommittedChanges["mayBeUnseen"]> {
+		const sentUs = saving?.sentUs ?? null;
+		return sentUs === null ? "no" : this.#changes.mayBeUnseen(sentUs, sentUs + lateWriteUs);
 	}
 
 	/** After a failover has lost its removal, the queue finds the message again when it next uses the slot. */
