@@ -1,8 +1,9 @@
 /** Why a cache returned an old version, or lets its reads through to the database. Pure. */
 import { asMap } from "../../shared/encoding/plain-value.ts";
+import type { FactValue } from "../../shared/fact.ts";
 import { selectsNode } from "../../shared/plan/plan-index.ts";
 import { pluralise } from "../../shared/plural.ts";
-import type { LoggedMessage } from "../../shared/story/story-log.ts";
+import type { LoggedFact, LoggedMessage } from "../../shared/story/story-log.ts";
 import type {
 	ClusterState,
 	MessageWording,
@@ -19,6 +20,7 @@ import {
 	fieldsOf,
 	hasArrived,
 	inspected,
+	listIn,
 	reasonAt,
 	secondsBefore,
 	settingsOf,
@@ -79,6 +81,34 @@ export function whyMissing(scene: Scene, state: ClusterState, reader: Reader): N
 	return null;
 }
 
+/** The database has committed a newer version, but its writer never got the answer. */
+function tellUnansweredWrite(scene: Scene, hit: LoggedFact<FactValue<typeof cacheUsed>>): Tale | null {
+	const { item, version } = hit.value;
+	const calls = (name: string): readonly LoggedMessage[] =>
+		scene.log.messages(secondsBefore(hit.atUs, historySeconds), name).filter(({ isReply }) => !isReply);
+	const write = calls(writeMessage).find((call) => {
+		const put = asMap(listIn(asMap(fieldsOf(call).transaction).run)[0]);
+		return put.key === item && put.value === Number(version) + 1 && hasArrived(call, hit.atUs);
+	});
+	const lookup = calls(getMessage).findLast(({ to, reply }) => to === hit.node && reply?.atUs === hit.atUs);
+	if (write === undefined || lookup === undefined) return null;
+	const detail = `${write.from} never learned that its write was committed, and no invalidation came after it.`;
+	return {
+		title: "Why this read was out of date",
+		reasons: [
+			reasonAt(hit.node, "cache.unansweredWrite", `${hit.node} returns version ${version} of ${item}:`, detail),
+		],
+		path: [
+			{
+				text: `${write.from} writes version ${Number(version) + 1} of ${item}, but gets no answer.`,
+				messages: [write],
+			},
+			{ text: `Later, ${lookup.from} still gets version ${version}.`, messages: [lookup], strand: 1 },
+		],
+		atUs: lookup.reply?.endUs ?? hit.atUs,
+	};
+}
+
 function tellStaleHit(scene: Scene): Tale | null {
 	const { log } = scene;
 	const hit = evidenceFact(scene, cacheUsed);
@@ -94,7 +124,7 @@ function tellStaleHit(scene: Scene): Tale | null {
 	const ended =
 		scene.check?.invariant === "cache.freshReads" ? writes.find(({ value }) => value.step !== "saved") : writes[0];
 	const write = writes.find(({ node, value }) => node === ended?.node && value.version === ended.value.version);
-	if (write === undefined) return null;
+	if (write === undefined) return tellUnansweredWrite(scene, hit);
 	const writer = write.node;
 	const before = (atUs: number, name: string): readonly LoggedMessage[] =>
 		log.messages(secondsBefore(atUs, historySeconds), name).filter(({ isReply }) => !isReply);

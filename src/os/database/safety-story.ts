@@ -97,21 +97,21 @@ function deliveryTo({ log }: Scene, { appends, key, holders }: Origin, node: str
 	return [{ text: `${append.from} sends the new value of ${key} to ${node}, ${outcome}.`, messages: [append] }];
 }
 
-/** @param node has the call's key now. @returns null unless it is its shard's only server, and was wiped after the call */
+/** @param node has the call's key now. @returns null unless all servers of its shard were wiped after the call */
 function tellWipe(scene: Scene, call: LoggedMessage, node: string): Tale | null {
 	const wipes = scene.log.events({ fromUs: call.atUs, toUs: failedUsOf(scene) }, "diskWiped");
 	const layout = layoutOf(scene.plan);
-	const isAlone = layout.shards.some((shard) => layout.serversOf(shard).join() === node);
-	if (!isAlone || !wipes.some((wipe) => wipe.node === node)) return null;
+	const servers = layout.shards.map((shard) => layout.serversOf(shard)).find((names) => names.includes(node));
+	if (!servers?.every((server) => wipes.some((wipe) => wipe.node === server))) return null;
 	const deed = call.name === readMessage ? "reads" : "writes";
 	const text = `${call.from} ${deed} ${operationOf(call).key}, which is on the disk of ${call.to}.`;
-	const reason = reasonAt(
-		node,
-		"db.onlyCopy",
-		`${node} has lost its keys:`,
-		"its disk was wiped, and it has no replica.",
-	);
-	const move = call.to === node ? [] : [{ text: `Later, the key moves to ${node}.` }];
+	const others = servers.filter((server) => server !== node);
+	const rest =
+		others.length === 0
+			? "it has no replica"
+			: `so ${others.length === 1 ? "was that" : "were those"} of ${joinWithAnd(others)}`;
+	const reason = reasonAt(node, "db.onlyCopy", `${node} has lost its keys:`, `its disk was wiped, and ${rest}.`);
+	const move = servers.includes(call.to) ? [] : [{ text: `Later, the key moves to ${node}.` }];
 	return { title: lossTitle, reasons: [reason], path: [{ text, messages: [call] }, ...move] };
 }
 
@@ -152,7 +152,7 @@ export function tellLoss(scene: Scene, call: LoggedMessage, home = call.to): Tal
 	};
 }
 
-/** The first write of a shard that its new primary lacks, or that was on the wiped disk of its only server. */
+/** The first write of a shard that its new primary lacks, or that was on the disks of its wiped servers. */
 export function tellLostWrite(scene: Scene): Tale | null {
 	const { log } = scene;
 	const failedUs = failedUsOf(scene);

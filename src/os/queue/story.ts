@@ -1,5 +1,6 @@
 /** Why a message took effect twice, was lost, was given up or is stuck. Pure. */
 import type { PlainValue } from "../../shared/codec.ts";
+import { asMap } from "../../shared/encoding/plain-value.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { LoggedFact, LoggedMessage } from "../../shared/story/story-log.ts";
 import type {
@@ -18,6 +19,7 @@ import {
 	evidenceFact,
 	fieldsOf,
 	hasArrived,
+	listIn,
 	reasonAt,
 	secondsBefore,
 	serversText,
@@ -31,7 +33,7 @@ import { writeMessage } from "../database/protocol.ts";
 import { tellLoss } from "../database/safety-story.ts";
 import { readQueueConfig } from "./config.ts";
 import { acknowledgeMessage, appendMessage, receiveMessage } from "./contract.ts";
-import { queueChanged, queueService, workerService, workerStepped } from "./fact-names.ts";
+import { effectKey, queueChanged, queueService, workerService, workerStepped } from "./fact-names.ts";
 import { MessageFates, type TrackedMessage } from "./message-fates.ts";
 import { feedNodeEvent, messageNoun, nodeEventKinds, readWorkerLeniently } from "./work.ts";
 
@@ -188,8 +190,31 @@ function lostBy({ log, plan }: Scene, atUs: number): readonly TrackedMessage[] {
 	return [...lost, ...fates.listUnnoticedLosses()];
 }
 
-function tellLost(scene: Scene, { id, queue, number }: TrackedMessage, atUs: number): Tale | null {
-	const title = "Why this message was lost";
+const lossTitle = "Why this message was lost";
+
+/** The queue has removed the message, and the database has not kept the entry with its effect. */
+function tellLostEffect(scene: Scene, { id, queue, number }: TrackedMessage, atUs: number): Tale | null {
+	const write = scene.log
+		.messages(secondsBefore(atUs, historySeconds), writeMessage)
+		.filter((call) => asMap(listIn(asMap(fieldsOf(call).transaction).run)[0]).key === effectKey(id))
+		.find((call) => hasArrived(call, atUs));
+	if (write === undefined) return null;
+	const reason = reasonAt(
+		write.to,
+		"queue.effectDropped",
+		`The effect of message ${number} is lost:`,
+		`${write.to} had it in its log, but a failover or a wipe has replaced that log.`,
+	);
+	const path = [
+		{ text: `${write.from} sends the effect of message ${number} to ${write.to}.`, messages: [write] },
+		{ text: `${queue} no longer has the message, so no other worker gets it.` },
+	];
+	return { title: lossTitle, reasons: [reason], path, atUs };
+}
+
+function tellLost(scene: Scene, message: TrackedMessage, atUs: number): Tale | null {
+	if (message.hadEffect) return tellLostEffect(scene, message, atUs);
+	const { id, queue, number } = message;
 	const own = scene.log.facts(upTo(atUs), queueChanged).filter(({ value }) => value.message?.id === id);
 	const job = lastJobOf(scene, id, atUs);
 	if (job !== null && own.at(-1)?.value.did === "remove") {
@@ -199,7 +224,7 @@ function tellLost(scene: Scene, { id, queue, number }: TrackedMessage, atUs: num
 			passageOf(job, queue, "acknowledges it at once"),
 			{ text: `${queue} removes the message, so no other worker gets it.` },
 		];
-		return mishapOf(job) === null ? null : { title, reasons, path, atUs };
+		return mishapOf(job) === null ? null : { title: lossTitle, reasons, path, atUs };
 	}
 	const appendedUs = own[0]?.atUs ?? atUs;
 	const write = scene.log
@@ -212,7 +237,7 @@ function tellLost(scene: Scene, { id, queue, number }: TrackedMessage, atUs: num
 		`${queue} loses message ${number}:`,
 		"it keeps its messages in the database, which has lost this one.",
 	);
-	return { ...(loss ?? { path: [], atUs }), title, reasons: [dropped, ...(loss?.reasons ?? [])] };
+	return { ...(loss ?? { path: [], atUs }), title: lossTitle, reasons: [dropped, ...(loss?.reasons ?? [])] };
 }
 
 function workersOf(scene: Scene, queue: string): readonly string[] {

@@ -91,6 +91,14 @@ const cases: readonly (Case & { readonly title: string; readonly lines: readonly
 		lines: ["alone, as it has no replica in sync.", "promotes db-2, which is not in sync."],
 	},
 	{
+		title: "all servers wiped",
+		plan: replicas(),
+		commands: ["2s crash db-*", "2s wipe db-*"],
+		seconds: 2.1,
+		check: "no-lost-write",
+		lines: ["its disk was wiped, and so were those of db-1 and db-2."],
+	},
+	{
 		title: "a wiped disk to which the key had moved",
 		plan: loneServers,
 		commands: ["1s ask monitor add E", "2s crash e-1", "2s wipe e-1"],

@@ -233,6 +233,20 @@ const cases: readonly Case[] = [
 		kept,
 		"queue.dropped orders, db.promotedWithout db",
 	],
+	[
+		"a failover drops an effect",
+		{ ...queued("acknowledge: before, work: 1s"), ...replicated },
+		[append, "1300ms partition {worker-* db} {*} for 3s"],
+		kept,
+		"queue.effectDropped db",
+	],
+	[
+		"a writer crashes before the database's answer",
+		written({ cache: "staleLimit: 1s" }),
+		["0s when facts db.entry >= 1 wait 100us then crash admin"],
+		"holds cache.boundedStaleness",
+		"cache.unansweredWrite cache",
+	],
 	["all workers are down", queued(""), ["0s crash worker-*", append], null, "queue.noWorker orders"],
 	[
 		"a poison message is given up",

@@ -199,6 +199,9 @@ export const databaseOracles: Oracles = {
 			"it was wiped": wasWiped(told, node),
 			"it is alone in its shard": peersOf(told, node).length === 0,
 		}),
+		"NODE has lost its keys: its disk was wiped, and so (?:was that|were those) of TEXT.": (told, node) => ({
+			"all servers of its shard were wiped": [node, ...peersOf(told, node)].every((one) => wasWiped(told, one)),
+		}),
 	},
 	"db.replicaBehind": {
 		"NODE answers without the newer value: it is a replica, and is (?:NUMBER entr(?:y|ies) )?behind the primary NODE.":

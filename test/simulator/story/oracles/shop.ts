@@ -3,7 +3,7 @@
 import { readBalancerConfig } from "../../../../src/os/balancer/config.ts";
 import { readCacheConfig } from "../../../../src/os/cache/config.ts";
 import { cacheUsed, itemWritten } from "../../../../src/os/cache/fact-names.ts";
-import { roleChanged } from "../../../../src/os/database/fact-names.ts";
+import { entryAppended, roleChanged } from "../../../../src/os/database/fact-names.ts";
 import { readQueueConfig, readWorkerConfig } from "../../../../src/os/queue/config.ts";
 import { queueChanged, workerStepped } from "../../../../src/os/queue/fact-names.ts";
 import { readWebServerConfig } from "../../../../src/os/web-server/config.ts";
@@ -151,6 +151,16 @@ const changesOf = (told: Told, number: string) =>
 	facts(told, queueChanged).filter(({ body }) => body.message?.number === numberOf(number));
 const hasEffect = (told: Told, number: string): boolean =>
 	stepsOf(told, number).some(({ body }) => body.step === "saved");
+
+const hasEntry = (told: Told, key: string, count: number): boolean =>
+	facts(told, entryAppended).some(({ body }) => body.about === key && Number(body.value) === count);
+
+function hasLostLog(told: Told): boolean {
+	const primaries = new Set(
+		facts(told, roleChanged).flatMap(({ node, body }) => (body.role === "primary" ? node : [])),
+	);
+	return primaries.size > 1 || told.truth.events("diskWiped").length > 0;
+}
 
 /** What a worker did with each of its deliveries of a message, until the queue stopped waiting for it. */
 function jobsOf(told: Told, worker: string, number: string) {
@@ -378,6 +388,23 @@ export const shopOracles: Oracles = {
 			};
 		},
 	},
+	"cache.unansweredWrite": {
+		"NODE returns version NUMBER of NODE: NODE never learned that its write was committed, and no invalidation came after it.":
+			(told, _, version, item, writer) => ({
+				"the database has the next version": hasEntry(told, item, numberOf(version) + 1),
+				"its writer reported no write": staleHit(told, version, item).writes.every(({ node }) => node !== writer),
+				"it sent no invalidation": sent(told, { name: "cache.invalidate", from: writer }).length === 0,
+			}),
+	},
+	"queue.effectDropped": {
+		"The effect of message NUMBER is lost: NODE had it in its log, but a failover or a wipe has replaced that log.": (
+			told,
+			number,
+		) => ({
+			"a server logged it": hasEntry(told, `done ${stepsOf(told, number)[0]?.body.id}`, 1),
+			"there was a failover or a wipe": hasLostLog(told),
+		}),
+	},
 	"queue.crashed": unacknowledged("it crashes first.", (job) => job.hasCrashed && !job.hasAcknowledged),
 	"queue.failed": unacknowledged("it fails, because TEXT.", (job, clause) => job.failure === failures[clause]),
 	"queue.lateAcknowledgement": unacknowledged(
@@ -418,13 +445,10 @@ export const shopOracles: Oracles = {
 			number,
 		) => {
 			const deeds = changesOf({ ...told, atUs: Number.POSITIVE_INFINITY }, number).map(({ body }) => body.did);
-			const primaries = new Set(
-				facts(told, roleChanged).flatMap(({ node, body }) => (body.role === "primary" ? node : [])),
-			);
 			return {
 				...speaks(told, queue),
 				"it was appended, and had no effect": deeds.includes("append") && !hasEffect(told, number),
-				"there was a failover or a wipe": primaries.size > 1 || told.truth.events("diskWiped").length > 0,
+				"there was a failover or a wipe": hasLostLog(told),
 			};
 		},
 	},
