@@ -10,12 +10,14 @@ import { Philox } from "./random.ts";
 
 const bootedId = kindId("nodeBooted");
 const crashedId = kindId("nodeCrashed");
+const driveFailedId = kindId("driveFailed");
 const steppedId = kindId("clockStepped");
 const driftChangedId = kindId("clockDriftChanged");
 const eventKinds = new Map<number, NodeEvent["kind"]>([
 	[bootedId, "booted"],
 	[crashedId, "crashed"],
 	[kindId("diskWiped"), "wiped"],
+	[driveFailedId, "driveFailed"],
 	[steppedId, "clockChanged"],
 	[driftChangedId, "clockChanged"],
 ]);
@@ -38,6 +40,8 @@ export class ClusterTracker implements ClusterView {
 		const id = words[start] as number;
 		const node = this.#plan.nodes[words[start + recordNodeWord] as number]?.name ?? "";
 		const atUs = readUs(words, start + recordAtWord);
+		if (id === driveFailedId)
+			return { node, kind: "driveFailed", drive: words[start + offsetOf("driveFailed", "drive")] as number, atUs };
 		if (id === bootedId)
 			this.#boots.set(node, { incarnation: words[start + offsetOf("nodeBooted", "incarnation")] as number, atUs });
 		else if (id === crashedId) this.#boots.delete(node);

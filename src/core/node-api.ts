@@ -296,7 +296,9 @@ export interface Fact {
 /** Something that happened to a node and that its services cannot publish. */
 export interface NodeEvent {
 	readonly node: string;
-	readonly kind: "booted" | "crashed" | "wiped" | "clockChanged";
+	readonly kind: "booted" | "crashed" | "wiped" | "driveFailed" | "clockChanged";
+	/** For `driveFailed`: the number of the drive, from 0. */
+	readonly drive?: number;
 	/** Simulation time. */
 	readonly atUs: number;
 }

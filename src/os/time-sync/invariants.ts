@@ -69,6 +69,7 @@ class SkewLimited implements InvariantFold {
 	}
 
 	onNodeEvent({ node, kind, atUs }: NodeEvent): string | null {
+		if (kind === "driveFailed") return null;
 		if (kind === "booted") this.#correct(node, 0);
 		return this.#compare(atUs);
 	}
