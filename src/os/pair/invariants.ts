@@ -2,6 +2,7 @@
 import type { Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
+import { erasesJournal } from "../common/journal/erasure.ts";
 import { type Content, orderAcknowledged, recordWritten, roleChanged } from "./fact-names.ts";
 
 class OneWriter implements InvariantFold {
@@ -29,17 +30,24 @@ class NoLostOrder implements InvariantFold {
 	/** The record that the customer received, for each order. */
 	readonly #recordsByOrder = new Map<string, string>();
 	#database = "";
+	#hasDriveFailed = false;
+
+	differsFromFirstVersion(): boolean {
+		return this.#hasDriveFailed;
+	}
 
 	undecided(): string | null {
 		return this.#acknowledged.size > 0 ? null : "no order was acknowledged";
 	}
 
-	onNodeEvent({ node, kind }: NodeEvent): string | null {
-		if (kind !== "wiped" || node !== this.#database) return null;
+	onNodeEvent(event: NodeEvent): string | null {
+		const { node, kind } = event;
+		if (!erasesJournal(event) || node !== this.#database) return null;
+		this.#hasDriveFailed ||= kind === "driveFailed" && this.#records.size > 0;
 		this.#records.clear();
-		return this.#acknowledged.size === 0
-			? null
-			: `the disk of ${node} was wiped, with ${pluraliseUngrouped(this.#acknowledged.size, "acknowledged order")}`;
+		if (this.#acknowledged.size === 0) return null;
+		const orders = pluraliseUngrouped(this.#acknowledged.size, "acknowledged order");
+		return `the disk of ${node} ${kind === "wiped" ? "was wiped" : "failed"}, with ${orders}`;
 	}
 
 	onFact(fact: Fact): string | null {
@@ -108,6 +116,7 @@ export const pairInvariants: readonly Invariant[] = [
 	{
 		name: "pair.noLostOrder",
 		shows: "Every acknowledged order is in the database, in the record that the customer received.",
+		version: 2,
 		facts: [recordWritten, orderAcknowledged],
 		start: () => new NoLostOrder(),
 	},

@@ -158,6 +158,7 @@ export function explainViolation(scene: Scene): Telling<Tale> | Tale | null {
 			path: [],
 		};
 	}
+	if (scene.log.events(secondsBefore(atUs, 0), "driveFailed").some((failure) => failure.index === index)) return null;
 	const writes = scene.log
 		.facts(secondsBefore(atUs, historySeconds), recordWritten)
 		.filter((fact) => fact.index <= index);

@@ -6,6 +6,7 @@ import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { HashRing } from "../../shared/hashing/hash-ring.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
+import { erasesJournal } from "../common/journal/erasure.ts";
 import { readQuorumConfig } from "./config.ts";
 import { quorumStoreService } from "./contract.ts";
 import {
@@ -68,10 +69,20 @@ class NothingLost implements InvariantFold {
 	readonly #everStored = new Set<string>();
 	#isOver = false;
 	#lostCount = 0;
+	#hasDriveFailed = false;
 
-	onNodeEvent({ node, kind }: NodeEvent): null {
-		if (kind === "wiped") this.#forget(node, `its last copy was on the disk of ${node}, which was wiped`);
+	onNodeEvent(event: NodeEvent): null {
+		if (!erasesJournal(event)) return null;
+		const { node, kind } = event;
+		const copyCount = this.#stored.size;
+		this.#forget(node, `its last copy was on the disk of ${node}, which ${kind === "wiped" ? "was wiped" : "failed"}`);
+		this.#hasDriveFailed ||= kind === "driveFailed" && this.#stored.size < copyCount;
 		return null;
+	}
+
+	/** The first version counted more copies, so it also passed if this one does. */
+	differsFromFirstVersion(): boolean {
+		return this.#hasDriveFailed && this.#lostCount > 0;
 	}
 
 	#forget(node: string, cause?: string): void {
@@ -147,6 +158,7 @@ class Converges implements InvariantFold {
 	readonly #stored = new Map<string, Map<string, string>>();
 	readonly #cluster: ClusterView;
 	#hasTwoCopies = false;
+	#hasDriveFailed = false;
 
 	constructor(cluster: ClusterView) {
 		this.#cluster = cluster;
@@ -156,9 +168,16 @@ class Converges implements InvariantFold {
 		return this.#hasTwoCopies ? null : "no key has two copies";
 	}
 
-	onNodeEvent({ node, kind }: NodeEvent): null {
-		if (kind === "wiped") this.#forget(node);
+	onNodeEvent(event: NodeEvent): null {
+		if (!erasesJournal(event)) return null;
+		const hasCopies = [...this.#stored.values()].some((byNode) => byNode.has(event.node));
+		this.#hasDriveFailed ||= event.kind === "driveFailed" && hasCopies;
+		this.#forget(event.node);
 		return null;
+	}
+
+	differsFromFirstVersion(): boolean {
+		return this.#hasDriveFailed;
 	}
 
 	#forget(node: string): void {
@@ -211,12 +230,14 @@ export const quorumInvariants: readonly Invariant[] = [
 	{
 		name: "quorum.nothingLost",
 		shows: "At the end of the run, every acknowledged item is in at least one copy.",
+		version: 2,
 		facts: [itemAdded, versionsStored, hintStored, keysLoaded, itemsDropped],
 		start: () => new NothingLost(),
 	},
 	{
 		name: "quorum.converges",
 		shows: "At the end of the run, all copies of a key are equal, and no running node lacks its copy.",
+		version: 2,
 		facts: [versionsStored, keysLoaded],
 		isAboutEnd: true,
 		start: (cluster) => new Converges(cluster),
