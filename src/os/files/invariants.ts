@@ -5,9 +5,10 @@
  * faults have destroyed more of them than its layout tolerates. Copies that the system itself removed or never wrote do
  * not count as destroyed.
  */
-import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { ClusterView, Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
+import { ErasedStore, erasedStoreFacts } from "../store/erased-store.ts";
 import {
 	blockStated,
 	changeBegun,
@@ -44,11 +45,22 @@ const nothingSaved = "no file was saved";
 const nothingOpened = "no file was opened";
 
 /** A file is only lost if more copies were destroyed than its layout tolerates. */
-function noneLost(): InvariantFold {
+function noneLost(cluster: ClusterView): InvariantFold {
 	const history = new History();
 	const copies = new Copies();
 	const trackedBlocks = new Map<string, TrackedBlock>();
+	const store = new ErasedStore(cluster);
 	let isAnySaved = false;
+	/** A file whose record was lost with the store. It is reported at the end, unless a block is lost before. */
+	let namelessPath: string | undefined;
+	let isReported = false;
+
+	function findNameless(): void {
+		if (namelessPath !== undefined || !store.isErased) return;
+		const blocks = [...trackedBlocks.values()];
+		namelessPath = blocks.find(({ change, isExcused }) => !isExcused && history.isLastAcknowledged(change))?.change
+			.path;
+	}
 
 	/** For a copied block its copies, for a coded one its different shards. */
 	function units(block: string, shards: number): number {
@@ -95,7 +107,20 @@ function noneLost(): InvariantFold {
 
 	return {
 		undecided: () => (isAnySaved ? null : nothingSaved),
+		differsFromFirstVersion: () => isReported,
+		end() {
+			if (namelessPath === undefined) return null;
+			isReported = true;
+			return `${namelessPath} is lost, because every server of the store lost its log, with the names of the files`;
+		},
+		onNodeEvent(event) {
+			store.onNodeEvent(event);
+			findNameless();
+			return null;
+		},
 		onFact(fact: Fact): string | null {
+			store.onFact(fact);
+			findNameless();
 			const answered = history.onFact(fact);
 			if (isFact(fact, changeEnded) && answered !== null && "outcome" in answered && answered.outcome === "done") {
 				isAnySaved = true;
@@ -194,7 +219,8 @@ export const filesInvariants: readonly Invariant[] = [
 	{
 		name: "files.noneLost",
 		shows: "Every acknowledged file can be read, unless more of its copies were destroyed than its layout tolerates.",
-		facts: [...clientFacts, ...copyFacts, blockStated],
+		version: 2,
+		facts: [...clientFacts, ...copyFacts, blockStated, ...erasedStoreFacts],
 		start: noneLost,
 	},
 	{

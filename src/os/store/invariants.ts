@@ -2,13 +2,14 @@
  * The store's guarantee, checked with what clients publish about their requests and answers. For each key, the store
  * behaves like a single copy: no acknowledged write is lost, and no read returns old data (linearizability). Pure.
  */
-import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import type { CallHistory } from "../../shared/check/call-history.ts";
 import { required } from "../../shared/errors.ts";
 import { type Finding, formatSearchStopped } from "../../shared/events/recorded-texts.ts";
 import { isFact } from "../../shared/fact.ts";
 import { isEndlessConfig } from "../common/config/endless.ts";
 import { conflictHistory, conflictSentence } from "./conflict-report.ts";
+import { ErasedStore, erasedStoreFacts } from "./erased-store.ts";
 import { answerReceived, requestSent } from "./fact-names.ts";
 import { KeyHistory } from "./key-history.ts";
 import { type Conflict, explain } from "./linearizability.ts";
@@ -153,16 +154,57 @@ export function onlyClients(fold: InvariantFold, isClient: (node: string) => boo
 	return fold;
 }
 
+/** Also fails, at the end, if the servers have lost everything and no client's history shows it. */
+class StoreLinearizable extends Linearizable {
+	readonly #store: ErasedStore;
+	readonly #otherClients: ReadonlySet<string>;
+	#hasValue = false;
+	#isLost = false;
+	#isLossUnseen = false;
+
+	constructor(cluster: ClusterView) {
+		super(cluster.nodesWith("store-load").some(({ config }) => isEndlessConfig(config)));
+		this.#store = new ErasedStore(cluster);
+		this.#otherClients = new Set(cluster.nodesWith("db-client").map(({ name }) => name));
+	}
+
+	override onFact(fact: Fact): string | null {
+		const isAnswer = isFact(fact, answerReceived);
+		if ((isAnswer || isFact(fact, requestSent)) && this.#otherClients.has(fact.node)) return null;
+		this.#store.onFact(fact);
+		this.#hasValue ||= isAnswer && fact.value.succeeded && fact.value.value !== null;
+		this.#isLost ||= this.#hasValue && this.#store.isErased;
+		return super.onFact(fact);
+	}
+
+	onNodeEvent(event: NodeEvent): null {
+		this.#store.onNodeEvent(event);
+		this.#isLost ||= this.#hasValue && this.#store.isErased;
+		return null;
+	}
+
+	override end(untilUs: number): string | null {
+		const conflict = super.end(untilUs);
+		this.#isLossUnseen = conflict === null && this.#isLost;
+		return this.#isLossUnseen ? "every server of the store lost its log, with the acknowledged writes" : conflict;
+	}
+
+	override finding(): Finding | null {
+		return this.#isLossUnseen ? null : super.finding();
+	}
+
+	differsFromFirstVersion(): boolean {
+		return this.#isLossUnseen;
+	}
+}
+
 export const storeInvariants: readonly Invariant[] = [
 	{
 		name: "store.linearizable",
 		shows:
 			"The store behaves like a single copy: no acknowledged write is lost, and no read returns old data (Herlihy and Wing 1990).",
-		facts: [requestSent, answerReceived],
-		start(cluster) {
-			const isEndless = cluster.nodesWith("store-load").some(({ config }) => isEndlessConfig(config));
-			const others = new Set(cluster.nodesWith("db-client").map(({ name }) => name));
-			return onlyClients(new Linearizable(isEndless), (node) => !others.has(node));
-		},
+		version: 2,
+		facts: [requestSent, answerReceived, ...erasedStoreFacts],
+		start: (cluster) => new StoreLinearizable(cluster),
 	},
 ];

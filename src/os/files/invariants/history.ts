@@ -66,6 +66,14 @@ export class History {
 		);
 	}
 
+	/** Whether the path must still have a file: this one, or that of a later save without an acknowledgement. */
+	isLastAcknowledged(change: Change): boolean {
+		const isUnconfirmedSave = ({ id, outcome }: Change): boolean => id !== null && outcome !== "done";
+		return this.#on(change.path).every(
+			(other) => other === change || other.outcome === "not" || other.ended < change.called || isUnconfirmedSave(other),
+		);
+	}
+
 	/** Whether a client that sent its request at `called` can see this content (null: no file). */
 	mayBeSeen(path: string, id: string | null, called: number): boolean {
 		const isOver = (since: number): boolean =>
