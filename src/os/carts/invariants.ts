@@ -8,11 +8,29 @@ import { cartAnswered } from "./fact-names.ts";
 /**
  * Answers and confirmations are in the order in which the shopper received them. The first `after` items were confirmed
  * before the request, so the answer must contain them. With two tabs it can contain others.
+ *
+ * Shoppers on a restarted node use the same carts again, but count from 0. A loss that only the full count reveals is
+ * reported at the end, so that a violation keeps the time that earlier releases gave it.
  */
 function nothingLost(): InvariantFold {
 	const confirmed = new Map<string, string[]>();
+	/** By cart: the number of items that were confirmed before its node last crashed. */
+	const inherited = new Map<string, number>();
 	let isAnySeenAgain = false;
+	let lossAfterRestart: string | null = null;
+	let isReported = false;
 	return {
+		differsFromFirstVersion: () => isReported,
+		end() {
+			isReported = lossAfterRestart !== null;
+			return lossAfterRestart;
+		},
+		onNodeEvent({ node, kind }) {
+			if (kind !== "crashed") return null;
+			for (const [cartKey, items] of confirmed)
+				if (cartKey.startsWith(`${node} `)) inherited.set(cartKey, items.length);
+			return null;
+		},
 		undecided: () => (isAnySeenAgain ? null : "no shopper opened a cart a second time"),
 		onFact(fact: Fact): string | null {
 			if (!isFact(fact, cartAnswered)) return null;
@@ -20,15 +38,21 @@ function nothingLost(): InvariantFold {
 			const cartKey = `${node} ${fact.value.key}`;
 			if ("gone" in fact.value) {
 				confirmed.delete(cartKey);
+				inherited.delete(cartKey);
 				return null;
 			}
 			const { key, item, items, after, by } = fact.value;
 			const confirmedItems = confirmed.get(cartKey) ?? [];
 			isAnySeenAgain ||= after > 0;
-			const lost = confirmedItems.slice(0, after).filter((thing) => !items.includes(thing));
 			if (item !== null) confirmed.set(cartKey, [...confirmedItems, item]);
-			if (lost.length === 0) return null;
-			return `cart ${key} lost ${lost.join(", ")}: ${by} showed ${pluraliseUngrouped(items.length, "item")} at ${formatDurationUs(atUs)}`;
+			const lossAmongFirst = (count: number): string | null => {
+				const lost = confirmedItems.slice(0, count).filter((thing) => !items.includes(thing));
+				if (lost.length === 0) return null;
+				return `cart ${key} lost ${lost.join(", ")}: ${by} showed ${pluraliseUngrouped(items.length, "item")} at ${formatDurationUs(atUs)}`;
+			};
+			const inheritedCount = inherited.get(cartKey);
+			if (inheritedCount !== undefined) lossAfterRestart ??= lossAmongFirst(inheritedCount + after);
+			return lossAmongFirst(after);
 		},
 	};
 }
@@ -37,6 +61,7 @@ export const cartInvariants: readonly Invariant[] = [
 	{
 		name: "carts.nothingLost",
 		shows: "Every item that a server confirmed is still in the cart later, whichever server answers.",
+		version: 2,
 		facts: [cartAnswered],
 		start: nothingLost,
 	},
