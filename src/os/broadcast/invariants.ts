@@ -3,11 +3,12 @@
  * and do not use the vectors of the messages. Pure folds.
  */
 
-import type { ClusterView, Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
-import { isFact } from "../../shared/fact.ts";
+import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
+import { type FactValue, isFact } from "../../shared/fact.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { memberNamer, numberedAction } from "../common/group/member-names.ts";
+import { readBroadcastConfig } from "./config.ts";
 import { messageDelivered, messagePosted } from "./fact-names.ts";
 
 export function keyOf(sender: number, number: number): string {
@@ -45,6 +46,14 @@ class Delivered {
 		let upTo = this.#upTo.get(sender) ?? 0;
 		while (this.#beyond.delete(idOf({ sender, number: upTo + 1 }))) upTo++;
 		this.#upTo.set(sender, upTo);
+	}
+
+	/** The messages of a sender up to this one that were not delivered here. */
+	gapsUpTo({ sender, number: highest }: MessageId): readonly MessageId[] {
+		const gaps: MessageId[] = [];
+		for (let number = (this.#upTo.get(sender) ?? 0) + 1; number <= highest; number++)
+			if (!this.has({ sender, number })) gaps.push({ sender, number });
+		return gaps;
 	}
 
 	learn(past: ReadonlyMap<number, number>): void {
@@ -106,25 +115,62 @@ class CausalOrder implements InvariantFold {
 	}
 }
 
+/**
+ * With `resend`, a member can crash after it has saved a post or a delivery and before it has published the fact. The
+ * post then shows in its deliveries, and the delivery in the vector of the member's next post.
+ */
 class AllDelivered implements InvariantFold {
 	readonly #missing = new Map<string, number>();
 	readonly #delivered = new Map<string, Delivered>();
+	readonly #cluster: ClusterView;
 	readonly #describe: MessageNamer;
+	/** The members that have crashed, and whose vectors count their deliveries without gaps. */
+	readonly #recovering = new Set<string>();
+	#hasUnpublishedStep = false;
 
 	constructor(cluster: ClusterView) {
+		this.#cluster = cluster;
 		this.#describe = messageNamer(cluster);
 	}
 
+	differsFromFirstVersion(): boolean {
+		return this.#hasUnpublishedStep;
+	}
+
+	onNodeEvent({ node, kind }: NodeEvent): null {
+		if (kind !== "crashed") return null;
+		const member = this.#cluster.nodesWith("broadcast").find(({ name }) => name === node);
+		if (member !== undefined && readBroadcastConfig(member.config).order !== "plain") this.#recovering.add(node);
+		return null;
+	}
+
 	onFact(fact: Fact): string | null {
-		if (isFact(fact, messagePosted)) this.#setMissing(fact.value, fact.value.members - 1);
-		if (!isFact(fact, messageDelivered)) return null;
-		const { node, value: message } = fact;
+		const { node } = fact;
 		const delivered = this.#delivered.get(node) ?? new Delivered();
 		this.#delivered.set(node, delivered);
-		if (delivered.has(message)) return `${node} delivered ${this.#describe(message)} twice`;
-		delivered.add(message);
-		this.#setMissing(message, (this.#missing.get(idOf(message)) ?? 0) - 1);
+		if (isFact(fact, messagePosted)) {
+			this.#setMissing(fact.value, fact.value.members - 1);
+			if (this.#recovering.delete(node)) this.#addUnpublished(delivered, fact.value);
+		}
+		if (!isFact(fact, messageDelivered)) return null;
+		if (delivered.has(fact.value)) return `${node} delivered ${this.#describe(fact.value)} twice`;
+		this.#add(delivered, fact.value);
 		return null;
+	}
+
+	#addUnpublished(delivered: Delivered, post: FactValue<typeof messagePosted>): void {
+		const gaps = post.vector.flatMap((number, sender) =>
+			sender === post.sender ? [] : delivered.gapsUpTo({ sender, number }),
+		);
+		this.#hasUnpublishedStep ||= gaps.length > 0;
+		for (const message of gaps) this.#add(delivered, message);
+	}
+
+	#add(delivered: Delivered, message: MessageId): void {
+		delivered.add(message);
+		const missing = this.#missing.get(idOf(message));
+		this.#hasUnpublishedStep ||= missing === undefined;
+		this.#setMissing(message, (missing ?? this.#cluster.nodesWith("broadcast").length - 1) - 1);
 	}
 
 	#setMissing(message: MessageId, missing: number): void {
@@ -149,6 +195,7 @@ export const broadcastInvariants: readonly Invariant[] = [
 	{
 		name: "broadcast.everyoneIsTold",
 		shows: "Every member delivers every message exactly once before the run ends.",
+		version: 2,
 		facts: [messagePosted, messageDelivered],
 		isAboutEnd: true,
 		start: (cluster) => new AllDelivered(cluster),
