@@ -32,6 +32,8 @@ export interface FilesLab {
 	readonly blocks?: Config;
 	/** Config overrides for the stewards. */
 	readonly steward?: Config;
+	/** Config overrides for the store. */
+	readonly store?: Config;
 	/** Config of the simulated users. If omitted, there are none. */
 	readonly user?: Config;
 	/** Fault schedule and other timed commands. */
@@ -51,7 +53,7 @@ const regions = ["texas", "ireland", "tokyo"] as const;
 
 /**
  * Service configs with short timeouts for fast tests; src/os/files/config.ts explains the keys. `FilesLab` can override
- * `blocks` and `steward`.
+ * `blocks`, `steward` and `store`.
  */
 export const fastFilesConfig = {
 	blocks: { beat: "150ms", report: "600ms", scrub: "150ms", idle: "1s" },
@@ -95,7 +97,7 @@ export function filesPlan(lab: FilesLab): { readonly plan: Plan; readonly regist
 		region,
 		services: [
 			{ service: "files-steward", config: { ...fastFilesConfig.steward, ...lab.steward } },
-			{ service: "store", config: fastFilesConfig.store },
+			{ service: "store", config: { ...fastFilesConfig.store, ...lab.store } },
 		],
 		disk: { ...disk, drives: 1, capacityBytes: 64_000_000, readErrorRatio: 0 },
 		bootDelayUs: 20_000,

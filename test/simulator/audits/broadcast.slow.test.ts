@@ -1,0 +1,57 @@
+import { test } from "vitest";
+import { broadcastDefinition } from "../../../src/os/broadcast/broadcast.ts";
+import { type Broadcast, DeliveryQueue, numberOf } from "../../../src/os/broadcast/delivery.ts";
+import type { Config, Scenario } from "../../support/cluster-run.ts";
+import { firstSeeds } from "../../support/depth.ts";
+import { registryOf, tinyPlan } from "../../support/tiny-plan.ts";
+import { type Audit, AuditedRun, afterEachCall, expectAgreement } from "./audit.ts";
+import { aimsAt, harmlessToDisks, randomFaults } from "./random-faults.ts";
+
+const members = ["n1", "n2", "n3"];
+const registry = registryOf(broadcastDefinition);
+
+const idOf = (message: Broadcast): string => `message ${numberOf(message)} of ${members[message.sender]}`;
+
+/** Follows the members' delivery queues. A restart undoes the deliveries that the restored vector lacks. */
+function audit(lab: { config: Config; duplicateRatio: number; story: Scenario }, seed: number): Audit {
+	const services = [{ service: "broadcast", config: { posts: 6, period: "200ms", ...lab.config } }];
+	const nodes = Object.fromEntries(members.map((name) => [name, { services }]));
+	const physics = { duplicateRatio: lab.duplicateRatio };
+	const run = new AuditedRun(
+		tinyPlan({ nodes, physics, story: lab.story, untilUs: 30_000_000 }, registry),
+		registry,
+		seed,
+	);
+	const delivered = new Map(members.map((name) => [name, [] as readonly Broadcast[]]));
+	const update = (change: (before: readonly Broadcast[]) => readonly Broadcast[]): void => {
+		delivered.set(run.now.node, change(delivered.get(run.now.node) ?? []));
+	};
+	afterEachCall(DeliveryQueue.prototype, "post", (_, message) => update((before) => [...before, message]));
+	afterEachCall(DeliveryQueue.prototype, "receive", (_, ready) => update((before) => [...before, ...ready]));
+	afterEachCall(DeliveryQueue.prototype, "restore", (_, __, vector) =>
+		update((before) => before.filter((message) => numberOf(message) <= (vector[message.sender] ?? 0))),
+	);
+	run.finish();
+	const wrong = [...new Set([...delivered.values()].flat().map(idOf))].flatMap((id) =>
+		[...delivered].flatMap(([member, messages]) => {
+			const count = messages.filter((message) => idOf(message) === id).length;
+			return count === 1 ? [] : [`${member} delivered ${id} ${count} times`];
+		}),
+	);
+	return { run, evidence: { "broadcast.everyoneIsTold": wrong } };
+}
+
+test("broadcast.everyoneIsTold fails exactly if a member's queue delivers a message twice or never", () => {
+	expectAgreement(firstSeeds(20, 400), (dice, seed) => {
+		const story = randomFaults(dice, {
+			nodes: members,
+			copies: members,
+			aims: aimsAt(members, "count diskWritten", "count diskSynced"),
+			kinds: [...harmlessToDisks, "pause", "wipe"],
+			fromUs: 50_000,
+			untilUs: 1_500_000,
+		});
+		const config = dice.pick<Config>([{}, { order: "plain" }, { resend: "on" }, { resend: "on", order: "fifo" }]);
+		return audit({ config, duplicateRatio: dice.pick([0, 0.02]), story }, seed);
+	});
+});
