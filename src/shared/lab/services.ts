@@ -77,6 +77,9 @@ function findDefiningLayer(
 	return key === undefined ? undefined : layers.findLast(({ config }) => Object.hasOwn(config, key));
 }
 
+/** The author of so large a number without a unit probably meant microseconds. */
+const intendedMicrosecondsMin = 100_000;
+
 /** Zero is the same in every unit. */
 function lacksUnit({ type }: Setting, value: PlainValue | undefined): value is number {
 	return type.kind === "duration" && typeof value === "number" && value > 0;
@@ -306,7 +309,7 @@ export class ServiceBinder {
 				...(findDefiningLayer(instance.layers, setting.key)?.path ?? []),
 				setting.key,
 			]);
-			const unitExample = findUnitExample(setting, value);
+			const unitExample = value >= intendedMicrosecondsMin ? formatDurationUs(value) : findUnitExample(setting, value);
 			const message = `${setting.key}: ${value} means ${formatDurationUs(value)}${unitAdvice(unitExample)}`;
 			this.#source.warnings.add(range.offset, message, { ...range, cause: { code: "unit-missing", unitExample } });
 		}

@@ -128,13 +128,29 @@ test("every wrong setting is a problem with its path and its range in the origin
 	expect(problems[0]).toMatchObject({ line: 8, column: 59, endLine: 8, endColumn: 63 });
 });
 
+test("replicas without a monitor get one warning, except in a design task", () => {
+	const lab = (nodes: string): string =>
+		`id: db\ntitle: Database\nshows: A test.\nduration: 1s\nregions: [{ name: dc, latency: 1ms }]\nnodes:\n${nodes}`;
+	const servers = '  - { name: "db-{n}", count: 3, region: dc, services: [{ service: db-server }] }\n';
+	const monitor = "  - { name: monitor, region: dc, services: [{ service: db-monitor }] }\n";
+	const design = `design: { budget: 4, given: [db-1], regions: [dc], parts: [{ id: db, title: Server, node: { role: database } }], faults: [{ shows: A crash., commands: [0s crash <machine>] }] }\n`;
+	expect(compile(lab(servers)).warnings).toEqual([
+		expect.stringContaining("db-1 has replicas, but no node runs db-monitor"),
+	]);
+	for (const nodes of [servers + monitor, servers.replace("count: 3", "count: 1"), servers + design])
+		expect(compile(lab(nodes)).warnings).toEqual([]);
+});
+
 describe("a duration setting without a unit", () => {
-	test("means microseconds, with a warning if that is implausibly short", () => {
+	test("means microseconds, with a warning", () => {
 		const { plan, warnings, locatedWarnings } = compile(labWith("ping", "timeout: 200, period: 500000"));
 		expect(plan.nodes[0]?.services[0]?.config).toEqual({ timeout: 200, period: 500_000 });
-		expect(warnings).toEqual(["lab.yaml:8:52: timeout: 200 means 200us; add a unit, for example 200ms"]);
-		expect(locatedWarnings).toMatchObject([{ line: 8, column: 52, endColumn: 55 }]);
-		expect(compile(labWith("web-server", "healthWork: 50, meanWork: 3000")).warnings).toEqual([]);
+		expect(warnings).toEqual([
+			"lab.yaml:8:52: timeout: 200 means 200us; add a unit, for example 200ms",
+			expect.stringContaining("period: 500000 means 500ms; add a unit, for example 500ms"),
+		]);
+		expect(locatedWarnings).toMatchObject([{ line: 8, column: 52, endColumn: 55 }, { line: 8 }]);
+		expect(compile(labWith("cache", "ttl: 1s")).warnings).toEqual([]);
 	});
 
 	test("is rejected with advice if it is out of range", () => {
