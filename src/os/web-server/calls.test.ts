@@ -176,3 +176,44 @@ test.each([
 test("a service that is listed twice is refused", () => {
 	expect(() => readWebServerConfig({ calls: ["a"], optionalCalls: ["a"] })).toThrow(/optionalCalls must be/);
 });
+
+describe("a call id", () => {
+	const order = (target: string): TinyNode => visitors({ target, visitors: 1, idempotentRatio: 0, callIds: "on" });
+	const bank = server({ meanWork: "100ms", publish: "on", publishReplies: "on" });
+	const idsAtBank = (ran: DatabaseRun): readonly unknown[] => [
+		...new Set(ran.events.facts("web.reply", "bank").map(({ body }) => (body as Config).callId)),
+	];
+
+	test("arrives unchanged, so that a retry through another server runs once", () => {
+		const [app, checkout] = [server({ calls: "checkout-*", retries: 1 }), server({ calls: "bank" })];
+		const nodes = { buyer: order("app"), app, "checkout-1": checkout, "checkout-2": checkout, bank };
+		const ran = run(nodes, ["150ms crash checkout-1"]);
+		expect([requestsAt(ran, "bank"), ...statusesOf(ran)]).toEqual([2, 200]);
+		expect(idsAtBank(ran)).toEqual(["1.1"]);
+		expect(ran.events.facts("web.queue").at(-1)?.body).toMatchObject({ executed: 1 });
+	});
+
+	test.each([
+		["a balancer", nodeWith("balancer", { servers: "bank", maxUtilisation: "off" })],
+		["an application server", server({ calls: "bank" })],
+	])("differs between two crowds that share %s", (_title, app) => {
+		const ran = run({ ann: order("app"), bob: order("app"), app, bank });
+		expect(idsAtBank(ran)).toEqual(["ann.1.1", "bob.1.1"]);
+		expect(ran.events.facts("web.queue").at(-1)?.body).toMatchObject({ executed: 2 });
+	});
+
+	test("gives a message in each of two queues an effect of its own", () => {
+		const otherNodes = {
+			buyer: order("app"),
+			app: server({ calls: "mailer", queue: "payments" }),
+			mailer: server({ queue: "emails" }),
+			payments: nodeWith("queue"),
+			emails: nodeWith("queue"),
+			payer: nodeWith("queue-worker", { queue: "payments", idempotent: "on" }),
+			sender: nodeWith("queue-worker", { queue: "emails", idempotent: "on" }),
+		};
+		const { events } = new DatabaseRun({ shards: { A: 1 }, otherNodes, seconds: 2 });
+		const saves = events.facts("queue.step").filter(({ body }) => (body as Config).step === "saved");
+		expect(saves.map(({ node }) => node).sort()).toEqual(["payer", "sender"]);
+	});
+});

@@ -1,7 +1,9 @@
 /** The turning points of calls, a cache and a queue. */
 import { expect, test } from "vitest";
+import { RunAccount } from "../../../src/main/run/run-account.ts";
+import { registry } from "../../../src/os/registry.ts";
 import { accountOf } from "../../support/account.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/lab-run.ts";
 
 const linesOf = (story: readonly string[], seconds: number, pattern: RegExp, parameters = {}): readonly string[] => {
 	const plan = labPlan("web-shop", { variant: "no-faults", story, parameters: { ratePerSecond: "10", ...parameters } });
@@ -33,4 +35,24 @@ test.each([
 ])("a crash during the work, with the acknowledgement %s it", (acknowledge, expected) => {
 	const story = ["100ms ask orders append", "170ms crash worker-* for 100ms"];
 	expect(linesOf(story, 3, /^a message of/, { acknowledge })).toEqual(expected);
+});
+
+test("a dead letter whose slow worker still saves its effect has taken effect", () => {
+	const text = `id: slow
+title: Slow workers
+shows: The work outlasts the visibility timeout.
+duration: 4s
+regions: [{ name: dc, latency: 1ms }]
+nodes:
+  - { name: jobs, region: dc, services: [{ service: queue, config: { visibility: 200ms, deliveriesMax: 1 } }] }
+  - { name: "worker-{n}", count: 2, region: dc, services: [{ service: queue-worker, config: { queue: jobs, work: 1s } }] }
+  - { name: db, region: dc, services: [{ service: db-server }] }
+scenario: [1s ask jobs append, 2500ms ask jobs poison]
+`;
+	const plan = labPlan("slow", {}, text);
+	const account = new RunAccount(plan, registry);
+	runPlan(plan, 1, { observers: [account] });
+	const [total] = account.healthAt({ atUs: plan.untilUs, reachedUs: plan.untilUs }).work.rows;
+	const sum = (counts: readonly number[] = []): number => counts.reduce((all, count) => all + count, 0);
+	expect({ served: sum(total?.served), failed: sum(total?.failed) }).toEqual({ served: 1, failed: 1 });
 });

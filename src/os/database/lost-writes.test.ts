@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import { DatabaseRun, type DatabaseSetup, safeSettings } from "../../../test/support/database-run.ts";
+import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
+import { CheckSet } from "../../core/checks/check-set.ts";
+import { registry } from "../registry.ts";
+
+const violationOf = (scenario: readonly string[], setup: Partial<DatabaseSetup> = safeSettings): string | undefined =>
+	new DatabaseRun({ ...setup, clients: { c1: { readRatio: 0 } }, scenario, seconds: 4 }).resultOf("db.noLostWrite")
+		.violation?.description;
+
+test("writes are lost once all servers are down and wiped, even if none restarts", () => {
+	expect(violationOf(["1s crash a1 a2 a3", "2s wipe a1 a2 a3"])).toBe(
+		"the acknowledged write of c1 to c1-1 is lost, because the disks of all 3 servers that had a copy were wiped",
+	);
+});
+
+test("one disk or one memory keeps them", () => {
+	expect(violationOf(["1s crash a1 a2 a3", "2s wipe a1 a2"])).toBeUndefined();
+	expect(violationOf(["1s crash a1 a2", "1s pause a3", "2s wipe a1 a2 a3"])).toBeUndefined();
+});
+
+test("a write that only a wiped primary had is lost, even if no replica is promoted", () => {
+	const scenario = ["1s partition {a1 c1} {*}", "2s crash a1", "2s wipe a1"];
+	expect(violationOf(scenario, { monitor: null })).toContain("no replica had received it");
+});
+
+test("a rewound check counts the writes that were lost by then", () => {
+	const plan = labPlan("github-2018");
+	const checks = new CheckSet(plan, registry);
+	const rewound = checks.clone();
+	const { kindIds } = checks;
+	const untilUs = 10_800_000;
+	runPlan(plan, 1, { untilUs, observers: [checks, { kindIds, onEvent: rewound.onEvent.bind(rewound) }] });
+	expect(rewound.verdicts(untilUs)[0]?.finding).toEqual({ code: "number", value: 41 });
+});
