@@ -40,6 +40,8 @@ export interface SavedRun {
 	readonly digest: string;
 	/** Default: all failures are explained. */
 	readonly focus?: Focus;
+	/** How far a live run had got. The experiments lack the commands that its user gives later. */
+	readonly reachedUs?: number;
 	/** No other values of parameters and open settings are tried as cures. */
 	readonly omitsOtherValues?: boolean;
 }

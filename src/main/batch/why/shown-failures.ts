@@ -51,25 +51,27 @@ export function shownRunOf(
 		eventCount: blocks.reduce((sum, { eventCount }) => sum + eventCount, 0),
 		digest: last === undefined ? "" : toHex(last.digest),
 		focus: { ...symptoms, atUs, untilUs },
+		reachedUs: session.head(branch).untilUs,
 	};
 }
 
 /** The counts of its price are those at the end of the experiments, which is not the displayed time. */
-function cureView(remedies: readonly Remedy[], untilUs: number): FailureCauses["cure"] {
+function cureView(remedies: readonly Remedy[], { untilUs, reachedUs = untilUs }: SavedRun): FailureCauses["cure"] {
 	const confirmed = remedies.filter(({ isConfirmed }) => isConfirmed);
 	const startable = confirmed.filter(({ fix }) => fix !== undefined);
 	const remedy = startable.find(({ isOwnFix }) => isOwnFix) ?? startable[0] ?? confirmed[0];
 	if (remedy === undefined) return null;
 	const { setting, price, recoveredUs = null, fix = null } = remedy;
+	const condition = reachedUs < untilUs ? `, if nothing changes after ${formatAccountTime(reachedUs)}` : "";
 	return {
 		name: fix?.name ?? setting,
-		price: price.text === "" ? "" : `by ${formatAccountTime(untilUs)}, ${price.text}`,
+		price: price.text === "" ? "" : `by ${formatAccountTime(untilUs)}${condition}: ${price.text}`,
 		recoveredUs,
 		fix,
 	};
 }
 
-export function toCausesView({ failures, runCount, obstacle }: Explanation, { untilUs }: SavedRun): CausesView {
+export function toCausesView({ failures, runCount, obstacle }: Explanation, saved: SavedRun): CausesView {
 	const describe = (faults: readonly ExplainedFault[]): FailureCauses["notNeeded"] =>
 		faults.flatMap(({ command, owner, firings }) =>
 			command === null ? [] : { ...command, owner, ...(firings && { firings: firings.map((one) => one.command) }) },
@@ -85,7 +87,7 @@ export function toCausesView({ failures, runCount, obstacle }: Explanation, { un
 			notNeeded: describe(failure.notNeeded),
 			worsening: describe(failure.worsening.map(({ fault }) => fault)),
 			failsWithoutFaults: failure.failsWithoutFaults,
-			cure: cureView(failure.remedies, untilUs),
+			cure: cureView(failure.remedies, saved),
 			steps: failure.steps.map((step) => ({ ...step, nodes: [...step.nodes] })),
 		})),
 		runCount,
@@ -101,7 +103,12 @@ export async function explainShownRun(saved: SavedRun, onProgress: (found: Cause
 	const cores = availableParallelism() - (hasThreadPriority ? 0 : 1);
 	const explanation = await explainRun(saved, {
 		pool: new BatchPool({ threads: Math.max(1, Math.min(threadsMax, cores)) }),
-		onPartial: (partial) => onProgress({ ...toCausesView(partial, saved), obstacle: null }),
+		onPartial(partial) {
+			const view = toCausesView(partial, saved);
+			// A better cure would replace this one under the user's pointer.
+			const failures = view.failures.map((failure) => ({ ...failure, cure: null }));
+			onProgress({ ...view, failures, obstacle: null });
+		},
 	});
 	return toCausesView(explanation, saved);
 }

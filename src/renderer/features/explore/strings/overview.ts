@@ -39,8 +39,9 @@ export const overviewStrings = {
 			obstructs: "Also in this story",
 			stopsMessage: (work: { readonly noun: string; readonly hasFailed: boolean } | null) =>
 				`It stops a message here. Without it, ${work === null ? "the run still fails" : `${work.noun} still ${work.hasFailed ? "fail" : "wait"}`}.`,
-			cure: (name: string, endTime: string | null, price: string) =>
-				`“${name}” would ${endTime === null ? "prevent it" : `end it at ${endTime}`}${price === "" ? "" : `, but ${price}`}.`,
+			cure: (name: string, endTime: string | null) =>
+				`“${name}” would ${endTime === null ? "prevent it" : `end it at ${endTime}`}.`,
+			price: (price: string) => `The price of the fix ${price}.`,
 			tryFix: "Try the fix",
 			failsWithout: "The run fails without it too.",
 			enoughAlone: "It is enough by itself.",

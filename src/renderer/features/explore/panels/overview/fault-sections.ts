@@ -31,24 +31,27 @@ const labels = strings.overview.faults;
 /** Why a failure has no fault to blame. A cure has its own sentence. */
 function remarksWithoutCause(
 	{ failsWithoutFaults, cure }: FailureCauses,
-	unhandled: Health["unhandled"],
+	{ unhandled, isSearching }: SectionInput,
 ): readonly string[] {
 	const finding = failsWithoutFaults ? [strings.runStatus.withoutFaults] : [];
 	if (cure !== null) return finding;
 	if (unhandled !== undefined) return [...finding, `${capitalise(unhandled)}.`];
 	// The Overview then lists the run's problems, which often say why.
-	return failsWithoutFaults ? finding : [strings.runStatus.cannotTell];
+	return failsWithoutFaults || isSearching ? finding : [strings.runStatus.cannotTell];
 }
 
 export interface SectionCure {
 	readonly text: string;
+	/** A sentence; empty if it has none. */
+	readonly price: string;
 	readonly fix: Fix | null;
 }
 
 function toSectionCure({ cure }: FailureCauses): SectionCure | null {
 	if (cure === null) return null;
 	const { name, recoveredUs, price, fix } = cure;
-	return { text: labels.cure(name, recoveredUs === null ? null : formatAccountTime(recoveredUs), price), fix };
+	const text = labels.cure(name, recoveredUs === null ? null : formatAccountTime(recoveredUs));
+	return { text, price: price === "" ? "" : labels.price(price), fix };
 }
 
 export interface Effect {
@@ -207,7 +210,7 @@ function neededNote(failures: readonly FailureCauses[], input: SectionInput): st
 	return [
 		// Several sections would otherwise look alike.
 		...(check !== null && failures.length < input.failures.length ? [quoted(title)] : []),
-		...(causes.length === 0 ? remarksWithoutCause(first, input.unhandled) : []),
+		...(causes.length === 0 ? remarksWithoutCause(first, input) : []),
 		...(causes.length > 1 && causes.some((cause) => cause.length > 1) ? [labels.sets(causes.map(setText))] : []),
 	].join(" ");
 }
