@@ -2,7 +2,7 @@
 import { type MeasureText, textPx } from "./timeline-style.ts";
 
 /** All four have the same widths, and nearly every system has one of them. */
-export const printFontFamily = "Helvetica, Arial, 'Liberation Sans', Arimo, sans-serif";
+export const printFontFamily = "Helvetica, Arial, 'Liberation Sans', Arimo, 'Nimbus Sans', sans-serif";
 
 const firstCode = 32;
 /** Of printable ASCII, in percent of the size, rounded up. @source the `hmtx` tables of Liberation Sans */

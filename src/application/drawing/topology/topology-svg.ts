@@ -52,7 +52,7 @@ export interface TopologySvgInput extends SceneSource {
 }
 
 /** Fonts that are no wider than the layout assumes, unlike some systems' default. */
-export const drawingFonts = "'IBM Plex Sans', Arial, 'Liberation Sans', Helvetica, sans-serif";
+export const drawingFonts = "'IBM Plex Sans', Arial, 'Liberation Sans', Helvetica, 'Nimbus Sans', sans-serif";
 const exportSize = { width: 860, height: 480 };
 const planSize = { width: 520, heightMin: 260, heightPerRegion: 96 };
 const widthPxMin = 860;

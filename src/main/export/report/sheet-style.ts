@@ -17,7 +17,7 @@ export const sheet = {
 } as const;
 
 /** These fonts have the same widths, so the page breaks alike on every system. */
-const fonts = `Arial,"Liberation Sans",Helvetica,sans-serif`;
+const fonts = `Arial,"Liberation Sans",Helvetica,"Nimbus Sans",sans-serif`;
 const margins = "12mm 15mm";
 
 export const sheetStyle = `
