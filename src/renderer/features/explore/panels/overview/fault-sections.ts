@@ -9,7 +9,7 @@ import { withDisplayWords } from "../../../../../shared/command/command-verbs.ts
 import { joinWithAnd } from "../../../../../shared/command/wording.ts";
 import type { ActiveFault } from "../../../../../shared/overview/active-faults.ts";
 import { checkLabel } from "../../../../../shared/overview/failure-text.ts";
-import type { FaultPeriod, Health } from "../../../../../shared/overview/health.ts";
+import type { FaultPeriod } from "../../../../../shared/overview/health.ts";
 import type { TurningPoint } from "../../../../../shared/overview/turning-point.ts";
 import { quoted } from "../../../../../shared/overview/turning-point-text.ts";
 import type { Plan } from "../../../../../shared/plan/plan.ts";
