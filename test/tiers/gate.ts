@@ -129,6 +129,23 @@ const health = [
 	"test/simulator/why/overlapping-faults.slow.test.ts",
 ];
 
+/** The checks agree with an audit of the nodes' real state, and every client recovers. */
+const serviceAudits = [
+	"test/simulator/audits/broadcast.slow.test.ts",
+	"test/simulator/audits/carts.slow.test.ts",
+	"test/simulator/audits/clients.slow.test.ts",
+	"test/simulator/audits/database.slow.test.ts",
+	"test/simulator/audits/drives.slow.test.ts",
+	"test/simulator/audits/files.slow.test.ts",
+	"test/simulator/audits/jobs.slow.test.ts",
+	"test/simulator/audits/logical-clocks.slow.test.ts",
+	"test/simulator/audits/pair.slow.test.ts",
+	"test/simulator/audits/quorum-store.slow.test.ts",
+	"test/simulator/audits/shop.slow.test.ts",
+	"test/simulator/audits/store.slow.test.ts",
+	"test/simulator/audits/tickets.slow.test.ts",
+];
+
 /** The main workflows in Chromium, above all those that end in a mark or a saved file. */
 const workflows = [
 	"test/browser/e2e/assignment-cards.slow.test.ts",
@@ -155,5 +172,6 @@ export const gateFiles: readonly string[] = [
 	...formats,
 	...savedWork,
 	...health,
+	...serviceAudits,
 	...workflows,
 ];
