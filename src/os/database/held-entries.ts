@@ -4,6 +4,7 @@
  */
 import type { Fact, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
+import { erasesJournal } from "../common/journal/erasure.ts";
 import type { Layout } from "./config.ts";
 import {
 	type History,
@@ -45,10 +46,15 @@ export class HeldEntries {
 	readonly #lineages = new Map<string, Lineage>();
 	readonly #moves = new Map<string, readonly Move[]>();
 	#hasErasure = false;
+	#hasFailedDrive = false;
 
 	constructor(layout: Layout) {
 		this.#layout = layout;
 		this.#shards = new Map(layout.shards.flatMap((shard) => layout.serversOf(shard).map((name) => [name, shard])));
+	}
+
+	get hasFailedDrive(): boolean {
+		return this.#hasFailedDrive;
 	}
 
 	/** Undefined for a node that is no database server. */
@@ -75,20 +81,23 @@ export class HeldEntries {
 	 * A shard loses its entries once no server has its disk or its memory, even if none of them restarts.
 	 * @returns whether that has just happened
 	 */
-	onNodeEvent({ node, kind }: NodeEvent): boolean {
+	onNodeEvent(event: NodeEvent): boolean {
+		const { node, kind } = event;
 		const shard = this.shardOf(node);
 		if (shard === undefined) return false;
 		if (kind === "booted") this.#running.add(node);
 		if (kind === "crashed") this.#running.delete(node);
-		if (kind === "wiped") this.#wiped.add(node);
+		if (erasesJournal(event)) this.#wiped.add(node);
+		this.#hasFailedDrive ||= kind === "driveFailed" && erasesJournal(event);
 		if (this.#running.has(node) || !this.#wiped.delete(node)) return false;
 		this.#erased.add(node);
 		this.#logs.delete(node);
 		this.#hasErasure = true;
 		const servers = this.#layout.serversOf(shard);
 		if (!servers.every((server) => this.#erased.has(server))) return false;
-		const cause =
-			servers.length === 1
+		const cause = this.#hasFailedDrive
+			? "every disk with a copy has failed or was wiped"
+			: servers.length === 1
 				? `the only copy was on the disk of ${node}, which was wiped`
 				: `the disks of all ${servers.length} servers that had a copy were wiped`;
 		const epoch = (this.#lineages.get(shard)?.epoch ?? 1) + 1;
@@ -121,7 +130,7 @@ export class HeldEntries {
 
 	/** For an entry without a copy. Completes "because". */
 	causeOfLoss(entry: KeyEntry): string | undefined {
-		if (this.survives(entry)) return "no replica had received it when the disk of its primary was wiped";
+		if (this.survives(entry)) return "no replica had received it when its primary lost its disk";
 		const home = this.#movesOf(entry.about).at(-1)?.to ?? entry.shard;
 		return this.#lineages.get(this.#isInLineage(entry.shard, entry) ? home : entry.shard)?.cause;
 	}

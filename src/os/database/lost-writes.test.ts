@@ -14,6 +14,11 @@ test("writes are lost once all servers are down and wiped, even if none restarts
 	);
 });
 
+test("a failed drive is no copy either", () => {
+	const scenario = ["1s crash a1 a2 a3", "2s wipe a1 a2", "2s fail drive a3 0"];
+	expect(violationOf(scenario)).toContain("every disk with a copy has failed or was wiped");
+});
+
 test("one disk or one memory keeps them", () => {
 	expect(violationOf(["1s crash a1 a2 a3", "2s wipe a1 a2"])).toBeUndefined();
 	expect(violationOf(["1s crash a1 a2", "1s pause a3", "2s wipe a1 a2 a3"])).toBeUndefined();

@@ -15,8 +15,8 @@ export class LostWrites implements InvariantFold {
 	readonly #layout: Layout;
 	readonly #entries: HeldEntries;
 	#writes: Acknowledged[] = [];
-	/** The first version saw a wipe only on a shard's only server, and otherwise waited for a new primary. */
-	#firstLoss: "asFirstVersion" | "byWipedReplicas" | null = null;
+	/** The first version saw only a new primary, and the wipe of a shard's only server. Null before a loss. */
+	#hasFirstVersionSeenLoss: boolean | null = null;
 
 	constructor(cluster: ClusterView) {
 		this.#layout = new Layout(cluster);
@@ -25,29 +25,29 @@ export class LostWrites implements InvariantFold {
 
 	onFact(fact: Fact): string | null {
 		if (isFact(fact, writeAcknowledged)) return this.#onWrite(fact.node, fact.value);
-		return this.#entries.onFact(fact) ? this.#report(this.#writes, "asFirstVersion") : null;
+		return this.#entries.onFact(fact) ? this.#report(this.#writes, true) : null;
 	}
 
 	#onWrite(client: string, entry: KeyEntry): string | null {
 		const write = { ...entry, client };
 		if (this.#writes.length === writesMax) this.#writes = this.#writes.slice(writesMax / 2);
 		this.#writes.push(write);
-		return this.#report([write], "asFirstVersion");
+		return this.#report([write], true);
 	}
 
 	onNodeEvent(event: NodeEvent): string | null {
 		if (!this.#entries.onNodeEvent(event)) return null;
 		const isAlone = this.#layout.shards.some((shard) => this.#layout.serversOf(shard).join() === event.node);
-		return this.#report(this.#writes, isAlone ? "asFirstVersion" : "byWipedReplicas");
+		return this.#report(this.#writes, isAlone && !this.#entries.hasFailedDrive);
 	}
 
 	end(): string | null {
 		return this.#describe(this.#withoutCopy()[0]);
 	}
 
-	#report(writes: readonly Acknowledged[], loss: "asFirstVersion" | "byWipedReplicas"): string | null {
+	#report(writes: readonly Acknowledged[], isSeenByFirstVersion: boolean): string | null {
 		const lost = writes.find((write) => !this.#entries.survives(write));
-		if (lost !== undefined) this.#firstLoss ??= loss;
+		if (lost !== undefined) this.#hasFirstVersionSeenLoss ??= isSeenByFirstVersion;
 		return this.#describe(lost);
 	}
 
@@ -70,6 +70,6 @@ export class LostWrites implements InvariantFold {
 	}
 
 	differsFromFirstVersion(): boolean {
-		return this.#firstLoss === null ? this.#withoutCopy().length > 0 : this.#firstLoss === "byWipedReplicas";
+		return !(this.#hasFirstVersionSeenLoss ?? this.#withoutCopy().length === 0);
 	}
 }

@@ -180,7 +180,7 @@ function lostBy({ log, plan }: Scene, atUs: number): readonly TrackedMessage[] {
 		log.facts<PlainValue>(upTo(atUs), name).map((fact) => ({ ...fact, name })),
 	);
 	const nodeEvents = nodeEventKinds.flatMap(([eventKind, kind]) =>
-		log.events(upTo(atUs), eventKind).map(({ node, index, atUs }) => ({ node, index, atUs, kind })),
+		log.events(upTo(atUs), eventKind).map(({ node, index, atUs, fields }) => ({ node, index, atUs, fields, kind })),
 	);
 	for (const event of [...facts, ...nodeEvents].sort((a, b) => a.index - b.index)) {
 		if ("name" in event) fates.onFact(event);

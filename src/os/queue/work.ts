@@ -20,20 +20,21 @@ export const nodeEventKinds = [
 	["nodeBooted", "booted"],
 	["nodeCrashed", "crashed"],
 	["diskWiped", "wiped"],
+	["driveFailed", "driveFailed"],
 	["nodePaused", "paused"],
 	["nodeResumed", "resumed"],
 ] as const;
 
-export function feedNodeEvent(
-	fates: MessageFates,
-	{
-		node,
-		kind,
-		atUs,
-	}: { readonly node: string; readonly kind: (typeof nodeEventKinds)[number][1]; readonly atUs: number },
-): void {
+interface LoggedNodeEvent {
+	readonly node: string;
+	readonly kind: (typeof nodeEventKinds)[number][1];
+	readonly atUs: number;
+	readonly fields: { readonly [field: string]: number | string };
+}
+
+export function feedNodeEvent(fates: MessageFates, { node, kind, atUs, fields }: LoggedNodeEvent): void {
 	if (kind === "paused" || kind === "resumed") fates.setPaused(node, kind === "paused", atUs);
-	else fates.onNodeEvent({ node, kind, atUs });
+	else fates.onNodeEvent({ node, kind, atUs, drive: Number(fields.drive ?? 0) });
 }
 
 export function watchFates(run: RunEvents, listener: FateListener): void {
@@ -41,7 +42,7 @@ export function watchFates(run: RunEvents, listener: FateListener): void {
 	for (const name of MessageFates.facts)
 		run.onFact<PlainValue>(name, (value, { name: node, atUs }) => fates.onFact({ node, name, value, atUs }));
 	for (const [eventKind, kind] of nodeEventKinds)
-		run.onEvent(eventKind, (_event, { name: node, atUs }) => feedNodeEvent(fates, { node, kind, atUs }));
+		run.onEvent(eventKind, ({ fields }, { name: node, atUs }) => feedNodeEvent(fates, { node, kind, atUs, fields }));
 }
 
 /** For `configOf`, whose fallback to the defaults would fail on the required setting. */
