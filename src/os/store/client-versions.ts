@@ -12,9 +12,10 @@ export const hasSeveralDatabaseServers = (nodes: readonly NamedNode[]): boolean 
 
 /** For a service whose setting `patience` has a default that leaves enough tries. */
 export function hasShortPatience(nodes: readonly NamedNode[], service: string): boolean {
+	const store = listInstances(nodes, "store").length > 0 ? "raft" : "database";
 	return listInstances(nodes, service).some(({ config }) => {
 		const { patience } = asMap(config);
 		const patienceUs = typeof patience === "string" ? tryParseDurationUs(patience) : patience;
-		return typeof patienceUs === "number" && hasFewTries({ tryTimeoutUs: defaultTryTimeoutUs, patienceUs });
+		return typeof patienceUs === "number" && hasFewTries(store, { tryTimeoutUs: defaultTryTimeoutUs, patienceUs });
 	});
 }

@@ -18,6 +18,7 @@ import {
 	hasFewTries,
 	type Ran,
 	type StoreResult,
+	type TryOptions,
 	timedOut,
 } from "./connection.ts";
 import {
@@ -71,11 +72,14 @@ const defaultPatienceUs = 10_000_000;
 function connect(ctx: NodeContext, options: StoreClientOptions): Connection {
 	const { tryTimeoutUs = defaultTryTimeoutUs, patienceUs = defaultPatienceUs, database, needsRaft } = options;
 	// Those that need Raft make several requests in a row, for which so short a patience would not do in any case.
-	const tries = { tryTimeoutUs, remembersFailures: needsRaft !== true && hasFewTries({ tryTimeoutUs, patienceUs }) };
+	const triesAt = (store: "raft" | "database"): TryOptions => ({
+		tryTimeoutUs,
+		remembersFailures: needsRaft !== true && hasFewTries(store, { tryTimeoutUs, patienceUs }),
+	});
 	const servers = ctx.nodes.filter(({ services }) => services.includes("store")).map(({ name }) => name);
-	if (servers.length > 0 && database === undefined) return new RaftConnection(ctx, servers, tries);
+	if (servers.length > 0 && database === undefined) return new RaftConnection(ctx, servers, triesAt("raft"));
 	if (needsRaft || ctx.nodesWith(serverService).length === 0) throw new Error("no node of this lab runs the store");
-	return new DatabaseConnection(ctx, tries, database);
+	return new DatabaseConnection(ctx, triesAt("database"), database);
 }
 
 export class StoreClient {

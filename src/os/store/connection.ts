@@ -69,8 +69,12 @@ export const defaultTryTimeoutUs = 300_000;
 const searchTimeouts = leaderFailuresMax + 1;
 
 /** Whether a request can run out of time before it has found a server. Its connection must then remember failures. */
-export function hasFewTries(times: { readonly tryTimeoutUs: number; readonly patienceUs: number }): boolean {
-	return times.patienceUs <= searchTimeouts * times.tryTimeoutUs;
+export function hasFewTries(
+	store: "raft" | "database",
+	{ tryTimeoutUs, patienceUs }: { readonly tryTimeoutUs: number; readonly patienceUs: number },
+): boolean {
+	// After one timeout, a Raft server forwards the request.
+	return store === "raft" ? patienceUs < 2 * tryTimeoutUs : patienceUs <= searchTimeouts * tryTimeoutUs;
 }
 
 export interface TryOptions {
