@@ -177,15 +177,27 @@ describe("the corrections of a batch", () => {
 		const site = read("sources/corrected/site.yaml").replace("count: 3", `count: "\${servers}"`);
 		const lab = labOf(`${site}parameters: [${parameter}]\n`);
 		const spec = { variant: "", firstSeed: 1, seeds: 1, story: [], untilUs: null, exploreRaces: false };
-		const namesWith = (values: string, measures: string[] = []) =>
-			namesIn(prepareSweep(engineContext, lab, { ...spec, settings: [{ name: "servers", values }], measures }));
+		const namesWith = (values: string, measures: string[] = [], story: string[] = []) =>
+			namesIn(prepareSweep(engineContext, lab, { ...spec, settings: [{ name: "servers", values }], measures, story }));
 		expect(namesWith("1")).toEqual([]);
 		expect(namesWith("1,3")).toEqual(["web-server"]);
-		expect(namesWith("1", ["holds db.noLostWrite"])).toEqual(["db.noLostWrite"]);
+		expect(namesWith("1", ["holds db.noLostWrite"])).toEqual([]);
+		expect(namesWith("1", ["holds db.noLostWrite"], ["1s when errors >= 1 then wipe db-1"])).toEqual([
+			"db.noLostWrite",
+		]);
 	});
 
 	test("include an invariant that only the search adds", () => {
 		const lab = labOf(read("sources/corrected/model.yaml"));
-		expect(namesIn(prepareSearch(engineContext, lab, labSearchSpec()))).toContain("db.noLostWrite");
+		const spec = { ...labSearchSpec(), kinds: ["wipe" as const] };
+		expect(namesIn(prepareSearch(engineContext, lab, spec))).toContain("db.noLostWrite");
 	});
+
+	test.each(["leader-election", "split-brain", "shopping-cart", "leaderless", "primary-replicas"])(
+		"are none for the scenario of %s, so its sweeps continue",
+		(lab) => {
+			const spec = { variant: "", firstSeed: 1, seeds: 1, story: [], untilUs: null, exploreRaces: false };
+			expect(namesIn(prepareSweep(engineContext, readLab(lab), { ...spec, settings: [], measures: [] }))).toEqual([]);
+		},
+	);
 });

@@ -64,6 +64,13 @@ export interface SearchSetup extends SeedSetup {
 	readonly shorten?: (failedUs: number) => SearchSetup | null;
 }
 
+/** The crashes and wipes that a search can draw, each as one command for all its targets. */
+function crashesAndWipesIn({ kinds, nodes }: SearchSetup["space"]): readonly string[] {
+	const hasCrashes = kinds.some((kind) => kind === "crash" || kind === "wipe" || kind === "powerCut");
+	const crashed = kinds.includes("powerCut") ? "*" : nodes.join(" ");
+	return [...(hasCrashes ? [`crash ${crashed}`] : []), ...(kinds.includes("wipe") ? [`wipe ${nodes.join(" ")}`] : [])];
+}
+
 export function labOverridesOf({
 	variant,
 	settings,
@@ -259,11 +266,10 @@ export function prepareSearch(
 		plan,
 		withoutFaultsOnly: leftOut.map(({ id }) => id),
 		warnings,
-		corrections: correctionsIn(
-			plan,
-			services.registry,
-			checks.map(({ expression }) => expression),
-		),
+		corrections: correctionsIn(plan, services.registry, {
+			expressions: checks.map(({ expression }) => expression),
+			lines: design === undefined ? crashesAndWipesIn(space) : "any",
+		}),
 		...(design !== undefined && { design }),
 	};
 }

@@ -5,6 +5,8 @@
 import { collectInvariants } from "../../core/invariants.ts";
 import type { Invariant, ServiceRegistry } from "../../core/node-api.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
+import type { CommandKind } from "../../shared/command/command.ts";
+import { parseLoggedRule } from "../../shared/command/logged-command.ts";
 import { nullOnError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 
@@ -23,6 +25,7 @@ const releasedVersions: ReadonlyMap<string, number> = new Map([["balancer", 3]])
 export const predatesCorrections = (release: string): boolean => /^0\.[0-6]\./.test(release);
 
 const remembersFailures = "it now remembers which servers of its store have failed";
+const seesFailedDrives = "it no longer counts the copies on a failed drive";
 const keepsCallIds = "a call now keeps one id on its whole way";
 
 const reasons: ReadonlyMap<string, string> = new Map([
@@ -30,6 +33,13 @@ const reasons: ReadonlyMap<string, string> = new Map([
 	["queue.noLostMessage", "it now counts the effects that the database has committed"],
 	["queue.noDuplicate", "it now counts the effects that the database has committed"],
 	["cache.boundedStaleness", "it now counts from the database's commit, even if the writer got no answer"],
+	["store.linearizable", "it now fails if every server of the store has lost its log"],
+	["files.noneLost", "it now fails if every server of the store has lost the names of the files"],
+	["pair.noLostOrder", seesFailedDrives],
+	["quorum.nothingLost", seesFailedDrives],
+	["quorum.converges", seesFailedDrives],
+	["carts.nothingLost", "it now remembers the items that were confirmed before the shoppers' node crashed"],
+	["broadcast.everyoneIsTold", "it now counts the posts and deliveries that a member saved just before a crash"],
 	["web-server", `${remembersFailures}, and ${keepsCallIds}`],
 	["queue", remembersFailures],
 	["queue-worker", remembersFailures],
@@ -38,6 +48,49 @@ const reasons: ReadonlyMap<string, string> = new Map([
 	["shell", remembersFailures],
 	["store-load", remembersFailures],
 ]);
+
+interface Trigger {
+	readonly kinds: readonly CommandKind[];
+	/** Default: the command can act on any node. */
+	readonly atService?: string;
+}
+
+const erasure: Trigger = { kinds: ["wipe", "failDrive"] };
+const driveFailure: Trigger = { kinds: ["failDrive"] };
+
+/** The invariants whose correction matters only after certain commands. */
+const triggers: ReadonlyMap<string, Trigger> = new Map([
+	["db.noLostWrite", erasure],
+	["store.linearizable", erasure],
+	["files.noneLost", erasure],
+	["pair.noLostOrder", driveFailure],
+	["quorum.nothingLost", driveFailure],
+	["quorum.converges", driveFailure],
+	["carts.nothingLost", { kinds: ["crash"], atService: "shoppers" }],
+	["broadcast.everyoneIsTold", { kinds: ["crash"], atService: "broadcast" }],
+]);
+
+/** What the runs of a plan have besides the plan's own checks and scenario. */
+export interface RunAdditions {
+	readonly expressions?: readonly string[];
+	/** `any` if the commands are not known beforehand. */
+	readonly lines?: readonly string[] | "any";
+}
+
+function mayBeTriggered(name: string, plan: Plan, added: NonNullable<RunAdditions["lines"]>): boolean {
+	const trigger = triggers.get(name);
+	if (trigger === undefined || added === "any") return true;
+	const { kinds, atService } = trigger;
+	const isAffected = (node: number): boolean =>
+		plan.nodes[node]?.services.some(({ service }) => atService === undefined || service === atService) === true;
+	const planned = [...plan.story, ...(plan.hiddenFaults ?? [])].map(({ line }) => line);
+	return [...new Set([...planned, ...added])].some((line) => {
+		const command = parseLoggedRule(line, plan)?.template;
+		if (command === undefined || !kinds.includes(command.kind)) return false;
+		const targets = "nodes" in command ? command.nodes : [];
+		return targets.some(({ standing, vertices }) => standing !== null || vertices.some(isAffected));
+	});
+}
 
 /** One sentence for users. */
 export function describeCorrection({ kind, name }: Correction): string {
@@ -77,18 +130,18 @@ export function correctedServices({ nodes }: Plan, registry: ServiceRegistry): r
 	});
 }
 
-/**
- * The corrections that can change a result of this plan.
- * @param expressions what is evaluated besides the plan's checks
- */
+/** The corrections that can change a result of this plan. */
 export function correctionsIn(
 	plan: Plan,
 	registry: ServiceRegistry,
-	expressions: readonly string[] = [],
+	{ expressions = [], lines = [] }: RunAdditions = {},
 ): readonly Correction[] {
 	const evaluated = [...plan.checks.map(({ expression }) => expression), ...expressions];
 	const invariants = invariantsIn(evaluated, plan, registry).map(toCorrection);
-	return [...correctedServices(plan, registry), ...invariants.filter(({ version }) => version > 1)];
+	return [
+		...correctedServices(plan, registry),
+		...invariants.filter(({ name, version }) => version > 1 && mayBeTriggered(name, plan, lines)),
+	];
 }
 
 /** False if no plan that is compiled from this text can have a correction. Far cheaper than compiling one. */

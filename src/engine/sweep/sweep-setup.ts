@@ -88,7 +88,7 @@ function findCorrections(
 			combination === 0 ? first : nullOnError(() => compileCombination(services, setup, grid, combination));
 		// An invalid combination is reported when the sweep starts.
 		if (compiled === null) break;
-		const corrections = correctionsIn(compiled.plan, services.registry, spec.measures);
+		const corrections = correctionsIn(compiled.plan, services.registry, { expressions: spec.measures });
 		if (corrections.length > 0) return corrections;
 	}
 	return [];

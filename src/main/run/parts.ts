@@ -50,16 +50,21 @@ export const recordedInvariantVersion = ({ serviceVersions }: SessionHeader, { n
 
 type RecordedSession = Pick<Session, "header" | "plan" | "branches" | "commands">;
 
+function commandLinesOf(session: RecordedSession): readonly string[] {
+	return session.branches.flatMap(({ branch }) => [...session.commands(branch)].map(({ line }) => line));
+}
+
 /** The kernel first, then services by name. Empty if the run can be reproduced exactly. */
 export function changedParts(session: RecordedSession, registry: ServiceRegistry): readonly ChangedPart[] {
-	const { header, plan, branches } = session;
+	const { header, plan } = session;
 	const recordedVersions = new Map(Object.entries(header.serviceVersions));
 	const services = Object.entries(versionsOfServices(plan, registry))
 		.map(([part, present]) => ({ part, recorded: recordedVersions.get(part) ?? 0, present }))
 		.filter((service) => service.recorded !== service.present);
-	const commandLines = branches.flatMap(({ branch }) => [...session.commands(branch)].map(({ line }) => line));
 	const kernel = { part: kernelPart, recorded: header.engineVersion, present: engineVersion };
-	return kernelDiffers(header.engineVersion, { plan, lines: commandLines }) ? [kernel, ...services] : services;
+	return kernelDiffers(header.engineVersion, { plan, lines: commandLinesOf(session) })
+		? [kernel, ...services]
+		: services;
 }
 
 /** Names of the changed parts for messages, including a newer lab format. */
@@ -71,12 +76,10 @@ export function changedPartNames(session: Session, registry: ServiceRegistry): r
 }
 
 /** One sentence for each correction since the recording that can change this run's events or check results. */
-export function correctionNotes(
-	{ header, plan }: Pick<Session, "header" | "plan">,
-	registry: ServiceRegistry,
-): readonly string[] {
+export function correctionNotes(session: RecordedSession, registry: ServiceRegistry): readonly string[] {
+	const { header, plan } = session;
 	// A service can reject the options in an old or forged plan.
-	return (nullOnError(() => correctionsIn(plan, registry)) ?? [])
+	return (nullOnError(() => correctionsIn(plan, registry, { lines: commandLinesOf(session) })) ?? [])
 		.filter(({ name, version }) => (header.serviceVersions[name] ?? 1) < version)
 		.map(describeCorrection);
 }
