@@ -47,7 +47,9 @@ describe("writes that were lost with W = 1", () => {
 		expect(wordsOf(explanation)).toContain(
 			`“write: 2” (Copies before the acknowledgement), the check passes, but ${price}.`,
 		);
-		expect(toCausesView(explanation, saved).failures[0]!.cure?.price).toBe(`by 16.0 s, ${price}`);
+		expect(toCausesView(explanation, saved).failures[0]!.cure?.price).toBe(`by 16.0 s: ${price}`);
+		const ahead = toCausesView(explanation, { ...saved, reachedUs: 15_000_000 }).failures[0]!.cure?.price;
+		expect(ahead).toBe(`by 16.0 s, if nothing changes after 15.0 s: ${price}`);
 	});
 });
 

@@ -45,7 +45,6 @@ const three = ["a: a-1 a-2", "b: b-1 b-2", "c: c-1 c-2"];
 
 test.each([
 	["a server joins the only shard", [primary, server], [`${main} db2`]],
-	["a second server is a replica of the first", [server, server], ["main: db db2"]],
 	["a server begins a shard beside several", [sharded, server], [...three, "db: db"]],
 	["a second primary with replicas is a shard", [primary, primary], [main, "db2: db2-1 db2-2 db2-3"]],
 	["a primary with replicas beside shards is one", [sharded, primary], [...three, main]],
@@ -55,6 +54,12 @@ test.each([
 	const text = edit(empty, ...edits);
 	expect(shardsOf(text)).toEqual(shards);
 	expect(warningsOf(text)).toEqual([]);
+});
+
+test("a second server is a replica of the first, and needs a monitor", () => {
+	const text = edit(empty, server, server);
+	expect(shardsOf(text)).toEqual(["main: db db2"]);
+	expect(warningsOf(text)).toEqual([expect.stringContaining("no node runs db-monitor")]);
 });
 
 test("a new shard has the settings of the others, and a name that none of them has", () => {
