@@ -32,10 +32,10 @@ export interface TrackedMessage {
 }
 
 /**
- * `appended` also follows the return of a dead letter. `dead`: it is a dead letter, and no worker is still at it.
+ * `dead`: it is a dead letter, and no worker is still at it. `returned`: a dead letter waits again.
  * `repeated`: it has taken effect once more.
  */
-export type Fate = "appended" | "done" | "dead" | "lost" | "repeated";
+export type Fate = "appended" | "done" | "dead" | "returned" | "lost" | "repeated";
 export type FateListener = (fate: Fate, message: TrackedMessage) => void;
 
 const effectCounters = { isCounter: (key: string): boolean => key.startsWith(effectKey("")), firstCount: 0 };
@@ -142,7 +142,7 @@ export class MessageFates {
 		if (did !== "remove") message.stored = isReturning ? entry : (message.stored ?? entry);
 		message.removal = did === "remove" ? entry : null;
 		const isOwed = this.#owed.has(effectKey(id));
-		if (did === "redrive" && isOwed) this.#listener("appended", message);
+		if (did === "redrive" && isOwed) this.#listener("returned", message);
 		message.isDead = did === "deadLetter";
 		message.isInQueue = copies > 0;
 		if (isOwed && (message.isDead || !message.isInQueue)) this.#inDoubt.add(message);

@@ -72,6 +72,7 @@ export const queueWork: WorkDeclaration = (run, openBook) => {
 		if (fate === "appended") book.begin(id, { asker: theService, key: queue });
 		else if (fate === "done") book.end(id, "served");
 		else if (fate === "lost") book.end(id, "failed", { reason: "it was lost" });
-		else if (fate === "dead") book.end(id, "failed", { reason: "it went to the dead-letter queue" });
+		else if (fate === "dead") book.end(id, "failed", { reason: "it went to the dead-letter queue", canReopen: true });
+		else if (fate === "returned") book.reopen(id);
 	});
 };

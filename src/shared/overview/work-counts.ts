@@ -53,7 +53,10 @@ function shareText(count: number, total: number, { noun }: WorkKind, scope: stri
 
 /** "118 of 120 requests were served". Units that may still be served in time are left out. */
 export function totalOf(kind: WorkKind, units: readonly Unit[], atUs: number, scope = ""): WorkTotal {
-	const counts = countUnits(units, atUs);
+	const counts = countUnits(
+		units.filter(({ reopenedUs = Number.POSITIVE_INFINITY }) => reopenedUs > atUs),
+		atUs,
+	);
 	const { servedCount, failedCount, overdueCount } = counts;
 	const { noun, success = defaultSuccess, voidText } = kind;
 	const voidCount = voidText === undefined ? 0 : counts.voidCount;

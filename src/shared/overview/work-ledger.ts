@@ -1,10 +1,12 @@
 /** Keeps the units of work of a run, by stream, and sets the time at which each becomes late. Pure. */
+
 import { lateAfterUs } from "../projection/pending-waits.ts";
 import { usPerSecond } from "../units.ts";
 import { countUntil } from "./count-until.ts";
 import type { FaultPeriods } from "./fault-periods.ts";
 import { LullList } from "./lull-list.ts";
 import type { Source } from "./narration.ts";
+import { RecentMap } from "./recent-map.ts";
 import {
 	theService,
 	type UnitEnding,
@@ -32,6 +34,8 @@ export interface Unit {
 	ending: UnitEnding | null;
 	/** See `WorkBook.beginDemand`. */
 	readonly isDemand: boolean;
+	/** See `WorkBook.reopen`. */
+	reopenedUs?: number;
 }
 
 /** The ended units of one asker, kind and key. */
@@ -69,6 +73,7 @@ class Book implements WorkBook {
 	readonly #streams = new Map<number, Map<string, Stream>>();
 	/** Of the units that were served in time, so that an outage does not raise the limit. */
 	readonly #timely = { count: 0, totalUs: 0 };
+	readonly #reopenable = new RecentMap<UnitId, Unit>();
 
 	constructor(kind: WorkKind, context: BookContext) {
 		this.kind = kind;
@@ -89,7 +94,16 @@ class Book implements WorkBook {
 		const unit = this.#waiting.get(id);
 		if (unit === undefined) return;
 		this.#waiting.delete(id);
+		if (ending.canReopen === true) this.#reopenable.set(id, unit);
 		this.#finish(unit, outcome, ending);
+	}
+
+	reopen(id: UnitId): void {
+		const failed = this.#reopenable.get(id);
+		if (failed === undefined) return;
+		this.#reopenable.delete(id);
+		failed.reopenedUs = this.#context.source().atUs;
+		this.begin(id, failed);
 	}
 
 	record(outcome: WorkOutcome, details: UnitOwner & UnitEnding & { readonly tookUs?: number } = {}): void {

@@ -56,6 +56,8 @@ export interface UnitEnding {
 	readonly reason?: string | undefined;
 	/** It failed, but shows that a part of the service works. */
 	readonly isPartial?: boolean;
+	/** See `WorkBook.reopen`. */
+	readonly canReopen?: boolean;
 }
 
 export type UnitId = string | number;
@@ -69,6 +71,8 @@ export interface WorkBook {
 	begin(id: UnitId, start?: UnitOwner & { readonly afterUs?: number }): void;
 	/** Does nothing unless the unit waits. */
 	end(id: UnitId, outcome: WorkOutcome, ending?: UnitEnding): void;
+	/** A unit that has failed with `canReopen` waits again. From then on, totals no longer count that failure. */
+	reopen(id: UnitId): void;
 	/** For a unit that the log shows only at its end. */
 	record(outcome: WorkOutcome, unit?: UnitOwner & UnitEnding & { readonly tookUs?: number }): void;
 	endAllOf(asker: number, outcome: WorkOutcome): void;

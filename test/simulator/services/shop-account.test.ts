@@ -37,22 +37,21 @@ test.each([
 	expect(linesOf(story, 3, /^a message of/, { acknowledge })).toEqual(expected);
 });
 
-test("a dead letter whose slow worker still saves its effect has taken effect", () => {
+test("a dead letter whose slow worker still saves its effect has taken effect, and a returned one counts once", () => {
 	const text = `id: slow
 title: Slow workers
 shows: The work outlasts the visibility timeout.
-duration: 4s
+duration: 6s
 regions: [{ name: dc, latency: 1ms }]
 nodes:
   - { name: jobs, region: dc, services: [{ service: queue, config: { visibility: 200ms, deliveriesMax: 1 } }] }
   - { name: "worker-{n}", count: 2, region: dc, services: [{ service: queue-worker, config: { queue: jobs, work: 1s } }] }
   - { name: db, region: dc, services: [{ service: db-server }] }
-scenario: [1s ask jobs append, 2500ms ask jobs poison]
+scenario: [1s ask jobs append, 2500ms ask jobs poison, 4s ask jobs redrive]
 `;
 	const plan = labPlan("slow", {}, text);
 	const account = new RunAccount(plan, registry);
 	runPlan(plan, 1, { observers: [account] });
 	const [total] = account.healthAt({ atUs: plan.untilUs, reachedUs: plan.untilUs }).work.rows;
-	const sum = (counts: readonly number[] = []): number => counts.reduce((all, count) => all + count, 0);
-	expect({ served: sum(total?.served), failed: sum(total?.failed) }).toEqual({ served: 1, failed: 1 });
+	expect(total).toMatchObject({ text: "1 of 2 messages took effect", failedCount: 1 });
 });
