@@ -39,7 +39,7 @@ describe("a session", () => {
 		expect(await runCli(["verify", path])).toMatchObject({
 			out: expect.stringMatching(new RegExp(`^PARTLY VERIFIED[^]*${reason}`)),
 		});
-		expect((await runCli(["replay", path, "--summary"])).err).toContain(reason);
+		expect((await runCli(["replay", path, "--summary"])).out).toContain(reason);
 		expect(await verifySession(path, { branch: null, registry, onProgress: () => {} })).toMatchObject({
 			result: "partly",
 			branches: [{ text: expect.stringContaining(reason) }],

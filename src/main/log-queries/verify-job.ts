@@ -41,7 +41,7 @@ function toBranchReport(
 			);
 		case "rulesChanged":
 			return report(
-				`${verification.events} events match. This version of Quorate judges these checks differently: ${verification.ids.join(", ")}`,
+				`${verification.events} events match. This version of Quorate judges these checks differently: ${verification.changes.join(", ")}`,
 			);
 		case "notRun":
 			return report(`The file is undamaged, but it cannot be run again: ${obstacleMessages[verification.obstacle]}.`);

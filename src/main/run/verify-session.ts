@@ -6,7 +6,7 @@
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { isNeededForPlayback, type PlaybackRecording } from "../../core/playback-executor.ts";
 import { digestBytes, type RecordedRun, type Verification } from "../../core/verify.ts";
-import { differingResults } from "../../shared/check/result.ts";
+import { differingResults, readStoredResult } from "../../shared/check/result.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { decodeRecord, RecordBuffer, recordLengthWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -69,6 +69,8 @@ export type BranchVerification =
 			readonly events: number;
 			readonly digest: string;
 			readonly ids: readonly string[];
+			/** For each of them: "no-lost-write (saved as passed, now failed)". */
+			readonly changes: readonly string[];
 	  }
 	| { readonly kind: "notRun"; readonly branch: number; readonly events: number; readonly obstacle: Obstacle }
 	| { readonly kind: "empty"; readonly branch: number }
@@ -207,9 +209,13 @@ function compareCheckResults(
 	const ids = finished ? differingResults(verdicts, match.verdicts) : [];
 	if (ids.length === 0) return { kind: "same", branch, events, digest };
 	const unexplainedIds = ids.filter((id) => !hasCheckRuleChanged(session, id, registry));
-	return unexplainedIds.length > 0
-		? { kind: "verdicts", branch, ids: unexplainedIds }
-		: { kind: "rulesChanged", branch, events, digest, ids };
+	if (unexplainedIds.length > 0) return { kind: "verdicts", branch, ids: unexplainedIds };
+	const changes = ids.map((id) => {
+		const saved = verdicts.find((verdict) => verdict.id === id);
+		const present = match.verdicts.find((verdict) => verdict.id === id);
+		return saved && present ? `${id} (saved as ${readStoredResult(saved, true)}, now ${present.result})` : id;
+	});
+	return { kind: "rulesChanged", branch, events, digest, ids, changes };
 }
 
 /** @throws QuorateError if the re-execution fails */

@@ -116,6 +116,9 @@ async function printCauses(session: Session, branch: number, terminal: Terminal)
 	return isCancelled ? exitCodes.interrupted : exitCodes.ok;
 }
 
+const savedResultsText =
+	"The results of these checks are those that an earlier version of Quorate saved. quorate verify shows which differ now.";
+
 async function replayCommand(path: string, flags: ReplayFlags, terminal: Terminal): Promise<ExitCode> {
 	return withSession(path, flags, terminal, async (session) => {
 		const branch = parseBranch(session, flags.branch);
@@ -125,10 +128,7 @@ async function replayCommand(path: string, flags: ReplayFlags, terminal: Termina
 		if (flags.summary === true) {
 			printSummary(session, branch, selection, terminal);
 			const corrections = correctionNotes(session, registry);
-			if (corrections.length > 0)
-				terminal.note(
-					["An earlier version of Quorate saved this run and its check results.", ...corrections].join(" "),
-				);
+			if (corrections.length > 0) terminal.line([savedResultsText, ...corrections].join(" "));
 			if (detail !== "full") terminal.note(`${omission}, so turning points may be missing`);
 			return flags.why ? printCauses(session, branch, terminal) : exitCodes.ok;
 		}

@@ -139,7 +139,7 @@ function branchLines(session: Session, verification: BranchVerification, termina
 			];
 		case "rulesChanged":
 			return [
-				`${warningLabel("PARTLY VERIFIED")}: ${pluralise(verification.events, "event")} match. This version of Quorate judges these checks differently: ${verification.ids.join(", ")}`,
+				`${warningLabel("PARTLY VERIFIED")}: ${pluralise(verification.events, "event")} match. This version of Quorate judges these checks differently: ${verification.changes.join(", ")}`,
 			];
 		case "notRun":
 			return [
