@@ -41,7 +41,7 @@ export const overviewStrings = {
 				`It stops a message here. Without it, ${work === null ? "the run still fails" : `${work.noun} still ${work.hasFailed ? "fail" : "wait"}`}.`,
 			cure: (name: string, endTime: string | null) =>
 				`“${name}” would ${endTime === null ? "prevent it" : `end it at ${endTime}`}.`,
-			price: (price: string) => `The price of the fix ${price}.`,
+			itsPrice: "Its price",
 			tryFix: "Try the fix",
 			failsWithout: "The run fails without it too.",
 			enoughAlone: "It is enough by itself.",

@@ -62,7 +62,6 @@ export function Faults({
 							{own.length > rowsMax && <li className="overview-note">{labels.more(own.length - rowsMax)}</li>}
 						</ul>
 						{cure !== null && story === undefined && <CureView cure={cure} />}
-						{cure !== null && cure.price !== "" && <p className="overview-note">{cure.price}</p>}
 						{chain.length > 0 && (
 							<section className="fault-chain">
 								<button

@@ -51,7 +51,7 @@ function toSectionCure({ cure }: FailureCauses): SectionCure | null {
 	if (cure === null) return null;
 	const { name, recoveredUs, price, fix } = cure;
 	const text = labels.cure(name, recoveredUs === null ? null : formatAccountTime(recoveredUs));
-	return { text, price: price === "" ? "" : labels.price(price), fix };
+	return { text, price: price === "" ? "" : `${capitalise(price)}.`, fix };
 }
 
 export interface Effect {
