@@ -163,3 +163,18 @@ describe("a failover while the primary is cut off with the queue", () => {
 		expect(ran.violated).toEqual([]);
 	});
 });
+
+test.each([
+	["never committed", safeSettings],
+	["committed by a primary that is replaced", { server: { acknowledge: "primary" } }],
+])("a removed message is lost if its only effect is %s", (_title, settings) => {
+	const scenario = [oneMessage, "1300ms partition {w1 w2 a1} {*} for 4s"];
+	const ran = run({ ...settings, shards: { A: 3 }, worker: { acknowledge: "before", work: "1s" }, scenario });
+	expect(effectsOf(ran)).toEqual([1]);
+	expect(ran.resultOf("queue.noLostMessage").violation?.description).toContain("has lost the effect of message 1");
+});
+
+test("an effect that waits in the mailbox of a paused database is not lost", () => {
+	const ran = run({ worker: { acknowledge: "before", work: "1s" }, scenario: [oneMessage, "1300ms pause a1 for 5s"] });
+	expect([effectsOf(ran), ran.violated]).toEqual([[1], []]);
+});
