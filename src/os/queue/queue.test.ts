@@ -171,7 +171,9 @@ test.each([
 	const scenario = [oneMessage, "1300ms partition {w1 w2 a1} {*} for 4s"];
 	const ran = run({ ...settings, shards: { A: 3 }, worker: { acknowledge: "before", work: "1s" }, scenario });
 	expect(effectsOf(ran)).toEqual([1]);
-	expect(ran.resultOf("queue.noLostMessage").violation?.description).toContain("has lost the effect of message 1");
+	const { violation } = ran.resultOf("queue.noLostMessage");
+	expect(violation?.description).toContain("has lost the effect of message 1");
+	expect(violation?.atUs, "it is found during the run").toBeGreaterThan(1_300_000);
 });
 
 test("an effect that waits in the mailbox of a paused database is not lost", () => {
