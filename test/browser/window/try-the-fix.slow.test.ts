@@ -5,6 +5,7 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 const { driver, openRun } = setUpWindow();
 
 const pane = (name: string) => driver.page.getByRole("region", { name });
+const guard = "Condition for a takeover, besides silence";
 const brokenPair = {
 	lab: "split-brain",
 	freePlay: true,
@@ -16,11 +17,12 @@ const brokenPair = {
 test("the fix repeats the user's fault beside the original, and keeping it goes on there", async () => {
 	await openRun(brokenPair);
 	await driver.button("Show why").click();
-	await driver.page.getByText("“Fencing tokens in the database: checked” would prevent it").waitFor();
+	// Checking the tokens is found first, but it refuses orders, which a quorum does not.
+	await driver.page.getByText(`“${guard}: quorum” would prevent it`).waitFor();
 	await driver.button("Try the fix").dblclick();
-	await pane("This run: Your run").getByText("Fencing tokens in the database: ignored").waitFor();
+	await pane("This run: Your run").getByText(`${guard}: none`).waitFor();
 	const fixed = pane("Other run: With the fix");
-	await fixed.getByText("Fencing tokens in the database: checked").waitFor();
+	await fixed.getByText(`${guard}: quorum`).waitFor();
 	await fixed.locator(".status-sentence", { hasText: /is cut/ }).waitFor();
 	await fixed.getByText("3 checks OK so far").waitFor();
 	await pane("This run: Your run").getByText("2 checks failed").waitFor();
@@ -30,7 +32,7 @@ test("the fix repeats the user's fault beside the original, and keeping it goes 
 	await driver.button("Keep the fix").click();
 	await fixed.waitFor({ state: "detached" });
 	await driver.showPanel("What if?");
-	expect(await driver.page.locator("#parameter-tokens").inputValue()).toBe("checked");
+	expect(await driver.page.locator("#parameter-guard").inputValue()).toBe("quorum");
 	await driver.runUntil("8s");
 });
 
