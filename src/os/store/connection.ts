@@ -104,7 +104,7 @@ export class LeaderSearch {
 	/** A server that has failed one request repeatedly although it was recommended, since the last answer. */
 	#failed: string | null = null;
 	/** How far the requests have got that ran out of time since the last answer. The next one goes on from there. */
-	#unfinished: { readonly hasTimedOut: boolean; readonly leaderFailures: number } | null = null;
+	#unfinished: { readonly name: string; readonly hasTimedOut: boolean; readonly leaderFailures: number } | null = null;
 
 	constructor(ctx: NodeContext, options: SearchOptions) {
 		this.#ctx = ctx;
@@ -148,7 +148,7 @@ export class LeaderSearch {
 			const timeoutUs = Math.min(patienceUs << cycles, deadlineUs - askedUs);
 			const hasTimedOut = timeouts > 0 || earlier?.hasTimedOut === true;
 			if (timeoutUs <= 0) {
-				if (remembersFailures) this.#remember(hasTimedOut, leaderFailures);
+				if (remembersFailures) this.#remember(name, hasTimedOut, leaderFailures);
 				return { reply: null, tries };
 			}
 			// After a timeout, a server that answers may be the only way to the leader.
@@ -157,10 +157,12 @@ export class LeaderSearch {
 			const reply = result.ok ? result.body : null;
 			if (reply !== null && !isRedirect(reply)) {
 				this.#answerUs = Math.max(ctx.monoUs() - askedUs, Math.floor(this.#answerUs * answerDecayRatio));
-				this.#failed = null;
+				// A replaced primary can go on answering reads while all writes fail.
+				const isOtherKind = !forwards && this.#unfinished !== null && this.#unfinished.name !== name;
 				// A leader that is reached only through a follower stays out of reach.
 				const isForwarded = forwards && hasTimedOut && earlier !== null;
-				if (!isForwarded) this.#unfinished = null;
+				if (!isOtherKind) this.#failed = null;
+				if (!isOtherKind && !isForwarded) this.#unfinished = null;
 				return { reply, tries };
 			}
 			const hasLeaderFailed = server === leader && (reply === null || !("leader" in reply));
@@ -178,8 +180,9 @@ export class LeaderSearch {
 		}
 	}
 
-	#remember(hasTimedOut: boolean, leaderFailures: number): void {
+	#remember(name: string, hasTimedOut: boolean, leaderFailures: number): void {
 		this.#unfinished = {
+			name,
 			hasTimedOut: hasTimedOut || this.#unfinished?.hasTimedOut === true,
 			leaderFailures: Math.max(leaderFailures, this.#unfinished?.leaderFailures ?? 0),
 		};
