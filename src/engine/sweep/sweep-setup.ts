@@ -75,7 +75,7 @@ export function compileCombination(
 	});
 }
 
-/** Those of the first combination that has any. A parameter can add replicas, so the first alone does not tell. */
+/** The corrections of the first affected combination. A parameter can add replicas, so it searches the whole grid. */
 function findCorrections(
 	services: ServiceTables,
 	setup: Pick<SweepSetup, "lab" | "spec" | "first">,

@@ -132,7 +132,7 @@ export function findWitnesses<Work extends BadWork>(
 	return witnesses;
 }
 
-/** The witnesses of the latest phase that has any. Those seen within `reactionUs` of the last one come first. */
+/** The witnesses in the last witness's phase. Witnesses whose work was still bad near its end are sorted first. */
 export function latestWitnesses<Item extends Witness>(all: readonly Item[]): readonly Item[] {
 	const latest = all.filter(({ phase }) => phase === all.at(-1)?.phase);
 	const lastUs = Math.max(...latest.map((witness) => witness.lastUs));
