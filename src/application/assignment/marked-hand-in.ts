@@ -24,6 +24,9 @@ const flag = z.strictObject({
 });
 export type Flag = Infer<typeof flag>;
 
+/** Whether marking the same file again can succeed: with higher limits, another key or a newer release. */
+export const isTemporaryFlag = ({ kind }: Flag): boolean => kind === "failed" || kind === "version";
+
 /** Null for the kinds whose reason is about the content of the file alone. */
 const defaultAnonymousReasons: { readonly [kind in Flag["kind"]]: string | null } = {
 	incomplete: "The file is damaged. Ask for the file again.",

@@ -146,5 +146,5 @@ function mapStrings<Value>(value: Value, change: (text: string) => string): Valu
 }
 
 function withAnonymousReason(problem: Upload["problem"]): Upload["problem"] {
-	return problem?.kind === "unreadable" ? { ...problem, reason: problem.anonymousReason } : problem;
+	return problem === null || problem.kind === "skipped" ? problem : { ...problem, reason: problem.anonymousReason };
 }

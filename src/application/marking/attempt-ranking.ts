@@ -30,9 +30,10 @@ export function netPoints(timed: TimedAttempt): number | null {
 	return points === null ? null : afterPenalty(points, timed);
 }
 
-/** Negative if the attempt has no points. */
+/** Attempts without points rank last, in this order. */
+const problemScores = { waiting: -1, unreadable: -2, skipped: -3 } as const;
 const sortScore = (timed: TimedAttempt): number =>
-	netPoints(timed) ?? (timed.attempt.problem?.kind === "unreadable" ? -1 : -2);
+	netPoints(timed) ?? problemScores[timed.attempt.problem?.kind ?? "skipped"];
 const potentialPoints = ({ attempt, lateness }: TimedAttempt): number =>
 	attempt.marks.reduce((sum, { points, pointsMax }) => sum + (points ?? pointsMax), 0) - (lateness?.penalty ?? 0);
 const bestFirst = (a: TimedAttempt, b: TimedAttempt): number =>

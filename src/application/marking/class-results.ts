@@ -22,9 +22,18 @@ import { numbersAgree } from "./student-numbers.ts";
 import { deriveStudentOutcome, type Participation, type StudentOutcome } from "./student-outcome.ts";
 import { groupIntoUploads } from "./uploads.ts";
 
-export const fileStatuses = ["marked", "superseded", "replaced", "unreadable", "skipped", "unmatched"] as const;
+export const fileStatuses = [
+	"marked",
+	"waiting",
+	"superseded",
+	"replaced",
+	"unreadable",
+	"skipped",
+	"unmatched",
+] as const;
 export const studentStatuses: readonly StudentOutcome["status"][] = [
 	"marked",
+	"waiting",
 	"unreadable",
 	"unmatched",
 	"no submission",

@@ -4,10 +4,13 @@ import type { ProgramTest } from "../assignment/points.ts";
 import { stripMarkdown } from "../lesson/lesson-text.ts";
 import type { Attempt, Mark } from "./attempts.ts";
 import { formatCriterionPoints, lacksPoints } from "./criteria.ts";
+import { isWaiting } from "./uploads.ts";
 
 export const withheldLine = "More feedback follows later.";
 
 export const notMarkedText = "Your upload could not be marked. Please tell your teacher.";
+
+const waitingText = "Your hand-in was received, but it is not marked yet.";
 
 const uploadAdvice =
 	"Open the assignment in Quorate, press “Save the file to hand in…”, and upload that .quorate file.";
@@ -52,6 +55,7 @@ export function judgeCriteria({
 
 /** Says why none of a student's files is marked, and what to do. An attempt's own `problem` is for the teacher. */
 export function explainUnmarked(attempts: readonly Attempt[]): string {
+	if (attempts.some(isWaiting)) return waitingText;
 	const unreadable = attempts.find(
 		({ problem, otherWork }) => problem?.kind === "unreadable" && otherWork === undefined,
 	);
@@ -62,7 +66,6 @@ export function explainUnmarked(attempts: readonly Attempt[]): string {
 	if (result === null)
 		return `Your upload could not be opened. ${uploadAdvice} If you did that already, tell your teacher.`;
 	const kinds = new Set(result.flags.map(({ kind }) => kind));
-	if (kinds.has("failed") || kinds.has("version")) return notMarkedText;
 	if (!kinds.has("assignment")) return `Your file is damaged. ${uploadAdvice}`;
 	return result.assignment === null
 		? `Your file is a saved run, not a hand-in. ${uploadAdvice}`

@@ -9,6 +9,7 @@ import type { Mark } from "./attempts.ts";
 import type { ClassResults } from "./class-results.ts";
 import { explainUnmarked, questionTitle, withheldLine } from "./feedback-text.ts";
 import { explainTotal, type FeedbackOptions, showsPoints } from "./gradebooks.ts";
+import { isWaiting } from "./uploads.ts";
 
 interface GradescopeTest {
 	readonly name: string;
@@ -42,8 +43,16 @@ export function gradescopeResults(
 ): { readonly text: string; readonly warnings: readonly string[] } {
 	const marked = students.filter(({ attempts, points }) => attempts.length > 0 && points !== null);
 	const [result] = marked;
+	const uploads = files.map(({ attempt }) => attempt);
+	const hasWaiting = uploads.some(isWaiting);
+	const waitingSentences = hasWaiting ? ["This score is not your final mark. Please tell your teacher."] : [];
+	const warnings = hasWaiting
+		? [
+				"A hand-in is still waiting, so the score is only a placeholder. Run the autograder again when it can be marked.",
+			]
+		: [];
 	if (result === undefined)
-		return { text: formatGradescopeJson(explainUnmarked(files.map(({ attempt }) => attempt))), warnings: [] };
+		return { text: formatGradescopeJson([explainUnmarked(uploads), ...waitingSentences].join(" ")), warnings };
 	const handInCount = new Set(marked.map(({ attempts: [best] }) => best)).size;
 	if (handInCount > 1)
 		return {
@@ -56,7 +65,8 @@ export function gradescopeResults(
 		"Your hand-in was received.",
 		...(toMark === 0 ? [] : [`Your teacher still has to mark ${pluraliseUngrouped(toMark, "answer")}.`]),
 		...explainTotal(result, rules),
+		...waitingSentences,
 	];
 	const tests = (best?.marks ?? []).map((mark, index) => toTest(mark, index, options));
-	return { text: formatGradescopeJson(sentences.join(" "), result.points ?? 0, tests), warnings: [] };
+	return { text: formatGradescopeJson(sentences.join(" "), result.points ?? 0, tests), warnings };
 }

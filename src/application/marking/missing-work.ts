@@ -11,6 +11,7 @@ import { ownerlessWorkNotes } from "./other-work.ts";
 import { isUnconfirmed } from "./partners.ts";
 import type { Roster, Student } from "./records.ts";
 import type { StudentOutcome } from "./student-outcome.ts";
+import { isWaiting } from "./uploads.ts";
 
 /** The ids of the listed students who could be this unlisted one: all, if the name resembles nobody's. */
 export type GuessAuthors = (unlistedId: string) => ReadonlySet<string>;
@@ -52,12 +53,16 @@ export function withZeroForMissing<Result extends StudentOutcome>(
 		({ student, status, attempts }) => !statusById.has(student.id) && status !== "marked" && attempts.length > 0,
 	);
 	const authorsByStray = new Map(strays.map((stray) => [stray, guessAuthors(stray.student.id)]));
+	// The authors of a hand-in are unknown until it is marked.
+	const hasUnreadHandIns = uploads.some((upload) => isWaiting(upload) && upload.result === null);
 	const ownerlessNotes = ownerlessWorkNotes(uploads);
 	return students.map((result) => {
 		const { student, status, extension, notes } = result;
 		if (status !== "no submission") return result;
 		const ownStrays = strays.filter((stray) => authorsByStray.get(stray)?.has(student.id));
-		const doubt = findDoubt(result, statusById.get(student.id) ?? "", ownStrays);
+		const doubt = hasUnreadHandIns
+			? "some hand-ins are still waiting"
+			: findDoubt(result, statusById.get(student.id) ?? "", ownStrays);
 		if (doubt !== null) return { ...result, notes: [...notes, `No 0 is given yet: ${doubt}.`] };
 		const extensionNotes = extension ? ["Has an extension, and may still hand in."] : [];
 		return { ...result, points: 0, notes: [...notes, ...extensionNotes, ...ownerlessNotes] };

@@ -16,14 +16,14 @@ import {
 import { describeClaims, isUnconfirmed, type PartnerClaim } from "./partners.ts";
 import { accountKey, type Student } from "./records.ts";
 import type { DecisionOf, MarkingRules } from "./rules.ts";
-import { contentHashOf, isMoved, shortDigest } from "./uploads.ts";
+import { contentHashOf, isMoved, isWaiting, shortDigest } from "./uploads.ts";
 
 /** One student's membership in the group of one attempt. */
 export type Participation = Member & { readonly attempt: Attempt };
 
 export interface StudentOutcome {
 	readonly student: Student;
-	readonly status: "marked" | "unreadable" | "unmatched" | "no submission";
+	readonly status: "marked" | "waiting" | "unreadable" | "unmatched" | "no submission";
 	/** The first one counts. */
 	readonly attempts: readonly Attempt[];
 	/** The attempt that counts, and those that can take its place when the teacher has marked their answers. */
@@ -138,9 +138,10 @@ function attemptNotes([counted, ...others]: readonly Attempt[]): readonly string
 	return [...(counted?.notes ?? []), ...otherNotes];
 }
 
-function toStatus(points: number | null, attemptCount: number, isInDoubt: boolean): StudentOutcome["status"] {
+function toStatus(points: number | null, attempts: readonly Attempt[], isInDoubt: boolean): StudentOutcome["status"] {
 	if (points !== null) return isInDoubt ? "unmatched" : "marked";
-	return attemptCount === 0 ? "no submission" : "unreadable";
+	if (attempts.length === 0) return "no submission";
+	return attempts.some(isWaiting) ? "waiting" : "unreadable";
 }
 
 export function deriveStudentOutcome(input: StudentInput, context: ClassContext): StudentOutcome {
@@ -186,7 +187,7 @@ export function deriveStudentOutcome(input: StudentInput, context: ClassContext)
 	);
 	return {
 		student,
-		status: toStatus(points, attempts.length, identityDoubts.length > 0),
+		status: toStatus(points, attempts, identityDoubts.length > 0),
 		attempts,
 		contenders,
 		points,

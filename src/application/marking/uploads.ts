@@ -4,7 +4,7 @@
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
-import { type Flag, type MarkedHandIn, toAnonymousFlag } from "../assignment/marked-hand-in.ts";
+import { type Flag, isTemporaryFlag, type MarkedHandIn, toAnonymousFlag } from "../assignment/marked-hand-in.ts";
 import { compareDownloads, type DownloadOrder, downloadOrderOf } from "./downloads.ts";
 import { compareText, nameKey } from "./names.ts";
 import { parseCanvasSubmission } from "./platform-names.ts";
@@ -52,10 +52,13 @@ export interface Upload {
 	/** Null if the file is not a hand-in, or is not marked yet. */
 	readonly result: MarkedHandIn | null;
 	readonly otherWork?: OtherWork | undefined;
-	/** Why the upload has no marks; null if it is marked. The reason for skipping a file never names it. */
+	/**
+	 * Why the upload has no marks; null if it is marked. A `waiting` one needs no new file from the student. The reason
+	 * for skipping a file never names it.
+	 */
 	readonly problem:
 		| { readonly kind: "skipped"; readonly reason: string }
-		| { readonly kind: "unreadable"; readonly reason: string; readonly anonymousReason: string }
+		| { readonly kind: "waiting" | "unreadable"; readonly reason: string; readonly anonymousReason: string }
 		| null;
 }
 
@@ -75,16 +78,18 @@ export const contentHashOf = (id: string): string => id.slice(id.indexOf(".") + 
 export const isMoved = (from: string, to: string): boolean =>
 	contentHashOf(from) === contentHashOf(to) && [from, to].some((id) => id.startsWith("name-"));
 
-const notMarkedYet = "Not marked yet: marking was stopped, or a part is missing.";
+export const isWaiting = ({ problem }: Pick<Upload, "problem">): boolean => problem?.kind === "waiting";
+
+const notMarkedYet = "Marking has not reached this file yet.";
 const joinReasons = (flags: readonly Flag[]): string => flags.map(({ reason }) => reason).join(" ");
 
 function findProblem(content: ReceivedFile["content"], result: MarkedHandIn | null): Upload["problem"] {
 	if (content.kind === "skipped") return { kind: "skipped", reason: content.reason };
-	const kind = "unreadable";
 	if (content.kind !== "handIn")
-		return { kind, reason: content.reason, anonymousReason: "This file cannot be opened." };
-	if (result === null) return { kind, reason: notMarkedYet, anonymousReason: notMarkedYet };
+		return { kind: "unreadable", reason: content.reason, anonymousReason: "This file cannot be opened." };
+	if (result === null) return { kind: "waiting", reason: notMarkedYet, anonymousReason: notMarkedYet };
 	if (result.isMarked) return null;
+	const kind = result.flags.some(isTemporaryFlag) ? "waiting" : "unreadable";
 	return { kind, reason: joinReasons(result.flags), anonymousReason: joinReasons(result.flags.map(toAnonymousFlag)) };
 }
 

@@ -202,14 +202,15 @@ function renderFeedbackPage(
 	{ students, pointsMax, rules }: ClassResults,
 	options: PageOptions,
 ): string {
-	const { student, points, isOverridden, attempts } = result;
+	const { student, status, points, isOverridden, attempts } = result;
 	const [bestAttempt] = attempts;
 	const { title, withoutAnswers } = options;
 	const explanation = explainTotal(result, rules)
 		.map((sentence) => htmlElement("p", text(sentence), "facts"))
 		.join("");
 	const unmarkedCount = bestAttempt?.total.toMark ?? 0;
-	const total = points === null ? "Not marked" : `${points} of ${pluraliseUngrouped(pointsMax, "point")}`;
+	const noTotal = status === "waiting" ? "Not marked yet" : "Not marked";
+	const total = points === null ? noTotal : `${points} of ${pluraliseUngrouped(pointsMax, "point")}`;
 	const unmarkedNote =
 		unmarkedCount === 0
 			? ""

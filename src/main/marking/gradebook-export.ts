@@ -24,6 +24,7 @@ import { changeClassList } from "../../application/marking/list-change.ts";
 import { modifiedTimes, repeatedUploadWarning } from "../../application/marking/moodle-import.ts";
 import { type PlatformTable, readPlatformTable } from "../../application/marking/platform-tables.ts";
 import type { MarkingRecords, Platform, Roster } from "../../application/marking/records.ts";
+import { isWaiting } from "../../application/marking/uploads.ts";
 import { penaltyChangeWarnings } from "../../application/marking/worksheet-age.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { ClassMarking } from "./class-marking.ts";
@@ -96,11 +97,15 @@ function recordExport(
 			? []
 			: [`Not final: ${partlyMarkedCount} of ${exported.length} totals lack answers that you have not marked yet.`];
 	const unreadable = students.filter(({ status }) => status === "unreadable");
+	const waiting = students.filter(({ status }) => status === "waiting");
+	const partlyWaiting = exported.filter(({ isOverridden, attempts }) => !isOverridden && attempts.some(isWaiting));
 	const flagged = exported.filter(({ notes }) => notes.length > 0);
 	const underReview = exported.filter(({ overrides }) => overrides.some(({ review }) => review !== null));
 	const hasPenalty = exported.some(({ lateness }) => (lateness?.penalty ?? 0) > 0);
 	const reviewWarnings = [
 		...studentListWarning("Left out, because no file could be marked", unreadable),
+		...studentListWarning("Left out, because the hand-in is still waiting", waiting),
+		...studentListWarning("Not final, because another attempt is still waiting", partlyWaiting),
 		...studentListWarning("Read the flags before you upload", flagged),
 		...studentListWarning("Not final, because a decision of yours waits for review", underReview),
 		...(gradebook === "canvas" && hasPenalty

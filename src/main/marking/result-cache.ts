@@ -7,7 +7,7 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
-import { type MarkedHandIn, markedHandIn } from "../../application/assignment/marked-hand-in.ts";
+import { isTemporaryFlag, type MarkedHandIn, markedHandIn } from "../../application/assignment/marked-hand-in.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { simulatorVersions } from "../batch/identity.ts";
 import { sha256Hex } from "../files/hash.ts";
@@ -21,8 +21,7 @@ export interface EarlierResult {
 	readonly digests: KeyDigests;
 }
 
-const isFinalResult = ({ isMarked, flags }: MarkedHandIn): boolean =>
-	isMarked && !flags.some(({ kind }) => kind === "failed" || kind === "version");
+const isFinalResult = ({ isMarked, flags }: MarkedHandIn): boolean => isMarked && !flags.some(isTemporaryFlag);
 
 const parseResults = (lines: readonly string[]): readonly MarkedHandIn[] =>
 	lines.flatMap((line) => parseCached(line, markedHandIn) ?? []);

@@ -152,8 +152,8 @@ describe("fourteen hand-ins, seven of them defective,", () => {
 	test("are all marked, with a specific remark for each defect", () => {
 		const { code, out: stdout } = firstOutput;
 		expect(code).toBe(0);
-		expect(stdout).toContain("14 students (11 marked, 3 unreadable)");
-		expect(stdout.split("\n").filter((line) => line.startsWith("LOOK")).length).toBe(7);
+		expect(stdout).toContain("14 students (11 marked, 1 waiting, 2 unreadable)");
+		expect(stdout.split("\n").filter((line) => /^(LOOK|WAITING)/.test(line)).length).toBe(7);
 		const [header = [], ...rows] = automaticMarks;
 		const columnIndex = (column: string): number => header.indexOf(column);
 		expect(rows.length).toBe(14);

@@ -182,8 +182,8 @@ describe("Gradescope gets a valid result that tells the student what to do", () 
 		const expected = { score: 0, output: "Your upload could not be marked. Please tell your teacher." };
 		expect(readResults(course)).toMatchObject(expected);
 		const busyPool = { ...pool, run: () => Promise.reject(new QuorateError("too-busy", "Raise --time-limit")) };
-		expect(await course.mark({ ...gradescope, input: "in/b.quorate" }, busyPool)).toContain("--time-limit");
-		expect(readResults(course)).toMatchObject(expected);
+		expect(await course.mark({ ...gradescope, input: "in/b.quorate" }, busyPool)).toMatch(/--time-limit.*placeholder/s);
+		expect(readResults(course)).toMatchObject({ output: expect.stringMatching(/not marked yet.*not your final mark/) });
 	});
 });
 

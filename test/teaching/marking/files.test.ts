@@ -67,7 +67,7 @@ test("merging reports when one part of a split marking job is missing, and marki
 		"other/notes.txt": "x",
 	});
 	await course.mark({ part: "1/2" });
-	expect(await course.mark({ merge: true })).toMatch(/b\.quorate.*a part is missing/);
+	expect(await course.mark({ merge: true })).toMatch(/WAITING b\.quorate.*1 marked, 1 waiting.*a part is missing/s);
 	await expect(course.mark({ input: "in/other" })).rejects.toThrow("No hand-ins");
 });
 

@@ -208,7 +208,7 @@ function printSummary(marking: ClassMarking, results: ClassResults, out: string,
 			printNotice("NO SUBMISSION", `${studentLabel(result)}${result.points === 0 ? ": 0 points" : ""}`);
 		if (result.notes.length > 0)
 			printNotice(
-				"LOOK",
+				result.status === "waiting" ? "WAITING" : "LOOK",
 				`${studentLabel(result)} (${result.attempts[0]?.files[0] ?? "no file"}): ${result.notes.join(" ")}`,
 			);
 	}
@@ -248,6 +248,8 @@ function printSummary(marking: ClassMarking, results: ClassResults, out: string,
 				? "To match students, give the class list with --roster, or use --assign FILE=STUDENT."
 				: "To say whose an unmatched file is, use --assign FILE=STUDENT.",
 		);
+	if (files.some(({ status, attempt }) => status === "waiting" && attempt.result === null))
+		terminal.line("Marking was stopped, or a part is missing. Mark the remaining hand-ins, then merge again.");
 	if (toMark > 0)
 		terminal.line(
 			`${join(marking.folder, "texts.csv")}: ${pluraliseUngrouped(toMark, "text")} to mark. Fill in the points, then give the same command again.`,

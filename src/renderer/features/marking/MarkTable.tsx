@@ -1,6 +1,6 @@
 /** One row for each student: the status, the points of each question, and the total. */
 
-import { Check, CircleDot, TriangleAlert, X } from "lucide-react";
+import { Check, CircleDot, Clock, TriangleAlert, X } from "lucide-react";
 import { memo, type ReactElement, useEffect, useRef } from "react";
 import { isRefusedDesign, type QuestionMark } from "../../../application/assignment/points.ts";
 import {
@@ -44,6 +44,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 	const app = useApp();
 	const { title, results, open, changes } = state;
 	const { students, questions, files } = results;
+	const hasWaitingFiles = files.some(({ status }) => status === "waiting");
 	const ruleSentences = describeRules(results.rules);
 	// Listed above the table too, because their columns can be scrolled out of view.
 	const suspiciousQuestionNumbers = questions.flatMap((question, index) => (isSuspicious(question) ? index + 1 : []));
@@ -53,7 +54,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 				<div>
 					<h2 id="marking-title">{title}</h2>
 					<p className="soft" role="status">
-						{labels.counts(students.length, results.toMark)}{" "}
+						{labels.counts(students.length, results.toMark, hasWaitingFiles)}{" "}
 						{labels.reconciliation.files(formatStatusCounts(files, fileStatuses))}{" "}
 						{changes.length > 0 && labels.correction.changed(changes.length)}
 					</p>
@@ -172,6 +173,13 @@ interface RowProps {
 	readonly marking: Marking;
 }
 
+const toneOf = (status: StudentResult["status"]): string => (status === "unreadable" ? "tone-bad" : "tone-warning");
+
+function StatusIcon({ status }: Pick<StudentResult, "status">): ReactElement {
+	const Icon = status === "waiting" ? Clock : TriangleAlert;
+	return <Icon className={toneOf(status)} aria-hidden="true" />;
+}
+
 function Status({ result: { status, notes, attempts } }: Pick<RowProps, "result">): ReactElement {
 	if (attempts.length === 0)
 		return (
@@ -186,8 +194,8 @@ function Status({ result: { status, notes, attempts } }: Pick<RowProps, "result"
 			</td>
 		);
 	return (
-		<td className={status === "unreadable" ? "tone-bad" : "tone-warning"}>
-			<TriangleAlert aria-hidden="true" /> {status === "marked" ? labels.needsReview : status}
+		<td className={toneOf(status)}>
+			<StatusIcon status={status} /> {status === "marked" ? labels.needsReview : status}
 		</td>
 	);
 }
@@ -195,7 +203,7 @@ function Status({ result: { status, notes, attempts } }: Pick<RowProps, "result"
 /** Repeats the status in the sticky column, because the status column scrolls away with the questions. */
 function NameFlag({ result: { status, notes } }: Pick<RowProps, "result">): ReactElement | null {
 	if (notes.length === 0 && (status === "no submission" || status === "marked")) return null;
-	return <TriangleAlert className={status === "unreadable" ? "tone-bad" : "tone-warning"} aria-hidden="true" />;
+	return <StatusIcon status={status} />;
 }
 
 function latenessLabel({ excuse, penalty }: Lateness): string {

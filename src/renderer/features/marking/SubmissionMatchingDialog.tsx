@@ -20,9 +20,9 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 
 const labels = strings.marking.reconciliation;
+const openStatuses: readonly FileResult["status"][] = ["unmatched", "unreadable", "waiting"];
 const statusesByUrgency: readonly FileResult["status"][] = [
-	"unmatched",
-	"unreadable",
+	...openStatuses,
 	"superseded",
 	"marked",
 	"skipped",
@@ -72,9 +72,7 @@ export function SubmissionMatchingDialog(): ReactElement | null {
 				<ul className="marking-files">
 					{sortedFiles.slice(0, rowsMax).map(({ file, status, reason, attempt }) => (
 						<li key={file}>
-							<strong className={status === "unmatched" || status === "unreadable" ? "tone-warning" : undefined}>
-								{status}
-							</strong>
+							<strong className={openStatuses.includes(status) ? "tone-warning" : undefined}>{status}</strong>
 							<div>
 								<p>{file}</p>
 								<p className="soft">{reason || attempt.group.map(({ student }) => student.name).join("; ")}</p>

@@ -14,8 +14,11 @@ export const markingStrings = {
 		progress: (done: number, total: number) =>
 			total === 0 ? "Preparing the hand-ins…" : `${done} of ${total} hand-ins marked`,
 		reading: (done: number, total: number) => `${done} of ${total} files read`,
-		counts: (students: number, remaining: number) =>
-			`${pluralise(students, "student")}. ${remaining === 0 ? "All answers are marked." : `${pluralise(remaining, "answer")} left to mark.`}`,
+		counts: (students: number, remaining: number, hasWaitingFiles: boolean) => {
+			const count = `${pluralise(students, "student")}.`;
+			if (remaining > 0) return `${count} ${pluralise(remaining, "answer")} left to mark.`;
+			return hasWaitingFiles ? count : `${count} All answers are marked.`;
+		},
 		anonymously: "Mark anonymously",
 		save: "Save the marks…",
 		downloads: {
