@@ -106,7 +106,7 @@ test.each<[file: string, name: string, versionMax: number, read: (folder: TempFo
 	["progress database", "schema version", 1, (folder) => readNewerDatabase(new ProgressDatabase(folder.path), 99)],
 	["assignment", "assignment format", 10, () => readAssignment('{"format":"quorate-assignment","version":99}', "a")],
 	["key", "key format", 10, () => readKey('{"format":"quorate-key","version":99}', "a")],
-	["course", "course format", 2, () => readCourse('{"format":"quorate-course","version":99}', "a")],
+	["course", "course format", 3, () => readCourse('{"format":"quorate-course","version":99}', "a")],
 	["hand-in", "hand-in format", 5, openNewerHandIn],
 	["hand-in's session", "session format", 4, (folder) => throwFlag(editedSession(folder, setNewerVersion))],
 	// The first database held marks format 2.

@@ -6,12 +6,17 @@ import { courseFinding } from "../course/course-review.ts";
 import { rewording } from "../lesson/editions/next-edition.ts";
 import { lessonListing } from "../lesson/lesson-listing.ts";
 
+/** A course file beside the program or inside the page, which is not the installed edition. */
+const suppliedEdition = z.strictObject({ file: z.string(), edition: count, relation: z.enum(["older", "diverged"]) });
+export type SuppliedEdition = Infer<typeof suppliedEdition>;
+
 /** Its ids are those under which the library serves the items. */
 const courseView = z.strictObject({
 	...coursePlan.shape,
 	edition: count,
 	/** The lessons that are not built in. */
 	lessons: z.array(lessonListing),
+	supplied: z.array(suppliedEdition).optional(),
 });
 export type CourseView = Infer<typeof courseView>;
 
@@ -36,6 +41,8 @@ export const courseCalls = {
 			formerEdition: count,
 		}),
 	},
+	/** Replaces an installed course with one of its `supplied` editions. Keeps all progress. */
+	"courses.installSupplied": { request: z.strictObject({ file: text(32_768) }), reply: emptyObject },
 	/** Keeps all progress, and the assignments that a learner has begun. */
 	"courses.remove": { request: ofCourse, reply: emptyObject },
 

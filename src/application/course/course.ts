@@ -2,10 +2,12 @@
  * The course file: an ordered list of items, and the content of those that are not built in. Lessons are stored parsed,
  * so the schema has no place for a teacher's notes, solution files or keys. See docs/reference/course-format.md. Pure.
  */
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { type Infer, labId, list, text, z } from "../../shared/encoding/schema.ts";
 import { assignmentId, assignmentLimits, assignmentSchema, parseFile } from "../assignment/assignment.ts";
 import { deadlineSchema } from "../assignment/deadline.ts";
 import { lessonHistory } from "../lesson/editions/history.ts";
+import { codeDigest } from "../lesson/exercise.ts";
 import { hasHistoryQuestion, lesson } from "../lesson/lesson.ts";
 
 export const courseLimits = {
@@ -13,11 +15,12 @@ export const courseLimits = {
 	/** Each translation counts. */
 	lessons: 1_000,
 	titleChars: 100,
+	ancestors: 1_000,
 	guideChars: 1_048_576,
 	fileBytes: assignmentLimits.fileBytes,
 } as const;
 
-const courseVersion = 2;
+const courseVersion = 3;
 export const courseId = z.string().regex(/^[0-9a-f]{16}$/);
 export const courseTitle = text(courseLimits.titleChars);
 
@@ -38,11 +41,15 @@ export const hasItem = (items: readonly CourseItem[], item: Pick<CourseItem, "ki
 
 const courseFields = z.strictObject({
 	format: z.literal("quorate-course"),
-	version: z.literal([1, courseVersion]),
+	version: z.literal([1, 2, courseVersion]),
 	/** The same in all editions. */
 	id: courseId,
 	edition: z.int().min(1).max(1_000_000),
+	/** The digests of the editions that directly precede this one, oldest first. Absent in editions 1 and 2. */
+	ancestors: list(z.string().regex(/^[0-9a-f]{32}$/), courseLimits.ancestors).optional(),
 	title: courseTitle.min(1),
+	/** The title in the SCORM manifest, if the course has been renamed since. */
+	firstTitle: courseTitle.min(1).optional(),
 	items: courseItems.min(1),
 	/** One entry for each language of a lesson. The first is the fallback. */
 	lessons: list(lesson, courseLimits.lessons),
@@ -60,13 +67,15 @@ export type Course = Infer<typeof courseFields>;
 export type CourseContent = Pick<Course, "items" | "lessons" | "labs" | "assignments" | "omittedLessons">;
 
 /** The lowest version that holds the content. */
-export function courseVersionFor({ items, lessons, assignments, omittedLessons }: CourseContent): Course["version"] {
+export function courseVersionFor(course: CourseContent & Pick<Course, "ancestors" | "firstTitle">): Course["version"] {
+	const { items, lessons, assignments, omittedLessons, ancestors, firstTitle } = course;
+	if (ancestors !== undefined || firstTitle !== undefined || assignments.some(({ version }) => version > 10)) return 3;
 	const fitsVersion1 =
 		omittedLessons === undefined &&
 		items.every(({ opens }) => opens === undefined) &&
 		assignments.every(({ version }) => version <= 9) &&
 		lessons.every((each) => each.history === undefined && !hasHistoryQuestion(each));
-	return fitsVersion1 ? 1 : courseVersion;
+	return fitsVersion1 ? 1 : 2;
 }
 
 /** The entries of the course that hold the item's content. Empty for a built-in lesson or lab. */
@@ -96,13 +105,48 @@ export const readCourse = (json: string, fileName: string): Course =>
 
 export const courseJson = (course: Course): string => `${JSON.stringify(course)}\n`;
 
-/** `diverged`: the same number with other content, as when two teachers each save the next edition. */
+/** Later editions store this digest, so its derivation is frozen. */
+const editionDigest = (course: Course): string => codeDigest(canonicalJson(course));
+
+export type CourseDraft = CourseContent & Pick<Course, "id" | "title">;
+
+/**
+ * The edition that follows `previous`, or `previous` itself if the draft changes nothing.
+ * @param read validates a course's JSON, as `readCourse` does
+ */
+export function continueCourse(
+	draft: CourseDraft,
+	previous: Course | undefined,
+	read: (json: string) => Course,
+): Course {
+	const firstTitle = previous?.firstTitle ?? previous?.title;
+	const build = (lineage: Pick<Course, "edition" | "ancestors">): Course => {
+		const fields = { ...draft, ...lineage, firstTitle: firstTitle === draft.title ? undefined : firstTitle };
+		return read(courseJson({ format: "quorate-course", version: courseVersionFor(fields), ...fields }));
+	};
+	if (previous === undefined) return build({ edition: 1 });
+	const { edition, ancestors } = previous;
+	if (courseJson(build({ edition, ancestors })) === courseJson(previous)) return previous;
+	// All editions descend from the first, so the second needs no ancestors, and earlier releases can read it.
+	if (edition === 1) return build({ edition: 2 });
+	const extended = [...(ancestors ?? []), editionDigest(previous)].slice(-courseLimits.ancestors);
+	return build({ edition: edition + 1, ancestors: extended });
+}
+
+/** `diverged`: neither edition descends from the other, as when two teachers each save the next edition. */
 export const editionRelations = ["first", "newer", "same", "older", "diverged"] as const;
 export type EditionRelation = (typeof editionRelations)[number];
+
+/** Where the recorded ancestors do not reach back to `earlier`, the higher number decides. */
+function descendsFrom(later: Course, earlier: Course): boolean {
+	const ancestor = later.ancestors?.at(earlier.edition - later.edition);
+	return ancestor === undefined || ancestor === editionDigest(earlier);
+}
 
 /** Both must come from `readCourse`, which orders their fields. */
 export function compareEditions(course: Course, { to: known }: { readonly to: Course | undefined }): EditionRelation {
 	if (known === undefined) return "first";
-	if (course.edition !== known.edition) return course.edition > known.edition ? "newer" : "older";
+	if (course.edition > known.edition) return descendsFrom(course, known) ? "newer" : "diverged";
+	if (course.edition < known.edition) return descendsFrom(known, course) ? "older" : "diverged";
 	return courseJson(course) === courseJson(known) ? "same" : "diverged";
 }

@@ -4,11 +4,9 @@ import {
 	type Course,
 	type CourseContent,
 	type CourseItem,
-	compareEditions,
 	contentOf,
-	courseJson,
+	continueCourse,
 	courseLimits,
-	courseVersionFor,
 	hasItem,
 	readCourse,
 } from "../../application/course/course.ts";
@@ -142,19 +140,12 @@ export class CourseMaterial {
 		if (errors[0] !== undefined) throw new QuorateError("usage", errors[0].message);
 		if (this.#header.title === "" || this.#items.length === 0)
 			throw new QuorateError("usage", "A course needs a title, and at least one lesson, lab or assignment");
-		const json = courseJson({
-			format: "quorate-course",
-			version: courseVersionFor(this.content),
-			...this.#header,
-			edition: this.previous?.edition ?? 1,
-			...this.content,
-		});
 		// A course that exceeds a limit must fail now, not on the students' computers.
-		const fileName = "The course";
-		checkFileSize(new TextEncoder().encode(json).length, { fileName, bytesMax: courseLimits.fileBytes });
-		const made = readCourse(json, fileName);
-		const hasChanged = compareEditions(made, { to: this.previous }) === "diverged";
-		return hasChanged ? { ...made, edition: made.edition + 1 } : made;
+		return continueCourse({ ...this.#header, ...this.content }, this.previous, (json) => {
+			const fileName = "The course";
+			checkFileSize(new TextEncoder().encode(json).length, { fileName, bytesMax: courseLimits.fileBytes });
+			return readCourse(json, fileName);
+		});
 	}
 
 	/** Records the edition before its file is saved, so that no file can reach students without a record. */

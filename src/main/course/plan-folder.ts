@@ -121,7 +121,9 @@ export class PlanFolder {
 		const { id, title, items } = course;
 		const last = existsSync(this.#pathOf("plans", id)) ? this.lastEdition(id) : undefined;
 		const relation = compareEditions(course, { to: last });
-		if (relation === "older" || relation === "same") return { course: id, relation };
+		if (relation === "same") return { course: id, relation };
+		// Also if they have diverged: continuing from the lower number would use the higher ones a second time.
+		if (course.edition < (last?.edition ?? 0)) return { course: id, relation: "older" };
 		const superseded = relation === "newer" ? (last?.items ?? []) : [];
 		let plan: CoursePlan = { id, title, items };
 		for (const item of this.plan(id).items)

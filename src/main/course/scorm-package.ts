@@ -15,7 +15,7 @@ const schemaVersion = "2004 3rd Edition";
 /** The earliest ZIP timestamp. Fixed, so that the output is reproducible. */
 const zipTimestamp = "1980-01-01T00:00:00";
 
-type CourseHeader = Pick<Course, "id" | "title">;
+type CourseHeader = Pick<Course, "id" | "title" | "firstTitle">;
 
 /**
  * These names are a released format: Moodle deletes every student's data when a new edition has another item
@@ -36,7 +36,8 @@ function packageNames({ id }: CourseHeader) {
 function buildManifest(course: CourseHeader): Element {
 	const names = packageNames(course);
 	const tree = new XmlTree(packagingNamespace);
-	const title = (): Element => tree.element("title", {}, [course.title]);
+	// ILIAS refuses an update whose manifest differs from the one that it has.
+	const title = (): Element => tree.element("title", {}, [course.firstTitle ?? course.title]);
 	const resource = { identifier: names.resource, type: "webcontent", "adlcp:scormType": "sco", href: names.page };
 	return tree.element("manifest", { identifier: names.manifest, "xmlns:adlcp": adlNamespace }, [
 		tree.element("metadata", {}, [

@@ -18,7 +18,8 @@ export async function openCourse(app: AppHost, file: File, { isConfirmed = false
 		return;
 	}
 	const perform = (): void => void openCourse(app, file, { isConfirmed: true });
-	app.notify("warning", labels.notInstalled(title, edition, formerEdition), {
+	const describe = relation === "diverged" ? labels.diverged : labels.older;
+	app.notify("warning", describe(title, edition, formerEdition), {
 		action: { label: labels.installAnyway, perform },
 	});
 }

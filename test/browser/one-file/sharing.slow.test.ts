@@ -187,6 +187,29 @@ test("work survives when a newer edition replaces the page", async () => {
 	await driver.button("Go to the next step").waitFor();
 });
 
+test("a page whose course has diverged from the stored one says so, and switches with one click", async () => {
+	const author = new CourseAuthor(fixture.folder.file("diverged"));
+	const openEdition = () => open(Buffer.from(makeCoursePage(author.publish(), { areAnswersOff: false })).toString());
+	author.addLesson("quiz", quizLesson);
+	author.publish();
+	author.add("lab", "ping");
+	const first = await openEdition();
+	await first.page.getByText("Edition 2").waitFor();
+	await first.close();
+
+	author.plans.takeBack(author.course, 2);
+	author.drop("lab", "ping");
+	author.addLesson("quiz", quizLesson.replace("title: Quiz", "title: Majorities"));
+	author.publish();
+	author.add("lab", "front-door");
+	const { page } = await openEdition();
+	await page.getByText(/You are on edition 2 of “Networks”, but .* a different edition, number 3/).waitFor();
+	expect(await driver.axe()).toEqual([]);
+	await driver.button("Switch to that edition").click();
+	await driver.button("Open lesson “Majorities”").waitFor();
+	expect(await driver.button("Switch to that edition").count()).toBe(0);
+});
+
 test("the lesson after a hidden one keeps its number", async () => {
 	const lessons = listLessons("en").lessons.filter(({ isExercise }) => !isExercise);
 	const index = lessons.findIndex(({ id }) => id === "misbehaving") + 1;

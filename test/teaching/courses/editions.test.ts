@@ -1,12 +1,20 @@
 /** Course editions: the warnings before saving, the saved histories, and how stored answers resolve. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { unzipSync } from "fflate";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { type Course, courseJson, readCourse } from "../../../src/application/course/course.ts";
+import {
+	type Course,
+	compareEditions,
+	courseJson,
+	courseVersionFor,
+	readCourse,
+} from "../../../src/application/course/course.ts";
 import type { ActionLog } from "../../../src/application/lesson/action-log.ts";
 import { namedBlocks, optionTexts, stampActions } from "../../../src/application/lesson/editions/layout.ts";
 import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
+import { scormPackage } from "../../../src/main/course/scorm-package.ts";
 import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
 import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
 import { findCourseLesson, installedCoursePath } from "../../../src/main/run/course-catalog.ts";
@@ -165,4 +173,92 @@ test("the sample of format 2 keeps an answer of format 1, and quorate course lis
 	expect(shownAnswer(installedQuiz(readCourse(readFileSync(path, "utf8"), path)), firstOptionByPosition)).toBe("2");
 	const { code, out } = await runCli(["course", path]);
 	expect([code, out]).toEqual([0, expect.stringContaining("opens on 1 February 2027, 09:00 (UTC+01:00)")]);
+});
+
+const readSample = (version: number): Course =>
+	readCourse(readFileSync(courseFixture.replace("format-1", `format-${version}`), "utf8"), "course");
+
+/** Publishes the quiz with these options, on a computer that has only reopened `parent`. */
+function publishElsewhere(parent: Course, options: readonly string[], title = parent.title): Course {
+	const colleague = new CourseAuthor(folder.file(`colleague-${++studentCount}`));
+	colleague.plans.reopen(readCourse(courseJson(parent), "course"));
+	colleague.plans.edit(parent.id, { kind: "rename", title });
+	colleague.addLesson("quiz", quizWith(...options));
+	return colleague.publish({ isConfirmed: true });
+}
+
+test("any two editions of a family tree compare as their places in it say", () => {
+	author.addLesson("quiz", quizLesson);
+	const editions = new Map([["", author.publish()]]);
+	// A name is the path from the first edition. "aaa" and "baa" differ only in their history.
+	for (const name of ["a", "b", "aa", "ab", "ba", "aaa", "baa"]) {
+		const options = [name.length === 3 ? "last" : name, "three"];
+		editions.set(name, publishElsewhere(editions.get(name.slice(0, -1))!, options));
+	}
+	for (const [name, course] of editions) {
+		expect([course.edition, course.version === 3]).toEqual([name.length + 1, name.length > 1]);
+		for (const [otherName, other] of editions) {
+			const related = name.startsWith(otherName) ? "newer" : otherName.startsWith(name) ? "older" : "diverged";
+			const expected = name === otherName ? "same" : related;
+			expect(compareEditions(course, { to: other }), `${name} to ${otherName}`).toBe(expected);
+		}
+	}
+});
+
+test("editions without ancestors compare by number, and stay the same edition while unchanged", () => {
+	const [fourth, fifth] = [4, 5].map((edition) => ({ ...readSample(2), edition })) as [Course, Course];
+	const sixth = publishElsewhere(fifth, ["one", "three"]);
+	const relations = [fourth, fifth, { ...fifth, title: "Other" }].map((to) => compareEditions(sixth, { to }));
+	expect([compareEditions(fifth, { to: fourth }), ...relations]).toEqual(["newer", "newer", "newer", "diverged"]);
+	for (const course of [fifth, sixth]) {
+		author.plans.reopen(course);
+		expect(author.publish()).toEqual(course);
+	}
+});
+
+test("reopening a diverged file keeps the items selected here, and never lowers the edition", () => {
+	author.addLesson("quiz", quizLesson);
+	const second = publishElsewhere(author.publish(), ["one", "three"]);
+	const third = publishElsewhere(second, ["four", "three"]);
+	author.add("lab", "ping");
+	const own = author.publish();
+	expect(author.plans.reopen(third).relation).toBe("diverged");
+	expect(author.plans.reopen(own).relation).toBe("older");
+	expect(author.publish()).toMatchObject({ edition: 4, items: [{ id: "quiz" }, { id: "ping" }] });
+});
+
+test("an answer keeps its option or is asked again in a diverged edition, and never becomes another option", () => {
+	author.addLesson("quiz", quizLesson);
+	const first = author.publish();
+	const reworded = publishElsewhere(first, ["2", "three"]);
+	const other = publishElsewhere(publishElsewhere(first, ["one", "two", "three"]), ["four", "one", "two", "three"]);
+	const shownIn = (log: ActionLog) => [first, reworded, other].map((each) => shownAnswer(installedQuiz(each), log));
+	expect(shownIn(firstOptionByPosition)).toEqual(["two", "2", "two"]);
+	expect(shownIn(firstOptionOf(installedQuiz(first)))).toEqual(["two", "2", "two"]);
+	expect(shownIn(firstOptionOf(installedQuiz(reworded)))).toEqual(["asked again", "2", "asked again"]);
+	expect(shownIn(firstOptionOf(installedQuiz(other)))).toEqual(["asked again", "asked again", "four"]);
+});
+
+test("a renamed course keeps its manifest on every computer", () => {
+	const manifestOf = (course: Course) => unzipSync(scormPackage(course, new Uint8Array()))["imsmanifest.xml"];
+	const released = readSample(1);
+	const second = publishElsewhere(released, ["two", "three"], "Networks II");
+	const third = publishElsewhere(second, ["two", "three"], "Networks III");
+	const restored = publishElsewhere(third, ["two", "three"], released.title);
+	for (const course of [second, third, restored]) expect(manifestOf(course)).toEqual(manifestOf(released));
+	expect([second.version, third.title, restored.firstTitle]).toEqual([3, "Networks III", undefined]);
+});
+
+test("an assignment of format 11 needs format 3", () => {
+	const assignments = [{ ...key.assignment, version: 11 as number }] as Course["assignments"];
+	expect(courseVersionFor({ items: [], lessons: [], labs: [], assignments })).toBe(3);
+});
+
+test("the sample of format 3 descends from that of format 2, and from no other edition of that number", () => {
+	const [second, third] = [readSample(2), readSample(3)];
+	expect(third).toMatchObject({ version: 3, firstTitle: second.title });
+	expect([second, { ...second, title: "Other" }].map((to) => compareEditions(third, { to }))).toEqual([
+		"newer",
+		"diverged",
+	]);
 });

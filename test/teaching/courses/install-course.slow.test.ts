@@ -82,6 +82,26 @@ test("the newest edition beside the program is installed at the start, and a bro
 		courses: [{ edition: 2 }],
 		invalid: [{ problem: expect.stringContaining("incomplete") }],
 	});
+	expect((await list()).courses[0]?.supplied).toBeUndefined();
+});
+
+test("an edition beside the program that is not the installed one is offered for as long as they differ", async () => {
+	const file = programFolder.file("a.course.json");
+	const shown = async () => (await list()).courses.map(({ title, supplied }) => [title, supplied]);
+	await lab.close();
+	writeFileSync(file, courseJson(second));
+	lab = testLab();
+	client = lab.connectClient();
+	await install({ ...second, edition: 3, title: "Later" });
+	expect(await shown()).toEqual([["Later", [{ file, edition: 2, relation: "older" }]]]);
+	await install(
+		{ ...second, version: 3, edition: 4, ancestors: ["0".repeat(32), "1".repeat(32)], title: "Other" },
+		true,
+	);
+	expect(await shown()).toEqual([["Other", [{ file, edition: 2, relation: "diverged" }]]]);
+	await expect(client.call("courses.installSupplied", { file: courseFixture })).rejects.toThrow("did not come with");
+	await client.call("courses.installSupplied", { file });
+	expect(await shown()).toEqual([[second.title, undefined]]);
 });
 
 test("a course's edition updates the library's assignment, unless the student has a newer one", async () => {

@@ -119,7 +119,7 @@ test("quorate course lists format 1 under the ids that hold students' progress",
 });
 
 test.each([
-	[{ version: 3 }, /course format 3/],
+	[{ version: 4 }, /course format 4/],
 	[{ id: "../outside" }, /damaged/],
 	[{ assignments: [key] }, /damaged/],
 	[{ assignments: [] }, /expected one copy/],

@@ -25,6 +25,7 @@ export function courseHandlers(dependencies: CourseCallsDependencies): CallHandl
 		"courses.list": ({ language }) => courses.list(language),
 		"courses.install": ({ upload, isConfirmed }, connection) =>
 			withUpload(connection, upload, (file) => courses.install(file, { isConfirmed })),
+		"courses.installSupplied": async ({ file }) => emptyReply(await courses.installSupplied(file)),
 		"courses.remove": async ({ course }) => emptyReply(await courses.remove(course)),
 
 		"coursePlans.list": () => fileReader.query("coursePlans", { library }),

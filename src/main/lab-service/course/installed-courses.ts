@@ -1,10 +1,12 @@
 /** Installs and removes a library's courses, one change at a time, and keeps its stored assignments in step. */
 
 import { join } from "node:path";
-import { editionOf } from "../../../application/assignment/assignment.ts";
+import { newerAssignment } from "../../../application/assignment/assignment.ts";
 import type { CallReply } from "../../../application/contract/calls.ts";
+import type { SuppliedEdition } from "../../../application/contract/course-calls.ts";
 import type { LearnerView } from "../../../application/contract/progress-calls.ts";
-import { courseJson } from "../../../application/course/course.ts";
+import { courseJson, type EditionRelation } from "../../../application/course/course.ts";
+import { QuorateError } from "../../../shared/errors.ts";
 import { SerialQueue } from "../../../shared/serial-queue.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
 import { removeSync } from "../../files/held-file.ts";
@@ -36,51 +38,102 @@ function findSuppliedFiles(folders: readonly string[]): readonly NamedFile[] {
 		.filter(({ name, path }) => courseFilePattern.test(name) && mayBeFile(path));
 }
 
+interface SuppliedFile extends NamedFile {
+	readonly course: string;
+	readonly edition: number;
+	/** To the installed edition. */
+	readonly relation: EditionRelation;
+}
+
 export class InstalledCourses {
 	readonly #dependencies: InstalledCoursesDependencies;
 	readonly #library: string;
 	readonly #unusableFiles: InvalidFile[] = [];
+	/** By path. */
+	readonly #suppliedFiles = new Map<string, SuppliedFile>();
 	readonly #changes = new SerialQueue();
 
 	/** Starts to install the course files that lie beside the program. */
 	constructor(dependencies: InstalledCoursesDependencies) {
 		this.#dependencies = dependencies;
 		this.#library = dependencies.libraryFolder;
-		for (const file of findSuppliedFiles(teacherFolders())) void this.#installSupplied(file);
-	}
-
-	async #installSupplied(file: NamedFile): Promise<void> {
-		const report = (problem: string): void => void this.#unusableFiles.push({ file: file.path, problem });
-		try {
-			const { relation, edition } = await this.install(file, { isConfirmed: false });
-			if (relation === "diverged") report(`You have a different edition ${edition}. Open this file to replace it.`);
-		} catch (error) {
-			report(this.#dependencies.describeError(error));
-		}
+		for (const file of findSuppliedFiles(teacherFolders()))
+			this.#change(() => this.#install(file, { isConfirmed: false, isSupplied: true })).catch((error) =>
+				this.#unusableFiles.push({ file: file.path, problem: dependencies.describeError(error) }),
+			);
 	}
 
 	async list(language: string): Promise<CallReply<"courses.list">> {
 		await this.#changes.settled;
 		const { courses, invalid } = await this.#read(language);
-		return { courses, invalid: [...invalid, ...this.#unusableFiles] };
+		return {
+			courses: courses.map((course) => {
+				const supplied = this.#otherEditions(course.id);
+				return supplied.length === 0 ? course : { ...course, supplied };
+			}),
+			invalid: [...invalid, ...this.#unusableFiles],
+		};
+	}
+
+	#suppliedFilesOf(id: string): readonly SuppliedFile[] {
+		return [...this.#suppliedFiles.values()].filter(({ course }) => course === id);
+	}
+
+	/** An older file beside the installed one is only a leftover. */
+	#otherEditions(id: string): SuppliedEdition[] {
+		const files = this.#suppliedFilesOf(id);
+		const isSupplied = files.some(({ relation }) => relation === "same");
+		return files.flatMap(({ path: file, edition, relation }) =>
+			relation === "diverged" || (relation === "older" && !isSupplied) ? { file, edition, relation } : [],
+		);
 	}
 
 	install(file: NamedFile, { isConfirmed }: { readonly isConfirmed: boolean }): Promise<CallReply<"courses.install">> {
+		return this.#change(() => this.#install(file, { isConfirmed, isSupplied: false }));
+	}
+
+	async installSupplied(path: string): Promise<void> {
+		const file = this.#suppliedFiles.get(path);
+		if (file === undefined) throw new QuorateError("usage", "This course file did not come with Quorate");
+		await this.#change(() => this.#install(file, { isConfirmed: true, isSupplied: true }));
+	}
+
+	async #install(
+		file: NamedFile,
+		{ isConfirmed, isSupplied }: { readonly isConfirmed: boolean; readonly isSupplied: boolean },
+	): Promise<CallReply<"courses.install">> {
 		const library = this.#library;
-		return this.#change(async () => {
-			const incoming = await this.#dependencies.fileReader.query("incomingCourse", { library, ...file });
-			const { course, relation, formerEdition } = incoming;
-			const replaces = isConfirmed || relation === "first" || relation === "newer";
-			const isInstalled = replaces || relation === "same";
-			for (const assignment of isInstalled ? course.assignments : []) {
-				const stored = readStoredAssignment(library, assignment.id);
-				if (replaces || stored === null || editionOf(stored) < editionOf(assignment))
-					storeAssignment(library, assignment);
-			}
+		const { course, relation, formerEdition } = await this.#compare(file);
+		const { id, title, edition } = course;
+		const replaces = isConfirmed || relation === "first" || relation === "newer";
+		const isInstalled = replaces || relation === "same";
+		for (const assignment of isInstalled ? course.assignments : []) {
+			const stored = readStoredAssignment(library, assignment.id);
+			if (replaces || stored === null || newerAssignment(stored, assignment) !== stored)
+				storeAssignment(library, assignment);
+		}
+		if (replaces) {
 			// The course comes last, so that it never lists an assignment that a crash has left out.
-			if (replaces) replaceFileSync(installedCoursePath(library, course.id), courseJson(course));
-			return { relation, isInstalled, title: course.title, edition: course.edition, formerEdition };
-		});
+			replaceFileSync(installedCoursePath(library, id), courseJson(course));
+			for (const other of this.#suppliedFilesOf(id)) if (other.path !== file.path) await this.#compareAgain(other);
+		}
+		if (isSupplied)
+			this.#suppliedFiles.set(file.path, { ...file, course: id, edition, relation: replaces ? "same" : relation });
+		return { relation, isInstalled, title, edition, formerEdition };
+	}
+
+	#compare({ path, name }: NamedFile) {
+		return this.#dependencies.fileReader.query("incomingCourse", { library: this.#library, path, name });
+	}
+
+	async #compareAgain(file: SuppliedFile): Promise<void> {
+		try {
+			const { course, relation } = await this.#compare(file);
+			this.#suppliedFiles.set(file.path, { ...file, course: course.id, edition: course.edition, relation });
+		} catch (error) {
+			this.#suppliedFiles.delete(file.path);
+			this.#unusableFiles.push({ file: file.path, problem: this.#dependencies.describeError(error) });
+		}
 	}
 
 	remove(id: string): Promise<void> {

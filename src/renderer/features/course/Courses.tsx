@@ -1,8 +1,8 @@
 /** The top of the start page: each installed course in the teacher's order, then the assignments of no course. */
-import { ArrowRight, BookOpen, CircleCheck, FlaskConical } from "lucide-react";
+import { ArrowRight, BookOpen, CircleCheck, FlaskConical, Info, TriangleAlert } from "lucide-react";
 import { type ReactElement, useEffect, useReducer, useState } from "react";
 import { describeUnmetNeeds } from "../../../application/contract/capabilities.ts";
-import type { CourseView } from "../../../application/contract/course-calls.ts";
+import type { CourseView, SuppliedEdition } from "../../../application/contract/course-calls.ts";
 import { builtInNeeds } from "../../../application/contract/material-needs.ts";
 import { type CourseItem, itemKey } from "../../../application/course/course.ts";
 import type { LessonSummary } from "../../../application/lesson/lesson.ts";
@@ -31,11 +31,34 @@ export function Courses(): ReactElement {
 	return (
 		<>
 			<FileProblems summary={labels.invalid(invalid.length)} files={invalid} />
+			{courses.flatMap((course) =>
+				course.supplied?.map((supplied) => <SuppliedNotice key={supplied.file} course={course} supplied={supplied} />),
+			)}
 			{courses.map((course, index) => (
 				<Course key={course.id} course={course} isFirst={index === 0 && hasLessons(course)} />
 			))}
 			<AssignmentCards except={courses.flatMap(({ items }) => items.map(({ id }) => id))} />
 		</>
+	);
+}
+
+function SuppliedNotice(props: { readonly course: CourseView; readonly supplied: SuppliedEdition }): ReactElement {
+	const app = useApp();
+	const { title, edition: ownEdition } = props.course;
+	const { file, edition, relation } = props.supplied;
+	const install = (): void => void app.attempt(app.client.call("courses.installSupplied", { file }));
+	return (
+		<div className={relation === "diverged" ? "notice warning" : "notice"} role="status">
+			{relation === "diverged" ? <TriangleAlert aria-hidden="true" /> : <Info aria-hidden="true" />}
+			<div>
+				<p>
+					{labels.supplied[relation](title, edition, ownEdition)} {labels.supplied.keepsWork}
+				</p>
+			</div>
+			<button type="button" className="button" onClick={install}>
+				{labels.supplied.install}
+			</button>
+		</div>
 	);
 }
 

@@ -7,11 +7,21 @@ export const courseStrings = {
 		edition: (edition: number) => `Edition ${edition}`,
 		installed: (title: string, edition: number) => `You have edition ${edition} of “${title}”.`,
 		updated: (title: string, edition: number) => `“${title}” is now at edition ${edition}. Your progress was kept.`,
-		notInstalled: (title: string, edition: number, formerEdition: number) =>
+		older: (title: string, edition: number, formerEdition: number) =>
+			`This file is edition ${edition} of “${title}”, but you have edition ${formerEdition}. Nothing was changed.`,
+		diverged: (title: string, edition: number, formerEdition: number) =>
 			edition === formerEdition
 				? `You already have a different edition ${edition} of “${title}”. Nothing was changed.`
-				: `This file is edition ${edition} of “${title}”, but you have edition ${formerEdition}. Nothing was changed.`,
+				: `Edition ${edition} of “${title}” was made separately from your edition ${formerEdition}. Nothing was changed.`,
 		installAnyway: "Use this file anyway",
+		supplied: {
+			older: (title: string, edition: number, ownEdition: number) =>
+				`You are on edition ${ownEdition} of “${title}”, but this copy of Quorate comes with the earlier edition ${edition}.`,
+			diverged: (title: string, edition: number, ownEdition: number) =>
+				`You are on edition ${ownEdition} of “${title}”, but your teacher has provided a different edition${edition === ownEdition ? " with the same number" : `, number ${edition}`}.`,
+			keepsWork: "If you switch, your work is kept.",
+			install: "Switch to that edition",
+		},
 		open: "Open lesson",
 		openOf: (title: string) => `Open lesson “${title}”`,
 		opens: (date: string) => `Opens on ${date}.`,
