@@ -10,12 +10,23 @@ import { defaultTryTimeoutUs, hasFewTries } from "./connection.ts";
 export const hasSeveralDatabaseServers = (nodes: readonly NamedNode[]): boolean =>
 	listInstances(nodes, serverService).length > 1;
 
-/** For a service whose setting `patience` has a default that leaves enough tries. */
-export function hasShortPatience(nodes: readonly NamedNode[], service: string): boolean {
+/** The setting that gives a service's patience, and how many times its value that is. */
+interface PatienceSetting {
+	readonly key: string;
+	readonly factor: number;
+}
+
+/** For a service whose default patience leaves enough tries. */
+export function hasShortPatience(
+	nodes: readonly NamedNode[],
+	service: string,
+	{ key, factor }: PatienceSetting = { key: "patience", factor: 1 },
+): boolean {
 	const store = listInstances(nodes, "store").length > 0 ? "raft" : "database";
 	return listInstances(nodes, service).some(({ config }) => {
-		const { patience } = asMap(config);
-		const patienceUs = typeof patience === "string" ? tryParseDurationUs(patience) : patience;
-		return typeof patienceUs === "number" && hasFewTries(store, { tryTimeoutUs: defaultTryTimeoutUs, patienceUs });
+		const given = asMap(config)[key];
+		const givenUs = typeof given === "string" ? tryParseDurationUs(given) : given;
+		if (typeof givenUs !== "number") return false;
+		return hasFewTries(store, { tryTimeoutUs: defaultTryTimeoutUs, patienceUs: factor * givenUs });
 	});
 }

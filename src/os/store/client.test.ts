@@ -228,3 +228,17 @@ test("a client opens a new session if a store that lost its log has given its nu
 	expect(sessions[1]).toEqual(sessions[0]);
 	expect(said).toMatchObject([[{ ok: true }, { value: { value: 2 } }]]);
 });
+
+test.each(["s1", "s2", "s3"])(
+	"a client that needs Raft and has time for one try is served without a link to %s",
+	(server) => {
+		const { said } = run(
+			function* (store, ctx) {
+				yield* store.waitForLeader();
+				for (let request = 0; request < 10; request++) ctx.log(JSON.stringify((yield* store.get("a")).ok));
+			},
+			{ story: [[0, `cut user ${server}`]], options: { patienceUs: 300_000, needsRaft: true }, untilUs: 5_000_000 },
+		);
+		expect(said.slice(5)).toEqual(Array(5).fill(true));
+	},
+);

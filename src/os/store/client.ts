@@ -71,10 +71,9 @@ const defaultPatienceUs = 10_000_000;
 
 function connect(ctx: NodeContext, options: StoreClientOptions): Connection {
 	const { tryTimeoutUs = defaultTryTimeoutUs, patienceUs = defaultPatienceUs, database, needsRaft } = options;
-	// Those that need Raft make several requests in a row, for which so short a patience would not do in any case.
 	const triesAt = (store: "raft" | "database"): TryOptions => ({
 		tryTimeoutUs,
-		remembersFailures: needsRaft !== true && hasFewTries(store, { tryTimeoutUs, patienceUs }),
+		remembersFailures: hasFewTries(store, { tryTimeoutUs, patienceUs }),
 	});
 	const servers = ctx.nodes.filter(({ services }) => services.includes("store")).map(({ name }) => name);
 	if (servers.length > 0 && database === undefined) return new RaftConnection(ctx, servers, triesAt("raft"));
