@@ -8,14 +8,18 @@ import { encode } from "../../shared/codec.ts";
 import { backOff, LeaderSearch } from "../store/connection.ts";
 import { keyArrived, keyReleased, type ShardMap } from "./fact-names.ts";
 import { type Host, type Primary, takeBatch } from "./primary.ts";
-import { type Batch, type Pull, type PullReply, pullMessage } from "./protocol.ts";
+import { type Batch, type Pull, type PullReply, pullMessage, type Refusal } from "./protocol.ts";
 
 const keysPerBatch = 10;
+/** A primary that the monitor can reach gets a new map long before this. */
+const mapDelayUsMax = 3_000_000;
 
 export class KeyMoves {
 	readonly #host: Host;
 	readonly #primary: Primary;
 	#settledVersion = 0;
+	/** The first request that had a newer map than this version, on the monotonic clock. */
+	#outdated: { readonly version: number; readonly sinceUs: number } | null = null;
 
 	constructor(host: Host, primary: Primary) {
 		this.#host = host;
@@ -25,6 +29,19 @@ export class KeyMoves {
 	/** Whether all keys of the present map have arrived and are committed. */
 	get isSettled(): boolean {
 		return this.#settledVersion === this.#host.copy.log.state.map.version;
+	}
+
+	/**
+	 * The reply to a request that does not match this shard's map. A primary that does not get a newer map may have been
+	 * replaced without knowing it, so it sends the client on to the other servers instead of making it wait for ever.
+	 */
+	refuse(mapVersion: number): Refusal {
+		const { ctx, config, copy, layout } = this.#host;
+		const { map } = copy.log.state;
+		if (mapVersion <= map.version || layout.serversOf(config.shard).length === 1) return { kind: "moved", map };
+		if (this.#outdated?.version !== map.version) this.#outdated = { version: map.version, sinceUs: ctx.monoUs() };
+		const isOverdue = ctx.monoUs() - this.#outdated.sinceUs > mapDelayUsMax;
+		return isOverdue ? { kind: "unavailable", why: "oldMap" } : { kind: "moved", map };
 	}
 
 	adopt(map: ShardMap): void {
@@ -84,7 +101,7 @@ export class KeyMoves {
 	*answer({ mapVersion, to, cursor }: Pull): Task<PullReply> {
 		const { ctx, config, copy } = this.#host;
 		const { state } = copy.log;
-		if (state.map.version !== mapVersion) return { kind: "moved", map: state.map };
+		if (state.map.version !== mapVersion) return this.refuse(mapVersion);
 		const leaving = state.data.keys.filter((key) => state.ownerOf(key) === to);
 		const confirmed = leaving.filter((key) => key <= cursor.after);
 		if (confirmed.length > 0) {

@@ -72,8 +72,11 @@ export type ReadRequest = {
 export type Refusal =
 	| Redirect
 	| Extract<StoreReply, { kind: "refused" }>
-	/** `behind`: the server lacks what the client has already seen. `busy`: too many requests wait for replicas. */
-	| { readonly kind: "unavailable"; readonly why: "tooFewReplicas" | "behind" | "busy" }
+	/**
+	 * `behind`: the server lacks what the client has already seen. `busy`: too many requests wait for replicas.
+	 * `oldMap`: the primary has lacked the client's shard map for so long that it may have been replaced.
+	 */
+	| { readonly kind: "unavailable"; readonly why: "tooFewReplicas" | "behind" | "busy" | "oldMap" }
 	/** The client has another shard map than the server, or the key is still on its way to this shard. */
 	| { readonly kind: "moved"; readonly map: ShardMap };
 

@@ -200,7 +200,8 @@ export class Server implements Host {
 		if (keys.length > 1 || [...transaction.run, ...transaction.otherwise].some((operation) => operation.do === "range"))
 			return { kind: "refused", why: "with several shards, a request can name only one key" };
 		const isServed = mapVersion === state.map.version && keys.every((key) => state.serves(key));
-		return isServed ? null : { kind: "moved", map: state.map };
+		if (isServed) return null;
+		return this.#leading?.moves.refuse(mapVersion) ?? { kind: "moved", map: state.map };
 	}
 
 	*#write({ mapVersion, ...write }: WriteRequest): Task<WriteReply> {

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { DatabaseRun, type DatabaseSetup, safeSettings } from "../../../test/support/database-run.ts";
 import { seedCount } from "../../../test/support/depth.ts";
 import { KeyPlacement } from "../../shared/hashing/key-placement.ts";
-import { entryAppended, keyArrived, keyMissing, keysHeld, layoutDefaults } from "./fact-names.ts";
+import { entryAppended, keyArrived, keyMissing, keysHeld, layoutDefaults, mapStored } from "./fact-names.ts";
 
 const keys = Array.from({ length: 50 }, (_, index) => `writer-${index + 1}`);
 
@@ -133,4 +133,15 @@ test("the check counts exactly the writes that clients cannot read back, through
 	});
 	fc.assert(property, { seed: 1, numRuns: seedCount(20, 200) });
 	expect(lossyRuns).toBeGreaterThan(3);
+});
+
+test("keys move although the replaced primary of their shard never hears of the change", () => {
+	const ran = new DatabaseRun({
+		shards: { A: 2, B: 1 },
+		monitor: { spare: "B" },
+		clients: { c1: { readRatio: 0, lasts: "1s" } },
+		scenario: ["1s partition {a1} {a2 monitor}", "3s ask monitor add B"],
+		seconds: 8,
+	});
+	expect(ran.events.facts(mapStored).at(-1)?.body).toMatchObject({ version: 2, isMoving: false });
 });

@@ -30,6 +30,7 @@ const refusalLabels = new Map([
 	["notLeader", "not the primary"],
 	["tooFewReplicas", "too few replicas"],
 	["behind", "not up to date"],
+	["oldMap", "old shard map"],
 	["moved", "key not here"],
 	["unknown", "result unknown"],
 ]);
@@ -79,9 +80,11 @@ function whyHeldUp(scene: Scene, now: Situation, call: LoggedMessage): readonly 
 		return [own("db.tooFewReplicas", "too few replicas to accept writes", detail)];
 	}
 	const waits = kind === undefined && (call.name === protocol.writeMessage || config.confirmReads);
+	const oldMap = own("db.oldMap", "an old shard map", `it has not heard of the change that ${call.from} knows`);
+	if (why === "oldMap") return [oldMap];
 	if (kind !== "moved") return waits ? [whyWaiting(now, node)] : [];
 	const lead = Number(asMap(map).version) - Number(fieldsOf(call).mapVersion);
-	if (lead < 0) return [own("db.oldMap", "an old shard map", `it has not heard of the change that ${call.from} knows`)];
+	if (lead < 0) return [oldMap];
 	const held = scene.log.facts(upTo(now.atUs), keysHeld).findLast((fact) => fact.node === node);
 	const sources = now.layout.shards.filter((shard) => held?.value.awaited.includes(shard));
 	if (lead > 0 || sources.length === 0) return [];

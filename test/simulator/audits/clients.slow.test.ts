@@ -42,6 +42,15 @@ const alone = (service: string, config: Config, stores: Client["stores"]): Clien
 	nodes: { client: nodeWith(service, { ...config, endless: "on" }) },
 	stores,
 });
+const blockServers = { m1: nodeWith("files-blocks"), m2: nodeWith("files-blocks") };
+const fileSystem = { ...blockServers, steward: nodeWith("files-steward", { copies: 2 }) };
+const withRaft = (nodes: Client["nodes"]): Client => ({ nodes, stores: ["raft"] });
+const filesUser = (config: Config): TinyNode => nodeWith("files-user", { bytes: 100, think: "300ms", ...config });
+const steward = (config: Config): Client =>
+	withRaft({ ...blockServers, client: nodeWith("files-steward", { copies: 2, ...config }) });
+const shell = (routine: readonly string[], config: Config = {}): TinyNode =>
+	nodeWith("shell", { routine, endless: "on", ...config });
+const [fileRoutine, jobRoutine] = [["save a 100", "open a"], ["run primes 1000"]];
 
 const clients: { readonly [name: string]: Client } = {
 	"db-client": alone("db-client", { period: "200ms" }, ["database"]),
@@ -57,7 +66,25 @@ const clients: { readonly [name: string]: Client } = {
 	"store-load": alone("store-load", { clients: 2, think: "200ms" }, either),
 	"store-load, impatient": alone("store-load", { clients: 2, think: "200ms", patience: "300ms" }, either),
 	"register-client": { nodes: { client: nodeWith("register-client", { think: "200ms" }) }, stores: either },
-	shell: alone("shell", { routine: ["put x 1", "get x"] }, ["raft"]),
+	"register-client, impatient": {
+		nodes: { client: nodeWith("register-client", { think: "200ms", timeout: "300ms" }) },
+		stores: either,
+	},
+	shell: withRaft({ client: shell(["put x 1", "get x"]) }),
+	"shell, impatient": withRaft({ client: shell(["put x 1", "get x"], { patience: "300ms" }) }),
+	"shell, files": withRaft({ ...fileSystem, client: shell(fileRoutine) }),
+	"shell, jobs": withRaft({ worker: nodeWith("jobs"), client: shell(jobRoutine) }),
+	jobs: withRaft({ user: shell(jobRoutine), client: nodeWith("jobs") }),
+	"jobs, checkpoints in files": withRaft({
+		...fileSystem,
+		user: shell(["run primes 400000"]),
+		client: nodeWith("jobs", { checkpointSteps: 1 }),
+	}),
+	"files-user": withRaft({ ...fileSystem, client: filesUser({}) }),
+	"files-user, impatient": withRaft({ ...fileSystem, client: filesUser({ patience: "300ms" }) }),
+	"files-user, two tries": withRaft({ ...fileSystem, client: filesUser({ patience: "600ms" }) }),
+	"files-steward": steward({}),
+	"files-steward, impatient": steward({ chair: "150ms", round: "100ms" }),
 };
 
 interface Store {
@@ -93,6 +120,15 @@ const stores: { readonly [name: string]: Store } = {
 			["ask monitor remove A", "crash a1 a2"],
 			["ask monitor remove B", "crash b1 b2"],
 		],
+	},
+	// The new shard is a client too: it fetches its keys from the old one.
+	"a shard that joins": {
+		kind: "database",
+		setup: { ...safeSettings, shards: { A: 3, B: 1 }, monitor: { ...safeSettings.monitor, spare: "B" } },
+		faults: [["crash a1"], ["partition {a1} {a2 a3 monitor}"], ["partition {a1 a2} {a3 monitor}"]].flatMap((fault) => [
+			[...fault, "ask monitor add B"],
+			["pause b1 for 2500ms", "ask monitor add B", ...fault],
+		]),
 	},
 	Raft: {
 		kind: "raft",
