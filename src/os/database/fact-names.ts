@@ -68,6 +68,8 @@ export const logChanged = factName("db.log", { history, start: is.number, applie
 
 /** Number of a primary's latest entries that the fact table keeps. */
 export const entrySlots = 32;
+/** Number of characters of a written value that the fact of its entry shows. */
+export const shownValueLength = 20;
 
 /**
  * A primary has appended an entry. `key` is its index modulo `entrySlots`. For a write, `about` is the key and `value`

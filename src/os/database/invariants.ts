@@ -1,8 +1,8 @@
 /** The guarantees of the database. Each holds only with some settings; see docs/reference/os/database.md. Pure. */
-import type { ClusterView, Invariant, InvariantFold } from "../../core/node-api.ts";
+import type { ClusterView, Invariant } from "../../core/node-api.ts";
 import { answerReceived, requestSent } from "../store/fact-names.ts";
 import { Linearizable, onlyClients } from "../store/invariants.ts";
-import { clientService } from "./fact-names.ts";
+import { clientService, serverService } from "./fact-names.ts";
 import { LostWrites } from "./lost-writes.ts";
 import { SessionGuarantee } from "./session-guarantees.ts";
 
@@ -15,15 +15,19 @@ function findClients(cluster: Cluster): readonly string[] {
 	return [clientService, ...others].flatMap((service) => cluster.nodesWith(service).map(({ name }) => name));
 }
 
-function historyInvariant(name: string, shows: string, start: () => InvariantFold): Invariant {
+const hasClients = (cluster: Cluster): boolean => findClients(cluster).length > 0;
+
+function sessionInvariant(name: string, shows: string, source: "write" | "read"): Invariant {
 	return {
 		name,
 		shows,
-		facts: [requestSent, answerReceived],
-		appliesTo: (cluster) => findClients(cluster).length > 0,
+		version: 2,
+		facts: SessionGuarantee.facts,
+		appliesTo: hasClients,
 		start(cluster) {
-			const clients = new Set(findClients(cluster));
-			return onlyClients(start(), (node) => clients.has(node));
+			const servers = cluster.nodesWith(serverService).map((server) => server.name);
+			const nodes = new Set([...findClients(cluster), ...servers]);
+			return onlyClients(new SessionGuarantee(source), (node) => nodes.has(node));
 		},
 	};
 }
@@ -36,19 +40,24 @@ export const databaseInvariants: readonly Invariant[] = [
 		facts: LostWrites.facts,
 		start: (cluster) => new LostWrites(cluster),
 	},
-	historyInvariant(
+	sessionInvariant(
 		"db.readOwnWrites",
 		"A client never reads a value that is older than its own last write (Terry and others 1994).",
-		() => new SessionGuarantee("write"),
+		"write",
 	),
-	historyInvariant(
+	sessionInvariant(
 		"db.monotonicReads",
 		"A client never reads a value that is older than one that it has read before (Terry and others 1994).",
-		() => new SessionGuarantee("read"),
+		"read",
 	),
-	historyInvariant(
-		"db.linearizable",
-		"The answers to reads and writes are those that a single copy could have given (Herlihy and Wing 1990).",
-		() => new Linearizable(true, { timesReadsApart: true }),
-	),
+	{
+		name: "db.linearizable",
+		shows: "The answers to reads and writes are those that a single copy could have given (Herlihy and Wing 1990).",
+		facts: [requestSent, answerReceived],
+		appliesTo: hasClients,
+		start(cluster) {
+			const clients = new Set(findClients(cluster));
+			return onlyClients(new Linearizable(true, { timesReadsApart: true }), (node) => clients.has(node));
+		},
+	},
 ];

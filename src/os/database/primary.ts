@@ -11,7 +11,7 @@ import type { NodeContext, Signal, Task, Timer } from "../../core/node-api.ts";
 import { encode, type PlainValue } from "../../shared/codec.ts";
 import { required } from "../../shared/errors.ts";
 import type { Layout, ServerConfig } from "./config.ts";
-import { commonLength, entryAppended, entrySlots, fullCopy, type View } from "./fact-names.ts";
+import { commonLength, entryAppended, entrySlots, fullCopy, shownValueLength, type View } from "./fact-names.ts";
 import type { LocalCopy } from "./local-copy.ts";
 import {
 	type Ack,
@@ -34,7 +34,6 @@ export const lagMeasure = "db.lag";
 const entriesPerAppend = 50;
 const keysPerCopyPart = 20;
 const waitingMax = 1_000;
-const shownValueLength = 20;
 
 /** What the primary needs from its server. */
 export interface Host {

@@ -1,7 +1,7 @@
 /**
- * Checks that a client reads its own writes, or that its reads never go back, from the clients' histories alone. One
- * value counts as older than another only if its write was acknowledged before the other was sent. So a violation is
- * certain, and one among overlapping writes can be missed. Pure.
+ * Checks that a client reads its own writes, or that its reads never go back, from the clients' histories. One value
+ * counts as older than another only if its write was acknowledged, or last appended by a primary, before the other was
+ * sent. So a violation among overlapping writes can be missed. Pure.
  *
  * @source Terry and others, Session Guarantees for Weakly Consistent Replicated Data (PDIS 1994)
  */
@@ -9,11 +9,13 @@ import type { Fact, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import type { CitedRequest } from "../../shared/check/violation.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { answerReceived, requestSent } from "../store/fact-names.ts";
+import { entryAppended, shownValueLength } from "./fact-names.ts";
 
 /** All writes of one value to one key. Times count the facts. */
 interface Writes {
 	readonly value: string;
 	readonly firstSent: number;
+	lastSent: number;
 	lastAcknowledged: number;
 	unacknowledged: number;
 }
@@ -40,14 +42,21 @@ function setBounded<Value>(map: Map<string, Value>, key: string, value: Value): 
 	map.delete(oldest);
 }
 
+const entryName = (key: string, value: string): string => JSON.stringify([key, value.slice(0, shownValueLength)]);
+
 export class SessionGuarantee implements InvariantFold {
+	static readonly facts = [requestSent, answerReceived, entryAppended] as const;
 	readonly #source: "write" | "read";
 	readonly #writes = new Map<string, Writes>();
+	/** When a primary last appended a value. This dates a write whose client got no answer. */
+	readonly #appended = new Map<string, number>();
 	readonly #pending = new Map<string, Pending>();
 	/** By client and key. A session ends when its client crashes. */
 	readonly #known = new Map<string, Map<string, Known>>();
 	#time = 0;
 	#isTested = false;
+	/** The first version dated only acknowledged writes. Null before a violation. */
+	#hasFirstVersionSeen: boolean | null = null;
 	#cited: readonly CitedRequest[] = [];
 
 	/** @param source the client's earlier requests that a read must not fall behind */
@@ -64,6 +73,7 @@ export class SessionGuarantee implements InvariantFold {
 		const { node } = fact;
 		this.#time++;
 		if (isFact(fact, requestSent)) this.#onSent(node, fact.value, fact.atUs);
+		if (isFact(fact, entryAppended)) this.#onEntry(fact.value);
 		if (!isFact(fact, answerReceived)) return null;
 		const id = `${node} ${fact.value.id}`;
 		const request = this.#pending.get(id);
@@ -79,13 +89,24 @@ export class SessionGuarantee implements InvariantFold {
 		return null;
 	}
 
+	#onEntry({ about, value }: FactValue<typeof entryAppended>): void {
+		if (about !== null && value !== null) setBounded(this.#appended, entryName(about, value), this.#time);
+	}
+
 	#onSent(node: string, request: FactValue<typeof requestSent>, calledUs: number): void {
 		const { id, key, operation } = request;
 		setBounded(this.#pending, `${node} ${id}`, { ...request, calledUs, known: this.#known.get(node)?.get(key) });
 		if (operation.kind === "read") return;
 		const { value } = operation;
 		const name = JSON.stringify([key, value]);
-		const writes = this.#writes.get(name) ?? { value, firstSent: this.#time, lastAcknowledged: 0, unacknowledged: 0 };
+		const writes = this.#writes.get(name) ?? {
+			value,
+			firstSent: this.#time,
+			lastSent: 0,
+			lastAcknowledged: 0,
+			unacknowledged: 0,
+		};
+		writes.lastSent = this.#time;
 		writes.unacknowledged++;
 		setBounded(this.#writes, name, writes);
 	}
@@ -103,11 +124,24 @@ export class SessionGuarantee implements InvariantFold {
 		if (read !== null && this.#source === "read") this.#learn(node, request, read);
 		if (known === undefined) return null;
 		this.#isTested = true;
-		if (read !== null && (read.unacknowledged > 0 || read.lastAcknowledged > known.writes.firstSent)) return null;
+		const { firstSent } = known.writes;
+		const isKnownAsOlder = read === null || (read.unacknowledged === 0 && read.lastAcknowledged < firstSent);
+		if (!isKnownAsOlder && !this.#isLastAppendedBefore(key, read, firstSent)) return null;
+		this.#hasFirstVersionSeen ??= isKnownAsOlder;
 		this.#cited = [request, known].map(({ calledUs }) => ({ client: node, calledUs }));
 		const before = `${node} ${this.#source === "write" ? "wrote" : "read"} “${known.writes.value}”`;
 		const after = read === null ? "no value" : `the older value “${read.value}”`;
 		return `${before} ${this.#source === "write" ? "to" : "from"} ${key}, and then read ${after}`;
+	}
+
+	/** A value that was sent again since may have an entry that its primary never reported. */
+	#isLastAppendedBefore(key: string, { value, lastSent, lastAcknowledged }: Writes, time: number): boolean {
+		const appended = this.#appended.get(entryName(key, value));
+		return appended !== undefined && Math.max(appended, lastSent, lastAcknowledged) < time;
+	}
+
+	differsFromFirstVersion(): boolean {
+		return this.#hasFirstVersionSeen === false;
 	}
 
 	requests(): readonly CitedRequest[] {
