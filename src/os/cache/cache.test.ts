@@ -92,6 +92,15 @@ describe("one item that is written at 1 s", () => {
 		const strict = run(nodes({ warm: 1, staleLimit: "1s" }, writer), scenario, 6);
 		expect(strict.violated).toContain("cache.boundedStaleness");
 	});
+
+	test.each([
+		{ servers: 1, scenario: ["1500ms fail drive a1 0", "1500ms crash a1 for 100ms"] },
+		{ servers: 2, scenario: ["500ms cut a1 a2", "1500ms crash a1", "1500ms wipe a1"] },
+	])("is not stale once no server has the newer version: $scenario", ({ servers, scenario }) => {
+		const otherNodes = nodes({ warm: 1, staleLimit: "1s" }, { invalidation: "off" });
+		const ran = new DatabaseRun({ shards: { A: servers }, monitor: null, otherNodes, scenario, seconds: 4 });
+		expect(ran.violated.toSorted()).toEqual(["cache.freshReads", "db.noLostWrite"]);
+	});
 });
 
 test("several caches share the items, so that one crash leaves the hits of the other", () => {

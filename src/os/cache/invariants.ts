@@ -120,7 +120,8 @@ class BoundedStaleness extends StaleHits {
 	protected judge(hit: Hit): Write | undefined {
 		const isTooOld = (write: Write | undefined): boolean =>
 			write !== undefined && hit.atUs - write.atUs > (this.#limitsUs.get(hit.cache) ?? 0);
-		const change = this.#changes.heldOf(hit.item).find(({ count }) => count > hit.version);
+		const { entries } = this.#changes;
+		const change = this.#changes.heldOf(hit.item).find((held) => held.count > hit.version && entries.hasCopy(held));
 		const newer = change && { version: change.count, atUs: change.committedUs ?? hit.atUs };
 		// After a violation in both versions, the result no longer changes.
 		if (this.affectedCount() === 0) this.#hasDiffered ||= isTooOld(newer) !== isTooOld(this.#answered.firstAfter(hit));

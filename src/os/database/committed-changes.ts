@@ -59,6 +59,9 @@ export class CommittedChanges {
 	/** The latest entries for counters, including those whose condition has failed. */
 	readonly #recent = new RecentMap<string, Change>();
 
+	/** The pending changes that a promoted or restarted primary had in its log when it began. */
+	readonly #inherited = new WeakSet<Change>();
+
 	/** The epochs of the servers that are primaries. */
 	readonly #epochs = new Map<string, number>();
 	/** Without those after which the restarted server had no such entry. */
@@ -78,6 +81,11 @@ export class CommittedChanges {
 	/** Whether the key has a change that may yet be committed. */
 	isPending(key: string): boolean {
 		return this.#allOf(key).some((change) => change.committedUs === null && this.entries.survives(change));
+	}
+
+	/** Whether the key has a change that a primary began with. A primary never drops an entry, committed or not. */
+	isInherited(key: string): boolean {
+		return this.#allOf(key).some((change) => this.#inherited.has(change) && this.entries.hasCopy(change));
 	}
 
 	/**
@@ -106,8 +114,15 @@ export class CommittedChanges {
 	}
 
 	#onRole(server: string, { role, epoch }: FactValue<typeof roleChanged>): void {
+		if (role === "primary" && this.#epochs.get(server) !== epoch) this.#inherit(server);
 		if (role === "primary") this.#epochs.set(server, epoch);
 		else this.#epochs.delete(server);
+	}
+
+	#inherit(primary: string): void {
+		const [shard, log] = [this.entries.shardOf(primary), this.entries.logOf(primary)];
+		for (const change of this.#pending)
+			if (change.shard === shard && includes(log, change)) this.#inherited.add(change);
 	}
 
 	#onCrash(server: string, atUs: number): void {

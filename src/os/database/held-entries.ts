@@ -7,6 +7,7 @@ import { type FactValue, isFact } from "../../shared/fact.ts";
 import { erasesJournal } from "../common/journal/erasure.ts";
 import type { Layout } from "./config.ts";
 import {
+	fullCopy,
 	type History,
 	includes,
 	keyArrived,
@@ -27,26 +28,35 @@ interface Lineage {
 	readonly history: History;
 	/** Completes "because". */
 	readonly cause: string;
-	/** All copies were wiped, and there is no primary yet. A wiped monitor can give that an earlier epoch. */
-	readonly isErased: boolean;
+	/**
+	 * `erased`: all copies were wiped, and there is no primary yet. A wiped monitor can give that an earlier epoch.
+	 * `diskless`: the first primary has restarted with a failed drive, and `epoch` has not begun yet.
+	 */
+	readonly kind: "promoted" | "erased" | "diskless";
 }
 
 type LogTest = (shard: string, entry: Position) => boolean;
 
+/** The epoch of a shard's first promoted primary. */
+const secondEpoch = 2;
+
 export class HeldEntries {
-	static readonly facts = [roleChanged, logChanged, keyArrived, keyReleased] as const;
+	static readonly facts = [roleChanged, logChanged, keyArrived, keyReleased, fullCopy] as const;
 	readonly #layout: Layout;
 	readonly #shards: ReadonlyMap<string, string>;
 	readonly #running = new Set<string>();
-	/** The servers that have kept their memory since a wipe. */
-	readonly #wiped = new Set<string>();
+	/**
+	 * The servers that have kept their memory since a wipe. Later entries are useless on the disk, unless the journal
+	 * has the start of the log too: the log was empty at the wipe, or a full copy has arrived since.
+	 */
+	readonly #wiped = new Map<string, { readonly hasLogStart: boolean }>();
 	/** The servers that have lost both disk and memory, and have got no entry since. */
 	readonly #erased = new Set<string>();
 	readonly #logs = new Map<string, History>();
 	readonly #lineages = new Map<string, Lineage>();
 	readonly #moves = new Map<string, readonly Move[]>();
+	readonly #failedDrives = new Set<string>();
 	#hasErasure = false;
-	#hasFailedDrive = false;
 
 	constructor(layout: Layout) {
 		this.#layout = layout;
@@ -54,7 +64,17 @@ export class HeldEntries {
 	}
 
 	get hasFailedDrive(): boolean {
-		return this.#hasFailedDrive;
+		return this.#failedDrives.size > 0;
+	}
+
+	/** Such a primary cannot make its replicas drop entries, so a failover brings them back. */
+	get hasDisklessPrimary(): boolean {
+		return [...this.#lineages.values()].some(({ kind }) => kind === "diskless");
+	}
+
+	/** Whether the server has lost its memory, and has no drive on which it could store an entry again. */
+	isDiskless(server: string): boolean {
+		return this.#failedDrives.has(server) && this.#erased.has(server);
 	}
 
 	/** Undefined for a node that is no database server. */
@@ -74,6 +94,8 @@ export class HeldEntries {
 			if (fact.value.history.length > 0) this.#erased.delete(fact.node);
 		} else if (isFact(fact, keyArrived) || isFact(fact, keyReleased))
 			this.#moves.set(fact.value.key, [...this.#movesOf(fact.value.key), fact.value]);
+		else if (isFact(fact, fullCopy) && fact.value.state === "finished" && this.#wiped.has(fact.value.key))
+			this.#wiped.set(fact.value.key, { hasLogStart: true });
 		return false;
 	}
 
@@ -87,29 +109,44 @@ export class HeldEntries {
 		if (shard === undefined) return false;
 		if (kind === "booted") this.#running.add(node);
 		if (kind === "crashed") this.#running.delete(node);
-		if (erasesJournal(event)) this.#wiped.add(node);
-		this.#hasFailedDrive ||= kind === "driveFailed" && erasesJournal(event);
-		if (this.#running.has(node) || !this.#wiped.delete(node)) return false;
+		const hasEntries = this.logOf(node).length > 0;
+		if (erasesJournal(event)) this.#wiped.set(node, { hasLogStart: !hasEntries });
+		if (erasesJournal(event) && kind === "driveFailed") this.#failedDrives.add(node);
+		const wipe = this.#wiped.get(node);
+		if (this.#running.has(node) || wipe === undefined) return false;
+		this.#wiped.delete(node);
+		if (wipe.hasLogStart && hasEntries) return false;
 		this.#erased.add(node);
 		this.#logs.delete(node);
 		this.#hasErasure = true;
 		const servers = this.#layout.serversOf(shard);
 		if (!servers.every((server) => this.#erased.has(server))) return false;
-		const cause = this.#hasFailedDrive
+		const cause = this.hasFailedDrive
 			? "every disk with a copy has failed or was wiped"
 			: servers.length === 1
 				? `the only copy was on the disk of ${node}, which was wiped`
 				: `the disks of all ${servers.length} servers that had a copy were wiped`;
 		const epoch = (this.#lineages.get(shard)?.epoch ?? 1) + 1;
-		this.#lineages.set(shard, { epoch, history: [], cause, isErased: true });
+		this.#lineages.set(shard, { epoch, history: [], cause, kind: "erased" });
 		return true;
 	}
 
 	#onRole(node: string, { role, shard, epoch }: FactValue<typeof roleChanged>): boolean {
 		const known = this.#lineages.get(shard);
-		if (role !== "primary" || (epoch <= (known?.epoch ?? 1) && known?.isErased !== true)) return false;
-		const cause = known?.isErased ? known.cause : `${node} became the primary without it`;
-		this.#lineages.set(shard, { epoch, history: this.logOf(node), cause, isErased: false });
+		if (role !== "primary") return false;
+		if (this.isDiskless(node)) return this.#onDisklessPrimary(node, shard);
+		const isNewer = epoch >= (known?.kind === "promoted" ? known.epoch + 1 : secondEpoch);
+		if (!isNewer && known?.kind !== "erased") return false;
+		const cause = known?.kind === "erased" ? known.cause : `${node} became the primary without it`;
+		this.#lineages.set(shard, { epoch, history: this.logOf(node), cause, kind: "promoted" });
+		return true;
+	}
+
+	/** A failed drive looks unused, so the first primary resumes the first epoch with an empty log after a restart. */
+	#onDisklessPrimary(node: string, shard: string): boolean {
+		if (this.#lineages.has(shard)) return false;
+		const cause = `${node} restarted as the primary without it, after its drive had failed`;
+		this.#lineages.set(shard, { epoch: secondEpoch, history: [], cause, kind: "diskless" });
 		return true;
 	}
 
@@ -118,8 +155,8 @@ export class HeldEntries {
 	}
 
 	/**
-	 * As `survives`, but a server must also have a copy. Only the end of a run can rely on this, because an entry can
-	 * still be on its way to a replica when its primary is wiped.
+	 * As `survives`, but a server must also have a copy. Before the end of a run, false proves no loss, because an entry
+	 * can still be on its way to a replica when its primary is wiped.
 	 */
 	hasCopy(entry: KeyEntry): boolean {
 		const isCopied: LogTest = (shard, position) =>

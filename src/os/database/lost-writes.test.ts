@@ -29,6 +29,29 @@ test("a write that only a wiped primary had is lost, even if no replica is promo
 	expect(violationOf(scenario, { monitor: null })).toContain("no replica had received it");
 });
 
+test("writes are lost when their primary restarts with a failed drive and goes on without them", () => {
+	expect(violationOf(["900ms pause c1", "1s crash a1 for 100ms", "1s fail drive a1 0"])).toContain(
+		"a1 restarted as the primary without it",
+	);
+});
+
+test("a running server that is wiped keeps its log only if the disk gets the log's start", () => {
+	const alone = { shards: { A: 1 } };
+	expect(violationOf(["50ms wipe a1", "2s crash a1 for 100ms"], alone)).toBeUndefined();
+	expect(violationOf(["1s wipe a1", "2s crash a1 for 100ms"], alone)).toContain("which was wiped");
+});
+
+test("a full copy makes the disk of a wiped replica whole again", () => {
+	const scenario = [
+		"500ms partition {a2} {*} for 1s",
+		"1s wipe a2",
+		"2550ms pause c1",
+		"3s crash a1 a2",
+		"3500ms wipe a1",
+	];
+	expect(violationOf(scenario, { shards: { A: 2 }, server: { logKept: 2 } })).toBeUndefined();
+});
+
 test("a rewound check counts the writes that were lost by then", () => {
 	const plan = labPlan("github-2018");
 	const checks = new CheckSet(plan, registry);

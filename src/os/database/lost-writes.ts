@@ -25,7 +25,7 @@ export class LostWrites implements InvariantFold {
 
 	onFact(fact: Fact): string | null {
 		if (isFact(fact, writeAcknowledged)) return this.#onWrite(fact.node, fact.value);
-		return this.#entries.onFact(fact) ? this.#report(this.#writes, true) : null;
+		return this.#entries.onFact(fact) ? this.#report(this.#writes, !this.#entries.isDiskless(fact.node)) : null;
 	}
 
 	#onWrite(client: string, entry: KeyEntry): string | null {

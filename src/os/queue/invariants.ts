@@ -44,9 +44,9 @@ abstract class FateFold implements InvariantFold {
 	}
 }
 
-function describeLoss({ number, queue, hadEffect }: TrackedMessage): string {
+function describeLoss({ number, queue, hadEffect, isUncommitted }: TrackedMessage): string {
 	const effect = hadEffect
-		? `the database has lost the effect of message ${number}`
+		? `the database has ${isUncommitted ? "not committed" : "lost"} the effect of message ${number}`
 		: `message ${number} has had no effect`;
 	return `${effect}, and neither ${queue} nor a worker has it any more`;
 }

@@ -29,6 +29,8 @@ export interface TrackedMessage {
 	saving: { readonly worker: string; sentUs: number | null } | null;
 	/** The database has had its effect, or an entry for it. */
 	hadEffect: boolean;
+	/** For a message that has left its queue: the entry for its effect still waits for replicas. */
+	isUncommitted: boolean;
 }
 
 /**
@@ -108,7 +110,10 @@ export class MessageFates {
 		return [...this.#repeats];
 	}
 
-	/** For the end of a run: the messages that the database has lost, although nobody has noticed it yet. */
+	/**
+	 * For the end of a run: the messages that the database has lost, although nobody has noticed it yet, and those whose
+	 * effect it has still not committed.
+	 */
 	listUnnoticedLosses(): readonly TrackedMessage[] {
 		const { entries } = this.#changes;
 		const isGone = (message: TrackedMessage): boolean =>
@@ -150,7 +155,8 @@ export class MessageFates {
 
 	#add(identity: Pick<TrackedMessage, "id" | "queue" | "number">): TrackedMessage {
 		const place = { isInQueue: true, isDead: false, stored: null, removal: null };
-		const message: TrackedMessage = { ...identity, ...place, workers: new Set(), saving: null, hadEffect: false };
+		const effect = { saving: null, hadEffect: false, isUncommitted: false };
+		const message: TrackedMessage = { ...identity, ...place, ...effect, workers: new Set() };
 		const key = effectKey(message.id);
 		this.#lost.delete(key);
 		this.#owed.set(key, message);
@@ -191,6 +197,7 @@ export class MessageFates {
 		const key = effectKey(message.id);
 		if (!this.#owed.delete(key)) return;
 		message.hadEffect = true;
+		message.isUncommitted = false;
 		this.#inDoubt.delete(message);
 		this.#done.set(key, message);
 		this.#listener("done", message);
@@ -220,8 +227,10 @@ export class MessageFates {
 	#judge(message: TrackedMessage): void {
 		const key = effectKey(message.id);
 		const isPending = this.#changes.isPending(key);
+		message.isUncommitted = isPending;
 		message.hadEffect ||= isPending;
 		if (message.workers.size > 0 || isPending) return;
+		if (!message.isInQueue && this.#changes.entries.hasDisklessPrimary) return;
 		if (!message.isInQueue && (this.#mayTakeEffect(message) || this.#isUnseen(message) === "unknown")) return;
 		this.#inDoubt.delete(message);
 		if (message.isInQueue) {
@@ -236,7 +245,7 @@ export class MessageFates {
 
 	#mayTakeEffect(message: TrackedMessage): boolean {
 		const { id, saving } = message;
-		if (this.#changes.isPending(effectKey(id))) return true;
+		if (this.#changes.isInherited(effectKey(id))) return true;
 		if (saving === null || saving.sentUs === null) return false;
 		if (this.#nowUs < saving.sentUs + lateWriteUs) return true;
 		const isInMailbox = this.#pausedServers.size > 0 || this.#nowUs < this.#resumedUs + lateWriteUs;

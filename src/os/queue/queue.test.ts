@@ -180,3 +180,21 @@ test("an effect that waits in the mailbox of a paused database is not lost", () 
 	const ran = run({ worker: { acknowledge: "before", work: "1s" }, scenario: [oneMessage, "1300ms pause a1 for 5s"] });
 	expect([effectsOf(ran), ran.violated]).toEqual([[1], []]);
 });
+
+test("a removed message is lost if its effect is still not committed at the end", () => {
+	const setup = {
+		shards: { A: 2 },
+		server: { acknowledge: "one-replica" },
+		worker: { acknowledge: "before", work: "1s" },
+	};
+	const violationAfter = (...faults: string[]): string | undefined =>
+		run({ ...setup, scenario: [oneMessage, ...faults] }).resultOf("queue.noLostMessage").violation?.description;
+	expect(violationAfter("1300ms crash a2")).toContain("has not committed the effect of message 1");
+	expect(violationAfter("1300ms crash a2 for 5s")).toBeUndefined();
+	expect(violationAfter("1300ms crash a2", "4s crash a1 for 100ms")).toBeUndefined();
+});
+
+test("an effect is not lost if a failover replaces a primary that has restarted with a failed drive", () => {
+	const scenario = [oneMessage, "2s crash a1 for 100ms", "2s fail drive a1 0", "2500ms crash a1"];
+	expect(run({ shards: { A: 2 }, scenario }).violated).toEqual(["db.noLostWrite"]);
+});

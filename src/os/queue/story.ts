@@ -192,8 +192,9 @@ function lostBy({ log, plan }: Scene, atUs: number): readonly TrackedMessage[] {
 
 const lossTitle = "Why this message was lost";
 
-/** The queue has removed the message, and the database has not kept the entry with its effect. */
-function tellLostEffect(scene: Scene, { id, queue, number }: TrackedMessage, atUs: number): Tale | null {
+/** The queue has removed the message, and the database has not kept or not committed the entry with its effect. */
+function tellLostEffect(scene: Scene, message: TrackedMessage, atUs: number): Tale | null {
+	const { id, queue, number, isUncommitted } = message;
 	const write = scene.log
 		.messages(secondsBefore(atUs, historySeconds), writeMessage)
 		.filter((call) => asMap(listIn(asMap(fieldsOf(call).transaction).run)[0]).key === effectKey(id))
@@ -202,8 +203,10 @@ function tellLostEffect(scene: Scene, { id, queue, number }: TrackedMessage, atU
 	const reason = reasonAt(
 		write.to,
 		"queue.effectDropped",
-		`The effect of message ${number} is lost:`,
-		`${write.to} had it in its log, but a failover or a wipe has replaced that log.`,
+		`The effect of message ${number} is ${isUncommitted ? "not committed" : "lost"}:`,
+		isUncommitted
+			? `${write.to} has put it in its log, but too few replicas have confirmed it.`
+			: `${write.to} had it in its log, but a failover or a wipe has replaced that log.`,
 	);
 	const path = [
 		{ text: `${write.from} sends the effect of message ${number} to ${write.to}.`, messages: [write] },

@@ -18,14 +18,14 @@ function acknowledgedWrites(run: AuditedRun) {
 	});
 }
 
-test("db.noLostWrite fails exactly if the newest primary lacks a key whose write was acknowledged", () => {
+test("db.noLostWrite fails exactly if the database lacks a key whose write was acknowledged", () => {
 	expectAgreement(firstSeeds(12, 400), (dice, seed) => {
 		const clients = { c1: { period: "150ms", readRatio: 0, lasts: "6s" } };
 		const { run, moments } = auditDatabase(dice, seed, { clients }, { nodes: ["c1"] });
 		const lost = acknowledgedWrites(run).filter(({ key, returnedUs }) => {
 			const later = moments.filter(({ atUs, isNewLog }) => isNewLog && atUs > returnedUs);
 			const atAcknowledgement = moments.findLast(({ atUs }) => atUs <= returnedUs)!;
-			return [atAcknowledgement, ...later].some(({ data }) => !data.has(key));
+			return [atAcknowledgement, ...later, moments.at(-1)!].some(({ data }) => !data.has(key));
 		});
 		return { run, evidence: { "db.noLostWrite": lost.map(({ key }) => `the database lacks ${key}`) } };
 	});
@@ -33,7 +33,8 @@ test("db.noLostWrite fails exactly if the newest primary lacks a key whose write
 
 /** One client writes one key, so a value's number tells its age. */
 test("the checks of reads fail exactly if a server has answered with a value that its reader knew to be old", () => {
-	expectAgreement(firstSeeds(8, 300), (dice, seed) => {
+	// Few runs have an old value, so the sample includes two that do.
+	expectAgreement([...new Set([...firstSeeds(6, 300), 17, 23])], (dice, seed) => {
 		const readFrom = dice.pick(["primary", "replica"]);
 		// Requests that cannot overlap leave only one order of the writes.
 		const clients = { c1: { period: "200ms", timeout: "180ms", lasts: "8s", keys: { x: 1 }, readFrom } };

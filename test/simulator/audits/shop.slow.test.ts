@@ -18,7 +18,7 @@ test("the queue's checks fail exactly if the database has neither a message nor 
 		const otherNodes = {
 			buyers: nodeWith("crowd", buyers),
 			shop: nodeWith("web-server", { queue: "q" }),
-			q: nodeWith("queue", { visibility: "1s" }),
+			q: nodeWith("queue", { visibility: "1s", capacity: 24 }),
 			w1: worker,
 			w2: worker,
 		};
