@@ -165,24 +165,35 @@ export interface Audit {
 	readonly run: Pick<AuditedRun, "kernel" | "result">;
 	/** By invariant: the evidence that its sentence is false. Empty if it is true. */
 	readonly evidence: { readonly [invariant: string]: readonly string[] };
+	/** The invariants that may be undecided in this run, because its facts cannot show whether they hold. */
+	readonly undecidable?: readonly string[];
 }
 
 /** Expects each invariant to be violated exactly if the audit has evidence, and both verdicts to occur. */
 export function expectAgreement(seeds: readonly number[], audit: (dice: Dice, seed: number) => Audit): void {
 	const disagreements: string[] = [];
 	const violationCounts = new Map<string, number>();
+	let undecidedCount = 0;
 	for (const seed of seeds) {
-		const { run, evidence } = audit(new Dice(seed), seed);
+		const { run, evidence, undecidable = [] } = audit(new Dice(seed), seed);
 		for (const [invariant, [found]] of Object.entries(evidence)) {
-			const { violation } = run.result(invariant);
+			const { violation, undecided } = run.result(invariant);
 			violationCounts.set(invariant, (violationCounts.get(invariant) ?? 0) + Number(violation !== null));
+			if (undecided !== "" && undecidable.includes(invariant)) {
+				undecidedCount++;
+				continue;
+			}
 			if ((violation === null) === (found === undefined)) continue;
 			const problem = violation === null ? `missed: ${found}` : `false alarm: ${violation.description}`;
 			const schedule = run.kernel.plan.story.map(({ atUs, line }) => `${atUs}us ${line}`).join("; ");
 			disagreements.push(`seed ${seed}, ${invariant}, ${problem}\n\t${schedule}`);
 		}
 	}
-	if (isDeep) process.stdout.write(`Violations in ${seeds.length} runs: ${[...violationCounts].join("; ")}\n`);
+	if (isDeep)
+		process.stdout.write(
+			`Violations in ${seeds.length} runs: ${[...violationCounts].join("; ")}; ${undecidedCount} undecided\n`,
+		);
+	expect(undecidedCount, "undecided results").toBeLessThan(seeds.length / 3);
 	expect(disagreements.join("\n")).toBe("");
 	for (const [invariant, count] of violationCounts) {
 		expect(count, `runs that violate ${invariant}`).toBeGreaterThan(0);
