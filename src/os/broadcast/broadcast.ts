@@ -22,8 +22,9 @@ import { endlessConfig } from "../common/config/endless.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { type BroadcastConfig, broadcastSettings, readBroadcastConfig } from "./config.ts";
 import { type Broadcast, DeliveryQueue, messagesPerBroadcast, numberOf } from "./delivery.ts";
+import { keyOf } from "./delivery-history.ts";
 import { messageDelivered, messagePosted } from "./fact-names.ts";
-import { broadcastInvariants, keyOf } from "./invariants.ts";
+import { broadcastInvariants } from "./invariants.ts";
 import { Outbox } from "./outbox.ts";
 
 const serviceName = "broadcast";

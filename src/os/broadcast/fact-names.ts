@@ -5,7 +5,7 @@
 import { is } from "../../shared/encoding/value-schema.ts";
 import { factName } from "../../shared/fact.ts";
 
-/** A member has posted a message. The vector and the text are for views; the invariants do not use them. */
+/** A member has posted a message. The invariants read the vector only after a crash of that member. */
 export const messagePosted = factName("broadcast.posted", {
 	key: is.string,
 	members: is.number,

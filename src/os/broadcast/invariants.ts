@@ -1,26 +1,17 @@
 /**
  * The invariants of causal broadcast. They compute from facts what each member had delivered when it sent a message,
- * and do not use the vectors of the messages. Pure folds.
+ * and use the vector of a message only after its sender has crashed. Pure folds.
  */
 
 import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
-import { type FactValue, isFact } from "../../shared/fact.ts";
+import { isFact } from "../../shared/fact.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { memberNamer, numberedAction } from "../common/group/member-names.ts";
-import { readBroadcastConfig } from "./config.ts";
+import { DeliveryHistory, type Frontier, idOf, type MessageId } from "./delivery-history.ts";
 import { messageDelivered, messagePosted } from "./fact-names.ts";
 
-export function keyOf(sender: number, number: number): string {
-	return `${sender} ${number}`;
-}
-
-interface MessageId {
-	readonly sender: number;
-	readonly number: number;
-}
-
-const idOf = ({ sender, number }: MessageId): string => keyOf(sender, number);
+const noPostReason = "no member posted a message";
 
 type MessageNamer = (message: MessageId) => string;
 
@@ -29,56 +20,19 @@ function messageNamer(cluster: ClusterView): MessageNamer {
 	return ({ sender, number }) => numberedAction(nameOf(sender), number, "message");
 }
 
-/** What a member has delivered: all messages of each sender up to a number, and single later ones. */
-class Delivered {
-	readonly #upTo = new Map<number, number>();
-	readonly #beyond = new Set<string>();
-	/** All messages that the member has delivered, and their causes: highest numbers by sender. */
-	readonly past = new Map<number, number>();
-
-	has(message: MessageId): boolean {
-		return message.number <= (this.#upTo.get(message.sender) ?? 0) || this.#beyond.has(idOf(message));
-	}
-
-	add(message: MessageId): void {
-		const { sender } = message;
-		this.#beyond.add(idOf(message));
-		let upTo = this.#upTo.get(sender) ?? 0;
-		while (this.#beyond.delete(idOf({ sender, number: upTo + 1 }))) upTo++;
-		this.#upTo.set(sender, upTo);
-	}
-
-	/** The messages of a sender up to this one that were not delivered here. */
-	gapsUpTo({ sender, number: highest }: MessageId): readonly MessageId[] {
-		const gaps: MessageId[] = [];
-		for (let number = (this.#upTo.get(sender) ?? 0) + 1; number <= highest; number++)
-			if (!this.has({ sender, number })) gaps.push({ sender, number });
-		return gaps;
-	}
-
-	learn(past: ReadonlyMap<number, number>): void {
-		for (const [sender, number] of past) this.past.set(sender, Math.max(number, this.past.get(sender) ?? 0));
-	}
-
-	/** The first of these causes that was not delivered here. */
-	missing(past: ReadonlyMap<number, number>, except: MessageId): MessageId | undefined {
-		for (const [sender, highest] of past) {
-			for (let number = (this.#upTo.get(sender) ?? 0) + 1; number <= highest; number++) {
-				const message = { sender, number };
-				if (!this.has(message) && idOf(message) !== idOf(except)) return message;
-			}
-		}
-		return undefined;
-	}
-}
-
 class CausalOrder implements InvariantFold {
-	readonly #nodes = new Map<string, Delivered>();
-	readonly #pasts = new RecentMap<string, ReadonlyMap<number, number>>();
-	#isAnyDelivered = false;
+	readonly #history: DeliveryHistory;
+	/** By member: its delivered messages and their causes. */
+	readonly #memberPasts = new Map<string, Map<number, number>>();
+	readonly #messagePasts = new RecentMap<string, Frontier>();
+	/** By member and cause: the violation, if it turns out that the member had not saved the cause before its crash. */
+	readonly #suspicions = new RecentMap<string, string>();
 	readonly #describe: MessageNamer;
+	#isAnyDelivered = false;
+	#hasUnpublishedStep = false;
 
 	constructor(cluster: ClusterView) {
+		this.#history = new DeliveryHistory(cluster);
 		this.#describe = messageNamer(cluster);
 	}
 
@@ -86,101 +40,109 @@ class CausalOrder implements InvariantFold {
 		return this.#isAnyDelivered ? null : "no member delivered a message of another one";
 	}
 
-	#of(node: string): Delivered {
-		const known = this.#nodes.get(node) ?? new Delivered();
-		this.#nodes.set(node, known);
-		return known;
+	differsFromFirstVersion(): boolean {
+		return this.#hasUnpublishedStep;
+	}
+
+	onNodeEvent(event: NodeEvent): null {
+		this.#history.onNodeEvent(event);
+		return null;
 	}
 
 	onFact(fact: Fact): string | null {
 		const { node } = fact;
-		const delivered = this.#of(node);
 		if (isFact(fact, messagePosted)) {
-			const message = fact.value;
-			delivered.learn(new Map([[message.sender, message.number]]));
-			delivered.add(message);
-			this.#pasts.set(idOf(message), new Map(delivered.past));
-			return null;
+			this.#history.register(fact.value);
+			this.#learn(node, fact.value, this.#history.of(node).onPost(fact.value));
+			this.#messagePasts.set(idOf(fact.value), new Map(this.#memberPasts.get(node)));
 		}
-		if (!isFact(fact, messageDelivered)) return null;
-		const message = fact.value;
+		return isFact(fact, messageDelivered) ? this.#onDelivery(node, fact.value) : null;
+	}
+
+	#onDelivery(node: string, message: MessageId): string | null {
+		const member = this.#history.of(node);
 		this.#isAnyDelivered = true;
-		const past = this.#pasts.get(idOf(message)) ?? new Map();
-		const missing = delivered.missing(past, message);
-		delivered.learn(past);
-		delivered.add(message);
-		return missing === undefined
-			? null
-			: `${node} delivered ${this.#describe(message)} before ${this.#describe(missing)}, which is one of its causes`;
+		this.#history.register(message);
+		this.#learn(node, message, member.onDelivery(message));
+		for (const [sender, number] of this.#messagePasts.get(idOf(message)) ?? []) {
+			for (const cause of member.gapsUpTo({ sender, number })) {
+				const violation = `${node} delivered ${this.#describe(message)} before ${this.#describe(cause)}, which is one of its causes`;
+				if (!member.mayHaveSaved(cause)) return violation;
+				this.#hasUnpublishedStep = true;
+				this.#suspicions.set(`${node} ${idOf(cause)}`, violation);
+			}
+		}
+		return this.#suspicions.get(`${node} ${idOf(message)}`) ?? null;
+	}
+
+	#learn(node: string, published: MessageId, unpublished: readonly MessageId[]): void {
+		const past = this.#memberPasts.get(node) ?? new Map<number, number>();
+		this.#memberPasts.set(node, past);
+		this.#hasUnpublishedStep ||= unpublished.length > 0;
+		for (const message of [...unpublished, published]) {
+			const causes = this.#messagePasts.get(idOf(message));
+			this.#hasUnpublishedStep ||= causes === undefined && this.#history.members[message.sender] !== node;
+			for (const [sender, number] of [...(causes ?? []), [message.sender, message.number] as const])
+				past.set(sender, Math.max(number, past.get(sender) ?? 0));
+		}
 	}
 }
 
-/**
- * With `resend`, a member can crash after it has saved a post or a delivery and before it has published the fact. The
- * post then shows in its deliveries, and the delivery in the vector of the member's next post.
- */
 class AllDelivered implements InvariantFold {
-	readonly #missing = new Map<string, number>();
-	readonly #delivered = new Map<string, Delivered>();
-	readonly #cluster: ClusterView;
+	readonly #history: DeliveryHistory;
 	readonly #describe: MessageNamer;
-	/** The members that have crashed, and whose vectors count their deliveries without gaps. */
-	readonly #recovering = new Set<string>();
+	#undecided: string | null = noPostReason;
 	#hasUnpublishedStep = false;
 
 	constructor(cluster: ClusterView) {
-		this.#cluster = cluster;
+		this.#history = new DeliveryHistory(cluster);
 		this.#describe = messageNamer(cluster);
+	}
+
+	undecided(): string | null {
+		return this.#undecided;
 	}
 
 	differsFromFirstVersion(): boolean {
 		return this.#hasUnpublishedStep;
 	}
 
-	onNodeEvent({ node, kind }: NodeEvent): null {
-		if (kind !== "crashed") return null;
-		const member = this.#cluster.nodesWith("broadcast").find(({ name }) => name === node);
-		if (member !== undefined && readBroadcastConfig(member.config).order !== "plain") this.#recovering.add(node);
+	onNodeEvent(event: NodeEvent): null {
+		this.#history.onNodeEvent(event);
 		return null;
 	}
 
 	onFact(fact: Fact): string | null {
-		const { node } = fact;
-		const delivered = this.#delivered.get(node) ?? new Delivered();
-		this.#delivered.set(node, delivered);
+		const member = this.#history.of(fact.node);
+		this.#undecided = null;
 		if (isFact(fact, messagePosted)) {
-			this.#setMissing(fact.value, fact.value.members - 1);
-			if (this.#recovering.delete(node)) this.#addUnpublished(delivered, fact.value);
+			this.#history.register(fact.value);
+			if (member.onPost(fact.value).length > 0) this.#hasUnpublishedStep = true;
 		}
 		if (!isFact(fact, messageDelivered)) return null;
-		if (delivered.has(fact.value)) return `${node} delivered ${this.#describe(fact.value)} twice`;
-		this.#add(delivered, fact.value);
+		if (member.has(fact.value)) return `${fact.node} delivered ${this.#describe(fact.value)} twice`;
+		if (this.#history.register(fact.value)) this.#hasUnpublishedStep = true;
+		if (member.onDelivery(fact.value).length > 0) this.#hasUnpublishedStep = true;
 		return null;
 	}
 
-	#addUnpublished(delivered: Delivered, post: FactValue<typeof messagePosted>): void {
-		const gaps = post.vector.flatMap((number, sender) =>
-			sender === post.sender ? [] : delivered.gapsUpTo({ sender, number }),
-		);
-		this.#hasUnpublishedStep ||= gaps.length > 0;
-		for (const message of gaps) this.#add(delivered, message);
-	}
-
-	#add(delivered: Delivered, message: MessageId): void {
-		delivered.add(message);
-		const missing = this.#missing.get(idOf(message));
-		this.#hasUnpublishedStep ||= missing === undefined;
-		this.#setMissing(message, (missing ?? this.#cluster.nodesWith("broadcast").length - 1) - 1);
-	}
-
-	#setMissing(message: MessageId, missing: number): void {
-		if (missing === 0) this.#missing.delete(idOf(message));
-		else this.#missing.set(idOf(message), missing);
-	}
-
 	end(): string | null {
-		if (this.#missing.size === 0) return null;
-		return `${pluraliseUngrouped(this.#missing.size, "message has", "messages have")} not reached all members`;
+		const missing = new Set<string>();
+		let doubt: string | null = null;
+		for (const [index, node] of this.#history.members.entries()) {
+			const member = this.#history.of(node);
+			for (const [sender, number] of this.#history.posted) {
+				for (const message of sender === index ? [] : member.gapsUpTo({ sender, number })) {
+					if (!member.mayHaveSaved(message)) missing.add(idOf(message));
+					else doubt ??= `${node} may have delivered ${this.#describe(message)} just before it crashed`;
+				}
+			}
+		}
+		if (missing.size > 0)
+			return `${pluraliseUngrouped(missing.size, "message has", "messages have")} not reached all members`;
+		this.#undecided ??= doubt;
+		this.#hasUnpublishedStep ||= doubt !== null;
+		return null;
 	}
 }
 
@@ -189,6 +151,7 @@ export const broadcastInvariants: readonly Invariant[] = [
 		name: "broadcast.causalOrder",
 		shows:
 			"Each member delivers a message only after all messages that its sender had delivered or sent before it (Birman, Schiper, Stephenson 1991).",
+		version: 2,
 		facts: [messagePosted, messageDelivered],
 		start: (cluster) => new CausalOrder(cluster),
 	},

@@ -1,6 +1,6 @@
 import { test } from "vitest";
 import { broadcastDefinition } from "../../../src/os/broadcast/broadcast.ts";
-import { type Broadcast, DeliveryQueue, numberOf } from "../../../src/os/broadcast/delivery.ts";
+import { type Broadcast, DeliveryQueue, deliveryOrders, numberOf } from "../../../src/os/broadcast/delivery.ts";
 import type { Config, Scenario } from "../../support/cluster-run.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { registryOf, tinyPlan } from "../../support/tiny-plan.ts";
@@ -26,7 +26,12 @@ function audit(lab: { config: Config; duplicateRatio: number; story: Scenario },
 	const update = (change: (before: readonly Broadcast[]) => readonly Broadcast[]): void => {
 		delivered.set(run.now.node, change(delivered.get(run.now.node) ?? []));
 	};
-	afterEachCall(DeliveryQueue.prototype, "post", (_, message) => update((before) => [...before, message]));
+	/** By message: the messages that its sender had delivered before. */
+	const causes = new Map<string, readonly string[]>();
+	afterEachCall(DeliveryQueue.prototype, "post", (_, message) => {
+		causes.set(idOf(message), delivered.get(run.now.node)?.map(idOf) ?? []);
+		update((before) => [...before, message]);
+	});
 	afterEachCall(DeliveryQueue.prototype, "receive", (_, ready) => update((before) => [...before, ...ready]));
 	afterEachCall(DeliveryQueue.prototype, "restore", (_, __, vector) =>
 		update((before) => before.filter((message) => numberOf(message) <= (vector[message.sender] ?? 0))),
@@ -38,11 +43,22 @@ function audit(lab: { config: Config; duplicateRatio: number; story: Scenario },
 			return count === 1 ? [] : [`${member} delivered ${id} ${count} times`];
 		}),
 	);
-	return { run, evidence: { "broadcast.everyoneIsTold": wrong } };
+	const early = [...delivered].flatMap(([member, messages]) =>
+		messages.map(idOf).flatMap((id, index, ids) => {
+			const cause = causes.get(id)?.find((other) => !ids.slice(0, index).includes(other));
+			return cause === undefined ? [] : [`${member} delivered ${id} before ${cause}`];
+		}),
+	);
+	const hasSavedAndCrashed = lab.config.resend === "on" && lab.story.some(([, line]) => line.includes("crash"));
+	return {
+		run,
+		evidence: { "broadcast.everyoneIsTold": wrong, "broadcast.causalOrder": early },
+		undecidable: hasSavedAndCrashed ? ["broadcast.everyoneIsTold"] : [],
+	};
 }
 
-test("broadcast.everyoneIsTold fails exactly if a member's queue delivers a message twice or never", () => {
-	expectAgreement(firstSeeds(20, 400), (dice, seed) => {
+test("the checks of broadcast fail exactly if a member's queue delivers a message twice, never, or before its cause", () => {
+	expectAgreement(firstSeeds(40, 1_500), (dice, seed) => {
 		const story = randomFaults(dice, {
 			nodes: members,
 			copies: members,
@@ -51,7 +67,11 @@ test("broadcast.everyoneIsTold fails exactly if a member's queue delivers a mess
 			fromUs: 50_000,
 			untilUs: 1_500_000,
 		});
-		const config = dice.pick<Config>([{}, { order: "plain" }, { resend: "on" }, { resend: "on", order: "fifo" }]);
+		const config = dice.pick<Config>([
+			{},
+			{ order: "plain" },
+			...deliveryOrders.map((order) => ({ resend: "on", order })),
+		]);
 		return audit({ config, duplicateRatio: dice.pick([0, 0.02]), story }, seed);
 	});
 });

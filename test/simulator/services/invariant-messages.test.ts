@@ -5,8 +5,9 @@ import { registry } from "../../../src/os/registry.ts";
 
 type FactTuple = readonly [name: string, value: unknown, node?: string, atUs?: number];
 
+const members = ["a", "b", "c"].map((name) => ({ name, config: null }));
 const runningCluster: ClusterView = {
-	nodesWith: () => [],
+	nodesWith: (service) => (service === "broadcast" ? members : []),
 	bootOf: () => ({ incarnation: 1, atUs: 0 }),
 	wallUs: (_, atUs) => atUs,
 };
