@@ -3,6 +3,7 @@ import type { ClusterView, Fact, Invariant, InvariantFold } from "../../core/nod
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { stripesFound, stripesLost, stripesPlaced } from "./fact-names.ts";
+import { UnreportedWipes } from "./unreported-wipes.ts";
 
 export const noDataLost = "drives.noDataLost";
 
@@ -10,12 +11,22 @@ function lossFold(cluster: ClusterView): InvariantFold {
 	let coordinator: string | null = null;
 	let lost = 0;
 	let first: FactValue<typeof stripesLost> | null = null;
+	const wipes = new UnreportedWipes(cluster);
+	/** Set by `end`, if the coordinator's count of no lost stripes cannot be trusted. */
+	let unreportedNode: string | undefined;
+	let isLossUnreported = false;
 	return {
-		onNodeEvent: () => null,
+		onFaults: (faults) => wipes.onFaults(faults),
+		onNodeEvent(event) {
+			if (coordinator !== null) wipes.onNodeEvent(event);
+			return null;
+		},
 		undecided() {
 			if (coordinator === null) return "no data was placed";
-			return cluster.bootOf(coordinator) === null ? `${coordinator} is down and cannot report losses` : null;
+			if (cluster.bootOf(coordinator) === null) return `${coordinator} is down and cannot report losses`;
+			return unreportedNode === undefined ? null : `${unreportedNode} was wiped, and may not have reported it yet`;
 		},
+		differsFromFirstVersion: () => isLossUnreported || unreportedNode !== undefined,
 		onFact(fact: Fact): null {
 			coordinator = fact.node;
 			if (isFact(fact, stripesLost)) first ??= fact.value;
@@ -24,7 +35,10 @@ function lossFold(cluster: ClusterView): InvariantFold {
 			return null;
 		},
 		affectedCount: () => lost,
-		end() {
+		end(untilUs) {
+			unreportedNode = lost === 0 ? wipes.findAt(untilUs) : undefined;
+			isLossUnreported = lost === 0 && wipes.isEverythingWiped;
+			if (isLossUnreported) return "the data is lost, because the drives of all nodes were wiped";
 			if (lost === 0 || first === null) return null;
 			const examples = first.stripes.slice(0, 3).join(", ");
 			const begun =
@@ -38,6 +52,7 @@ export const driveInvariants: readonly Invariant[] = [
 	{
 		name: noDataLost,
 		shows: "At the end of the run, every stripe has enough units on working drives to be read.",
+		version: 2,
 		facts: [stripesPlaced, stripesLost, stripesFound],
 		isAboutEnd: true,
 		start: lossFold,
