@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
 import { type FilesLab, filesPlan, runFiles, type Scenario, violationsOf } from "../../../test/support/files-run.ts";
-import type { PlainValue } from "../../core/node-api.ts";
+import type { ClusterView, PlainValue } from "../../core/node-api.ts";
 import {
 	blockStated,
 	changeBegun,
@@ -15,13 +15,19 @@ import {
 } from "./fact-names.ts";
 import { filesInvariants } from "./invariants.ts";
 
+const emptyCluster: ClusterView = { nodesWith: () => [], bootOf: () => null, wallUs: (_, atUs) => atUs };
+
+/** A fact, or with the name `crashed` a crash of the node. */
 type Told = readonly [node: string, name: string, value: PlainValue];
 
 /** @returns the first violation of a guarantee */
 function judged(name: string, told: readonly Told[]): string | null {
-	const fold = filesInvariants.find((invariant) => invariant.name === name)?.start();
+	const fold = filesInvariants.find((invariant) => invariant.name === name)?.start(emptyCluster);
 	for (const [index, [node, fact, value]] of told.entries()) {
-		const breach = fold?.onFact({ node, name: fact, value, atUs: index });
+		const breach =
+			fact === "crashed"
+				? fold?.onNodeEvent?.({ node, kind: "crashed", atUs: index })
+				: fold?.onFact({ node, name: fact, value, atUs: index });
 		if (breach !== null) return breach ?? "there is no such promise";
 	}
 	return null;
@@ -76,6 +82,34 @@ describe("files.noneLost", () => {
 		expect(judged("files.noneLost", [...saved, restart("x"), restart("y"), restart("z")])).toContain(
 			"it was missing after a restart",
 		);
+	});
+
+	describe("after a power cut", () => {
+		const machines = ["x", "y"];
+		const unsynced = [calls("1", "1-1"), ...machines.map((node) => held(node, false)), ends("1", "done", machines, 2)];
+		const powerCut = machines.map((node): Told => [node, "crashed", null]);
+		const restart = (...copies: PlainValue[]) =>
+			machines.map((node): Told => [node, copiesFound, { wiped: [false], copies }]);
+		const [begin, done] = [calls("2", "1-2"), ends("2", "done")];
+		const judge = (...told: readonly Told[]) => judged("files.noneLost", [...unsynced, ...told]);
+
+		test("is violated if the lost file is replaced before the nodes restart", () => {
+			expect(judge(...powerCut, begin, done, ...restart())).toContain("missing after a restart");
+			expect(judge(begin, done, ...powerCut, ...restart())).toBeNull();
+		});
+
+		test("is violated if the data of the described copies is missed only after the replacement", () => {
+			const missed = machines.map((node) => dropped(node, false));
+			expect(judge(...powerCut, ...restart([part, 7, 0]), begin, done, ...missed)).toContain("is lost");
+		});
+
+		test("is violated during a later save only if that save does not replace the file", () => {
+			const lost = [begin, ...powerCut, ...restart()];
+			const declared: Told = ["k1", blockStated, { key: "1-1/00", state: "lost" }];
+			expect(judge(...lost, done, declared)).toBeNull();
+			expect(judge(...lost, ends("2", "not"))).toContain("is lost");
+			expect(judge(...lost, ends("2", "unknown"), declared)).toContain("is lost");
+		});
 	});
 
 	test("is violated if an existing file is reported as lost", () => {

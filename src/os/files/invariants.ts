@@ -20,6 +20,7 @@ import {
 	openingEnded,
 } from "./fact-names.ts";
 import { Copies, type CopyEvent } from "./invariants/copies.ts";
+import { CrashLosses } from "./invariants/crash-losses.ts";
 import { type Change, History } from "./invariants/history.ts";
 import { parsePart, partName } from "./records.ts";
 
@@ -35,10 +36,16 @@ interface TrackedBlock {
 	destroyed: number;
 	/** The loss was expected, because too many copies were destroyed. */
 	isExcused: boolean;
+	/** When the latest copy vanished, measured in facts. */
+	shrankAt: number;
 }
 
 function shardsOf({ needed }: SavedBlock): number {
 	return needed === 1 ? 1 : 9;
+}
+
+function describe({ saved, change, destroyed, spare }: TrackedBlock, what: string): string {
+	return `block ${saved.block} of ${change.path} is lost, although only ${pluraliseUngrouped(destroyed, "copy was", "copies were")} destroyed and it tolerates ${spare}: ${what}`;
 }
 
 const nothingSaved = "no file was saved";
@@ -53,6 +60,7 @@ function noneLost(cluster: ClusterView): InvariantFold {
 	let isAnySaved = false;
 	/** A file whose record was lost with the store. It is reported at the end, unless a block is lost before. */
 	let namelessPath: string | undefined;
+	const crashLosses = new CrashLosses(history);
 	let isReported = false;
 
 	function findNameless(): void {
@@ -74,11 +82,11 @@ function noneLost(cluster: ClusterView): InvariantFold {
 		for (const saved of blocks) {
 			const shards = shardsOf(saved);
 			const spare = units(saved.block, shards) - saved.needed;
-			trackedBlocks.set(saved.block, { change, saved, shards, spare, destroyed: 0, isExcused: spare < 0 });
+			trackedBlocks.set(saved.block, { change, saved, shards, spare, destroyed: 0, isExcused: spare < 0, shrankAt: 0 });
 		}
 	}
 
-	function onCopy({ kind, block, what }: CopyEvent): string | null {
+	function onCopy({ kind, block, what, crashedAt }: CopyEvent): string | null {
 		const tracked = trackedBlocks.get(block);
 		if (tracked === undefined || tracked.isExcused) return null;
 		const remaining = units(block, tracked.shards);
@@ -90,19 +98,19 @@ function noneLost(cluster: ClusterView): InvariantFold {
 			return null;
 		}
 		if (kind === "destroyed") tracked.destroyed++;
-		return remaining >= tracked.saved.needed
-			? null
-			: judge(
-					tracked,
-					`${remaining} of ${tracked.saved.needed} needed parts ${remaining === 1 ? "is" : "are"} left after: ${what}`,
-				);
+		tracked.shrankAt = Math.max(tracked.shrankAt, crashedAt ?? history.now);
+		if (remaining >= tracked.saved.needed) return null;
+		const cause = `${remaining} of ${tracked.saved.needed} needed parts ${remaining === 1 ? "is" : "are"} left after: ${what}`;
+		const violation = judge(tracked, cause);
+		if (violation === null && !tracked.isExcused && crashedAt !== undefined)
+			crashLosses.add(block, { change: tracked.change, at: tracked.shrankAt, violation: describe(tracked, cause) });
+		return violation;
 	}
 
 	function judge(tracked: TrackedBlock, what: string): string | null {
 		if (tracked.isExcused) return null;
 		tracked.isExcused = tracked.destroyed > tracked.spare;
-		if (tracked.isExcused || !history.counts(tracked.change)) return null;
-		return `block ${tracked.saved.block} of ${tracked.change.path} is lost, although only ${pluraliseUngrouped(tracked.destroyed, "copy was", "copies were")} destroyed and it tolerates ${tracked.spare}: ${what}`;
+		return tracked.isExcused || !history.counts(tracked.change) ? null : describe(tracked, what);
 	}
 
 	return {
@@ -115,6 +123,7 @@ function noneLost(cluster: ClusterView): InvariantFold {
 		},
 		onNodeEvent(event) {
 			store.onNodeEvent(event);
+			if (event.kind === "crashed") copies.onCrash(event.node, history.now);
 			findNameless();
 			return null;
 		},
@@ -136,7 +145,9 @@ function noneLost(cluster: ClusterView): InvariantFold {
 				const violation = tracked === undefined ? null : judge(tracked, `${fact.node} reported it as lost`);
 				if (violation !== null) return violation;
 			}
-			return null;
+			const provenLoss = crashLosses.takeProven(declared);
+			isReported ||= provenLoss !== null;
+			return provenLoss;
 		},
 	};
 }

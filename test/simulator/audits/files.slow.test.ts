@@ -1,5 +1,6 @@
 import { test } from "vitest";
 import type { NodeContext, Task } from "../../../src/core/node-api.ts";
+import { BlockDrive } from "../../../src/os/files/blocks/block-drive.ts";
 import { FilesClient, filesClientNames } from "../../../src/os/files/client.ts";
 import { sameBytes } from "../../../src/shared/encoding/bytes.ts";
 import type { Scenario } from "../../support/cluster-run.ts";
@@ -7,7 +8,7 @@ import { firstSeeds } from "../../support/depth.ts";
 import { EventList } from "../../support/event-list.ts";
 import { type FilesLab, filesPlan } from "../../support/files-run.ts";
 import { service } from "../../support/tiny-plan.ts";
-import { type Audit, AuditedRun, expectAgreement, withMembers } from "./audit.ts";
+import { type Audit, AuditedRun, afterEachCall, expectAgreement, withMembers } from "./audit.ts";
 import { aimsAt, type Dice, type FaultKind, randomFault, randomFaults } from "./random-faults.ts";
 
 const stores = ["k1", "k2", "k3"];
@@ -26,6 +27,8 @@ class User {
 	readonly wrongFiles: string[] = [];
 	readonly unreadable: string[] = [];
 	readonly unsynced: string[] = [];
+	/** The files that were lost before their replacement began, with the machines that still had a description. */
+	readonly replacedLosses: { readonly id: string; readonly describers: readonly string[] }[] = [];
 	readonly #drives: Drives;
 	/** By path: the id of the last save, if it was acknowledged. */
 	readonly #ids = new Map<string, string>();
@@ -49,8 +52,8 @@ class User {
 
 	*#save(files: FilesClient, path: string): Task {
 		const replaced = this.#ids.get(path);
-		// A lost file stays, so that `readBack` finds the loss.
-		if (replaced !== undefined && this.#drives.lack(replaced)) return;
+		if (replaced !== undefined && this.#drives.lack(replaced))
+			this.replacedLosses.push({ id: replaced, describers: this.#drives.describers(replaced) });
 		this.#ids.delete(path);
 		const length = ++this.#length;
 		const saved = yield* files.save(path, contentOf(length));
@@ -94,6 +97,10 @@ class Drives {
 		return machines.every((machine) => lacks(machine, "meta") || lacks(machine, "data"));
 	}
 
+	describers(id: string): readonly string[] {
+		return machines.filter((machine) => this.#run.paths(machine, `files/meta/${id}/`).length > 0);
+	}
+
 	/** Includes a copy that a fault has destroyed since it was synced, which the client cannot know. */
 	syncedCopyCount(id: string): number {
 		const prefix = `files/meta/${id}/`;
@@ -117,9 +124,18 @@ function audit(lab: FilesLab, { seed, isExcused }: { seed: number; isExcused: bo
 	const { plan, registry } = filesPlan({ ...lab, machines: machines.length, drives: 1, program, untilUs });
 	const run = new AuditedRun(plan, registry, seed);
 	const user = new User(new Drives(run));
+	const reads = new Set<string>();
+	afterEachCall(BlockDrive.prototype, "read", (_, __, { part }) => reads.add(`${run.now.node} ${part.split("/")[0]}`));
 	run.finish();
+	// No fact shows that a described copy has no data, unless its server reads it: a limit in docs/reference/os/files.md.
+	const noticed = user.replacedLosses.filter(({ id, describers }) =>
+		describers.every((node) => reads.has(`${node} ${id}`)),
+	);
+	const lost = isExcused
+		? []
+		: [...user.unreadable, ...noticed.map(({ id }) => `${id} was lost before it was replaced`)];
 	const evidence = {
-		"files.noneLost": isExcused ? [] : user.unreadable,
+		"files.noneLost": lost,
 		"files.acknowledgedStands": user.unsynced,
 		"files.rightBytes": user.wrongBytes,
 		"files.namesHold": user.wrongFiles,

@@ -3,6 +3,7 @@
  * system knows all of them. Pure.
  */
 import type { Fact } from "../../../core/node-api.ts";
+import { replicaLossTexts } from "../../../shared/events/recorded-texts.ts";
 import { type FactValue, isFact } from "../../../shared/fact.ts";
 import { copiesFound, copyHarmed, copyHeld } from "../fact-names.ts";
 import { parsePart } from "../records.ts";
@@ -12,12 +13,16 @@ export interface CopyEvent {
 	readonly block: string;
 	readonly shard: number;
 	readonly what: string;
+	/** For a copy that vanished in a crash and was missed only later: the time of that crash. */
+	readonly crashedAt?: number;
 }
 
 interface Copy {
 	readonly part: string;
 	readonly copy: number;
 	readonly drive: number;
+	/** The time of a crash that this copy is not known to have survived. */
+	crashedAt?: number | undefined;
 }
 
 function copyKey(node: string, part: string, copy: number): string {
@@ -40,6 +45,10 @@ export class Copies {
 		return this.#counts.get(part) ?? 0;
 	}
 
+	onCrash(node: string, at: number): void {
+		for (const copy of this.#at(node).values()) copy.crashedAt ??= at;
+	}
+
 	/** @returns the resulting events, in order */
 	onFact(fact: Fact): readonly CopyEvent[] {
 		const { node } = fact;
@@ -53,6 +62,8 @@ export class Copies {
 		if (!("gone" in value))
 			return this.#enter(node, { part: value.key, copy: value.copy, drive: value.drive }, value.isSynced);
 		const kind = value.wasHarmed ? "destroyed" : "dropped";
+		const known = this.#at(node).get(copyKey(node, value.key, value.copy));
+		if (known !== undefined && value.why === replicaLossTexts.unwanted) known.crashedAt = undefined;
 		return this.#leave(node, value.key, value.copy, kind, `${value.key} at ${node}: ${value.why}`);
 	}
 
@@ -71,9 +82,11 @@ export class Copies {
 	}
 
 	#leave(node: string, part: string, copy: number, kind: "destroyed" | "dropped", what: string): readonly CopyEvent[] {
+		const crashedAt = this.#at(node).get(copyKey(node, part, copy))?.crashedAt;
 		if (!this.#at(node).delete(copyKey(node, part, copy))) return [];
 		this.#counts.set(part, this.good(part) - 1);
-		return this.#event(part, kind, what);
+		const events = this.#event(part, kind, what);
+		return kind === "dropped" && crashedAt !== undefined ? events.map((event) => ({ ...event, crashedAt })) : events;
 	}
 
 	/**
@@ -82,6 +95,8 @@ export class Copies {
 	 */
 	#onInventory(node: string, { wiped, copies }: FactValue<typeof copiesFound>): readonly CopyEvent[] {
 		const found = new Set(copies.map(([part, copy]) => copyKey(node, part, copy)));
+		// An inventory lists descriptions. Without a sync, the data of a listed copy can still be missing.
+		for (const [key, copy] of this.#at(node)) if (found.has(key) && this.#ever.has(key)) copy.crashedAt = undefined;
 		const lost = [...this.#at(node)].flatMap(([key, { part, copy, drive }]) => {
 			if (found.has(key)) return [];
 			const isWiped = wiped[drive] === true;

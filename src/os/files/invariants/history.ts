@@ -30,6 +30,11 @@ export class History {
 	readonly #openings = new Map<string, Opening>();
 	#count = 0;
 
+	/** The present time, measured in facts. */
+	get now(): number {
+		return this.#count;
+	}
+
 	changeOf(id: string): Change | undefined {
 		return this.#byId.get(id);
 	}
@@ -58,11 +63,11 @@ export class History {
 		return null;
 	}
 
-	/** Whether no later request can have replaced it. */
-	counts(change: Change): boolean {
+	/** Whether no later request can have replaced it by this time. */
+	counts(change: Change, at = this.#count): boolean {
 		if (change.outcome !== "done") return false;
 		return this.#on(change.path).every(
-			(other) => other === change || other.outcome === "not" || other.ended < change.called,
+			(other) => other === change || other.outcome === "not" || other.ended < change.called || other.called > at,
 		);
 	}
 
