@@ -17,13 +17,20 @@ interface Sum {
 class CompleteSnapshots implements InvariantFold {
 	readonly #open = new Map<number, Sum>();
 	#isAnyComplete = false;
+	#isNumberReused = false;
 	readonly #judge: (sum: Sum, part: Part) => string | null;
 
 	constructor(judge: (sum: Sum, part: Part) => string | null) {
 		this.#judge = judge;
 	}
 
+	differsFromFirstVersion(): boolean {
+		return this.#isNumberReused;
+	}
+
 	onFact(fact: Fact): string | null {
+		// A restarted first branch uses its numbers again, and the earlier parts belong to another snapshot.
+		if (isFact(fact, snapshotBegun) && this.#open.delete(fact.value.snapshot)) this.#isNumberReused = true;
 		if (!isFact(fact, partFinished)) return null;
 		const part = fact.value;
 		const sum = this.#open.get(part.snapshot) ?? { parts: 0, money: 0, markers: 0 };
@@ -44,9 +51,22 @@ class CompleteSnapshots implements InvariantFold {
 
 class AllFinish implements InvariantFold {
 	readonly #missing = new Map<number, number>();
+	/** The unfinished snapshots whose numbers a restarted first branch has used again. */
+	readonly #abandoned = new Set<number>();
+
+	get #unfinished(): readonly number[] {
+		return [...new Set([...this.#missing.keys(), ...this.#abandoned])];
+	}
+
+	differsFromFirstVersion(): boolean {
+		return this.#unfinished.length > this.#missing.size;
+	}
 
 	onFact(fact: Fact): null {
-		if (isFact(fact, snapshotBegun)) this.#missing.set(fact.value.snapshot, fact.value.members);
+		if (isFact(fact, snapshotBegun)) {
+			if (this.#missing.has(fact.value.snapshot)) this.#abandoned.add(fact.value.snapshot);
+			this.#missing.set(fact.value.snapshot, fact.value.members);
+		}
 		if (!isFact(fact, partFinished)) return null;
 		const { snapshot } = fact.value;
 		const left = (this.#missing.get(snapshot) ?? 0) - 1;
@@ -56,13 +76,14 @@ class AllFinish implements InvariantFold {
 	}
 
 	affectedCount(): number {
-		return this.#missing.size;
+		return this.#unfinished.length;
 	}
 
 	end(): string | null {
-		if (this.#missing.size === 0) return null;
-		const names = [...this.#missing.keys()].join(", ");
-		return this.#missing.size === 1 ? `snapshot ${names} was not finished` : `snapshots ${names} were not finished`;
+		const unfinished = this.#unfinished;
+		if (unfinished.length === 0) return null;
+		const names = unfinished.join(", ");
+		return unfinished.length === 1 ? `snapshot ${names} was not finished` : `snapshots ${names} were not finished`;
 	}
 }
 
@@ -71,7 +92,8 @@ export const snapshotInvariants: readonly Invariant[] = [
 		name: "snapshot.totalConstant",
 		shows:
 			"Every snapshot shows the correct total: it is a state that the system could have been in (Chandy and Lamport 1985, theorem 1).",
-		facts: [partFinished],
+		version: 2,
+		facts: [snapshotBegun, partFinished],
 		start: () =>
 			new CompleteSnapshots(({ money }, { snapshot, total }) =>
 				money === total ? null : `snapshot ${snapshot} shows ${money}, expected ${total}`,
@@ -80,6 +102,7 @@ export const snapshotInvariants: readonly Invariant[] = [
 	{
 		name: "snapshot.allFinish",
 		shows: "Every snapshot that is started is finished.",
+		version: 2,
 		facts: [snapshotBegun, partFinished],
 		isAboutEnd: true,
 		start: () => new AllFinish(),
