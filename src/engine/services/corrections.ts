@@ -26,6 +26,8 @@ export const predatesCorrections = (release: string): boolean => /^0\.[0-6]\./.t
 
 const remembersFailures = "it now remembers which servers of its store have failed";
 const seesFailedDrives = "it no longer counts the copies on a failed drive";
+const countsSavedSteps = "it now counts the posts and deliveries that a member saved just before a crash";
+const separatesSnapshots = "it now tells apart the snapshots to which a restarted branch gave the same number";
 const keepsCallIds = "a call now keeps one id on its whole way";
 
 const reasons: ReadonlyMap<string, string> = new Map([
@@ -34,12 +36,19 @@ const reasons: ReadonlyMap<string, string> = new Map([
 	["queue.noDuplicate", "it now counts the effects that the database has committed"],
 	["cache.boundedStaleness", "it now counts from the database's commit, even if the writer got no answer"],
 	["store.linearizable", "it now fails if every server of the store has lost its log"],
-	["files.noneLost", "it now fails if every server of the store has lost the names of the files"],
+	[
+		"files.noneLost",
+		"it now fails if every server of the store has lost the names of the files, and if a crash has lost a file that was replaced later",
+	],
 	["pair.noLostOrder", seesFailedDrives],
 	["quorum.nothingLost", seesFailedDrives],
 	["quorum.converges", seesFailedDrives],
 	["carts.nothingLost", "it now remembers the items that were confirmed before the shoppers' node crashed"],
-	["broadcast.everyoneIsTold", "it now counts the posts and deliveries that a member saved just before a crash"],
+	["broadcast.everyoneIsTold", countsSavedSteps],
+	["broadcast.causalOrder", countsSavedSteps],
+	["drives.noDataLost", "it no longer passes while the coordinator may not know of a wipe"],
+	["snapshot.totalConstant", separatesSnapshots],
+	["snapshot.allFinish", separatesSnapshots],
 	["web-server", `${remembersFailures}, and ${keepsCallIds}`],
 	["queue", remembersFailures],
 	["queue-worker", remembersFailures],
@@ -57,17 +66,22 @@ interface Trigger {
 
 const erasure: Trigger = { kinds: ["wipe", "failDrive"] };
 const driveFailure: Trigger = { kinds: ["failDrive"] };
+const crashOf = (atService: string): Trigger => ({ kinds: ["crash", "restart"], atService });
 
 /** The invariants whose correction matters only after certain commands. */
-const triggers: ReadonlyMap<string, Trigger> = new Map([
-	["db.noLostWrite", erasure],
-	["store.linearizable", erasure],
-	["files.noneLost", erasure],
-	["pair.noLostOrder", driveFailure],
-	["quorum.nothingLost", driveFailure],
-	["quorum.converges", driveFailure],
-	["carts.nothingLost", { kinds: ["crash"], atService: "shoppers" }],
-	["broadcast.everyoneIsTold", { kinds: ["crash"], atService: "broadcast" }],
+const triggers: ReadonlyMap<string, readonly Trigger[]> = new Map([
+	["db.noLostWrite", [erasure]],
+	["store.linearizable", [erasure]],
+	["files.noneLost", [erasure, crashOf("files-blocks")]],
+	["pair.noLostOrder", [driveFailure]],
+	["quorum.nothingLost", [driveFailure]],
+	["quorum.converges", [driveFailure]],
+	["carts.nothingLost", [crashOf("shoppers")]],
+	["broadcast.everyoneIsTold", [crashOf("broadcast")]],
+	["broadcast.causalOrder", [crashOf("broadcast")]],
+	["drives.noDataLost", [{ kinds: ["wipe"], atService: "drives" }]],
+	["snapshot.totalConstant", [crashOf("snapshot")]],
+	["snapshot.allFinish", [crashOf("snapshot")]],
 ]);
 
 /** What the runs of a plan have besides the plan's own checks and scenario. */
@@ -78,9 +92,11 @@ export interface RunAdditions {
 }
 
 function mayBeTriggered(name: string, plan: Plan, added: NonNullable<RunAdditions["lines"]>): boolean {
-	const trigger = triggers.get(name);
-	if (trigger === undefined || added === "any") return true;
-	const { kinds, atService } = trigger;
+	const own = triggers.get(name);
+	return own === undefined || added === "any" || own.some((trigger) => hasTrigger(trigger, plan, added));
+}
+
+function hasTrigger({ kinds, atService }: Trigger, plan: Plan, added: readonly string[]): boolean {
 	const isAffected = (node: number): boolean =>
 		plan.nodes[node]?.services.some(({ service }) => atService === undefined || service === atService) === true;
 	const planned = [...plan.story, ...(plan.hiddenFaults ?? [])].map(({ line }) => line);

@@ -1,7 +1,10 @@
 /** The smallest scenario of each error that the audits found in the first version of an invariant. */
 import { expect, test } from "vitest";
+import { ClusterTracker } from "../../../src/core/cluster-tracker.ts";
 import { registry } from "../../../src/os/registry.ts";
-import type { Scenario } from "../../support/cluster-run.ts";
+import { partFinished, snapshotBegun } from "../../../src/os/snapshot/fact-names.ts";
+import { snapshotInvariants } from "../../../src/os/snapshot/invariants.ts";
+import type { Config, Scenario } from "../../support/cluster-run.ts";
 import { filesPlan } from "../../support/files-run.ts";
 import { pairCluster } from "../../support/pair-run.ts";
 import { quorumCluster, quorumStores } from "../../support/quorum-run.ts";
@@ -22,9 +25,28 @@ function shop(story: Scenario): TinyPlan {
 	return { nodes, story, untilUs: 1_000_000 };
 }
 
-function group(story: Scenario): TinyPlan {
-	const member = { services: [{ service: "broadcast", config: { resend: "on", posts: 3 } }] };
+function group(story: Scenario, config: Config = {}): TinyPlan {
+	const member = { services: [{ service: "broadcast", config: { resend: "on", posts: 3, ...config } }] };
 	return { nodes: { n1: member, n2: member }, story, untilUs: 10_000_000 };
+}
+
+/** Only n2 posts. The first message is saved at n1, which crashes before it publishes the delivery. */
+function silentDelivery(story: Scenario, ...postsUs: readonly number[]) {
+	const posts = postsUs.flatMap((atUs) => at(atUs, 'ask n2 "hello"'));
+	return planOf(group([...story, ...posts], { posts: 0, answerRatio: 0 }));
+}
+const crashAfterSaving = at(1, "when count diskWritten of n1 >= 1 wait 50us then crash n1 for 100ms");
+
+function bank(story: Scenario): TinyPlan {
+	const config = { transfers: 30, snapshots: 1, snapshotPeriod: "200ms" };
+	const branch = { services: [{ service: "snapshot", config }] };
+	return { nodes: { n1: branch, n2: branch }, story, physics: { fifo: true }, untilUs: 1_000_000 };
+}
+
+function storage(story: Scenario): TinyPlan {
+	const boss = { services: [{ service: "drives-coordinator", config: { copies: "2", unitsPerDrive: 2 } }] };
+	const machine = { services: [{ service: "drives", config: { coordinator: "boss" } }] };
+	return { nodes: { boss, m1: machine, m2: machine }, story, untilUs: 2_000_000 };
 }
 
 const cases = [
@@ -74,6 +96,42 @@ const cases = [
 		faults: at(1, "when count diskWritten of n1 >= 2 wait 50us then crash n1 for 100ms"),
 		violation: /^$/,
 	},
+	{
+		invariant: "broadcast.everyoneIsTold",
+		plan: (story: Scenario) => silentDelivery(story, 100_000, 500_000),
+		faults: crashAfterSaving,
+		violation: /^$/,
+	},
+	{
+		invariant: "broadcast.everyoneIsTold",
+		plan: (story: Scenario) => silentDelivery(story, 100_000),
+		faults: crashAfterSaving,
+		violation: /^undecided: n1 may have delivered .* just before it crashed$/,
+	},
+	{
+		invariant: "broadcast.causalOrder",
+		plan: (story: Scenario) => silentDelivery(story, 100_000, 500_000),
+		faults: crashAfterSaving,
+		violation: /^$/,
+	},
+	{
+		invariant: "drives.noDataLost",
+		plan: (story: Scenario) => planOf(storage(story)),
+		faults: at(1_000_000, "wipe m1", "wipe m2"),
+		violation: /^the data is lost, because the drives of all nodes were wiped$/,
+	},
+	{
+		invariant: "drives.noDataLost",
+		plan: (story: Scenario) => planOf(storage(story)),
+		faults: [...at(1_000_000, "wipe m1"), ...at(1_500_000, "wipe m2")],
+		violation: /^undecided: m1 was wiped/,
+	},
+	{
+		invariant: "snapshot.allFinish",
+		plan: (story: Scenario) => planOf(bank(story)),
+		faults: [...at(200_000, "crash n2 for 100ms"), ...at(400_000, "crash n1 for 10ms")],
+		violation: /^snapshot 1 was not finished$/,
+	},
 ];
 
 test.each(cases)(
@@ -81,10 +139,24 @@ test.each(cases)(
 	({ invariant, plan, faults, violation }) => {
 		const judge = (story: Scenario) => {
 			const run = new AuditedRun(plan(story), registry, 1).finish();
-			const description = run.result(invariant).violation?.description ?? "";
+			const { violation, undecided } = run.result(invariant);
+			const description = violation?.description ?? (undecided === "" ? "" : `undecided: ${undecided}`);
 			return { description, differs: run.folds.get(invariant)?.differsFromFirstVersion?.() };
 		};
 		expect(judge([])).toEqual({ description: "", differs: false });
 		expect(judge(faults)).toEqual({ description: expect.stringMatching(violation), differs: true });
 	},
 );
+
+test("snapshot.totalConstant does not add up the parts of two snapshots with the same number", () => {
+	const fold = snapshotInvariants
+		.find(({ name }) => name === "snapshot.totalConstant")
+		?.start(new ClusterTracker(planOf(bank([]))));
+	const begin = () => fold?.onFact({ node: "n1", name: snapshotBegun, value: { snapshot: 1, members: 2 }, atUs: 0 });
+	const finish = (node: string, balance: number) => {
+		const value = { snapshot: 1, members: 2, balance, underway: 0, total: 20, markersSent: 1 };
+		return fold?.onFact({ node, name: partFinished, value, atUs: 0 });
+	};
+	expect([begin(), finish("n2", 3), begin(), finish("n1", 10), finish("n2", 10)]).toEqual(Array(5).fill(null));
+	expect(fold?.differsFromFirstVersion?.()).toBe(true);
+});
