@@ -21,6 +21,10 @@ export interface PlatformLaunch {
 	readonly name: string;
 	/** `cmi.suspend_data` at the launch; null if the platform failed to return it. */
 	readonly storedText: string | null;
+	/** In browse, review or no-credit mode, a platform may accept every call and store nothing. */
+	readonly mayDiscardWork: boolean;
+	/** Whether the platform accepted the commit at the launch. */
+	readonly isCommitted: boolean;
 }
 
 const errorCodes = { none: "0", alreadyInitialized: "103", valueNotInitialized: "403" } as const;
@@ -57,9 +61,11 @@ export function launch(
 	const account = getValue(api, "cmi.learner_id") ?? "";
 	const name = toGivenNameFirst(getValue(api, "cmi.learner_name") ?? "");
 	const storedText = getValue(api, "cmi.suspend_data");
+	const mode = getValue(api, "cmi.mode");
+	const mayDiscardWork = mode === "browse" || mode === "review" || getValue(api, "cmi.credit") === "no-credit";
 	// After a visit that ends in any other way, the platform returns no data.
 	api.SetValue("cmi.exit", "suspend");
-	api.Commit("");
+	const isCommitted = succeeded(api.Commit(""));
 	if (account === "") throw new QuorateError("not-here", "The learning platform did not say who you are.", { advice });
-	return { ...options, api, account, name: name || account, storedText };
+	return { ...options, api, account, name: name || account, storedText, mayDiscardWork, isCommitted };
 }

@@ -1,4 +1,5 @@
 /** Connects the platform's copy to the window: the browser's events, warnings, and the course's completion. */
+import type { PlatformLaunch } from "../../application/platform/scorm.ts";
 import { isCourseCompleted } from "../features/platform/state/completion.ts";
 import type { PlatformState, PlatformSync, SendProblem } from "../features/platform/state/platform-sync.ts";
 import { strings } from "../strings.ts";
@@ -15,13 +16,14 @@ interface Warning {
 const isSendProblem = (status: PlatformState["status"]): status is SendProblem =>
 	Object.hasOwn(labels.problems, status);
 
-export function findWarning({ status, omitted }: PlatformState): Warning | null {
+export function findWarning({ status, omitted }: PlatformState, { mayDiscardWork }: PlatformLaunch): Warning | null {
 	if (isSendProblem(status)) return labels.problems[status];
+	if (mayDiscardWork) return labels.mayDiscardWork;
 	return omitted === "nothing" ? null : { text: labels.omitted[omitted], advice: labels.omittedAdvice };
 }
 
 /** The start page shows the warning itself. Other screens get a notice, which is removed when its cause has ended. */
-function showWarnings(app: AppController, { store }: PlatformSync): void {
+function showWarnings(app: AppController, { store, launch }: PlatformSync): void {
 	let shownKey: string | null = null;
 	let noticeId: number | null = null;
 	const download = (): void => void (app.learners.current && saveLearnerFile(app, app.learners.current));
@@ -30,12 +32,13 @@ function showWarnings(app: AppController, { store }: PlatformSync): void {
 		const { status, omitted } = store.get();
 		const isOnStartPage = page === "start" && lesson === null && current === null;
 		// A problem is repeated in each lesson. An omission is announced once, because it never ends.
-		const key = isSendProblem(status) ? JSON.stringify([status, page, lesson?.id, isOnStartPage]) : omitted;
+		const problem = isSendProblem(status) ? status : launch.mayDiscardWork && "mayDiscardWork";
+		const key = problem ? JSON.stringify([problem, page, lesson?.id, isOnStartPage]) : omitted;
 		if (key === shownKey) return;
 		// Set first, because a notice changes the app's store.
 		shownKey = key;
 		if (noticeId !== null) app.messages.dismiss(noticeId);
-		const warning = isOnStartPage ? null : findWarning(store.get());
+		const warning = isOnStartPage ? null : findWarning(store.get(), launch);
 		const action = { label: strings.host.download, perform: download };
 		noticeId = warning && app.messages.notify("warning", warning.text, { advice: warning.advice, action });
 	};

@@ -36,6 +36,7 @@ interface Player {
 	/** The committed `cmi` of each account. */
 	readonly stored: Map<string, { suspend_data?: string; completion_status?: string }>;
 	isLoggedIn: boolean;
+	mode: "normal" | "review";
 }
 
 /** Serves `/play/NAME`, for the student with that name, on loopback. */
@@ -49,7 +50,7 @@ async function startPlayer(sco: string): Promise<Player> {
 			return;
 		}
 		const { suspend_data = "", completion_status = "unknown" } = player.stored.get(account) ?? {};
-		const cmi = { learner_id: account, learner_name: account, suspend_data, completion_status };
+		const cmi = { learner_id: account, learner_name: account, suspend_data, completion_status, mode: player.mode };
 		const playerPage = `<!doctype html><link rel="icon" href="data:,"><script>${runtime}</script><script>
 			window.API_1484_11 = new Scorm2004API({ lmsCommitUrl: "/commit/${account}", logLevel: 5 });
 			API_1484_11.loadFromJSON(${JSON.stringify({ cmi })});
@@ -61,7 +62,7 @@ async function startPlayer(sco: string): Promise<Player> {
 	await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
 	onTestFinished(() => void server.close().closeAllConnections());
 	const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-	const player: Player = { origin, stored: new Map(), isLoggedIn: true };
+	const player: Player = { origin, stored: new Map(), isLoggedIn: true, mode: "normal" };
 	fixture.allowRequestsTo(origin);
 	return player;
 }
@@ -118,6 +119,16 @@ test("two students share a browser, and one continues elsewhere, offline and log
 	await expect.poll(() => first()?.completion_status, eventually).toBe("completed");
 });
 
+test("in review mode, the start page and each lesson say that work may not be kept", async () => {
+	const player = await startPlayer(coursePage("1".repeat(16), { reportsCompletion: false }));
+	player.mode = "review";
+	const { page } = await fixture.open("");
+	const frame = await play(page, player, "Student, First");
+	expect(await frame.locator("[data-platform-status]").innerText()).toMatch(/^(?!.*is sent).*may not keep new work/s);
+	await press(frame, "Open lesson “Quiz”");
+	await frame.locator(".notice", { hasText: "may not keep new work" }).waitFor();
+});
+
 test("on a platform, work from release 6c8c6553 is offered only to the student with its name", async () => {
 	const player = await startPlayer(coursePage("1".repeat(16), { reportsCompletion: false }));
 	const { page } = await fixture.open("");
@@ -130,7 +141,7 @@ test("on a platform, work from release 6c8c6553 is offered only to the student w
 	await frame.getByRole("heading", { name: "Is this your work?" }).waitFor();
 	expect(player.stored.get(releasedName)?.suspend_data).toBe("");
 	await press(frame, "Yes, add it to my work");
-	await frame.getByText("Your answers were sent to your learning platform at").waitFor();
+	await frame.getByText(/Your answers (are on their way|were sent) to/).waitFor();
 	expect(player.stored.get(releasedName)).toMatchObject({
 		completion_status: "unknown",
 		suspend_data: expect.stringMatching(/^quorate:1:/),

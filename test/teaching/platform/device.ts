@@ -18,7 +18,7 @@ export interface Platform {
 interface Visit {
 	readonly learners: Learners;
 	readonly sync: PlatformSync;
-	readonly timers: (() => void)[];
+	readonly timers: { readonly callback: () => void; remainingMs: number }[];
 }
 
 /** Validates requests and replies, as a connection does. */
@@ -78,7 +78,7 @@ export class Device {
 			fail,
 			isOnline: () => this.believesOnline,
 			nowMs: () => this.computer.nowMs,
-			schedule: (callback) => void timers.push(callback),
+			schedule: (callback, remainingMs) => void timers.push({ callback, remainingMs }),
 		});
 		this.#visit = { learners, sync, timers };
 		await sync.start();
@@ -92,10 +92,16 @@ export class Device {
 		this.#visit = null;
 	}
 
-	/** Lets the delay before a commit pass. */
-	async wait(): Promise<void> {
-		await this.visit.sync.settled;
-		for (const timer of this.visit.timers.splice(0)) timer();
+	/** Runs the page's timers. By default, long enough for a change to count as sent. */
+	async wait(seconds = 20): Promise<void> {
+		const { sync, timers } = this.visit;
+		await sync.settled;
+		for (let second = 0; second < seconds; second++)
+			for (const timer of timers.splice(0)) {
+				timer.remainingMs -= 1_000;
+				if (timer.remainingMs > 0) timers.push(timer);
+				else timer.callback();
+			}
 	}
 
 	setOnline(isOnline: boolean, { isNoticed = true } = {}): void {

@@ -1,6 +1,6 @@
 /**
  * One student's activity on a learning platform, with the behaviour of Moodle's SCORM 2004 player that can lose work.
- * It shares no code with the product.
+ * Options add that of other players. It shares no code with the product.
  */
 import { strFromU8, unzipSync } from "fflate";
 import type { ScormApi } from "../../../src/application/platform/scorm.ts";
@@ -17,6 +17,15 @@ export class FakePlatform {
 	suspendDataCharsMax = 64_000;
 	/** The number of commits that have changed the stored data. */
 	writeCount = 0;
+	commitCount = 0;
+	/** The server refuses every commit. */
+	isDown = false;
+	/** Values of `cmi.mode` or `cmi.credit` with which commits succeed and store nothing, as on ILIAS. */
+	discardingMode: readonly [element: string, value: string] | null = null;
+	/** As in Rustici's player, a commit succeeds and sends nothing. Only `post` and `Terminate` do. */
+	defersCommits = false;
+	/** Fires the timer of the latest page's player. */
+	post: () => void = () => {};
 	#stored: Values = new Map();
 	#item: string | undefined;
 	#login = 0;
@@ -56,6 +65,7 @@ export class FakePlatform {
 		const values: Values = new Map(this.#stored.get("cmi.exit") === "suspend" ? this.#stored : []);
 		values.delete("cmi.exit");
 		values.set("cmi.learner_id", this.account).set("cmi.learner_name", this.name);
+		if (this.discardingMode !== null) values.set(...this.discardingMode);
 		const set: Values = new Map();
 		let unsent: Values = new Map();
 		let errorCode = "0";
@@ -64,8 +74,9 @@ export class FakePlatform {
 			return String(code === "0");
 		};
 		const store = (changes: Values): string => {
+			if (this.discardingMode !== null) return finish("0");
 			// Offline, a commit succeeds, and its values count as sent.
-			if (connection.isOnline && login !== this.#login) return finish("101");
+			if (connection.isOnline && (this.isDown || login !== this.#login)) return finish("101");
 			const before = this.suspendData;
 			if (connection.isOnline)
 				this.#stored = new Map([...this.#stored, ...changes, ["cmi.exit", set.get("cmi.exit") ?? ""]]);
@@ -73,6 +84,7 @@ export class FakePlatform {
 			unsent = new Map();
 			return finish("0");
 		};
+		this.post = () => void store(unsent);
 		return {
 			Initialize: () => finish("0"),
 			GetValue: (element) => {
@@ -86,7 +98,10 @@ export class FakePlatform {
 				set.set(element, value);
 				return finish("0");
 			},
-			Commit: () => store(unsent),
+			Commit: () => {
+				this.commitCount++;
+				return this.defersCommits ? finish("0") : store(unsent);
+			},
 			Terminate: () => store(set),
 			GetLastError: () => errorCode,
 		};

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { Scorm2004API } from "scorm-again/scorm2004";
 import { expect, test } from "vitest";
 import { launch } from "../../../src/application/platform/scorm.ts";
+import { findWarning } from "../../../src/renderer/app/platform.ts";
 import { answer, Computer } from "../progress/fixtures.ts";
 import { Device } from "./device.ts";
 import { FakePlatform } from "./fake-platform.ts";
@@ -64,6 +65,88 @@ test("after the login has expired, the page says so, and a reload sends the work
 	await device.open();
 	await device.wait();
 	expect([device.status, await logOnNewDevice(platform)]).toEqual(["sent", [first, second]]);
+});
+
+test("a refused commit is tried again without a further change, ever more rarely, until it succeeds", async () => {
+	const { platform, device } = await begin();
+	platform.isDown = true;
+	for (const action of [first, second]) await device.work("quiz", [action]);
+	await device.wait(600);
+	platform.commitCount = 0;
+	await device.wait(600);
+	expect([device.status, platform.commitCount]).toEqual(["refused", 5]);
+	platform.isDown = false;
+	await device.wait(140);
+	platform.commitCount = 0;
+	await device.wait(600);
+	expect([device.status, platform.commitCount, await logOnNewDevice(platform)]).toEqual(["sent", 0, [first, second]]);
+});
+
+test("refused commits of the launch and of completion are tried again", async () => {
+	const platform = Object.assign(new FakePlatform(), { isDown: true });
+	const device = await new Device(platform).open({ reportsCompletion: true });
+	platform.isDown = false;
+	await device.wait();
+	expect(platform.commitCount).toBe(2);
+	platform.isDown = true;
+	device.visit.sync.reportCompletion(true);
+	await device.wait(5);
+	platform.isDown = false;
+	await device.wait();
+	expect(platform.completion).toBe("completed");
+});
+
+test("work is not called sent before a player that defers commits has had time to post it", async () => {
+	const { platform, device } = await begin();
+	platform.defersCommits = true;
+	for (const action of [first, second]) {
+		await device.append("quiz", [action]);
+		await device.wait(3 + 10);
+		expect([device.status, platform.suspendData]).toEqual(["sending", ""]);
+	}
+	platform.post();
+	await device.wait();
+	expect([device.status, await logOnNewDevice(platform)]).toEqual(["sent", [first, second]]);
+});
+
+test.each(["going offline", "closing", "being killed"])(
+	"a deferred commit survives %s before the post",
+	async (event) => {
+		const { platform, device } = await begin();
+		platform.defersCommits = true;
+		await device.append("quiz", [first]);
+		await device.wait(5);
+		if (event === "going offline") {
+			device.setOnline(false);
+			platform.post();
+			await device.wait();
+			expect(device.status).toBe("offline");
+			device.setOnline(true);
+		} else await device.close({ isKilled: event === "being killed" });
+		if (event === "being killed") await device.open();
+		if (device.isOpen) {
+			await device.wait();
+			platform.post();
+		}
+		expect(await logOnNewDevice(platform)).toEqual([first]);
+	},
+);
+
+test.each([
+	["cmi.mode", "review"],
+	["cmi.mode", "browse"],
+	["cmi.credit", "no-credit"],
+] as const)("with %s %s the student is warned from the start, and a normal visit sends the work", async (...mode) => {
+	const platform = Object.assign<FakePlatform, Partial<FakePlatform>>(new FakePlatform(), { discardingMode: mode });
+	const device = await new Device(platform).open();
+	const warning = () => findWarning(device.visit.sync.store.get(), device.visit.sync.launch)?.text;
+	expect(warning()).toContain("may not keep new work");
+	await device.work("quiz", [first]);
+	expect([warning(), platform.suspendData]).toEqual([expect.stringContaining("may not keep new work"), ""]);
+	await device.close();
+	platform.discardingMode = null;
+	await (await device.open()).wait();
+	expect([warning(), await logOnNewDevice(platform)]).toEqual([undefined, [first]]);
 });
 
 test("a value that the platform refuses is not called sent, although the commit succeeds", async () => {

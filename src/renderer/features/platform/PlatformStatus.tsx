@@ -17,7 +17,8 @@ const labels = strings.platform;
 /** Null if a warning says it. */
 function describeStatus({ status, sentMs, omitted }: PlatformState): string | null {
 	if (status === "unchanged" && omitted !== "nothing") return null;
-	if (status === "noWork" || status === "unchanged" || status === "pending") return labels.status[status];
+	if (status === "noWork" || status === "unchanged" || status === "pending" || status === "sending")
+		return labels.status[status];
 	if (status !== "sent" || sentMs === null) return null;
 	return labels.sent(new Intl.DateTimeFormat("en", { timeStyle: "short", hourCycle: "h23" }).format(sentMs));
 }
@@ -26,7 +27,7 @@ export function PlatformStatus({ platform }: { readonly platform: PlatformSync }
 	const app = useApp();
 	const state = useStore(platform.store, (whole) => whole);
 	const { current: learner, others } = useStore(app.learners.store, (whole) => whole);
-	const warning = findWarning(state);
+	const warning = findWarning(state, platform.launch);
 	return (
 		<>
 			<div className="download-reminder" data-platform-status={state.status}>
@@ -36,7 +37,8 @@ export function PlatformStatus({ platform }: { readonly platform: PlatformSync }
 							<strong className="tone-warning">{warning.text}</strong> {warning.advice}
 						</span>
 					)}{" "}
-					{describeStatus(state)} {warning === null ? labels.notCopied : describeSafariRule()}
+					{!platform.launch.mayDiscardWork && describeStatus(state)}{" "}
+					{warning === null ? labels.notCopied : describeSafariRule()}
 				</p>
 				{learner !== null && (
 					<button type="button" className="button" onClick={() => void saveLearnerFile(app, learner)}>

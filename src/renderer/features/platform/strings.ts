@@ -8,6 +8,7 @@ export const platformStrings = {
 			noWork: "As you work, a copy of your answers is sent to your learning platform.",
 			unchanged: "This browser and your learning platform had the same answers when you opened this page.",
 			pending: "Your latest answers will be sent to your learning platform in a moment.",
+			sending: "Your answers are on their way to the platform. Keep this page open.",
 		},
 		sent: (time: string) => `Your answers were sent to your learning platform at ${time}.`,
 		problems: {
@@ -17,7 +18,8 @@ export const platformStrings = {
 			},
 			refused: {
 				text: `Your learning platform did not accept your work. ${onlyHere}`,
-				advice: "You may have been logged out. Download your progress, then reload this page and log in.",
+				advice:
+					"Quorate keeps trying. If this message stays, download your progress, then reload this page and log in.",
 			},
 			tooLarge: {
 				text: `Your work no longer fits on your learning platform. ${onlyHere}`,
@@ -35,6 +37,10 @@ export const platformStrings = {
 				text: `The copy on your learning platform is from a newer Quorate, so this page does not overwrite it. ${onlyHere}`,
 				advice: "Download your progress, and ask your teacher for a package from the newer Quorate.",
 			},
+		},
+		mayDiscardWork: {
+			text: "Your learning platform has opened this course in review or no-credit mode, so it may not keep new work.",
+			advice: "Your work stays in this browser. Download your progress before you leave.",
 		},
 		omitted: {
 			earlierCode: "Earlier versions of your programs no longer fit on your learning platform.",

@@ -16,8 +16,8 @@ import type { Learners } from "../../learners/state/learner.ts";
 export type SendProblem = "offline" | "refused" | "tooLarge" | "failed" | UnreadableCopy;
 
 export interface PlatformState {
-	/** `noWork` and `unchanged`: this visit has had nothing to send. */
-	readonly status: "noWork" | "unchanged" | "pending" | "sent" | SendProblem;
+	/** `noWork` and `unchanged`: this visit has had nothing to send. `sending`: committed, but perhaps not yet posted. */
+	readonly status: "noWork" | "unchanged" | "pending" | "sending" | "sent" | SendProblem;
 	readonly sentMs: number | null;
 	readonly omitted: CallReply<"progress.encodeCopy">["omitted"];
 }
@@ -40,6 +40,10 @@ export const browserEnvironment: Pick<PlatformDependencies, "isOnline" | "nowMs"
 
 /** A commit can block the page for a round trip, so it must not follow each keystroke. */
 const sendDelayMs = 3_000;
+/** The delay doubles with each refused commit, up to this. */
+const retryDelayMsMax = 120_000;
+/** Rustici's player, which Blackboard uses, accepts a commit at once, and posts the data every 10 s. */
+const postDurationMs = 12_000;
 /** After this long without a commit, the student may have worked on another device. */
 const staleAfterMs = 60_000;
 
@@ -52,7 +56,10 @@ export class PlatformSync {
 	#sentBody = "";
 	/** Encoded ahead, because the workers stop when the page closes. */
 	#unsentBody: string | null = null;
-	#isCompletionUnsent = false;
+	/** A value other than the copy is waiting for a commit. */
+	#isCommitDue: boolean;
+	/** Null unless the last commit was refused. */
+	#retry: { readonly delayMs: number } | null = null;
 	/** The time of the launch, or of the last commit. */
 	#activeMs: number;
 	#encoding: Promise<void> | null = null;
@@ -64,6 +71,7 @@ export class PlatformSync {
 		this.#dependencies = dependencies;
 		this.launch = dependencies.launch;
 		this.#activeMs = dependencies.nowMs();
+		this.#isCommitDue = !this.launch.isCommitted;
 	}
 
 	/** Resolves when all changes so far are encoded. */
@@ -75,6 +83,7 @@ export class PlatformSync {
 	async start(): Promise<void> {
 		const { client, learners, fail } = this.#dependencies;
 		const { course, account, name, storedText } = this.launch;
+		if (this.#isCommitDue) this.sendSoon();
 		const copy = parseCopy(storedText);
 		const { body, counter } = typeof copy === "string" ? { body: "", counter: 0 } : copy;
 		try {
@@ -101,7 +110,7 @@ export class PlatformSync {
 		const reported = getValue(api, "cmi.completion_status");
 		if (reported === "completed" || reported === status) return;
 		api.SetValue("cmi.completion_status", status);
-		this.#isCompletionUnsent = true;
+		this.#isCommitDue = true;
 		this.sendSoon();
 	}
 
@@ -146,7 +155,7 @@ export class PlatformSync {
 	#onEncoded({ body, omitted }: CallReply<"progress.encodeCopy">): void {
 		const { status } = this.store.get();
 		this.store.set({ omitted });
-		if (body === this.#sentBody && (status === "noWork" || status === "unchanged" || status === "sent")) return;
+		if (body === this.#sentBody && ["noWork", "unchanged", "sending", "sent"].includes(status)) return;
 		this.#unsentBody = body;
 		// A warning stays until a commit has succeeded.
 		const isWarning = status === "offline" || status === "refused" || status === "tooLarge";
@@ -161,7 +170,7 @@ export class PlatformSync {
 		// Offline, Moodle reports success.
 		if (this.#unsentBody !== null)
 			this.store.set({ status: isOnline() ? this.#sendCopy(this.#unsentBody) : "offline" });
-		else if (this.#isCompletionUnsent && isOnline()) this.#commit();
+		else if (this.#isCommitDue && isOnline()) this.#commit();
 	}
 
 	#sendCopy(body: string): PlatformState["status"] {
@@ -172,14 +181,36 @@ export class PlatformSync {
 		if (!isAccepted) return "tooLarge";
 		this.#sentBody = body;
 		this.#unsentBody = null;
-		this.store.set({ sentMs: this.#activeMs });
-		return "sent";
+		const counter = this.#counter;
+		this.#dependencies.schedule(() => counter === this.#counter && this.#onPostDue(), postDurationMs);
+		return "sending";
+	}
+
+	#onPostDue(): void {
+		if (this.store.get().status !== "sending") return;
+		if (this.#dependencies.isOnline()) {
+			this.store.set({ status: "sent", sentMs: this.#activeMs });
+			return;
+		}
+		this.#unsentBody = this.#sentBody;
+		this.store.set({ status: "offline" });
 	}
 
 	#commit(): boolean {
 		this.#activeMs = this.#dependencies.nowMs();
-		const isCommitted = succeeded(this.launch.api.Commit(""));
-		if (isCommitted) this.#isCompletionUnsent = false;
-		return isCommitted;
+		if (!succeeded(this.launch.api.Commit(""))) {
+			this.#scheduleRetry();
+			return false;
+		}
+		this.#isCommitDue = false;
+		this.#retry = null;
+		return true;
+	}
+
+	/** Replaces any retry that is already scheduled. */
+	#scheduleRetry(): void {
+		const retry = { delayMs: Math.min(2 * (this.#retry?.delayMs ?? sendDelayMs), retryDelayMsMax) };
+		this.#retry = retry;
+		this.#dependencies.schedule(() => retry === this.#retry && this.#send(), retry.delayMs);
 	}
 }
