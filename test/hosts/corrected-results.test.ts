@@ -193,7 +193,7 @@ describe("the corrections of a batch", () => {
 		expect(namesIn(prepareSearch(engineContext, lab, spec))).toContain("db.noLostWrite");
 	});
 
-	test.each(["leader-election", "split-brain", "shopping-cart", "leaderless", "primary-replicas"])(
+	test.each(["leader-election", "split-brain", "shopping-cart", "leaderless"])(
 		"are none for the scenario of %s, so its sweeps continue",
 		(lab) => {
 			const spec = { variant: "", firstSeed: 1, seeds: 1, story: [], untilUs: null, exploreRaces: false };

@@ -28,10 +28,13 @@ const remembersFailures = "it now remembers which servers of its store have fail
 const seesFailedDrives = "it no longer counts the copies on a failed drive";
 const countsSavedSteps = "it now counts the posts and deliveries that a member saved just before a crash";
 const separatesSnapshots = "it now tells apart the snapshots to which a restarted branch gave the same number";
+const datesUnansweredWrites = "it now also dates a write whose client got no answer";
 const keepsCallIds = "a call now keeps one id on its whole way";
 
 const reasons: ReadonlyMap<string, string> = new Map([
 	["db.noLostWrite", "it now judges what the servers still hold"],
+	["db.readOwnWrites", datesUnansweredWrites],
+	["db.monotonicReads", datesUnansweredWrites],
 	["queue.noLostMessage", "it now counts the effects that the database has committed"],
 	["queue.noDuplicate", "it now counts the effects that the database has committed"],
 	["cache.boundedStaleness", "it now counts from the database's commit, even if the writer got no answer"],
@@ -56,6 +59,9 @@ const reasons: ReadonlyMap<string, string> = new Map([
 	["cart-server", remembersFailures],
 	["shell", remembersFailures],
 	["store-load", remembersFailures],
+	["files-user", remembersFailures],
+	["files-steward", remembersFailures],
+	["db-server", "a replaced primary with an old shard map now sends its clients on"],
 ]);
 
 interface Trigger {

@@ -21,7 +21,7 @@ export const idOf = ({ sender, number }: MessageId): string => keyOf(sender, num
 /** The highest message numbers, by sender. */
 export type Frontier = ReadonlyMap<number, number>;
 
-export class MemberHistory {
+class MemberHistory {
 	/** All messages of a sender up to this number are delivered. */
 	readonly #upTo = new Map<number, number>();
 	readonly #beyond = new Set<string>();

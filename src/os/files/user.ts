@@ -2,10 +2,12 @@
  * Simulated users of the file system. They save, open and delete files in the same folder at the same time. For
  * commands of real users see the shell.
  */
+
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { contentFor } from "../common/content.ts";
+import { hasShortPatience } from "../store/client-versions.ts";
 import { FilesClient, filesClientNames } from "./client.ts";
 import type { FilesResult } from "./contract.ts";
 
@@ -148,6 +150,7 @@ class User {
 export const filesUserDefinition: ServiceDefinition = {
 	name: "files-user",
 	version: 2,
+	versionIn: (nodes) => (hasShortPatience(nodes, "files-user") ? 3 : 2),
 	names: [...filesClientNames, thinkTimer, savedMeasure, openedMeasure],
 	settings,
 	needs: {

@@ -9,6 +9,7 @@
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../../core/node-api.ts";
 import { required } from "../../../shared/errors.ts";
 import { StoreClient, storeClientNames } from "../../store/client.ts";
+import { hasShortPatience } from "../../store/client-versions.ts";
 import type { Operation, Versioned } from "../../store/contract.ts";
 import { blocksServiceName, stewardServiceName } from "../blocks/block-server.ts";
 import { readStewardConfig, type StewardConfig, stewardSettings } from "../config.ts";
@@ -367,6 +368,7 @@ function healthFact({ block, record, available, missing, isLost }: Health): Bloc
 export const stewardDefinition: ServiceDefinition = {
 	name: stewardServiceName,
 	version: 4,
+	versionIn: (nodes) => (hasShortPatience(nodes, stewardServiceName, { key: "chair", factor: 2 }) ? 5 : 4),
 	faultRequests: [{ word: "drain", repair: "undrain" }, { word: "quota" }],
 	names: [
 		...storeClientNames,
