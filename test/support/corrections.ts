@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { AssignmentKey } from "../../src/application/assignment/assignment.ts";
 import { type CorrectionChoices, noChoices } from "../../src/application/assignment/correction/correction.ts";
+import { handInEditionOf } from "../../src/application/assignment/hand-in.ts";
 import type { MarkedHandIn } from "../../src/application/assignment/marked-hand-in.ts";
 import { findQuestion } from "../../src/application/assignment/questions.ts";
 import { type AssignedCase, assignCases } from "../../src/application/assignment/student.ts";
@@ -63,14 +64,14 @@ export class Pupil {
 	}
 
 	handIn(folder: string): string {
-		const { id, title, quorate, edition } = this.#key.assignment;
+		const { id, title, quorate } = this.#key.assignment;
 		const header = {
 			assignment: id,
 			title,
 			quorate,
 			student: this.#student,
 			work: "0".repeat(16),
-			...(edition && { edition }),
+			...handInEditionOf(this.#key.assignment),
 		};
 		const path = join(folder, `${this.#student.name} ${this.log.length}.quorate`);
 		const { lesson, seed } = this.#case;

@@ -11,9 +11,9 @@ import { describeNewerFormat, updateAdvice } from "../../shared/newer-format.ts"
 import { detachFiles } from "../../shared/program/attached-files.ts";
 import { isPythonPath } from "../../shared/program/source-path.ts";
 import { fileKinds, recogniseFile, refuseOtherKind } from "../../shared/text/file-kind.ts";
-import { edition } from "../lesson/editions/history.ts";
+import { contentId, edition } from "../lesson/editions/history.ts";
 import { isDesign, programBlocksOf } from "../lesson/exercise.ts";
-import { hasHistoryQuestion, lesson } from "../lesson/lesson.ts";
+import { hasHistoryQuestion, lesson, lessonBlock, lessonLimits } from "../lesson/lesson.ts";
 import { picturesSchema } from "../lesson/pictures.ts";
 import { deadlineSchema } from "./deadline.ts";
 
@@ -27,7 +27,8 @@ export const assignmentLimits = {
 	pointsMax: 100,
 	groupSize: 10,
 	changes: 10_000,
-	supersededEditions: 100,
+	supersededEditions: 200,
+	revisions: 10_000,
 } as const;
 
 /**
@@ -38,8 +39,11 @@ export const assignmentLimits = {
  * for programs. Version 9 adds `areSolversOff`, `pictures`, and formulas and literal braces in texts.
  * Version 10 adds editions: `edition`, `changes`, the `history` of lessons, and the key's `superseded` and
  * `originalCriteria`. It also adds the `criteriaPoints` of a key's written questions, and `history` blocks.
+ * Version 11 adds `editionIds` and the `replacementIds` of lessons. In the key, it adds `revisions` and
+ * `fullPoints`, and each part's `source`, `formerSources`, `written`, `isShuffled`, `parallel` and `decisions`.
  */
-export const assignmentVersion = 10;
+export const assignmentVersion = 11;
+const version = z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, assignmentVersion]);
 
 export const assignmentId = z.string().regex(/^[0-9a-f]{16}$/);
 export const groupSize = z.int().min(1).max(assignmentLimits.groupSize);
@@ -67,11 +71,13 @@ export type AssignmentChange = Infer<typeof assignmentChange>;
 
 export const assignmentSchema = z.strictObject({
 	format: z.literal("quorate-assignment"),
-	version: z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9, assignmentVersion]),
+	version,
 	/** The same in all editions. */
 	id: assignmentId,
 	/** Absent in the first edition, like `changes`. */
 	edition: edition.optional(),
+	/** The content ids of the latest editions, ending with this one. Editions from before version 11 have none. */
+	editionIds: list(contentId, assignmentLimits.revisions).optional(),
 	changes: list(assignmentChange, assignmentLimits.changes).optional(),
 	title,
 	/** The version of Quorate that created the file. */
@@ -90,20 +96,38 @@ export type Assignment = Infer<typeof assignmentSchema>;
 
 export const editionOf = (file: { readonly edition?: number | undefined }): number => file.edition ?? 1;
 
-/** An older edition never replaces a newer one. One with the same number does, because its deadline may differ. */
-export const newerAssignment = (opened: Assignment, known: Assignment | null | undefined): Assignment =>
-	known != null && editionOf(known) > editionOf(opened) ? known : opened;
+/** The teacher's decision about a changed answer: the new answer marks all hand-ins, or only later ones. */
+export const answerDecisions = ["wrongKey", "newQuestion"] as const;
+export type AnswerDecision = (typeof answerDecisions)[number];
 
-/** A part before an edition changed its questions. The lessons have no labs, because a later edition keeps them all. */
+/** A part before its questions or answers changed. The lessons lack the labs that the present edition has. */
 const supersededPart = z.strictObject({
 	/** The last edition that asked these questions. */
 	edition,
 	cases: list(z.strictObject({ asked: lesson, solved: lesson }), assignmentLimits.cases).min(1),
+	/** By question: why the next version differs. */
+	decisions: z.record(text(63), z.enum([...answerDecisions, "undecided"])).optional(),
+});
+export type SupersededPart = Infer<typeof supersededPart>;
+
+/** Its `decisions` name the questions that are new since the last shared edition. */
+const parallelPart = supersededPart.extend({
+	/** The last edition that both computers shared. */
+	sharedEdition: edition,
+	/** The ids of the editions after that, up to this one. */
+	editionIds: list(text(20), assignmentLimits.revisions),
+});
+
+const lessonSource = z.strictObject({
+	text: text(4 * lessonLimits.fileChars),
+	labFiles: z.record(text(255), text(assignmentLimits.fileBytes)),
 });
 
 const answerKeySchema = z.strictObject({
 	format: z.literal("quorate-key"),
-	version: z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9, assignmentVersion]),
+	version,
+	/** The content ids of the keys from which this one was made. */
+	revisions: list(contentId, assignmentLimits.revisions).optional(),
 	assignment: assignmentSchema,
 	parts: list(
 		z.strictObject({
@@ -115,17 +139,30 @@ const answerKeySchema = z.strictObject({
 			pictures: picturesSchema.optional(),
 			/** Newest first. */
 			superseded: list(supersededPart, assignmentLimits.supersededEditions).optional(),
+			/** The editions that another computer made, newest first. */
+			parallel: list(parallelPart, assignmentLimits.supersededEditions).optional(),
+			/** The teacher's lesson file with its labs. Absent for a built-in lesson. */
+			source: lessonSource.optional(),
+			/** The content ids of the texts that `source` had before. */
+			formerSources: list(contentId, assignmentLimits.revisions).optional(),
+			/** For each case: the questions as the lesson file has them, where the key's options or answer differ. */
+			written: list(list(lessonBlock, lessonLimits.steps * lessonLimits.blocks), assignmentLimits.cases).optional(),
+			/** The options are not in the author's order. */
+			isShuffled: z.literal(true).optional(),
 		}),
 		assignmentLimits.parts,
 	).min(1),
 	/** By `lesson/question`; missing entries get `defaultPointsOf`. */
 	points: z.record(text(200), z.number().min(0).max(assignmentLimits.pointsMax)),
+	/** The questions for which everybody gets full points. */
+	fullPoints: list(text(200), 4_000).optional(),
 	/** Once a correction has changed criteria: the result of `originalCriteriaOf` for the first key. */
 	originalCriteria: z.record(text(200), list(text(16), 10)).optional(),
 	/** Programs are marked with consecutive seeds from this secret one. Present if a lesson has a `program` block. */
 	firstTestSeed: seed.optional(),
 });
 export type AssignmentKey = Infer<typeof answerKeySchema>;
+export type KeyPart = AssignmentKey["parts"][number];
 
 /** The lowest version that holds the parts. At least 6, because earlier releases would not enforce the group size. */
 export function assignmentVersionFor(

@@ -4,11 +4,11 @@
  */
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { type ActionLog, actionLog, namesLanguage } from "../lesson/action-log.ts";
-import { edition } from "../lesson/editions/history.ts";
+import { contentId, edition } from "../lesson/editions/history.ts";
 import { isStamped } from "../lesson/editions/layout.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
 import type { SessionFieldKey } from "../session/session.ts";
-import { assignmentId, assignmentLimits } from "./assignment.ts";
+import { type Assignment, assignmentId, assignmentLimits } from "./assignment.ts";
 
 export const handInField: SessionFieldKey = { subject: "session", of: 0, name: "handIn" };
 
@@ -36,6 +36,8 @@ export const handInHeader = z.strictObject({
 	assignment: assignmentId,
 	/** The edition of the assignment that the student had. Absent for the first. */
 	edition: edition.optional(),
+	/** The last of that assignment's `editionIds`. */
+	editionId: contentId.optional(),
 	title: text(200),
 	/** The version of Quorate that created the hand-in. */
 	quorate: text(64),
@@ -47,6 +49,12 @@ export const handInHeader = z.strictObject({
 	work: z.string().regex(/^[0-9a-f]{16}$/),
 });
 export type HandInHeader = Infer<typeof handInHeader>;
+export type HandInEdition = Pick<HandInHeader, "edition" | "editionId">;
+
+export function handInEditionOf({ edition, editionIds }: Assignment): HandInEdition {
+	const editionId = editionIds?.at(-1);
+	return { ...(edition && { edition }), ...(editionId && { editionId }) };
+}
 
 const handInLesson = z.strictObject({
 	lesson: lessonId,
@@ -58,12 +66,16 @@ const handInLesson = z.strictObject({
 	runs: list(z.strictObject({ question: text(63), run: runIndex }), lessonLimits.steps * lessonLimits.blocks),
 });
 
-/** Version 3 adds `code` actions, and version 4 their languages. Version 5 adds `edition`, and the stamps of actions. */
-export const handInVersion = 5;
+/**
+ * Version 3 adds `code` actions, and version 4 their languages. Version 5 adds `edition`, and the stamps of actions.
+ * Version 6 adds `editionId`.
+ */
+export const handInVersion = 6;
 
 /** The lowest version that holds the actions, so that earlier releases can mark the hand-in. */
-export function handInVersionFor(header: Pick<HandInHeader, "edition">, actions: ActionLog): 2 | 3 | 4 | 5 {
-	if (header.edition !== undefined || actions.some(isStamped)) return handInVersion;
+export function handInVersionFor(header: HandInEdition, actions: ActionLog): 2 | 3 | 4 | 5 | 6 {
+	if (header.editionId !== undefined) return handInVersion;
+	if (header.edition !== undefined || actions.some(isStamped)) return 5;
 	if (actions.some(namesLanguage)) return 4;
 	return actions.some(({ kind }) => kind === "code") ? 3 : 2;
 }
@@ -71,7 +83,7 @@ export function handInVersionFor(header: Pick<HandInHeader, "edition">, actions:
 export const handInSchema = z.discriminatedUnion("version", [
 	handInHeader.extend({ version: z.literal(1), answers: list(format1Answer, assignmentLimits.parts * 100) }),
 	handInHeader.extend({
-		version: z.literal([2, 3, 4, handInVersion]),
+		version: z.literal([2, 3, 4, 5, handInVersion]),
 		lessons: list(handInLesson, assignmentLimits.parts),
 	}),
 ]);

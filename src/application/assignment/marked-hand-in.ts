@@ -83,6 +83,9 @@ const questionMark = z.strictObject({
 	atUs: z.int().min(0),
 	test: programTest.optional(),
 	askedIn: z.int().min(1).optional(),
+	needsDecision: z.literal(true).optional(),
+	isFromUnknownEdition: z.literal(true).optional(),
+	hasFullPoints: z.literal(true).optional(),
 	isUnseen: z.literal(true).optional(),
 	hasVersionMismatch: z.literal(true).optional(),
 });

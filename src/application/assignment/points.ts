@@ -55,6 +55,12 @@ export interface QuestionMark {
 	readonly test?: ProgramTest | undefined;
 	/** The edition whose question the answer is marked against, if a later edition has changed it. */
 	readonly askedIn?: number | undefined;
+	/** The answer or wording has changed, and the points depend on a decision that the teacher has not made. */
+	readonly needsDecision?: true | undefined;
+	/** The student answered in an edition that the key does not know, so the teacher decides. */
+	readonly isFromUnknownEdition?: true | undefined;
+	/** Everybody gets full points for the question. */
+	readonly hasFullPoints?: true | undefined;
 	/** The question was added after the hand-in's edition, so the teacher decides. */
 	readonly isUnseen?: true | undefined;
 	/** The student's version of Quorate may have given the answer another result, so the teacher decides. */

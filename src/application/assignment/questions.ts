@@ -40,6 +40,15 @@ export const needsOnlyLab = (question: GradableBlock): boolean =>
 export const findQuestion = (lesson: Pick<Lesson, "steps">, id: string): GradableBlock | undefined =>
 	questionsOf(lesson).find((block) => block.id === id);
 
+/** Replaces each block with any number of blocks. */
+export const mapBlocks = (lesson: Lesson, map: (block: LessonBlock) => LessonBlock | readonly LessonBlock[]): Lesson => ({
+	...lesson,
+	steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.flatMap(map) })),
+});
+
+export const mapQuestions = (lesson: Lesson, map: (question: GradableBlock) => GradableBlock | readonly []): Lesson =>
+	mapBlocks(lesson, (block) => (isGradable(block) ? map(block) : block));
+
 /** `load-balancer/spare` */
 export const qualifiedQuestionId = (lesson: string, question: string): string => `${lesson}/${question}`;
 

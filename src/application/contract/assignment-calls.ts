@@ -11,7 +11,8 @@ import { actionLog } from "../lesson/action-log.ts";
 import { lesson, lessonLimits } from "../lesson/lesson.ts";
 import { pictureLimits, picturesSchema } from "../lesson/pictures.ts";
 import { gradebookNames } from "../marking/gradebooks.ts";
-import { correctableQuestion, correction } from "../marking/key-correction.ts";
+import { correctableQuestion } from "../marking/correctable-questions.ts";
+import { correction } from "../marking/key-correction.ts";
 import { decision, markEdit, markingLimits, markingRecords, totalChange } from "../marking/records.ts";
 import { similarityReport } from "../marking/similarity/report.ts";
 

@@ -134,7 +134,7 @@ const write = z.strictObject({
 /** Questions that need no run, so a later lesson can repeat them. */
 const earlierQuestion = z.discriminatedUnion("kind", [choice, number, order, historyBlock, write]);
 
-const block = z.discriminatedUnion("kind", [
+export const lessonBlock = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("text"), text: markdown }),
 	/** Starts a run. `run`, `continue` and `compare` end their step: the next step opens when the run stops. */
 	z.strictObject({ kind: z.literal("run"), button: label, ...runFields }),
@@ -244,7 +244,7 @@ const step = z.strictObject({
 	heading: markdown,
 	/** Part of the extra steps for students who have time left. */
 	isOptional: z.boolean(),
-	blocks: list(block, lessonLimits.blocks),
+	blocks: list(lessonBlock, lessonLimits.blocks),
 });
 
 /** The fields that the start page shows. */

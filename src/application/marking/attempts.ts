@@ -164,6 +164,14 @@ function unseenNotes(marks: readonly Mark[]): readonly string[] {
 		: [`Handed in an edition without ${names.join(", ")}. Give points, or ask for a new hand-in.`];
 }
 
+function versionNotes({ name, needsDecision, isFromUnknownEdition, points, given }: Mark): readonly string[] {
+	if (isFromUnknownEdition && points === null)
+		return [`${name} was answered in an edition that your key does not know. Open its key too, or give points.`];
+	return needsDecision && (given?.value.points ?? null) === null
+		? [`${name} has changed since this answer. Its points depend on whether the key was wrong, or it is a new question.`]
+		: [];
+}
+
 /** Warns if another group handed in a file with the same `work` id, the random id that copies of a file share. */
 function sharedWorkNotes({ group }: AttributedUpload, sameWork: readonly AttributedUpload[]): readonly string[] {
 	const memberIds = new Set(group.map(({ student }) => student.id));
@@ -211,6 +219,7 @@ export function buildAttempts(
 			...duplicateNotes(upload),
 			...marks.flatMap(invalidMarkNotes),
 			...unseenNotes(marks),
+			...marks.flatMap(versionNotes),
 		];
 		const members = [upload, ...copies]
 			.flatMap(({ group }) => group)

@@ -89,6 +89,9 @@ export function marksTable({ students, questions, pointsMax }: ClassResults): Ty
 			...(best?.marks ?? [])
 				.filter(isRefusedDesign)
 				.map(({ name }) => `The design for ${name} was refused: it is invalid, or breaks a rule of the task.`),
+			...(best?.marks ?? []).flatMap(({ name, askedIn }) =>
+				askedIn === undefined ? [] : `${name} is marked as edition ${askedIn} asked it.`,
+			),
 			...describeClaims(claims.filter(({ state }) => state === "rejected")).keys(),
 			...(isOverridden ? ["You set this total."] : []),
 		].join(" ");

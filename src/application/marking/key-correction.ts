@@ -1,18 +1,21 @@
 /**
- * Corrects one question or the deadline in an assignment's answer key. A lesson can give students different numbers; each set of
- * numbers is a "case", with its own version of the lesson and of every question. The key file also embeds the
- * assignment as handed out (`AssignmentKey.assignment`), of which only the deadline can change, so existing
- * hand-ins still match it. Pure.
+ * Corrects one question or the deadline in an assignment's answer key. The key also embeds the students' file, which
+ * changes only for a deadline, or when a changed answer is a new question. Pure.
  */
 
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { type Infer, text, z } from "../../shared/encoding/schema.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { QuorateError, required } from "../../shared/errors.ts";
+import { pluralise } from "../../shared/plural.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
-import { type AssignmentKey, assignmentLimits, assignmentVersionFor } from "../assignment/assignment.ts";
+import { type AssignmentKey, answerDecisions, assignmentLimits, assignmentVersionFor } from "../assignment/assignment.ts";
+import { decideVersion, type QuestionInKey, supersedeAnswer, withPart } from "../assignment/correction/decide-version.ts";
+import { withWritten, writtenQuestion } from "../assignment/correction/stored-part.ts";
 import { deadlineSchema } from "../assignment/deadline.ts";
-import { defaultPointsOf } from "../assignment/points.ts";
-import { type GradableBlock, isGradable, qualifiedQuestionId, questionsOf } from "../assignment/questions.ts";
-import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
+import { reviseKey } from "../assignment/lineage.ts";
+import { type GradableBlock, mapQuestions } from "../assignment/questions.ts";
+import type { Lesson } from "../lesson/lesson.ts";
+import { findEarlierVersions, listCorrectableQuestions, listedOrder, locateQuestions, type QuestionCase } from "./correctable-questions.ts";
 import { parsePoints } from "./records.ts";
 
 export const correctionCharsMax = { answer: 8_192, tolerance: 100, points: 100 } as const;
@@ -26,69 +29,18 @@ const keyCorrection = z.strictObject({
 	answer: text(correctionCharsMax.answer).optional(),
 	tolerance: text(correctionCharsMax.tolerance).optional(),
 	points: text(correctionCharsMax.points).optional(),
+	/** Directs `answer`, `tolerance` and `decision` at this entry of `CorrectableQuestion.earlier` (1-based). */
+	earlier: z.int().optional(),
+	/** About the answer that this correction changes, by default `wrongKey`; or else about an earlier version. */
+	decision: z.enum(answerDecisions).optional(),
+	/** Whether everybody gets full points. */
+	fullPoints: z.boolean().optional(),
 	/** Removes the question from all totals. */
 	drop: z.boolean().optional(),
 });
 export type KeyCorrection = Infer<typeof keyCorrection>;
 export const correction = z.union([keyCorrection, z.strictObject({ deadline: deadlineSchema.nullable() })]);
 export type Correction = Infer<typeof correction>;
-
-/** One case's version of a question. A null field cannot be corrected for this kind of question. */
-const questionVersion = z.strictObject({
-	text: z.string(),
-	options: z.array(z.string()),
-	answer: z.string().nullable(),
-	tolerance: z.string().nullable(),
-});
-export type QuestionVersion = Infer<typeof questionVersion>;
-/** A question as listed for correction. `cases` has one version per case, or a single one if all are equal. */
-export const correctableQuestion = z.strictObject({
-	name: text(200),
-	points: z.number(),
-	cases: z.array(questionVersion),
-});
-export type CorrectableQuestion = Infer<typeof correctableQuestion>;
-
-function toQuestionVersion(block: GradableBlock): QuestionVersion {
-	const base = { text: block.text, options: [], answer: null, tolerance: null };
-	switch (block.kind) {
-		case "choice":
-			return {
-				...base,
-				options: block.options.map((option) => option.text),
-				answer: block.options.flatMap(({ isRight }, index) => (isRight ? index + 1 : [])).join(", "),
-			};
-		case "order":
-			return { ...base, options: block.items, answer: block.items.map((_, index) => index + 1).join(", ") };
-		case "number":
-			return { ...base, answer: block.answer, tolerance: String(block.tolerance) };
-		case "write":
-			return { ...base, answer: block.model };
-		case "select":
-			return { ...base, answer: block.condition };
-		case "history":
-		case "task":
-		case "try":
-		case "program":
-			return base;
-	}
-}
-
-export function listCorrectableQuestions({ parts, points }: AssignmentKey): readonly CorrectableQuestion[] {
-	const namedQuestions = parts.flatMap(({ cases }) =>
-		cases.flatMap((lesson) =>
-			questionsOf(lesson).map((block) => ({ name: qualifiedQuestionId(lesson.id, block.id), block })),
-		),
-	);
-	return [...Map.groupBy(namedQuestions, ({ name }) => name)].map(([name, occurrences]) => {
-		const versions = occurrences.map(({ block }) => toQuestionVersion(block));
-		return {
-			name,
-			points: points[name] ?? Math.max(...occurrences.map(({ block }) => defaultPointsOf(block))),
-			cases: new Set(versions.map((version) => JSON.stringify(version))).size === 1 ? versions.slice(0, 1) : versions,
-		};
-	});
-}
 
 /** The error's `kept` text tells the user which data is unaffected. */
 function reject(message: string): never {
@@ -114,11 +66,11 @@ function normaliseDecimalComma(typed: string): string {
  * A `write` (free-text) question stores its model answer in `model`; a `select` question stores its answer in
  * `condition`.
  */
-function withAnswer(block: GradableBlock, answer: string): GradableBlock {
+function withAnswer(block: GradableBlock, answer: string, order: readonly number[]): GradableBlock {
 	if (answer === "") reject("The answer is empty");
 	switch (block.kind) {
 		case "choice": {
-			const correctIndexes = parseIndexList(answer, block.options.length);
+			const correctIndexes = parseIndexList(answer, block.options.length).map((index) => order[index]);
 			return {
 				...block,
 				options: block.options.map((option, index) => ({ ...option, isRight: correctIndexes.includes(index) })),
@@ -154,8 +106,8 @@ function parseTolerance(typed: string): number {
 	);
 }
 
-function applyCorrection(block: GradableBlock, { answer, tolerance }: KeyCorrection): GradableBlock {
-	const updated = answer === undefined ? block : withAnswer(block, answer.trim());
+function applyCorrection(block: GradableBlock, { answer, tolerance }: KeyCorrection, order: readonly number[]): GradableBlock {
+	const updated = answer === undefined ? block : withAnswer(block, answer.trim(), order);
 	if (tolerance === undefined) return updated;
 	if (updated.kind !== "number") reject("Only a number question has a tolerance");
 	return { ...updated, tolerance: parseTolerance(tolerance) };
@@ -170,39 +122,99 @@ export function withDeadline(answerKey: AssignmentKey, deadline: string | null):
 	return { ...answerKey, version: keyVersion, assignment: { ...assignment, version, deadline } };
 }
 
-/** @throws QuorateError `usage` */
-export function correctKey(answerKey: AssignmentKey, correction: KeyCorrection): AssignmentKey {
-	const { question: name, drop = false } = correction;
-	const questions = listCorrectableQuestions(answerKey);
-	const { cases } =
-		questions.find((question) => question.name === name) ??
+interface AnswerCorrection extends QuestionInKey {
+	readonly correction: KeyCorrection;
+	readonly listed: readonly QuestionCase[];
+}
+
+/** @returns a function that corrects the lesson of one case */
+function correctCases(key: AssignmentKey, { part, id, correction, listed }: AnswerCorrection): (lesson: Lesson, index: number) => Lesson {
+	if (correction.case !== undefined && listed[correction.case - 1] === undefined)
+		reject(`Expected a case from 1 to ${listed.length}`);
+	const differsByCase = new Set(listed.map(({ answer }) => answer)).size > 1;
+	if (correction.answer !== undefined && correction.case === undefined && differsByCase)
 		reject(
-			`There is no question "${name}"${suggestionHint(
-				name,
-				questions.map((question) => question.name),
-			)}`,
+			`The answer of ${correction.question} depends on the student's numbers. Name a case from 1 to ${listed.length} with --case`,
 		);
-	if (drop && questions.length === 1) reject("The last question cannot be dropped");
-	if (correction.case !== undefined && cases[correction.case - 1] === undefined)
-		reject(`Expected a case from 1 to ${cases.length}`);
-	if (
-		correction.answer !== undefined &&
-		correction.case === undefined &&
-		new Set(cases.map(({ answer }) => answer)).size > 1
-	)
-		reject(`The answer of ${name} depends on the student's numbers. Name a case from 1 to ${cases.length} with --case`);
-	const correctLessonCase = (lesson: Lesson, caseIndex: number): Lesson => {
-		const isTargetCase = cases.length === 1 || (correction.case ?? caseIndex + 1) === caseIndex + 1;
-		const correctOrDrop = (block: LessonBlock): readonly LessonBlock[] => {
-			if (!isGradable(block) || qualifiedQuestionId(lesson.id, block.id) !== name) return [block];
-			return drop ? [] : [isTargetCase ? applyCorrection(block, correction) : block];
-		};
-		return { ...lesson, steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.flatMap(correctOrDrop) })) };
+	return (lesson, index) => {
+		if (listed.length > 1 && (correction.case ?? index + 1) !== index + 1) return lesson;
+		return mapQuestions(lesson, (block) =>
+			block.id === id ? applyCorrection(block, correction, listedOrder(key, { part, index }, block)) : block,
+		);
 	};
-	const parts = answerKey.parts.map((part) => ({ ...part, cases: part.cases.map(correctLessonCase) }));
-	if (correction.points === undefined) return { ...answerKey, parts };
-	const points = parsePoints(correction.points);
-	if (points === undefined || points > assignmentLimits.pointsMax)
-		reject(`Expected 0 to ${assignmentLimits.pointsMax} points; found "${correction.points}"`);
-	return { ...answerKey, parts, points: { ...answerKey.points, [name]: points } };
+}
+
+const changesAnswer = ({ answer, tolerance }: KeyCorrection): boolean => answer !== undefined || tolerance !== undefined;
+
+function correctPresentAnswer(key: AssignmentKey, target: AnswerCorrection): AssignmentKey {
+	const { part, id, correction } = target;
+	const former = required(key.parts[part], "a part");
+	const cases = former.cases.map(correctCases(key, target));
+	if (canonicalJson(cases) === canonicalJson(former.cases)) return key;
+	const superseded = supersedeAnswer(key, target);
+	const corrected = withWritten({ ...required(superseded.parts[part], "a part"), cases }, (index, question) =>
+		writtenQuestion(former, index, question),
+	);
+	const decision = correction.decision ?? "wrongKey";
+	return decideVersion({ ...key, parts: key.parts.with(part, corrected) }, { part, id, position: 1, decision });
+}
+
+function correctEarlierVersion(key: AssignmentKey, question: QuestionInKey, correction: KeyCorrection): AssignmentKey {
+	const { question: name, earlier = 1, decision } = correction;
+	const versions = findEarlierVersions(key, question);
+	const { position, version } = versions[earlier - 1] ?? reject(`${name} has ${pluralise(versions.length, "earlier version")}`);
+	if (decision === "wrongKey" && !version.canFollow)
+		reject(`That version of ${name} cannot take the present answer. Correct its own answer instead`);
+	const decided = decision === undefined || !version.canFollow ? key : decideVersion(key, { ...question, position, decision });
+	if (!changesAnswer(correction)) return decided;
+	if (decision === undefined ? !version.hasOwnAnswer : decision === "wrongKey")
+		reject(`That version of ${name} is marked with the later answer. To give it its own, call the later one a new question`);
+	const correctCase = correctCases(key, { ...question, correction, listed: version.cases });
+	const { superseded = [], parallel = [] } = required(decided.parts[question.part], "a part");
+	const correctAt = <Entry extends (typeof superseded)[number]>(entries: readonly Entry[], target: number): Entry[] =>
+		entries.map((entry, index) =>
+			index === target
+				? { ...entry, cases: entry.cases.map(({ asked, solved }, number) => ({ asked, solved: correctCase(solved, number) })) }
+				: entry,
+		);
+	const changes = version.isParallel
+		? { parallel: correctAt(parallel, position - 1 - superseded.length) }
+		: { superseded: correctAt(superseded, position - 1) };
+	return withPart(decided, question.part, changes);
+}
+
+function dropQuestion(key: AssignmentKey, { part, id }: QuestionInKey): AssignmentKey {
+	if (locateQuestions(key).size === 1) reject("The last question cannot be dropped");
+	const { cases } = required(key.parts[part], "a part");
+	return withPart(key, part, { cases: cases.map((lesson) => mapQuestions(lesson, (block) => (block.id === id ? [] : block))) });
+}
+
+function correctPoints(key: AssignmentKey, { question: name, points: typed, fullPoints: isFull }: KeyCorrection): AssignmentKey {
+	const points = typed === undefined ? undefined : parsePoints(typed);
+	if (typed !== undefined && (points === undefined || points > assignmentLimits.pointsMax))
+		reject(`Expected 0 to ${assignmentLimits.pointsMax} points; found "${typed}"`);
+	const { fullPoints: former = [], ...rest } = key;
+	const others = former.filter((other) => other !== name);
+	const fullPoints = (isFull ?? former.includes(name)) ? [...others, name].toSorted() : others;
+	return {
+		...rest,
+		...(points !== undefined && { points: { ...key.points, [name]: points } }),
+		...(fullPoints.length > 0 && { fullPoints }),
+	};
+}
+
+function correctQuestion(key: AssignmentKey, question: QuestionInKey, correction: KeyCorrection): AssignmentKey {
+	if (correction.drop === true) return dropQuestion(key, question);
+	if (correction.earlier !== undefined || (correction.decision !== undefined && !changesAnswer(correction)))
+		return correctEarlierVersion(key, question, correction);
+	const listed = listCorrectableQuestions(key).find(({ name }) => name === correction.question)?.cases ?? [];
+	return correctPresentAnswer(key, { ...question, correction, listed });
+}
+
+/** @throws QuorateError `usage` */
+export function correctKey(key: AssignmentKey, correction: KeyCorrection): AssignmentKey {
+	const { question: name } = correction;
+	const questions = locateQuestions(key);
+	const question = questions.get(name) ?? reject(`There is no question "${name}"${suggestionHint(name, [...questions.keys()])}`);
+	return reviseKey(correctPoints(correctQuestion(key, question, correction), correction), key);
 }

@@ -2,19 +2,21 @@
  * Corrects an assignment that students have, from the teacher's corrected lessons. It keeps its id, labs and seeds, so
  * every student keeps their run.
  */
-import { type AssignmentKey, assignmentVersion, editionOf } from "../../application/assignment/assignment.ts";
+import { type AssignmentKey, editionOf, type KeyPart } from "../../application/assignment/assignment.ts";
 import { type CorrectedPart, correctPart } from "../../application/assignment/correction/correct-part.ts";
 import {
 	type CorrectionChoices,
 	type CorrectionReview,
 	refuseCorrection,
 } from "../../application/assignment/correction/correction.ts";
+import { withSource } from "../../application/assignment/correction/stored-part.ts";
+import { nextEdition, reviseKey } from "../../application/assignment/lineage.ts";
 import { keepOriginalCriteria } from "../../application/assignment/key-criteria.ts";
 import { forAnswerKey, questionsOf } from "../../application/assignment/questions.ts";
 import { isDesign, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { requirePictures } from "../../application/lesson/missing-pictures.ts";
-import { listCorrectableQuestions } from "../../application/marking/key-correction.ts";
+import { listCorrectableQuestions } from "../../application/marking/correctable-questions.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError, required } from "../../shared/errors.ts";
 import { pluralise } from "../../shared/plural.ts";
@@ -30,12 +32,13 @@ import {
 	type ParsedCase,
 	restrictLanguages,
 	type SeedTester,
+	sourceOf,
 } from "./new-assignment.ts";
 
 export interface Correction {
 	readonly key: AssignmentKey;
 	/** Lessons that are not given stay as they are. */
-	readonly lessons: readonly LessonText[];
+	readonly lessons: readonly (LessonText & { readonly part?: number })[];
 	readonly choices: CorrectionChoices;
 }
 
@@ -43,7 +46,7 @@ const firstCases = (key: AssignmentKey): readonly Lesson[] =>
 	key.assignment.parts.map(({ cases }) => required(cases[0], "a case").lesson);
 
 /** A lesson's id comes from the name of its file or folder, which may have changed. So its content counts for more. */
-function findPart(key: AssignmentKey, text: LessonText): number {
+export function findPart(key: AssignmentKey, text: LessonText): number {
 	const { lesson } = parseWithLabs(expandCases({ text })[0] ?? text);
 	const ids = questionsOf(lesson).map(({ id }) => id);
 	const scores = firstCases(key).map((assigned) => {
@@ -61,7 +64,7 @@ function findPart(key: AssignmentKey, text: LessonText): number {
 }
 
 /** The cases are tested with the assignment's labs, whatever has happened to their files since. */
-function parseCases(text: LessonText, assigned: Lesson): readonly ParsedCase[] {
+export function parseCases(text: LessonText, assigned: Lesson): readonly ParsedCase[] {
 	const languages = programBlocksOf(assigned.steps).flatMap((block) => (isDesign(block) ? [] : languagesOf(block)));
 	return expandCases({ text: { ...text, id: assigned.id } }).map((caseText) => {
 		const parsed = parseWithLabs(caseText);
@@ -100,11 +103,23 @@ function assembleKey({ key, choices }: Correction, corrected: ReadonlyMap<number
 		newChanges.length > 0 ||
 		title !== key.assignment.title ||
 		canonicalJson(parts) !== canonicalJson(key.assignment.parts);
-	if (!isNewEdition) return canonicalJson(next) === canonicalJson(key) ? key : { ...next, version: assignmentVersion };
-	const edition = editionOf(key.assignment) + 1;
-	const changes = [...(key.assignment.changes ?? []), ...newChanges.map((change) => ({ edition, ...change }))];
-	const header = { version: assignmentVersion, edition, changes, title, quorate: programVersion() } as const;
-	return { ...next, version: assignmentVersion, assignment: { ...key.assignment, ...header, parts } };
+	if (!isNewEdition) return next;
+	const assignment = nextEdition(key.assignment, { changes: newChanges, title, parts, quorate: programVersion() });
+	return { ...next, assignment };
+}
+
+interface Sources {
+	readonly former: AssignmentKey;
+	readonly sources: ReadonlyMap<number, KeyPart["source"]>;
+}
+
+/** A key from before format 11 gets its sources only along with a change, so that an unchanged lesson changes nothing. */
+function withSources(next: AssignmentKey, { former, sources }: Sources): AssignmentKey {
+	const isUnchanged = canonicalJson(next) === canonicalJson(former);
+	const parts = next.parts.map((part, index) =>
+		!sources.has(index) || (isUnchanged && part.source === undefined) ? part : withSource(part, sources.get(index)),
+	);
+	return { ...next, parts };
 }
 
 export interface PlannedCorrection {
@@ -148,12 +163,14 @@ async function testSeeds(
 export function planCorrection(correction: Correction): PlannedCorrection {
 	const { key, lessons, choices } = correction;
 	const casesByPart = new Map<number, readonly ParsedCase[]>();
+	const sources = new Map<number, KeyPart["source"]>();
 	for (const text of lessons) {
-		const part = findPart(key, text);
+		const part = text.part ?? findPart(key, text);
 		const assigned = required(firstCases(key)[part], "a part");
 		if (casesByPart.has(part))
 			refuseCorrection(`Two of the lessons are corrections of “${assigned.title}”`, "Give only one of them.");
 		casesByPart.set(part, parseCases(text, assigned));
+		sources.set(part, sourceOf(text));
 	}
 	const corrected = new Map(
 		[...casesByPart].map(([part, cases]) => [
@@ -170,7 +187,7 @@ export function planCorrection(correction: Correction): PlannedCorrection {
 	const parts = [...corrected.values()];
 	const questions = parts.flatMap((part) => part.questions);
 	rejectUnknownNames(choices, { questions });
-	const next = assembleKey(correction, corrected);
+	const next = reviseKey(withSources(assembleKey(correction, corrected), { former: key, sources }), key);
 	const newPoints = pointsEffects(correction, questions);
 	const isRenamed = next.assignment.title !== key.assignment.title;
 	const effects = [
@@ -182,6 +199,7 @@ export function planCorrection(correction: Correction): PlannedCorrection {
 		edition: next.assignment === key.assignment ? null : editionOf(next.assignment),
 		questions,
 		rewordings: parts.flatMap((part) => part.rewordings),
+		answers: parts.flatMap((part) => part.answers),
 		effects:
 			effects.length === 0 && next !== key
 				? ["Only details change, such as the feedback in your key. All marks stay as they are."]

@@ -10,8 +10,10 @@ import {
 	editionsOfCase,
 	type NumberedCase,
 	wasAddedAfter,
-	withPresentAnswers,
 } from "../../application/assignment/correction/case-editions.ts";
+import { chooseMarks } from "../../application/assignment/correction/choose-marks.ts";
+import { editionIdOf, findSharedEdition } from "../../application/assignment/lineage.ts";
+import { resolveWork } from "../../application/lesson/editions/resolve-work.ts";
 import { applyFormat1Rules } from "../../application/assignment/format-1-marks.ts";
 import type { HandIn } from "../../application/assignment/hand-in.ts";
 import type { Flag, MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
@@ -29,7 +31,7 @@ import type { Lesson } from "../../application/lesson/lesson.ts";
 import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
 import { predatesCorrections } from "../../engine/services/corrections.ts";
-import { QuorateError } from "../../shared/errors.ts";
+import { QuorateError, required } from "../../shared/errors.ts";
 import { findCorrectedAnswers } from "./corrected-answers.ts";
 import { firstFlagPerKind, flagCorrectedAnswers } from "./flags.ts";
 import { openHandIn } from "./hand-in-file.ts";
@@ -80,8 +82,11 @@ export function markHandIn(
 			};
 			return { ...unmarked, assignment: handIn.assignment, flags: [...flags, wrongAssignment] };
 		}
-		if (editionOf(handIn) > editionOf(answerKey.assignment)) {
-			const reason = `Not marked: this is a hand-in for edition ${handIn.edition} of the assignment, and your key is of edition ${editionOf(answerKey.assignment)}. Open the newest key.`;
+		if (findSharedEdition(answerKey, handIn) === undefined) {
+			const reason =
+				editionOf(handIn) > editionOf(answerKey.assignment)
+					? `Not marked: this is a hand-in for edition ${handIn.edition} of the assignment, and your key is of edition ${editionOf(answerKey.assignment)}. Open the newest key.`
+					: `Not marked: this is a hand-in for an edition ${handIn.edition} that was made on another computer. Open the key of that edition too.`;
 			return { ...unmarked, assignment: handIn.assignment, flags: [...flags, { kind: "version", reason }] };
 		}
 		const marked = markLessons({ recordings, handIn }, answerKey, simulator, parts);
@@ -128,7 +133,7 @@ function markPart(
 ): MarksAndFlags {
 	const editions = editionsOfCase(answerKey, { part, index: assigned.index });
 	const firstCases = editionsOfCase(answerKey, { part, index: 0 });
-	const [present, ...superseded] = editions;
+	const [present] = editions;
 	if (present === undefined)
 		throw new QuorateError("usage", "The key does not fit its assignment", {
 			advice: "Use the key as Quorate has saved it.",
@@ -136,45 +141,42 @@ function markPart(
 	const pointsMaxOf = (question: GradableBlock): number =>
 		answerKey.points[qualifiedQuestionId(present.solved.id, question.id)] ??
 		defaultPointsOf(findQuestion(present.solved, question.id) ?? question);
+	const edition = required(findSharedEdition(answerKey, source.handIn), "a known edition");
+	const editionId = editionIdOf(source.handIn);
+	const parallel = edition === editionOf(source.handIn) ? null : { editionId, sharedEdition: edition };
 	// The recordings were made for the questions as the student had them.
-	const edition = editionOf(source.handIn);
-	const own = editions.findLast((candidate) => candidate.edition >= edition) ?? present;
+	const isOwn = (candidate: NumberedCase): boolean =>
+		candidate.editionIds?.includes(editionId) ?? (parallel === null && candidate.edition >= edition);
+	const own = editions.findLast(isOwn) ?? present;
 	const ownLog = readHandInLog(source, { ...assigned, lesson: own.asked });
 	const blockEndsUs = present.solved.steps.flatMap(({ blocks }) =>
 		blocks.flatMap((block) => ("untilUs" in block ? [block.untilUs] : [])),
 	);
 	return simulator.withStops([...blockEndsUs, ...ownLog.timesUs], () => {
 		const { flags, ...verified } = verifyLesson(source, { assigned, solved: own.solved, logged: ownLog }, simulator);
-		const markIn = (marked: NumberedCase): readonly QuestionMark[] => {
+		const mark = (position: number, solved: Lesson): readonly QuestionMark[] => {
+			const marked = required(editions[position], "an edition");
 			const logged = marked === own ? ownLog : readHandInLog(source, { ...assigned, lesson: marked.asked });
-			const solved = withPresentAnswers(marked, present);
-			const firstSolved = firstCases[editions.indexOf(marked)]?.solved ?? solved;
+			const firstSolved = firstCases[position]?.solved ?? solved;
 			return markLesson(source, { solved, firstSolved, logged, ...verified, pointsMaxOf }, simulator);
 		};
-		const questions = completeMarks(markIn(present), superseded, markIn).map((mark) => {
-			const isUnseen = mark.state === "none" && wasAddedAfter(answerKey.assignment, { ...mark, edition });
-			return isUnseen ? { ...mark, state: "toMark" as const, points: null, isUnseen } : mark;
-		});
-		return { questions, flags };
+		const { formerAnswers } = resolveWork(present.asked, ownLog.log);
+		const applyKey = (chosen: QuestionMark): QuestionMark => {
+			if (answerKey.fullPoints?.includes(qualifiedQuestionId(chosen.lesson, chosen.question)))
+				return withFullPoints(chosen);
+			if (chosen.state !== "none") return chosen;
+			const waiting = { ...chosen, state: "toMark", points: null } as const;
+			const unplaced = source.handIn.editionId === undefined ? undefined : formerAnswers.get(chosen.question);
+			if (unplaced !== undefined) return { ...waiting, answer: unplaced.text, isFromUnknownEdition: true };
+			return wasAddedAfter(answerKey.assignment, { ...chosen, edition }) ? { ...waiting, isUnseen: true } : chosen;
+		};
+		return { questions: chooseMarks({ editions, log: ownLog.log, parallel, mark }).map(applyKey), flags };
 	});
 }
 
-/** An answer that does not count for the present question is marked in the latest edition in which it does. */
-function completeMarks(
-	presentMarks: readonly QuestionMark[],
-	superseded: readonly NumberedCase[],
-	markIn: (edition: NumberedCase) => readonly QuestionMark[],
-): readonly QuestionMark[] {
-	let marks = presentMarks;
-	for (const edition of superseded) {
-		if (marks.every(({ state }) => state !== "none")) break;
-		const answered = markIn(edition).filter(({ state }) => state !== "none");
-		marks = marks.map((mark) => {
-			const earlier = mark.state === "none" ? answered.find(({ question }) => question === mark.question) : undefined;
-			return earlier === undefined ? mark : { ...earlier, askedIn: edition.edition };
-		});
-	}
-	return marks;
+function withFullPoints(mark: QuestionMark): QuestionMark {
+	const { needsDecision: _, hasVersionMismatch: __, predatesCorrections: ___, ...rest } = mark;
+	return { ...rest, state: "right", points: mark.pointsMax, hasFullPoints: true };
 }
 
 interface SolvedLog {

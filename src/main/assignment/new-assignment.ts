@@ -9,13 +9,17 @@ import {
 	type Assignment,
 	type AssignmentKey,
 	assignmentLimits,
+	assignmentVersion,
 	assignmentVersionFor,
+	type KeyPart,
 	readKey,
 } from "../../application/assignment/assignment.ts";
-import { hasCriteriaPoints } from "../../application/assignment/key-criteria.ts";
+import { withSource, withWritten } from "../../application/assignment/correction/stored-part.ts";
+import { shuffleOptions } from "../../application/assignment/option-order.ts";
 import { hasNewTextSyntax, picturesOfCases, withoutPictures } from "../../application/assignment/part-pictures.ts";
 import { defaultPointsOf } from "../../application/assignment/points.ts";
 import {
+	findQuestion,
 	forAnswerKey,
 	qualifiedQuestionId,
 	questionsOf,
@@ -30,6 +34,7 @@ import type { Lesson, LessonBlock } from "../../application/lesson/lesson.ts";
 import { requirePictures } from "../../application/lesson/missing-pictures.ts";
 import { readNumberRows, substituteNumbers } from "../../application/lesson/numbers.ts";
 import { formatWarnings, type ParsedLesson } from "../../application/lesson/parse-lesson.ts";
+import type { Pictures } from "../../application/lesson/pictures.ts";
 import type { Finding } from "../../engine/lesson/lesson-walk.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { withoutPresentation } from "../../shared/lab/presentation-text.ts";
@@ -39,7 +44,7 @@ import { suggestionHint } from "../../shared/text/nearest.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
 import { programVersion } from "../files/program-folder.ts";
 import { readLab } from "../run/lab-catalog.ts";
-import { createPlanCache, type LessonText, parseWithLabs, shippedLessons } from "../run/lesson-catalog.ts";
+import { createPlanCache, type LessonText, lessonIds, parseWithLabs, readListedLessonText, shippedLessons } from "../run/lesson-catalog.ts";
 import { requireLanguage } from "../run/lesson-exercise.ts";
 import { timeFactorFor, type WorkPool } from "./work-pool.ts";
 
@@ -272,6 +277,21 @@ export async function drawTestSeed(
 	return firstTestSeed;
 }
 
+/** Undefined for a built-in lesson, whose source every computer has. */
+export function sourceOf({ id, text, labFiles = {} }: LessonText): KeyPart["source"] {
+	return lessonIds().includes(id) && readListedLessonText(id).text === text ? undefined : { text, labFiles };
+}
+
+function toSolvedPart({ text, isOpen }: AssignedLesson, cases: readonly Lesson[], shown: Pictures | undefined): KeyPart {
+	const part: KeyPart = {
+		isOpen: isOpen && cases.some(hasPublicAnswers),
+		isShuffled: true,
+		cases: cases.map((lesson) => withoutPictures(shuffleOptions(lesson))),
+		...picturesOfCases(cases, shown),
+	};
+	return withWritten(withSource(part, sourceOf(text)), (index, id) => findQuestion(cases[index] ?? { steps: [] }, id));
+}
+
 /** The solutions of the built-in exercises are not shipped. */
 const hasPublicAnswers = (lesson: Lesson): boolean => questionsOf(lesson).some(({ kind }) => kind !== "program");
 
@@ -315,7 +335,7 @@ export async function makeAssignment(
 		const testedCases: Assignment["parts"][number]["cases"][number][] = [];
 		for (const lessonCase of lessonCases)
 			testedCases.push({
-				lesson: embedLabs(withoutAnswers(lessonCase.lesson, id)),
+				lesson: embedLabs(withoutAnswers(shuffleOptions(lessonCase.lesson), id)),
 				seeds: [...(await findValidSeeds(lessonCase, Math.ceil(seeds / lessonCases.length), tester))],
 			});
 		parts.push({
@@ -337,17 +357,12 @@ export async function makeAssignment(
 		...(areSolversOff && { areSolversOff }),
 		parts,
 	};
-	const solvedParts = casesByLesson.map((lessonCases, index) => ({
-		isOpen: lessons[index]?.isOpen === true && lessonCases.some(({ lesson }) => hasPublicAnswers(lesson)),
-		cases: lessonCases.map(({ lesson }) => withoutPictures(lesson)),
-		...picturesOfCases(
-			lessonCases.map(({ lesson }) => lesson),
-			parts[index]?.pictures,
-		),
-	}));
+	const solvedParts = lessons.map((assigned, index) =>
+		toSolvedPart(assigned, casesByLesson[index]?.map(({ lesson }) => lesson) ?? [], parts[index]?.pictures),
+	);
 	const answerKey: AssignmentKey = {
 		format: "quorate-key",
-		version: solvedLessons.some(hasCriteriaPoints) ? 10 : assignment.version,
+		version: assignmentVersion,
 		assignment,
 		parts: solvedParts,
 		points,

@@ -1,7 +1,8 @@
 /** Stores a teacher's course plans in the library, with the last edition of each and the assignments on offer. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { type Assignment, newerAssignment, readKey } from "../../application/assignment/assignment.ts";
+import { type Assignment, readKey } from "../../application/assignment/assignment.ts";
+import { newerAssignment } from "../../application/assignment/lineage.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import { type Course, type CourseItem, compareEditions, courseJson, hasItem } from "../../application/course/course.ts";
 import {

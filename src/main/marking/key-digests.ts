@@ -1,5 +1,8 @@
 /** Digests of the parts of an answer key, from which marking finds the questions that a correction has changed. */
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { type CasePosition, editionsOfCase } from "../../application/assignment/correction/case-editions.ts";
+import { QuestionVersions } from "../../application/assignment/correction/question-versions.ts";
+import { hasCriteriaPoints } from "../../application/assignment/key-criteria.ts";
 import { defaultPointsOf } from "../../application/assignment/points.ts";
 import {
 	type GradableBlock,
@@ -31,18 +34,30 @@ const withoutQuestions = (lesson: Lesson): Lesson => ({
 	steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.filter((block) => !isGradable(block)) })),
 });
 
+/** A correction raises the key to format 11, which must not invalidate the results that an earlier release cached. */
+function uncorrectedVersion({ version, assignment, parts }: AssignmentKey): number {
+	if (version < 11) return version;
+	return Math.max(assignment.version, parts.some(({ cases }) => cases.some(hasCriteriaPoints)) ? 10 : 0);
+}
+
 export function digestKey(key: AssignmentKey): KeyDigests {
-	const { parts, points, ...rest } = withDeadline(key, null);
-	const digestQuestions = (lesson: Lesson): KeyDigests["parts"][number][number] =>
+	const { parts, points, revisions: _, fullPoints = [], ...rest } = withDeadline(key, null);
+	const digestQuestions = (lesson: Lesson, position: CasePosition): KeyDigests["parts"][number][number] =>
 		questionsOf(lesson).map((block) => {
 			const name = qualifiedQuestionId(lesson.id, block.id);
 			const wording = wordingVersions[block.kind];
-			const digest = hashJson(wording === undefined ? block : { block, wording });
+			const versions = new QuestionVersions(editionsOfCase(key, position), block.id);
+			const earlier = versions.positions
+				.filter((each) => versions.decisionAt(each) !== null || versions.isParallel(each))
+				.map((each) => [versions.decisionAt(each), versions.solvedAt(each)]);
+			const hasFullPoints = fullPoints.includes(name);
+			const plain = wording === undefined ? block : { block, wording };
+			const digest = hashJson(earlier.length > 0 || hasFullPoints ? { plain, earlier, hasFullPoints } : plain);
 			return { name, digest, points: points[name] ?? defaultPointsOf(block) };
 		});
 	const lessons = parts.map(({ cases }) => cases.map(withoutQuestions));
 	return {
-		base: hashJson({ key: rest, lessons, versions: simulatorVersions() }),
-		parts: parts.map(({ cases }) => cases.map(digestQuestions)),
+		base: hashJson({ key: { ...rest, version: uncorrectedVersion(key) }, lessons, versions: simulatorVersions() }),
+		parts: parts.map(({ cases }, part) => cases.map((lesson, index) => digestQuestions(lesson, { part, index }))),
 	};
 }

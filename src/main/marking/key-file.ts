@@ -5,7 +5,9 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type AssignmentKey, editionOf, readKey } from "../../application/assignment/assignment.ts";
-import { isGradable, qualifiedQuestionId } from "../../application/assignment/questions.ts";
+import { withWritten } from "../../application/assignment/correction/stored-part.ts";
+import { reviseKey } from "../../application/assignment/lineage.ts";
+import { findQuestion, isGradable, qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import { isExpression } from "../../application/lesson/expressions.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { parseSelectionCondition } from "../../application/lesson/selection.ts";
@@ -67,6 +69,23 @@ export function findLaterKey(path: string, { assignment }: AssignmentKey): strin
 		.findLast(isLater);
 }
 
+/**
+ * Reads a key for correcting it. A key from before format 11 does not record which answers were corrected in it, so
+ * they are taken from the first backup of its edition.
+ * @throws QuorateError
+ */
+export function readKeyToCorrect(path: string): AssignmentKey {
+	const key = readKeyFile(path);
+	if (key.version >= 11) return key;
+	const original = listKeyBackups(path)
+		.map(readKeyIfValid)
+		.find((backup) => backup?.assignment.id === key.assignment.id && backup.assignment.edition === key.assignment.edition);
+	const parts = key.parts.map((part, position) =>
+		withWritten(part, (index, id) => findQuestion(original?.parts[position]?.cases[index] ?? { steps: [] }, id)),
+	);
+	return reviseKey({ ...key, parts }, key);
+}
+
 /** The last backup, unless it is of an earlier edition: students may have the later one, and need its key. */
 export function undoableBackup(path: string): string | undefined {
 	const backup = listKeyBackups(path).at(-1);
@@ -112,14 +131,26 @@ function checkAnswerSyntax(lesson: Lesson, questionId: string): void {
 	}
 }
 
+/** The key in the file, with the correction. Writes nothing. @throws QuorateError `usage` */
+export function readCorrectedKey(path: string, correction: Correction): AssignmentKey {
+	if ("deadline" in correction) {
+		const former = readKeyFile(path);
+		const key = withDeadline(former, correction.deadline);
+		return former.version < 11 ? key : reviseKey(key, former);
+	}
+	const key = readKey(JSON.stringify(correctKey(readKeyToCorrect(path), correction)), "The corrected key");
+	const lessons = key.parts.flatMap(({ cases, superseded = [], parallel = [] }) => {
+		if (correction.earlier === undefined) return cases;
+		const earlier = [...superseded, ...parallel].flatMap((version) => version.cases);
+		return earlier.map(({ solved }) => ({ ...solved, labs: { ...cases[0]?.labs, ...solved.labs } }));
+	});
+	if (correction.answer !== undefined) for (const lesson of lessons) checkAnswerSyntax(lesson, correction.question);
+	return key;
+}
+
 /**
  * @returns the path of the backup; null if the key is unchanged
  * @throws QuorateError `usage`
  */
-export function correctKeyFile(path: string, correction: Correction): string | null {
-	if ("deadline" in correction) return saveKey(path, withDeadline(readKeyFile(path), correction.deadline));
-	const key = readKey(JSON.stringify(correctKey(readKeyFile(path), correction)), "The corrected key");
-	if (correction.answer !== undefined)
-		for (const lesson of key.parts.flatMap(({ cases }) => cases)) checkAnswerSyntax(lesson, correction.question);
-	return saveKey(path, key);
-}
+export const correctKeyFile = (path: string, correction: Correction): string | null =>
+	saveKey(path, readCorrectedKey(path, correction));

@@ -10,7 +10,8 @@ import { type AssignmentKey, editionOf } from "../../application/assignment/assi
 import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import { deriveClassResults } from "../../application/marking/class-results.ts";
-import { type Correction, listCorrectableQuestions } from "../../application/marking/key-correction.ts";
+import { listCorrectableQuestions } from "../../application/marking/correctable-questions.ts";
+import type { Correction } from "../../application/marking/key-correction.ts";
 import type { MarkingRecords } from "../../application/marking/records.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { makeFolderSync } from "../files/durable-folder.ts";

@@ -90,7 +90,7 @@ export class ProgramMarker {
 		const questions: QuestionMark[] = [];
 		const flags: Flag[] = [];
 		for (const { predatesCorrections = false, ...mark } of result.questions as readonly QuestionMark[]) {
-			if (mark.kind !== "program" || mark.state !== "toMark" || mark.isUnseen) {
+			if (mark.kind !== "program" || mark.state !== "toMark" || mark.isUnseen || mark.isFromUnknownEdition) {
 				questions.push(mark);
 				continue;
 			}

@@ -3,9 +3,9 @@
 import {
 	type Assignment,
 	editionOf,
-	newerAssignment,
 	readAssignment,
 } from "../../application/assignment/assignment.ts";
+import { compareAssignments } from "../../application/assignment/lineage.ts";
 import { formatDeadline } from "../../application/assignment/deadline.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
 import { describeUnmetNeeds } from "../../application/contract/capabilities.ts";
@@ -101,13 +101,15 @@ export class Lessons {
 	/** Also stores it for the start page. If that fails, the student is notified and can still work. */
 	async openAssignment(assignment: Assignment): Promise<void> {
 		const { client } = this.#app;
+		const stored = await this.#app.attempt(client.call("progress.readAssignment", { assignment: assignment.id }));
+		const known = stored?.json == null ? assignment : readAssignment(stored.json, assignment.id);
+		const relation = compareAssignments(assignment, { to: known });
 		const file = new File([JSON.stringify(assignment)], "assignment.json");
 		await this.#app.attempt(uploadParts(client, file, (upload) => client.call("progress.storeAssignment", { upload })));
-		const reply = await this.#app.attempt(client.call("progress.readAssignment", { assignment: assignment.id }));
-		const newer = newerAssignment(assignment, reply?.json == null ? null : readAssignment(reply.json, assignment.id));
-		this.#showAssignment(newer);
-		if (newer !== assignment)
-			this.#app.notify("note", strings.assignment.olderEdition(editionOf(assignment), editionOf(newer)));
+		this.#showAssignment(relation === "older" ? known : assignment);
+		const editions = [editionOf(assignment), editionOf(known)] as const;
+		if (relation === "older") this.#app.notify("note", strings.assignment.olderEdition(...editions));
+		if (relation === "diverged") this.#app.notify("warning", strings.assignment.divergedEdition(...editions));
 	}
 
 	/** @returns false if it is not open yet, or if the library lacks it; the start page then asks for its file */

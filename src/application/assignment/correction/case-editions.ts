@@ -1,9 +1,6 @@
 /** Reads from a key how a student's lesson was in each edition of the assignment. Pure. */
-import { layoutOf } from "../../lesson/editions/layout.ts";
-import { findOptions } from "../../lesson/editions/resolve-work.ts";
-import type { Lesson, LessonBlock } from "../../lesson/lesson.ts";
-import { type Assignment, type AssignmentKey, editionOf } from "../assignment.ts";
-import { findQuestion } from "../questions.ts";
+import type { Lesson } from "../../lesson/lesson.ts";
+import { type Assignment, type AssignmentKey, editionOf, type SupersededPart } from "../assignment.ts";
 
 /** One case in one edition: as students have it, and with the answers. */
 export interface CaseEdition {
@@ -11,43 +8,39 @@ export interface CaseEdition {
 	readonly solved: Lesson;
 }
 
-export interface NumberedCase extends CaseEdition {
-	/** The last edition with these questions. */
-	readonly edition: number;
+export interface NumberedCase extends CaseEdition, Omit<SupersededPart, "cases"> {
+	/** Set if another computer made the edition, like `sharedEdition`. */
+	readonly editionIds?: readonly string[];
+	readonly sharedEdition?: number;
 }
 
-/** Newest first. An edition that left all questions as they were has no entry of its own. */
-export function editionsOfCase(
-	key: AssignmentKey,
-	{ part, index }: { readonly part: number; readonly index: number },
-): readonly NumberedCase[] {
+export interface CasePosition {
+	readonly part: number;
+	readonly index: number;
+}
+
+/**
+ * The present case, the superseded ones from newest to oldest, and then those of other computers. An edition that left
+ * all questions and answers as they were has no entry of its own.
+ */
+export function editionsOfCase(key: AssignmentKey, { part, index }: CasePosition): readonly NumberedCase[] {
 	const asked = key.assignment.parts[part]?.cases[index]?.lesson;
-	const solved = key.parts[part]?.cases[index];
+	const { cases: solvedCases = [], superseded = [], parallel = [] } = key.parts[part] ?? {};
+	const solved = solvedCases[index];
 	if (asked === undefined || solved === undefined) return [];
-	const withLabs = (lesson: Lesson): Lesson => ({ ...lesson, ...(asked.labs && { labs: asked.labs }) });
-	const superseded = (key.parts[part]?.superseded ?? []).flatMap(({ edition, cases }) => {
-		const earlier = cases[index];
-		return earlier === undefined ? [] : [{ edition, asked: withLabs(earlier.asked), solved: withLabs(earlier.solved) }];
+	const withLabs = (lesson: Lesson): Lesson => ({
+		...lesson,
+		...(asked.labs && { labs: { ...asked.labs, ...lesson.labs } }),
 	});
-	return [{ edition: editionOf(key.assignment), asked, solved }, ...superseded];
+	const others = [...superseded, ...parallel].flatMap(({ cases, ...header }) => {
+		const other = cases[index];
+		return other === undefined ? [] : [{ ...header, asked: withLabs(other.asked), solved: withLabs(other.solved) }];
+	});
+	return [{ edition: editionOf(key.assignment), asked, solved }, ...others];
 }
 
-/** The solved lesson of an edition, in which the options that still exist are right if they are right now. */
-export function withPresentAnswers({ asked, solved }: CaseEdition, present: CaseEdition): Lesson {
-	const update = (block: LessonBlock): LessonBlock => {
-		if (block.kind !== "choice") return block;
-		const [before, now] = [asked, present.asked].map((lesson) => layoutOf(lesson).questions[block.id]);
-		const presentBlock = findQuestion(present.solved, block.id);
-		if (presentBlock?.kind !== "choice" || before === undefined || before.asked !== now?.asked) return block;
-		const positions = findOptions(present.asked, block.id, before.options);
-		const options = block.options.map((option, index) => {
-			const { isRight } = presentBlock.options[positions[index] ?? -1] ?? option;
-			return { ...option, isRight };
-		});
-		return { ...block, options };
-	};
-	return { ...solved, steps: solved.steps.map((step) => ({ ...step, blocks: step.blocks.map(update) })) };
-}
+/** For storing a case beside the present one, which has the labs and the pictures. */
+export const withoutLabs = ({ labs: _, pictures: __, ...lesson }: Lesson): Lesson => lesson;
 
 /** Whether a question of the present edition came after the given one. */
 export function wasAddedAfter(

@@ -27,9 +27,11 @@ export function describeChanges({
 }
 
 /** For the teacher and the student alike. Null if the answer is to the question as it is now. */
-export function editionNote({ askedIn, isUnseen }: Pick<QuestionMark, "askedIn" | "isUnseen">): string | null {
+export function editionNote({ askedIn, isUnseen, isFromUnknownEdition, hasFullPoints }: QuestionMark): string | null {
+	if (hasFullPoints) return "Everybody gets full points for this question.";
 	if (isUnseen) return "This question was added after the edition that was handed in.";
+	if (isFromUnknownEdition) return "This question was answered in an edition that the key does not know.";
 	return askedIn === undefined
 		? null
-		: `This question has changed since edition ${askedIn}. The answer is marked as it was asked.`;
+		: `The answer is to the question as edition ${askedIn} asked it, and is marked with the key for that version.`;
 }

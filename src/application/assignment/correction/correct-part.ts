@@ -2,23 +2,26 @@
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { required } from "../../../shared/errors.ts";
 import { ownValue } from "../../lesson/editions/history.ts";
-import { continueHistory, findRewordedOptions } from "../../lesson/editions/next-edition.ts";
-import type { Lesson, LessonBlock } from "../../lesson/lesson.ts";
+import { findRewordedOptions } from "../../lesson/editions/next-edition.ts";
+import type { Lesson } from "../../lesson/lesson.ts";
 import { plainLine } from "../../lesson/lesson-text.ts";
-import { type AssignmentChange, type AssignmentKey, editionOf } from "../assignment.ts";
+import { type AssignmentChange, type AssignmentKey, editionOf, type KeyPart } from "../assignment.ts";
 import { picturesOfCases, withoutPictures } from "../part-pictures.ts";
 import { defaultPointsOf } from "../points.ts";
 import {
 	findQuestion,
+	type GradableBlock,
 	isGradable,
+	mapBlocks,
+	mapQuestions,
 	qualifiedQuestionId,
 	questionsOf,
 	requireGradedSteps,
 	withoutAnswers,
 } from "../questions.ts";
-import { type CaseEdition, editionsOfCase } from "./case-editions.ts";
+import { type CaseEdition, editionsOfCase, withoutLabs } from "./case-editions.ts";
 import { fitToEdition, hasIgnoredChanges, runPosition } from "./corrected-lesson.ts";
-import { type CorrectionChoices, type CorrectionReview, refuseCorrection } from "./correction.ts";
+import { type ChangedAnswer, type CorrectionChoices, type CorrectionReview, refuseCorrection } from "./correction.ts";
 import {
 	addition,
 	type CasePair,
@@ -27,9 +30,12 @@ import {
 	type QuestionChange,
 	withdrawal,
 } from "./question-changes.ts";
+import { shuffleOptions } from "../option-order.ts";
+import { describeAnswer, hasSameAnswer, keepCorrectedAnswer } from "./right-answers.ts";
+import { withNextHistory, withWritten, writtenQuestion } from "./stored-part.ts";
 
 export interface CorrectedPart
-	extends Pick<CorrectionReview, "questions" | "rewordings" | "effects" | "warnings" | "affectsWork"> {
+	extends Pick<CorrectionReview, "questions" | "rewordings" | "answers" | "effects" | "warnings" | "affectsWork"> {
 	readonly part: AssignmentKey["assignment"]["parts"][number];
 	readonly solvedPart: AssignmentKey["parts"][number];
 	readonly changes: readonly Omit<AssignmentChange, "edition">[];
@@ -43,23 +49,17 @@ interface PartOptions {
 	embedLabs(lesson: Lesson): Lesson;
 }
 
-const mapBlocks = (lesson: Lesson, map: (block: LessonBlock) => readonly LessonBlock[]): Lesson => ({
-	...lesson,
-	steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.flatMap(map) })),
-});
-
 /** A student who could choose only one option must not lose points because a second one is now right too. */
-function keepChoiceForm(lesson: Lesson, former: Lesson, confirmed: readonly string[]): Lesson {
+function keepChoiceForm(lesson: Lesson, former: Lesson, { confirmed, replaced }: CorrectionChoices): Lesson {
 	return mapBlocks(lesson, (block) => {
 		const before = block.kind === "choice" ? findQuestion(former, block.id) : undefined;
 		if (block.kind !== "choice" || before?.kind !== "choice") return [block];
 		const isUnchanged = before.text === block.text && block.options.length <= before.options.length;
-		const isSame = isUnchanged || confirmed.includes(qualifiedQuestionId(lesson.id, block.id));
+		const name = qualifiedQuestionId(lesson.id, block.id);
+		const isSame = (isUnchanged || confirmed.includes(name)) && !replaced.includes(name);
 		return [isSame ? { ...block, severalRight: before.severalRight } : block];
 	});
 }
-
-const withoutLabs = ({ labs: _, pictures: __, ...lesson }: Lesson): Lesson => lesson;
 
 const contentOf = ({ history: _, ...lesson }: Lesson): string => canonicalJson(lesson);
 
@@ -74,11 +74,11 @@ const questionsAsAsked = ({ asked }: CaseEdition): readonly string[] =>
 	);
 
 /** A question that returns as it was gets its answers back. */
-function isNewUnderOldName(id: string, next: CaseEdition, earlier: readonly CaseEdition[]): boolean {
+function isNewQuestion(id: string, next: CaseEdition, earlier: readonly CaseEdition[]): boolean {
 	const describe = ({ asked }: CaseEdition): string =>
 		JSON.stringify([findQuestion(asked, id), runPosition(asked, id)]);
 	const last = earlier.find(({ asked }) => findQuestion(asked, id) !== undefined);
-	return last !== undefined && describe(last) !== describe(next);
+	return last === undefined || describe(last) !== describe(next);
 }
 
 /** The part of the last edition, and the teacher's lesson for each of its cases. */
@@ -94,7 +94,9 @@ class PartCorrection {
 		const { key, part, choices } = options;
 		this.#options = options;
 		this.#corrected = corrected;
-		this.#editions = corrected.map((_, index) => editionsOfCase(key, { part, index }));
+		this.#editions = corrected.map((_, index) =>
+			editionsOfCase(key, { part, index }).filter(({ editionIds }) => editionIds === undefined),
+		);
 		this.#assigned = questionsOf(required(this.#editions[0]?.[0], "a case").solved).map(({ id }) => id);
 		const isSelected = (id: string): boolean =>
 			!choices.withdraw.includes(this.#nameOf(id)) &&
@@ -116,6 +118,36 @@ class PartCorrection {
 		return qualifiedQuestionId(this.#lesson.id, id);
 	}
 
+	get #solvedPart(): KeyPart {
+		return required(this.#options.key.parts[this.#options.part], "a part");
+	}
+
+	/** A new question takes the lesson's answer. */
+	#keepCorrection(block: GradableBlock, index: number): GradableBlock {
+		const written = writtenQuestion(this.#solvedPart, index, block.id);
+		const inKey = findQuestion(required(this.#solvedPart.cases[index], "a case"), block.id);
+		if (written === undefined || inKey === undefined) return block;
+		return this.#options.choices.replaced.includes(this.#nameOf(block.id))
+			? block
+			: keepCorrectedAnswer(block, { written, inKey });
+	}
+
+	/** The answers that were corrected in the key, and are unchanged in the lesson. */
+	#listKeptAnswers(): readonly ChangedAnswer[] {
+		const kept = this.#corrected.flatMap((lesson, index) =>
+			questionsOf(lesson).flatMap((block) => {
+				const written = writtenQuestion(this.#solvedPart, index, block.id);
+				const inKey = findQuestion(required(this.#solvedPart.cases[index], "a case"), block.id);
+				if (written === undefined || inKey === undefined || !this.#selected.has(block.id)) return [];
+				const merged = keepCorrectedAnswer(block, { written, inKey });
+				if (hasSameAnswer(merged, block) || !hasSameAnswer(inKey, merged)) return [];
+				const answers = { inKey: describeAnswer(inKey), inLesson: describeAnswer(block) };
+				return { name: this.#nameOf(block.id), before: inKey.text, after: block.text, ...answers, isKept: true };
+			}),
+		);
+		return kept.filter(({ name }, position) => kept.findIndex((other) => other.name === name) === position);
+	}
+
 	#pairCase(corrected: Lesson, index: number): CasePair {
 		const { key, part, choices, embedLabs } = this.#options;
 		const { asked, solved } = required(this.#editions[index]?.[0], "a case");
@@ -125,7 +157,9 @@ class PartCorrection {
 			!this.#selected.has(id) && !this.#editions[index]?.some((each) => findQuestion(each.asked, id) !== undefined);
 		const isExcerpt = questionsOf(corrected).some(isLeftOut);
 		const fitted = fitToEdition(corrected, { former: asked, selected: this.#selected, isExcerpt });
-		const graded = requireGradedSteps(keepChoiceForm(fitted, asked, choices.confirmed), {
+		const merged = mapQuestions(fitted, (block) => this.#keepCorrection(block, index));
+		const ordered = this.#solvedPart.isShuffled ? shuffleOptions(merged, asked) : merged;
+		const graded = requireGradedSteps(keepChoiceForm(ordered, asked, choices), {
 			...key.points,
 			...choices.points,
 		});
@@ -145,7 +179,7 @@ class PartCorrection {
 	#compare(id: string): QuestionChange {
 		if (this.#selected.has(id) && !this.#assigned.includes(id)) return addition;
 		if (this.#selected.has(id))
-			return mergeChanges(this.#pairs.map((pair) => compareQuestion(pair, id, this.#options.choices.confirmed)));
+			return mergeChanges(this.#pairs.map((pair) => compareQuestion(pair, id, this.#options.choices)));
 		const { former, next } = required(this.#pairs[0], "a case");
 		// A question that was dropped from the key has stayed in the students' file until now.
 		const disappears = findQuestion(former.asked, id) !== undefined && findQuestion(next.asked, id) === undefined;
@@ -155,24 +189,22 @@ class PartCorrection {
 	#finishCase({ former, next }: CasePair, index: number, changes: ReadonlyMap<string, QuestionChange>): CaseEdition {
 		const { key, choices } = this.#options;
 		const isReplaced = ([id, { kind }]: readonly [string, QuestionChange]): boolean =>
-			kind === "replaced" || (kind === "added" && isNewUnderOldName(id, next, this.#editions[index] ?? []));
+			kind === "replaced" || (kind === "added" && isNewQuestion(id, next, this.#editions[index] ?? []));
 		const edition = editionOf(key.assignment) + 1;
-		const replaced = [...changes].filter(isReplaced).map(([id]) => [id, edition] as const);
+		const replaced = [...changes].filter(isReplaced).map(([id]) => id);
 		const { asked, solved } = next;
 		if (replaced.length === 0 && contentOf(withoutPictures(asked)) === contentOf(withoutPictures(former.asked)))
 			return { asked: { ...asked, ...(former.asked.history && { history: former.asked.history }) }, solved };
-		const history = continueHistory({ former: former.asked, lesson: asked }, choices.confirmed);
-		const allReplaced = { ...history.replaced, ...Object.fromEntries(replaced) };
-		return { asked: { ...asked, history: { ...history, replaced: allReplaced, hasFixedRuns: true, edition } }, solved };
+		const { confirmed } = choices;
+		return { asked: withNextHistory({ former: former.asked, lesson: asked }, { edition, replaced, confirmed }), solved };
 	}
 
-	#storeCases(cases: readonly CaseEdition[]): Pick<CorrectedPart, "part" | "solvedPart"> {
+	#storeCases(cases: readonly CaseEdition[], changes: ReadonlyMap<string, QuestionChange>): Pick<CorrectedPart, "part" | "solvedPart"> {
 		const { key, part } = this.#options;
-		const [formerPart, formerSolved] = [
-			required(key.assignment.parts[part], "a part"),
-			required(key.parts[part], "a part"),
-		];
-		const isSuperseded = this.#pairs.some(({ former }, index) =>
+		const formerPart = required(key.assignment.parts[part], "a part");
+		const { pictures: answerPictures, ...formerSolved } = this.#solvedPart;
+		const decisions = Object.fromEntries([...changes].flatMap(([id, { decision }]) => (decision ? [[id, decision]] : [])));
+		const isSuperseded = Object.keys(decisions).length > 0 || this.#pairs.some(({ former }, index) =>
 			questionsAsAsked(former).some(
 				(question) => !questionsAsAsked(required(cases[index], "a case")).includes(question),
 			),
@@ -182,12 +214,12 @@ class PartCorrection {
 			solved: withoutLabs(former.solved),
 		}));
 		const superseded = [
-			...(isSuperseded ? [{ edition: editionOf(key.assignment), cases: formerCases }] : []),
+			...(isSuperseded ? [{ edition: editionOf(key.assignment), cases: formerCases, decisions }] : []),
 			...(formerSolved.superseded ?? []),
 		];
 		const shown = picturesOfCases(cases.map(({ asked }) => asked));
-		const formerPictures = { ...formerPart.pictures, ...formerSolved.pictures };
-		const supersededLessons = superseded.flatMap((earlier) =>
+		const formerPictures = { ...formerPart.pictures, ...answerPictures };
+		const supersededLessons = [...superseded, ...(formerSolved.parallel ?? [])].flatMap((earlier) =>
 			earlier.cases.map(({ solved }) => ({ ...solved, pictures: formerPictures })),
 		);
 		return {
@@ -198,12 +230,12 @@ class PartCorrection {
 				})),
 				...shown,
 			},
-			solvedPart: {
-				isOpen: formerSolved.isOpen,
+			solvedPart: withWritten({
+				...formerSolved,
 				cases: cases.map(({ solved }) => withoutPictures(solved)),
 				...picturesOfCases([...supersededLessons, ...cases.map(({ solved }) => solved)], shown.pictures),
 				...(superseded.length > 0 && { superseded }),
-			},
+			}, (index, id) => findQuestion(required(this.#corrected[index], "a case"), id)),
 		};
 	}
 
@@ -246,9 +278,12 @@ class PartCorrection {
 		const predictions = findRewordedOptions({ former: former.asked, lesson: next.asked }).filter(
 			({ question }) => !ids.has(question),
 		);
+		const kept = this.#listKeptAnswers();
+		const changedAnswers = [...questionChanges.values()].flatMap(({ answer }) => answer ?? []);
 		return {
-			...this.#storeCases(cases),
+			...this.#storeCases(cases, questionChanges),
 			changes,
+			answers: [...changedAnswers.filter(({ name }) => !kept.some((other) => other.name === name)), ...kept],
 			questions: questionsOf(this.#lesson).map((block) => {
 				const name = this.#nameOf(block.id);
 				const points = choices.points[name] ?? key.points[name] ?? defaultPointsOf(block);

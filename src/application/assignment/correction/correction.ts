@@ -3,6 +3,7 @@ import { type Infer, list, text, z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { rewording } from "../../lesson/editions/next-edition.ts";
 import { assignmentLimits } from "../assignment.ts";
+import { qualifiedQuestionId } from "../questions.ts";
 
 /** Each is `lesson/question`. */
 const questionNames = list(text(200), 4_000);
@@ -13,13 +14,33 @@ export const correctionChoices = z.strictObject({
 	add: questionNames,
 	/** A question that is no longer in its lesson is withdrawn too. */
 	withdraw: questionNames,
-	/** The ids of the rewordings that keep their meaning. Answers do not carry over to the others. */
+	/**
+	 * The ids of the rewordings that keep their meaning, and the questions that stay the same. If the answer of such a
+	 * question changes, its key was wrong.
+	 */
 	confirmed: list(text(200), 4_000),
+	/** The rewordings that have another meaning, and the questions that are new although they keep their names. */
+	replaced: questionNames,
+	/** Whether a reworded question whose answer is unchanged stays the same without a confirmation. */
+	keepsReworded: z.boolean(),
 	points: z.record(text(200), z.number().min(0).max(assignmentLimits.pointsMax)),
 });
 export type CorrectionChoices = Infer<typeof correctionChoices>;
 
-export const noChoices: CorrectionChoices = { add: [], withdraw: [], confirmed: [], points: {} };
+export const noChoices: CorrectionChoices = { add: [], withdraw: [], confirmed: [], replaced: [], keepsReworded: false, points: {} };
+
+const changedAnswer = z.strictObject({
+	/** `lesson/question` */
+	name: z.string(),
+	/** The question's text, like `after`. */
+	before: z.string(),
+	after: z.string(),
+	inKey: z.string(),
+	inLesson: z.string(),
+	/** The lesson's answer has not changed. It differs because the key was corrected, and the key stays. */
+	isKept: z.boolean(),
+});
+export type ChangedAnswer = Infer<typeof changedAnswer>;
 
 export const correctionReview = z.strictObject({
 	/** The number of the next edition; null if the students' file stays as it is. */
@@ -29,6 +50,7 @@ export const correctionReview = z.strictObject({
 		z.strictObject({ name: z.string(), text: z.string(), wasAssigned: z.boolean(), points: z.number() }),
 	),
 	rewordings: z.array(rewording),
+	answers: z.array(changedAnswer),
 	/** What the correction means for existing work, in sentences. Empty if it changes nothing. */
 	effects: z.array(z.string()),
 	/** Parts of the lessons that the assignment does not take. */
@@ -37,6 +59,13 @@ export const correctionReview = z.strictObject({
 	affectsWork: z.boolean(),
 });
 export type CorrectionReview = Infer<typeof correctionReview>;
+
+/** The ids of the changed answers and options that the teacher has not decided on. */
+export function listUndecided({ answers, rewordings }: CorrectionReview, choices: CorrectionChoices): readonly string[] {
+	const questions = answers.flatMap(({ name, isKept }) => (isKept ? [] : name));
+	const options = rewordings.flatMap(({ id, lesson, question }) => (id === qualifiedQuestionId(lesson, question) ? [] : id));
+	return [...questions, ...options].filter((id) => !choices.confirmed.includes(id) && !choices.replaced.includes(id));
+}
 
 export function refuseCorrection(message: string, advice = ""): never {
 	throw new QuorateError("usage", message, { kept: "The assignment was not changed.", advice });

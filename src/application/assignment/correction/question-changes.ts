@@ -3,12 +3,14 @@ import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { optionTexts } from "../../lesson/editions/layout.ts";
 import { compareOptions, type Rewording } from "../../lesson/editions/next-edition.ts";
 import type { Lesson } from "../../lesson/lesson.ts";
-import { plainLine } from "../../lesson/lesson-text.ts";
 import { picturesUsedBy } from "../../lesson/pictures.ts";
 import type { AssignmentChange } from "../assignment.ts";
 import { findQuestion, type GradableBlock, qualifiedQuestionId } from "../questions.ts";
 import type { CaseEdition } from "./case-editions.ts";
 import { runPosition } from "./corrected-lesson.ts";
+import type { ChangedAnswer, CorrectionChoices } from "./correction.ts";
+import type { VersionDecision } from "./question-versions.ts";
+import { describeAnswer, hasSameAnswer, quote } from "./right-answers.ts";
 
 /** The lessons of students have their pictures. */
 export interface CasePair {
@@ -21,9 +23,11 @@ export interface QuestionChange {
 	readonly kind: AssignmentChange["kind"] | null;
 	readonly rewordings: readonly Rewording[];
 	readonly effects: readonly string[];
+	readonly answer?: ChangedAnswer | undefined;
+	/** Set if the answer changes, or if the question is replaced. */
+	readonly decision?: VersionDecision | undefined;
 }
 
-const quote = (markdown: string): string => `“${plainLine(markdown, 100)}”`;
 const picturesOf = (block: GradableBlock, { pictures }: Lesson): string =>
 	canonicalJson(picturesUsedBy(block, pictures));
 
@@ -34,47 +38,9 @@ function describeQuestion(block: GradableBlock, { withOptions }: { readonly with
 	return [`${block.text}${unit}`, ...options].join(" / ").replaceAll(/\s+/g, " ").slice(0, 4_000);
 }
 
-/** What decides an answer's points, in words. Options that one of the editions lacks are left out. */
-function describeAnswer(block: GradableBlock, rename: (option: string) => string | undefined): string {
-	switch (block.kind) {
-		case "choice": {
-			const right = block.options.flatMap(({ text, isRight }) => (isRight ? (rename(text) ?? []) : []));
-			return (
-				right
-					.toSorted()
-					.map(quote)
-					.join(block.severalRight ? " and " : " or ") || "none of the remaining options"
-			);
-		}
-		case "order":
-			return block.items
-				.flatMap((item) => rename(item) ?? [])
-				.map(quote)
-				.join(", ");
-		case "number":
-			return block.tolerance === 0 ? block.answer : `${block.answer} ± ${block.tolerance}`;
-		case "select":
-			return block.condition;
-		default:
-			return "";
-	}
-}
-
-function answerEffects(
-	[before, after]: readonly [GradableBlock, GradableBlock],
-	carried: readonly Rewording[],
-): readonly string[] {
-	const rename = (option: string): string | undefined =>
-		optionTexts(after).includes(option) ? option : carried.find((rewording) => rewording.before === option)?.after;
-	const kept = optionTexts(before).flatMap((option) => rename(option) ?? []);
-	const [was, is] = [
-		describeAnswer(before, rename),
-		describeAnswer(after, (option) => kept.find((text) => text === option)),
-	];
-	if (was !== is) return [`The right answer is now ${is}, instead of ${was}. This applies to all hand-ins.`];
-	const isRemodelled =
-		before.kind === "write" && canonicalJson({ ...before, text: "" }) !== canonicalJson({ ...after, text: "" });
-	return isRemodelled ? ["Its model answer or criteria change. Look again at the answers that you have marked."] : [];
+function describeNewAnswer(after: GradableBlock, { inKey, inLesson }: ChangedAnswer): string {
+	if (after.kind === "write") return "Its model answer or criteria change. Look again at the answers that you have marked.";
+	return `The right answer is now ${inLesson}, instead of ${inKey}. This applies to all hand-ins.`;
 }
 
 /** Any change to a history or its model can change which orders are right. */
@@ -88,30 +54,36 @@ const replacement: Omit<QuestionChange, "rewordings"> = {
 };
 
 /** For a question that gives points in both editions. */
-export function compareQuestion({ former, next }: CasePair, id: string, confirmed: readonly string[]): QuestionChange {
+export function compareQuestion({ former, next }: CasePair, id: string, choices: CorrectionChoices): QuestionChange {
 	const [before, after] = [findQuestion(former.solved, id), findQuestion(next.solved, id)];
 	if (before === undefined || after === undefined) return { kind: null, rewordings: [], effects: [] };
 	const isMoved = runPosition(former.asked, id) !== runPosition(next.asked, id);
 	const isOtherQuestion = before.kind !== after.kind || historyOf(before) !== historyOf(after);
 	if (isOtherQuestion || (isMoved && (after.kind === "number" || after.kind === "select")))
-		return { ...replacement, rewordings: [] };
+		return { ...replacement, rewordings: [], decision: "newQuestion" };
 
+	const { confirmed, replaced, keepsReworded } = choices;
+	const name = qualifiedQuestionId(next.asked.id, id);
 	const options = compareOptions({ former: former.asked, lesson: next.asked }, id);
 	const withOptions = options.added.length > 0;
 	const hasNewPicture =
 		picturesOf(findQuestion(former.asked, id) ?? before, former.asked) !==
 		picturesOf(findQuestion(next.asked, id) ?? after, next.asked);
-	const wording: Rewording = {
-		id: qualifiedQuestionId(next.asked.id, id),
-		lesson: next.asked.id,
-		question: id,
+	const texts = {
 		before: describeQuestion(before, { withOptions }),
 		after: `${describeQuestion(after, { withOptions })}${hasNewPicture ? " [another picture]" : ""}`,
 	};
-	const isReworded = wording.before !== wording.after;
+	const answer = hasSameAnswer(before, after)
+		? undefined
+		: { name, ...texts, inKey: describeAnswer(before), inLesson: describeAnswer(after), isKept: false };
+	const isReworded = texts.before !== texts.after;
 	// The goal of a task and the test of an exercise cannot change, so their work always carries over.
-	const needsDecision = isReworded && !["task", "try", "program"].includes(after.kind);
-	if (needsDecision && !confirmed.includes(wording.id)) return { ...replacement, rewordings: [wording] };
+	const canBeReplaced = !["task", "try", "program"].includes(after.kind);
+	const wordings = isReworded && canBeReplaced ? [{ id: name, lesson: next.asked.id, question: id, ...texts }] : [];
+	if (canBeReplaced && replaced.includes(name))
+		return { ...replacement, rewordings: wordings, answer, decision: "newQuestion" };
+	const isConfirmed = confirmed.includes(name) || (keepsReworded && answer === undefined);
+	if (wordings.length > 0 && !isConfirmed) return { ...replacement, rewordings: wordings, answer, decision: "undecided" };
 
 	const reworded = options.rewordings.map(({ from: _, to: __, ...rewording }) => rewording);
 	const { carried = [], lost = [] } = Object.groupBy(reworded, (each) =>
@@ -124,12 +96,14 @@ export function compareQuestion({ former, next }: CasePair, id: string, confirme
 	const isNewText = isReworded || carried.length > 0;
 	return {
 		kind: isAskedAgain ? "options" : isNewText ? "reworded" : null,
-		rewordings: [...(needsDecision ? [wording] : []), ...reworded],
+		rewordings: [...wordings, ...reworded],
 		effects: [
 			...(isNewText && !isAskedAgain ? ["It has a new wording. Answers stay."] : []),
 			...(isAskedAgain ? [`${who} are asked again. ${askedAgain}`] : []),
-			...answerEffects([before, after], carried),
+			...(answer === undefined ? [] : [describeNewAnswer(after, answer)]),
 		],
+		answer,
+		decision: answer && (isConfirmed ? "wrongKey" : "undecided"),
 	};
 }
 
@@ -146,6 +120,8 @@ export function mergeChanges(changes: readonly QuestionChange[]): QuestionChange
 		kind,
 		rewordings: [...rewordings.values()].toReversed(),
 		effects: [...new Set(deciding.flatMap(({ effects }) => effects))],
+		answer: changes.find(({ answer }) => answer !== undefined)?.answer,
+		decision: deciding.find(({ decision }) => decision !== undefined)?.decision,
 	};
 }
 

@@ -10,10 +10,11 @@ export const edition = z.int().min(1).max(1_000_000);
 
 /** Of the text of an option, an item or a heading. */
 const digest = z.string().regex(/^[0-9a-f]{12}$/);
+export const contentId = digest;
 export const digests = list(digest, optionLimits.options);
 const blockKey = text(80);
 
-/** A question's kind, and the edition that replaced it, if one did: `choice`, `number 3`. */
+/** A question's kind, and the number or id of the edition that replaced it, if one did: `choice`, `number 3`. */
 export const asked = text(20);
 
 /** Identifies a step by the names of its questions, and by its heading. */
@@ -42,6 +43,8 @@ export const lessonHistory = z.strictObject({
 	formerHeadings: z.record(digest, digest).optional(),
 	/** By question: the edition that last replaced it. Answers from before that edition do not count for it. */
 	replaced: z.record(blockKey, edition).optional(),
+	/** Like `replaced`, by content, because two computers can each make an edition with that number. */
+	replacementIds: z.record(blockKey, contentId).optional(),
 	/** All editions have the same runs in the same order, so keys such as `wait:2` need no stamp. */
 	hasFixedRuns: z.literal(true).optional(),
 	/** In an assignment: the edition that last changed this lesson. */

@@ -1,5 +1,6 @@
 /** Computes the layout of a lesson, and stamps actions with the digests of what their positions refer to. Pure. */
 
+import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import type { ActionLog, LessonAction } from "../action-log.ts";
 import { formatOperation } from "../consistency/history-block.ts";
 import { earlierQuestionKey } from "../earlier-question.ts";
@@ -9,6 +10,8 @@ import type { LessonCase } from "../progress.ts";
 import { type Layout, type LessonHistory, ownValue, type StepStamp } from "./history.ts";
 
 const digestChars = 12;
+
+export const contentIdOf = (value: unknown): string => codeDigest(canonicalJson(value)).slice(0, digestChars);
 
 /** Ignores line breaks. Equal texts get different digests, in their order. */
 export function digestTexts(texts: readonly string[]): readonly string[] {
@@ -63,7 +66,7 @@ function computeLayout(lesson: Lesson): Layout {
 		blocks: keys.filter((key) => !passiveKinds.includes(kindInKey(key))),
 	}));
 	const questions = [...namedBlocks(lesson)].map(([key, block]) => {
-		const replacedIn = ownValue(lesson.history?.replaced, key);
+		const replacedIn = ownValue(lesson.history?.replacementIds, key) ?? ownValue(lesson.history?.replaced, key);
 		const asked = replacedIn === undefined ? block.kind : `${block.kind} ${replacedIn}`;
 		// The positions in a written answer are the criteria that the student has ticked.
 		const texts = block.kind === "write" ? block.criteria : optionTexts(block);

@@ -52,18 +52,35 @@ function uniqueOptions(lesson: Lesson, other: Lesson, key: string): { text: stri
 	);
 }
 
-export function compareOptions({ former, lesson }: Editions, key: string): OptionChanges {
-	const removed = new Set(uniqueOptions(former, lesson, key));
-	const added = new Set(uniqueOptions(lesson, former, key));
-	const pairs = [...removed].flatMap((before) =>
-		[...added].map((after) => ({ before, after, score: similarity({ before: before.text, after: after.text }) })),
+/** For each text of `before`, the position of its partner in `after`, or -1. The most similar texts are paired first. */
+export function pairTexts(before: readonly string[], after: readonly string[]): readonly number[] {
+	const pairs = before.flatMap((text, from) =>
+		after.map((other, to) => ({ from, to, score: text === other ? 2 : similarity({ before: text, after: other }) })),
 	);
-	const rewordings: OptionChanges["rewordings"][number][] = [];
-	for (const { before, after } of pairs.toSorted((a, b) => b.score - a.score)) {
-		if (!removed.has(before) || !added.has(after)) continue;
-		removed.delete(before);
-		added.delete(after);
-		rewordings.push({
+	const positions = before.map(() => -1);
+	for (const { from, to } of pairs.toSorted((a, b) => b.score - a.score))
+		if (positions[from] === -1 && !positions.includes(to)) positions[from] = to;
+	return positions;
+}
+
+const spellingSimilarityMin = 0.7;
+
+/** Whether two texts differ by no more than their spelling. A changed number is never a matter of spelling. */
+export function areSpeltAlike(texts: { readonly before: string; readonly after: string }): boolean {
+	const [numbersBefore, numbersAfter] = [texts.before, texts.after].map((each) => each.match(/\d+/g)?.join());
+	return numbersBefore === numbersAfter && similarity(texts) >= spellingSimilarityMin;
+}
+
+export function compareOptions({ former, lesson }: Editions, key: string): OptionChanges {
+	const [removed, added] = [uniqueOptions(former, lesson, key), uniqueOptions(lesson, former, key)];
+	const positions = pairTexts(
+		removed.map(({ text }) => text),
+		added.map(({ text }) => text),
+	);
+	const rewordings = removed.flatMap((before, index) => {
+		const after = added[positions[index] ?? -1];
+		if (after === undefined) return [];
+		return {
 			id: `${lesson.id}/${key}/${before.digest}/${after.digest}`,
 			lesson: lesson.id,
 			question: key,
@@ -71,9 +88,13 @@ export function compareOptions({ former, lesson }: Editions, key: string): Optio
 			after: after.text,
 			from: before.digest,
 			to: after.digest,
-		});
-	}
-	return { rewordings, removed: [...removed].map(({ text }) => text), added: [...added].map(({ text }) => text) };
+		};
+	});
+	return {
+		rewordings: rewordings.toSorted((a, b) => similarity(b) - similarity(a)),
+		removed: removed.flatMap(({ text }, index) => (positions[index] === -1 ? text : [])),
+		added: added.flatMap(({ text }, index) => (positions.includes(index) ? [] : text)),
+	};
 }
 
 /** For all questions that both editions have, with the same kind. */

@@ -6,7 +6,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { type AssignmentKey, assignmentLimits } from "../../../application/assignment/assignment.ts";
 import { describeChanges } from "../../../application/assignment/correction/change-text.ts";
 import { formatDeadline, parseDeadline } from "../../../application/assignment/deadline.ts";
-import { type HandInHeader, handInFileName, studentSchema } from "../../../application/assignment/hand-in.ts";
+import { type HandInHeader, handInEditionOf, handInFileName, studentSchema } from "../../../application/assignment/hand-in.ts";
 import { questionsOf } from "../../../application/assignment/questions.ts";
 import {
 	assignCases,
@@ -243,7 +243,7 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 	if (out === undefined) return exitCodes.ok;
 	const header = {
 		assignment: assignment.id,
-		...(assignment.edition && { edition: assignment.edition }),
+		...handInEditionOf(assignment),
 		title: assignment.title,
 		quorate: programVersion(),
 		student: student.data,

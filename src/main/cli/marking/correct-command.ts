@@ -1,20 +1,27 @@
 /** `quorate assignment correct`: shows the answers of a key, or corrects one question, the deadline or whole lessons. */
 
+import { editionOf } from "../../../application/assignment/assignment.ts";
+import { joinKeys, listKeyDifferences } from "../../../application/assignment/correction/parallel-key.ts";
 import { formatDeadline } from "../../../application/assignment/deadline.ts";
 import {
-	correctKey,
-	type KeyCorrection,
+	type CorrectableQuestion,
+	describeVersion,
+	type EarlierVersion,
 	listCorrectableQuestions,
-} from "../../../application/marking/key-correction.ts";
+	type QuestionCase,
+} from "../../../application/marking/correctable-questions.ts";
+import { correctKey, type KeyCorrection } from "../../../application/marking/key-correction.ts";
+import { checkKey } from "../../assignment/new-assignment.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
-import { correctKeyFile, readKeyFile } from "../../marking/key-file.ts";
+import { correctKeyFile, readKeyFile, saveKey } from "../../marking/key-file.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
+import type { LibraryFlag } from "../library-flag.ts";
 import type { Terminal } from "../terminal.ts";
 import { parseDeadlineOption } from "./assignment-command.ts";
 import { correctLessonsCommand, type LessonCorrectionFlags, writeStudentsFile } from "./correct-lessons.ts";
 
-export type CorrectFlags = Omit<KeyCorrection, "question"> & LessonCorrectionFlags & { readonly deadline?: string };
+export type CorrectFlags = Omit<KeyCorrection, "question" | "decision"> & LessonCorrectionFlags & { readonly deadline?: string; readonly join?: string };
 
 function correctDeadline(
 	path: string,
@@ -32,6 +39,72 @@ function correctDeadline(
 	return exitCodes.ok;
 }
 
+function joinKeyFiles({ path, otherPath }: { readonly path: string; readonly otherPath: string }, terminal: Terminal): ExitCode {
+	const keys = { master: readKeyFile(path), other: readKeyFile(otherPath) };
+	if (keys.master.assignment.id !== keys.other.assignment.id)
+		throw new QuorateError("usage", `${otherPath} is the key of another assignment`);
+	const backup = saveKey(path, checkKey(joinKeys(keys)));
+	for (const { subject, master, other } of listKeyDifferences(keys))
+		terminal.line(`${subject}: ${master} stays. The other key has ${other}.`);
+	terminal.line(`${path} now marks the editions of both keys; the old key is ${backup}. Use it on both computers.`);
+	return exitCodes.ok;
+}
+
+function printCases(cases: readonly QuestionCase[], indent: string, terminal: Terminal): void {
+	for (const [index, { text, options, answer, answerInWords, tolerance }] of cases.entries()) {
+		terminal.line(`${indent}${cases.length > 1 ? `case ${index + 1}: ` : ""}${text.replaceAll("\n", " ")}`);
+		for (const [position, option] of options.entries()) terminal.line(`${indent}  ${position + 1}. ${option}`);
+		const details = options.length > 0 ? ` (${answerInWords})` : tolerance === null ? "" : `, tolerance: ${tolerance}`;
+		if (answer !== null) terminal.line(`${indent}  answer: ${answer}${details}`);
+	}
+}
+
+function describeDecision({ decision, hasOwnAnswer }: EarlierVersion): string {
+	const marking = hasOwnAnswer ? "marked with its own answer" : "marked with the later answer";
+	if (decision === "undecided") return `${marking} until you say --key-was-wrong or --new-question`;
+	return `${decision === "wrongKey" ? "the key was wrong" : "another question"}, so ${marking}`;
+}
+
+function printQuestion({ name, points, hasFullPoints, cases, earlier }: CorrectableQuestion, terminal: Terminal): void {
+	terminal.line(`${terminal.style(name, "bold")}: ${pluraliseUngrouped(points, "point")}${hasFullPoints ? " for everybody" : ""}`);
+	printCases(cases, "  ", terminal);
+	for (const [index, version] of earlier.entries()) {
+		terminal.line(`  earlier version ${index + 1}, ${describeVersion(version)}: ${describeDecision(version)}`);
+		if (version.decision !== "wrongKey") printCases(version.cases, "    ", terminal);
+	}
+}
+
+/** The question can follow the key, or the option that decides on it. */
+function readDecision(question: string | undefined, { keyWasWrong, newQuestion }: LessonCorrectionFlags): Partial<Pick<KeyCorrection, "question" | "decision">> {
+	if (keyWasWrong !== undefined && newQuestion !== undefined)
+		throw new QuorateError("usage", "Give either --key-was-wrong or --new-question");
+	const named = keyWasWrong ?? newQuestion;
+	const [name, other] = new Set([...(question === undefined ? [] : [question]), ...(named === true ? [] : (named ?? []))]);
+	if (other !== undefined) throw new QuorateError("usage", "Correct one question at a time, unless you give --lesson");
+	const decision = keyWasWrong === undefined ? "newQuestion" : "wrongKey";
+	return { ...(name !== undefined && { question: name }), ...(named !== undefined && { decision }) };
+}
+
+function correctQuestion(path: string, correction: Partial<KeyCorrection>, flags: LibraryFlag, terminal: Terminal): ExitCode {
+	const { question, ...changes } = correction;
+	const hasChange = Object.keys(changes).length > 0;
+	if (question === undefined && hasChange)
+		throw new QuorateError("usage", "Expected the question to correct, such as load-balancer/spare");
+	const former = readKeyFile(path);
+	// Without a change, this only checks that the question exists.
+	if (question !== undefined && !hasChange) correctKey(former, { question });
+	const backup = question === undefined || !hasChange ? null : correctKeyFile(path, { ...changes, question });
+	const key = readKeyFile(path);
+	for (const listed of listCorrectableQuestions(key))
+		if (listed.name === (question ?? listed.name)) printQuestion(listed, terminal);
+	if (backup !== null)
+		terminal.line(`${path} is corrected; the old key is ${backup}. Mark again to see whose points change.`);
+	else if (hasChange) terminal.line(`${path} already has these values.`);
+	if (editionOf(key.assignment) > editionOf(former.assignment))
+		terminal.line(`Give ${writeStudentsFile(path, flags)} to your students. It is edition ${editionOf(key.assignment)}, and asks the question again.`);
+	return exitCodes.ok;
+}
+
 /** @throws QuorateError `usage` */
 export async function correctCommand(
 	path: string,
@@ -39,10 +112,12 @@ export async function correctCommand(
 	allFlags: CorrectFlags,
 	terminal: Terminal,
 ): Promise<ExitCode> {
-	const { deadline, library: _, lesson, title, add, withdraw, same, yes: __, ...flags } = allFlags;
-	const hasChange = Object.keys(flags).length > 0;
-	const correctsQuestion = question !== undefined || hasChange;
+	const { deadline, join, library: _, lesson, title, add, withdraw, same, yes: __, keyWasWrong, newQuestion, ...flags } = allFlags;
+	const decides = lesson === undefined && (keyWasWrong ?? newQuestion) !== undefined;
+	const correctsQuestion = question !== undefined || Object.keys(flags).length > 0 || decides;
 	const correctsLessons = [lesson, title, add, withdraw, same].some((flag) => flag !== undefined);
+	if (join !== undefined && (correctsQuestion || correctsLessons || deadline !== undefined))
+		throw new QuorateError("usage", "Join the keys with one command, and correct the result with another");
 	if (deadline !== undefined && correctsQuestion)
 		throw new QuorateError("usage", "Correct the deadline and a question with separate commands");
 	if (correctsLessons && (correctsQuestion || deadline !== undefined))
@@ -52,26 +127,8 @@ export async function correctCommand(
 		);
 	if (lesson === undefined && (add ?? withdraw ?? same) !== undefined)
 		throw new QuorateError("usage", "Expected the lesson too, after --lesson");
+	if (join !== undefined) return joinKeyFiles({ path, otherPath: join }, terminal);
 	if (correctsLessons) return correctLessonsCommand(path, allFlags, terminal);
 	if (deadline !== undefined) return correctDeadline(path, allFlags, terminal);
-	if (question === undefined && hasChange)
-		throw new QuorateError("usage", "Expected the question to correct, such as load-balancer/spare");
-	// Without a change, this only checks that the question exists.
-	if (question !== undefined && !hasChange) correctKey(readKeyFile(path), { question });
-	const backup = question === undefined || !hasChange ? null : correctKeyFile(path, { ...flags, question });
-	for (const { name, points, cases } of listCorrectableQuestions(readKeyFile(path)).filter(
-		(entry) => entry.name === (question ?? entry.name),
-	)) {
-		terminal.line(`${terminal.style(name, "bold")}: ${pluraliseUngrouped(points, "point")}`);
-		for (const [index, { text, options, answer, tolerance }] of cases.entries()) {
-			terminal.line(`  ${cases.length > 1 ? `case ${index + 1}: ` : ""}${text.replaceAll("\n", " ")}`);
-			for (const [position, option] of options.entries()) terminal.line(`    ${position + 1}. ${option}`);
-			if (answer !== null)
-				terminal.line(`    answer: ${answer}${tolerance === null ? "" : `, tolerance: ${tolerance}`}`);
-		}
-	}
-	if (backup !== null)
-		terminal.line(`${path} is corrected; the old key is ${backup}. Mark again to see whose points change.`);
-	else if (hasChange) terminal.line(`${path} already has these values.`);
-	return exitCodes.ok;
+	return correctQuestion(path, { ...flags, ...readDecision(question, allFlags) }, allFlags, terminal);
 }

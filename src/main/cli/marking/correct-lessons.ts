@@ -8,13 +8,14 @@ import {
 	refuseCorrection,
 } from "../../../application/assignment/correction/correction.ts";
 import { pluralise } from "../../../shared/plural.ts";
+import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { type PlannedCorrection, planCorrection } from "../../assignment/correct-assignment.ts";
 import { createSeedTester, listLessonWarnings } from "../../assignment/new-assignment.ts";
 import { backUp } from "../../assignment/output-files.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
 import { PlanFolder } from "../../course/plan-folder.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
-import { findLaterKey, readKeyFile, saveKey } from "../../marking/key-file.ts";
+import { findLaterKey, readKeyFile, readKeyToCorrect, saveKey } from "../../marking/key-file.ts";
 import { requireAnswersOn } from "../../run/answer-policy.ts";
 import { lessonIds } from "../../run/lesson-catalog.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
@@ -29,6 +30,9 @@ export interface LessonCorrectionFlags extends LibraryFlag {
 	readonly add?: readonly string[];
 	readonly withdraw?: readonly string[];
 	readonly same?: readonly string[];
+	/** True if the option names no question. */
+	readonly keyWasWrong?: readonly string[] | true;
+	readonly newQuestion?: readonly string[] | true;
 	readonly yes?: boolean;
 }
 
@@ -49,7 +53,7 @@ export function writeStudentsFile(keyPath: string, flags: LibraryFlag): string {
 function planWithNumbers(
 	plan: (confirmed: readonly string[]) => PlannedCorrection,
 	same: readonly string[],
-): PlannedCorrection {
+): PlannedCorrection & Pick<CorrectionChoices, "confirmed"> {
 	const questionIds = plan([]).review.rewordings.map(({ id }) => id);
 	const { rewordings } = plan(questionIds).review;
 	const idOf = (number: string): string =>
@@ -57,13 +61,22 @@ function planWithNumbers(
 		refuseCorrection(
 			`"${number}" is not possible for --same; this correction has ${pluralise(rewordings.length, "rewording")}`,
 		);
-	const { review, verify } = plan(same.flatMap((numbers) => numbers.split(",")).map((number) => idOf(number.trim())));
-	return { review: { ...review, rewordings }, verify };
+	const confirmed = same.flatMap((numbers) => numbers.split(",")).map((number) => idOf(number.trim()));
+	const { review, verify } = plan(confirmed);
+	return { review: { ...review, rewordings }, verify, confirmed };
+}
+
+function readDecisions({ keyWasWrong = [], newQuestion = [] }: LessonCorrectionFlags): Pick<CorrectionChoices, "confirmed" | "replaced"> {
+	if (keyWasWrong === true || newQuestion === true)
+		refuseCorrection("Expected a question after --key-was-wrong or --new-question, such as voters/majority");
+	const both = keyWasWrong.find((name) => newQuestion.includes(name));
+	if (both !== undefined) refuseCorrection(`Give either --key-was-wrong or --new-question for ${both}`);
+	return { confirmed: keyWasWrong, replaced: newQuestion };
 }
 
 function printReview(
-	{ rewordings, effects, warnings, questions }: CorrectionReview,
-	{ add }: CorrectionChoices,
+	{ rewordings, answers, effects, warnings, questions }: CorrectionReview,
+	{ add, confirmed, replaced }: CorrectionChoices,
 	terminal: Terminal,
 ): void {
 	for (const [index, { lesson, question, before, after }] of rewordings.entries()) {
@@ -74,6 +87,14 @@ function printReview(
 	if (rewordings.length > 0)
 		terminal.line("Answers carry over only to rewordings that mean the same. Name those, as in --same 1,2.\n");
 	for (const sentence of [...effects, ...warnings]) terminal.line(sentence);
+	for (const { name, inKey, inLesson, isKept } of answers.filter((answer) => !replaced.includes(answer.name))) {
+		if (isKept)
+			terminal.line(`${name}: The key keeps your corrected answer, ${inKey}. The lesson still says ${inLesson}.`);
+		else if (!confirmed.includes(name))
+			terminal.line(
+				`${name}: Its answer changes from ${inKey} to ${inLesson}. Was the key wrong, or is this a new question? Say so with --key-was-wrong ${name} or --new-question ${name}.`,
+			);
+	}
 	for (const { name } of questions.filter((question) => !question.wasAssigned && !add.includes(question.name)))
 		terminal.line(`${name} is not in the assignment. To add it, use --add ${name}.`);
 }
@@ -86,7 +107,7 @@ export async function correctLessonsCommand(
 ): Promise<ExitCode> {
 	requireAnswersOn();
 	const { lesson: names = [], title, add = [], withdraw = [], same = [] } = flags;
-	const key = readKeyFile(path);
+	const key = readKeyToCorrect(path);
 	const laterKey = findLaterKey(path, key);
 	if (laterKey !== undefined)
 		refuseCorrection(
@@ -94,19 +115,24 @@ export async function correctLessonsCommand(
 			"Correct that one, or two editions would have the same number.",
 		);
 	const lessons = names.map((name) => readLessonArgument(name, flags, terminal));
-	const choices = { ...noChoices, add, withdraw, title: title?.trim() };
+	const choices = { ...noChoices, ...readDecisions(flags), add, withdraw, title: title?.trim() };
 	if (choices.title === "") refuseCorrection("The title is empty");
-	const { review, verify } = planWithNumbers(
-		(confirmed) => planCorrection({ key, lessons, choices: { ...choices, confirmed } }),
+	const withConfirmed = (ids: readonly string[]): CorrectionChoices => ({ ...choices, confirmed: [...choices.confirmed, ...ids] });
+	const { review, verify, confirmed } = planWithNumbers(
+		(ids) => planCorrection({ key, lessons, choices: withConfirmed(ids) }),
 		same,
 	);
+	const questionNames = review.questions.map(({ name }) => name);
+	const unknown = [...choices.confirmed, ...choices.replaced].find((name) => !questionNames.includes(name));
+	if (unknown !== undefined)
+		refuseCorrection(`The corrected lessons have no question "${unknown}"${suggestionHint(unknown, questionNames)}`);
 	const assigned = lessons.map((text, index) => ({
 		text,
 		isOpen: lessonIds().includes(names[index] ?? ""),
 		questions: [],
 	}));
 	for (const warning of listLessonWarnings(assigned, { namesFiles: true })) terminal.note(warning);
-	printReview(review, choices, terminal);
+	printReview(review, withConfirmed(confirmed), terminal);
 	if (review.effects.length === 0) {
 		terminal.line("The assignment stays as it is.");
 		return exitCodes.ok;

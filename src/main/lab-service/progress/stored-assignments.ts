@@ -2,7 +2,8 @@
 
 import { readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { type Assignment, assignmentId, newerAssignment } from "../../../application/assignment/assignment.ts";
+import { type Assignment, assignmentId } from "../../../application/assignment/assignment.ts";
+import { newerAssignment } from "../../../application/assignment/lineage.ts";
 import type { AssignmentSummary } from "../../../application/contract/progress-calls.ts";
 import { hiddenFaultLabIds } from "../../../application/lesson/fault-questions.ts";
 import { runLabIds } from "../../../application/lesson/lab-ids.ts";
@@ -17,7 +18,7 @@ const folderName = ".assignments";
 
 const pathOf = (library: string, id: string): string => join(library, folderName, `${assignmentId.parse(id)}.json`);
 
-/** Replaces an earlier copy, unless that is of a newer edition. @throws QuorateError */
+/** Replaces an earlier copy, unless that was made from this edition. @throws QuorateError */
 export function storeAssignment(library: string, assignment: Assignment): void {
 	if (newerAssignment(assignment, readStoredAssignment(library, assignment.id)) === assignment)
 		replaceFileSync(pathOf(library, assignment.id), JSON.stringify(assignment));

@@ -112,7 +112,6 @@ export async function loadHandIn(
 		...assigned,
 		store: learners.logStore({ lesson: assigned.lesson.id, assignment: assignment.id }),
 	}));
-	const { edition } = assignment;
 	const isComplete = await flushJournals();
 	const lessons: LoggedLesson[] = [];
 	const lines: HandInLine[] = [];
@@ -148,7 +147,7 @@ export async function loadHandIn(
 		failingLessons,
 		isComplete,
 		request: {
-			header: { assignment: assignment.id, ...(edition && { edition }), title: assignment.title, student, work },
+			header: { assignment: assignment.id, ...handInEditionOf(assignment), title: assignment.title, student, work },
 			lessons,
 		},
 	};

@@ -1,0 +1,135 @@
+/**
+ * Finds the right answer for each version of one question, from the teacher's decisions. The key keeps every version's
+ * own answer, so that a decision can change later. Positions are those in the result of `editionsOfCase`. Pure.
+ */
+import { required } from "../../../shared/errors.ts";
+import { ownValue } from "../../lesson/editions/history.ts";
+import { layoutOf, optionTexts } from "../../lesson/editions/layout.ts";
+import { findOptions } from "../../lesson/editions/resolve-work.ts";
+import type { AnswerDecision } from "../assignment.ts";
+import { findQuestion, type GradableBlock } from "../questions.ts";
+import type { NumberedCase } from "./case-editions.ts";
+import { describeAnswer, matchOptions, withAnswerOf } from "./right-answers.ts";
+
+export type VersionDecision = AnswerDecision | "undecided";
+
+export class QuestionVersions {
+	readonly #editions: readonly NumberedCase[];
+	readonly #id: string;
+	readonly #assumed: AnswerDecision | undefined;
+
+	/** @param assumed stands in for the decisions that the teacher has not made */
+	constructor(editions: readonly NumberedCase[], id: string, assumed?: AnswerDecision) {
+		this.#editions = editions;
+		this.#id = id;
+		this.#assumed = assumed;
+	}
+
+	#caseAt(position: number): NumberedCase {
+		return required(this.#editions[position], "an edition");
+	}
+
+	#ownQuestion(position: number): GradableBlock {
+		return required(findQuestion(this.#caseAt(position).solved, this.#id), "a question");
+	}
+
+	#layoutAt(position: number): { readonly asked: string; readonly options: readonly string[] } | undefined {
+		return ownValue(layoutOf(this.#caseAt(position).asked).questions, this.#id);
+	}
+
+	/** The positions of the editions that have the question. */
+	get positions(): readonly number[] {
+		return this.#editions.flatMap(({ solved }, position) => (findQuestion(solved, this.#id) ? position : []));
+	}
+
+	isParallel(position: number): boolean {
+		return this.#caseAt(position).editionIds !== undefined;
+	}
+
+	/** The edition whose answer this one can follow. */
+	#successorOf(position: number): number | undefined {
+		const own = this.positions.filter((other) => other < position && !this.isParallel(other));
+		const { sharedEdition } = this.#caseAt(position);
+		return own.findLast((other) => this.#caseAt(other).edition >= (sharedEdition ?? 0));
+	}
+
+	/** Whether the students' file asks the question again after this edition. */
+	#isReplaced(position: number, successor: number): boolean {
+		return this.#layoutAt(position)?.asked !== this.#layoutAt(successor)?.asked;
+	}
+
+	/** Whether the teacher can say that the key was wrong, which needs an answer of the same kind to follow. */
+	canFollow(position: number): boolean {
+		const successor = this.#successorOf(position);
+		if (successor === undefined || this.isParallel(position)) return false;
+		const question = this.#ownQuestion(position);
+		return question.kind === this.#ownQuestion(successor).kind && describeAnswer(question) !== "";
+	}
+
+	/** Null if the next edition has the same question with the same answer. */
+	decisionAt(position: number): VersionDecision | null {
+		const successor = this.#successorOf(position);
+		if (successor === undefined) return position === 0 ? null : "newQuestion";
+		const recorded = ownValue(this.#caseAt(position).decisions, this.#id);
+		if (recorded === undefined && (this.isParallel(position) || !this.#isReplaced(position, successor))) return null;
+		if (!this.canFollow(position)) return "newQuestion";
+		return recorded === undefined || recorded === "undecided" ? (this.#assumed ?? "undecided") : recorded;
+	}
+
+	/** Whether the edition is marked with its own answer. */
+	hasOwnAnswer(position: number): boolean {
+		const successor = this.#successorOf(position);
+		const decision = this.decisionAt(position);
+		if (successor === undefined || decision === "newQuestion") return true;
+		if (decision === "wrongKey" || this.isParallel(position)) return false;
+		// Keys from before format 11 passed on the right options of the present version only.
+		const isLegacyChoice =
+			this.#caseAt(position).decisions === undefined && this.#ownQuestion(position).kind === "choice";
+		return this.#isReplaced(position, isLegacyChoice ? 0 : successor);
+	}
+
+	/** The question as that edition asked it, with the answer that counts for it. */
+	solvedAt(position: number): GradableBlock {
+		const question = this.#ownQuestion(position);
+		const successor = this.#successorOf(position);
+		if (successor === undefined || this.hasOwnAnswer(position)) return question;
+		const source = this.solvedAt(successor);
+		const isWrongKey = this.decisionAt(position) === "wrongKey";
+		const alike = matchOptions(question, source);
+		if (this.isParallel(position)) return withAnswerOf(question, source, alike);
+		if (question.kind === "order" && !isWrongKey && !question.items.every((item) => optionTexts(source).includes(item)))
+			return question;
+		if (question.kind !== "choice") return withAnswerOf(question, source, alike);
+		const confirmed = findOptions(this.#caseAt(successor).asked, this.#id, this.#layoutAt(position)?.options ?? []);
+		if (!isWrongKey) return withAnswerOf(question, source, confirmed);
+		// An option that was deleted along with a wrong key is wrong.
+		const options = question.options.map((option, index) => ({
+			...option,
+			isRight: option.isRight && alike[index] !== -1,
+		}));
+		// Nobody was asked about the rewordings of a question that was replaced at first.
+		const guessed = this.#isReplaced(position, successor) ? alike : confirmed;
+		const positions = confirmed.map((found, index) => (found >= 0 ? found : (guessed[index] ?? -1)));
+		return withAnswerOf({ ...question, options }, source, positions);
+	}
+
+	/** The oldest version since this edition that a new question followed; by default, the present one. */
+	positionOfEdition(edition: number): number {
+		const isFollowedByNew = (position: number): boolean =>
+			!this.isParallel(position) &&
+			this.#caseAt(position).edition >= edition &&
+			this.decisionAt(position) === "newQuestion";
+		return this.positions.findLast(isFollowedByNew) ?? 0;
+	}
+
+	/** Whether only corrections of a wrong key, or the way from another computer, lead from this edition to the present. */
+	isPresentVersion(position: number): boolean {
+		const decisions: VersionDecision[] = [];
+		for (let each: number | undefined = position; each !== undefined; each = this.#successorOf(each)) {
+			const decision = this.decisionAt(each);
+			if (decision !== null) decisions.push(decision);
+		}
+		const isReached = position === 0 || decisions.length > 0 || this.isParallel(position);
+		return isReached && decisions.every((decision) => decision === "wrongKey");
+	}
+}

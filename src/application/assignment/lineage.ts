@@ -1,0 +1,91 @@
+/**
+ * Identifies the editions of an assignment and the revisions of its key by content. A number alone cannot, because two
+ * computers can each make an "edition 2". Pure.
+ */
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
+import { contentIdOf } from "../lesson/editions/layout.ts";
+import {
+	type Assignment,
+	type AssignmentChange,
+	type AssignmentKey,
+	assignmentLimits,
+	assignmentVersion,
+	editionOf,
+} from "./assignment.ts";
+import type { HandInEdition } from "./hand-in.ts";
+
+/** Stands for the first edition, and for those that a release before format 11 made. */
+const numberedId = (edition: number): string => `edition-${edition}`;
+
+/** Undefined for an edition after this one. */
+export function editionIdIn(assignment: Assignment, edition: number): string | undefined {
+	const stepsBack = editionOf(assignment) - edition;
+	return stepsBack < 0 ? undefined : (assignment.editionIds?.at(-1 - stepsBack) ?? numberedId(edition));
+}
+
+export const editionIdOf = (handIn: HandInEdition): string => handIn.editionId ?? numberedId(editionOf(handIn));
+
+export function lastSharedEdition(one: Assignment, other: Assignment): number {
+	let edition = Math.min(editionOf(one), editionOf(other));
+	while (edition > 1 && editionIdIn(one, edition) !== editionIdIn(other, edition)) edition--;
+	return edition;
+}
+
+/** `diverged`: neither was made from the other. */
+export type Relation = "same" | "newer" | "older" | "diverged";
+
+/** The deadline is no part of an edition, so `same` assignments can differ in it. */
+export function compareAssignments(opened: Assignment, { to: known }: { readonly to: Assignment }): Relation {
+	const shared = lastSharedEdition(opened, known);
+	if (shared === editionOf(known)) return shared === editionOf(opened) ? "same" : "newer";
+	return shared === editionOf(opened) ? "older" : "diverged";
+}
+
+/** The opened assignment replaces the known one, unless that was made from it. */
+export const newerAssignment = (opened: Assignment, known: Assignment | null | undefined): Assignment =>
+	known != null && compareAssignments(opened, { to: known }) === "older" ? known : opened;
+
+export interface NextEdition extends Pick<Assignment, "title" | "parts" | "quorate"> {
+	readonly changes: readonly Omit<AssignmentChange, "edition">[];
+}
+
+export function nextEdition(former: Assignment, { changes, title, parts, quorate }: NextEdition): Assignment {
+	const edition = editionOf(former) + 1;
+	const id = contentIdOf({ former: editionIdIn(former, edition - 1), title, parts });
+	return {
+		...former,
+		version: assignmentVersion,
+		edition,
+		editionIds: [...(former.editionIds ?? []), id],
+		changes: [...(former.changes ?? []), ...changes.map((change) => ({ edition, ...change }))],
+		title,
+		quorate,
+		parts,
+	};
+}
+
+/** The last edition that the hand-in shares with the key; undefined if the key does not know the hand-in's edition. */
+export function findSharedEdition(key: AssignmentKey, handIn: HandInEdition): number | undefined {
+	const id = editionIdOf(handIn);
+	if (editionIdIn(key.assignment, editionOf(handIn)) === id) return editionOf(handIn);
+	return key.parts[0]?.parallel?.find(({ editionIds }) => editionIds.includes(id))?.sharedEdition;
+}
+
+/** Records in `next` that it was made from the former keys. Returns the first of them if nothing has changed. */
+export function reviseKey(next: AssignmentKey, ...formerKeys: readonly AssignmentKey[]): AssignmentKey {
+	const [only, ...others] = formerKeys;
+	if (only !== undefined && others.length === 0 && canonicalJson(next) === canonicalJson(only)) return only;
+	const revisions = new Set(formerKeys.flatMap((key) => [...(key.revisions ?? []), contentIdOf(key)]));
+	return { ...next, version: assignmentVersion, revisions: [...revisions].slice(-assignmentLimits.revisions) };
+}
+
+export function compareKeys(opened: AssignmentKey, { to: known }: { readonly to: AssignmentKey }): Relation {
+	const [openedId, knownId] = [contentIdOf(opened), contentIdOf(known)];
+	if (openedId === knownId) return "same";
+	if (opened.revisions?.includes(knownId)) return "newer";
+	if (known.revisions?.includes(openedId)) return "older";
+	// Keys from before format 11 have no revisions, so their editions decide.
+	const relation = compareAssignments(opened.assignment, { to: known.assignment });
+	if (relation === "older" && opened.version < assignmentVersion) return "older";
+	return relation === "newer" && known.version < assignmentVersion ? "newer" : "diverged";
+}
