@@ -1,6 +1,6 @@
 /** Schemas of the calls for creating, handing in and marking assignments. Pure. */
 
-import { bytes, count, emptyObject, list, sessionId, text, ticket, uploadId, z } from "../../shared/encoding/schema.ts";
+import { bytes, count, emptyObject, type Infer, list, sessionId, text, ticket, uploadId, z } from "../../shared/encoding/schema.ts";
 import { programLanguages } from "../../shared/program/language.ts";
 import { assignmentId, assignmentLimits, groupSize } from "../assignment/assignment.ts";
 import { correctionChoices, correctionReview } from "../assignment/correction/correction.ts";
@@ -9,6 +9,7 @@ import { handInHeader } from "../assignment/hand-in.ts";
 import { drawingThemes } from "../drawing/palette.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lesson, lessonLimits } from "../lesson/lesson.ts";
+import { lessonDocument } from "../lesson-editor/lesson-document.ts";
 import { pictureLimits, picturesSchema } from "../lesson/pictures.ts";
 import { gradebookNames } from "../marking/gradebooks.ts";
 import { correctableQuestion } from "../marking/correctable-questions.ts";
@@ -59,13 +60,30 @@ const handInPath = z
 		"is no path within a folder",
 	);
 
+const lessonIndex = z.int().min(0).max(assignmentLimits.parts);
 const correctionRequest = z.strictObject({
-	/** The text of a key file, or an assignment from `marking.list`. */
-	source: z.union([z.strictObject({ key: fileText }), z.strictObject({ assignment: assignmentId })]),
+	assignment: assignmentId,
+	/** Lesson files from outside the library, which take the place of the library's. */
 	lessons: lessonsToAssign,
+	/** The lessons whose changes in the library are left out. */
+	skipped: list(lessonIndex, assignmentLimits.parts),
 	choices: correctionChoices,
 });
-const madeFiles = z.strictObject({ assignment: generatedFile, key: generatedFile, warnings: messages });
+
+const reviewedLesson = z.strictObject({
+	title: text(200),
+	/** The library's lesson in which the teacher edits it. */
+	workingCopy: text(63).nullable(),
+	/** False if there is neither a working copy nor a source to make one from. */
+	isEditable: z.boolean(),
+	/** The working copy differs from the key. */
+	hasChanges: z.boolean(),
+	/** Why the assignment cannot take those changes. */
+	problem: z.string().nullable(),
+});
+export type ReviewedLesson = Infer<typeof reviewedLesson>;
+
+const ofLesson = z.strictObject({ assignment: assignmentId, part: lessonIndex });
 
 export const assignmentCalls = {
 	/**
@@ -101,7 +119,7 @@ export const assignmentCalls = {
 			),
 		}),
 	},
-	/** Creates the assignment and its key. Testing seeds is slow, so `assignmentProgress` pushes report progress. */
+	/** Creates the assignment in the library. Testing seeds is slow, so `assignmentProgress` pushes report progress. */
 	"assignments.make": {
 		request: z.strictObject({
 			title: z.string().min(1).max(200),
@@ -114,34 +132,26 @@ export const assignmentCalls = {
 			/** For programs; by default, all that each exercise allows. */
 			languages: languages.optional(),
 		}),
-		reply: madeFiles,
+		reply: z.strictObject({ assignment: assignmentId, warnings: messages }),
 	},
 	/** Describes the assignment as it is, and what the corrected lessons would change. Runs no simulation. */
 	"assignments.reviewCorrection": {
 		request: correctionRequest,
 		reply: z.strictObject({
 			title: text(200),
-			edition: count.optional(),
-			lessons: list(z.strictObject({ id: text(63), title: text(200) }), assignmentLimits.parts),
+			edition: count,
+			deadline: deadlineSchema.nullable(),
+			lessons: list(reviewedLesson, assignmentLimits.parts),
 			review: correctionReview,
 		}),
 	},
-	/** Like `assignments.make`, for the correction with this review. Stores nothing. */
-	"assignments.correct": { request: correctionRequest.extend({ review: correctionReview }), reply: madeFiles },
-	/** Stores the key of `assignments.correct` for marking, and its assignment for the courses that have it. */
-	"assignments.keepCorrection": { request: z.strictObject({ ticket }), reply: emptyObject },
-	/**
-	 * Opens an assignment for marking with the text of its key file, and restores the hand-ins that were added earlier.
-	 */
-	"marking.open": { request: z.strictObject({ key: fileText }), reply: openedMarking },
-	/** Assignments whose keys were opened on this computer, most recent first. */
-	"marking.list": {
-		request: emptyObject,
-		reply: z.strictObject({
-			assignments: list(z.strictObject({ assignment: assignmentId, title: text(200) }), 10_000),
-		}),
-	},
-	/** Reopens an assignment from `marking.list`. */
+	/** Tests and stores the correction with this review. `assignmentProgress` pushes report progress. */
+	"assignments.correct": { request: correctionRequest.extend({ review: correctionReview }), reply: emptyObject },
+	/** The source of one of the assignment's lessons, from which to make its working copy. */
+	"assignments.readLesson": { request: ofLesson, reply: lessonDocument },
+	/** Makes a lesson of the library the working copy. */
+	"assignments.linkLesson": { request: ofLesson.extend({ lesson: text(63) }), reply: emptyObject },
+	/** Opens an assignment of the library for marking, with the hand-ins that were added earlier. */
 	"marking.continue": { request: z.strictObject({ assignment: assignmentId }), reply: openedMarking },
 	/** Adds an uploaded file to the hand-ins. `download` is a random id, shared by the files that were opened together. */
 	"marking.add": {
@@ -167,6 +177,11 @@ export const assignmentCalls = {
 	"marking.correct": {
 		request: z.strictObject({ assignment: assignmentId, correction: correction.nullable() }),
 		reply: emptyObject,
+	},
+	/** Marks the class with a corrected key, without storing that. Lists the totals that would change. */
+	"marking.preview": {
+		request: z.strictObject({ assignment: assignmentId, correction }),
+		reply: z.strictObject({ changes: z.array(totalChange) }),
 	},
 	/**
 	 * Exports the table or gradebook. `fill` is a downloaded gradebook; if its grade column is ambiguous, the reply asks
@@ -225,6 +240,6 @@ export const assignmentCalls = {
 	},
 	/** Compares the programs and written answers of the class, on a worker thread. Changes nothing. */
 	"marking.similarAnswers": { request: z.strictObject({ assignment: assignmentId }), reply: similarityReport },
-	/** Removes all hand-ins and marks of an assignment from this computer. */
+	/** Removes all hand-ins and marks of an assignment from this computer. Its key stays. */
 	"marking.remove": { request: z.strictObject({ assignment: assignmentId }), reply: emptyObject },
 } as const;

@@ -32,6 +32,7 @@ import { assignmentCalls } from "./assignment-calls.ts";
 import { batchCalls } from "./batch-calls.ts";
 import { causeCalls } from "./cause-calls.ts";
 import { courseCalls } from "./course-calls.ts";
+import { teachingCalls } from "./teaching-calls.ts";
 import { desktopCalls, filePath } from "./desktop-calls.ts";
 import { editorCalls, guideCharsMax } from "./editor-calls.ts";
 import { exportCalls } from "./export-calls.ts";
@@ -284,6 +285,7 @@ export const calls = {
 	...logCalls,
 	...lessonCalls,
 	...courseCalls,
+	...teachingCalls,
 	...progressCalls,
 	...assignmentCalls,
 	...ownLabCalls,

@@ -57,25 +57,23 @@ export const courseCalls = {
 	},
 	/** Creates the plan if it does not exist. */
 	"coursePlans.edit": { request: z.strictObject({ course: courseId, edit: planEdit }), reply: coursePlan },
-	"coursePlans.delete": { request: ofCourse, reply: emptyObject },
 	/** Continues from a course file. Changes nothing if the plan has reached that edition already. */
 	"coursePlans.reopen": {
 		request: z.strictObject({ upload: uploadId }),
 		reply: z.strictObject({ course: courseId, relation: z.enum(editionRelations) }),
 	},
-	/** Puts an assignment on offer: an uploaded file, or the download of one that was just made. */
+	/** Puts an uploaded assignment on offer. Those whose keys the library has are on offer anyway. */
 	"coursePlans.offerAssignment": {
-		request: z.union([z.strictObject({ upload: uploadId }), z.strictObject({ ticket })]),
+		request: z.strictObject({ upload: uploadId }),
 		reply: z.strictObject({ item: courseItem }),
 	},
-	/** `lastEdition` is 0 if the course has never been saved. */
+	/** From here on, `course` can also be an assignment, which then stands for a course with only that item. */
 	"coursePlans.check": {
 		request: ofCourse,
-		reply: z.strictObject({ findings, rewordings: z.array(rewording), lastEdition: count }),
+		reply: z.strictObject({ findings, rewordings: z.array(rewording) }),
 	},
 	/** Lists the items that the one-file page cannot run. */
-	/** `reportsCompletion`: as in the last SCORM package. */
-	"coursePlans.checkPage": { request: ofCourse, reply: z.strictObject({ findings, reportsCompletion: z.boolean() }) },
+	"coursePlans.checkPage": { request: ofCourse, reply: z.strictObject({ findings }) },
 	/** Makes the next edition, or the last one again if nothing has changed. Fails if the check finds an error. */
 	"coursePlans.publish": {
 		request: z.strictObject({

@@ -30,7 +30,7 @@ export function checkSavedLesson(lesson: Lesson): readonly CourseFinding[] {
 	return [...new Set(messages)].map((message) => ({ severity: "warning", message }));
 }
 
-/** An assignment has its own copy of a lesson, which a change in the library does not reach. */
+/** Without the assignment's key, a change in the library cannot reach its copy of a lesson. */
 export function checkAssignedCopy(
 	{ title }: Assignment,
 	{ assigned, lesson }: Record<"assigned" | "lesson", Lesson>,
@@ -39,6 +39,6 @@ export function checkAssignedCopy(
 		steps.flatMap(({ heading, blocks }) => [heading, ...blocks.flatMap((block) => blockTexts(block).before)]);
 	const present = new Set(["", ...textsOf(lesson)]);
 	if (textsOf(assigned).every((text) => present.has(text))) return [];
-	const message = `“${lesson.title}” in your library differs from its copy in the assignment “${title}”. To pass on your changes, use “Correct an assignment” first.`;
+	const message = `“${lesson.title}” in your library differs from its copy in the assignment “${title}”. To pass on your changes, open the assignment's key first.`;
 	return [{ severity: "warning", message }];
 }

@@ -17,6 +17,8 @@ import { isDesign, languagesOf, programBlocksOf } from "../../application/lesson
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { requirePictures } from "../../application/lesson/missing-pictures.ts";
 import { listCorrectableQuestions } from "../../application/marking/correctable-questions.ts";
+import { withDeadline } from "../../application/marking/key-correction.ts";
+import { formatDeadline } from "../../application/assignment/deadline.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError, required } from "../../shared/errors.ts";
 import { pluralise } from "../../shared/plural.ts";
@@ -42,7 +44,7 @@ export interface Correction {
 	readonly choices: CorrectionChoices;
 }
 
-const firstCases = (key: AssignmentKey): readonly Lesson[] =>
+export const firstCases = (key: AssignmentKey): readonly Lesson[] =>
 	key.assignment.parts.map(({ cases }) => required(cases[0], "a case").lesson);
 
 /** A lesson's id comes from the name of its file or folder, which may have changed. So its content counts for more. */
@@ -187,22 +189,26 @@ export function planCorrection(correction: Correction): PlannedCorrection {
 	const parts = [...corrected.values()];
 	const questions = parts.flatMap((part) => part.questions);
 	rejectUnknownNames(choices, { questions });
-	const next = reviseKey(withSources(assembleKey(correction, corrected), { former: key, sources }), key);
+	const { deadline = key.assignment.deadline ?? null } = choices;
+	const isRescheduled = deadline !== (key.assignment.deadline ?? null);
+	const assembled = withSources(assembleKey(correction, corrected), { former: key, sources });
+	const next = reviseKey(isRescheduled ? withDeadline(assembled, deadline) : assembled, key);
 	const newPoints = pointsEffects(correction, questions);
 	const isRenamed = next.assignment.title !== key.assignment.title;
 	const effects = [
 		...(isRenamed ? [`The title is now “${next.assignment.title}”.`] : []),
+		...(isRescheduled ? [`The deadline is now: ${deadline === null ? "none" : formatDeadline(deadline)}.`] : []),
 		...parts.flatMap((part) => part.effects),
 		...newPoints,
 	];
 	const review: CorrectionReview = {
-		edition: next.assignment === key.assignment ? null : editionOf(next.assignment),
+		edition: editionOf(next.assignment) === editionOf(key.assignment) ? null : editionOf(next.assignment),
 		questions,
 		rewordings: parts.flatMap((part) => part.rewordings),
 		answers: parts.flatMap((part) => part.answers),
 		effects:
 			effects.length === 0 && next !== key
-				? ["Only details change, such as the feedback in your key. All marks stay as they are."]
+				? ["Only details change, such as your feedback, or parts that are not assigned. All marks stay as they are."]
 				: effects,
 		warnings: parts.flatMap((part) => part.warnings),
 		affectsWork: newPoints.length > 0 || parts.some((part) => part.affectsWork),

@@ -96,7 +96,7 @@ export interface ParsedCase {
 /** Candidate seeds to try per required seed. */
 const triesPerSeed = 3;
 const firstSeed = 1;
-/** The marking screen sends a key in one frame. The margin is for corrections. */
+/** A student's window sends the lessons with their pictures in one frame. The margin is for corrections. */
 const windowKeyBytesMax = windowFrameBytesMax - 65_536;
 /** Far above the seeds that students try, and too many to try them all. */
 const testSeedRange = [1_000_000, 1_000_000_000] as const;

@@ -7,6 +7,7 @@ import { installedCourses, readCourseFile, viewCourse } from "../run/course-cata
 import { makeCourseDownload, reviewCoursePage } from "./course-page.ts";
 import { CourseMaterial } from "./make-course.ts";
 import { PlanFolder } from "./plan-folder.ts";
+import { listChangedItems, listTeachingItems } from "./teaching-items.ts";
 
 interface InLibrary {
 	readonly library: string;
@@ -31,17 +32,17 @@ export const courseQueries = {
 		item: new PlanFolder(library).offerAssignment(readAssignmentFile({ path, name })),
 	}),
 	checkCourse(plan: OfPlan) {
-		const { findings, rewordings, previous } = new CourseMaterial(plan);
-		return { findings, rewordings, lastEdition: previous?.edition ?? 0 };
+		const { findings, rewordings } = new CourseMaterial(plan);
+		return { findings, rewordings };
 	},
-	checkCoursePage: (plan: OfPlan) => ({
-		findings: reviewCoursePage(new CourseMaterial(plan).content),
-		reportsCompletion: new PlanFolder(plan.library).reportsCompletion(plan.course),
-	}),
+	checkCoursePage: (plan: OfPlan) => ({ findings: reviewCoursePage(new CourseMaterial(plan).content) }),
+	draftCourse: (plan: OfPlan) => courseJson(new CourseMaterial(plan).nextEdition()),
+	teachingItems: ({ library }: InLibrary) => listTeachingItems(library),
+	changedItems: ({ library }: InLibrary) => ({ ids: listChangedItems(library) }),
 	publishCourse({ page, shown, ...request }: InLibrary & CallRequest<"coursePlans.publish">) {
 		const material = new CourseMaterial(request);
 		if (material.rewordings.some(({ id }) => !shown.includes(id)))
-			throw new QuorateError("usage", "An option has just changed. Check the list of changes, then save again.");
+			throw new QuorateError("usage", "An option has just changed. Check the list of changes, then publish again.");
 		const course = material.nextEdition();
 		const file =
 			page === undefined
@@ -52,8 +53,6 @@ export const courseQueries = {
 					}
 				: makeCourseDownload(course, page);
 		material.publish(course);
-		if (page?.platform !== undefined)
-			new PlanFolder(request.library).keepCompletionChoice(course.id, page.platform.reportsCompletion);
 		return { ...file, newEdition: course.edition === material.previous?.edition ? null : course.edition };
 	},
 } as const;

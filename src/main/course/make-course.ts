@@ -19,6 +19,7 @@ import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { QuorateError, unlessInvalid } from "../../shared/errors.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
+import { MarkingFolder } from "../marking/marking-folder.ts";
 import { describeFileProblem } from "../run/catalog-folders.ts";
 import { labIds, libraryLabIds, readLab, resolveLabName } from "../run/lab-catalog.ts";
 import { allLessonIds, lessonIds, readLesson, readTranslations, shippedLessons } from "../run/lesson-catalog.ts";
@@ -56,7 +57,7 @@ export class CourseMaterial {
 		this.#library = library;
 		this.#folder = new PlanFolder(library);
 		this.previous = this.#folder.lastEdition(id);
-		const { title, items } = this.#folder.plan(id);
+		const { title, items } = this.#folder.planToPublish(id);
 		this.#header = { id, title: title.trim() };
 		for (const item of items) {
 			try {
@@ -85,7 +86,7 @@ export class CourseMaterial {
 		if (kind === "assignment") {
 			const assignment = this.#folder.newestAssignment(id);
 			this.#assignments.push(assignment);
-			this.findings.push(...this.#compareWithLibrary(assignment));
+			if (!MarkingFolder.in(library, id).hasKey) this.findings.push(...this.#compareWithLibrary(assignment));
 			return assignment.title;
 		}
 		if (kind === "lesson" && allLessonIds({ library }).includes(id)) {
@@ -114,9 +115,9 @@ export class CourseMaterial {
 		});
 	}
 
-	/** For a course that was reopened on another computer. */
+	/** For a course that was reopened on another computer, or copied from such a course. */
 	#carryOver(item: CourseItem): void {
-		const { previous } = this;
+		const previous = this.previous ?? this.#folder.inheritedMaterial(this.#header.id);
 		if (previous === undefined || contentOf(previous, item).length === 0)
 			throw new QuorateError("lab-not-found", "it is no longer in your library.");
 		if (item.kind === "lesson") this.#lessons.push(...previous.lessons.filter(({ id }) => id === item.id));

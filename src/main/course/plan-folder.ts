@@ -1,10 +1,10 @@
 /** Stores a teacher's course plans in the library, with the last edition of each and the assignments on offer. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { type Assignment, readKey } from "../../application/assignment/assignment.ts";
+import type { Assignment } from "../../application/assignment/assignment.ts";
 import { newerAssignment } from "../../application/assignment/lineage.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
-import { type Course, type CourseItem, compareEditions, courseJson, hasItem } from "../../application/course/course.ts";
+import { type Course, type CourseItem, compareEditions, courseJson, courseLimits, hasItem } from "../../application/course/course.ts";
 import {
 	applyPlanEdit,
 	type CoursePlan,
@@ -12,6 +12,12 @@ import {
 	emptyPlan,
 	type PlanEdit,
 } from "../../application/course/course-plan.ts";
+import { defaultPublication, type Publication, publication } from "../../application/course/publication.ts";
+import { contentIdOf } from "../../application/lesson/editions/layout.ts";
+import { type Infer, z } from "../../shared/encoding/schema.ts";
+import { readCached } from "../marking/cached-json.ts";
+import { readKeyIfValid } from "../marking/key-file.ts";
+import { MarkingFolder } from "../marking/marking-folder.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { moveSync, removeSync } from "../files/held-file.ts";
@@ -20,8 +26,16 @@ import { readAssignmentFile } from "../run/assignment-file.ts";
 import { readIdFiles } from "../run/catalog-folders.ts";
 import { readCourseFile } from "../run/course-catalog.ts";
 
+/** The subfolders. A plan is deleted last, so that an interrupted deletion can be repeated. */
+const fileKinds = ["completion", "publications", "material", "assignments", "former-editions", "editions", "plans"] as const;
 const planBytesMax = 2_097_152;
-const keyBytesMax = 67_108_864;
+
+const publicationRecord = z.strictObject({
+	publication,
+	/** For an assignment: the content id of the students' file. */
+	content: z.string().optional(),
+});
+type PublicationRecord = Infer<typeof publicationRecord>;
 
 function readPlanFile(path: string): CoursePlan {
 	const json = readTextFile(path, { fileName: path, bytesMax: planBytesMax });
@@ -53,7 +67,7 @@ export class PlanFolder {
 		this.#folder = join(library, ".course-plans");
 	}
 
-	#pathOf(kind: "plans" | "editions" | "former-editions" | "assignments" | "completion", id: string): string {
+	#pathOf(kind: (typeof fileKinds)[number], id: string): string {
 		return join(this.#folder, kind, `${id}.json`);
 	}
 
@@ -63,9 +77,14 @@ export class PlanFolder {
 			item: itemOf(readAssignmentFile({ path })),
 			addedMs: statSync(path).mtimeMs,
 		}));
+		const own = MarkingFolder.listIn(this.#library).flatMap((folder) => {
+			const assignment = readKeyIfValid(folder.keyPath)?.assignment;
+			return assignment === undefined ? [] : { item: itemOf(assignment), addedMs: folder.changedMs };
+		});
+		const others = assignments.values.filter(({ item }) => !own.some((each) => each.item.id === item.id));
 		return {
 			plans: plans.values,
-			assignments: assignments.values,
+			assignments: [...own, ...others],
 			invalid: [...plans.invalid, ...assignments.invalid],
 		};
 	}
@@ -77,25 +96,37 @@ export class PlanFolder {
 
 	edit(id: string, edit: PlanEdit): CoursePlan {
 		const plan = applyPlanEdit(this.plan(id), edit);
-		replaceFileSync(this.#pathOf("plans", id), JSON.stringify(plan));
+		this.create(plan);
 		return plan;
 	}
 
+	/** For an assignment, a course with only that item, in which it can go into a page or a package. */
+	planToPublish(id: string): CoursePlan {
+		const assignment = this.#ownAssignment(id);
+		if (assignment === undefined) return this.plan(id);
+		return { id, title: assignment.title.slice(0, courseLimits.titleChars), items: [itemOf(assignment)] };
+	}
+
+	create(plan: CoursePlan): void {
+		replaceFileSync(this.#pathOf("plans", plan.id), JSON.stringify(plan));
+	}
+
 	delete(id: string): void {
-		this.keepCompletionChoice(id, false);
-		removeSync(this.#pathOf("former-editions", id));
-		removeSync(this.#pathOf("editions", id));
-		removeSync(this.#pathOf("plans", id));
+		for (const kind of fileKinds)
+			removeSync(this.#pathOf(kind, id));
 	}
 
-	/** Whether the course's last SCORM package reported completion. Not in the plan, which 0.5.0 must still read. */
-	reportsCompletion(id: string): boolean {
-		return existsSync(this.#pathOf("completion", id));
+	/** Not in the plan, which earlier releases must still read. Release 0.6.0 kept only the choice about completion. */
+	lastPublication(id: string): PublicationRecord {
+		const reportsCompletion = existsSync(this.#pathOf("completion", id));
+		const record = readCached(this.#pathOf("publications", id), publicationRecord);
+		return record ?? { publication: { ...defaultPublication, reportsCompletion } };
 	}
 
-	keepCompletionChoice(id: string, isReported: boolean): void {
-		if (isReported) replaceFileSync(this.#pathOf("completion", id), "true");
-		else removeSync(this.#pathOf("completion", id));
+	recordPublication(id: string, publication: Publication): void {
+		const assignment = this.#ownAssignment(id);
+		const record: PublicationRecord = { publication, ...(assignment && { content: contentIdOf(assignment) }) };
+		replaceFileSync(this.#pathOf("publications", id), JSON.stringify(record));
 	}
 
 	lastEdition(id: string): Course | undefined {
@@ -107,6 +138,17 @@ export class PlanFolder {
 		const path = this.#pathOf("editions", course.id);
 		if (existsSync(path)) replaceFileSync(this.#pathOf("former-editions", course.id), readFileSync(path));
 		replaceFileSync(path, courseJson(course));
+	}
+
+	/** Gives a copied course the original's last edition, for the lessons and labs that the library lacks. */
+	keepMaterial(id: string, { of: original }: { readonly of: string }): void {
+		const course = this.lastEdition(original) ?? this.inheritedMaterial(original);
+		if (course !== undefined) replaceFileSync(this.#pathOf("material", id), courseJson(course));
+	}
+
+	inheritedMaterial(id: string): Course | undefined {
+		const path = this.#pathOf("material", id);
+		return existsSync(path) ? readCourseFile(path, path) : undefined;
 	}
 
 	/** Undoes the last `keepEdition`, if it kept this edition. */
@@ -130,19 +172,25 @@ export class PlanFolder {
 		for (const item of this.plan(id).items)
 			if (!hasItem(superseded, item)) plan = applyPlanEdit(plan, { kind: "add", item });
 		for (const assignment of course.assignments) this.offerAssignment(assignment);
-		replaceFileSync(this.#pathOf("plans", id), JSON.stringify(plan));
+		this.create(plan);
 		this.keepEdition(course);
 		return { course: id, relation };
 	}
 
-	/** The copy on offer, unless the library has a later edition among opened files or marking keys. */
+	#ownAssignment(id: string): Assignment | undefined {
+		return readKeyIfValid(MarkingFolder.in(this.#library, id).keyPath)?.assignment;
+	}
+
+	/** That of the library's key, or else the copy on offer, unless another file in the library was made from that. */
 	newestAssignment(id: string): Assignment {
-		const keyPath = join(this.#library, ".marking", id, "key.json");
-		const copies = [
-			() => readAssignmentFile({ path: join(this.#library, ".assignments", `${id}.json`) }),
-			() => readKey(readTextFile(keyPath, { fileName: keyPath, bytesMax: keyBytesMax }), keyPath).assignment,
-		].map(readIfUsable);
-		return copies.reduce<Assignment>(newerAssignment, readAssignmentFile({ path: this.#pathOf("assignments", id) }));
+		const offeredPath = this.#pathOf("assignments", id);
+		const own = this.#ownAssignment(id);
+		if (own === undefined && !existsSync(offeredPath))
+			throw new QuorateError("lab-not-found", "it is no longer in your library.");
+		const copies = [offeredPath, join(this.#library, ".assignments", `${id}.json`)].map((path) =>
+			readIfUsable(() => readAssignmentFile({ path })),
+		);
+		return copies.reduce<Assignment>(newerAssignment, own ?? readAssignmentFile({ path: offeredPath }));
 	}
 
 	/** Keeps a newer edition that is on offer already. */

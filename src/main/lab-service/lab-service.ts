@@ -341,6 +341,7 @@ export class LabService {
 				...common,
 				libraryFolder: library,
 				exporter: this.#lessonExporter,
+				assignments: this.#assignments,
 				listLearners: () => this.#progress.listLearners(),
 				describeError: (error) => this.errors.toView(error).message,
 				onChange: () => this.#connections.broadcast("ownFiles", {}),
@@ -432,9 +433,11 @@ function revealsAnswers(call: CallName): boolean {
 		call === "assignments.make" ||
 		call === "assignments.reviewCorrection" ||
 		call === "assignments.correct" ||
-		call === "assignments.keepCorrection" ||
+		call === "assignments.readLesson" ||
+		call === "assignments.linkLesson" ||
 		call === "editor.readTask" ||
 		call.startsWith("marking.") ||
+		call.startsWith("teaching.") ||
 		call.startsWith("coursePlans.") ||
 		call.startsWith("lessonEditor.")
 	);

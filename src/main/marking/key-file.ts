@@ -24,8 +24,8 @@ import { createPlanCache } from "../run/lesson-catalog.ts";
 const bytesMax = 67_108_864;
 
 /** @throws QuorateError */
-export const readKeyFile = (path: string): AssignmentKey =>
-	readKey(readTextFile(path, { fileName: path, bytesMax, expected: "key" }), path);
+export const readKeyFile = (path: string, fileName = path): AssignmentKey =>
+	readKey(readTextFile(path, { fileName, bytesMax, expected: "key" }), fileName);
 
 const backupPath = (path: string, number: number): string => `${path.replace(/\.json$/i, "")}.before-${number}.json`;
 

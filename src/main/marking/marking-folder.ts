@@ -1,18 +1,26 @@
 /**
- * The folder in which the window stores one assignment's marking: the answer key ("key" below), the uploaded hand-ins
- * (students' files), and the teacher's marks. Caches nothing, so processes can share it.
+ * The folder in which the window stores one assignment: its answer key ("key" below), which is its master copy, the
+ * uploaded hand-ins (students' files), and the teacher's marks. Caches nothing, so processes can share it.
  */
 
 import { existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { copyFile } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
-import { type AssignmentKey, editionOf } from "../../application/assignment/assignment.ts";
+import { type AssignmentKey, assignmentId } from "../../application/assignment/assignment.ts";
+import { joinKeys, listKeyDifferences } from "../../application/assignment/correction/parallel-key.ts";
+import { compareKeys } from "../../application/assignment/lineage.ts";
+import { contentIdOf } from "../../application/lesson/editions/layout.ts";
+import { z } from "../../shared/encoding/schema.ts";
+import { checkKey } from "../assignment/new-assignment.ts";
+import { replaceFileSync } from "../files/atomic-file.ts";
+import { listEntries } from "../run/catalog-folders.ts";
+import { readCached } from "./cached-json.ts";
 import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
-import { deriveClassResults } from "../../application/marking/class-results.ts";
+import { deriveClassResults, studentLabel } from "../../application/marking/class-results.ts";
 import { listCorrectableQuestions } from "../../application/marking/correctable-questions.ts";
 import type { Correction } from "../../application/marking/key-correction.ts";
-import type { MarkingRecords } from "../../application/marking/records.ts";
+import type { MarkingRecords, TotalChange } from "../../application/marking/records.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { makeFolderSync } from "../files/durable-folder.ts";
 import { hashFile } from "../files/hash.ts";
@@ -22,7 +30,9 @@ import {
 	correctKeyFile,
 	hasKey,
 	listKeyBackups,
+	readCorrectedKey,
 	readKeyFile,
+	readKeyToCorrect,
 	readKeyIfValid,
 	restorePreviousKey,
 	saveKey,
@@ -31,6 +41,9 @@ import {
 import { extractScannedFile } from "./scan.ts";
 import { TeacherStore, type TeacherTables } from "./teacher-store.ts";
 
+type OpenedKey = Pick<CallReply<"teaching.openKey">, "relation" | "differences">;
+
+const folderName = ".marking";
 const neutralFileName = "hand-in.quorate";
 
 /** Errors about the copy cannot reveal the name of the original. @returns the path of the copy */
@@ -54,40 +67,114 @@ export class MarkingFolder {
 		this.#store = new TeacherStore(join(folder, "marking.db"));
 	}
 
+	/** The folders of all assignments whose keys the library has, most recently changed first. */
+	static listIn(library: string): readonly MarkingFolder[] {
+		const ids = listEntries(join(library, folderName)).map(({ name }) => name);
+		const folders = ids.filter((id) => assignmentId.safeParse(id).success).map((id) => MarkingFolder.in(library, id));
+		return folders.filter((folder) => folder.hasKey).toSorted((a, b) => b.changedMs - a.changedMs);
+	}
+
+	static in(library: string, assignment: string): MarkingFolder {
+		return new MarkingFolder(join(library, folderName, assignment));
+	}
+
+	get keyPath(): string {
+		return this.#keyPath;
+	}
+
+	#requireKey(): void {
+		if (!this.hasKey) throw new QuorateError("usage", "The key of this assignment is not on this computer");
+	}
+
 	/** @throws QuorateError `usage` if no key was opened, or another window removed the folder */
 	get store(): TeacherStore {
-		if (!existsSync(this.#keyPath)) throw new QuorateError("usage", "The key of this assignment is not open");
+		this.#requireKey();
 		return this.#store;
+	}
+
+	#markingFor(key: AssignmentKey): ClassMarking {
+		return new ClassMarking(key, { folder: join(this.#folder, "marks"), database: this.store.path });
 	}
 
 	/** Creates a `ClassMarking` for the current answer key. @throws QuorateError */
 	load(): ClassMarking {
-		const database = this.store.path;
-		return new ClassMarking(readKeyFile(this.#keyPath), { folder: join(this.#folder, "marks"), database });
+		this.#requireKey();
+		return this.#markingFor(readKeyFile(this.#keyPath));
 	}
 
-	/** Wall time at which the key was last opened. */
-	get openedMs(): number {
+	get hasKey(): boolean {
+		return existsSync(this.#keyPath);
+	}
+
+	/** Wall time at which the key last changed. */
+	get changedMs(): number {
 		return statSync(this.#keyPath).mtimeMs;
 	}
 
-	/** The stored key, if it is a corrected version of `key`. */
-	correctedVersionOf(key: AssignmentKey): AssignmentKey | undefined {
-		const stored = readKeyIfValid(this.#keyPath);
-		if (stored === undefined || hasKey(this.#keyPath, key)) return undefined;
-		const isNewer = editionOf(stored.assignment) > editionOf(key.assignment);
-		return isNewer || listKeyBackups(this.#keyPath).some((backup) => hasKey(backup, key)) ? stored : undefined;
+	/** @throws QuorateError */
+	readKey(): AssignmentKey {
+		this.#requireKey();
+		return readKeyToCorrect(this.#keyPath);
 	}
 
-	/** Stores `key`, unless a corrected version of it is already stored. @returns warnings */
-	open(key: AssignmentKey): readonly string[] {
+	/** A small file beside the key, which goes when the assignment is deleted. */
+	pathOf(name: "lessons.json" | "backup.json"): string {
+		return join(this.#folder, name);
+	}
+
+	/** False if the key has changed since `recordBackup`. Unknown for a key of an earlier release, which came from a file. */
+	get hasBackup(): boolean {
+		const key = readKeyFile(this.#keyPath);
+		return key.version < 11 || readCached(this.pathOf("backup.json"), z.string()) === contentIdOf(key);
+	}
+
+	recordBackup(key = readKeyFile(this.#keyPath)): void {
+		replaceFileSync(this.pathOf("backup.json"), JSON.stringify(contentIdOf(key)));
+	}
+
+	/** A damaged stored key counts as none, so that opening the file again repairs it. */
+	#relate(key: AssignmentKey, stored: AssignmentKey | undefined): OpenedKey["relation"] {
+		if (stored === undefined) return "first";
+		const relation = compareKeys(key, { to: stored });
+		if (relation !== "diverged" || key.version >= 11) return relation;
+		// Keys from before format 11 have no revisions.
+		if (listKeyBackups(this.#keyPath).some((backup) => hasKey(backup, key))) return "older";
+		return stored.version < 11 ? "newer" : "diverged";
+	}
+
+	/**
+	 * Stores `key`, unless the stored key was made from it.
+	 * @param master for keys that have diverged: the one that continues. Without it, nothing is stored
+	 * @throws QuorateError `usage` if the joined key is too large
+	 */
+	open(key: AssignmentKey, master?: "stored" | "opened"): OpenedKey {
 		makeFolderSync(this.#handInsFolder);
-		if (this.correctedVersionOf(key) !== undefined)
-			return ["You corrected this key before. Quorate continues with the corrected key."];
-		const isDifferentKey = existsSync(this.#keyPath) && !hasKey(this.#keyPath, key);
-		if (isDifferentKey) this.#trackTotals();
+		const stored = readKeyIfValid(this.#keyPath);
+		const relation = this.#relate(key, stored);
+		if (relation === "first" || relation === "newer") this.#replaceKey(key);
+		if (relation !== "diverged" || stored === undefined) return { relation, differences: [] };
+		const keys = { master: stored, other: key };
+		if (master !== undefined)
+			this.#replaceKey(checkKey(joinKeys(master === "stored" ? keys : { master: key, other: stored })));
+		return { relation, differences: listKeyDifferences(keys) };
+	}
+
+	#replaceKey(key: AssignmentKey): void {
+		if (this.hasKey) this.#trackTotals();
 		this.#store.write(() => saveKey(this.#keyPath, key));
-		return [];
+	}
+
+	/** Marks the class with a corrected key, whose results stay cached for when the correction is made. */
+	async preview(correction: Correction, options: MarkOptions): Promise<readonly TotalChange[]> {
+		const corrected = this.#markingFor(readCorrectedKey(this.#keyPath, correction));
+		await corrected.mark(this.#handInsFolder, options);
+		const totals = new Map(corrected.results().students.map(({ student, points }) => [student.id, points]));
+		return this.load()
+			.results()
+			.students.flatMap((result) => {
+				const [before, after] = [result.points, totals.get(result.student.id) ?? null];
+				return before === null || after === null || before === after ? [] : { student: studentLabel(result), before, after };
+			});
 	}
 
 	/**
@@ -223,6 +310,13 @@ export class MarkingFolder {
 				});
 			});
 		});
+	}
+
+	/** Keeps the key, with its backups and its working copies. */
+	removeClass(): void {
+		for (const { name } of listEntries(this.#folder))
+			if (!name.endsWith(".json")) removeSync(join(this.#folder, name), { recursive: true });
+		makeFolderSync(this.#handInsFolder);
 	}
 
 	remove(): void {

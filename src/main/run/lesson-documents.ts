@@ -83,14 +83,25 @@ export function readDocumentFile({
 
 const toYaml = (values: object): string => stringify(values, { lineWidth: 0 });
 
-/** The copy gets another title, and gives up the original's position on the start page. */
+const headPattern = /^---[\s\S]*?\n---/;
+
+/** A copy of a built-in lesson gives up the original's position on the start page. */
+function withoutPosition(text: string): string {
+	return text.replace(headPattern, (head) => head.replace(/^(?:number|chapter|follows):.*\r?\n(?: .*\r?\n)*/gm, ""));
+}
+
+/** A lesson that is not in the library, ready to be saved there under its own title. */
+export function toOwnDocument(original: LessonText): LessonDocument {
+	const isBuiltIn = original.library === undefined;
+	return { text: isBuiltIn ? withoutPosition(original.text) : original.text, files: siblingsOf(original), base: null };
+}
+
+/** The copy gets another title. */
 export function copyLesson(id: string, library: string): LessonDocument {
 	const original = readListedLessonText(id, "en", { library });
 	const { title } = readLessonSource(original.text, lessonFileName).head.data as { readonly title: string };
-	const text = original.text.replace(/^---[\s\S]*?\n---/, (head) =>
-		head
-			.replace(/^(?:number|chapter|follows):.*\r?\n(?: .*\r?\n)*/gm, "")
-			.replace(/^title:.*\r?\n(?: .*\r?\n)*/m, () => toYaml({ title: `${title} (copy)` })),
+	const text = withoutPosition(original.text).replace(headPattern, (head) =>
+		head.replace(/^title:.*\r?\n(?: .*\r?\n)*/m, () => toYaml({ title: `${title} (copy)` })),
 	);
 	return { text, files: siblingsOf(original), base: null };
 }

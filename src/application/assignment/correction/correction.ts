@@ -3,6 +3,7 @@ import { type Infer, list, text, z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { rewording } from "../../lesson/editions/next-edition.ts";
 import { assignmentLimits } from "../assignment.ts";
+import { deadlineSchema } from "../deadline.ts";
 import { qualifiedQuestionId } from "../questions.ts";
 
 /** Each is `lesson/question`. */
@@ -10,6 +11,7 @@ const questionNames = list(text(200), 4_000);
 
 export const correctionChoices = z.strictObject({
 	title: z.string().min(1).max(assignmentLimits.titleChars).optional(),
+	deadline: deadlineSchema.nullable().optional(),
 	/** Questions of the lessons that the assignment does not have. */
 	add: questionNames,
 	/** A question that is no longer in its lesson is withdrawn too. */

@@ -1,5 +1,8 @@
-/** Handlers of the `courses.*` and `coursePlans.*` calls. */
+/** Handlers of the `courses.*`, `coursePlans.*` and `teaching.*` calls. */
 import type { courseCalls } from "../../../application/contract/course-calls.ts";
+import type { teachingCalls } from "../../../application/contract/teaching-calls.ts";
+import type { Assignments } from "../marking/assignments.ts";
+import { teachingHandlers } from "./teaching-calls.ts";
 import { PlanFolder } from "../../course/plan-folder.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
@@ -10,9 +13,10 @@ export interface CourseCallsDependencies extends InstalledCoursesDependencies {
 	readonly files: FileTransfers;
 	/** For work that takes seconds, and must not delay the start page. */
 	readonly exporter: ReaderClient;
+	readonly assignments: Assignments;
 }
 
-export function courseHandlers(dependencies: CourseCallsDependencies): CallHandlers<keyof typeof courseCalls> {
+export function courseHandlers(dependencies: CourseCallsDependencies): CallHandlers<keyof typeof courseCalls | keyof typeof teachingCalls> {
 	const { libraryFolder: library, files, fileReader, exporter } = dependencies;
 	const courses = new InstalledCourses(dependencies);
 	const plans = new PlanFolder(library);
@@ -22,6 +26,7 @@ export function courseHandlers(dependencies: CourseCallsDependencies): CallHandl
 	}
 	const offer = ({ path, name }: NamedFile) => fileReader.query("offerAssignment", { library, path, name });
 	return {
+		...teachingHandlers({ ...dependencies, courses, withUpload }),
 		"courses.list": ({ language }) => courses.list(language),
 		"courses.install": ({ upload, isConfirmed }, connection) =>
 			withUpload(connection, upload, (file) => courses.install(file, { isConfirmed })),
@@ -30,11 +35,9 @@ export function courseHandlers(dependencies: CourseCallsDependencies): CallHandl
 
 		"coursePlans.list": () => fileReader.query("coursePlans", { library }),
 		"coursePlans.edit": ({ course, edit }) => plans.edit(course, edit),
-		"coursePlans.delete": ({ course }) => emptyReply(plans.delete(course)),
 		"coursePlans.reopen": ({ upload }, connection) =>
 			withUpload(connection, upload, (file) => exporter.query("reopenCourse", { library, ...file })),
-		"coursePlans.offerAssignment": (source, connection) =>
-			"ticket" in source ? offer(files.get(source.ticket)) : withUpload(connection, source.upload, offer),
+		"coursePlans.offerAssignment": ({ upload }, connection) => withUpload(connection, upload, offer),
 		"coursePlans.check": ({ course }, _, signal) => exporter.query("checkCourse", { library, course }, { signal }),
 		"coursePlans.checkPage": ({ course }) => exporter.query("checkCoursePage", { library, course }),
 		"coursePlans.publish": async (request) => {

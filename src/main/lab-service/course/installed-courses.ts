@@ -1,7 +1,7 @@
 /** Installs and removes a library's courses, one change at a time, and keeps its stored assignments in step. */
 
 import { join } from "node:path";
-import { newerAssignment } from "../../../application/assignment/assignment.ts";
+import { newerAssignment } from "../../../application/assignment/lineage.ts";
 import type { CallReply } from "../../../application/contract/calls.ts";
 import type { SuppliedEdition } from "../../../application/contract/course-calls.ts";
 import type { LearnerView } from "../../../application/contract/progress-calls.ts";

@@ -26,8 +26,7 @@ export function assignmentCalls(dependencies: AssignmentCallsDependencies): Call
 				lessons: loadAssignedLessons(lessons, library.folder),
 			})) as CallReply<"assignments.questions">["lessons"],
 		}),
-		"assignments.make": (request, connection) =>
-			assignments.make(request, (done, total) => connection.push("assignmentProgress", { done, total })),
+		"assignments.make": (request, connection) => assignments.make(request, connection),
 		...correctionCalls(dependencies),
 		...markingCalls(dependencies),
 	};

@@ -2,9 +2,6 @@
  * Creates and marks assignments for the window, and offers hand-ins for download. Marking data persists in the library
  * folder, in one subfolder per assignment.
  */
-import { existsSync, readdirSync } from "node:fs";
-import { join } from "node:path";
-import type { AssignmentKey } from "../../../application/assignment/assignment.ts";
 import { handInFileName } from "../../../application/assignment/hand-in.ts";
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -16,13 +13,15 @@ import {
 	type SeedTester,
 } from "../../assignment/new-assignment.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
+import { WorkingCopies } from "../../assignment/working-copies.ts";
+import type { MarkOptions } from "../../marking/class-marking.ts";
+import type { Connection } from "../connection/connection.ts";
 import { MarkingFolder } from "../../marking/marking-folder.ts";
 import { lessonIds, readListedLessonText, withLibraryLabs } from "../../run/lesson-catalog.ts";
 import { attachPickedPrograms } from "../../run/lesson-lab-files.ts";
 import type { ProgressListener } from "../../threads/worker-protocol.ts";
 import type { Download, FileTransfers } from "../transfers/file-transfers.ts";
 
-type MarkingReply = CallReply<"marking.run">;
 type FileView = CallReply<"marking.download">["file"];
 
 const toFileView = ({ ticket, name, bytes }: Download): FileView => ({ ticket, name, bytes });
@@ -62,7 +61,6 @@ export interface AssignmentsDependencies {
 export class Assignments {
 	readonly #files: FileTransfers;
 	readonly #libraryFolder: string;
-	readonly #folder: string;
 	readonly #onBug: (error: unknown) => void;
 	/** Pools with work in progress. */
 	readonly #pools = new Set<WorkPool>();
@@ -70,7 +68,6 @@ export class Assignments {
 	constructor({ files, libraryFolder, onBug }: AssignmentsDependencies) {
 		this.#files = files;
 		this.#libraryFolder = libraryFolder;
-		this.#folder = join(libraryFolder, ".marking");
 		this.#onBug = onBug;
 	}
 
@@ -93,33 +90,20 @@ export class Assignments {
 		}
 	}
 
-	/** @throws QuorateError `usage`, `lab-invalid`, `too-busy` */
-	make(request: CallRequest<"assignments.make">, onProgress: ProgressListener): Promise<CallReply<"assignments.make">> {
-		const lessons = loadAssignedLessons(request.lessons, this.#libraryFolder);
-		return this.offerFiles((tester) => makeAssignment({ ...request, lessons }, tester), lessons, onProgress);
+	/** Reports its progress to the window. @throws QuorateError `too-busy` */
+	withSeedTester<Result>(connection: Pick<Connection, "push">, task: (tester: SeedTester) => Promise<Result>): Promise<Result> {
+		const onProgress: ProgressListener = (done, total) => connection.push("assignmentProgress", { done, total });
+		return this.#withPool((pool) => task(createSeedTester(pool, onProgress)));
 	}
 
-	/** Offers the key that `build` makes from these lessons, and its assignment, as downloads. */
-	async offerFiles(
-		build: (tester: SeedTester) => Promise<AssignmentKey>,
-		lessons: readonly AssignedLesson[],
-		onProgress: ProgressListener,
-	): Promise<CallReply<"assignments.make">> {
-		const key = await this.#withPool((pool) => build(createSeedTester(pool, onProgress)));
-		const { title } = key.assignment;
-		const offerJson = (content: object, suffix: "assignment" | "key"): FileView =>
-			toFileView(
-				this.#files.addDownloadFromBytes(new TextEncoder().encode(`${JSON.stringify(content)}\n`), {
-					name: `${title}.${suffix}.json`,
-					mediaType: "application/json",
-					isPrivate: suffix === "key",
-				}),
-			);
-		return {
-			assignment: offerJson(key.assignment, "assignment"),
-			key: offerJson(key, "key"),
-			warnings: listLessonWarnings(lessons),
-		};
+	/** @throws QuorateError `usage`, `lab-invalid`, `too-busy` */
+	async make(request: CallRequest<"assignments.make">, connection: Pick<Connection, "push">): Promise<CallReply<"assignments.make">> {
+		const lessons = loadAssignedLessons(request.lessons, this.#libraryFolder);
+		const key = await this.withSeedTester(connection, (tester) => makeAssignment({ ...request, lessons }, tester));
+		this.folderOf(key.assignment.id).open(key);
+		const copies = new WorkingCopies(this.#libraryFolder, key);
+		for (const [part, { lesson, text }] of request.lessons.entries()) if (text === null) copies.link(part, lesson);
+		return { assignment: key.assignment.id, warnings: listLessonWarnings(lessons) };
 	}
 
 	/** Offers the hand-in file at `path` as a download. */
@@ -132,33 +116,18 @@ export class Assignments {
 	// --- marking
 
 	folderOf(assignment: string): MarkingFolder {
-		return new MarkingFolder(join(this.#folder, assignment));
+		return MarkingFolder.in(this.#libraryFolder, assignment);
 	}
 
-	/** Lists the assignments whose marking has started, most recently opened first. */
-	listStarted(): CallReply<"marking.list">["assignments"] {
-		const names = existsSync(this.#folder) ? readdirSync(this.#folder) : [];
-		const started = names.flatMap((assignment) => {
-			try {
-				const folder = this.folderOf(assignment);
-				return [{ assignment, title: folder.load().key.assignment.title, openedMs: folder.openedMs }];
-			} catch (error) {
-				if (error instanceof QuorateError) return []; // its key is missing or from a newer version
-				throw error;
-			}
-		});
-		return started.toSorted((a, b) => b.openedMs - a.openedMs).map(({ assignment, title }) => ({ assignment, title }));
-	}
-
-	/** @param signal aborts when the window closes; marking resumes when the key is opened again */
-	async mark(assignment: string, onProgress: ProgressListener, signal: AbortSignal): Promise<MarkingReply> {
-		await this.#withPool(async (pool) => {
+	/** @param signal aborts when the window closes; marking resumes when the assignment is opened again */
+	withMarkOptions<Result>(
+		{ onProgress, signal }: { readonly onProgress: ProgressListener; readonly signal: AbortSignal },
+		task: (options: MarkOptions) => Promise<Result>,
+	): Promise<Result> {
+		return this.#withPool((pool) => {
 			const stop = (): void => void pool.close();
 			signal.addEventListener("abort", stop);
-			await this.folderOf(assignment)
-				.mark({ pool, signal, onProgress, onBug: this.#onBug })
-				.finally(() => signal.removeEventListener("abort", stop));
+			return task({ pool, signal, onProgress, onBug: this.#onBug }).finally(() => signal.removeEventListener("abort", stop));
 		});
-		return this.folderOf(assignment).view();
 	}
 }

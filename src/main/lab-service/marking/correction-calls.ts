@@ -1,58 +1,35 @@
-/** Call handlers for correcting an assignment that students have. */
-import { type AssignmentKey, readKey } from "../../../application/assignment/assignment.ts";
+/** Call handlers for correcting an assignment of the library. */
+import { listUndecided, refuseCorrection } from "../../../application/assignment/correction/correction.ts";
 import type { CallRequest } from "../../../application/contract/calls.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
-import { QuorateError } from "../../../shared/errors.ts";
-import { planCorrection } from "../../assignment/correct-assignment.ts";
-import { PlanFolder } from "../../course/plan-folder.ts";
-import { readKeyFile } from "../../marking/key-file.ts";
+import { LibraryCorrection } from "../../assignment/library-correction.ts";
+import { WorkingCopies } from "../../assignment/working-copies.ts";
+import { toOwnDocument } from "../../run/lesson-documents.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import { loadAssignedLessons } from "./assignments.ts";
 import type { MarkingCallsDependencies } from "./marking-calls.ts";
 
-type Request = CallRequest<"assignments.reviewCorrection">;
+type CorrectionCall = `assignments.${"reviewCorrection" | "correct" | "readLesson" | "linkLesson"}`;
 
-export function correctionCalls({
-	assignments,
-	library,
-	files,
-}: MarkingCallsDependencies): CallHandlers<
-	"assignments.reviewCorrection" | "assignments.correct" | "assignments.keepCorrection"
-> {
-	/** Corrections that were made on this computer count, even if the teacher opens the key from before them. */
-	const findKey = (source: Request["source"]): AssignmentKey => {
-		if ("assignment" in source) return assignments.folderOf(source.assignment).load().key;
-		const key = readKey(source.key, "This file");
-		return assignments.folderOf(key.assignment.id).correctedVersionOf(key) ?? key;
+export function correctionCalls({ assignments, library }: MarkingCallsDependencies): CallHandlers<CorrectionCall> {
+	const load = (request: CallRequest<"assignments.reviewCorrection">): LibraryCorrection => {
+		const lessons = loadAssignedLessons(request.lessons, library.folder).map(({ text }) => text);
+		return new LibraryCorrection({ ...request, lessons, library: library.folder });
 	};
-	const plan = ({ source, lessons, choices }: Request) => {
-		const key = findKey(source);
-		const assigned = loadAssignedLessons(lessons, library.folder);
-		return { key, assigned, ...planCorrection({ key, lessons: assigned.map(({ text }) => text), choices }) };
-	};
+	const copiesOf = (assignment: string): WorkingCopies =>
+		new WorkingCopies(library.folder, assignments.folderOf(assignment).readKey());
 	return {
-		"assignments.reviewCorrection": (request) => {
-			const { key, review } = plan(request);
-			const { title, edition, parts } = key.assignment;
-			const lessons = parts.flatMap(({ cases }) =>
-				cases.slice(0, 1).map(({ lesson }) => ({ id: lesson.id, title: lesson.title })),
-			);
-			return { title, edition, lessons, review };
-		},
-		"assignments.correct": ({ review: seen, ...request }, connection) => {
-			const { review, verify, assigned } = plan(request);
+		"assignments.reviewCorrection": (request) => load(request).describe(),
+		"assignments.correct": async ({ review: seen, ...request }, connection) => {
+			const correction = load(request);
+			const { review, verify } = correction.plan();
 			if (canonicalJson(review) !== canonicalJson(seen))
-				throw new QuorateError("usage", "The lesson or the key has changed since this list was made", {
-					advice: "Close this dialog, open it again, and read the list once more.",
-				});
-			return assignments.offerFiles(verify, assigned, (done, total) =>
-				connection.push("assignmentProgress", { done, total }),
-			);
+				refuseCorrection("The lesson or the key has changed since this list was made", "Read the list once more.");
+			if (listUndecided(review, request.choices).length > 0) refuseCorrection("A changed answer needs your decision");
+			return emptyReply(correction.store(await assignments.withSeedTester(connection, verify)));
 		},
-		"assignments.keepCorrection": ({ ticket }) => {
-			const key = readKeyFile(files.get(ticket).path);
-			assignments.folderOf(key.assignment.id).open(key);
-			return emptyReply(new PlanFolder(library.folder).updateOffered(key.assignment));
-		},
+		"assignments.readLesson": ({ assignment, part }) =>
+			toOwnDocument(copiesOf(assignment).original(part) ?? refuseCorrection("The key does not have this lesson's file")),
+		"assignments.linkLesson": ({ assignment, part, lesson }) => emptyReply(copiesOf(assignment).link(part, lesson)),
 	};
 }

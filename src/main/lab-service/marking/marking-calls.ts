@@ -4,7 +4,6 @@ import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { zipSync } from "fflate/browser";
-import { readKey } from "../../../application/assignment/assignment.ts";
 import { handInFileName } from "../../../application/assignment/hand-in.ts";
 import type { CallName, CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import { palettes } from "../../../application/drawing/palette.ts";
@@ -152,14 +151,6 @@ export function markingCalls({
 		return { session };
 	};
 	return {
-		"marking.open": (request) => {
-			const key = readKey(request.key, "This file");
-			const folder = assignments.folderOf(key.assignment.id);
-			const warnings = folder.open(key);
-			const view = folder.view();
-			return { ...view, warnings: [...warnings, ...view.warnings] };
-		},
-		"marking.list": () => ({ assignments: assignments.listStarted() }),
 		"marking.continue": ({ assignment }) => assignments.folderOf(assignment).view(),
 		"marking.add": async ({ assignment, upload, path, download }, connection) => {
 			const uploaded = await files.end(connection, upload);
@@ -170,8 +161,17 @@ export function markingCalls({
 					.finally(() => files.discard(uploaded.path)),
 			);
 		},
-		"marking.run": ({ assignment }, connection, signal) =>
-			assignments.mark(assignment, (done, total) => connection.push("assignmentProgress", { done, total }), signal),
+		"marking.run": async ({ assignment }, connection, signal) => {
+			const folder = assignments.folderOf(assignment);
+			const onProgress = (done: number, total: number): void => connection.push("assignmentProgress", { done, total });
+			await assignments.withMarkOptions({ onProgress, signal }, (options) => folder.mark(options));
+			return folder.view();
+		},
+		"marking.preview": async ({ assignment, correction }, _, signal) => ({
+			changes: await assignments.withMarkOptions({ onProgress: () => {}, signal }, (options) =>
+				assignments.folderOf(assignment).preview(correction, options),
+			),
+		}),
 		"marking.save": ({ assignment, changes }) =>
 			assignments.folderOf(assignment).store.write((tables) => {
 				const conflicts = changes.flatMap((change) => tables.apply(change));
@@ -215,6 +215,6 @@ export function markingCalls({
 		},
 		"marking.similarAnswers": ({ assignment }, _, signal) =>
 			findSimilarAnswers(assignments.folderOf(assignment).load(), signal),
-		"marking.remove": ({ assignment }) => emptyReply(assignments.folderOf(assignment).remove()),
+		"marking.remove": ({ assignment }) => emptyReply(assignments.folderOf(assignment).removeClass()),
 	};
 }

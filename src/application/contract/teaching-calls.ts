@@ -1,0 +1,68 @@
+/** Calls for the teacher's list of courses and assignments. Pure. */
+import { count, emptyObject, type Infer, text, uploadId, z } from "../../shared/encoding/schema.ts";
+import { assignmentId, assignmentLimits } from "../assignment/assignment.ts";
+import { deadlineSchema } from "../assignment/deadline.ts";
+import { courseId, courseTitle } from "../course/course.ts";
+import { publication } from "../course/publication.ts";
+
+const title = text(assignmentLimits.titleChars);
+
+const teachingItem = z.strictObject({
+	kind: z.enum(["course", "assignment"]),
+	id: courseId,
+	title,
+	/** 0 for a course that has never been published. */
+	edition: count,
+	/** The deadline of an assignment. For a course, its earliest opening date or deadline. */
+	date: deadlineSchema.optional(),
+	/** Those whose keys the library has: the assignment itself, or those of the course. */
+	assignments: z.array(z.strictObject({ id: assignmentId, title })),
+	/** The teacher's last choice, or the default. */
+	publication,
+	isPublished: z.boolean(),
+	/** For an assignment: the present key has not been saved to a file, nor opened from one. */
+	lacksBackup: z.boolean(),
+});
+export type TeachingItem = Infer<typeof teachingItem>;
+
+const ofItem = z.strictObject({ id: courseId });
+const keyDifference = z.strictObject({ subject: z.string(), master: z.string(), other: z.string() });
+
+export const teachingCalls = {
+	/** The courses, then the assignments, each with the most recent first. */
+	"teaching.list": {
+		request: emptyObject,
+		reply: z.strictObject({
+			items: z.array(teachingItem),
+			invalid: z.array(z.strictObject({ file: z.string(), problem: z.string() })),
+		}),
+	},
+	/** The ids of the items that have changed since they were published. Parses their lessons, so it is slow. */
+	"teaching.listChanged": { request: emptyObject, reply: z.strictObject({ ids: z.array(courseId) }) },
+	/**
+	 * Puts a key into the library. If it has `diverged` from the library's, nothing changes until `master` says which one
+	 * continues. In `differences`, the master is the library's key.
+	 */
+	"teaching.openKey": {
+		request: z.strictObject({ upload: uploadId, master: z.enum(["stored", "opened"]).optional() }),
+		reply: z.strictObject({
+			assignment: assignmentId,
+			title,
+			relation: z.enum(["first", "same", "newer", "older", "diverged"]),
+			differences: z.array(keyDifference),
+		}),
+	},
+	/** Installs the present state in this library, as a student would have it. Makes no edition. */
+	"teaching.try": { request: ofItem, reply: emptyObject },
+	/** Call when the file for students has been saved. */
+	"teaching.recordPublication": { request: ofItem.extend({ publication }), reply: emptyObject },
+	/** Call when the key has been saved to a file. */
+	"teaching.recordBackup": { request: ofItem, reply: emptyObject },
+	/** Copies a course with its assignments, and moves their dates. `assignmentProgress` pushes report progress. */
+	"teaching.copyCourse": {
+		request: ofItem.extend({ title: courseTitle.min(1), weeks: z.int().min(-520).max(520) }),
+		reply: ofItem,
+	},
+	/** For an assignment, this includes its key, its hand-ins and their marks. */
+	"teaching.delete": { request: ofItem, reply: emptyObject },
+} as const;

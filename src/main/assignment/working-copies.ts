@@ -1,0 +1,73 @@
+/**
+ * Finds the library's lessons in which a teacher edits the lessons of an assignment. The key is the master: a working
+ * copy is only where its next correction is written, and one that the key has left behind is ignored.
+ */
+import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
+import { questionsOf } from "../../application/assignment/questions.ts";
+import { contentIdOf } from "../../application/lesson/editions/layout.ts";
+import type { Lesson } from "../../application/lesson/lesson.ts";
+import { base64Of } from "../../application/lesson/pictures.ts";
+import { lessonFileName } from "../../application/lesson-editor/lesson-document.ts";
+import { z } from "../../shared/encoding/schema.ts";
+import { required, unlessInvalid } from "../../shared/errors.ts";
+import { replaceFileSync } from "../files/atomic-file.ts";
+import { readCached } from "../marking/cached-json.ts";
+import { MarkingFolder } from "../marking/marking-folder.ts";
+import { allLessonIds, type LessonText, lessonIds, parseWithLabs, readListedLessonText } from "../run/lesson-catalog.ts";
+import { firstCases } from "./correct-assignment.ts";
+import { expandCases } from "./new-assignment.ts";
+
+/** By part: the library's lesson, and the content id of the key's source when the two were last in step. */
+const linksSchema = z.record(z.string(), z.strictObject({ lesson: z.string(), source: z.string() }));
+
+function isRelated(text: LessonText, assigned: Lesson): boolean {
+	const lesson = unlessInvalid(() => parseWithLabs(expandCases({ text })[0] ?? text).lesson);
+	const ids = questionsOf(assigned).map(({ id }) => id);
+	return lesson !== null && (lesson.title === assigned.title || questionsOf(lesson).some(({ id }) => ids.includes(id)));
+}
+
+export class WorkingCopies {
+	readonly #library: string;
+	readonly #key: AssignmentKey;
+	readonly #path: string;
+
+	constructor(library: string, key: AssignmentKey) {
+		this.#library = library;
+		this.#key = key;
+		this.#path = MarkingFolder.in(library, key.assignment.id).pathOf("lessons.json");
+	}
+
+	#sourceId(part: number): string {
+		return contentIdOf(this.#key.parts[part]?.source?.text ?? "");
+	}
+
+	/** The lesson from which the key was made: its own source, or else the built-in lesson of that name. */
+	original(part: number): LessonText | undefined {
+		const { id } = required(firstCases(this.#key)[part], "a part");
+		const source = this.#key.parts[part]?.source;
+		if (source === undefined) return lessonIds().includes(id) ? readListedLessonText(id) : undefined;
+		const pictures = Object.entries(picturesByLesson(this.#key)[id] ?? {});
+		const pictureFiles = Object.fromEntries(pictures.map(([name, url]) => [name, Buffer.from(base64Of(url), "base64")]));
+		return { ...source, pictureFiles, id, fileName: lessonFileName, language: "en", library: this.#library };
+	}
+
+	/** Without a link, a lesson of the same name counts if it has the same title or a question in common. */
+	find(part: number): LessonText | undefined {
+		const library = this.#library;
+		const assigned = required(firstCases(this.#key)[part], "a part");
+		const link = readCached(this.#path, linksSchema)?.[part];
+		const id = link?.lesson ?? assigned.id;
+		if (lessonIds().includes(id) || !allLessonIds({ library }).includes(id)) return undefined;
+		const copy = readListedLessonText(id, "en", { library });
+		const { source, formerSources = [] } = required(this.#key.parts[part], "a part");
+		if (link?.source === this.#sourceId(part) || copy.text === source?.text) return copy;
+		if (formerSources.includes(contentIdOf(copy.text))) return undefined;
+		return link !== undefined || isRelated(copy, assigned) ? copy : undefined;
+	}
+
+	link(part: number, lesson: string): void {
+		const links = { ...readCached(this.#path, linksSchema), [part]: { lesson, source: this.#sourceId(part) } };
+		replaceFileSync(this.#path, JSON.stringify(links));
+	}
+}

@@ -1,0 +1,69 @@
+/** Copies a course for the next term. Its assignments become new ones, so the two classes' hand-ins stay apart. */
+import { randomBytes } from "node:crypto";
+import type { AssignmentKey } from "../../application/assignment/assignment.ts";
+import { copyKey } from "../../application/assignment/copy-key.ts";
+import { shiftDeadline } from "../../application/assignment/deadline.ts";
+import type { CallRequest } from "../../application/contract/calls.ts";
+import { type CourseItem } from "../../application/course/course.ts";
+import { withDeadline } from "../../application/marking/key-correction.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { firstCases, parseCases } from "../assignment/correct-assignment.ts";
+import { checkKey, drawTestSeed, type SeedTester } from "../assignment/new-assignment.ts";
+import { WorkingCopies } from "../assignment/working-copies.ts";
+import { MarkingFolder } from "../marking/marking-folder.ts";
+import { PlanFolder } from "./plan-folder.ts";
+
+const daysPerWeek = 7;
+const newId = (): string => randomBytes(8).toString("hex");
+const localOffsetMinutes = (localTime: string): number => -new Date(localTime).getTimezoneOffset();
+
+/** The last class's feedback has revealed a secret seed. Without their lessons' sources, the seeds cannot be tested anew. */
+async function withNewTestSeed(key: AssignmentKey, copies: WorkingCopies, tester: SeedTester): Promise<AssignmentKey> {
+	if (key.firstTestSeed === undefined) return key;
+	const cases = firstCases(key).flatMap((assigned, part) => {
+		const text = copies.original(part) ?? copies.find(part);
+		return text === undefined ? [] : parseCases(text, assigned);
+	});
+	return { ...key, firstTestSeed: (await drawTestSeed(cases, { tester })) ?? key.firstTestSeed };
+}
+
+/** @returns the id of the copy @throws QuorateError */
+export async function copyCourse(
+	{ library, id, title, weeks }: CallRequest<"teaching.copyCourse"> & { readonly library: string },
+	tester: SeedTester,
+): Promise<string> {
+	const plans = new PlanFolder(library);
+	const shift = (date: string): string => shiftDeadline(date, weeks * daysPerWeek, localOffsetMinutes);
+	const copiedKeys: { readonly key: AssignmentKey; readonly copies: WorkingCopies }[] = [];
+	const copyAssignment = async (item: CourseItem): Promise<string> => {
+		const folder = MarkingFolder.in(library, item.id);
+		if (!folder.hasKey)
+			throw new QuorateError("usage", `The key of “${item.title}” is not on this computer`, {
+				kept: "The course was not copied.",
+				advice: "Open that key first, or take the assignment out of the course.",
+			});
+		const original = folder.readKey();
+		const copies = new WorkingCopies(library, original);
+		const { deadline } = original.assignment;
+		const copied = withDeadline(copyKey(original, newId()), deadline === undefined ? null : shift(deadline));
+		copiedKeys.push({ key: checkKey(await withNewTestSeed(copied, copies, tester)), copies });
+		return copied.assignment.id;
+	};
+	const items: CourseItem[] = [];
+	for (const item of plans.plan(id).items) {
+		const itemId = item.kind === "assignment" ? await copyAssignment(item) : item.id;
+		items.push({ ...item, id: itemId, ...(item.opens && { opens: shift(item.opens) }) });
+	}
+	for (const { key, copies } of copiedKeys) {
+		MarkingFolder.in(library, key.assignment.id).open(key);
+		for (const part of key.parts.keys()) {
+			const lesson = copies.find(part)?.id;
+			if (lesson !== undefined) new WorkingCopies(library, key).link(part, lesson);
+		}
+	}
+	const copy = newId();
+	plans.create({ id: copy, title, items });
+	plans.recordPublication(copy, plans.lastPublication(id).publication);
+	plans.keepMaterial(copy, { of: id });
+	return copy;
+}

@@ -1,0 +1,114 @@
+/** Lists a library's courses and assignments for their teacher, and finds those with unpublished changes. */
+import { type Assignment, editionOf } from "../../application/assignment/assignment.ts";
+import { noChoices } from "../../application/assignment/correction/correction.ts";
+import type { CallReply } from "../../application/contract/calls.ts";
+import type { TeachingItem } from "../../application/contract/teaching-calls.ts";
+import type { CoursePlan } from "../../application/course/course-plan.ts";
+import { contentIdOf } from "../../application/lesson/editions/layout.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import { LibraryCorrection } from "../assignment/library-correction.ts";
+import { readKeyFile } from "../marking/key-file.ts";
+import { MarkingFolder } from "../marking/marking-folder.ts";
+import { describeFileProblem, type InvalidFile } from "../run/catalog-folders.ts";
+import { CourseMaterial } from "./make-course.ts";
+import { PlanFolder } from "./plan-folder.ts";
+
+/** A file that cannot be read must not hide the other items. */
+function orOnError<Value>(read: () => Value, fallback: Value): Value {
+	try {
+		return read();
+	} catch (error) {
+		if (error instanceof QuorateError && error.code !== "internal") return fallback;
+		throw error;
+	}
+}
+
+class TeachingLibrary {
+	readonly plans: readonly CoursePlan[];
+	readonly assignments: { readonly assignment: Assignment; readonly folder: MarkingFolder }[] = [];
+	readonly invalid: InvalidFile[];
+	readonly #folder: PlanFolder;
+	/** The assignments in the courses' last editions. */
+	readonly #inCourses: readonly Assignment[];
+
+	constructor(library: string) {
+		this.#folder = new PlanFolder(library);
+		const { plans, invalid } = this.#folder.list();
+		this.plans = plans;
+		this.invalid = [...invalid];
+		for (const folder of MarkingFolder.listIn(library)) {
+			try {
+				this.assignments.push({ assignment: readKeyFile(folder.keyPath).assignment, folder });
+			} catch (error) {
+				this.invalid.push({ file: folder.keyPath, problem: describeFileProblem(error) });
+			}
+		}
+		this.#inCourses = plans.flatMap(({ id }) => orOnError(() => this.#folder.lastEdition(id)?.assignments ?? [], []));
+	}
+
+	/** The content ids with which the assignment last went out, on its own or in a course. */
+	publishedContents({ id }: Assignment): readonly string[] {
+		const { content } = this.#folder.lastPublication(id);
+		const inCourses = this.#inCourses.filter((other) => other.id === id).map(contentIdOf);
+		return content === undefined ? inCourses : [content, ...inCourses];
+	}
+
+	describeCourse({ id, title, items }: CoursePlan): TeachingItem {
+		const edition = orOnError(() => this.#folder.lastEdition(id)?.edition ?? 0, 0);
+		const assignments = items.flatMap((item) => this.assignments.find(({ assignment }) => assignment.id === item.id)?.assignment ?? []);
+		const dates = [...items.map(({ opens }) => opens), ...assignments.map(({ deadline }) => deadline)];
+		const [date] = dates.filter((each) => each !== undefined).toSorted((a, b) => Date.parse(a) - Date.parse(b));
+		return {
+			kind: "course",
+			id,
+			title,
+			edition,
+			date,
+			assignments: assignments.map((assignment) => ({ id: assignment.id, title: assignment.title })),
+			publication: this.#folder.lastPublication(id).publication,
+			isPublished: edition > 0,
+			lacksBackup: false,
+		};
+	}
+
+	describeAssignment(assignment: Assignment, folder: MarkingFolder): TeachingItem {
+		const { id, title, deadline } = assignment;
+		return {
+			kind: "assignment",
+			id,
+			title,
+			edition: editionOf(assignment),
+			date: deadline,
+			assignments: [{ id, title }],
+			publication: this.#folder.lastPublication(id).publication,
+			isPublished: this.publishedContents(assignment).length > 0,
+			lacksBackup: !folder.hasBackup,
+		};
+	}
+}
+
+export function listTeachingItems(library: string): CallReply<"teaching.list"> {
+	const teaching = new TeachingLibrary(library);
+	const courses = teaching.plans.map((plan) => teaching.describeCourse(plan));
+	const assignments = teaching.assignments.map(({ assignment, folder }) => teaching.describeAssignment(assignment, folder));
+	return { items: [...courses, ...assignments], invalid: teaching.invalid };
+}
+
+export function listChangedItems(library: string): readonly string[] {
+	const teaching = new TeachingLibrary(library);
+	const isEdited = (assignment: string): boolean =>
+		new LibraryCorrection({ library, assignment, lessons: [], skipped: [], choices: noChoices }).lessons.some(({ hasChanges }) => hasChanges);
+	const all = teaching.assignments.map(({ assignment }) => assignment);
+	const edited = all.map(({ id }) => id).filter((id) => orOnError(() => isEdited(id), true));
+	const isAhead = (assignment: Assignment): boolean => {
+		const contents = teaching.publishedContents(assignment);
+		return contents.length > 0 && !contents.includes(contentIdOf(assignment));
+	};
+	const hasChanged = ({ id, items }: CoursePlan): boolean => {
+		const material = new CourseMaterial({ library, course: id });
+		if (material.previous === undefined) return false;
+		return items.some((item) => edited.includes(item.id)) || material.nextEdition() !== material.previous;
+	};
+	const courses = teaching.plans.filter((plan) => orOnError(() => hasChanged(plan), true));
+	return [...new Set([...edited, ...[...all.filter(isAhead), ...courses].map(({ id }) => id)])];
+}

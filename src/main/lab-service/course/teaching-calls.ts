@@ -1,0 +1,62 @@
+/** Handlers of the `teaching.*` calls. */
+import { writeFile } from "node:fs/promises";
+import type { teachingCalls } from "../../../application/contract/teaching-calls.ts";
+import { copyCourse } from "../../course/copy-course.ts";
+import { PlanFolder } from "../../course/plan-folder.ts";
+import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import { readKeyFile } from "../../marking/key-file.ts";
+import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
+import type { Assignments } from "../marking/assignments.ts";
+import { storeAssignment } from "../progress/stored-assignments.ts";
+import type { FileTransfers } from "../transfers/file-transfers.ts";
+import type { InstalledCourses, NamedFile } from "./installed-courses.ts";
+
+interface TeachingDependencies {
+	readonly libraryFolder: string;
+	readonly files: FileTransfers;
+	readonly fileReader: ReaderClient;
+	readonly exporter: ReaderClient;
+	readonly assignments: Assignments;
+	readonly courses: InstalledCourses;
+	withUpload<Reply>(owner: object, upload: string, use: (file: NamedFile) => Promise<Reply>): Promise<Reply>;
+}
+
+export function teachingHandlers(dependencies: TeachingDependencies): CallHandlers<keyof typeof teachingCalls> {
+	const { libraryFolder: library, files, fileReader, exporter, assignments, courses, withUpload } = dependencies;
+	const plans = new PlanFolder(library);
+	const tryCourse = async (course: string): Promise<void> => {
+		const path = files.newPath();
+		try {
+			await writeFile(path, await exporter.query("draftCourse", { library, course }));
+			await courses.install({ path, name: "The course" }, { isConfirmed: true });
+		} finally {
+			files.discard(path);
+		}
+	};
+	return {
+		"teaching.list": () => fileReader.query("teachingItems", { library }),
+		"teaching.listChanged": (_, __, signal) => exporter.query("changedItems", { library }, { signal }),
+		"teaching.openKey": ({ upload, master }, connection) =>
+			withUpload(connection, upload, async ({ path, name }) => {
+				const key = readKeyFile(path, name);
+				const { id: assignment, title } = key.assignment;
+				const folder = assignments.folderOf(assignment);
+				const opened = folder.open(key, master);
+				if (opened.relation !== "older" && opened.relation !== "diverged") folder.recordBackup(key);
+				return { assignment, title, ...opened };
+			}),
+		"teaching.try": async ({ id }) => {
+			const folder = assignments.folderOf(id);
+			return emptyReply(folder.hasKey ? storeAssignment(library, folder.readKey().assignment) : await tryCourse(id));
+		},
+		"teaching.recordPublication": ({ id, publication }) => emptyReply(plans.recordPublication(id, publication)),
+		"teaching.recordBackup": ({ id }) => emptyReply(assignments.folderOf(id).recordBackup()),
+		"teaching.copyCourse": async (request, connection) => ({
+			id: await assignments.withSeedTester(connection, (tester) => copyCourse({ ...request, library }, tester)),
+		}),
+		"teaching.delete": ({ id }) => {
+			assignments.folderOf(id).remove();
+			return emptyReply(plans.delete(id));
+		},
+	};
+}
