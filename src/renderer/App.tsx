@@ -4,8 +4,6 @@ import { LoaderCircle } from "lucide-react";
 import { lazy, type ReactElement, Suspense, useEffect } from "react";
 import type { AppController } from "./app/app-controller.ts";
 import { AssignmentScreen } from "./features/assignments/AssignmentScreen.tsx";
-import { CorrectAssignmentDialog } from "./features/assignments/CorrectAssignmentDialog.tsx";
-import { CreateAssignmentDialog } from "./features/assignments/CreateAssignmentDialog.tsx";
 import { ConnectionLostScreen } from "./features/connection-lost/ConnectionLostScreen.tsx";
 import { CourseScreen } from "./features/course/CourseScreen.tsx";
 import { Courses } from "./features/course/Courses.tsx";
@@ -28,6 +26,7 @@ import { MarkingScreen } from "./features/marking/MarkingScreen.tsx";
 import { RulesDialog } from "./features/marking/RulesDialog.tsx";
 import { SubmissionMatchingDialog } from "./features/marking/SubmissionMatchingDialog.tsx";
 import { TeacherScreen } from "./features/teacher/TeacherScreen.tsx";
+import { TeachingDialogs } from "./features/teacher/TeachingDialogs.tsx";
 import { onWindowKey } from "./keys.ts";
 import { AppContext, RunContext, useApp } from "./parts/context.ts";
 import { DropZone } from "./parts/DropZone.tsx";
@@ -66,6 +65,7 @@ export function App({ app }: { readonly app: AppController }): ReactElement {
 				<Screen />
 			</Suspense>
 			<Dialogs />
+			<TeachingDialogs />
 			<Help />
 			<OpeningIndicator />
 			<InlineNotice />
@@ -81,13 +81,14 @@ function Screen(): ReactElement {
 	const lesson = useStore(store, (state) => state.lesson);
 	const isExploring = useStore(store, (state) => state.isExploring);
 	const page = useStore(store, (state) => state.page);
+	const course = useStore(store, (state) => state.course);
 	if (lesson !== null && !isExploring) return <LessonScreen key={lesson.id} lesson={lesson} />;
 	if (run !== null) return <ExploreScreen key={run.id} run={run} />;
 	if (page === "editor" && editor !== null) return <EditorScreen editor={editor} />;
 	if (page === "write" || page === "lessonEditor") return <LessonEditorScreen />;
 	if (page === "build") return <BuildScreen />;
 	if (page === "teacher") return <TeacherScreen />;
-	if (page === "course") return <CourseScreen />;
+	if (page === "course" && course !== null) return <CourseScreen key={course} course={course} />;
 	if (page === "assignment") return <AssignmentScreen />;
 	if (page === "marking") return <MarkingScreen />;
 	return page === "labs" ? (
@@ -127,8 +128,6 @@ function Dialogs(): ReactElement | null {
 	if (dialog.kind === "handIn") return <HandInDialog {...dialog} />;
 	if (dialog.kind === "resetProgress") return <ResetProgressDialog />;
 	if (dialog.kind === "finish") return <SaveAndRemoveLearnerDialog />;
-	if (dialog.kind === "correctAssignment") return <CorrectAssignmentDialog />;
-	if (dialog.kind === "makeAssignment") return <CreateAssignmentDialog />;
 	if (dialog.kind === "markingRules") return <RulesDialog />;
 	if (dialog.kind === "correctKey") return <AnswerKeyCorrectionDialog />;
 	if (dialog.kind === "reconciliation") return <SubmissionMatchingDialog />;

@@ -31,5 +31,10 @@ export function copyKey(key: AssignmentKey, id: string): AssignmentKey {
 	const { revisions: _, fullPoints: __, originalCriteria: ___, ...rest } = key;
 	const { edition: _edition, editionIds: _ids, changes: _changes, ...assignment } = key.assignment;
 	const parts = assignment.parts.map((part, index) => copyAskedPart(part, required(key.parts[index], "a part"), id));
-	return { ...rest, version: assignmentVersion, assignment: { ...assignment, id, parts }, parts: key.parts.map(copySolvedPart) };
+	return {
+		...rest,
+		version: assignmentVersion,
+		assignment: { ...assignment, id, parts },
+		parts: key.parts.map(copySolvedPart),
+	};
 }

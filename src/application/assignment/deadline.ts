@@ -34,16 +34,6 @@ export function parseDeadline(typed: string, localOffsetMinutes: (localTime: str
 	});
 }
 
-/** Keeps the time of day. A deadline in this computer's zone follows its changes to and from summer time. */
-export function shiftDeadline(deadline: string, days: number, localOffsetMinutes: (localTime: string) => number): string {
-	const localTime = deadline.slice(0, 16);
-	const date = new Date(`${localTime}Z`);
-	date.setUTCDate(date.getUTCDate() + days);
-	const shifted = date.toISOString().slice(0, 16);
-	const isLocal = toDeadline(localTime, localOffsetMinutes(localTime)) === deadline;
-	return isLocal ? toDeadline(shifted, localOffsetMinutes(shifted)) : `${shifted}${deadline.slice(16)}`;
-}
-
 /** `15 January 2027, 23:59 (UTC+01:00)` */
 export function formatDeadline(deadline: string): string {
 	const [year, month, day] = deadline.slice(0, 10).split("-").map(Number);

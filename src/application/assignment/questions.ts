@@ -41,7 +41,10 @@ export const findQuestion = (lesson: Pick<Lesson, "steps">, id: string): Gradabl
 	questionsOf(lesson).find((block) => block.id === id);
 
 /** Replaces each block with any number of blocks. */
-export const mapBlocks = (lesson: Lesson, map: (block: LessonBlock) => LessonBlock | readonly LessonBlock[]): Lesson => ({
+export const mapBlocks = (
+	lesson: Lesson,
+	map: (block: LessonBlock) => LessonBlock | readonly LessonBlock[],
+): Lesson => ({
 	...lesson,
 	steps: lesson.steps.map((step) => ({ ...step, blocks: step.blocks.flatMap(map) })),
 });

@@ -1,6 +1,17 @@
 /** Schemas of the calls for creating, handing in and marking assignments. Pure. */
 
-import { bytes, count, emptyObject, type Infer, list, sessionId, text, ticket, uploadId, z } from "../../shared/encoding/schema.ts";
+import {
+	bytes,
+	count,
+	emptyObject,
+	type Infer,
+	list,
+	sessionId,
+	text,
+	ticket,
+	uploadId,
+	z,
+} from "../../shared/encoding/schema.ts";
 import { programLanguages } from "../../shared/program/language.ts";
 import { assignmentId, assignmentLimits, groupSize } from "../assignment/assignment.ts";
 import { correctionChoices, correctionReview } from "../assignment/correction/correction.ts";
@@ -9,10 +20,10 @@ import { handInHeader } from "../assignment/hand-in.ts";
 import { drawingThemes } from "../drawing/palette.ts";
 import { actionLog } from "../lesson/action-log.ts";
 import { lesson, lessonLimits } from "../lesson/lesson.ts";
-import { lessonDocument } from "../lesson-editor/lesson-document.ts";
 import { pictureLimits, picturesSchema } from "../lesson/pictures.ts";
-import { gradebookNames } from "../marking/gradebooks.ts";
+import { lessonDocument } from "../lesson-editor/lesson-document.ts";
 import { correctableQuestion } from "../marking/correctable-questions.ts";
+import { gradebookNames } from "../marking/gradebooks.ts";
 import { correction } from "../marking/key-correction.ts";
 import { decision, markEdit, markingLimits, markingRecords, totalChange } from "../marking/records.ts";
 import { similarityReport } from "../marking/similarity/report.ts";

@@ -32,7 +32,6 @@ import { assignmentCalls } from "./assignment-calls.ts";
 import { batchCalls } from "./batch-calls.ts";
 import { causeCalls } from "./cause-calls.ts";
 import { courseCalls } from "./course-calls.ts";
-import { teachingCalls } from "./teaching-calls.ts";
 import { desktopCalls, filePath } from "./desktop-calls.ts";
 import { editorCalls, guideCharsMax } from "./editor-calls.ts";
 import { exportCalls } from "./export-calls.ts";
@@ -43,6 +42,7 @@ import { openedFile } from "./opened-file.ts";
 import { ownLabCalls, ownLabId } from "./own-lab-calls.ts";
 import { progressCalls } from "./progress-calls.ts";
 import { selfTestCalls } from "./self-test.ts";
+import { teachingCalls } from "./teaching-calls.ts";
 import { detail, messageShapes, messageType, plan, runView, speed } from "./views.ts";
 
 export const contractVersion = 7;

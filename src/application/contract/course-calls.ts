@@ -70,7 +70,7 @@ export const courseCalls = {
 	/** From here on, `course` can also be an assignment, which then stands for a course with only that item. */
 	"coursePlans.check": {
 		request: ofCourse,
-		reply: z.strictObject({ findings, rewordings: z.array(rewording) }),
+		reply: z.strictObject({ findings, rewordings: z.array(rewording), libraryLessons: z.array(courseItem) }),
 	},
 	/** Lists the items that the one-file page cannot run. */
 	"coursePlans.checkPage": { request: ofCourse, reply: z.strictObject({ findings }) },

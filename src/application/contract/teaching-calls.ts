@@ -5,6 +5,7 @@ import { deadlineSchema } from "../assignment/deadline.ts";
 import { courseId, courseTitle } from "../course/course.ts";
 import { publication } from "../course/publication.ts";
 
+export const weeksShiftedMax = 520;
 const title = text(assignmentLimits.titleChars);
 
 const teachingItem = z.strictObject({
@@ -60,7 +61,7 @@ export const teachingCalls = {
 	"teaching.recordBackup": { request: ofItem, reply: emptyObject },
 	/** Copies a course with its assignments, and moves their dates. `assignmentProgress` pushes report progress. */
 	"teaching.copyCourse": {
-		request: ofItem.extend({ title: courseTitle.min(1), weeks: z.int().min(-520).max(520) }),
+		request: ofItem.extend({ title: courseTitle.min(1), weeks: z.int().min(-weeksShiftedMax).max(weeksShiftedMax) }),
 		reply: ofItem,
 	},
 	/** For an assignment, this includes its key, its hand-ins and their marks. */

@@ -168,7 +168,9 @@ function versionNotes({ name, needsDecision, isFromUnknownEdition, points, given
 	if (isFromUnknownEdition && points === null)
 		return [`${name} was answered in an edition that your key does not know. Open its key too, or give points.`];
 	return needsDecision && (given?.value.points ?? null) === null
-		? [`${name} has changed since this answer. Its points depend on whether the key was wrong, or it is a new question.`]
+		? [
+				`${name} has changed since this answer. Its points depend on whether the key was wrong, or it is a new question.`,
+			]
 		: [];
 }
 

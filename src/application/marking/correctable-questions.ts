@@ -57,17 +57,33 @@ export const correctableQuestion = z.strictObject({
 });
 export type CorrectableQuestion = Infer<typeof correctableQuestion>;
 
+/** The position of the first earlier version that waits for the teacher's decision, or -1. */
+export const findUndecided = ({ earlier }: CorrectableQuestion): number =>
+	earlier.findIndex(({ decision }) => decision === "undecided");
+
 /** The positions of the options in the author's order. A number in a correction refers to that, not to the shuffle. */
-export function listedOrder(key: AssignmentKey, { part, index }: { part: number; index: number }, block: GradableBlock): readonly number[] {
+export function listedOrder(
+	key: AssignmentKey,
+	{ part, index }: { part: number; index: number },
+	block: GradableBlock,
+): readonly number[] {
 	const texts = optionTexts(block);
-	const written = block.kind === "choice" ? writtenQuestion(required(key.parts[part], "a part"), index, block.id) : block;
+	const written =
+		block.kind === "choice" ? writtenQuestion(required(key.parts[part], "a part"), index, block.id) : block;
 	const matched = pairTexts(optionTexts(written ?? block), texts).filter((position) => position >= 0);
 	return [...new Set([...matched, ...texts.keys()])];
 }
 
 function toQuestionCase(block: GradableBlock, order: readonly number[]): QuestionCase {
 	const isChoice = block.kind === "choice";
-	const base = { text: block.text, options: [], isChoice, answer: null, answerInWords: describeAnswer(block), tolerance: null };
+	const base = {
+		text: block.text,
+		options: [],
+		isChoice,
+		answer: null,
+		answerInWords: describeAnswer(block),
+		tolerance: null,
+	};
 	switch (block.kind) {
 		case "choice": {
 			const options = order.flatMap((position) => block.options[position] ?? []);
@@ -100,7 +116,10 @@ function listCases(key: AssignmentKey, { part, id }: QuestionInKey, position: nu
 }
 
 /** With the position of each in the result of `editionsOfCase`. */
-export function findEarlierVersions(key: AssignmentKey, question: QuestionInKey): readonly { readonly position: number; readonly version: EarlierVersion }[] {
+export function findEarlierVersions(
+	key: AssignmentKey,
+	question: QuestionInKey,
+): readonly { readonly position: number; readonly version: EarlierVersion }[] {
 	const editions = editionsOfCase(key, { part: question.part, index: 0 });
 	const versions = new QuestionVersions(editions, question.id);
 	return versions.positions.flatMap((position) => {
@@ -121,7 +140,9 @@ export function findEarlierVersions(key: AssignmentKey, question: QuestionInKey)
 /** By `lesson/question`. */
 export function locateQuestions({ parts }: AssignmentKey): ReadonlyMap<string, QuestionInKey> {
 	const entries = parts.flatMap(({ cases }, part) =>
-		cases.flatMap((lesson) => questionsOf(lesson).map(({ id }) => [qualifiedQuestionId(lesson.id, id), { part, id }] as const)),
+		cases.flatMap((lesson) =>
+			questionsOf(lesson).map(({ id }) => [qualifiedQuestionId(lesson.id, id), { part, id }] as const),
+		),
 	);
 	return new Map(entries);
 }

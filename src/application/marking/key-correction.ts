@@ -8,14 +8,30 @@ import { type Infer, text, z } from "../../shared/encoding/schema.ts";
 import { QuorateError, required } from "../../shared/errors.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
-import { type AssignmentKey, answerDecisions, assignmentLimits, assignmentVersionFor } from "../assignment/assignment.ts";
-import { decideVersion, type QuestionInKey, supersedeAnswer, withPart } from "../assignment/correction/decide-version.ts";
+import {
+	type AssignmentKey,
+	answerDecisions,
+	assignmentLimits,
+	assignmentVersionFor,
+} from "../assignment/assignment.ts";
+import {
+	decideVersion,
+	type QuestionInKey,
+	supersedeAnswer,
+	withPart,
+} from "../assignment/correction/decide-version.ts";
 import { withWritten, writtenQuestion } from "../assignment/correction/stored-part.ts";
 import { deadlineSchema } from "../assignment/deadline.ts";
 import { reviseKey } from "../assignment/lineage.ts";
 import { type GradableBlock, mapQuestions } from "../assignment/questions.ts";
 import type { Lesson } from "../lesson/lesson.ts";
-import { findEarlierVersions, listCorrectableQuestions, listedOrder, locateQuestions, type QuestionCase } from "./correctable-questions.ts";
+import {
+	findEarlierVersions,
+	listCorrectableQuestions,
+	listedOrder,
+	locateQuestions,
+	type QuestionCase,
+} from "./correctable-questions.ts";
 import { parsePoints } from "./records.ts";
 
 export const correctionCharsMax = { answer: 8_192, tolerance: 100, points: 100 } as const;
@@ -106,7 +122,11 @@ function parseTolerance(typed: string): number {
 	);
 }
 
-function applyCorrection(block: GradableBlock, { answer, tolerance }: KeyCorrection, order: readonly number[]): GradableBlock {
+function applyCorrection(
+	block: GradableBlock,
+	{ answer, tolerance }: KeyCorrection,
+	order: readonly number[],
+): GradableBlock {
 	const updated = answer === undefined ? block : withAnswer(block, answer.trim(), order);
 	if (tolerance === undefined) return updated;
 	if (updated.kind !== "number") reject("Only a number question has a tolerance");
@@ -128,7 +148,10 @@ interface AnswerCorrection extends QuestionInKey {
 }
 
 /** @returns a function that corrects the lesson of one case */
-function correctCases(key: AssignmentKey, { part, id, correction, listed }: AnswerCorrection): (lesson: Lesson, index: number) => Lesson {
+function correctCases(
+	key: AssignmentKey,
+	{ part, id, correction, listed }: AnswerCorrection,
+): (lesson: Lesson, index: number) => Lesson {
 	if (correction.case !== undefined && listed[correction.case - 1] === undefined)
 		reject(`Expected a case from 1 to ${listed.length}`);
 	const differsByCase = new Set(listed.map(({ answer }) => answer)).size > 1;
@@ -144,7 +167,8 @@ function correctCases(key: AssignmentKey, { part, id, correction, listed }: Answ
 	};
 }
 
-const changesAnswer = ({ answer, tolerance }: KeyCorrection): boolean => answer !== undefined || tolerance !== undefined;
+const changesAnswer = ({ answer, tolerance }: KeyCorrection): boolean =>
+	answer !== undefined || tolerance !== undefined;
 
 function correctPresentAnswer(key: AssignmentKey, target: AnswerCorrection): AssignmentKey {
 	const { part, id, correction } = target;
@@ -162,19 +186,26 @@ function correctPresentAnswer(key: AssignmentKey, target: AnswerCorrection): Ass
 function correctEarlierVersion(key: AssignmentKey, question: QuestionInKey, correction: KeyCorrection): AssignmentKey {
 	const { question: name, earlier = 1, decision } = correction;
 	const versions = findEarlierVersions(key, question);
-	const { position, version } = versions[earlier - 1] ?? reject(`${name} has ${pluralise(versions.length, "earlier version")}`);
+	const { position, version } =
+		versions[earlier - 1] ?? reject(`${name} has ${pluralise(versions.length, "earlier version")}`);
 	if (decision === "wrongKey" && !version.canFollow)
 		reject(`That version of ${name} cannot take the present answer. Correct its own answer instead`);
-	const decided = decision === undefined || !version.canFollow ? key : decideVersion(key, { ...question, position, decision });
+	const decided =
+		decision === undefined || !version.canFollow ? key : decideVersion(key, { ...question, position, decision });
 	if (!changesAnswer(correction)) return decided;
 	if (decision === undefined ? !version.hasOwnAnswer : decision === "wrongKey")
-		reject(`That version of ${name} is marked with the later answer. To give it its own, call the later one a new question`);
+		reject(
+			`That version of ${name} is marked with the later answer. To give it its own, call the later one a new question`,
+		);
 	const correctCase = correctCases(key, { ...question, correction, listed: version.cases });
 	const { superseded = [], parallel = [] } = required(decided.parts[question.part], "a part");
 	const correctAt = <Entry extends (typeof superseded)[number]>(entries: readonly Entry[], target: number): Entry[] =>
 		entries.map((entry, index) =>
 			index === target
-				? { ...entry, cases: entry.cases.map(({ asked, solved }, number) => ({ asked, solved: correctCase(solved, number) })) }
+				? {
+						...entry,
+						cases: entry.cases.map(({ asked, solved }, number) => ({ asked, solved: correctCase(solved, number) })),
+					}
 				: entry,
 		);
 	const changes = version.isParallel
@@ -186,10 +217,15 @@ function correctEarlierVersion(key: AssignmentKey, question: QuestionInKey, corr
 function dropQuestion(key: AssignmentKey, { part, id }: QuestionInKey): AssignmentKey {
 	if (locateQuestions(key).size === 1) reject("The last question cannot be dropped");
 	const { cases } = required(key.parts[part], "a part");
-	return withPart(key, part, { cases: cases.map((lesson) => mapQuestions(lesson, (block) => (block.id === id ? [] : block))) });
+	return withPart(key, part, {
+		cases: cases.map((lesson) => mapQuestions(lesson, (block) => (block.id === id ? [] : block))),
+	});
 }
 
-function correctPoints(key: AssignmentKey, { question: name, points: typed, fullPoints: isFull }: KeyCorrection): AssignmentKey {
+function correctPoints(
+	key: AssignmentKey,
+	{ question: name, points: typed, fullPoints: isFull }: KeyCorrection,
+): AssignmentKey {
 	const points = typed === undefined ? undefined : parsePoints(typed);
 	if (typed !== undefined && (points === undefined || points > assignmentLimits.pointsMax))
 		reject(`Expected 0 to ${assignmentLimits.pointsMax} points; found "${typed}"`);
@@ -215,6 +251,7 @@ function correctQuestion(key: AssignmentKey, question: QuestionInKey, correction
 export function correctKey(key: AssignmentKey, correction: KeyCorrection): AssignmentKey {
 	const { question: name } = correction;
 	const questions = locateQuestions(key);
-	const question = questions.get(name) ?? reject(`There is no question "${name}"${suggestionHint(name, [...questions.keys()])}`);
+	const question =
+		questions.get(name) ?? reject(`There is no question "${name}"${suggestionHint(name, [...questions.keys()])}`);
 	return reviseKey(correctPoints(correctQuestion(key, question, correction), correction), key);
 }

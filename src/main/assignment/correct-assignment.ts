@@ -10,15 +10,15 @@ import {
 	refuseCorrection,
 } from "../../application/assignment/correction/correction.ts";
 import { withSource } from "../../application/assignment/correction/stored-part.ts";
-import { nextEdition, reviseKey } from "../../application/assignment/lineage.ts";
+import { formatDeadline } from "../../application/assignment/deadline.ts";
 import { keepOriginalCriteria } from "../../application/assignment/key-criteria.ts";
+import { nextEdition, reviseKey } from "../../application/assignment/lineage.ts";
 import { forAnswerKey, questionsOf } from "../../application/assignment/questions.ts";
 import { isDesign, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { requirePictures } from "../../application/lesson/missing-pictures.ts";
 import { listCorrectableQuestions } from "../../application/marking/correctable-questions.ts";
 import { withDeadline } from "../../application/marking/key-correction.ts";
-import { formatDeadline } from "../../application/assignment/deadline.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError, required } from "../../shared/errors.ts";
 import { pluralise } from "../../shared/plural.ts";

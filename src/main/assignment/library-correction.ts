@@ -62,7 +62,8 @@ export class LibraryCorrection {
 		} else {
 			// The original only lists the questions. An update of Quorate must not bring changes of a built-in lesson.
 			const { text, hasChanges } = this.#compare(part, () => this.#copies.original(part));
-			if (text !== undefined && (!hasChanges || this.key.parts[part]?.source !== undefined)) this.#taken.set(part, text);
+			if (text !== undefined && (!hasChanges || this.key.parts[part]?.source !== undefined))
+				this.#taken.set(part, text);
 		}
 		return { workingCopy, isEditable, ...changes };
 	}
@@ -70,7 +71,11 @@ export class LibraryCorrection {
 	/** @throws QuorateError `usage`, `lab-invalid` */
 	plan(): PlannedCorrection {
 		const lessons = [...this.#taken].map(([part, text]) => ({ ...text, part }));
-		return planCorrection({ key: this.key, lessons: lessons.toSorted((a, b) => a.part - b.part), choices: this.#options.choices });
+		return planCorrection({
+			key: this.key,
+			lessons: lessons.toSorted((a, b) => a.part - b.part),
+			choices: this.#options.choices,
+		});
 	}
 
 	describe(): CallReply<"assignments.reviewCorrection"> {

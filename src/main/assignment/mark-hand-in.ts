@@ -12,10 +12,9 @@ import {
 	wasAddedAfter,
 } from "../../application/assignment/correction/case-editions.ts";
 import { chooseMarks } from "../../application/assignment/correction/choose-marks.ts";
-import { editionIdOf, findSharedEdition } from "../../application/assignment/lineage.ts";
-import { resolveWork } from "../../application/lesson/editions/resolve-work.ts";
 import { applyFormat1Rules } from "../../application/assignment/format-1-marks.ts";
 import type { HandIn } from "../../application/assignment/hand-in.ts";
+import { editionIdOf, findSharedEdition } from "../../application/assignment/lineage.ts";
 import type { Flag, MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
 import { defaultPointsOf, markAnswer, type QuestionMark } from "../../application/assignment/points.ts";
 import {
@@ -26,6 +25,7 @@ import {
 	qualifiedQuestionId,
 } from "../../application/assignment/questions.ts";
 import { type AssignedCase, assignCases } from "../../application/assignment/student.ts";
+import { resolveWork } from "../../application/lesson/editions/resolve-work.ts";
 import { expressionsInLesson } from "../../application/lesson/expressions.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { defaultLessonSeed } from "../../application/lesson/simulation.ts";

@@ -44,7 +44,14 @@ import { suggestionHint } from "../../shared/text/nearest.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
 import { programVersion } from "../files/program-folder.ts";
 import { readLab } from "../run/lab-catalog.ts";
-import { createPlanCache, type LessonText, lessonIds, parseWithLabs, readListedLessonText, shippedLessons } from "../run/lesson-catalog.ts";
+import {
+	createPlanCache,
+	type LessonText,
+	lessonIds,
+	parseWithLabs,
+	readListedLessonText,
+	shippedLessons,
+} from "../run/lesson-catalog.ts";
 import { requireLanguage } from "../run/lesson-exercise.ts";
 import { timeFactorFor, type WorkPool } from "./work-pool.ts";
 
@@ -282,7 +289,11 @@ export function sourceOf({ id, text, labFiles = {} }: LessonText): KeyPart["sour
 	return lessonIds().includes(id) && readListedLessonText(id).text === text ? undefined : { text, labFiles };
 }
 
-function toSolvedPart({ text, isOpen }: AssignedLesson, cases: readonly Lesson[], shown: Pictures | undefined): KeyPart {
+function toSolvedPart(
+	{ text, isOpen }: AssignedLesson,
+	cases: readonly Lesson[],
+	shown: Pictures | undefined,
+): KeyPart {
 	const part: KeyPart = {
 		isOpen: isOpen && cases.some(hasPublicAnswers),
 		isShuffled: true,

@@ -14,7 +14,13 @@ import { required, unlessInvalid } from "../../shared/errors.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { readCached } from "../marking/cached-json.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
-import { allLessonIds, type LessonText, lessonIds, parseWithLabs, readListedLessonText } from "../run/lesson-catalog.ts";
+import {
+	allLessonIds,
+	type LessonText,
+	lessonIds,
+	parseWithLabs,
+	readListedLessonText,
+} from "../run/lesson-catalog.ts";
 import { firstCases } from "./correct-assignment.ts";
 import { expandCases } from "./new-assignment.ts";
 
@@ -48,7 +54,9 @@ export class WorkingCopies {
 		const source = this.#key.parts[part]?.source;
 		if (source === undefined) return lessonIds().includes(id) ? readListedLessonText(id) : undefined;
 		const pictures = Object.entries(picturesByLesson(this.#key)[id] ?? {});
-		const pictureFiles = Object.fromEntries(pictures.map(([name, url]) => [name, Buffer.from(base64Of(url), "base64")]));
+		const pictureFiles = Object.fromEntries(
+			pictures.map(([name, url]) => [name, Buffer.from(base64Of(url), "base64")]),
+		);
 		return { ...source, pictureFiles, id, fileName: lessonFileName, language: "en", library: this.#library };
 	}
 

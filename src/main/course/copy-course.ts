@@ -2,12 +2,12 @@
 import { randomBytes } from "node:crypto";
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import { copyKey } from "../../application/assignment/copy-key.ts";
-import { shiftDeadline } from "../../application/assignment/deadline.ts";
 import type { CallRequest } from "../../application/contract/calls.ts";
-import { type CourseItem } from "../../application/course/course.ts";
+import type { CourseItem } from "../../application/course/course.ts";
 import { withDeadline } from "../../application/marking/key-correction.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { firstCases, parseCases } from "../assignment/correct-assignment.ts";
+import { shiftDate } from "../assignment/local-dates.ts";
 import { checkKey, drawTestSeed, type SeedTester } from "../assignment/new-assignment.ts";
 import { WorkingCopies } from "../assignment/working-copies.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
@@ -15,7 +15,6 @@ import { PlanFolder } from "./plan-folder.ts";
 
 const daysPerWeek = 7;
 const newId = (): string => randomBytes(8).toString("hex");
-const localOffsetMinutes = (localTime: string): number => -new Date(localTime).getTimezoneOffset();
 
 /** The last class's feedback has revealed a secret seed. Without their lessons' sources, the seeds cannot be tested anew. */
 async function withNewTestSeed(key: AssignmentKey, copies: WorkingCopies, tester: SeedTester): Promise<AssignmentKey> {
@@ -33,7 +32,7 @@ export async function copyCourse(
 	tester: SeedTester,
 ): Promise<string> {
 	const plans = new PlanFolder(library);
-	const shift = (date: string): string => shiftDeadline(date, weeks * daysPerWeek, localOffsetMinutes);
+	const shift = (date: string): string => shiftDate(date, weeks * daysPerWeek);
 	const copiedKeys: { readonly key: AssignmentKey; readonly copies: WorkingCopies }[] = [];
 	const copyAssignment = async (item: CourseItem): Promise<string> => {
 		const folder = MarkingFolder.in(library, item.id);

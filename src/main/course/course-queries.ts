@@ -32,8 +32,8 @@ export const courseQueries = {
 		item: new PlanFolder(library).offerAssignment(readAssignmentFile({ path, name })),
 	}),
 	checkCourse(plan: OfPlan) {
-		const { findings, rewordings } = new CourseMaterial(plan);
-		return { findings, rewordings };
+		const { findings, rewordings, libraryLessons } = new CourseMaterial(plan);
+		return { findings, rewordings, libraryLessons };
 	},
 	checkCoursePage: (plan: OfPlan) => ({ findings: reviewCoursePage(new CourseMaterial(plan).content) }),
 	draftCourse: (plan: OfPlan) => courseJson(new CourseMaterial(plan).nextEdition()),

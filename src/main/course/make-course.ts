@@ -43,6 +43,7 @@ interface MaterialSource {
 /** The material of a plan, as the library has it now. */
 export class CourseMaterial {
 	readonly findings: CourseFinding[] = [];
+	readonly libraryLessons: CourseItem[] = [];
 	readonly previous: Course | undefined;
 	readonly content: CourseContent;
 	readonly #library: string;
@@ -94,6 +95,7 @@ export class CourseMaterial {
 			const translations = parsed.map(({ lesson }) => lesson);
 			this.findings.push(...parsed.flatMap(checkParsedLesson));
 			this.#lessons.push(...translations);
+			this.libraryLessons.push(item);
 			return translations[0]?.title ?? item.title;
 		}
 		if (kind === "lab" && libraryLabIds(library).includes(id)) {

@@ -4,7 +4,14 @@ import { join } from "node:path";
 import type { Assignment } from "../../application/assignment/assignment.ts";
 import { newerAssignment } from "../../application/assignment/lineage.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
-import { type Course, type CourseItem, compareEditions, courseJson, courseLimits, hasItem } from "../../application/course/course.ts";
+import {
+	type Course,
+	type CourseItem,
+	compareEditions,
+	courseJson,
+	courseLimits,
+	hasItem,
+} from "../../application/course/course.ts";
 import {
 	applyPlanEdit,
 	type CoursePlan,
@@ -15,19 +22,27 @@ import {
 import { defaultPublication, type Publication, publication } from "../../application/course/publication.ts";
 import { contentIdOf } from "../../application/lesson/editions/layout.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
-import { readCached } from "../marking/cached-json.ts";
-import { readKeyIfValid } from "../marking/key-file.ts";
-import { MarkingFolder } from "../marking/marking-folder.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { moveSync, removeSync } from "../files/held-file.ts";
 import { readTextFile } from "../files/text-file.ts";
+import { readCached } from "../marking/cached-json.ts";
+import { readKeyIfValid } from "../marking/key-file.ts";
+import { MarkingFolder } from "../marking/marking-folder.ts";
 import { readAssignmentFile } from "../run/assignment-file.ts";
 import { readIdFiles } from "../run/catalog-folders.ts";
 import { readCourseFile } from "../run/course-catalog.ts";
 
 /** The subfolders. A plan is deleted last, so that an interrupted deletion can be repeated. */
-const fileKinds = ["completion", "publications", "material", "assignments", "former-editions", "editions", "plans"] as const;
+const fileKinds = [
+	"completion",
+	"publications",
+	"material",
+	"assignments",
+	"former-editions",
+	"editions",
+	"plans",
+] as const;
 const planBytesMax = 2_097_152;
 
 const publicationRecord = z.strictObject({
@@ -112,8 +127,7 @@ export class PlanFolder {
 	}
 
 	delete(id: string): void {
-		for (const kind of fileKinds)
-			removeSync(this.#pathOf(kind, id));
+		for (const kind of fileKinds) removeSync(this.#pathOf(kind, id));
 	}
 
 	/** Not in the plan, which earlier releases must still read. Release 0.6.0 kept only the choice about completion. */

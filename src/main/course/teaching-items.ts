@@ -55,7 +55,9 @@ class TeachingLibrary {
 
 	describeCourse({ id, title, items }: CoursePlan): TeachingItem {
 		const edition = orOnError(() => this.#folder.lastEdition(id)?.edition ?? 0, 0);
-		const assignments = items.flatMap((item) => this.assignments.find(({ assignment }) => assignment.id === item.id)?.assignment ?? []);
+		const assignments = items.flatMap(
+			(item) => this.assignments.find(({ assignment }) => assignment.id === item.id)?.assignment ?? [],
+		);
 		const dates = [...items.map(({ opens }) => opens), ...assignments.map(({ deadline }) => deadline)];
 		const [date] = dates.filter((each) => each !== undefined).toSorted((a, b) => Date.parse(a) - Date.parse(b));
 		return {
@@ -90,14 +92,18 @@ class TeachingLibrary {
 export function listTeachingItems(library: string): CallReply<"teaching.list"> {
 	const teaching = new TeachingLibrary(library);
 	const courses = teaching.plans.map((plan) => teaching.describeCourse(plan));
-	const assignments = teaching.assignments.map(({ assignment, folder }) => teaching.describeAssignment(assignment, folder));
+	const assignments = teaching.assignments.map(({ assignment, folder }) =>
+		teaching.describeAssignment(assignment, folder),
+	);
 	return { items: [...courses, ...assignments], invalid: teaching.invalid };
 }
 
 export function listChangedItems(library: string): readonly string[] {
 	const teaching = new TeachingLibrary(library);
 	const isEdited = (assignment: string): boolean =>
-		new LibraryCorrection({ library, assignment, lessons: [], skipped: [], choices: noChoices }).lessons.some(({ hasChanges }) => hasChanges);
+		new LibraryCorrection({ library, assignment, lessons: [], skipped: [], choices: noChoices }).lessons.some(
+			({ hasChanges }) => hasChanges,
+		);
 	const all = teaching.assignments.map(({ assignment }) => assignment);
 	const edited = all.map(({ id }) => id).filter((id) => orOnError(() => isEdited(id), true));
 	const isAhead = (assignment: Assignment): boolean => {

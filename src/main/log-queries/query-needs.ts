@@ -83,7 +83,10 @@ export const queryNeeds: { readonly [Name in QueryName]: TaskDeclaration<QueryPa
 	// Courses
 	checkCourse: withFiles,
 	checkCoursePage: withFiles,
+	changedItems: withFiles,
 	coursePlans: withFiles,
+	draftCourse: withFiles,
+	teachingItems: withFiles,
 	courses: withFiles,
 	incomingCourse: withFiles,
 	offerAssignment: withFiles,

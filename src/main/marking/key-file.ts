@@ -79,7 +79,9 @@ export function readKeyToCorrect(path: string): AssignmentKey {
 	if (key.version >= 11) return key;
 	const original = listKeyBackups(path)
 		.map(readKeyIfValid)
-		.find((backup) => backup?.assignment.id === key.assignment.id && backup.assignment.edition === key.assignment.edition);
+		.find(
+			(backup) => backup?.assignment.id === key.assignment.id && backup.assignment.edition === key.assignment.edition,
+		);
 	const parts = key.parts.map((part, position) =>
 		withWritten(part, (index, id) => findQuestion(original?.parts[position]?.cases[index] ?? { steps: [] }, id)),
 	);

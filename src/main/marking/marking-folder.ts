@@ -9,22 +9,22 @@ import { basename, dirname, join, relative } from "node:path";
 import { type AssignmentKey, assignmentId } from "../../application/assignment/assignment.ts";
 import { joinKeys, listKeyDifferences } from "../../application/assignment/correction/parallel-key.ts";
 import { compareKeys } from "../../application/assignment/lineage.ts";
-import { contentIdOf } from "../../application/lesson/editions/layout.ts";
-import { z } from "../../shared/encoding/schema.ts";
-import { checkKey } from "../assignment/new-assignment.ts";
-import { replaceFileSync } from "../files/atomic-file.ts";
-import { listEntries } from "../run/catalog-folders.ts";
-import { readCached } from "./cached-json.ts";
 import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
+import { contentIdOf } from "../../application/lesson/editions/layout.ts";
 import { deriveClassResults, studentLabel } from "../../application/marking/class-results.ts";
 import { listCorrectableQuestions } from "../../application/marking/correctable-questions.ts";
 import type { Correction } from "../../application/marking/key-correction.ts";
 import type { MarkingRecords, TotalChange } from "../../application/marking/records.ts";
+import { z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { checkKey } from "../assignment/new-assignment.ts";
+import { replaceFileSync } from "../files/atomic-file.ts";
 import { makeFolderSync } from "../files/durable-folder.ts";
 import { hashFile } from "../files/hash.ts";
 import { moveSync, removeSync } from "../files/held-file.ts";
+import { listEntries } from "../run/catalog-folders.ts";
+import { readCached } from "./cached-json.ts";
 import { ClassMarking, isEveryFileMarked, type MarkOptions } from "./class-marking.ts";
 import {
 	correctKeyFile,
@@ -32,8 +32,8 @@ import {
 	listKeyBackups,
 	readCorrectedKey,
 	readKeyFile,
-	readKeyToCorrect,
 	readKeyIfValid,
+	readKeyToCorrect,
 	restorePreviousKey,
 	saveKey,
 	undoableBackup,
@@ -173,7 +173,9 @@ export class MarkingFolder {
 			.results()
 			.students.flatMap((result) => {
 				const [before, after] = [result.points, totals.get(result.student.id) ?? null];
-				return before === null || after === null || before === after ? [] : { student: studentLabel(result), before, after };
+				return before === null || after === null || before === after
+					? []
+					: { student: studentLabel(result), before, after };
 			});
 	}
 

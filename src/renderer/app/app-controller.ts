@@ -25,6 +25,7 @@ import { FreePlay } from "../features/library/state/free-play.ts";
 import { StoredRuns } from "../features/library/state/stored-runs.ts";
 import { Marking } from "../features/marking/state/marking.ts";
 import { browserEnvironment, PlatformSync } from "../features/platform/state/platform-sync.ts";
+import { Teaching } from "../features/teacher/state/teaching.ts";
 import type { AppHost } from "../shell/app-host.ts";
 import { type AppState, type Dialog, helpStorageKeys, initialAppState } from "../shell/app-state.ts";
 import { ComparisonController } from "../shell/comparison-controller.ts";
@@ -62,8 +63,8 @@ export class AppController implements AppHost {
 	readonly learners: Learners;
 	/** Null unless a learning platform shows this page. */
 	readonly platform: PlatformSync | null;
-	readonly assignmentMaker: AssignmentMaker;
-	readonly assignmentCorrector: AssignmentMaker;
+	readonly teaching: Teaching;
+	readonly assignmentMaker: AssignmentMaker = new AssignmentMaker(this);
 	readonly marking: Marking;
 	readonly editors: Editors;
 	readonly lessonEditors: LessonEditors = new LessonEditors(this);
@@ -82,14 +83,7 @@ export class AppController implements AppHost {
 		this.client = client;
 		this.learners = new Learners({ client, fail: (error) => this.fail(error) });
 		this.marking = new Marking({ client, fail: (error) => this.fail(error) });
-		const createMaker = (dialog: Dialog["kind"]): AssignmentMaker =>
-			new AssignmentMaker({
-				client,
-				fail: (error) => this.fail(error, { isOfDialog: this.state.dialog?.kind === dialog }),
-				save: (ticket) => this.save(ticket),
-			});
-		this.assignmentMaker = createMaker("makeAssignment");
-		this.assignmentCorrector = createMaker("correctAssignment");
+		this.teaching = new Teaching(this);
 		const theme = savedTheme();
 		applyTheme(theme);
 		const help = readStored(helpStorageKeys.isOpen) === null ? null : { target: undefined, isRestored: true };
@@ -220,8 +214,6 @@ export class AppController implements AppHost {
 	}
 
 	openDialog(dialog: Dialog | null): void {
-		this.assignmentMaker.clearIfSaved();
-		this.assignmentCorrector.clearIfSaved();
 		this.store.set({ dialog, notices: withoutDialogNotices(this.state.notices) });
 	}
 

@@ -35,12 +35,13 @@ export class AppScreens implements Screens {
 	}
 
 	route(): Route | null {
-		const { isOpening, page, assignment, lesson, current } = this.#app.state;
+		const { isOpening, page, assignment, course, lesson, current } = this.#app.state;
 		if (isOpening) return null;
 		const markedAssignment = page === "marking" ? this.#app.marking.store.get().opened?.assignment : undefined;
 		const editor = page === "editor" ? this.#app.editors.store.get().route : null;
 		return {
 			page,
+			...(page === "course" && course !== null && { course }),
 			...(editor === null ? {} : { editor }),
 			...(page === "lessonEditor" && { lessonEditor: this.#app.lessonEditors.store.get().route }),
 			assignment: (page === "assignment" ? assignment?.id : markedAssignment) ?? null,
@@ -69,7 +70,7 @@ export class AppScreens implements Screens {
 	}
 
 	/** @returns false when another page is shown instead */
-	async #showPage({ page, assignment, editor, lessonEditor }: Route): Promise<boolean> {
+	async #showPage({ page, assignment, course, editor, lessonEditor }: Route): Promise<boolean> {
 		const app = this.#app;
 		if (page === "editor") {
 			if (editor !== undefined && (await app.editors.restore(editor))) return true;
@@ -87,18 +88,28 @@ export class AppScreens implements Screens {
 			app.goHome();
 			return false;
 		}
-		const isAllowed = !app.state.areAnswersOff || !["teacher", "course", "marking", "write"].includes(page);
-		app.goHome(isAllowed ? page : "start");
-		if (isAllowed && assignment !== null) await this.#resumeMarking(assignment);
-		return isAllowed;
+		if (app.state.areAnswersOff && ["teacher", "course", "marking", "write"].includes(page)) {
+			app.goHome();
+			return false;
+		}
+		if (page === "marking") return this.#resumeMarking(assignment);
+		if (course !== undefined) app.store.set({ course });
+		app.goHome(page === "course" && course === undefined ? "teacher" : page);
+		return true;
 	}
 
-	async #resumeMarking(assignment: string): Promise<void> {
-		const { marking } = this.#app;
-		if (marking.store.get().opened?.assignment === assignment) return;
-		// Not awaited: it continues interrupted marking, which can take minutes.
-		if ((await marking.listStarted()).some((started) => started.assignment === assignment))
-			void this.#app.attempt(marking.continue(assignment));
+	/** @returns false if the library no longer has the assignment */
+	async #resumeMarking(assignment: string | null): Promise<boolean> {
+		const app = this.#app;
+		const isOpen = app.marking.store.get().opened?.assignment === assignment;
+		const { items } = isOpen ? { items: [] } : await app.client.call("teaching.list", {});
+		if (assignment === null || !(isOpen || items.some(({ id }) => id === assignment))) {
+			app.goHome("teacher");
+			return false;
+		}
+		if (!isOpen) await app.attempt(app.marking.open(assignment));
+		app.goHome("marking");
+		return true;
 	}
 
 	/** A lesson stays closed if its student has finished on this computer. */

@@ -55,15 +55,14 @@ async function openFile(app: AppController, file: File, kind: FileKind): Promise
 		const text = await readFileText(file, assignmentLimits.fileBytes, kind);
 		await app.lessons.openAssignment(readAssignment(text, file.name));
 	} else if (kind === "key") await openKey(app, file);
-	else if (kind === "course") await openCourse(app, file);
+	else if (kind === "course")
+		await (app.state.page === "teacher" ? app.teaching.openCourse(file) : openCourse(app, file));
 	else await continueWithFile(app, file);
 }
 
 async function openKey(app: AppController, file: File): Promise<void> {
 	if (app.state.areAnswersOff) return app.notify("warning", labels.isKey(file.name));
-	const key = await readFileText(file, assignmentLimits.fileBytes, "key");
-	app.goHome("marking");
-	await app.marking.openKey(key);
+	await app.teaching.openKey(file);
 }
 
 /** A teacher may only want to look at a hand-in, so its answers are restored only on request. */

@@ -1,12 +1,8 @@
 /** Opens lessons and assignments, and switches between a lesson and its run in the full workspace. */
 
-import {
-	type Assignment,
-	editionOf,
-	readAssignment,
-} from "../../application/assignment/assignment.ts";
-import { compareAssignments } from "../../application/assignment/lineage.ts";
+import { type Assignment, editionOf, readAssignment } from "../../application/assignment/assignment.ts";
 import { formatDeadline } from "../../application/assignment/deadline.ts";
+import { compareAssignments } from "../../application/assignment/lineage.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
 import { describeUnmetNeeds } from "../../application/contract/capabilities.ts";
 import { lessonNeeds } from "../../application/contract/material-needs.ts";

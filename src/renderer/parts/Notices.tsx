@@ -4,10 +4,10 @@
  */
 import { X } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, useRef } from "react";
+import { SeedTestRow } from "../features/teacher/SeedTestProgress.tsx";
 import { isBrief, type Notice, withoutDialogNotices } from "../state/notices.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
-import { AssignmentMakingRow } from "./AssignmentMakingRow.tsx";
 import { useApp } from "./context.ts";
 import { focusStage, isFocusLost } from "./focus.ts";
 import { Jobs } from "./Jobs.tsx";
@@ -57,8 +57,7 @@ export function NoticeRows(): ReactElement {
 				)}
 			</div>
 			<OwnLabRows />
-			<AssignmentMakingRow kind="makeAssignment" />
-			<AssignmentMakingRow kind="correctAssignment" />
+			<SeedTestRow />
 			<Jobs />
 		</div>
 	);

@@ -5,6 +5,7 @@ import type { CallReply } from "../../application/contract/calls.ts";
 import type { Capability } from "../../application/contract/capabilities.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import type { HandInView } from "../../application/contract/progress-calls.ts";
+import type { TeachingItem } from "../../application/contract/teaching-calls.ts";
 import type { TaskEdits } from "../../application/design-task/task-edits.ts";
 import type { LessonPart } from "../../application/lesson/step-count.ts";
 import type { Platform } from "../../application/marking/records.ts";
@@ -13,6 +14,7 @@ import type { RunComparison } from "../features/explore/state/run-comparison.ts"
 import type { RunController } from "../features/explore/state/run-controller.ts";
 import type { Point, StageView } from "../features/explore/state/run-state.ts";
 import type { LessonController } from "../features/lessons/state/lesson-controller.ts";
+import type { ItemAction } from "../features/teacher/state/teaching.ts";
 import type { JobView, LabSummary, RunView, SessionView } from "../state/contract-types.ts";
 import type { Notice } from "../state/notices.ts";
 import type { Theme } from "../state/theme.ts";
@@ -25,8 +27,14 @@ export type Dialog =
 	| { readonly kind: "keys" }
 	| { readonly kind: "export" | "sweep" | "search" }
 	| { readonly kind: "emptyTrash"; readonly sessions: number; readonly bytes: number }
-	| { readonly kind: "makeAssignment" }
-	| { readonly kind: "correctAssignment" }
+	| { readonly kind: "makeAssignment" | "platformSetup" }
+	| { readonly kind: "editAssignment"; readonly assignment: string }
+	| { readonly kind: "publish" | "copyCourse"; readonly item: TeachingItem }
+	| { readonly kind: "takeChanges"; readonly item: TeachingItem; readonly action: ItemAction }
+	| ({ readonly kind: "divergedKey"; readonly file: File } & Pick<
+			CallReply<"teaching.openKey">,
+			"title" | "differences"
+	  >)
 	| { readonly kind: "makeTask"; readonly savedEdits?: TaskEdits }
 	| { readonly kind: "correctKey" }
 	| { readonly kind: "markingRules" }
@@ -87,6 +95,8 @@ export interface AppState {
 	readonly runs: readonly RunView[];
 	/** The page shown when no lesson or run is open. */
 	readonly page: Route["page"];
+	/** The id of the course that the teacher edits. */
+	readonly course: string | null;
 	readonly storedAssignments: CallReply<"progress.listAssignments">["assignments"];
 	/** The assignment that the student has opened. */
 	readonly assignment: Assignment | null;
@@ -140,6 +150,7 @@ export function initialAppState(theme: Theme): AppState {
 		sessions: [],
 		runs: [],
 		page: "start",
+		course: null,
 		storedAssignments: [],
 		assignment: null,
 		lesson: null,

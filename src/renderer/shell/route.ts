@@ -21,9 +21,12 @@ const routeSchema = z.object({
 	/** Id of the assignment that the page shows or marks. */
 	assignment: text(64).nullable(),
 	lesson: text(64).nullable(),
+	course: text(64).optional(),
 	editor: editorRoute.optional(),
 	/** Without unsaved changes there is no such draft, and the origin is read again. */
-	lessonEditor: z.object({ draft: draftId, origin: lessonOrigin.nullable() }).optional(),
+	lessonEditor: z
+		.object({ draft: draftId, origin: lessonOrigin.nullable(), returnsToTeacher: z.boolean().optional() })
+		.optional(),
 	run: z.object({ session: sessionId, branch: branchNumber }).nullable(),
 });
 
@@ -46,6 +49,7 @@ export function isSameScreen(a: Route, b: Route): boolean {
 	return (
 		a.page === b.page &&
 		a.lesson === b.lesson &&
+		a.course === b.course &&
 		a.run?.session === b.run?.session &&
 		(a.page === "marking" || a.assignment === b.assignment)
 	);

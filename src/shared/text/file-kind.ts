@@ -14,7 +14,7 @@ export const fileKinds = {
 	session: { noun: "a session or a hand-in", advice: `${openAdvice}, or with quorate info.` },
 	progress: { noun: "a progress file", advice: `${openAdvice}.` },
 	assignment: { noun: "an assignment for students", advice: `${openAdvice}, or with quorate assignment work.` },
-	key: { noun: "the key of an assignment", advice: "Open it under “Mark hand-ins”, or with quorate mark --key." },
+	key: { noun: "the key of an assignment", advice: "Open it under “For teachers”, or with quorate mark --key." },
 	course: { noun: "a course", advice: `${openAdvice}, or with quorate course.` },
 	lab: { noun: "a lab", advice: `${openAdvice}, or with quorate run.` },
 	lesson: { noun: "a lesson", advice: `${openAdvice}, or with quorate lessons.` },

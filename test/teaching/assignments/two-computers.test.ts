@@ -119,14 +119,22 @@ class Term {
 
 	/** A new student, or one with an earlier edition, answers some questions. */
 	#work({ key, intent }: Computer): void {
-		const earlier = this.students.filter((each) => compareAssignments(key.assignment, { to: each.key.assignment }) === "newer");
-		const student = this.#dice.pick([...earlier, { pupil: new Pupil(`Student ${this.students.length}`, key), key, given: new Map() }]);
+		const earlier = this.students.filter(
+			(each) => compareAssignments(key.assignment, { to: each.key.assignment }) === "newer",
+		);
+		const student = this.#dice.pick([
+			...earlier,
+			{ pupil: new Pupil(`Student ${this.students.length}`, key), key, given: new Map() },
+		]);
 		if (!this.students.includes(student)) this.students.push(student);
 		student.key = key;
 		student.pupil.open(key);
 		for (const id of ids.filter(() => this.#dice.between(0, 4) > 0)) {
 			const [value, written] = [this.#dice.pick(values), intent.lesson[id]];
-			student.pupil.answer(id, { count: String(value), pick: [optionsOf(written)[value]!], rank: orderOf(written, value) }[id]);
+			student.pupil.answer(
+				id,
+				{ count: String(value), pick: [optionsOf(written)[value]!], rank: orderOf(written, value) }[id],
+			);
 			student.given.set(id, { premise: written.premise, value });
 		}
 	}
@@ -204,17 +212,29 @@ test.each(firstSeeds(8, 300))("seed %i: every mark is the one that the teacher m
 	const [master] = term.computers;
 	const isKnown = ({ key }: Student): boolean =>
 		["same", "older"].includes(compareAssignments(key.assignment, { to: master.key.assignment }));
-	const handIns = term.students.map((student) => ({ ...student, path: student.pupil.handIn(mkdtempSync(folder.file("in-"))) }));
+	const handIns = term.students.map((student) => ({
+		...student,
+		path: student.pupil.handIn(mkdtempSync(folder.file("in-"))),
+	}));
 	if (master.key.parts[0]?.parallel === undefined)
 		for (const handIn of handIns) expect(mark(handIn.path, master.key).isMarked).toBe(isKnown(handIn));
 	term.exchange(master);
 	const { answers, points, hasFullPoints } = master.intent;
 	for (const { path, given } of handIns) {
 		const isRight = (id: Id): boolean => given.has(id) && given.get(id)?.value === answers.get(given.get(id)!.premise);
-		const expected = ids.map((id) => `${id} ${hasFullPoints[id] || isRight(id) ? "right" : "not right"} of ${points[id]}`);
+		const expected = ids.map(
+			(id) => `${id} ${hasFullPoints[id] || isRight(id) ? "right" : "not right"} of ${points[id]}`,
+		);
 		const { questions, flags } = mark(path, master.key);
-		const actual = questions.map(({ question, points: got, pointsMax }) => `${question} ${got === pointsMax ? "right" : "not right"} of ${pointsMax}`);
+		const actual = questions.map(
+			({ question, points: got, pointsMax }) =>
+				`${question} ${got === pointsMax ? "right" : "not right"} of ${pointsMax}`,
+		);
 		const waiting = questions.filter(({ points: got, needsDecision }) => got === null || needsDecision);
-		expect({ actual, flags, waiting }, `${path}\n${term.steps.join("\n")}`).toEqual({ actual: expected, flags: [], waiting: [] });
+		expect({ actual, flags, waiting }, `${path}\n${term.steps.join("\n")}`).toEqual({
+			actual: expected,
+			flags: [],
+			waiting: [],
+		});
 	}
 });

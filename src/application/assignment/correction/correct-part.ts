@@ -6,6 +6,7 @@ import { findRewordedOptions } from "../../lesson/editions/next-edition.ts";
 import type { Lesson } from "../../lesson/lesson.ts";
 import { plainLine } from "../../lesson/lesson-text.ts";
 import { type AssignmentChange, type AssignmentKey, editionOf, type KeyPart } from "../assignment.ts";
+import { shuffleOptions } from "../option-order.ts";
 import { picturesOfCases, withoutPictures } from "../part-pictures.ts";
 import { defaultPointsOf } from "../points.ts";
 import {
@@ -30,7 +31,6 @@ import {
 	type QuestionChange,
 	withdrawal,
 } from "./question-changes.ts";
-import { shuffleOptions } from "../option-order.ts";
 import { describeAnswer, hasSameAnswer, keepCorrectedAnswer } from "./right-answers.ts";
 import { withNextHistory, withWritten, writtenQuestion } from "./stored-part.ts";
 
@@ -196,19 +196,29 @@ class PartCorrection {
 		if (replaced.length === 0 && contentOf(withoutPictures(asked)) === contentOf(withoutPictures(former.asked)))
 			return { asked: { ...asked, ...(former.asked.history && { history: former.asked.history }) }, solved };
 		const { confirmed } = choices;
-		return { asked: withNextHistory({ former: former.asked, lesson: asked }, { edition, replaced, confirmed }), solved };
+		return {
+			asked: withNextHistory({ former: former.asked, lesson: asked }, { edition, replaced, confirmed }),
+			solved,
+		};
 	}
 
-	#storeCases(cases: readonly CaseEdition[], changes: ReadonlyMap<string, QuestionChange>): Pick<CorrectedPart, "part" | "solvedPart"> {
+	#storeCases(
+		cases: readonly CaseEdition[],
+		changes: ReadonlyMap<string, QuestionChange>,
+	): Pick<CorrectedPart, "part" | "solvedPart"> {
 		const { key, part } = this.#options;
 		const formerPart = required(key.assignment.parts[part], "a part");
 		const { pictures: answerPictures, ...formerSolved } = this.#solvedPart;
-		const decisions = Object.fromEntries([...changes].flatMap(([id, { decision }]) => (decision ? [[id, decision]] : [])));
-		const isSuperseded = Object.keys(decisions).length > 0 || this.#pairs.some(({ former }, index) =>
-			questionsAsAsked(former).some(
-				(question) => !questionsAsAsked(required(cases[index], "a case")).includes(question),
-			),
+		const decisions = Object.fromEntries(
+			[...changes].flatMap(([id, { decision }]) => (decision ? [[id, decision]] : [])),
 		);
+		const isSuperseded =
+			Object.keys(decisions).length > 0 ||
+			this.#pairs.some(({ former }, index) =>
+				questionsAsAsked(former).some(
+					(question) => !questionsAsAsked(required(cases[index], "a case")).includes(question),
+				),
+			);
 		const formerCases = this.#pairs.map(({ former }) => ({
 			asked: withoutLabs(former.asked),
 			solved: withoutLabs(former.solved),
@@ -230,12 +240,15 @@ class PartCorrection {
 				})),
 				...shown,
 			},
-			solvedPart: withWritten({
-				...formerSolved,
-				cases: cases.map(({ solved }) => withoutPictures(solved)),
-				...picturesOfCases([...supersededLessons, ...cases.map(({ solved }) => solved)], shown.pictures),
-				...(superseded.length > 0 && { superseded }),
-			}, (index, id) => findQuestion(required(this.#corrected[index], "a case"), id)),
+			solvedPart: withWritten(
+				{
+					...formerSolved,
+					cases: cases.map(({ solved }) => withoutPictures(solved)),
+					...picturesOfCases([...supersededLessons, ...cases.map(({ solved }) => solved)], shown.pictures),
+					...(superseded.length > 0 && { superseded }),
+				},
+				(index, id) => findQuestion(required(this.#corrected[index], "a case"), id),
+			),
 		};
 	}
 

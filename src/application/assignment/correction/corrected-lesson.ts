@@ -92,7 +92,12 @@ export function fitToEdition(corrected: Lesson, { former, selected, isExcerpt }:
 	const isAllRequired = isExcerpt && former.steps.every(({ isOptional }) => !isOptional);
 	// A copy of a built-in lesson gives up the original's place on the start page, which is no change for students.
 	const { number, chapter } = former;
-	return { ...corrected, number, chapter, steps: isAllRequired ? steps.map((step) => ({ ...step, isOptional: false })) : steps };
+	return {
+		...corrected,
+		number,
+		chapter,
+		steps: isAllRequired ? steps.map((step) => ({ ...step, isOptional: false })) : steps,
+	};
 }
 
 /** Whether the corrected lesson has changes to labs or exercises, which the next edition leaves out. */

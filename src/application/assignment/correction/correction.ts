@@ -29,7 +29,14 @@ export const correctionChoices = z.strictObject({
 });
 export type CorrectionChoices = Infer<typeof correctionChoices>;
 
-export const noChoices: CorrectionChoices = { add: [], withdraw: [], confirmed: [], replaced: [], keepsReworded: false, points: {} };
+export const noChoices: CorrectionChoices = {
+	add: [],
+	withdraw: [],
+	confirmed: [],
+	replaced: [],
+	keepsReworded: false,
+	points: {},
+};
 
 const changedAnswer = z.strictObject({
 	/** `lesson/question` */
@@ -63,9 +70,14 @@ export const correctionReview = z.strictObject({
 export type CorrectionReview = Infer<typeof correctionReview>;
 
 /** The ids of the changed answers and options that the teacher has not decided on. */
-export function listUndecided({ answers, rewordings }: CorrectionReview, choices: CorrectionChoices): readonly string[] {
+export function listUndecided(
+	{ answers, rewordings }: CorrectionReview,
+	choices: CorrectionChoices,
+): readonly string[] {
 	const questions = answers.flatMap(({ name, isKept }) => (isKept ? [] : name));
-	const options = rewordings.flatMap(({ id, lesson, question }) => (id === qualifiedQuestionId(lesson, question) ? [] : id));
+	const options = rewordings.flatMap(({ id, lesson, question }) =>
+		id === qualifiedQuestionId(lesson, question) ? [] : id,
+	);
 	return [...questions, ...options].filter((id) => !choices.confirmed.includes(id) && !choices.replaced.includes(id));
 }
 

@@ -46,8 +46,15 @@ function askAgain(key: AssignmentKey, { part, id }: QuestionInKey): AssignmentKe
 	// The newest version has lasted until now. Unless it is the one that was decided on, it has the present answer.
 	const [newest, ...older] = key.parts[part]?.superseded ?? [];
 	const { decisions, ...version } = required(newest, "a version");
-	const extended = { ...version, edition: editionOf(assignment), decisions: { [id]: "wrongKey" as const, ...decisions } };
-	return { ...withPart(key, part, { superseded: [extended, ...older] }), assignment: nextEdition(assignment, { ...assignment, parts, changes }) };
+	const extended = {
+		...version,
+		edition: editionOf(assignment),
+		decisions: { [id]: "wrongKey" as const, ...decisions },
+	};
+	return {
+		...withPart(key, part, { superseded: [extended, ...older] }),
+		assignment: nextEdition(assignment, { ...assignment, parts, changes }),
+	};
 }
 
 /**

@@ -2,17 +2,18 @@
  * Joins two keys that were corrected on different computers. One of them continues as the master, and also keeps the
  * editions of the other, so that it can mark their hand-ins. Pure.
  */
+
+import { pluralise } from "../../../shared/plural.ts";
+import { contentIdOf } from "../../lesson/editions/layout.ts";
+import type { Lesson } from "../../lesson/lesson.ts";
 import { type AssignmentKey, editionOf, type KeyPart } from "../assignment.ts";
+import { formatDeadline } from "../deadline.ts";
 import { editionIdIn, lastSharedEdition, reviseKey } from "../lineage.ts";
 import { defaultPointsOf } from "../points.ts";
 import { mapQuestions, qualifiedQuestionId, questionsOf } from "../questions.ts";
 import { editionsOfCase, type NumberedCase, wasAddedAfter, withoutLabs } from "./case-editions.ts";
 import { QuestionVersions } from "./question-versions.ts";
 import { describeAnswer } from "./right-answers.ts";
-import { formatDeadline } from "../deadline.ts";
-import { pluralise } from "../../../shared/plural.ts";
-import { contentIdOf } from "../../lesson/editions/layout.ts";
-import type { Lesson } from "../../lesson/lesson.ts";
 
 type ParallelPart = NonNullable<KeyPart["parallel"]>[number];
 
@@ -24,7 +25,10 @@ export interface KeyPair {
 /** The ids of the other key's editions after the last shared one, up to `edition`. */
 function listUnsharedIds({ master, other }: KeyPair, edition = editionOf(other.assignment)): readonly string[] {
 	const shared = lastSharedEdition(master.assignment, other.assignment);
-	return Array.from({ length: edition - shared }, (_, offset) => editionIdIn(other.assignment, shared + offset + 1) ?? "");
+	return Array.from(
+		{ length: edition - shared },
+		(_, offset) => editionIdIn(other.assignment, shared + offset + 1) ?? "",
+	);
 }
 
 /** The other key's unshared editions of one part, each with the answers that count for it there. */
@@ -43,7 +47,10 @@ function extractEditions(keys: KeyPair, part: number): readonly ParallelPart[] {
 		const isBetween = (each: number): boolean =>
 			each > position && !versions.isParallel(each) && (firstCase[each]?.edition ?? 0) >= shared;
 		const question = { edition: shared, lesson: firstCase[0]?.asked.id ?? "", question: id };
-		return wasAddedAfter(other.assignment, question) || versions.positions.some((each) => isBetween(each) && versions.hasOwnAnswer(each));
+		return (
+			wasAddedAfter(other.assignment, question) ||
+			versions.positions.some((each) => isBetween(each) && versions.hasOwnAnswer(each))
+		);
 	};
 	return firstCase.flatMap(({ edition, editionIds, solved }, position) => {
 		// Of several entries for one edition, the first has its corrected answers.
@@ -68,7 +75,10 @@ export function joinKeys(keys: KeyPair): AssignmentKey {
 	const shared = lastSharedEdition(master.assignment, other.assignment);
 	const isOwn = (id: string): boolean => master.assignment.editionIds?.includes(id) === true;
 	const parts = master.parts.map((part, index): KeyPart => {
-		const inherited = (other.parts[index]?.parallel ?? []).map((entry) => ({ ...entry, sharedEdition: Math.min(entry.sharedEdition, shared) }));
+		const inherited = (other.parts[index]?.parallel ?? []).map((entry) => ({
+			...entry,
+			sharedEdition: Math.min(entry.sharedEdition, shared),
+		}));
 		const all = [...extractEditions(keys, index), ...(part.parallel ?? []), ...inherited];
 		const lastIds = all.map(({ editionIds }) => editionIds.at(-1) ?? "");
 		const parallel = all.filter((_, position) => {
@@ -81,7 +91,10 @@ export function joinKeys(keys: KeyPair): AssignmentKey {
 		const pictures = { ...Object.fromEntries(added), ...part.pictures };
 		// A library lesson with the other key's text must not count as a correction of this one.
 		const otherSource = other.parts[index]?.source?.text;
-		const otherSources = [...(other.parts[index]?.formerSources ?? []), ...(otherSource ? [contentIdOf(otherSource)] : [])];
+		const otherSources = [
+			...(other.parts[index]?.formerSources ?? []),
+			...(otherSource ? [contentIdOf(otherSource)] : []),
+		];
 		return {
 			...part,
 			...(parallel.length > 0 && { parallel }),
@@ -95,7 +108,9 @@ export function joinKeys(keys: KeyPair): AssignmentKey {
 /** What decides the marks, in words, by subject. */
 function summariseKey({ assignment, parts, points, fullPoints = [] }: AssignmentKey): ReadonlyMap<string, string> {
 	const questions = parts.flatMap(({ cases }) =>
-		cases.flatMap((lesson) => questionsOf(lesson).map((block) => ({ name: qualifiedQuestionId(lesson.id, block.id), block }))),
+		cases.flatMap((lesson) =>
+			questionsOf(lesson).map((block) => ({ name: qualifiedQuestionId(lesson.id, block.id), block })),
+		),
 	);
 	const summaries = [...Map.groupBy(questions, ({ name }) => name)].map(([name, versions]) => {
 		const answers = new Set(versions.map(({ block }) => describeAnswer(block)).filter((answer) => answer !== ""));
@@ -104,7 +119,11 @@ function summariseKey({ assignment, parts, points, fullPoints = [] }: Assignment
 		return [name, `${[...answers].join("; ")} (${share})`.trim()] as const;
 	});
 	const { deadline, title } = assignment;
-	return new Map([["Title", title], ["Deadline", deadline === undefined ? "none" : formatDeadline(deadline)], ...summaries]);
+	return new Map([
+		["Title", title],
+		["Deadline", deadline === undefined ? "none" : formatDeadline(deadline)],
+		...summaries,
+	]);
 }
 
 export interface KeyDifference {

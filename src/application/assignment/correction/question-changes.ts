@@ -39,7 +39,8 @@ function describeQuestion(block: GradableBlock, { withOptions }: { readonly with
 }
 
 function describeNewAnswer(after: GradableBlock, { inKey, inLesson }: ChangedAnswer): string {
-	if (after.kind === "write") return "Its model answer or criteria change. Look again at the answers that you have marked.";
+	if (after.kind === "write")
+		return "Its model answer or criteria change. Look again at the answers that you have marked.";
 	return `The right answer is now ${inLesson}, instead of ${inKey}. This applies to all hand-ins.`;
 }
 
@@ -83,7 +84,8 @@ export function compareQuestion({ former, next }: CasePair, id: string, choices:
 	if (canBeReplaced && replaced.includes(name))
 		return { ...replacement, rewordings: wordings, answer, decision: "newQuestion" };
 	const isConfirmed = confirmed.includes(name) || (keepsReworded && answer === undefined);
-	if (wordings.length > 0 && !isConfirmed) return { ...replacement, rewordings: wordings, answer, decision: "undecided" };
+	if (wordings.length > 0 && !isConfirmed)
+		return { ...replacement, rewordings: wordings, answer, decision: "undecided" };
 
 	const reworded = options.rewordings.map(({ from: _, to: __, ...rewording }) => rewording);
 	const { carried = [], lost = [] } = Object.groupBy(reworded, (each) =>

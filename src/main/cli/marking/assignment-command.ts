@@ -6,7 +6,12 @@ import { basename, dirname, join, resolve } from "node:path";
 import { type AssignmentKey, assignmentLimits } from "../../../application/assignment/assignment.ts";
 import { describeChanges } from "../../../application/assignment/correction/change-text.ts";
 import { formatDeadline, parseDeadline } from "../../../application/assignment/deadline.ts";
-import { type HandInHeader, handInEditionOf, handInFileName, studentSchema } from "../../../application/assignment/hand-in.ts";
+import {
+	type HandInHeader,
+	handInEditionOf,
+	handInFileName,
+	studentSchema,
+} from "../../../application/assignment/hand-in.ts";
 import { questionsOf } from "../../../application/assignment/questions.ts";
 import {
 	assignCases,
@@ -21,6 +26,7 @@ import { QuorateError } from "../../../shared/errors.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { AnswerSheet } from "../../assignment/answer-sheet.ts";
 import { openHandIn } from "../../assignment/hand-in-file.ts";
+import { localOffsetMinutes } from "../../assignment/local-dates.ts";
 import {
 	type AssignedLesson,
 	createSeedTester,
@@ -120,7 +126,7 @@ function parsePointsOption(argument: readonly string[]): AssignmentKey["points"]
 
 /** A time without a zone is in this computer's, with the offset of that day. @throws QuorateError `usage` */
 export function parseDeadlineOption(argument: string, terminal: Terminal): string | null {
-	const deadline = parseDeadline(argument, (localTime) => -new Date(localTime).getTimezoneOffset());
+	const deadline = parseDeadline(argument, localOffsetMinutes);
 	if (deadline !== null && Date.parse(deadline) < Date.now())
 		terminal.note(`quorate: the deadline ${formatDeadline(deadline)} is in the past. Check the date.`);
 	return deadline;

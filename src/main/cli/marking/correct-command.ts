@@ -11,9 +11,9 @@ import {
 	type QuestionCase,
 } from "../../../application/marking/correctable-questions.ts";
 import { correctKey, type KeyCorrection } from "../../../application/marking/key-correction.ts";
-import { checkKey } from "../../assignment/new-assignment.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
+import { checkKey } from "../../assignment/new-assignment.ts";
 import { correctKeyFile, readKeyFile, saveKey } from "../../marking/key-file.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import type { LibraryFlag } from "../library-flag.ts";
@@ -21,7 +21,8 @@ import type { Terminal } from "../terminal.ts";
 import { parseDeadlineOption } from "./assignment-command.ts";
 import { correctLessonsCommand, type LessonCorrectionFlags, writeStudentsFile } from "./correct-lessons.ts";
 
-export type CorrectFlags = Omit<KeyCorrection, "question" | "decision"> & LessonCorrectionFlags & { readonly deadline?: string; readonly join?: string };
+export type CorrectFlags = Omit<KeyCorrection, "question" | "decision"> &
+	LessonCorrectionFlags & { readonly deadline?: string; readonly join?: string };
 
 function correctDeadline(
 	path: string,
@@ -39,7 +40,10 @@ function correctDeadline(
 	return exitCodes.ok;
 }
 
-function joinKeyFiles({ path, otherPath }: { readonly path: string; readonly otherPath: string }, terminal: Terminal): ExitCode {
+function joinKeyFiles(
+	{ path, otherPath }: { readonly path: string; readonly otherPath: string },
+	terminal: Terminal,
+): ExitCode {
 	const keys = { master: readKeyFile(path), other: readKeyFile(otherPath) };
 	if (keys.master.assignment.id !== keys.other.assignment.id)
 		throw new QuorateError("usage", `${otherPath} is the key of another assignment`);
@@ -66,7 +70,9 @@ function describeDecision({ decision, hasOwnAnswer }: EarlierVersion): string {
 }
 
 function printQuestion({ name, points, hasFullPoints, cases, earlier }: CorrectableQuestion, terminal: Terminal): void {
-	terminal.line(`${terminal.style(name, "bold")}: ${pluraliseUngrouped(points, "point")}${hasFullPoints ? " for everybody" : ""}`);
+	terminal.line(
+		`${terminal.style(name, "bold")}: ${pluraliseUngrouped(points, "point")}${hasFullPoints ? " for everybody" : ""}`,
+	);
 	printCases(cases, "  ", terminal);
 	for (const [index, version] of earlier.entries()) {
 		terminal.line(`  earlier version ${index + 1}, ${describeVersion(version)}: ${describeDecision(version)}`);
@@ -75,17 +81,28 @@ function printQuestion({ name, points, hasFullPoints, cases, earlier }: Correcta
 }
 
 /** The question can follow the key, or the option that decides on it. */
-function readDecision(question: string | undefined, { keyWasWrong, newQuestion }: LessonCorrectionFlags): Partial<Pick<KeyCorrection, "question" | "decision">> {
+function readDecision(
+	question: string | undefined,
+	{ keyWasWrong, newQuestion }: LessonCorrectionFlags,
+): Partial<Pick<KeyCorrection, "question" | "decision">> {
 	if (keyWasWrong !== undefined && newQuestion !== undefined)
 		throw new QuorateError("usage", "Give either --key-was-wrong or --new-question");
 	const named = keyWasWrong ?? newQuestion;
-	const [name, other] = new Set([...(question === undefined ? [] : [question]), ...(named === true ? [] : (named ?? []))]);
+	const [name, other] = new Set([
+		...(question === undefined ? [] : [question]),
+		...(named === true ? [] : (named ?? [])),
+	]);
 	if (other !== undefined) throw new QuorateError("usage", "Correct one question at a time, unless you give --lesson");
 	const decision = keyWasWrong === undefined ? "newQuestion" : "wrongKey";
 	return { ...(name !== undefined && { question: name }), ...(named !== undefined && { decision }) };
 }
 
-function correctQuestion(path: string, correction: Partial<KeyCorrection>, flags: LibraryFlag, terminal: Terminal): ExitCode {
+function correctQuestion(
+	path: string,
+	correction: Partial<KeyCorrection>,
+	flags: LibraryFlag,
+	terminal: Terminal,
+): ExitCode {
 	const { question, ...changes } = correction;
 	const hasChange = Object.keys(changes).length > 0;
 	if (question === undefined && hasChange)
@@ -101,7 +118,9 @@ function correctQuestion(path: string, correction: Partial<KeyCorrection>, flags
 		terminal.line(`${path} is corrected; the old key is ${backup}. Mark again to see whose points change.`);
 	else if (hasChange) terminal.line(`${path} already has these values.`);
 	if (editionOf(key.assignment) > editionOf(former.assignment))
-		terminal.line(`Give ${writeStudentsFile(path, flags)} to your students. It is edition ${editionOf(key.assignment)}, and asks the question again.`);
+		terminal.line(
+			`Give ${writeStudentsFile(path, flags)} to your students. It is edition ${editionOf(key.assignment)}, and asks the question again.`,
+		);
 	return exitCodes.ok;
 }
 
@@ -112,7 +131,20 @@ export async function correctCommand(
 	allFlags: CorrectFlags,
 	terminal: Terminal,
 ): Promise<ExitCode> {
-	const { deadline, join, library: _, lesson, title, add, withdraw, same, yes: __, keyWasWrong, newQuestion, ...flags } = allFlags;
+	const {
+		deadline,
+		join,
+		library: _,
+		lesson,
+		title,
+		add,
+		withdraw,
+		same,
+		yes: __,
+		keyWasWrong,
+		newQuestion,
+		...flags
+	} = allFlags;
 	const decides = lesson === undefined && (keyWasWrong ?? newQuestion) !== undefined;
 	const correctsQuestion = question !== undefined || Object.keys(flags).length > 0 || decides;
 	const correctsLessons = [lesson, title, add, withdraw, same].some((flag) => flag !== undefined);

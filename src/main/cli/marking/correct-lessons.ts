@@ -66,7 +66,10 @@ function planWithNumbers(
 	return { review: { ...review, rewordings }, verify, confirmed };
 }
 
-function readDecisions({ keyWasWrong = [], newQuestion = [] }: LessonCorrectionFlags): Pick<CorrectionChoices, "confirmed" | "replaced"> {
+function readDecisions({
+	keyWasWrong = [],
+	newQuestion = [],
+}: LessonCorrectionFlags): Pick<CorrectionChoices, "confirmed" | "replaced"> {
 	if (keyWasWrong === true || newQuestion === true)
 		refuseCorrection("Expected a question after --key-was-wrong or --new-question, such as voters/majority");
 	const both = keyWasWrong.find((name) => newQuestion.includes(name));
@@ -117,7 +120,10 @@ export async function correctLessonsCommand(
 	const lessons = names.map((name) => readLessonArgument(name, flags, terminal));
 	const choices = { ...noChoices, ...readDecisions(flags), add, withdraw, title: title?.trim() };
 	if (choices.title === "") refuseCorrection("The title is empty");
-	const withConfirmed = (ids: readonly string[]): CorrectionChoices => ({ ...choices, confirmed: [...choices.confirmed, ...ids] });
+	const withConfirmed = (ids: readonly string[]): CorrectionChoices => ({
+		...choices,
+		confirmed: [...choices.confirmed, ...ids],
+	});
 	const { review, verify, confirmed } = planWithNumbers(
 		(ids) => planCorrection({ key, lessons, choices: withConfirmed(ids) }),
 		same,

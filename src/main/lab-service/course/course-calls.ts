@@ -1,13 +1,13 @@
 /** Handlers of the `courses.*`, `coursePlans.*` and `teaching.*` calls. */
 import type { courseCalls } from "../../../application/contract/course-calls.ts";
 import type { teachingCalls } from "../../../application/contract/teaching-calls.ts";
-import type { Assignments } from "../marking/assignments.ts";
-import { teachingHandlers } from "./teaching-calls.ts";
 import { PlanFolder } from "../../course/plan-folder.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
+import type { Assignments } from "../marking/assignments.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { InstalledCourses, type InstalledCoursesDependencies, type NamedFile } from "./installed-courses.ts";
+import { teachingHandlers } from "./teaching-calls.ts";
 
 export interface CourseCallsDependencies extends InstalledCoursesDependencies {
 	readonly files: FileTransfers;
@@ -16,7 +16,9 @@ export interface CourseCallsDependencies extends InstalledCoursesDependencies {
 	readonly assignments: Assignments;
 }
 
-export function courseHandlers(dependencies: CourseCallsDependencies): CallHandlers<keyof typeof courseCalls | keyof typeof teachingCalls> {
+export function courseHandlers(
+	dependencies: CourseCallsDependencies,
+): CallHandlers<keyof typeof courseCalls | keyof typeof teachingCalls> {
 	const { libraryFolder: library, files, fileReader, exporter } = dependencies;
 	const courses = new InstalledCourses(dependencies);
 	const plans = new PlanFolder(library);

@@ -15,11 +15,11 @@ import {
 import { WorkPool } from "../../assignment/work-pool.ts";
 import { WorkingCopies } from "../../assignment/working-copies.ts";
 import type { MarkOptions } from "../../marking/class-marking.ts";
-import type { Connection } from "../connection/connection.ts";
 import { MarkingFolder } from "../../marking/marking-folder.ts";
 import { lessonIds, readListedLessonText, withLibraryLabs } from "../../run/lesson-catalog.ts";
 import { attachPickedPrograms } from "../../run/lesson-lab-files.ts";
 import type { ProgressListener } from "../../threads/worker-protocol.ts";
+import type { Connection } from "../connection/connection.ts";
 import type { Download, FileTransfers } from "../transfers/file-transfers.ts";
 
 type FileView = CallReply<"marking.download">["file"];
@@ -91,13 +91,19 @@ export class Assignments {
 	}
 
 	/** Reports its progress to the window. @throws QuorateError `too-busy` */
-	withSeedTester<Result>(connection: Pick<Connection, "push">, task: (tester: SeedTester) => Promise<Result>): Promise<Result> {
+	withSeedTester<Result>(
+		connection: Pick<Connection, "push">,
+		task: (tester: SeedTester) => Promise<Result>,
+	): Promise<Result> {
 		const onProgress: ProgressListener = (done, total) => connection.push("assignmentProgress", { done, total });
 		return this.#withPool((pool) => task(createSeedTester(pool, onProgress)));
 	}
 
 	/** @throws QuorateError `usage`, `lab-invalid`, `too-busy` */
-	async make(request: CallRequest<"assignments.make">, connection: Pick<Connection, "push">): Promise<CallReply<"assignments.make">> {
+	async make(
+		request: CallRequest<"assignments.make">,
+		connection: Pick<Connection, "push">,
+	): Promise<CallReply<"assignments.make">> {
 		const lessons = loadAssignedLessons(request.lessons, this.#libraryFolder);
 		const key = await this.withSeedTester(connection, (tester) => makeAssignment({ ...request, lessons }, tester));
 		this.folderOf(key.assignment.id).open(key);
@@ -127,7 +133,9 @@ export class Assignments {
 		return this.#withPool((pool) => {
 			const stop = (): void => void pool.close();
 			signal.addEventListener("abort", stop);
-			return task({ pool, signal, onProgress, onBug: this.#onBug }).finally(() => signal.removeEventListener("abort", stop));
+			return task({ pool, signal, onProgress, onBug: this.#onBug }).finally(() =>
+				signal.removeEventListener("abort", stop),
+			);
 		});
 	}
 }

@@ -29,7 +29,9 @@ export function correctionCalls({ assignments, library }: MarkingCallsDependenci
 			return emptyReply(correction.store(await assignments.withSeedTester(connection, verify)));
 		},
 		"assignments.readLesson": ({ assignment, part }) =>
-			toOwnDocument(copiesOf(assignment).original(part) ?? refuseCorrection("The key does not have this lesson's file")),
+			toOwnDocument(
+				copiesOf(assignment).original(part) ?? refuseCorrection("The key does not have this lesson's file"),
+			),
 		"assignments.linkLesson": ({ assignment, part, lesson }) => emptyReply(copiesOf(assignment).link(part, lesson)),
 	};
 }

@@ -1,4 +1,4 @@
-/** Dialog that creates an assignment from lessons: the students' file and the answer key. */
+/** Dialog that creates an assignment from lessons. */
 
 import type { ReactElement } from "react";
 import { assignmentLimits } from "../../../application/assignment/assignment.ts";
@@ -9,8 +9,8 @@ import { DeadlineField } from "../../parts/DeadlineField.tsx";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { SubmitBar, TeachingForm } from "../teacher/TeachingForm.tsx";
 import { LessonPicker } from "./LessonPicker.tsx";
-import { MadeFiles, MakeButton } from "./MadeFiles.tsx";
 import { QuestionPoints } from "./QuestionPoints.tsx";
 import { assignedLessonsOf, canMake } from "./state/assignment-maker.ts";
 
@@ -18,10 +18,9 @@ const labels = strings.making;
 
 export function CreateAssignmentDialog(): ReactElement {
 	const app = useApp();
-	const phase = useStore(app.assignmentMaker.store, (state) => state.phase);
 	return (
 		<Dialog title={labels.title} onClose={() => app.openDialog(null)}>
-			{phase.kind === "made" ? <MadeFiles maker={app.assignmentMaker} phase={phase} /> : <Form />}
+			<Form />
 		</Dialog>
 	);
 }
@@ -34,7 +33,7 @@ interface CountFieldProps {
 
 function CountField({ name, max, hint }: CountFieldProps): ReactElement {
 	const maker = useApp().assignmentMaker;
-	const { form, phase } = useStore(maker.store, (state) => state);
+	const { form, isMaking } = useStore(maker.store, (state) => state);
 	return (
 		<label className="field">
 			<span>{labels[name]}</span>
@@ -44,7 +43,7 @@ function CountField({ name, max, hint }: CountFieldProps): ReactElement {
 				min={1}
 				max={max}
 				required
-				readOnly={phase.kind === "making"}
+				readOnly={isMaking}
 				defaultValue={form[name]}
 				onChange={(event) => maker.edit({ [name]: Math.max(1, event.target.valueAsNumber || 1) })}
 			/>
@@ -55,13 +54,13 @@ function CountField({ name, max, hint }: CountFieldProps): ReactElement {
 
 function LanguageField(): ReactElement {
 	const maker = useApp().assignmentMaker;
-	const { form, phase } = useStore(maker.store, (state) => state);
+	const { form, isMaking } = useStore(maker.store, (state) => state);
 	return (
 		<label className="field">
 			<span>{labels.languages}</span>
 			<select
 				className="select"
-				disabled={phase.kind === "making"}
+				disabled={isMaking}
 				value={form.language ?? ""}
 				onChange={({ target }) => maker.edit({ language: programLanguages.find((id) => id === target.value) })}
 			>
@@ -80,10 +79,8 @@ function Form(): ReactElement {
 	const app = useApp();
 	const maker = app.assignmentMaker;
 	const lessons = useStore(app.store, (state) => state.lessons);
-	const state = useStore(maker.store, (makerState) => makerState);
-	const { form, phase } = state;
+	const { form, isMaking } = useStore(maker.store, (state) => state);
 	const { title, selectedIds, picked, points } = form;
-	const isMaking = phase.kind === "making";
 	const assignedLessons = assignedLessonsOf(form);
 	const hasExercise =
 		lessons.some(({ id, isExercise, isDesign }) => isExercise && !isDesign && selectedIds.includes(id)) ||
@@ -93,13 +90,7 @@ function Form(): ReactElement {
 		lessons.every(({ id, isDesign }) => isDesign || !selectedIds.includes(id)) &&
 		picked.lessons.every(({ text }) => text.includes(":::design"));
 	return (
-		<form
-			className="learner-form"
-			onSubmit={(event) => {
-				event.preventDefault();
-				void maker.make();
-			}}
-		>
+		<TeachingForm submit={() => maker.make()}>
 			<div className="making-counts">
 				<label className="field">
 					<span>{labels.name}</span>
@@ -130,7 +121,7 @@ function Form(): ReactElement {
 				/>{" "}
 				{labels.solversOff} {form.areSolversOff && <small className="soft">{labels.solversOffHint}</small>}
 			</label>
-			<LessonPicker maker={maker} legend={labels.select} />
+			<LessonPicker />
 			{hasExercise && <LanguageField />}
 			{lessons.some(({ id, isOwn, isExercise }) => !isOwn && !isExercise && selectedIds.includes(id)) && (
 				<p className="soft">{labels.practiceOnly}</p>
@@ -142,7 +133,7 @@ function Form(): ReactElement {
 					change={(changed) => maker.edit({ points: changed })}
 				/>
 			)}
-			<MakeButton maker={maker} label={labels.make} isReady={canMake(state)} />
-		</form>
+			<SubmitBar label={labels.make} isReady={canMake(form) && !isMaking} />
+		</TeachingForm>
 	);
 }

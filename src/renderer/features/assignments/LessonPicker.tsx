@@ -10,27 +10,22 @@ import { readFileText } from "../../state/file-text.ts";
 import { isPictureFile, takePickedPictures } from "../../state/picked-pictures.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import type { AssignmentMaker } from "./state/assignment-maker.ts";
-import { addPickedFiles, removePickedLesson } from "./state/picked-lessons.ts";
+import { addPickedFiles, type PickedLessons, removePickedLesson } from "./state/picked-lessons.ts";
 
 const labels = strings.making;
 
-interface LessonPickerProps {
-	readonly maker: AssignmentMaker;
-	readonly legend: string;
-	/** Of the built-in lessons, only these are offered. By default, all are. */
-	readonly builtInIds?: readonly string[];
+interface LessonFilesButtonProps {
+	readonly label: string;
+	readonly isDisabled?: boolean;
+	/** Called once the files have been read. `takenIds` are those of the assignment's other lessons. */
+	read(): { readonly picked: PickedLessons; readonly takenIds: readonly string[] };
+	onChange(picked: PickedLessons): void;
 }
 
-export function LessonPicker({ maker, legend, builtInIds }: LessonPickerProps): ReactElement {
+export function LessonFilesButton({ label, isDisabled, read, onChange }: LessonFilesButtonProps): ReactElement {
 	const app = useApp();
-	const listed = ownFirst(useStore(app.store, (state) => state.lessons));
-	const lessons = listed.filter(({ id, isOwn }) => isOwn || builtInIds?.includes(id) !== false);
-	const { form, phase } = useStore(maker.store, (state) => state);
-	const { selectedIds, picked } = form;
-	const isMaking = phase.kind === "making";
 	const picker = useFilePicker({
-		label: labels.addCustomLesson,
+		label,
 		accept: ".md,.yaml,.yml,.js,.mjs,.cjs,.ts,.mts,.cts,.py,.json,.png,.jpg,.jpeg,.gif,.webp,.svg",
 		onPick: (files) => void addFiles(files).catch((error: unknown) => app.fail(error, { isOfDialog: true })),
 	});
@@ -48,8 +43,45 @@ export function LessonPicker({ maker, legend, builtInIds }: LessonPickerProps): 
 		for (const { fileName } of tooLong)
 			app.notify("fault", labels.tooLong(fileName, lessonLimits.fileChars), { isOfDialog: true });
 		const accepted = contents.filter((file) => !tooLong.includes(file));
-		const before = maker.state.form;
-		const updated = addPickedFiles(before.picked, accepted, before.selectedIds, pictureFiles);
+		const { picked, takenIds } = read();
+		onChange(addPickedFiles(picked, accepted, takenIds, pictureFiles));
+	};
+	return (
+		<>
+			<button type="button" className="button" title={labels.ownFilesHint} disabled={isDisabled} onClick={picker.pick}>
+				<FilePlus2 aria-hidden="true" /> {label}
+			</button>
+			{picker.input}
+		</>
+	);
+}
+
+interface PickedLessonListProps {
+	readonly picked: PickedLessons;
+	onChange(picked: PickedLessons): void;
+}
+
+export function PickedLessonList({ picked, onChange }: PickedLessonListProps): ReactElement {
+	return (
+		<>
+			{picked.lessons.map(({ id, title, fileName, labFiles, pictureFiles }) => (
+				<label key={id}>
+					<input type="checkbox" checked onChange={() => onChange(removePickedLesson(picked, id))} /> {title || id}{" "}
+					<small className="soft">{[fileName, ...Object.keys({ ...labFiles, ...pictureFiles })].join(", ")}</small>
+				</label>
+			))}
+		</>
+	);
+}
+
+export function LessonPicker(): ReactElement {
+	const app = useApp();
+	const maker = app.assignmentMaker;
+	const lessons = ownFirst(useStore(app.store, (state) => state.lessons));
+	const { form, isMaking } = useStore(maker.store, (state) => state);
+	const { selectedIds, picked } = form;
+	const takeFiles = (updated: PickedLessons): void => {
+		const before = maker.form;
 		// A revised lesson may have other questions.
 		const revised = updated.lessons.filter(
 			({ id, text }) => !before.picked.lessons.some((other) => other.id === id && other.text === text),
@@ -62,14 +94,8 @@ export function LessonPicker({ maker, legend, builtInIds }: LessonPickerProps): 
 	return (
 		<>
 			<fieldset className="making-lessons" disabled={isMaking}>
-				<legend>{legend}</legend>
-				{picked.lessons.map(({ id, title: name, fileName, labFiles, pictureFiles }) => (
-					<label key={id}>
-						<input type="checkbox" checked onChange={() => maker.edit({ picked: removePickedLesson(picked, id) })} />{" "}
-						{name || id}{" "}
-						<small className="soft">{[fileName, ...Object.keys({ ...labFiles, ...pictureFiles })].join(", ")}</small>
-					</label>
-				))}
+				<legend>{labels.select}</legend>
+				<PickedLessonList picked={picked} onChange={(others) => maker.edit({ picked: others })} />
 				{lessons.map(({ id, title: name, isOwn, isExercise, isDesign }) => (
 					<label key={id}>
 						<input
@@ -88,11 +114,13 @@ export function LessonPicker({ maker, legend, builtInIds }: LessonPickerProps): 
 					</label>
 				))}
 			</fieldset>
-			<button type="button" className="button" title={labels.ownFilesHint} disabled={isMaking} onClick={picker.pick}>
-				<FilePlus2 aria-hidden="true" /> {labels.addCustomLesson}
-			</button>
+			<LessonFilesButton
+				label={labels.addCustomLesson}
+				isDisabled={isMaking}
+				read={() => ({ picked: maker.form.picked, takenIds: maker.form.selectedIds })}
+				onChange={takeFiles}
+			/>
 			{picked.lessons.length > 0 && <small className="soft">{labels.ownFilesHint}</small>}
-			{picker.input}
 		</>
 	);
 }

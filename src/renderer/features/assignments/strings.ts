@@ -156,36 +156,6 @@ export const assignmentStrings = {
 		make: "Make the assignment",
 		progress: (done: number, total: number) =>
 			total === 0 ? "The runs are being tested…" : `${done} of ${total} runs tested`,
-		done: "Save both files. Give the first one to your students. Keep the key: you need it to mark.",
-		checkDownloads: "Quorate cannot see your downloads. Check that each file is there before you close this dialog.",
-		saveAssignment: "Save the assignment…",
-		saveKey: "Save the key…",
-		discard: "Discard the files",
-		inBackground: (title: string) => `Quorate is making the assignment “${title}”.`,
-		showProgress: "Show progress",
-		files: { assignment: "the students' file", key: "the key" },
-		notSaved: (title: string, files: readonly string[]) =>
-			`The assignment “${title}” is ready. You have not saved ${files.join(" and ")}.`,
-		saveFiles: "Save the files…",
-	},
-	correcting: {
-		title: "Correct an assignment",
-		about:
-			"Correct your lesson first, and then open the assignment's key here. Your students keep their runs and their answers, and the new key also marks the files that they have already handed in.",
-		known: "Or choose an assignment whose key is on this computer:",
-		present: (edition: number, lessons: readonly { readonly title: string }[]) =>
-			`Edition ${edition}, with ${lessons.map(({ title }) => `“${title}”`).join(", ")}.`,
-		select: "Select the lessons that you have corrected.",
-		questions: "Withdraw or add questions, or change their points",
-		notAssigned: "Tick to add",
-		pointsOf: (question: string) => `Points of ${question}`,
-		effects: "What this means for your students' work",
-		noChange: "Nothing changes so far.",
-		other: "Start again",
-		make: "Make the correction",
-		done: (edition: number | null) =>
-			edition === null
-				? "Only the key changes, so your students need no new file. Save the key, and mark again."
-				: `This is edition ${edition}. Save both files, and give the first one to your students. The key replaces the old one, and marks all editions.`,
+		made: (title: string) => `“${title}” is ready. Try it as a student, and then publish it.`,
 	},
 } as const;

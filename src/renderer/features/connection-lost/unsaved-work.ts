@@ -6,15 +6,12 @@ import { strings } from "../../strings.ts";
 export const listUnsavedWork = (app: AppController): readonly UnsavedItem[] => [
 	...listUnsavedWrites(),
 	...app.marking.listUnsaved(),
-	...app.assignmentMaker.listUnsaved(),
-	...app.assignmentCorrector.listUnsaved(),
 ];
 
 function nameUnsavedWork(app: AppController): readonly string[] {
 	const labels = strings.unsavedWork;
-	const beingMade = [app.assignmentMaker, app.assignmentCorrector]
-		.filter(({ state }) => state.phase.kind === "making")
-		.map(({ state }) => ({ place: state.form.title, name: labels.assignmentBeingMade }));
+	const { progress } = app.teaching.seedTests.store.get();
+	const beingMade = progress === null ? [] : [{ place: progress.title, name: labels.assignmentBeingMade }];
 	return [...new Set([...listUnsavedWork(app), ...beingMade].map(({ place, name }) => labels.item(place, name)))];
 }
 

@@ -36,26 +36,15 @@ export const courseStrings = {
 			`“${title}” will leave the start page. Your progress is kept, and so are the assignments that you have begun.`,
 		invalid: (count: number) => `${pluralise(count, "course file")} cannot be used`,
 	},
-	rewording: {
-		about:
-			"Tick each changed text that means the same as before. Otherwise, the answers that depend on it do not carry over.",
-		sameMeaning: (question: string, lesson: string) => `Same meaning (question “${question}” of ${lesson})`,
-		before: "Before",
-		after: "Now",
-	},
 	coursePlan: {
-		title: "Make a course",
-		courses: "Your courses",
+		title: "Edit the course",
 		untitled: "Untitled course",
-		create: "New course",
-		reopen: "Reopen course file…",
-		hasLaterEdition: "You have saved a later edition of this course here, so you continue from that one.",
 		name: "Title of the course",
 		offered: { lesson: "Lessons", lab: "Labs", assignment: "Assignments" },
 		search: "Search the material",
 		addAssignment: "Add assignment file…",
 		addedOn: (date: string) => `added on ${date}`,
-		assignmentsHint: "An assignment that you make here is listed once you have saved its key.",
+		assignmentsHint: "The assignments that you make under “For teachers” are listed here.",
 		selected: "In this course",
 		empty: "Nothing is selected. Tick the lessons, labs and assignments that your students should get.",
 		edits: {
@@ -69,32 +58,8 @@ export const courseStrings = {
 			none: "Without a date, students can open it at once.",
 			inThePast: "This date is in the past.",
 		},
-		downloaded: (edition: number) => `Quorate cannot tell whether your browser has saved edition ${edition}.`,
-		takeBack: "I cancelled the download",
 		checking: "Checking the course…",
 		testing: (title: string) => `Comparing “${title}” with its runs…`,
 		untested: (title: string, reason: string) => `“${title}” could not be compared with its runs: ${reason}`,
-		lastEdition: (edition: number, isConfirmed: boolean) =>
-			edition === 0 ? "No edition yet" : `${isConfirmed ? "Last saved as edition" : "Latest edition:"} ${edition}`,
-		save: "Save course file",
-		page: {
-			open: "Save as web page…",
-			title: "Save as a web page",
-			about:
-				"You get one file with Quorate and this course inside. Students open it in a browser, and install nothing.",
-			save: "Save web page",
-		},
-		platform: {
-			open: "Save for a learning platform…",
-			title: "Save for a learning platform",
-			about:
-				"You get a SCORM 2004 package, for a platform such as Moodle. It takes each student's name from the platform, and sends a copy of their work there.",
-			save: "Save package",
-		},
-		answersOff: "Turn off the answers and tools for teachers",
-		completion: "Tell the platform when a student has finished all lessons and assignments",
-		setup: { title: "Set up the learning platform", columns: ["Section", "Setting", "Value", "Why"] },
-		delete: "Delete course",
-		deleteEffect: "This deletes your selection. Your lessons, labs and saved course files are kept.",
 	},
 } as const;

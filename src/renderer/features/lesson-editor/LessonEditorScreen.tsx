@@ -26,6 +26,7 @@ export function LessonEditorScreen(): ReactElement {
 function Editor({ editor }: { readonly editor: LessonEditor }): ReactElement {
 	const app = useApp();
 	const title = useStore(editor.store, ({ text }) => titleOf(text));
+	const returnsToTeacher = useStore(app.lessonEditors.store, ({ route }) => route?.returnsToTeacher === true);
 	useEditorKey("save");
 	useEffect(() => {
 		const onKey = (event: KeyboardEvent): void => {
@@ -39,9 +40,17 @@ function Editor({ editor }: { readonly editor: LessonEditor }): ReactElement {
 	const exportLesson = async (): Promise<void> => {
 		await app.save((await app.client.call("lessonEditor.export", editor.document)).ticket);
 	};
+	const save = async (): Promise<void> => {
+		await editor.save();
+		const isOpen = app.lessonEditors.store.get().current === editor;
+		if (returnsToTeacher && isOpen && !editor.state.hasUnsavedChanges) app.goHome("teacher");
+	};
+	const back = returnsToTeacher
+		? { label: strings.teacher.title, onClick: () => app.goHome("teacher") }
+		: { label: strings.teacher.lessons, onClick: () => app.goHome("write") };
 	return (
 		<div className="screen editor">
-			<TopBar back={{ label: strings.teacher.lessons, onClick: () => app.goHome("write") }} title={title}>
+			<TopBar back={back} title={title}>
 				<button
 					type="button"
 					className="button quiet icon"
@@ -57,8 +66,8 @@ function Editor({ editor }: { readonly editor: LessonEditor }): ReactElement {
 				<button type="button" className="button" onClick={() => editor.test()}>
 					<ListChecks aria-hidden="true" /> {labels.test}
 				</button>
-				<button type="button" className="button primary" onClick={() => void editor.save()}>
-					<Save aria-hidden="true" /> {strings.editor.save}
+				<button type="button" className="button primary" onClick={() => void save()}>
+					<Save aria-hidden="true" /> {returnsToTeacher ? labels.saveAndClose : strings.editor.save}
 				</button>
 			</TopBar>
 			<div>
@@ -79,7 +88,11 @@ function Conflict({ editor }: { readonly editor: LessonEditor }): ReactElement |
 	if (conflict === null) return null;
 	const { base, conflicts } = conflict;
 	const openTheirs = (): void =>
-		void lessonEditors.restore({ draft: newDraft().draft, origin: { kind: "library", id: base.lesson } });
+		void lessonEditors.restore({
+			...lessonEditors.store.get().route,
+			draft: newDraft().draft,
+			origin: { kind: "library", id: base.lesson },
+		});
 	return (
 		<div className="told-rows" role="alert">
 			<div className="notice warning">

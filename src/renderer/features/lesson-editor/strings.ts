@@ -62,6 +62,7 @@ export const lessonEditorStrings = {
 	},
 	problems: (count: number) => pluralise(count, "problem"),
 	line: (line: number) => `Line ${line}`,
+	saveAndClose: "Save and close",
 	saved: "The lesson is saved in your library.",
 	conflict: (names: readonly string[]) =>
 		`Another window or program has changed ${names.join(", ")}. Nothing was saved.`,

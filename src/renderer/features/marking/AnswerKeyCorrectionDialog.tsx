@@ -1,42 +1,49 @@
-/**
- * Dialog that corrects one question of the answer key, marks the submissions again, and lists the students whose points
- * changed.
- */
+/** Dialog that corrects one question of the answer key, or an earlier version of it, and marks the hand-ins again. */
 
 import { type ReactElement, useState } from "react";
-import type { CorrectableQuestion, KeyCorrection } from "../../../application/marking/key-correction.ts";
+import {
+	type CorrectableQuestion,
+	describeVersion,
+	findUndecided,
+} from "../../../application/marking/correctable-questions.ts";
+import type { KeyCorrection } from "../../../application/marking/key-correction.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { PicturesContext } from "../../parts/LessonPicture.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { CorrectionForm, type QuestionCase } from "./CorrectionForm.tsx";
+import { CorrectionForm, type CorrectionTarget } from "./CorrectionForm.tsx";
+import { TotalChanges } from "./CorrectionPreview.tsx";
 import type { MarkingState } from "./state/marking.ts";
 
 const labels = strings.marking.correction;
 
-interface Choice extends QuestionCase {
-	/** Independent of the position, which changes when a question is dropped. */
+interface Choice extends CorrectionTarget {
+	/** Independent of the question's position, which changes when a question is dropped. */
 	readonly id: string;
 	readonly label: string;
 }
 
-/** One choice for each case of each question. */
+/** One choice for each case of each version of each question. */
 function listChoices(questions: readonly CorrectableQuestion[]): readonly Choice[] {
 	return questions.flatMap((question, questionIndex) =>
-		question.cases.map((version, caseIndex) => {
-			const caseNumber = caseIndex + 1;
-			const label = labels.option(questionIndex + 1, question.name, question.cases.length > 1 ? caseNumber : null);
-			return { id: `${question.name} ${caseIndex}`, label, question, version, caseNumber };
-		}),
+		[question, ...question.earlier].flatMap((version, position) =>
+			version.cases.map((shown, caseIndex) => {
+				const caseNumber = caseIndex + 1;
+				const name = "edition" in version ? `${question.name} (${describeVersion(version)})` : question.name;
+				const label = labels.option(questionIndex + 1, name, version.cases.length > 1 ? caseNumber : null);
+				const id = `${question.name} ${position} ${caseIndex}`;
+				return { id, label, question, earlier: position === 0 ? undefined : position, caseNumber, shown };
+			}),
+		),
 	);
 }
 
-/** The first case of the question whose answer is open. */
-function findOpenChoice({ questions, open }: MarkingState): Choice | undefined {
-	return open === null
-		? undefined
-		: listChoices(questions).find(({ question }) => question === questions[open.question]);
+/** A version that waits for a decision, or else the question whose answer is open. */
+function findFirstChoice({ questions, open }: MarkingState): Choice | undefined {
+	const choices = listChoices(questions);
+	const undecided = choices.find(({ question, earlier }) => earlier === findUndecided(question) + 1);
+	return undecided ?? choices.find(({ question }) => question === questions[open?.question ?? 0]);
 }
 
 export function AnswerKeyCorrectionDialog(): ReactElement | null {
@@ -46,11 +53,12 @@ export function AnswerKeyCorrectionDialog(): ReactElement | null {
 
 function CorrectionDialog({ state }: { readonly state: MarkingState }): ReactElement {
 	const app = useApp();
-	const [selectedId, setSelectedId] = useState(() => findOpenChoice(state)?.id);
+	const [selectedId, setSelectedId] = useState(() => findFirstChoice(state)?.id);
 	const [isBusy, setBusy] = useState(false);
 	const choices = listChoices(state.questions);
 	const choice = choices.find(({ id }) => id === selectedId) ?? choices[0];
 	const { done, total } = state.progress ?? { done: 0, total: 0 };
+	const { isCorrected, changes } = state;
 	const applyCorrection = async (correction: KeyCorrection | null): Promise<void> => {
 		if (isBusy) return;
 		setBusy(true);
@@ -77,14 +85,21 @@ function CorrectionDialog({ state }: { readonly state: MarkingState }): ReactEle
 						<CorrectionForm
 							// Resets the form when another question is selected, or a correction has changed this one.
 							key={JSON.stringify(choice)}
-							questionCase={choice}
+							assignment={state.assignment}
+							target={choice}
+							isBusy={isBusy}
 							onSubmit={(correction) => void applyCorrection(correction)}
 						/>
 					</PicturesContext>
 				)}
-				<div role="status">{isBusy ? strings.marking.progress(done, total) : <ChangedTotals state={state} />}</div>
+				<div role="status">
+					{isBusy && strings.marking.progress(done, total)}
+					{!isBusy && (isCorrected || changes.length > 0) && (
+						<TotalChanges title={labels.changed(changes.length)} changes={changes} />
+					)}
+				</div>
 			</div>
-			{state.isCorrected && (
+			{isCorrected && (
 				<div className="dialog-foot">
 					<button type="button" className="button quiet" onClick={() => void applyCorrection(null)}>
 						{labels.undo}
@@ -92,17 +107,5 @@ function CorrectionDialog({ state }: { readonly state: MarkingState }): ReactEle
 				</div>
 			)}
 		</Dialog>
-	);
-}
-
-function ChangedTotals({ state: { isCorrected, changes } }: { readonly state: MarkingState }): ReactElement | null {
-	if (!isCorrected && changes.length === 0) return null;
-	return (
-		<>
-			<strong>{labels.changed(changes.length)}</strong>
-			{changes.map(({ student, before, after }) => (
-				<p key={student}>{labels.change(student, before, after)}</p>
-			))}
-		</>
 	);
 }

@@ -1,78 +1,172 @@
 /** The form that corrects one version of a question: its answer, tolerance and points. */
 import { type ReactElement, useId, useState } from "react";
-import {
-	type CorrectableQuestion,
-	correctionCharsMax,
-	type KeyCorrection,
-	type QuestionVersion,
-} from "../../../application/marking/key-correction.ts";
+import type { CorrectableQuestion, QuestionCase } from "../../../application/marking/correctable-questions.ts";
+import { correctionCharsMax, type KeyCorrection } from "../../../application/marking/key-correction.ts";
 import { PlainText } from "../../parts/PlainText.tsx";
 import { strings } from "../../strings.ts";
+import { Decision } from "../teacher/ChangeDecisions.tsx";
+import { CorrectionPreview } from "./CorrectionPreview.tsx";
 
 const labels = strings.marking.correction;
 
-export interface QuestionCase {
+export interface CorrectionTarget {
 	readonly question: CorrectableQuestion;
-	readonly version: QuestionVersion;
-	/** The version's position in `question.cases`, from 1. */
+	/** The version's position in `question.earlier`, from 1. Undefined for the present version. */
+	readonly earlier: number | undefined;
+	/** From 1. */
 	readonly caseNumber: number;
+	readonly shown: QuestionCase;
 }
 
 interface CorrectionFormProps {
-	readonly questionCase: QuestionCase;
+	readonly assignment: string;
+	readonly target: CorrectionTarget;
+	readonly isBusy: boolean;
 	onSubmit(correction: KeyCorrection): void;
 }
 
-export function CorrectionForm({ questionCase, onSubmit }: CorrectionFormProps): ReactElement {
-	const { question, version, caseNumber } = questionCase;
-	const { text, options, answer, tolerance } = version;
-	// Holds only the fields that the teacher has changed.
-	const [correction, setCorrection] = useState<KeyCorrection>({ question: question.name, case: caseNumber });
-	const fieldProps = (name: keyof typeof correctionCharsMax): Omit<FieldProps, "label" | "initial"> => ({
-		maxLength: correctionCharsMax[name],
-		isDisabled: correction.drop === true,
-		onChange: (value) => setCorrection({ ...correction, [name]: value }),
-	});
-	const answerLabel = options.length > 0 ? labels.expectedOptionNumbers : strings.marking.expected;
-	const numberedOptions = options.map((option, index) => `${index + 1}. ${option}`);
+type Changes = Omit<KeyCorrection, "question" | "case" | "earlier">;
+
+/** Leaves out the fields that the teacher has set back to what they were. */
+function listChanges(entered: Changes, { question, earlier, shown }: CorrectionTarget): Changes {
+	const version = earlier === undefined ? undefined : question.earlier[earlier - 1];
+	const initial = {
+		...shown,
+		points: String(question.points),
+		fullPoints: question.hasFullPoints,
+		drop: false,
+		decision: version?.decision,
+	};
+	const changes: Changes = Object.fromEntries(
+		Object.entries(entered).filter(([name, value]) => value !== initial[name as keyof Changes]),
+	);
+	const { answer, tolerance, decision, ...others } = changes;
+	if (changes.drop) return { drop: true };
+	if (version !== undefined) return decision === "wrongKey" ? { decision } : changes;
+	return answer === undefined && tolerance === undefined ? others : changes;
+}
+
+export function CorrectionForm({ assignment, target, isBusy, onSubmit }: CorrectionFormProps): ReactElement {
+	const { question, earlier, caseNumber, shown } = target;
+	const [entered, setEntered] = useState<Changes>({});
+	const enter = (fields: Changes): void => setEntered({ ...entered, ...fields });
+	const changes = listChanges(entered, target);
+	const version = earlier === undefined ? undefined : question.earlier[earlier - 1];
+	const decision = entered.decision ?? version?.decision;
+	const asks = version?.canFollow ?? (changes.answer !== undefined || changes.tolerance !== undefined);
+	const isDecided = !asks || decision === "wrongKey" || decision === "newQuestion";
+	const hasOwnAnswer = version === undefined || !version.canFollow || decision === "newQuestion";
+	const isComplete = isDecided && Object.keys(changes).length > 0;
+	const correction: KeyCorrection = { question: question.name, case: caseNumber, earlier, ...changes };
 	return (
 		<form
 			className="marking-form"
 			onSubmit={(event) => {
 				event.preventDefault();
-				onSubmit(correction);
+				if (isComplete) onSubmit(correction);
 			}}
 		>
-			<div className="marking-expected">
-				<PlainText text={[text, "", ...numberedOptions].join("\n")} />
-			</div>
-			{answer !== null && <Field label={answerLabel} initial={answer} {...fieldProps("answer")} />}
+			<fieldset className="pending-changes" disabled={entered.drop === true}>
+				<AnswerFields
+					shown={shown}
+					answer={(hasOwnAnswer ? entered.answer : undefined) ?? shown.answer}
+					isDisabled={!hasOwnAnswer}
+					enter={enter}
+				/>
+				{asks && (
+					<Decision
+						wording={strings.changes.answer}
+						isSame={isDecided ? decision === "wrongKey" : undefined}
+						decide={(isSame) => enter({ decision: isSame ? "wrongKey" : "newQuestion" })}
+					>
+						{version !== undefined && (
+							<p>{labels.laterAnswer((question.cases[caseNumber - 1] ?? question.cases[0])?.answerInWords ?? "")}</p>
+						)}
+					</Decision>
+				)}
+				{version === undefined && (
+					<div className="marking-actions">
+						<Field label={strings.marking.points} name="points" initial={String(question.points)} enter={enter} />
+						<label>
+							<input
+								type="checkbox"
+								defaultChecked={question.hasFullPoints}
+								onChange={({ target: box }) => enter({ fullPoints: box.checked })}
+							/>{" "}
+							{labels.fullPoints}
+						</label>
+					</div>
+				)}
+			</fieldset>
+			{version === undefined && (
+				<label>
+					<input type="checkbox" onChange={({ target: box }) => enter({ drop: box.checked })} /> {labels.drop}
+				</label>
+			)}
+			{isComplete && !isBusy && <CorrectionPreview assignment={assignment} correction={correction} />}
 			<div className="marking-actions">
-				{tolerance !== null && <Field label={labels.tolerance} initial={tolerance} {...fieldProps("tolerance")} />}
-				<Field label={strings.marking.points} initial={String(question.points)} {...fieldProps("points")} />
-			</div>
-			<div className="marking-actions">
-				<button type="submit" className="button go">
+				<button type="submit" className="button go" aria-disabled={Object.keys(changes).length === 0 || isBusy}>
 					{labels.apply}
 				</button>
-				<label>
-					<input type="checkbox" onChange={({ target }) => setCorrection({ ...correction, drop: target.checked })} />{" "}
-					{labels.drop}
-				</label>
 			</div>
 		</form>
 	);
 }
 
-interface FieldProps {
-	readonly label: string;
-	readonly initial: string;
-	readonly maxLength: number;
+interface AnswerFieldsProps {
+	readonly shown: QuestionCase;
+	readonly answer: string | null;
 	readonly isDisabled: boolean;
-	onChange(value: string): void;
+	enter(changes: Changes): void;
 }
 
-function Field({ label, initial, maxLength, isDisabled, onChange }: FieldProps): ReactElement {
+function AnswerFields({ shown, answer, isDisabled, enter }: AnswerFieldsProps): ReactElement {
+	const { text, options, isChoice, tolerance } = shown;
+	const numbered = isChoice ? [] : options.map((option, index) => `${index + 1}. ${option}`);
+	const rightNumbers = answer?.split(", ").map(Number) ?? [];
+	const toggle = (toggled: number): void => {
+		const numbers = options
+			.map((_, index) => index + 1)
+			.filter((number) => rightNumbers.includes(number) !== (number === toggled));
+		enter({ answer: numbers.join(", ") });
+	};
+	return (
+		<fieldset className="pending-changes" disabled={isDisabled}>
+			<div className="marking-expected">
+				<PlainText text={[text, "", ...numbered].join("\n")} />
+			</div>
+			{isChoice && (
+				<fieldset className="marking-options">
+					<legend>{labels.rightOptions}</legend>
+					{options.map((option, index) => (
+						<label key={option}>
+							<input type="checkbox" checked={rightNumbers.includes(index + 1)} onChange={() => toggle(index + 1)} />
+							<PlainText text={option} />
+						</label>
+					))}
+				</fieldset>
+			)}
+			{!isChoice && shown.answer !== null && (
+				<Field
+					label={options.length > 0 ? labels.expectedOptionNumbers : strings.marking.expected}
+					name="answer"
+					initial={shown.answer}
+					enter={enter}
+				/>
+			)}
+			{tolerance !== null && <Field label={labels.tolerance} name="tolerance" initial={tolerance} enter={enter} />}
+		</fieldset>
+	);
+}
+
+interface FieldProps {
+	readonly label: string;
+	readonly name: keyof typeof correctionCharsMax;
+	readonly initial: string;
+	enter(changes: Changes): void;
+}
+
+function Field({ label, name, initial, enter }: FieldProps): ReactElement {
 	const id = useId();
 	const Input = initial.includes("\n") ? "textarea" : "input";
 	return (
@@ -82,10 +176,9 @@ function Field({ label, initial, maxLength, isDisabled, onChange }: FieldProps):
 				id={id}
 				className="input"
 				required
-				disabled={isDisabled}
-				maxLength={maxLength}
+				maxLength={correctionCharsMax[name]}
 				defaultValue={initial}
-				onChange={({ target }) => onChange(target.value)}
+				onChange={({ target }) => enter({ [name]: target.value })}
 			/>
 		</label>
 	);

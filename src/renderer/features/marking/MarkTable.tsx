@@ -12,6 +12,7 @@ import {
 	type StudentResult,
 	studentLabel,
 } from "../../../application/marking/class-results.ts";
+import { findUndecided } from "../../../application/marking/correctable-questions.ts";
 import type { Lateness } from "../../../application/marking/lateness.ts";
 import { describeRules } from "../../../application/marking/rules.ts";
 import { hasUnusedClassList } from "../../../application/marking/worksheet-age.ts";
@@ -48,6 +49,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 	const ruleSentences = describeRules(results.rules);
 	// Listed above the table too, because their columns can be scrolled out of view.
 	const suspiciousQuestionNumbers = questions.flatMap((question, index) => (isSuspicious(question) ? index + 1 : []));
+	const undecidedNumbers = state.questions.flatMap((question, index) => (findUndecided(question) < 0 ? [] : index + 1));
 	return (
 		<section className="marking-all" aria-labelledby="marking-title">
 			<div className="marking-head">
@@ -60,6 +62,7 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 					</p>
 					{[
 						...results.warnings,
+						...(undecidedNumbers.length === 0 ? [] : [labels.correction.undecided(undecidedNumbers)]),
 						...(hasUnusedClassList(state.records) ? [labels.unusedClassList] : []),
 						...(suspiciousQuestionNumbers.length === 0 ? [] : [labels.checkQuestions(suspiciousQuestionNumbers)]),
 					].map((warning) => (
@@ -251,6 +254,7 @@ function StudentRow({ result, questionCount, pointsMax, openQuestion, marking }:
 						<Points mark={mark} />
 					</button>
 					{isRefusedDesign(mark) && <small>{labels.refused}</small>}
+					{mark.askedIn !== undefined && <small>{labels.askedIn(mark.askedIn)}</small>}
 				</td>
 			))}
 			{emptyColumns > 0 && (
@@ -278,7 +282,12 @@ function serialiseRow({
 	marking: _,
 	...props
 }: RowProps): string {
-	return JSON.stringify([result, props, best?.id, best?.marks.map(({ state, points }) => [state, points])]);
+	return JSON.stringify([
+		result,
+		props,
+		best?.id,
+		best?.marks.map(({ state, points, askedIn }) => [state, points, askedIn]),
+	]);
 }
 
 const MemoisedStudentRow = memo(StudentRow, (before, after) => serialiseRow(before) === serialiseRow(after));

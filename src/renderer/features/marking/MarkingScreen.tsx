@@ -1,16 +1,13 @@
 /** The marking screen: a table of all students, with the selected answer beside it. */
 
-import { KeyRound, LoaderCircle } from "lucide-react";
-import { type ReactElement, useEffect, useState } from "react";
-import { assignmentLimits } from "../../../application/assignment/assignment.ts";
-import type { CallReply } from "../../../application/contract/calls.ts";
+import { LoaderCircle } from "lucide-react";
+import { type ReactElement, useEffect } from "react";
 import { useApp } from "../../parts/context.ts";
 import { PicturesContext } from "../../parts/LessonPicture.tsx";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
-import { readFileText } from "../../state/file-text.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { AnonymousSwitch } from "./AnonymousSwitch.tsx";
@@ -31,17 +28,7 @@ export function MarkingScreen(): ReactElement {
 		if (isIdle) window.addEventListener("focus", refresh);
 		return () => window.removeEventListener("focus", refresh);
 	}, [app, marking, isIdle]);
-	const openKey = async ([file]: readonly File[]): Promise<void> => {
-		// Dismiss errors about a previously opened file.
-		for (const { id, tone } of app.state.notices) if (tone === "fault") app.messages.dismiss(id);
-		if (file !== undefined)
-			await app.attempt(readFileText(file, assignmentLimits.fileBytes, "key").then((key) => marking.openKey(key)));
-	};
 	const addFiles = (files: readonly File[]): void => void app.attempt(marking.add(files));
-	const saveKey = async (assignment: string): Promise<void> => {
-		const { file } = await app.client.call("marking.download", { assignment, kind: "key" });
-		await app.save(file.ticket);
-	};
 	const leave = (): void => {
 		marking.close();
 		app.goHome("teacher");
@@ -73,19 +60,7 @@ export function MarkingScreen(): ReactElement {
 						</p>
 					)}
 				</div>
-				{state === null ? (
-					<div className="marking-begin">
-						<p>{labels.openKeyHint}</p>
-						<PickButton
-							label={labels.openKey}
-							accept=".json"
-							isSingle
-							icon={KeyRound}
-							onPick={(files) => void openKey(files)}
-						/>
-						<StartedAssignments />
-					</div>
-				) : state.records.files.length === 0 ? (
+				{state === null ? null : state.records.files.length === 0 ? (
 					state.progress === null && (
 						<div className="marking-begin">
 							<h2>{state.title}</h2>
@@ -95,14 +70,10 @@ export function MarkingScreen(): ReactElement {
 							<button type="button" className="button" onClick={() => app.openDialog({ kind: "markingRules" })}>
 								{labels.rules.open}
 							</button>
-							<AnonymousSwitch state={state} />
-							<button
-								type="button"
-								className="button quiet"
-								onClick={() => void app.attempt(saveKey(state.assignment))}
-							>
-								{labels.downloads.key}
+							<button type="button" className="button" onClick={() => app.openDialog({ kind: "correctKey" })}>
+								{labels.correction.open}
 							</button>
+							<AnonymousSwitch state={state} />
 						</div>
 					)
 				) : (
@@ -141,33 +112,5 @@ function Warnings({
 				{strings.app.close}
 			</button>
 		</div>
-	);
-}
-
-/** Lists assignments whose marking can be resumed. */
-function StartedAssignments(): ReactElement | null {
-	const app = useApp();
-	const [assignments, setAssignments] = useState<CallReply<"marking.list">["assignments"]>([]);
-	useEffect(() => {
-		void app.attempt(app.marking.listStarted()).then((started) => setAssignments(started ?? []));
-	}, [app]);
-	if (assignments.length === 0) return null;
-	return (
-		<>
-			<p>{labels.resumeHint}</p>
-			<ul className="rows">
-				{assignments.map(({ assignment, title }) => (
-					<li key={assignment}>
-						<button
-							type="button"
-							className="shelf-row"
-							onClick={() => void app.attempt(app.marking.continue(assignment))}
-						>
-							{title}
-						</button>
-					</li>
-				))}
-			</ul>
-		</>
 	);
 }

@@ -45,7 +45,6 @@ export function RulesDialog(): ReactElement | null {
 
 /** The deadline is the key's own, so leaving the field corrects the key. */
 function DeadlineForm({ state }: { readonly state: MarkingState }): ReactElement {
-	const { assignment } = state;
 	const deadline = state.deadline ?? null;
 	const app = useApp();
 	const [original] = useState(deadline);
@@ -57,23 +56,9 @@ function DeadlineForm({ state }: { readonly state: MarkingState }): ReactElement
 		event.preventDefault();
 		if (event.currentTarget.checkValidity()) correct().catch((error: unknown) => app.fail(error, { isOfDialog: true }));
 	};
-	const saveAssignment = async (form: HTMLFormElement | null): Promise<void> => {
-		if (form?.reportValidity() !== true) return;
-		await correct();
-		await app.save((await app.client.call("marking.download", { assignment, kind: "assignment" })).file.ticket);
-	};
 	return (
 		<form id={formId} className="marking-form" onSubmit={submit} onBlur={submit}>
-			<div className="marking-actions">
-				<DeadlineField deadline={typed} change={setTyped} />
-				<button
-					type="button"
-					className="button"
-					onClick={(event) => void app.attempt(saveAssignment(event.currentTarget.form))}
-				>
-					{labels.saveAssignment}
-				</button>
-			</div>
+			<DeadlineField deadline={typed} change={setTyped} />
 			{typed !== original && <p className="soft">{labels.handOutAgain}</p>}
 		</form>
 	);

@@ -11,7 +11,7 @@ import type { Marking } from "./state/marking.ts";
 
 const labels = strings.marking;
 const gradebooks = ["table", "canvas", "moodle", "moodle-gradebook"] as const satisfies readonly Gradebook[];
-const downloads = ["feedback", "feedbackWithoutAnswers", "reconciliation", "key"] as const;
+const downloads = ["feedback", "feedbackWithoutAnswers", "reconciliation"] as const;
 
 type TableOptions = Pick<CallRequest<"marking.table">, "withoutAnswers" | "isWorkbook">;
 
@@ -71,6 +71,9 @@ export function SaveMenu({
 							{labels.downloads[kind]}
 						</Menu.Item>
 					))}
+					<Menu.Item className="menu-item" onSelect={app.teaching.backupAction(assignment).perform}>
+						{strings.teaching.saveBackup}
+					</Menu.Item>
 					<Menu.Item className="menu-item" onSelect={() => setRemoving(true)}>
 						{labels.remove}
 					</Menu.Item>

@@ -5,11 +5,8 @@ import { pluralise } from "../../../shared/plural.ts";
 export const markingStrings = {
 	marking: {
 		title: "Mark hand-ins",
-		openKey: "Open the key…",
 		openFolder: "Open a folder…",
 		openFiles: "Open files…",
-		openKeyHint: "Open the key of your assignment. It was made together with the assignment.",
-		resumeHint: "Or continue with an assignment that you have marked before:",
 		openHandInsHint: "Open the folder with the hand-ins, or the archive of your learning platform.",
 		progress: (done: number, total: number) =>
 			total === 0 ? "Preparing the hand-ins…" : `${done} of ${total} hand-ins marked`,
@@ -25,12 +22,11 @@ export const markingStrings = {
 			feedback: "Save feedback…",
 			feedbackWithoutAnswers: "Save feedback without answers…",
 			reconciliation: "Save the file list…",
-			key: "Save the key…",
 		},
-		remove: "Remove all from this computer…",
+		remove: "Remove the class from this computer…",
 		confirmRemove: {
 			title: "Remove this class?",
-			text: "Quorate deletes its copy of the key, the hand-ins and your marks. You cannot undo this, so save the marks and the key first.",
+			text: "Quorate deletes its copies of the hand-ins, and your marks. You cannot undo this, so save the marks first. The assignment stays in your list.",
 			confirmLabel: "Remove the class",
 		},
 		gradebooks: {
@@ -84,6 +80,16 @@ export const markingStrings = {
 			option: (number: number, name: string, caseNumber: number | null) =>
 				`${number}. ${name}${caseNumber === null ? "" : `, case ${caseNumber}`}`,
 			expectedOptionNumbers: "Expected answer (numbers from the list, with commas)",
+			rightOptions: "Right answers",
+			laterAnswer: (answer: string) => `The present version has the answer ${answer}.`,
+			undecided: (numbers: readonly number[]) =>
+				`The answer to question${numbers.length === 1 ? "" : "s"} ${numbers.join(", ")} has changed. Under “Correct the key…”, say whether the key was wrong.`,
+			fullPoints: "Give everybody full points",
+			previewing: "Working out whose points would change…",
+			wouldChange: (students: number) =>
+				students === 0
+					? "This changes nobody's points."
+					: `This will change the points of ${pluralise(students, "student")}:`,
 			tolerance: "Tolerance",
 			drop: "Drop this question",
 			apply: "Correct and mark again",
@@ -95,8 +101,7 @@ export const markingStrings = {
 		rules: {
 			open: "Deadline and attempts…",
 			title: "Deadline and attempts",
-			saveAssignment: "Save the assignment…",
-			handOutAgain: "Students see a new deadline when you give them the assignment again. They keep their work.",
+			handOutAgain: "Students see a new deadline once you publish the assignment again. They keep their work.",
 			zeroForMissing: "Give 0 points to students without a submission",
 			penalty: "Late penalty",
 			penaltyKinds: { none: "No penalty", handIn: "Once for a late hand-in", day: "For each day that has begun" },
@@ -154,6 +159,7 @@ export const markingStrings = {
 		checkKey: "Few right answers. Check the key.",
 		checkQuestions: (numbers: readonly number[]) =>
 			`Few right answers for question${numbers.length === 1 ? "" : "s"} ${numbers.join(", ")}. Check the key.`,
+		askedIn: (edition: number) => `edition ${edition}`,
 		overridden: "set by you",
 		overrideTotal: "Override total",
 		overridePoints: "Your points",

@@ -1,4 +1,11 @@
 /** UI strings for the teachers' screen. */
+import { pluralise } from "../../../shared/plural.ts";
+
+const newQuestion = {
+	label: "This is a new question",
+	effect: "Students are asked again. Earlier answers keep the earlier key.",
+};
+
 export const teacherStrings = {
 	teacher: {
 		title: "For teachers",
@@ -13,5 +20,139 @@ export const teacherStrings = {
 		qti: "Questions for Canvas…",
 		qtiAbout: "QTI 2.1, for Canvas and other programs",
 		page: (lesson: string) => `Page for teachers: ${lesson}`,
+	},
+	teaching: {
+		title: "Your courses and assignments",
+		empty: "Your courses and assignments will be listed here.",
+		invalid: (count: number) => `${pluralise(count, "file")} in your library cannot be read`,
+		makeCourse: "Make a course",
+		openFile: "Open a key or course file…",
+		kinds: { course: "Course", assignment: "Assignment" },
+		dates: { course: (date: string) => `First date: ${date}`, assignment: (date: string) => `Deadline: ${date}` },
+		unpublished: "Not published yet",
+		changed: "Changes not published",
+		edit: "Edit",
+		editLesson: "Edit the lesson",
+		editLessonOf: (title: string) => `Edit the lesson “${title}”`,
+		editAssignmentOf: (title: string) => `Edit the assignment “${title}”`,
+		try: "Try as a student",
+		publish: "Publish",
+		mark: "Mark",
+		nothingToMark: "This course has no assignment whose key is on this computer.",
+		more: "More",
+		saveBackup: "Save a backup of the key…",
+		preparing: (title: string) => `Quorate is preparing “${title}”.`,
+		waitFor: (title: string) => `Quorate is still preparing “${title}”. Try again when it has finished.`,
+		keyOpened: {
+			first: (title: string) => `“${title}” is now in your list.`,
+			same: (title: string) => `You already have this key of “${title}”.`,
+			newer: (title: string) => `“${title}” now has the corrections of this key.`,
+			older: (title: string) => `Your library has a later key of “${title}”, so you continue with that one.`,
+			diverged: (title: string) => `Your key of “${title}” now marks the editions of both computers.`,
+		},
+		courseOpened: {
+			usual: "The course is in your list.",
+			older: "You have published a later edition of this course here, so you continue from that one.",
+			diverged:
+				"This edition was made separately from the one that you published here. You now continue from the file.",
+		},
+		diverged: {
+			title: "Which key should continue?",
+			about: (title: string) =>
+				`“${title}” was corrected separately on two computers. The key that you choose will also mark the hand-ins for the other one's editions.`,
+			stored: "On this computer",
+			opened: "In the file",
+			continueWith: { stored: "Keep this computer's key", opened: "Use the file's key" },
+		},
+		copy: {
+			open: "Copy for the next term…",
+			title: "Copy for the next term",
+			about: "The copy gets its own assignments, without hand-ins. Both courses share the lessons in your library.",
+			suggestedTitle: (title: string) => `${title} (next term)`,
+			weeks: "Move all dates by this many weeks",
+			firstDate: (before: string, after: string) => `The first date moves from ${before} to ${after}.`,
+			confirm: "Copy the course",
+		},
+		deleteTitle: (title: string) => `Delete “${title}”?`,
+		deletion: {
+			course: {
+				label: "Delete the course",
+				effect: "Its lessons, labs and assignments are kept, and so are the files that you have saved.",
+			},
+			assignment: {
+				label: "Delete the assignment",
+				effect:
+					"Quorate deletes its key, its hand-ins and your marks. Without a backup of the key, you can never mark it again.",
+			},
+		},
+	},
+	correcting: {
+		title: "Edit the assignment",
+		reviewing: "Looking for changes…",
+		needsFile: "Its key does not have this lesson's file. To change the lesson, open that file below.",
+		useFile: "Use a corrected lesson file…",
+		takeChanges: (lesson: string) => `Include your changes to the lesson “${lesson}”`,
+		changesTo: (title: string) => `Changes to “${title}”`,
+		questions: "Withdraw or add questions, or change their points",
+		notAssigned: "Tick to add",
+		pointsOf: (question: string) => `Points of ${question}`,
+		effects: "What this means for your students' work",
+		discard: "Discard what I entered here",
+		save: "Save",
+		before: {
+			try: { title: "Before you try it", withChanges: "Save and try", withoutChanges: "Try without these changes" },
+			mark: { title: "Before you mark", withChanges: "Save and mark", withoutChanges: "Mark without these changes" },
+		},
+	},
+	changes: {
+		subjects: {
+			question: { same: "Question", former: "Old question", present: "New question" },
+			answer: { same: "Answer", former: "Old answer", present: "New answer" },
+			keptAnswer: { same: "Answer", former: "Your key", present: "The lesson" },
+			option: { same: "Option", former: "Old option", present: "New option" },
+		},
+		answer: {
+			question: "The answer has changed. Was the key wrong, or is this a new question?",
+			same: { label: "The key was wrong", effect: "The new answer marks all hand-ins, also the earlier ones." },
+			other: newQuestion,
+		},
+		keptAnswer: {
+			question: "You corrected this key earlier, and the lesson still has the old answer.",
+			same: { label: "Keep the corrected key", effect: "Students keep their answers." },
+			other: { ...newQuestion, effect: "Students are asked again, and the lesson's answer marks their new answers." },
+		},
+		question: {
+			question: "This question has a new wording, and the same answer.",
+			same: { label: "It is the same question", effect: "Students keep their answers." },
+			other: newQuestion,
+		},
+		option: {
+			question: "An option has changed. Does it mean the same as before?",
+			same: { label: "It means the same", effect: "Students keep their answers." },
+			other: { label: "It is another option", effect: "Students who chose it are asked again." },
+		},
+	},
+	publishing: {
+		title: (title: string) => `Publish “${title}”`,
+		form: "What your students get",
+		forms: {
+			file: { name: "A file", about: "Students open it in Quorate.", save: "Save the file…" },
+			page: { name: "A web page", about: "Students need only a browser.", save: "Save the page…" },
+			platform: { name: "A SCORM package", about: "For a platform such as Moodle.", save: "Save the package…" },
+		},
+		options: {
+			areAnswersOff: "Turn off the answers and tools for teachers",
+			reportsCompletion: "Tell the platform when a student has finished all lessons and assignments",
+		},
+		published: {
+			file: (title: string) => `Now give the file of “${title}” to your students.`,
+			page: (title: string) => `Now give the page of “${title}” to your students.`,
+			platform: (title: string) => `Now upload the package of “${title}” to your learning platform.`,
+		},
+		setup: {
+			open: "Settings for the learning platform",
+			title: "Set up the learning platform",
+			columns: ["Section", "Setting", "Value", "Why"],
+		},
 	},
 } as const;

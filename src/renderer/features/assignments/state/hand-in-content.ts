@@ -7,6 +7,7 @@ import {
 	type StudentAnswer,
 } from "../../../../application/assignment/answers.ts";
 import type { Assignment } from "../../../../application/assignment/assignment.ts";
+import { handInEditionOf } from "../../../../application/assignment/hand-in.ts";
 import { withoutPictures } from "../../../../application/assignment/part-pictures.ts";
 import { qualifiedQuestionId } from "../../../../application/assignment/questions.ts";
 import { assignCases } from "../../../../application/assignment/student.ts";

@@ -3,6 +3,7 @@
  * lab.yaml, so each has its own. Pure.
  */
 
+import type { CallRequest } from "../../../../application/contract/calls.ts";
 import type { LabFiles } from "../../../../application/lesson/lab-validator.ts";
 import { lessonIdFor } from "../../../../application/lesson/lesson-id.ts";
 import type { PictureFiles } from "../../../../application/lesson/pictures.ts";
@@ -83,3 +84,6 @@ export function removePickedLesson(picked: PickedLessons, id: string): PickedLes
 		latestIds: picked.latestIds.filter((other) => other !== id),
 	};
 }
+
+export const toLessonRequests = ({ lessons }: PickedLessons): CallRequest<"assignments.make">["lessons"] =>
+	lessons.map(({ id, text, labFiles, pictureFiles }) => ({ lesson: id, text, labFiles, pictureFiles, questions: [] }));

@@ -36,10 +36,10 @@ export class LessonEditors {
 	}
 
 	/** A lesson of the library continues with its unsaved changes, if it has any. */
-	async open(origin: LessonOrigin): Promise<void> {
+	async open(origin: LessonOrigin, options: Pick<EditorRoute, "returnsToTeacher"> = {}): Promise<void> {
 		await this.refreshDrafts();
 		const unsaved = this.store.get().drafts.find(({ lesson }) => origin.kind === "library" && lesson === origin.id);
-		const isOpen = await this.restore({ draft: (unsaved ?? newDraft()).draft, origin });
+		const isOpen = await this.restore({ draft: (unsaved ?? newDraft()).draft, origin, ...options });
 		if (isOpen && unsaved !== undefined) this.#host.notify("note", strings.editor.draftRestored);
 	}
 
@@ -82,7 +82,7 @@ export class LessonEditors {
 			const publish = (): void => {
 				const { draft, base } = editor.state;
 				const origin: LessonOrigin | null = base === null ? route.origin : { kind: "library", id: base.lesson };
-				if (this.store.get().current === editor) this.store.set({ route: { draft, origin } });
+				if (this.store.get().current === editor) this.store.set({ route: { ...route, draft, origin } });
 			};
 			this.store.set({ current: editor });
 			editor.store.subscribe(publish);

@@ -18,7 +18,7 @@ import { strings } from "../../../strings.ts";
 import { nextUnmarked, type OpenAnswer, preserveSelection } from "./marking-order.ts";
 import { describeUnsavedMarks } from "./unsaved-marks.ts";
 
-type MarkingView = CallReply<"marking.open">;
+type MarkingView = CallReply<"marking.continue">;
 
 export interface MarkingState extends MarkingView {
 	/** Derived from `records` and the unsaved input. */
@@ -51,7 +51,7 @@ export interface MarkingDependencies {
 }
 
 export class Marking {
-	/** `opened` is null while no answer key is open. */
+	/** `opened` is null while no assignment is open. */
 	readonly store = new Store<{ readonly opened: MarkingState | null }>({ opened: null });
 	readonly #client: MarkingDependencies["client"];
 	readonly #fail: MarkingDependencies["fail"];
@@ -104,25 +104,12 @@ export class Marking {
 		this.#set(view.assignment, this.#derive({ ...view, warnings }, this.#state?.open ?? null));
 	}
 
-	/** Opens an answer key, restores its earlier hand-ins, and resumes interrupted marking. */
-	async openKey(key: string): Promise<void> {
+	/** Opens an assignment of the library with its earlier hand-ins. Interrupted marking resumes in the background. */
+	async open(assignment: string): Promise<void> {
 		await this.save();
-		await this.#open(await this.#client.call("marking.open", { key }));
-	}
-
-	/** Reopens an assignment from `listStarted`. */
-	async continue(assignment: string): Promise<void> {
-		await this.#open(await this.#client.call("marking.continue", { assignment }));
-	}
-
-	/** Assignments whose marking was started on this computer. */
-	async listStarted(): Promise<CallReply<"marking.list">["assignments"]> {
-		return (await this.#client.call("marking.list", {})).assignments;
-	}
-
-	async #open(view: MarkingView): Promise<void> {
+		const view = await this.#client.call("marking.continue", { assignment });
 		this.store.set({ opened: { ...this.#derive(view, null), progress: null } });
-		if (!view.isComplete) await this.#markAfter(() => this.save());
+		if (!view.isComplete) this.#markAfter(() => this.save()).catch(this.#fail);
 	}
 
 	async refresh(): Promise<void> {
@@ -220,7 +207,7 @@ export class Marking {
 		const assignment = this.#assignment;
 		await this.#client.call("marking.remove", { assignment });
 		this.#unsaved = this.#unsaved.filter((entry) => entry.assignment !== assignment);
-		this.store.set({ opened: null });
+		await this.open(assignment);
 	}
 
 	close(): void {

@@ -4,11 +4,11 @@ import { platformAdvice, platformSettings } from "../../../application/course/pl
 import { Dialog } from "../../parts/Dialog.tsx";
 import { strings } from "../../strings.ts";
 
-const labels = strings.coursePlan.setup;
+const labels = strings.publishing.setup;
 
 export function PlatformSetupDialog({ onClose }: { onClose(): void }): ReactElement {
 	return (
-		<Dialog title={labels.title} className="platform-setup" onClose={onClose}>
+		<Dialog title={labels.title} className="teaching-table platform-setup" onClose={onClose}>
 			<p>{platformAdvice.upload}</p>
 			<table>
 				<thead>

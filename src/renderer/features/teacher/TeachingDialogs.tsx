@@ -1,0 +1,34 @@
+/** Renders the open dialog, if it belongs to the teacher's list. */
+import type { ReactElement } from "react";
+import { useApp } from "../../parts/context.ts";
+import { useStore } from "../../state/store.ts";
+import { CreateAssignmentDialog } from "../assignments/CreateAssignmentDialog.tsx";
+import { CopyCourseDialog } from "./CopyCourseDialog.tsx";
+import { DivergedKeyDialog } from "./DivergedKeyDialog.tsx";
+import { EditAssignmentDialog } from "./EditAssignmentDialog.tsx";
+import { PlatformSetupDialog } from "./PlatformSetupDialog.tsx";
+import { PublishDialog } from "./PublishDialog.tsx";
+import { TakeChangesDialog } from "./TakeChangesDialog.tsx";
+
+export function TeachingDialogs(): ReactElement | null {
+	const app = useApp();
+	const dialog = useStore(app.store, (state) => state.dialog);
+	switch (dialog?.kind) {
+		case "makeAssignment":
+			return <CreateAssignmentDialog />;
+		case "editAssignment":
+			return <EditAssignmentDialog assignment={dialog.assignment} />;
+		case "takeChanges":
+			return <TakeChangesDialog item={dialog.item} action={dialog.action} />;
+		case "publish":
+			return <PublishDialog item={dialog.item} />;
+		case "platformSetup":
+			return <PlatformSetupDialog onClose={() => app.openDialog(null)} />;
+		case "copyCourse":
+			return <CopyCourseDialog item={dialog.item} />;
+		case "divergedKey":
+			return <DivergedKeyDialog {...dialog} />;
+		default:
+			return null;
+	}
+}

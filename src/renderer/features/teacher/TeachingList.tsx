@@ -1,0 +1,156 @@
+/** The teacher's courses and assignments, each with the buttons to edit, try, publish and mark it. */
+import { BookOpen, ClipboardCheck, Ellipsis, FileText, GraduationCap, Pencil, Send } from "lucide-react";
+import { type ReactElement, useCallback, useState } from "react";
+import { formatDeadline } from "../../../application/assignment/deadline.ts";
+import type { TeachingItem } from "../../../application/contract/teaching-calls.ts";
+import { ConfirmDialog } from "../../parts/ConfirmDialog.tsx";
+import { useApp } from "../../parts/context.ts";
+import { Menu, MenuItem } from "../../parts/Menu.tsx";
+import { useRefresh } from "../../parts/use-refresh.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { FileProblems } from "../library/Lessons.tsx";
+import { isEdited, noCorrection } from "./state/corrections.ts";
+
+const labels = strings.teaching;
+
+export function TeachingList(): ReactElement {
+	const { teaching } = useApp();
+	const { items, invalid, isLoaded } = useStore(teaching.store, (state) => state);
+	useRefresh(useCallback(() => teaching.refresh(), [teaching]));
+	return (
+		<section className="teaching-list" aria-label={labels.title} aria-busy={!isLoaded}>
+			<FileProblems summary={labels.invalid(invalid.length)} files={invalid} />
+			{isLoaded && items.length === 0 && <p className="soft">{labels.empty}</p>}
+			{items.length > 0 && (
+				<ul className="rows">
+					{items.map((item) => (
+						<Row key={item.id} item={item} />
+					))}
+				</ul>
+			)}
+		</section>
+	);
+}
+
+function Status({ item }: { readonly item: TeachingItem }): ReactElement {
+	const { teaching } = useApp();
+	const { id, kind, edition, date, isPublished, assignments } = item;
+	const hasChanged = useStore(teaching.store, ({ changedIds }) => changedIds.includes(id));
+	const hasInput = useStore(teaching.corrections.store, ({ pending }) =>
+		assignments.some((assignment) => isEdited(pending.get(assignment.id) ?? noCorrection)),
+	);
+	const facts = [
+		labels.kinds[kind],
+		...(isPublished || edition > 1 ? [strings.course.edition(edition)] : []),
+		...(date === undefined ? [] : [labels.dates[kind](formatDeadline(date))]),
+	];
+	const isAhead = hasChanged || hasInput;
+	return (
+		<p className="soft">
+			{facts.join(" · ")} {!isPublished && !isAhead && <span className="chip">{labels.unpublished}</span>}
+			{isAhead && <span className="chip warning">{labels.changed}</span>}{" "}
+			{item.lacksBackup && isPublished && (
+				<button type="button" className="teaching-backup" onClick={teaching.backupAction(id).perform}>
+					{labels.saveBackup}
+				</button>
+			)}
+		</p>
+	);
+}
+
+function Row({ item }: { readonly item: TeachingItem }): ReactElement {
+	const app = useApp();
+	const { teaching } = app;
+	const { id, kind } = item;
+	const title = item.title || strings.coursePlan.untitled;
+	const Icon = kind === "course" ? BookOpen : FileText;
+	const edit = (): void =>
+		kind === "course" ? teaching.editCourse(id) : app.openDialog({ kind: "editAssignment", assignment: id });
+	return (
+		<li className="teaching-row" aria-label={title}>
+			<Icon aria-hidden="true" />
+			<div>
+				<h3>{title}</h3>
+				<Status item={item} />
+			</div>
+			<span className="teaching-actions">
+				<button type="button" className="button" onClick={edit}>
+					<Pencil aria-hidden="true" /> {labels.edit}
+				</button>
+				<button type="button" className="button" onClick={() => void app.attempt(teaching.request("try", id))}>
+					<GraduationCap aria-hidden="true" /> {labels.try}
+				</button>
+				<button type="button" className="button" onClick={() => void teaching.openPublishDialog(id)}>
+					<Send aria-hidden="true" /> {labels.publish}
+				</button>
+				<MarkButton item={item} />
+				<MoreMenu item={item} title={title} />
+			</span>
+		</li>
+	);
+}
+
+function MarkButton({ item: { assignments } }: { readonly item: TeachingItem }): ReactElement {
+	const app = useApp();
+	const mark = (id: string): void => void app.attempt(app.teaching.request("mark", id));
+	const content = (
+		<>
+			<ClipboardCheck aria-hidden="true" /> {labels.mark}
+		</>
+	);
+	if (assignments.length > 1)
+		return (
+			<Menu button={content} className="button" hasChevron={false}>
+				{assignments.map(({ id, title }) => (
+					<MenuItem key={id} label={title} onSelect={() => mark(id)} />
+				))}
+			</Menu>
+		);
+	const [only] = assignments;
+	return (
+		<button
+			type="button"
+			className="button"
+			onClick={() => (only === undefined ? app.notify("warning", labels.nothingToMark) : mark(only.id))}
+		>
+			{content}
+		</button>
+	);
+}
+
+function MoreMenu({ item, title }: { readonly item: TeachingItem; readonly title: string }): ReactElement {
+	const app = useApp();
+	const { teaching } = app;
+	const [isDeleting, setDeleting] = useState(false);
+	const deletion = labels.deletion[item.kind];
+	return (
+		<>
+			<Menu
+				button={<Ellipsis aria-hidden="true" />}
+				label={labels.more}
+				className="button quiet icon"
+				hasChevron={false}
+			>
+				{item.kind === "course" ? (
+					<MenuItem label={labels.copy.open} onSelect={() => app.openDialog({ kind: "copyCourse", item })} />
+				) : (
+					<MenuItem label={labels.saveBackup} onSelect={teaching.backupAction(item.id).perform} />
+				)}
+				{item.publication.form === "platform" && (
+					<MenuItem label={strings.publishing.setup.open} onSelect={() => app.openDialog({ kind: "platformSetup" })} />
+				)}
+				<MenuItem label={`${deletion.label}…`} onSelect={() => setDeleting(true)} />
+			</Menu>
+			{isDeleting && (
+				<ConfirmDialog
+					title={labels.deleteTitle(title)}
+					text={deletion.effect}
+					confirmLabel={deletion.label}
+					onConfirm={() => void app.attempt(teaching.delete(item.id))}
+					onClose={() => setDeleting(false)}
+				/>
+			)}
+		</>
+	);
+}

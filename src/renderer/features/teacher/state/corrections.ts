@@ -1,0 +1,177 @@
+/**
+ * Holds what the teacher has entered to correct each assignment, and what that would change. Outlives the dialogs, so
+ * that a decision from one of them also counts in the next. No rendering.
+ */
+import {
+	type ChangedAnswer,
+	type CorrectionChoices,
+	type CorrectionReview,
+	listUndecided,
+	noChoices,
+} from "../../../../application/assignment/correction/correction.ts";
+import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
+import type { LabClient } from "../../../../application/contract/client.ts";
+import { errorSentences, QuorateError, required } from "../../../../shared/errors.ts";
+import { Store } from "../../../state/store.ts";
+import { noPickedLessons, type PickedLessons, toLessonRequests } from "../../assignments/state/picked-lessons.ts";
+import type { SeedTests } from "./seed-tests.ts";
+
+export interface CorrectionForm {
+	readonly choices: CorrectionChoices;
+	readonly picked: PickedLessons;
+	/** The positions of the lessons whose changes are left out. */
+	readonly skipped: readonly number[];
+}
+
+export interface PendingCorrection {
+	readonly form: CorrectionForm;
+	/** The last review that succeeded, so that its controls stay while the teacher repairs a mistake. */
+	readonly reviewed?: CallReply<"assignments.reviewCorrection"> | undefined;
+	/** Why the form cannot be applied. */
+	readonly problem: string | null;
+	readonly isReviewing: boolean;
+}
+
+const emptyForm: CorrectionForm = {
+	choices: { ...noChoices, keepsReworded: true },
+	picked: noPickedLessons,
+	skipped: [],
+};
+export const noCorrection: PendingCorrection = { form: emptyForm, problem: null, isReviewing: true };
+
+export const isEdited = ({ form }: PendingCorrection): boolean => form !== emptyForm;
+
+export const hasChanges = ({ reviewed, problem }: PendingCorrection): boolean =>
+	problem !== null ||
+	(reviewed?.review.effects.length ?? 0) > 0 ||
+	reviewed?.lessons.some((lesson) => lesson.hasChanges) === true;
+
+export const isUndecided = ({ form, reviewed }: PendingCorrection): boolean =>
+	reviewed !== undefined && listUndecided(reviewed.review, form.choices).length > 0;
+
+/** A lesson with a problem must be repaired or left out, so that its changes are never dropped unnoticed. */
+export function isReady(correction: PendingCorrection): boolean {
+	const { form, reviewed, problem, isReviewing } = correction;
+	if (reviewed === undefined || problem !== null || isReviewing || isUndecided(correction)) return false;
+	return reviewed.lessons.every((lesson, part) => lesson.problem === null || form.skipped.includes(part));
+}
+
+/** A title that the teacher has deleted stays as it was. */
+function toRequest(
+	assignment: string,
+	{ choices, picked, skipped }: CorrectionForm,
+): CallRequest<"assignments.reviewCorrection"> {
+	const title = choices.title?.trim() || undefined;
+	return { assignment, lessons: toLessonRequests(picked), skipped: [...skipped], choices: { ...choices, title } };
+}
+
+/** The questions whose changed answer is not the one that was shown before. */
+function listOutdated({ before, after }: Record<"before" | "after", CorrectionReview>): readonly string[] {
+	const wasShown = ({ name, after: text, inLesson }: ChangedAnswer): boolean =>
+		before.answers.some((shown) => shown.name === name && shown.after === text && shown.inLesson === inLesson);
+	return after.answers.filter((answer) => !wasShown(answer)).map(({ name }) => name);
+}
+
+interface CorrectionsDependencies {
+	readonly client: LabClient;
+	readonly seedTests: SeedTests;
+	fail(error: unknown): void;
+}
+
+export class Corrections {
+	/** By assignment id. */
+	readonly store = new Store<{ readonly pending: ReadonlyMap<string, PendingCorrection> }>({ pending: new Map() });
+	readonly #dependencies: CorrectionsDependencies;
+	/** The newest review of each assignment. Replies to older ones are ignored. */
+	readonly #reviews = new Map<string, Promise<unknown>>();
+
+	constructor(dependencies: CorrectionsDependencies) {
+		this.#dependencies = dependencies;
+	}
+
+	of(assignment: string): PendingCorrection {
+		return this.store.get().pending.get(assignment) ?? noCorrection;
+	}
+
+	#set(assignment: string, changes: Partial<PendingCorrection>): void {
+		const pending = new Map(this.store.get().pending).set(assignment, { ...this.of(assignment), ...changes });
+		this.store.set({ pending });
+	}
+
+	edit(assignment: string, changes: Partial<CorrectionForm>): void {
+		this.#set(assignment, { form: { ...this.of(assignment).form, ...changes } });
+		void this.review(assignment);
+	}
+
+	choose(assignment: string, changes: Partial<CorrectionChoices>): void {
+		this.edit(assignment, { choices: { ...this.of(assignment).form.choices, ...changes } });
+	}
+
+	reset(assignment: string): void {
+		this.#reviews.delete(assignment);
+		this.#set(assignment, { ...noCorrection, reviewed: undefined });
+	}
+
+	/** Resolves when the newest review has arrived. Never rejects. */
+	async review(assignment: string): Promise<void> {
+		const review = this.#requestReview(assignment).then((outcome) => {
+			if (this.#reviews.get(assignment) === review) this.#receive(assignment, outcome);
+		});
+		this.#reviews.set(assignment, review);
+		this.#set(assignment, { isReviewing: true });
+		await this.#whenReviewed(assignment);
+	}
+
+	/** A decision is about the change that the teacher has seen, so it is asked again if the lesson has changed since. */
+	#receive(assignment: string, outcome: Pick<PendingCorrection, "reviewed" | "problem">): void {
+		const { form, reviewed } = this.of(assignment);
+		const outdated =
+			reviewed && outcome.reviewed ? listOutdated({ before: reviewed.review, after: outcome.reviewed.review }) : [];
+		const { confirmed, replaced } = form.choices;
+		const isCurrent = (id: string): boolean => !outdated.includes(id);
+		this.#set(assignment, { ...outcome, isReviewing: false });
+		if (![...confirmed, ...replaced].every(isCurrent))
+			this.choose(assignment, { confirmed: confirmed.filter(isCurrent), replaced: replaced.filter(isCurrent) });
+	}
+
+	async #whenReviewed(assignment: string): Promise<void> {
+		const review = this.#reviews.get(assignment);
+		await review;
+		if (this.#reviews.get(assignment) !== review) await this.#whenReviewed(assignment);
+	}
+
+	async #requestReview(assignment: string): Promise<Pick<PendingCorrection, "reviewed" | "problem">> {
+		const { client, fail } = this.#dependencies;
+		try {
+			const request = toRequest(assignment, this.of(assignment).form);
+			return { reviewed: await client.call("assignments.reviewCorrection", request), problem: null };
+		} catch (error) {
+			if (error instanceof QuorateError && error.code !== "internal")
+				return { problem: errorSentences({ message: error.message, kept: "", advice: error.advice }).join(". ") };
+			fail(error);
+			return { problem: String(error) };
+		}
+	}
+
+	/**
+	 * Tests and stores the corrections of these assignments. Stores none unless all are ready.
+	 * @returns whether all were stored; a failure has been reported
+	 */
+	async apply(assignments: readonly string[]): Promise<boolean> {
+		const { client, seedTests } = this.#dependencies;
+		await Promise.all(assignments.map((assignment) => this.#whenReviewed(assignment)));
+		if (!assignments.every((assignment) => isReady(this.of(assignment)))) return false;
+		for (const assignment of assignments) {
+			const { form, reviewed } = this.of(assignment);
+			const { title, review } = required(reviewed, "a review");
+			if (review.effects.length === 0) continue;
+			const stored = await seedTests.run(title, () =>
+				client.call("assignments.correct", { ...toRequest(assignment, form), review }),
+			);
+			if (stored !== undefined) this.reset(assignment);
+			await this.review(assignment);
+			if (stored === undefined) return false;
+		}
+		return true;
+	}
+}

@@ -1,0 +1,169 @@
+/** The teacher's list of courses and assignments, and the actions on its items. No rendering. */
+import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
+import type { TeachingItem } from "../../../../application/contract/teaching-calls.ts";
+import type { AppHost } from "../../../shell/app-host.ts";
+import type { Messages } from "../../../shell/messages.ts";
+import { LatestRequest } from "../../../state/latest-request.ts";
+import { randomHex } from "../../../state/random-hex.ts";
+import { Store } from "../../../state/store.ts";
+import { uploadParts } from "../../../state/upload.ts";
+import { strings } from "../../../strings.ts";
+import type { LessonEditors } from "../../lesson-editor/state/lesson-editors.ts";
+import type { Marking } from "../../marking/state/marking.ts";
+import { Corrections, hasChanges } from "./corrections.ts";
+import { SeedTests } from "./seed-tests.ts";
+
+export interface TeachingHost extends AppHost {
+	readonly messages: Messages;
+	readonly marking: Marking;
+	readonly lessonEditors: LessonEditors;
+	readonly lessons: { reopenAssignment(id: string): Promise<boolean> };
+	save(ticket: string): Promise<CallReply<"files.save">["kind"] | undefined>;
+}
+
+interface TeachingState extends CallReply<"teaching.list"> {
+	readonly isLoaded: boolean;
+	/** The items with changes that students do not have. */
+	readonly changedIds: readonly string[];
+}
+
+/** An action that uses the assignments as they are stored, so it first asks about changes that they have not taken. */
+export type ItemAction = "try" | "mark";
+
+export class Teaching {
+	readonly store = new Store<TeachingState>({ items: [], invalid: [], isLoaded: false, changedIds: [] });
+	readonly seedTests: SeedTests;
+	readonly corrections: Corrections;
+	readonly #host: TeachingHost;
+	readonly #lists: LatestRequest;
+	readonly #changeLists: LatestRequest;
+
+	constructor(host: TeachingHost) {
+		const { client } = host;
+		const fail = (error: unknown): void => host.fail(error);
+		this.#host = host;
+		this.seedTests = new SeedTests(host);
+		this.corrections = new Corrections({ client, seedTests: this.seedTests, fail });
+		this.#lists = new LatestRequest({
+			run: async () => this.store.set({ ...(await client.call("teaching.list", {})), isLoaded: true }),
+			fail,
+		});
+		this.#changeLists = new LatestRequest({
+			run: async () => this.store.set({ changedIds: (await client.call("teaching.listChanged", {})).ids }),
+			fail,
+		});
+	}
+
+	/** Resolves before `changedIds` is up to date. Never rejects. */
+	refresh(): Promise<void> {
+		this.#lists.request();
+		this.#changeLists.request();
+		return this.#lists.whenIdle();
+	}
+
+	async #find(id: string): Promise<TeachingItem | undefined> {
+		await this.refresh();
+		return this.store.get().items.find((item) => item.id === id);
+	}
+
+	editCourse(course = randomHex(8)): void {
+		this.#host.store.set({ course });
+		this.#host.goHome("course");
+	}
+
+	/** Opens a lesson of an assignment in the lesson editor, and puts it into the library first if necessary. */
+	async editLesson(assignment: string, part: number): Promise<void> {
+		const { client, lessonEditors } = this.#host;
+		let lesson = this.corrections.of(assignment).reviewed?.lessons[part]?.workingCopy ?? null;
+		if (lesson === null) {
+			const document = await client.call("assignments.readLesson", { assignment, part });
+			lesson = (await client.call("lessonEditor.save", document)).base.lesson;
+			await client.call("assignments.linkLesson", { assignment, part, lesson });
+		}
+		await lessonEditors.open({ kind: "library", id: lesson }, { returnsToTeacher: true });
+	}
+
+	async openPublishDialog(id: string): Promise<void> {
+		const item = await this.#find(id);
+		if (item !== undefined) this.#host.openDialog({ kind: "publish", item });
+	}
+
+	/** Performs the action, unless the teacher must first look at changes. */
+	async request(action: ItemAction, id: string): Promise<void> {
+		const item = await this.#find(id);
+		if (item === undefined) return;
+		await Promise.all(item.assignments.map((assignment) => this.corrections.review(assignment.id)));
+		if (item.assignments.some((assignment) => hasChanges(this.corrections.of(assignment.id))))
+			this.#host.openDialog({ kind: "takeChanges", item, action });
+		else await this.perform(action, item);
+	}
+
+	/** @throws QuorateError */
+	async perform(action: ItemAction, { kind, id }: TeachingItem): Promise<void> {
+		if (action === "mark") return this.mark(id);
+		await this.#host.client.call("teaching.try", { id });
+		if (kind === "course") this.#host.goHome();
+		else await this.#host.lessons.reopenAssignment(id);
+	}
+
+	/** @throws QuorateError */
+	async mark(assignment: string): Promise<void> {
+		const host = this.#host;
+		if (host.state.lacks.includes("marking")) {
+			host.openDialog(null);
+			return host.notify("warning", strings.host.markElsewhere, { action: this.backupAction(assignment) });
+		}
+		await host.marking.open(assignment);
+		host.goHome("marking");
+	}
+
+	backupAction(assignment: string): { readonly label: string; perform(): void } {
+		return { label: strings.teaching.saveBackup, perform: () => void this.#host.attempt(this.saveBackup(assignment)) };
+	}
+
+	async saveBackup(assignment: string): Promise<void> {
+		const { client } = this.#host;
+		const { file } = await client.call("marking.download", { assignment, kind: "key" });
+		const outcome = await this.#host.save(file.ticket);
+		if (outcome === undefined || outcome === "cancelled") return;
+		await client.call("teaching.recordBackup", { id: assignment });
+		await this.refresh();
+	}
+
+	/** Puts a key into the library. Outside the teacher's list, it then opens the marking. @throws QuorateError */
+	async openKey(file: File, master?: CallRequest<"teaching.openKey">["master"]): Promise<void> {
+		const host = this.#host;
+		const { assignment, title, relation, differences } = await uploadParts(host.client, file, (upload) =>
+			host.client.call("teaching.openKey", { upload, master }),
+		);
+		if (relation === "diverged" && master === undefined)
+			return host.openDialog({ kind: "divergedKey", file, title, differences });
+		this.corrections.reset(assignment);
+		host.openDialog(null);
+		const isListShown = host.state.page === "teacher";
+		if (isListShown || relation === "older") host.notify("note", strings.teaching.keyOpened[relation](title));
+		await (isListShown ? this.refresh() : this.mark(assignment));
+	}
+
+	/** Continues a course from its file. @throws QuorateError */
+	async openCourse(file: File): Promise<void> {
+		const { client } = this.#host;
+		const { relation } = await uploadParts(client, file, (upload) => client.call("coursePlans.reopen", { upload }));
+		const isUsual = relation !== "older" && relation !== "diverged";
+		this.#host.notify(isUsual ? "note" : "warning", strings.teaching.courseOpened[isUsual ? "usual" : relation]);
+		await this.refresh();
+	}
+
+	/** @returns whether it was copied; a failure has been reported */
+	async copyCourse(request: CallRequest<"teaching.copyCourse">): Promise<boolean> {
+		const copy = await this.seedTests.run(request.title, () => this.#host.client.call("teaching.copyCourse", request));
+		await this.refresh();
+		return copy !== undefined;
+	}
+
+	async delete(id: string): Promise<void> {
+		await this.#host.client.call("teaching.delete", { id });
+		this.corrections.reset(id);
+		await this.refresh();
+	}
+}
