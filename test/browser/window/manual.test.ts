@@ -82,7 +82,7 @@ describe("the search", () => {
 		["keep data after a crash", "docs/reference/programs.md#disk"],
 		["lost the key", "docs/teachers/marking.md#if-you-lose-the-key"],
 		["Moodle: gradebook without answers", "docs/teachers/marking.md#7-return-the-marks"],
-		["Remove all from this computer", "docs/teachers/marking.md#remove-a-class-from-this-computer"],
+		["Remove the class from this computer", "docs/teachers/marking.md#remove-a-class-from-this-computer"],
 		["can I work with a partner", "#groups"],
 		["I typed my name wrong", "docs/students/handing-in.md"],
 		["continue at home on another computer", "docs/students/handing-in.md#change-computers"],
