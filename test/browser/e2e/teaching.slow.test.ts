@@ -138,7 +138,7 @@ test("three students on three editions get the right totals, also after the teac
 	await page.getByText("Open the folder with the hand-ins").waitFor();
 	await addHandIns([ada, bob, handIn("Cy", { five: "3", more: "Five" })]);
 	expect(await totals()).toEqual(["4 of 4", "0 of 4", "4 of 4"]);
-	expect(await page.locator(".marking-table tbody").getByText("edition 2").count()).toBe(2);
+	expect(await page.locator(".marking-table tbody").getByText("earlier version").count()).toBe(2);
 
 	await driver.button("Correct the key…").click();
 	await dialog()

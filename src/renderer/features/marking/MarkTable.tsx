@@ -254,7 +254,7 @@ function StudentRow({ result, questionCount, pointsMax, openQuestion, marking }:
 						<Points mark={mark} />
 					</button>
 					{isRefusedDesign(mark) && <small>{labels.refused}</small>}
-					{mark.askedIn !== undefined && <small>{labels.askedIn(mark.askedIn)}</small>}
+					{mark.askedIn !== undefined && <small>{labels.earlierVersion}</small>}
 				</td>
 			))}
 			{emptyColumns > 0 && (

@@ -159,7 +159,7 @@ export const markingStrings = {
 		checkKey: "Few right answers. Check the key.",
 		checkQuestions: (numbers: readonly number[]) =>
 			`Few right answers for question${numbers.length === 1 ? "" : "s"} ${numbers.join(", ")}. Check the key.`,
-		askedIn: (edition: number) => `edition ${edition}`,
+		earlierVersion: "earlier version",
 		overridden: "set by you",
 		overrideTotal: "Override total",
 		overridePoints: "Your points",

@@ -40,8 +40,12 @@ function Status({ item }: { readonly item: TeachingItem }): ReactElement {
 	const hasInput = useStore(teaching.corrections.store, ({ pending }) =>
 		assignments.some((assignment) => isEdited(pending.get(assignment.id) ?? noCorrection)),
 	);
+	const items = useStore(teaching.store, (state) => state.items);
+	const courses = items.filter((other) => other.kind === "course" && other.assignments.some((each) => each.id === id));
 	const facts = [
-		labels.kinds[kind],
+		courses.length === 0
+			? labels.kinds[kind]
+			: labels.inCourses(courses.map(({ title }) => title || strings.coursePlan.untitled)),
 		...(isPublished || edition > 1 ? [strings.course.edition(edition)] : []),
 		...(date === undefined ? [] : [labels.dates[kind](formatDeadline(date))]),
 	];

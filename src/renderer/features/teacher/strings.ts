@@ -29,6 +29,7 @@ export const teacherStrings = {
 		openFile: "Open a key or course file…",
 		kinds: { course: "Course", assignment: "Assignment" },
 		dates: { course: (date: string) => `First date: ${date}`, assignment: (date: string) => `Deadline: ${date}` },
+		inCourses: (titles: readonly string[]) => `Assignment in “${titles.join("”, “")}”`,
 		unpublished: "Not published yet",
 		changed: "Changes not published",
 		edit: "Edit",
@@ -106,10 +107,10 @@ export const teacherStrings = {
 	},
 	changes: {
 		subjects: {
-			question: { same: "Question", former: "Old question", present: "New question" },
-			answer: { same: "Answer", former: "Old answer", present: "New answer" },
+			question: { same: "Question", former: "Question before", present: "Question now" },
+			answer: { same: "Answer", former: "Answer before", present: "Answer now" },
 			keptAnswer: { same: "Answer", former: "Your key", present: "The lesson" },
-			option: { same: "Option", former: "Old option", present: "New option" },
+			option: { same: "Option", former: "Option before", present: "Option now" },
 		},
 		answer: {
 			question: "The answer has changed. Was the key wrong, or is this a new question?",
