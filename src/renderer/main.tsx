@@ -31,6 +31,7 @@ import "./features/marking/marking.css";
 import "./features/marking/level-results.css";
 import "./features/marking/similar-answers.css";
 import "./features/teacher/teacher.css";
+import "./features/teacher/teaching-dialogs.css";
 import "./features/course/course.css";
 import "./features/explore/explore.css";
 import "./features/explore/frame/frame.css";

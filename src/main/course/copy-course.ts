@@ -9,8 +9,8 @@ import { QuorateError } from "../../shared/errors.ts";
 import { firstCases, parseCases } from "../assignment/correct-assignment.ts";
 import { shiftDate } from "../assignment/local-dates.ts";
 import { checkKey, drawTestSeed, type SeedTester } from "../assignment/new-assignment.ts";
-import { WorkingCopies } from "../assignment/working-copies.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
+import { WorkingCopies } from "../marking/working-copies.ts";
 import { PlanFolder } from "./plan-folder.ts";
 
 const daysPerWeek = 7;

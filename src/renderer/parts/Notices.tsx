@@ -4,7 +4,6 @@
  */
 import { X } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, useRef } from "react";
-import { SeedTestRow } from "../features/teacher/SeedTestProgress.tsx";
 import { isBrief, type Notice, withoutDialogNotices } from "../state/notices.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
@@ -13,6 +12,7 @@ import { focusStage, isFocusLost } from "./focus.ts";
 import { Jobs } from "./Jobs.tsx";
 import { ManualButton } from "./ManualButton.tsx";
 import { OwnLabRows } from "./OwnLabRows.tsx";
+import { SeedTestRow } from "./SeedTestProgress.tsx";
 
 /** The latest brief notice, with a button that expands the earlier ones. */
 export function NoteLine(): ReactElement {

@@ -14,13 +14,15 @@ import type { RunComparison } from "../features/explore/state/run-comparison.ts"
 import type { RunController } from "../features/explore/state/run-controller.ts";
 import type { Point, StageView } from "../features/explore/state/run-state.ts";
 import type { LessonController } from "../features/lessons/state/lesson-controller.ts";
-import type { ItemAction } from "../features/teacher/state/teaching.ts";
 import type { JobView, LabSummary, RunView, SessionView } from "../state/contract-types.ts";
 import type { Notice } from "../state/notices.ts";
 import type { Theme } from "../state/theme.ts";
 import type { Route } from "./route.ts";
 
 /** The open dialog. For `newRun`, `sourceId` names the run or user lab file to take the lab from. */
+/** A teacher's action that uses an assignment as it is stored, and therefore first asks about pending changes. */
+export type ItemAction = "try" | "mark";
+
 export type Dialog =
 	| ({ readonly kind: "newRun"; readonly lab: string; readonly sourceId?: string } & Partial<RunOptions>)
 	| { readonly kind: "palette"; readonly line: string }

@@ -1,8 +1,8 @@
 /** Making an assignment against a real lab service, without its dialog. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { AssignmentMaker, isUnfinished } from "../../../src/renderer/features/assignments/state/assignment-maker.ts";
-import { addPickedFiles, noPickedLessons } from "../../../src/renderer/features/assignments/state/picked-lessons.ts";
+import { AssignmentMaker, isUnfinished } from "../../../src/renderer/features/teacher/state/assignment-maker.ts";
+import { addPickedFiles, noPickedLessons } from "../../../src/renderer/features/teacher/state/picked-lessons.ts";
 import { pingLesson } from "../../support/assignment.ts";
 import { testLab } from "../../support/lab-window.ts";
 

@@ -13,9 +13,9 @@ import {
 	type SeedTester,
 } from "../../assignment/new-assignment.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
-import { WorkingCopies } from "../../assignment/working-copies.ts";
 import type { MarkOptions } from "../../marking/class-marking.ts";
 import { MarkingFolder } from "../../marking/marking-folder.ts";
+import { WorkingCopies } from "../../marking/working-copies.ts";
 import { lessonIds, readListedLessonText, withLibraryLabs } from "../../run/lesson-catalog.ts";
 import { attachPickedPrograms } from "../../run/lesson-lab-files.ts";
 import type { ProgressListener } from "../../threads/worker-protocol.ts";

@@ -2,8 +2,8 @@
 import { listUndecided, refuseCorrection } from "../../../application/assignment/correction/correction.ts";
 import type { CallRequest } from "../../../application/contract/calls.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
-import { LibraryCorrection } from "../../assignment/library-correction.ts";
-import { WorkingCopies } from "../../assignment/working-copies.ts";
+import { LibraryCorrection } from "../../marking/library-correction.ts";
+import { WorkingCopies } from "../../marking/working-copies.ts";
 import { toOwnDocument } from "../../run/lesson-documents.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import { loadAssignedLessons } from "./assignments.ts";

@@ -1,4 +1,4 @@
-/** UI strings for working on, handing in and creating assignments. */
+/** UI strings for working on and handing in assignments. */
 import { pluralise } from "../../../shared/plural.ts";
 
 const formatSaveTime = (wallMs: number): string =>
@@ -128,34 +128,5 @@ export const assignmentStrings = {
 		local: (deadline: string) => `In this computer's time zone: ${deadline}.`,
 		incomplete: "Enter both a date and a time, or clear the field.",
 		inThePast: "This deadline is in the past.",
-	},
-	making: {
-		title: "Make an assignment",
-		select: "Select lessons and exercises. Students get them without answers.",
-		exercise: "Programming exercise",
-		designTask: "Design task",
-		addCustomLesson: "Add your own lesson…",
-		tooLong: (file: string, charsMax: number) =>
-			`“${file}” is too long: the limit is ${pluralise(charsMax, "character")}.`,
-		ownFilesHint: "Add the lesson with all the files that it needs, also those in subfolders.",
-		practiceOnly: "Its answers are in Quorate: for practice only",
-		name: "Title",
-		seeds: "Different runs",
-		groupSize: "Largest group",
-		countHints: { seeds: "Each student gets one of them.", groupSize: "With 1, each student hands in alone." },
-		sameDesignTest: "Not used for designs: all get the same test.",
-		solversOff: "Turn off “Find a failure”, sweeps and the search for causes.",
-		solversOffHint: "Students can still use them in a second copy of Quorate.",
-		languages: "Language of the programs",
-		anyLanguage: "Each student chooses",
-		onlyLanguage: (language: string) => `Only ${language}`,
-		points: "Points for single questions",
-		questionLabel: (question: number, text: string) => `Question ${question}: ${text}`,
-		pointsSum: (questions: number, points: number) =>
-			`${pluralise(questions, "question")}, ${pluralise(points, "point")} in total`,
-		make: "Make the assignment",
-		progress: (done: number, total: number) =>
-			total === 0 ? "The runs are being tested…" : `${done} of ${total} runs tested`,
-		made: (title: string) => `“${title}” is ready. Try it as a student, and then publish it.`,
 	},
 } as const;

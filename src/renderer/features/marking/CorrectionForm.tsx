@@ -2,9 +2,9 @@
 import { type ReactElement, useId, useState } from "react";
 import type { CorrectableQuestion, QuestionCase } from "../../../application/marking/correctable-questions.ts";
 import { correctionCharsMax, type KeyCorrection } from "../../../application/marking/key-correction.ts";
+import { Decision } from "../../parts/ChangeDecisions.tsx";
 import { PlainText } from "../../parts/PlainText.tsx";
 import { strings } from "../../strings.ts";
-import { Decision } from "../teacher/ChangeDecisions.tsx";
 import { CorrectionPreview } from "./CorrectionPreview.tsx";
 
 const labels = strings.marking.correction;

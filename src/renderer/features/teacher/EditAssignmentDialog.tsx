@@ -7,11 +7,11 @@ import type { ReviewedLesson } from "../../../application/contract/assignment-ca
 import { useApp } from "../../parts/context.ts";
 import { DeadlineField } from "../../parts/DeadlineField.tsx";
 import { Dialog } from "../../parts/Dialog.tsx";
+import { useIsTestingSeeds } from "../../parts/SeedTestProgress.tsx";
 import { strings } from "../../strings.ts";
-import { LessonFilesButton, PickedLessonList } from "../assignments/LessonPicker.tsx";
-import { PointsField } from "../assignments/QuestionPoints.tsx";
+import { LessonFilesButton, PickedLessonList } from "./LessonPicker.tsx";
 import { Changes, Reviewing, usePendingCorrection } from "./PendingChanges.tsx";
-import { useIsTestingSeeds } from "./SeedTestProgress.tsx";
+import { PointsField } from "./QuestionPoints.tsx";
 import { isEdited } from "./state/corrections.ts";
 import { SubmitBar, TeachingForm } from "./TeachingForm.tsx";
 

@@ -2,12 +2,12 @@
 import { LoaderCircle } from "lucide-react";
 import { type ReactElement, useCallback } from "react";
 import type { TeachingItem } from "../../../application/contract/teaching-calls.ts";
+import { ChangeDecisions } from "../../parts/ChangeDecisions.tsx";
 import { useApp } from "../../parts/context.ts";
+import { useIsTestingSeeds } from "../../parts/SeedTestProgress.tsx";
 import { useRefresh } from "../../parts/use-refresh.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { ChangeDecisions } from "./ChangeDecisions.tsx";
-import { useIsTestingSeeds } from "./SeedTestProgress.tsx";
 import { hasChanges, isUndecided, noCorrection, type PendingCorrection } from "./state/corrections.ts";
 
 const labels = strings.correcting;

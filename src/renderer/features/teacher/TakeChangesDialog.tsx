@@ -3,9 +3,9 @@ import type { ReactElement } from "react";
 import type { TeachingItem } from "../../../application/contract/teaching-calls.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
+import type { ItemAction } from "../../shell/app-state.ts";
 import { strings } from "../../strings.ts";
 import { PendingChanges } from "./PendingChanges.tsx";
-import type { ItemAction } from "./state/teaching.ts";
 import { SubmitBar, TeachingForm } from "./TeachingForm.tsx";
 
 export function TakeChangesDialog({

@@ -2,8 +2,8 @@
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
-import { CreateAssignmentDialog } from "../assignments/CreateAssignmentDialog.tsx";
 import { CopyCourseDialog } from "./CopyCourseDialog.tsx";
+import { CreateAssignmentDialog } from "./CreateAssignmentDialog.tsx";
 import { DivergedKeyDialog } from "./DivergedKeyDialog.tsx";
 import { EditAssignmentDialog } from "./EditAssignmentDialog.tsx";
 import { PlatformSetupDialog } from "./PlatformSetupDialog.tsx";

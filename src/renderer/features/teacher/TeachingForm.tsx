@@ -1,7 +1,7 @@
 /** The form of a teacher's dialog whose submission can take minutes. */
 import { createContext, type ReactElement, type ReactNode, use, useState } from "react";
 import { useApp } from "../../parts/context.ts";
-import { SeedTestProgress } from "./SeedTestProgress.tsx";
+import { SeedTestProgress } from "../../parts/SeedTestProgress.tsx";
 
 const BusyContext = createContext(false);
 

@@ -53,7 +53,8 @@ export const teacherStrings = {
 		},
 		courseOpened: {
 			usual: "The course is in your list.",
-			older: "You have published a later edition of this course here, so you continue from that one.",
+			older:
+				"This computer has an edition of the course with a higher number. You continue from that one, and the file is not used.",
 			diverged:
 				"This edition was made separately from the one that you published here. You now continue from the file.",
 		},
@@ -86,6 +87,35 @@ export const teacherStrings = {
 					"Quorate deletes its key, its hand-ins and your marks. Without a backup of the key, you can never mark it again.",
 			},
 		},
+	},
+	making: {
+		title: "Make an assignment",
+		select: "Select lessons and exercises. Students get them without answers.",
+		exercise: "Programming exercise",
+		designTask: "Design task",
+		addCustomLesson: "Add your own lesson…",
+		tooLong: (file: string, charsMax: number) =>
+			`“${file}” is too long: the limit is ${pluralise(charsMax, "character")}.`,
+		ownFilesHint: "Add the lesson with all the files that it needs, also those in subfolders.",
+		practiceOnly: "Its answers are in Quorate: for practice only",
+		name: "Title",
+		seeds: "Different runs",
+		groupSize: "Largest group",
+		countHints: { seeds: "Each student gets one of them.", groupSize: "With 1, each student hands in alone." },
+		sameDesignTest: "Not used for designs: all get the same test.",
+		solversOff: "Turn off “Find a failure”, sweeps and the search for causes.",
+		solversOffHint: "Students can still use them in a second copy of Quorate.",
+		languages: "Language of the programs",
+		anyLanguage: "Each student chooses",
+		onlyLanguage: (language: string) => `Only ${language}`,
+		points: "Points for single questions",
+		questionLabel: (question: number, text: string) => `Question ${question}: ${text}`,
+		pointsSum: (questions: number, points: number) =>
+			`${pluralise(questions, "question")}, ${pluralise(points, "point")} in total`,
+		make: "Make the assignment",
+		progress: (done: number, total: number) =>
+			total === 0 ? "The runs are being tested…" : `${done} of ${total} runs tested`,
+		made: (title: string) => `“${title}” is ready. Try it as a student, and then publish it.`,
 	},
 	correcting: {
 		title: "Edit the assignment",

@@ -13,7 +13,7 @@ import type { CallReply, CallRequest } from "../../../../application/contract/ca
 import type { LabClient } from "../../../../application/contract/client.ts";
 import { errorSentences, QuorateError, required } from "../../../../shared/errors.ts";
 import { Store } from "../../../state/store.ts";
-import { noPickedLessons, type PickedLessons, toLessonRequests } from "../../assignments/state/picked-lessons.ts";
+import { noPickedLessons, type PickedLessons, toLessonRequests } from "./picked-lessons.ts";
 import type { SeedTests } from "./seed-tests.ts";
 
 export interface CorrectionForm {
@@ -50,7 +50,7 @@ export const isUndecided = ({ form, reviewed }: PendingCorrection): boolean =>
 	reviewed !== undefined && listUndecided(reviewed.review, form.choices).length > 0;
 
 /** A lesson with a problem must be repaired or left out, so that its changes are never dropped unnoticed. */
-export function isReady(correction: PendingCorrection): boolean {
+function isReady(correction: PendingCorrection): boolean {
 	const { form, reviewed, problem, isReviewing } = correction;
 	if (reviewed === undefined || problem !== null || isReviewing || isUndecided(correction)) return false;
 	return reviewed.lessons.every((lesson, part) => lesson.problem === null || form.skipped.includes(part));

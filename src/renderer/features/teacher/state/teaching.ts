@@ -2,6 +2,7 @@
 import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
 import type { TeachingItem } from "../../../../application/contract/teaching-calls.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
+import type { ItemAction } from "../../../shell/app-state.ts";
 import type { Messages } from "../../../shell/messages.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { randomHex } from "../../../state/random-hex.ts";
@@ -26,9 +27,6 @@ interface TeachingState extends CallReply<"teaching.list"> {
 	/** The items with changes that students do not have. */
 	readonly changedIds: readonly string[];
 }
-
-/** An action that uses the assignments as they are stored, so it first asks about changes that they have not taken. */
-export type ItemAction = "try" | "mark";
 
 export class Teaching {
 	readonly store = new Store<TeachingState>({ items: [], invalid: [], isLoaded: false, changedIds: [] });

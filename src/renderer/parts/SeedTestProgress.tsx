@@ -1,9 +1,9 @@
 /** Shows how far the test of an assignment's runs has got: in its dialog, or in a banner once that is closed. */
 import { LoaderCircle } from "lucide-react";
 import type { ReactElement } from "react";
-import { useApp } from "../../parts/context.ts";
-import { useStore } from "../../state/store.ts";
-import { strings } from "../../strings.ts";
+import { useStore } from "../state/store.ts";
+import { strings } from "../strings.ts";
+import { useApp } from "./context.ts";
 
 export const useIsTestingSeeds = (): boolean =>
 	useStore(useApp().teaching.seedTests.store, ({ progress }) => progress !== null);

@@ -4,8 +4,8 @@ import type { ProgramLanguage } from "../../../../shared/program/language.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import type { Teaching } from "../../teacher/state/teaching.ts";
 import { noPickedLessons, type PickedLessons, toLessonRequests } from "./picked-lessons.ts";
+import type { Teaching } from "./teaching.ts";
 
 /** By `lesson/question`; missing entries get the default. */
 export type Points = { readonly [name: string]: number };

@@ -4,9 +4,9 @@ import { noChoices } from "../../application/assignment/correction/correction.ts
 import type { ReviewedLesson } from "../../application/contract/assignment-calls.ts";
 import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
 import { errorSentences, QuorateError } from "../../shared/errors.ts";
-import { MarkingFolder } from "../marking/marking-folder.ts";
+import { findPart, firstCases, type PlannedCorrection, planCorrection } from "../assignment/correct-assignment.ts";
 import type { LessonText } from "../run/lesson-catalog.ts";
-import { findPart, firstCases, type PlannedCorrection, planCorrection } from "./correct-assignment.ts";
+import { MarkingFolder } from "./marking-folder.ts";
 import { WorkingCopies } from "./working-copies.ts";
 
 type Changes = Pick<ReviewedLesson, "hasChanges" | "problem">;

@@ -9,10 +9,10 @@ import { DeadlineField } from "../../parts/DeadlineField.tsx";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { SubmitBar, TeachingForm } from "../teacher/TeachingForm.tsx";
 import { LessonPicker } from "./LessonPicker.tsx";
 import { QuestionPoints } from "./QuestionPoints.tsx";
 import { assignedLessonsOf, canMake } from "./state/assignment-maker.ts";
+import { SubmitBar, TeachingForm } from "./TeachingForm.tsx";
 
 const labels = strings.making;
 

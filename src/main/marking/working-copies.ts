@@ -11,9 +11,9 @@ import { base64Of } from "../../application/lesson/pictures.ts";
 import { lessonFileName } from "../../application/lesson-editor/lesson-document.ts";
 import { z } from "../../shared/encoding/schema.ts";
 import { required, unlessInvalid } from "../../shared/errors.ts";
+import { firstCases } from "../assignment/correct-assignment.ts";
+import { expandCases } from "../assignment/new-assignment.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
-import { readCached } from "../marking/cached-json.ts";
-import { MarkingFolder } from "../marking/marking-folder.ts";
 import {
 	allLessonIds,
 	type LessonText,
@@ -21,8 +21,8 @@ import {
 	parseWithLabs,
 	readListedLessonText,
 } from "../run/lesson-catalog.ts";
-import { firstCases } from "./correct-assignment.ts";
-import { expandCases } from "./new-assignment.ts";
+import { readCached } from "./cached-json.ts";
+import { MarkingFolder } from "./marking-folder.ts";
 
 /** By part: the library's lesson, and the content id of the key's source when the two were last in step. */
 const linksSchema = z.record(z.string(), z.strictObject({ lesson: z.string(), source: z.string() }));
