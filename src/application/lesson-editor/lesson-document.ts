@@ -2,7 +2,7 @@
 import { bytes, count, type Infer, labId, list, text, z } from "../../shared/encoding/schema.ts";
 import { findPathProblem, isWasmPath } from "../../shared/program/source-path.ts";
 import { lesson } from "../lesson/lesson.ts";
-import { isPictureName } from "../lesson/pictures.ts";
+import { isPicturePath } from "../lesson/picture-paths.ts";
 
 export const lessonFileName = "lesson.md";
 
@@ -11,7 +11,7 @@ export const documentLimits = { textChars: 262_144, files: 200, fileBytes: 3 * 1
 
 /** A picture, a lab or a program, under a path that stays inside the lesson's folder on every system. */
 export const isSiblingName = (name: string): boolean =>
-	isPictureName(name) || (!isWasmPath(name) && findPathProblem(name.replace(/\.ya?ml$/, ".js")) === undefined);
+	isPicturePath(name) || (!isWasmPath(name) && findPathProblem(name.replace(/\.ya?ml$/, ".js")) === undefined);
 
 export const siblingFile = z.strictObject({
 	name: text(200).refine(isSiblingName),

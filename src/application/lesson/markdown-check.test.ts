@@ -7,7 +7,7 @@ import { fillPlaceholders } from "./lesson-text.ts";
 import { allTokensOf } from "./markdown-tokens.ts";
 import { readNumberRows, substituteNumbers } from "./numbers.ts";
 import { parseLesson } from "./parse-lesson.ts";
-import { findPictureNames, type PictureFiles, pictureLimits, pictureProblem, picturesSchema } from "./pictures.ts";
+import { findPicturePaths, type PictureFiles, pictureLimits, pictureProblem, picturesSchema } from "./pictures.ts";
 
 const png = (width = 1) => encode({ width, height: 1, channels: 1, data: new Uint8Array(width) });
 function padded(length: number) {
@@ -28,6 +28,11 @@ test.each([
 	["![x](../a.png)", /beside the lesson/],
 	["![x](%2e%2e%2fa.png)", /beside the lesson/],
 	["![x](https://example.org/a.png)", /beside the lesson/],
+	["![x](images/../../a.png)", /beside the lesson/],
+	["![x](..%5Ca.png)", /beside the lesson/],
+	["![x](/a.png)", /beside the lesson/],
+	["![x](C:\\Users\\a.png)", /beside the lesson/],
+	["![x](images/a.png)", /no file images\/a.png/],
 	["![x](my ring.png)", /with spaces/],
 	["![](a.png)", /describe/],
 	["![Two sets$`n + 1`$](a.png)", /description cannot show a formula/],
@@ -82,7 +87,7 @@ test("only the braces of values are filled in", () => {
 
 test("a student's number stays one term in a formula, and can select a picture", () => {
 	expect(substituteNumbers("{n} `\n\n$`2^{n}`$", { n: 12 })).toBe("12 `\n\n$`2^{12}`$");
-	expect(findPictureNames("---\nnumbers: [{n: 1}, {n: 2}]\n---\n![x](r{n}.png)")).toEqual(["r1.png", "r2.png"]);
+	expect(findPicturePaths("---\nnumbers: [{n: 1}, {n: 2}]\n---\n![x](r{n}.png)")).toEqual(["r1.png", "r2.png"]);
 });
 
 test.each(["\r\n", "\r", " \n"])("numbers reach a formula in a file whose lines end in %j", (end) => {

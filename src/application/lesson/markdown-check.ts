@@ -2,7 +2,8 @@
 import { type Formula, toMathMl } from "./formula.ts";
 import { findPlaceholders, parseTimeLink } from "./lesson-text.ts";
 import { allTokensOf, isExternalAddress, type TextToken } from "./markdown-tokens.ts";
-import { heicAdvice, isHeicName, type LoadedPictures, pictureNameOf } from "./pictures.ts";
+import { picturePathOf, storedNameOf } from "./picture-paths.ts";
+import { heicAdvice, isHeicName, type LoadedPictures } from "./pictures.ts";
 
 export interface MarkdownProblem {
 	/** The Markdown that has the problem. */
@@ -12,7 +13,8 @@ export interface MarkdownProblem {
 }
 
 const formulaAdvice = "write a formula as $`a^2`$, or between a line with ```math and a line with ```";
-const pictureAdvice = "put a PNG, JPEG, GIF, WebP or SVG file beside the lesson, and write ![description](ring.png)";
+const pictureAdvice =
+	"put a PNG, JPEG, GIF, WebP or SVG file beside the lesson or in a subfolder, and write ![description](ring.png)";
 const referenceMessage = "footnotes and references are not supported; write a link as [text](https://example.org)";
 
 const unparsedPicture = /!\[[^\]]*\]/;
@@ -34,10 +36,10 @@ const textRules: readonly (readonly [pattern: RegExp, message: string])[] = [
 ];
 
 function findPictureProblem(address: string, { pictures, problems }: LoadedPictures): string | undefined {
-	const name = pictureNameOf(address);
-	if (name !== undefined && name in pictures) return undefined;
+	const path = picturePathOf(address);
+	if (path !== undefined && storedNameOf(path) in pictures) return undefined;
 	const advice = isHeicName(address) ? `it is a HEIC photo, ${heicAdvice}` : pictureAdvice;
-	return `this picture cannot be shown: ${name === undefined ? advice : (problems.get(name) ?? `${name} is missing`)}`;
+	return `this picture cannot be shown: ${path === undefined ? advice : (problems.get(path) ?? `${path} is missing`)}`;
 }
 
 function findFormulaProblem(formula: Formula): string | undefined {

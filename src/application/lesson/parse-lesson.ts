@@ -26,8 +26,9 @@ import {
 } from "./lesson-source.ts";
 import type { Level } from "./level.ts";
 import { findEndProblem, findOrderProblem } from "./level-reader.ts";
+import { loadPictures, withStoredAddresses } from "./load-pictures.ts";
 import { readNumberRows, substituteNumbers } from "./numbers.ts";
-import { type LoadedPictures, loadPictures, picturesUsedBy, type TakenPictures } from "./pictures.ts";
+import { type LoadedPictures, picturesUsedBy, type TakenPictures } from "./pictures.ts";
 import { countRequiredWords } from "./required-words.ts";
 import type { TeacherNotes } from "./teacher-notes.ts";
 import { TextReader } from "./text-reader.ts";
@@ -120,7 +121,7 @@ export function parseLesson({
 		recap,
 		lecture,
 	} = head as LessonHead;
-	const lesson = {
+	const written = {
 		id,
 		language,
 		title,
@@ -135,6 +136,9 @@ export function parseLesson({
 		...(recap && { recap }),
 		...(lecture && { lecture }),
 		...(experiment && { experiment }),
+	};
+	const lesson = {
+		...withStoredAddresses(written, loaded.pictures),
 		...(validator.labs.size > 0 && { labs: Object.fromEntries(validator.labs) }),
 		...picturesUsedBy([steps, head], loaded.pictures),
 	};

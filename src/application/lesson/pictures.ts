@@ -1,15 +1,17 @@
 /**
- * The pictures of a lesson: files beside it, which its texts name as `![description](ring.png)`. A parsed lesson
+ * The pictures of a lesson: files in its folder, which its texts name as `![description](ring.png)`. A parsed lesson
  * carries them as data URLs. They must only be displayed in `img` elements, where SVG runs and loads nothing. Pure.
  */
 import { type Infer, text, z } from "../../shared/encoding/schema.ts";
+import { normaliseText } from "../../shared/text/typed-text.ts";
 import { readNumberRows, substituteNumbers } from "./numbers.ts";
-import { fromBinary, readHeader, splitMetadata, toBinary, withoutMetadata } from "./picture-metadata.ts";
+import { fromBinary, readHeader, toBinary } from "./picture-metadata.ts";
+import { isPicturePath, picturePathOf, storedNameOf, storedNamePattern } from "./picture-paths.ts";
 
 declare const atob: (base64: string) => string;
 declare const btoa: (binary: string) => string;
 
-const megabyte = 1_048_576;
+export const megabyte = 1_048_576;
 
 export const pictureLimits = {
 	fileBytes: megabyte,
@@ -35,26 +37,13 @@ const mediaTypes = new Map([
 	["webp", "image/webp"],
 	["svg", "image/svg+xml"],
 ]);
-/** A file name without a folder that is safe on every file system. */
-const namePattern =
-	/^(?!(?:con|prn|aux|nul|com\d|lpt\d)\.)[\p{L}\p{N}_][\p{L}\p{M}\p{N} _.,()+@=-]{0,99}\.(?:png|jpe?g|gif|webp|svg)$/iu;
 const referencePattern =
-	/!\[(?:\\.|[^[\]\\]|\[[^[\]]*\]){0,2000}\]\(\s*(?:<([^<>\n]+)>|((?:[^\s()]|\([^\s()]*\)){1,1000}))/g;
+	/!\[(?:\\.|[^[\]\\]|\[[^[\]]*\]){0,2000}\]\(\s*(<[^<>\n]+>|(?:\\[()]|[^\s()\\]|\\(?![()])|\([^\s()]*\)){1,1000})/g;
+const escapedPunctuation = /\\([\p{P}\p{S}])/gu;
 const urlCharsMax = 2 * pictureLimits.fileBytes;
 
-export const isPictureName = (name: string): boolean => namePattern.test(name);
 export const isHeicName = (name: string): boolean => /\.hei[cf]$/i.test(name);
 export const heicAdvice = "which most browsers cannot show; export it as a JPEG";
-
-/** The file that an address in Markdown means. Undefined unless it is a picture beside the lesson. */
-export function pictureNameOf(address: string): string | undefined {
-	try {
-		const name = decodeURIComponent(address).replace(/^\.\//, "");
-		return isPictureName(name) ? name : undefined;
-	} catch {
-		return undefined;
-	}
-}
 
 /** All strings in plain data. */
 export function textsIn(content: unknown): readonly string[] {
@@ -62,14 +51,33 @@ export function textsIn(content: unknown): readonly string[] {
 	return typeof content === "object" && content !== null ? Object.values(content).flatMap(textsIn) : [];
 }
 
-function namesIn(content: unknown): readonly string[] {
-	const references = textsIn(content).flatMap((markdown) => [...markdown.matchAll(referencePattern)]);
-	return [...new Set(references.flatMap(([, inBrackets, bare = ""]) => pictureNameOf(inBrackets ?? bare) ?? []))];
+interface PictureReference {
+	/** As the lexer reports it: without angle brackets and escapes. */
+	readonly address: string;
+	/** The range of the address as it is written. */
+	readonly at: number;
+	readonly end: number;
 }
 
-/** The files that a lesson's source names as pictures, with any row of its `numbers`. Each name is safe in a path. */
-export function findPictureNames(lessonText: string): readonly string[] {
-	return namesIn([lessonText, ...readNumberRows(lessonText).map((row) => substituteNumbers(lessonText, row))]);
+export function findReferences(markdown: string): readonly PictureReference[] {
+	return [...markdown.matchAll(referencePattern)].map(({ 0: reference, 1: written = "", index }) => ({
+		address: written.replace(/^<(.*)>$/, "$1").replace(escapedPunctuation, "$1"),
+		at: index + reference.length - written.length,
+		end: index + reference.length,
+	}));
+}
+
+/** The paths of the pictures that the texts in `content` name. */
+export function pathsIn(content: unknown): readonly string[] {
+	const references = textsIn(content).flatMap(findReferences);
+	return [...new Set(references.flatMap(({ address }) => picturePathOf(address) ?? []))];
+}
+
+/** The paths that a lesson's source names as pictures, with any row of its `numbers`. None leaves its folder. */
+export function findPicturePaths(lessonText: string): readonly string[] {
+	const { text } = normaliseText(lessonText);
+	const rows = readNumberRows(text);
+	return pathsIn(rows.length === 0 ? text : rows.map((row) => substituteNumbers(text, row)));
 }
 
 export const describeDamage = (name: string): string => `${name} is incomplete or damaged; save it again`;
@@ -81,7 +89,7 @@ export function sourceProblem(name: string, bytes: Uint8Array): string | null {
 	const { type = "", width = 0, height = 0 } = readHeader(bytes) ?? {};
 	if (/^ftyphei[cx]/.test(toBinary(bytes.subarray(4, 12))) || isHeicName(name))
 		return `${name} is a HEIC photo, ${heicAdvice}`;
-	if (!isPictureName(name)) return `${name} needs a simple name that ends in .png, .jpg, .gif, .webp or .svg`;
+	if (!isPicturePath(name)) return `${name} needs an ordinary name that ends in .png, .jpg, .gif, .webp or .svg`;
 	if (!mediaTypes.has(type)) return `${name} is not a PNG, JPEG, GIF, WebP or SVG picture with a width and a height`;
 	if (width * height > megapixels * 1_000_000)
 		return `${name} has ${width} × ${height} pixels; the limit is ${megapixels} megapixels`;
@@ -102,6 +110,8 @@ export function pictureProblem(name: string, bytes: Uint8Array): string | null {
 
 const urlPrefixFor = (bytes: Uint8Array): string => `data:${mediaTypes.get(readHeader(bytes)?.type ?? "")};base64,`;
 
+export const toDataUrl = (bytes: Uint8Array): string => urlPrefixFor(bytes) + btoa(toBinary(bytes));
+
 export const base64Of = (url: string): string => url.slice(url.indexOf(",") + 1);
 
 function isValidPicture([name, url]: readonly [string, string]): boolean {
@@ -111,9 +121,9 @@ function isValidPicture([name, url]: readonly [string, string]): boolean {
 	return pictureProblem(name, bytes) === null && url.startsWith(urlPrefixFor(bytes));
 }
 
-/** Data URLs by file name. */
+/** Data URLs by stored name. */
 export const picturesSchema = z
-	.record(z.string().regex(namePattern), text(urlCharsMax))
+	.record(z.string().regex(storedNamePattern), text(urlCharsMax))
 	.refine((pictures) => Object.entries(pictures).every(isValidPicture), "a picture is damaged or too large");
 export type Pictures = Infer<typeof picturesSchema>;
 
@@ -122,38 +132,13 @@ export type PicturesField = { readonly pictures?: Pictures | undefined };
 
 /** The pictures that the texts in `content` use. Sorted, because their order could reveal the answer to a question. */
 export function picturesUsedBy(content: unknown, available: Pictures = {}): PicturesField {
-	const names = namesIn(content).toSorted();
+	const names = pathsIn(content).map(storedNameOf).toSorted();
 	const entries = names.flatMap((name) => (available[name] === undefined ? [] : [[name, available[name]]]));
 	return entries.length === 0 ? {} : { pictures: Object.fromEntries(entries) };
 }
 
 export interface LoadedPictures {
 	readonly pictures: Pictures;
-	/** Why each of the others is left out, by name. */
+	/** Why each of the others is left out, by path. */
 	readonly problems: ReadonlyMap<string, string>;
-}
-
-/** Encodes the pictures that a lesson's source names, without metadata, as far as the limits allow. */
-export function loadPictures(lessonText: string, files: TakenPictures = {}): LoadedPictures {
-	const { count, totalBytes } = pictureLimits;
-	const overLimit = `a lesson can have ${count} pictures, with ${totalBytes / megabyte} MB in all`;
-	const pictures: { [name: string]: string } = {};
-	const problems = new Map<string, string>();
-	let usedBytes = 0;
-	for (const [index, name] of namesIn(lessonText).entries()) {
-		const file = files[name] ?? (index < count ? `there is no file ${name} beside the lesson` : overLimit);
-		if (typeof file === "string") {
-			problems.set(name, file);
-			continue;
-		}
-		const bytes = withoutMetadata(file);
-		const fits = index < count && usedBytes + bytes.length <= totalBytes;
-		const damage = splitMetadata(bytes) === undefined ? describeDamage(name) : null;
-		const problem = pictureProblem(name, bytes) ?? damage ?? (fits ? null : overLimit);
-		if (problem === null) {
-			pictures[name] = urlPrefixFor(bytes) + btoa(toBinary(bytes));
-			usedBytes += bytes.length;
-		} else problems.set(name, problem);
-	}
-	return { pictures, problems };
 }

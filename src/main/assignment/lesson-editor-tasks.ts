@@ -8,7 +8,7 @@ import { LessonProblemsError, rangeOf, readLessonSource } from "../../applicatio
 import { readNumberRows, substituteNumbers } from "../../application/lesson/numbers.ts";
 import { parametersWithValue } from "../../application/lesson/parameter-value.ts";
 import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
-import { isPictureName } from "../../application/lesson/pictures.ts";
+import { isPicturePath } from "../../application/lesson/picture-paths.ts";
 import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import {
 	type LessonDocument,
@@ -50,7 +50,7 @@ const checkedSeeds = [defaultLessonSeed, 1, 2];
 const exampleExercises = { program: "exercise-load-balancer", design: "design-shop" } as const;
 
 function toLessonText({ document: { text, files }, library }: EditedLesson): LessonText {
-	const pictures = files.filter(({ name }) => isPictureName(name));
+	const pictures = files.filter(({ name }) => isPicturePath(name));
 	const sources = files
 		.filter((file) => !pictures.includes(file))
 		.map(({ name, bytes }) => [name, decodeText(bytes, name)]);

@@ -3,7 +3,8 @@ import type { Element, Node } from "@xmldom/xmldom";
 import type { Token, Tokens } from "marked";
 import { type MathElement, toMathMl } from "../../application/lesson/formula.ts";
 import { isExternalAddress, lexMarkdown, type TextToken } from "../../application/lesson/markdown-tokens.ts";
-import { type PicturesField, pictureNameOf } from "../../application/lesson/pictures.ts";
+import { pictureNameOf } from "../../application/lesson/picture-paths.ts";
+import type { PicturesField } from "../../application/lesson/pictures.ts";
 import type { Child, XmlTree } from "../files/xml.ts";
 
 const mathNamespace = "http://www.w3.org/1998/Math/MathML";

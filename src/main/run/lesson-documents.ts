@@ -4,7 +4,7 @@ import { basename, dirname, join } from "node:path";
 import { stringify } from "yaml";
 import type { LabFiles } from "../../application/lesson/lab-validator.ts";
 import { readLessonSource } from "../../application/lesson/lesson-source.ts";
-import { isPictureName } from "../../application/lesson/pictures.ts";
+import { isPicturePath } from "../../application/lesson/picture-paths.ts";
 import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
 import { pauseTimeUs, writeExample } from "../../application/lesson-editor/examples.ts";
 import {
@@ -70,7 +70,7 @@ export function readDocumentFile({
 	// Versions refer to the bytes on disk, whatever their encoding. A picture's original stays there unless it is replaced.
 	const files = named.map(({ name, bytes }) => ({
 		name,
-		bytes: isPictureName(name)
+		bytes: isPicturePath(name)
 			? bytes
 			: readBytes(join(dirname(path), name), { fileName: name, bytesMax: documentLimits.fileBytes }),
 	}));

@@ -9,7 +9,16 @@ import { modelNamePattern, solutionNamePattern } from "../../application/lesson/
 import type { LabFiles } from "../../application/lesson/lab-validator.ts";
 import { lessonLimits } from "../../application/lesson/lesson.ts";
 import {
-	findPictureNames,
+	baseNameOf,
+	describeNamesakes,
+	findName,
+	isPicturePath,
+	isSameName,
+	pathsOfPicked,
+} from "../../application/lesson/picture-paths.ts";
+import {
+	findPicturePaths,
+	type PictureFiles,
 	pictureLimits,
 	sourceLimits,
 	type TakenPictures,
@@ -22,6 +31,7 @@ import { isWasmPath } from "../../shared/program/source-path.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
 import { lstatIfExists } from "../files/stat.ts";
 import { readBytes, readTextFile } from "../files/text-file.ts";
+import { listEntries } from "./catalog-folders.ts";
 import { takePicturesSync } from "./picture-client.ts";
 import { attachProgramFiles, collectProgramFiles } from "./program-files.ts";
 
@@ -105,20 +115,42 @@ export function readSiblingFiles(lessonPath: string, lessonText: string): LabFil
 /** Stands for a file that is too large to read, so that the lesson's check reports it at its line. */
 const oversizedPicture = (): Uint8Array => new Uint8Array(sourceLimits.fileBytes + 1);
 
-/** Reads the pictures that a lesson names from its own folder, without following links. */
+/** The files that have this path in any spelling. Follows no link, so they are inside the folder. */
+function findSpellings(folder: string, [first = "", ...rest]: readonly string[]): readonly string[] {
+	return listEntries(folder).flatMap(({ name }) => {
+		const stats = isSameName(name, first) ? lstatIfExists(join(folder, name)) : undefined;
+		if (rest.length === 0) return stats?.isFile() ? [name] : [];
+		return stats?.isDirectory() ? findSpellings(join(folder, name), rest).map((path) => `${name}/${path}`) : [];
+	});
+}
+
+/** Reads the pictures that a lesson names, by their paths in its folder. */
 export function readSiblingPictures(lessonPath: string, lessonText: string): TakenPictures {
 	const bytesMax = sourceLimits.fileBytes;
-	const names = findPictureNames(normaliseText(lessonText).text).slice(0, pictureLimits.count);
-	const files = names.toSorted().flatMap((name) => {
-		const path = join(dirname(lessonPath), name);
-		const stats = lstatIfExists(path);
-		if (stats?.isFile() !== true) return [];
-		return [[name, stats.size > bytesMax ? oversizedPicture() : readBytes(path, { fileName: name, bytesMax })]];
+	const folder = dirname(lessonPath);
+	const named = findPicturePaths(lessonText).slice(0, pictureLimits.count);
+	const found = new Set(
+		named.flatMap((path) => findName(path, findSpellings(folder, path.split("/")).filter(isPicturePath)) ?? []),
+	);
+	const files = [...found].toSorted().map((fileName) => {
+		const path = join(folder, fileName);
+		const isOversized = (lstatIfExists(path)?.size ?? 0) > bytesMax;
+		return [fileName, isOversized ? oversizedPicture() : readBytes(path, { fileName, bytesMax })];
 	});
 	return takePicturesSync(Object.fromEntries(files));
 }
 
-const nameOf = (path: string): string => path.split("/").at(-1) ?? "";
+/** Gives the pictures that were picked in the window, without their folders, the paths that the lesson names. */
+export function placePickedPictures(picked: PictureFiles, lessonText: string): TakenPictures {
+	const named = findPicturePaths(lessonText);
+	const entries = named.flatMap((path) => {
+		const bytes = picked[findName(baseNameOf(path), Object.keys(picked)) ?? path];
+		if (bytes === undefined) return [];
+		const namesakes = pathsOfPicked(baseNameOf(path), named);
+		return [[path, namesakes.length > 1 && path.includes("/") ? describeNamesakes(namesakes) : bytes]];
+	});
+	return Object.fromEntries(entries);
+}
 
 /**
  * Attaches the programs to the labs among files that were picked in the window. Those have no folders, so a program is
@@ -129,11 +161,11 @@ export function attachPickedPrograms(picked: LabFiles, lessonText: string): LabF
 	const texts = new Map(Object.entries(picked));
 	const attach = (labText: string): string => {
 		const { files } = collectProgramFiles(labText, (path) =>
-			isWasmPath(path) ? undefined : (texts.get(path) ?? texts.get(nameOf(path))),
+			isWasmPath(path) ? undefined : (texts.get(path) ?? texts.get(baseNameOf(path))),
 		);
 		const paths = [...files.keys()];
 		const namesakes = paths.filter(
-			(path) => !texts.has(path) && paths.some((other) => other !== path && nameOf(other) === nameOf(path)),
+			(path) => !texts.has(path) && paths.some((other) => other !== path && baseNameOf(other) === baseNameOf(path)),
 		);
 		if (namesakes.length === 0) return attachFiles(labText, files);
 		throw new QuorateError(

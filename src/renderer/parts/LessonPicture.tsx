@@ -1,6 +1,7 @@
 /** One of a lesson's pictures, or its description if the lesson does not carry it. Never loads an address. */
 import { createContext, type ReactNode, useContext } from "react";
-import { type Pictures, pictureNameOf } from "../../application/lesson/pictures.ts";
+import { pictureNameOf } from "../../application/lesson/picture-paths.ts";
+import type { Pictures } from "../../application/lesson/pictures.ts";
 
 /** The pictures of the lesson whose texts are displayed. */
 export const PicturesContext = createContext<Pictures | undefined>(undefined);

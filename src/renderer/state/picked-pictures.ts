@@ -1,6 +1,7 @@
 /** The picture intake for files that are picked or dropped, with the browser's canvas as its codec. */
 import { type PictureCodec, takePictures } from "../../application/lesson/picture-intake.ts";
-import { isHeicName, isPictureName, type PictureFiles, sourceLimits } from "../../application/lesson/pictures.ts";
+import { isPicturePath } from "../../application/lesson/picture-paths.ts";
+import { isHeicName, type PictureFiles, sourceLimits } from "../../application/lesson/pictures.ts";
 import { QuorateError, required } from "../../shared/errors.ts";
 
 const canvasCodec: PictureCodec = async (bytes, { width, height, matrix, quality }) => {
@@ -20,7 +21,7 @@ const canvasCodec: PictureCodec = async (bytes, { width, height, matrix, quality
 };
 
 export const isPictureFile = ({ name, type }: File): boolean =>
-	type.startsWith("image/") || isPictureName(name) || isHeicName(name);
+	type.startsWith("image/") || isPicturePath(name) || isHeicName(name);
 
 /**
  * @param others the lesson's other pictures, which shrink if the new ones need their room

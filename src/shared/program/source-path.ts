@@ -36,7 +36,7 @@ export function joinPath(folder: string, relative: string): string | undefined {
 	return segments.join("/");
 }
 
-const windowsDevice = /^(con|prn|aux|nul|com\d|lpt\d) *(\.|$)/i;
+export const windowsDevice = /^(con|prn|aux|nul|com\d|lpt\d) *(\.|$)/i;
 
 /** Why a program cannot contain a file with this path, or undefined if it can. */
 export function findPathProblem(path: string): string | undefined {

@@ -4,12 +4,15 @@ import { dirname, join } from "node:path";
 import type { CallReply } from "../../../application/contract/calls.ts";
 import { freeName } from "../../../application/lab-editor/edits/free-name.ts";
 import { withoutMetadata } from "../../../application/lesson/picture-metadata.ts";
-import { isPictureName, sourceLimits } from "../../../application/lesson/pictures.ts";
+import { isPicturePath } from "../../../application/lesson/picture-paths.ts";
+import { sourceLimits } from "../../../application/lesson/pictures.ts";
+import { QuorateError } from "../../../shared/errors.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
 import { makeFolder, renameDurably } from "../../files/durable-folder.ts";
 import { sha256Hex } from "../../files/hash.ts";
 import { remove } from "../../files/held-file.ts";
 import { randomSuffix } from "../../files/random-suffix.ts";
+import { lstatIfExists } from "../../files/stat.ts";
 import { readBytesIfPresent } from "../../files/text-file.ts";
 import { lessonIds, libraryLessonsFolder } from "../../run/lesson-catalog.ts";
 import type { LabFilesDependencies } from "./lab-files.ts";
@@ -49,6 +52,15 @@ export async function addLesson(
 	}
 }
 
+/** A link would lead a picture out of the lesson's folder. @throws QuorateError `usage` */
+function refuseLinkedFolder(lessonFolder: string, name: string): void {
+	for (let folder = dirname(name); folder !== "."; folder = dirname(folder))
+		if (lstatIfExists(join(lessonFolder, folder))?.isSymbolicLink())
+			throw new QuorateError("usage", `${name} cannot be saved, because ${folder} is a link to another folder`, {
+				advice: "Replace the link with an ordinary folder.",
+			});
+}
+
 /** Writes the edited and the missing files, in order, and leaves all others. See `lessonEditor.save` in the contract. */
 export async function updateLesson(
 	library: Library,
@@ -59,8 +71,9 @@ export async function updateLesson(
 	const writes = new Map<string, Uint8Array>();
 	const theirs: { [name: string]: string } = {};
 	for (const [name, bytes] of Object.entries(files)) {
+		if (isPicturePath(name)) refuseLinkedFolder(pathOf("."), name);
 		const onDisk = await readBytesIfPresent(pathOf(name), { fileName: name, bytesMax: sourceLimits.fileBytes });
-		const current = onDisk && sha256Hex(isPictureName(name) ? withoutMetadata(onDisk) : onDisk);
+		const current = onDisk && sha256Hex(isPicturePath(name) ? withoutMetadata(onDisk) : onDisk);
 		if (current !== null && [current, versions[name]].includes(sha256Hex(bytes))) continue;
 		if (current === null || current === versions[name]) writes.set(name, bytes);
 		else theirs[name] = current;

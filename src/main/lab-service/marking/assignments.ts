@@ -18,7 +18,7 @@ import {
 import { WorkPool } from "../../assignment/work-pool.ts";
 import { MarkingFolder } from "../../marking/marking-folder.ts";
 import { lessonIds, readListedLessonText, withLibraryLabs } from "../../run/lesson-catalog.ts";
-import { attachPickedPrograms } from "../../run/lesson-lab-files.ts";
+import { attachPickedPrograms, placePickedPictures } from "../../run/lesson-lab-files.ts";
 import type { ProgressListener } from "../../threads/worker-protocol.ts";
 import type { Download, FileTransfers } from "../transfers/file-transfers.ts";
 
@@ -32,7 +32,7 @@ export function loadAssignedLessons(
 	lessons: CallRequest<"assignments.make">["lessons"],
 	library: string,
 ): readonly AssignedLesson[] {
-	return lessons.map(({ lesson, text, labFiles = {}, pictureFiles, questions }) => {
+	return lessons.map(({ lesson, text, labFiles = {}, pictureFiles = {}, questions }) => {
 		if (text === null)
 			return { text: readListedLessonText(lesson, "en", { library }), isOpen: lessonIds().includes(lesson), questions };
 		return {
@@ -43,7 +43,7 @@ export function loadAssignedLessons(
 					id: lesson,
 					language: "en",
 					labFiles: attachPickedPrograms(labFiles, text),
-					pictureFiles,
+					pictureFiles: placePickedPictures(pictureFiles, text),
 				},
 				library,
 			),

@@ -2,7 +2,14 @@
 
 import { freeName } from "../../../../application/lab-editor/edits/free-name.ts";
 import { pathInLanguage } from "../../../../application/lesson/alternative-lab.ts";
-import { findPictureNames, isHeicName, isPictureName, pictureLimits } from "../../../../application/lesson/pictures.ts";
+import {
+	describeNamesakes,
+	findName,
+	isSameName,
+	pathsOfPicked,
+	storedNamePattern,
+} from "../../../../application/lesson/picture-paths.ts";
+import { findPicturePaths, isHeicName, pictureLimits } from "../../../../application/lesson/pictures.ts";
 import type { ExampleKind } from "../../../../application/lesson-editor/examples.ts";
 import { placeInline } from "../../../../application/lesson-editor/inline-placement.ts";
 import {
@@ -14,6 +21,7 @@ import { type RecordedSolution, solutionIn, withSolution } from "../../../../app
 import { QuorateError } from "../../../../shared/errors.ts";
 import { languageOf } from "../../../../shared/program/language.ts";
 import { encodeSource } from "../../../../shared/text/python-encoding.ts";
+import { normaliseLine } from "../../../../shared/text/typed-text.ts";
 import { requireFileKind } from "../../../state/file-text.ts";
 import { isPictureFile, takePickedPictures } from "../../../state/picked-pictures.ts";
 import { lessonEditorStrings as labels } from "../strings.ts";
@@ -67,21 +75,38 @@ export async function insertInline(
 	editor.store.set({ shownFile: lessonFileName });
 }
 
+/** The file that the text means by this name, in whichever folder. @throws QuorateError `usage` if it means several */
+function findNamedPicture({ state }: LessonEditor, fileName: string): string | undefined {
+	const paths = pathsOfPicked(fileName, findPicturePaths(state.text));
+	const path = paths.length === 1 ? paths[0] : findName(fileName, paths);
+	if (path === undefined && paths.length > 1) throw new QuorateError("usage", describeNamesakes(paths));
+	const names = state.files.map(({ name }) => name);
+	return path === undefined ? undefined : (findName(path, names) ?? path);
+}
+
+/** A name that needs no escapes in Markdown, and is valid on every system. */
+function plainPictureName(fileName: string): string {
+	if (isHeicName(fileName)) return fileName;
+	const name = normaliseLine(fileName)
+		.normalize("NFC")
+		.replace(/[^\p{L}\p{M}\p{N} _.,()+@=-]+/gu, "_");
+	return storedNamePattern.test(name) ? name : name.replace(/^.*\./s, "picture.");
+}
+
 /** A picture that the text does not name yet is also inserted. @throws QuorateError */
 async function addPicture(editor: LessonEditor, file: File, isInserted: boolean): Promise<void> {
-	const named = findPictureNames(editor.state.text);
-	const isNew = isInserted || !named.includes(file.name);
-	const wanted =
-		isPictureName(file.name) || isHeicName(file.name) ? file.name : file.name.replace(/^.*\./s, "picture.");
-	const name = isNew ? freeFileName(editor, wanted) : wanted;
-	const others = editor.state.files.filter((other) => named.includes(other.name));
+	const existing = isInserted ? undefined : findNamedPicture(editor, file.name);
+	const name = existing ?? freeFileName(editor, plainPictureName(file.name));
+	const named = findPicturePaths(editor.state.text);
+	const others = editor.state.files.filter((other) => named.some((path) => isSameName(path, other.name)));
 	const taken = await takePickedPictures(
 		[[name, file]],
 		Object.fromEntries(others.map((other) => [other.name, other.bytes])),
 	);
 	editor.putFiles(Object.entries(taken).map(([takenName, bytes]) => ({ name: takenName, bytes })));
 	const address = /[ ()]/.test(name) ? `<${name}>` : name;
-	if (isNew) await insertInline(editor, { before: "![", sample: labels.pictureText, after: `](${address})` });
+	if (existing === undefined)
+		await insertInline(editor, { before: "![", sample: labels.pictureText, after: `](${address})` });
 	editor.host.notify("note", file.size > pictureLimits.fileBytes ? labels.addedSmaller : labels.addedPicture);
 }
 
@@ -97,8 +122,8 @@ async function addFile(editor: LessonEditor, file: File): Promise<void> {
 
 function freeFileName({ state }: LessonEditor, wanted: string): string {
 	const extension = wanted.slice(wanted.lastIndexOf("."));
-	const isTaken = (stem: string): boolean =>
-		state.files.some(({ name }) => name.toLowerCase() === (stem + extension).toLowerCase());
+	const names = [...state.files.map(({ name }) => name), ...findPicturePaths(state.text)];
+	const isTaken = (stem: string): boolean => names.some((name) => isSameName(name, stem + extension));
 	return freeName(wanted.slice(0, -extension.length), isTaken) + extension;
 }
 

@@ -2,7 +2,7 @@
 
 import { EditorState, type Transaction } from "@codemirror/state";
 import type { CallReply } from "../../../../application/contract/calls.ts";
-import { isPictureName } from "../../../../application/lesson/pictures.ts";
+import { isPicturePath } from "../../../../application/lesson/picture-paths.ts";
 import {
 	documentLimits,
 	type LessonDocument,
@@ -46,7 +46,7 @@ interface LessonEditorState extends LessonDocument {
 const textsOf = ({ text, files }: LessonDocument): readonly { readonly path: string; readonly text: string }[] => [
 	{ path: lessonFileName, text },
 	...files
-		.filter(({ name }) => !isPictureName(name))
+		.filter(({ name }) => !isPicturePath(name))
 		.map(({ name, bytes }) => ({ path: name, text: decodeSource(bytes, name) })),
 ];
 
@@ -133,7 +133,7 @@ export class LessonEditor {
 	/** The editable text of a lab or program. For any other name, the lesson's. */
 	textOf(name: string): EditorDocument {
 		const file = this.state.files.find((candidate) => candidate.name === name);
-		if (file === undefined || isPictureName(name)) return this.markdown;
+		if (file === undefined || isPicturePath(name)) return this.markdown;
 		const existing = this.#siblingTexts.get(name);
 		if (existing !== undefined) return existing;
 		const text = this.#createText(decodeText(file.bytes, name));
@@ -153,7 +153,7 @@ export class LessonEditor {
 		const totalBytes = files.reduce((sum, { bytes }) => sum + bytes.length, 0);
 		if (files.length > documentLimits.files || totalBytes > documentLimits.fileBytes)
 			throw new QuorateError("usage", labels.tooLarge);
-		for (const { name, bytes } of added.filter((file) => !isPictureName(file.name))) {
+		for (const { name, bytes } of added.filter((file) => !isPicturePath(file.name))) {
 			const content = decodeText(bytes, name);
 			// Undo brings a replaced text back.
 			const text = this.textOf(name);
