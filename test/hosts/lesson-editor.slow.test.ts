@@ -109,6 +109,21 @@ test("a draft of format 1 opens with its files, and two writers both keep theirs
 	expect((await client.call("drafts.list", {})).drafts).toEqual([]);
 });
 
+test.each([
+	["ring.png", 1],
+	["images/ring.png", 2],
+])("a draft with the picture %s has format %i", async (name, format) => {
+	const document = { text: "", files: [{ name, bytes: Uint8Array.of(1) }], base: null };
+	const { draft } = await client.call("lessonEditor.writeDraft", {
+		draft: "pictures",
+		version: null,
+		title: "T",
+		document,
+	});
+	expect(JSON.parse(readFileSync(join(library, ".drafts", `lesson-${draft}.json`), "utf8")).version).toBe(format);
+	expect((await client.call("lessonEditor.readDraft", { draft })).found?.document.files[0]?.name).toBe(name);
+});
+
 test("the host's dialog opens a lesson with its files, unless answers are off", async () => {
 	const dialogs = new ScriptedDialogs();
 	const path = join(lessonsFolder(), "raft", "lesson.md");

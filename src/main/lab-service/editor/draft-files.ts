@@ -22,8 +22,6 @@ import type { WriteLock } from "../library/write-lock.ts";
 /** Text, guide and programs at their limits, with every character escaped, and the WebAssembly modules. */
 const draftBytesMax = 20_000_000 + programLimits.wasmChars;
 
-export const draftFormat = 1;
-
 type DraftVersion = CallReply<"drafts.write">;
 
 const draftHeader = z.object({ format: z.string().startsWith("quorate-"), version: z.number() });
@@ -37,11 +35,11 @@ function parseDraft<Stored>(bytes: Uint8Array, schema: z.ZodType<Stored>): Store
 	}
 }
 
-function unreadableDraftError(bytes: Uint8Array, path: string): QuorateError {
+function unreadableDraftError(bytes: Uint8Array, path: string, versionMax: number): QuorateError {
 	const kept = `Its file is ${path}.`;
-	const version = parseDraft(bytes, draftHeader)?.version ?? draftFormat;
-	if (version <= draftFormat) return new QuorateError("lab-invalid", "This draft is damaged", { kept });
-	const problem = describeNewerFormat(version, { name: "draft format", versionMax: draftFormat });
+	const version = parseDraft(bytes, draftHeader)?.version ?? versionMax;
+	if (version <= versionMax) return new QuorateError("lab-invalid", "This draft is damaged", { kept });
+	const problem = describeNewerFormat(version, { name: "draft format", versionMax });
 	return new QuorateError("lab-invalid", `This draft ${problem}`, { kept, advice: updateAdvice });
 }
 
@@ -51,6 +49,8 @@ interface DraftFilesOptions<Stored> {
 	/** Of the files' names. */
 	readonly prefix: string;
 	readonly schema: z.ZodType<Stored>;
+	/** The newest format that `schema` accepts. */
+	readonly formatMax: number;
 }
 
 type ListedDraft = DraftVersion & { readonly changedMs: number };
@@ -60,12 +60,14 @@ export class DraftFiles<Stored> {
 	readonly #lock: WriteLock;
 	readonly #prefix: string;
 	readonly #schema: z.ZodType<Stored>;
+	readonly #formatMax: number;
 
-	constructor({ libraryFolder, lock, prefix, schema }: DraftFilesOptions<Stored>) {
+	constructor({ libraryFolder, lock, prefix, schema, formatMax }: DraftFilesOptions<Stored>) {
 		this.#folder = join(libraryFolder, ".drafts");
 		this.#lock = lock;
 		this.#prefix = prefix;
 		this.#schema = schema;
+		this.#formatMax = formatMax;
 	}
 
 	/** Newest first. Leaves out files that are damaged or from a newer version, and never deletes them. */
@@ -94,7 +96,7 @@ export class DraftFiles<Stored> {
 		const bytes = await this.#readBytes(draft);
 		if (bytes === null) return null;
 		const stored = parseDraft(bytes, this.#schema);
-		if (stored === null) throw unreadableDraftError(bytes, this.#pathOf(draft));
+		if (stored === null) throw unreadableDraftError(bytes, this.#pathOf(draft), this.#formatMax);
 		return { version: sha256Hex(bytes), stored };
 	}
 

@@ -11,8 +11,10 @@ import { type Infer, labId, text, z } from "../../../shared/encoding/schema.ts";
 import { programLimits } from "../../../shared/program/source-path.ts";
 import { guessKindByName } from "../../../shared/text/file-kind.ts";
 import type { WriteLock } from "../library/write-lock.ts";
-import { DraftFiles, draftFormat } from "./draft-files.ts";
+import { DraftFiles } from "./draft-files.ts";
 import type { OwnLabs } from "./own-labs.ts";
+
+const draftFormat = 1;
 
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 const storedDraft = labDocument.extend({
@@ -43,7 +45,7 @@ export class Drafts {
 	readonly #ownLabs: DraftsDependencies["ownLabs"];
 
 	constructor({ libraryFolder, ownLabs, lock }: DraftsDependencies) {
-		this.#files = new DraftFiles({ libraryFolder, lock, prefix: "draft", schema: storedDraft });
+		this.#files = new DraftFiles({ libraryFolder, lock, prefix: "draft", schema: storedDraft, formatMax: draftFormat });
 		this.#ownLabs = ownLabs;
 	}
 

@@ -1,6 +1,7 @@
 /** Handles the lesson editor's calls. Leaves parsing and simulating to worker threads. */
 
 import type { CallName, CallReply } from "../../../application/contract/calls.ts";
+import { isPicturePath, storedNamePattern } from "../../../application/lesson/picture-paths.ts";
 import {
 	documentLimits,
 	type LessonDocument,
@@ -15,18 +16,25 @@ import { requireAnswersOn } from "../../run/answer-policy.ts";
 import { cancelledError } from "../../threads/worker-protocol.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
-import { DraftFiles, draftFormat } from "./draft-files.ts";
+import { DraftFiles } from "./draft-files.ts";
 import { type LabFilesDependencies, labIdFor } from "./lab-files.ts";
 import { addLesson, updateLesson, versionsOf } from "./lesson-files.ts";
 import { type PackedFile, packFolder } from "./pack-folder.ts";
 
 const format = "quorate-lesson-draft";
+const draftFormats = { plainNames: 1, picturePaths: 2 } as const;
 const storedDraft = lessonDocument.extend({
 	format: z.literal(format),
-	version: z.literal(draftFormat),
+	version: z.literal(Object.values(draftFormats)),
 	title: text(200),
 	files: list(z.strictObject({ name: siblingFile.shape.name, base64: z.string() }), documentLimits.files),
 });
+
+/** The oldest format that can hold the files, so that earlier releases can read most drafts. */
+function draftFormatFor({ files }: LessonDocument): Infer<typeof storedDraft>["version"] {
+	const hasPath = files.some(({ name }) => isPicturePath(name) && !storedNamePattern.test(name));
+	return hasPath ? draftFormats.picturePaths : draftFormats.plainNames;
+}
 
 /** The full check is many runs, and tests each exercise in each language. */
 const testTimeFactor = 6;
@@ -50,7 +58,13 @@ export class LessonEditor {
 	constructor(dependencies: LessonEditorDependencies) {
 		const { library, lock } = dependencies;
 		this.#dependencies = dependencies;
-		this.#drafts = new DraftFiles({ libraryFolder: library.folder, lock, prefix: "lesson", schema: storedDraft });
+		this.#drafts = new DraftFiles({
+			libraryFolder: library.folder,
+			lock,
+			prefix: "lesson",
+			schema: storedDraft,
+			formatMax: draftFormats.picturePaths,
+		});
 	}
 
 	close(): Promise<void> {
@@ -99,7 +113,7 @@ export class LessonEditor {
 					name,
 					base64: Buffer.from(bytes).toString("base64"),
 				}));
-				return this.#drafts.write(draft, { format, version: draftFormat, title, ...document, files });
+				return this.#drafts.write(draft, { format, version: draftFormatFor(document), title, ...document, files });
 			},
 			"lessonEditor.discardDraft": (draft) => this.#drafts.discard(draft).then(() => ({})),
 		};
