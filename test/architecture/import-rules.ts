@@ -21,6 +21,7 @@ const purePackages = [
 	"@lezer/javascript",
 	"@lezer/python",
 	"@dagrejs/dagre",
+	"@xmldom/xmldom",
 	"image-meta",
 	"marked",
 	"mdast-util-directive",

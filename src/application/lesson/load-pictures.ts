@@ -1,6 +1,6 @@
 /** Checks and encodes the pictures that a lesson's source names, for the parser. Pure. */
 import { createCodeTest } from "./lesson-text.ts";
-import { splitMetadata, withoutMetadata } from "./picture-metadata.ts";
+import { readHeader, splitMetadata, withoutMetadata } from "./picture-metadata.ts";
 import { decodePercent, findName, pictureNameOf, storedNameOf } from "./picture-paths.ts";
 import {
 	describeDamage,
@@ -14,10 +14,13 @@ import {
 	type TakenPictures,
 	toDataUrl,
 } from "./pictures.ts";
+import { findSvgProblem } from "./svg-check.ts";
 
 /** Stored pictures are not checked for these problems, so that a saved assignment with a broken picture still opens. */
 function findContentProblem(path: string, bytes: Uint8Array): string | null {
-	return splitMetadata(bytes) === undefined ? describeDamage(path) : null;
+	if (splitMetadata(bytes) === undefined) return describeDamage(path);
+	const problem = readHeader(bytes)?.type === "svg" ? findSvgProblem(bytes) : undefined;
+	return problem === undefined ? null : `${path} ${problem}`;
 }
 
 /** Removes their metadata, and takes as many as the limits allow. */

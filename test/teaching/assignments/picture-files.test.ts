@@ -5,6 +5,7 @@ import { encode } from "fast-png";
 import { strFromU8, unzipSync } from "fflate";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { courseJson } from "../../../src/application/course/course.ts";
+import { loadPictures } from "../../../src/application/lesson/load-pictures.ts";
 import { allTokensOf } from "../../../src/application/lesson/markdown-tokens.ts";
 import { base64Of, picturesSchema, textsIn, toDataUrl } from "../../../src/application/lesson/pictures.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
@@ -15,6 +16,7 @@ import { parseWithLabs, readLesson, readListedLessonText } from "../../../src/ma
 import { readDocument } from "../../../src/main/run/lesson-documents.ts";
 import { trustingTester } from "../../support/assignment.ts";
 import { CourseAuthor } from "../../support/course.ts";
+import { brokenSvgs, displayedSvgs } from "../../support/svg-samples.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 let folder: TempFolder;
@@ -117,4 +119,20 @@ test("a picked picture is found without its folder, unless it has a namesake", (
 	const parsed = parseWithLabs(picked!.text);
 	expect(Object.values(parsed.lesson.pictures!)).toEqual([toDataUrl(png())]);
 	expect(warningsOf(parsed)).toEqual(Array(2).fill(expect.stringMatching(/b\/x.png and c\/x.png have the same/)));
+});
+
+const problemOf = (svg: string | Buffer) =>
+	loadPictures("![A](a.svg)", { "a.svg": Buffer.from(svg) }).problems.get("a.svg");
+
+test.each(Object.entries(displayedSvgs))("an SVG with %s is accepted", (_, svg) => {
+	expect(problemOf(svg)).toBeUndefined();
+});
+
+test.each(Object.entries(brokenSvgs))("an SVG with %s is reported", (_, svg) => {
+	expect(problemOf(svg)).toMatch(/^a.svg (is not valid XML|is not UTF-8|needs xmlns)/);
+});
+
+test("a saved file with a broken SVG is still valid", () => {
+	const url = toDataUrl(Buffer.from(brokenSvgs["an entity of HTML"]!));
+	expect(picturesSchema.safeParse({ "a.svg": url }).success).toBe(true);
 });
