@@ -1,7 +1,7 @@
 /** Modal dialog with a backdrop, a focus trap, Escape to close and an accessible title. */
 import * as Radix from "@radix-ui/react-dialog";
 import { X } from "lucide-react";
-import type { ReactElement, ReactNode } from "react";
+import type { ReactElement, ReactNode, RefObject } from "react";
 import { strings } from "../strings.ts";
 import { isInHelp, returnFocus } from "./focus.ts";
 import { DialogNotices } from "./Notices.tsx";
@@ -14,9 +14,10 @@ function focusFirstField(event: Event): void {
 	field.focus();
 }
 
-function restoreFocus(event: Event): void {
+function restoreFocus(event: Event, opener: HTMLElement | null | undefined): void {
 	event.preventDefault();
-	returnFocus();
+	if (opener) opener.focus();
+	else returnFocus();
 }
 
 /** Help stays usable beside a dialog: input there does not close the dialog. */
@@ -28,11 +29,14 @@ export function Dialog({
 	title,
 	onClose,
 	className = "",
+	opener,
 	children,
 }: {
 	readonly title: string;
 	readonly onClose: () => void;
 	readonly className?: string;
+	/** Takes the focus afterwards. Needed if it can be inside another dialog. */
+	readonly opener?: RefObject<HTMLElement | null>;
 	readonly children: ReactNode;
 }): ReactElement {
 	return (
@@ -43,7 +47,7 @@ export function Dialog({
 						className={`dialog ${className}`}
 						aria-describedby={undefined}
 						onOpenAutoFocus={focusFirstField}
-						onCloseAutoFocus={restoreFocus}
+						onCloseAutoFocus={(event) => restoreFocus(event, opener?.current)}
 						onEscapeKeyDown={ignoreHelp}
 						onInteractOutside={ignoreHelp}
 						onBlur={(event) => isInHelp(event.relatedTarget) && event.stopPropagation()}

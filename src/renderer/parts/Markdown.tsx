@@ -29,7 +29,7 @@ export function Markdown({ text, ...options }: MarkdownProps): ReactElement {
 	return <>{renderTokens(tokens, options)}</>;
 }
 
-type RenderOptions = Omit<MarkdownProps, "text">;
+type RenderOptions = Omit<MarkdownProps, "text"> & { readonly isInLink?: boolean };
 
 const inOrder = (nodes: readonly ReactNode[]): ReactNode =>
 	// biome-ignore lint/suspicious/noArrayIndexKey: tokens are never reordered
@@ -67,8 +67,8 @@ function renderToken(token: TextToken, options: RenderOptions): ReactNode {
 		case "del":
 			return <s>{renderTokens(token.tokens, options)}</s>;
 		case "link": {
-			// A term's button cannot be inside a link.
-			const children = renderTokens(token.tokens, { ...options, plain: (text) => text });
+			// A term's or a picture's button cannot be inside a link.
+			const children = renderTokens(token.tokens, { ...options, plain: (text) => text, isInLink: true });
 			const standard = isExternalAddress(token.href) ? (
 				<ExternalLink href={token.href}>{children}</ExternalLink>
 			) : (
@@ -87,7 +87,11 @@ function renderToken(token: TextToken, options: RenderOptions): ReactNode {
 		case "escape":
 			return token.text;
 		case "image":
-			return options.image?.(token.text, token.href) ?? <LessonPicture description={token.text} address={token.href} />;
+			return (
+				options.image?.(token.text, token.href) ?? (
+					<LessonPicture description={token.text} address={token.href} isInLink={options.isInLink === true} />
+				)
+			);
 		case "html":
 			return token.raw;
 		default:

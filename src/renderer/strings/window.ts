@@ -15,6 +15,8 @@ export const windowStrings = {
 		dismiss: "Dismiss",
 		earlierNotes: (count: number) => `${pluralise(count, "earlier message")}`,
 		close: "Close",
+		picture: "Picture",
+		enlargePicture: "Enlarge picture",
 		cancel: "Cancel",
 		theme: { light: "Light", dark: "Dark", system: "System setting" },
 		themeButton: (name: string) => `Colours: ${name}`,

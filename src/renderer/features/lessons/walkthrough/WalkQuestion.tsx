@@ -1,5 +1,6 @@
 /** The open question of a walkthrough, and the response to its answer. */
-import { type ReactElement, useEffect, useRef } from "react";
+import { type ReactElement, useEffect, useId, useRef } from "react";
+import { findReferences } from "../../../../application/lesson/pictures.ts";
 import { shuffledOptions } from "../../../../application/lesson/shuffle.ts";
 import { Feedback } from "../blocks/Feedback.tsx";
 import { useLesson } from "../context.ts";
@@ -31,11 +32,27 @@ export function WalkQuestion({ walk }: { readonly walk: Walk }): ReactElement | 
 				<LessonText text={question.text} blockIndex={0} isInline />
 			</legend>
 			{shuffledOptions(question.options, shuffleSalt(lesson.state, `${walk.key} ${position}`)).map((option) => (
-				<button key={option} type="button" className="choice" onClick={singleClick(() => answer(option))}>
-					<LessonText text={question.options[option]?.text ?? ""} blockIndex={0} isInline />
-				</button>
+				<WalkOption key={option} text={question.options[option]?.text ?? ""} onChoose={() => answer(option)} />
 			))}
 		</fieldset>
+	);
+}
+
+function WalkOption({ text, onChoose }: { readonly text: string; readonly onChoose: () => void }): ReactElement {
+	const labelId = useId();
+	const label = <LessonText text={text} blockIndex={0} isInline />;
+	if (findReferences(text).length === 0)
+		return (
+			<button type="button" className="choice" onClick={singleClick(onChoose)}>
+				{label}
+			</button>
+		);
+	// A picture is a button too, and buttons cannot be nested.
+	return (
+		<div className="choice has-picture">
+			<button type="button" aria-labelledby={labelId} onClick={singleClick(onChoose)} />
+			<span id={labelId}>{label}</span>
+		</div>
 	);
 }
 
