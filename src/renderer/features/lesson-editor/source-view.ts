@@ -10,7 +10,9 @@ import { isScriptPath } from "../../../shared/program/source-path.ts";
 import { transformModule } from "../../../shared/program/transform-module.ts";
 import { setLineMarks } from "../../parts/code/line-marks.ts";
 import { mountDocument } from "../../parts/code/mount-document.ts";
+import { isPictureFile } from "../../state/picked-pictures.ts";
 import { textExtensions } from "../editor/text-view.ts";
+import { pastePictures } from "./state/insertions.ts";
 import type { LessonEditor } from "./state/lesson-editor.ts";
 
 /** Leaves room for the lines of an inserted block. */
@@ -26,6 +28,19 @@ const lessonExtensions = [
 function keepCursorKeys(event: KeyboardEvent): void {
 	if (/^(Arrow|Page)/.test(event.key)) event.stopPropagation();
 }
+
+const pictureHandler = (editor: LessonEditor): Extension =>
+	EditorView.domEventHandlers({
+		paste({ clipboardData }) {
+			if (clipboardData === null) return false;
+			const pictures = [...clipboardData.files].filter(isPictureFile);
+			// Office programs add a picture of the text that was copied.
+			const isText = clipboardData.types.includes("text/html") && clipboardData.getData("text/plain").trim() !== "";
+			if (pictures.length === 0 || isText) return false;
+			void pastePictures(editor, pictures);
+			return true;
+		},
+	});
 
 function showProblems(view: EditorView, { problems, findings }: LessonEditor["state"]): void {
 	const { doc } = view.state;
@@ -61,7 +76,11 @@ const syntaxMarks = (path: string): Extension =>
 export function mountSourceView(host: HTMLElement, editor: LessonEditor, name: string): () => void {
 	const text = editor.textOf(name);
 	const isLesson = text === editor.markdown;
-	const language = isLesson ? lessonExtensions : /\.ya?ml$/.test(name) ? yaml() : syntaxMarks(name);
+	const language = isLesson
+		? [lessonExtensions, pictureHandler(editor)]
+		: /\.ya?ml$/.test(name)
+			? yaml()
+			: syntaxMarks(name);
 	const { view, unmount } = mountDocument(host, text, [textExtensions(name), language]);
 	view.dom.addEventListener("keydown", keepCursorKeys);
 	view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head, { y: "center" }) });

@@ -5,6 +5,7 @@ import { pathInLanguage } from "../../../../application/lesson/alternative-lab.t
 import {
 	describeNamesakes,
 	findName,
+	hashedName,
 	isSameName,
 	pathsOfPicked,
 	storedNamePattern,
@@ -135,6 +136,20 @@ export async function addFiles(
 ): Promise<void> {
 	for (const file of files)
 		await editor.host.attempt(isPictureFile(file) ? addPicture(editor, file, isInserted) : addFile(editor, file));
+}
+
+/**
+ * Browsers call every screenshot on the clipboard image.png. A name from its content cannot clash with a file that only
+ * a translation uses, and does not tell students which option was pasted first.
+ */
+async function nameByContent(file: File): Promise<File> {
+	if (!/^image\.\w+$/.test(file.name)) return file;
+	return new File([file], hashedName(new Uint8Array(await file.arrayBuffer()), file.name), { type: file.type });
+}
+
+export async function pastePictures(editor: LessonEditor, files: readonly File[]): Promise<void> {
+	const named = await editor.host.attempt(Promise.all(files.map(nameByContent)));
+	await addFiles(editor, named ?? [], { isInserted: true });
 }
 
 /** Every language needs a file, so an unsolved one gets its starter code. @returns the name for the directive */
