@@ -6,6 +6,7 @@ import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { runCli } from "../../support/command-line.ts";
 import { describePicture, place, quarters, uprightQuarters, withMetadata } from "../../support/pictures.ts";
+import { brokenSvgs, displayedSvgs } from "../../support/svg-samples.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
@@ -18,12 +19,29 @@ const drawingLesson = `---\ntitle: A drawing\nsummary: S\nlab: ping\n---\n## Loo
 /** Its line is white in the dark theme, however its style is spelt. */
 const adaptiveSvg = `<svg xmlns="http://www.w3.org/2000/svg" style="color-scheme: dark light" width="200" height="100">
 <path d="M 0 50 H 200" stroke-width="30" style="stroke: light-dark(black, white)"/></svg>`;
+const optionsLesson = `---\ntitle: Options\nsummary: S\nlab: ping\n---\n## Look\n
+:::choice{#which}\nWhich one?\n\n- [x] ![A line](images/line.svg)\n- [ ] none\n:::\n`;
+const walkLesson = `---\ntitle: Walk\nsummary: S\nlab: ping\n---\n## Look\n\n::run[Start]{until=3s}\n
+## Follow\n\n:::walkthrough[See it]
+1. The client asks.
+   - \`message ping.echo as $request\` request
+2. The server answers.
+   ? Which one?
+   - [x] ![A line](line.svg)
+   - [ ] none
+   - \`reply ping.echo answering $request\` answer
+:::\n`;
 const fixture = setUpWindow({
 	prepare({ library }) {
 		cpSync(pathOf("ring"), join(library, "lessons/ring"), { recursive: true });
 		mkdirSync(join(library, "lessons/drawing"));
 		writeFileSync(join(library, "lessons/drawing/lesson.md"), drawingLesson);
 		writeFileSync(join(library, "lessons/drawing/line.svg"), adaptiveSvg);
+		cpSync(join(library, "lessons/drawing"), join(library, "lessons/walk"), { recursive: true });
+		writeFileSync(join(library, "lessons/walk/lesson.md"), walkLesson);
+		mkdirSync(join(library, "lessons/options/images"), { recursive: true });
+		writeFileSync(join(library, "lessons/options/lesson.md"), optionsLesson);
+		writeFileSync(join(library, "lessons/options/images/line.svg"), adaptiveSvg);
 	},
 });
 const { driver } = fixture;
@@ -179,4 +197,95 @@ test("the marking screen shows the picture of a model answer", async () => {
 		.last()
 		.setInputFiles(readdirSync(out).map((name) => join(out, name)));
 	await expectPicture("The overlap", 900);
+	await driver.button("The overlap").press("Enter");
+	await page.getByRole("dialog", { name: "The overlap" }).waitFor();
+});
+
+test("a click or a key enlarges a picture, and does not select its option", async () => {
+	const { page } = driver;
+	await driver.openLesson("Options");
+	const picture = driver.button("A line");
+	const dialog = page.getByRole("dialog", { name: "A line" });
+	const { width } = (await picture.boundingBox())!;
+	await picture.click();
+	await dialog.locator("img").click();
+	expect((await dialog.locator("img").boundingBox())?.width).toBeGreaterThan(3 * width);
+	expect(await driver.axe()).toEqual([]);
+	for (const key of ["Space", "Enter"]) {
+		await driver.keyboard.press("Escape");
+		await picture.and(page.locator(":focus")).waitFor();
+		await driver.keyboard.press(key);
+		await dialog.waitFor();
+	}
+	await dialog.getByRole("button", { name: "Close" }).click();
+	expect(await page.getByRole("radio", { name: "A line" }).isChecked()).toBe(false);
+});
+
+test("a picture in a walkthrough's option is enlarged without answering, and the space beside it answers", async () => {
+	const { page } = driver;
+	await driver.openLesson("Walk");
+	const question = page.locator(".walk-question");
+	for (const name of ["Start", "See it", "Next"]) await page.locator(".lesson-foot .go", { hasText: name }).click();
+	await question.waitFor();
+	await question.locator(".picture-button").click();
+	await page.getByRole("dialog", { name: "A line" }).getByRole("button", { name: "Close" }).click();
+	expect(await driver.axe()).toEqual([]);
+	await question.locator(".has-picture").click({ position: { x: 15, y: 15 } });
+	await question.waitFor({ state: "detached" });
+});
+
+test("the editor inserts a pasted picture, pastes text as text, and puts a picked one into its subfolder", async () => {
+	const { page } = driver;
+	await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+	const png = quarters({ width: 64, height: 32, format: "PNG" });
+	const paste = async (texts: { readonly [type: string]: string }): Promise<void> => {
+		await page.evaluate(
+			({ bytes, entries }) => {
+				const picture = new Blob([new Uint8Array(bytes)], { type: "image/png" });
+				return navigator.clipboard.write([new ClipboardItem({ "image/png": picture, ...entries })]);
+			},
+			{ bytes: [...png], entries: texts },
+		);
+		await driver.keyboard.press("ControlOrMeta+V");
+	};
+	await driver.button(/For teachers/).click();
+	await page.getByRole("button", { name: /Options$/ }).click();
+	await driver.button("Write a lesson").click();
+	await driver.button("Edit a copy").click();
+	await page.locator(".cm-line", { hasText: "Which one?" }).click();
+	await paste({ "text/plain": " ![Picked](Bilder/Größe.png)", "text/html": "<p>From a document</p>" });
+	await driver.button(/no file Bilder\/Größe.png/).waitFor();
+	await paste({});
+	await expectPicture("Describe the picture", 64);
+	await driver.keyboard.type("Pasted");
+	const name = "Größe.png".normalize("NFD");
+	await page.getByLabel("Add files…").setInputFiles({ name, mimeType: "image/png", buffer: png });
+	await expectPicture("Picked", 64);
+	await driver.button(/^Save$/).click();
+	await page.getByText("The lesson is saved").first().waitFor();
+	const folder = join(fixture.library, "lessons/options-copy");
+	const [, pasted] = /Größe.png\)\n\n!\[Pasted\]\((.*)\)/.exec(readFileSync(join(folder, "lesson.md"), "utf8"))!;
+	const saved = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((path) => path.includes("."));
+	expect(saved.toSorted()).toEqual([join("Bilder", "Größe.png"), join("images", "line.svg"), "lesson.md", pasted]);
+});
+
+test("the browser displays exactly the SVG samples that the lesson's check accepts", async () => {
+	const samples = Object.entries({ ...displayedSvgs, ...brokenSvgs });
+	const displayed = await driver.page.evaluate(
+		async (files) => {
+			const names = [];
+			for (const { name, base64 } of files) {
+				const image = Object.assign(new Image(), { src: `data:image/svg+xml;base64,${base64}` });
+				names.push(
+					await image.decode().then(
+						() => [name],
+						() => [],
+					),
+				);
+			}
+			return names.flat();
+		},
+		samples.map(([name, svg]) => ({ name, base64: Buffer.from(svg).toString("base64") })),
+	);
+	expect(displayed).toEqual(Object.keys(displayedSvgs));
 });
