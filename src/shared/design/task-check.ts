@@ -3,6 +3,7 @@
 import { parseCheck } from "../check/check-grammar.ts";
 import { parseScheduled } from "../command/command-grammar.ts";
 import { parseRule } from "../command/command-rule.ts";
+import { nodeName } from "../command/command-targets.ts";
 import { writtenWords } from "../command/written-line.ts";
 import type { PlainMap } from "../encoding/plain-value.ts";
 import type { LabProblem, Path } from "../lab/problems.ts";
@@ -25,6 +26,31 @@ import { type DesignPart, type DesignTask, isGiven, isOpenSetting, readTask } fr
 
 const byNameText = "students name their own machines, so select them by role, such as role:web";
 const reservedKinds = ["machine", "region", "link"];
+
+/**
+ * @param nodes stand in for the placeholders, in this order
+ * @throws GrammarError
+ */
+function parseWithNodes(line: string, plan: Plan, nodes: readonly number[]): { atUs: number; hasFixedTime: boolean } {
+	const placeholders = placeholdersIn([line]);
+	const names = [...plan.nodes, ...plan.switches].map(({ name }) => name);
+	const samples = nodes.slice(0, placeholders.length);
+	const sampleNames = samples.map((node) => names[node]);
+	const linkEnds = plan.links.slice(0, 1).flatMap(({ a, b }) => [names[a], names[b]]);
+	const sample = line.replaceAll(placeholderPattern, (placeholder) =>
+		kindOfPlaceholder(placeholder) === "link"
+			? linkEnds.join(" ")
+			: String(sampleNames[placeholders.indexOf(placeholder) % samples.length]),
+	);
+	// The links of a placeholder depend on the design, so the samples get all of them.
+	const sampleLinks = plan.links
+		.slice(0, 1)
+		.flatMap((link) => samples.flatMap((a) => names.map((_, b) => ({ ...link, a, b }))));
+	const linked = { ...plan, links: [...plan.links, ...sampleLinks] };
+	const command = parseScheduled(sample, linked);
+	const { timing, startUs } = parseRule(command.line, linked);
+	return { atUs: command.atUs, hasFixedTime: timing === null && startUs === null };
+}
 
 class TaskChecker {
 	readonly problems: DesignTask["source"]["problems"];
@@ -133,24 +159,29 @@ class TaskChecker {
 
 	/** Parses the command with arbitrary nodes. @returns its time, if it is valid */
 	#checkCommand({ value: line, path }: Entry<string>): number | undefined {
-		const plan = this.#renamed;
-		const placeholders = placeholdersIn([line]);
 		const kinds = [...reservedKinds, ...this.#task.rules.parts.flatMap(kindsOfPart)];
-		for (const value of placeholders.map(kindOfPlaceholder)) this.#requireKnown({ value, path }, "placeholder", kinds);
-		const names = [...plan.nodes, ...plan.switches].map(({ name }) => name);
-		const linkEnds = plan.links.slice(0, 1).flatMap(({ a, b }) => [names[a], names[b]]);
-		const sample = line.replaceAll(placeholderPattern, (placeholder) =>
-			kindOfPlaceholder(placeholder) === "link"
-				? linkEnds.join(" ")
-				: String(names[placeholders.indexOf(placeholder) % plan.nodes.length]),
-		);
+		for (const value of placeholdersIn([line]).map(kindOfPlaceholder))
+			this.#requireKnown({ value, path }, "placeholder", kinds);
 		const namesMachine = writtenWords(line).some((word) => this.#namesMachine(word));
 		const message = namesMachine ? "students name their own machines, so write <machine> or a part's id" : undefined;
-		const command = this.#tryParse(path, () => parseScheduled(sample, plan), message);
-		if (command === undefined) return undefined;
-		const { timing, startUs } = parseRule(command.line, plan);
-		if (timing !== null || startUs !== null) this.#report(path, "expected one fixed time, without every or when");
-		return command.atUs;
+		const sample = this.#tryParse(path, () => this.#parseSample(line), message);
+		if (sample === undefined) return undefined;
+		if (!sample.hasFixedTime) this.#report(path, "expected one fixed time, without every or when");
+		return sample.atUs;
+	}
+
+	/** The command may also name a node that stands in for a placeholder, so a second choice of nodes is tried. */
+	#parseSample(line: string): ReturnType<typeof parseWithNodes> {
+		const plan = this.#renamed;
+		const nodes = [...plan.nodes.keys()];
+		try {
+			return parseWithNodes(line, plan, nodes);
+		} catch (error) {
+			if (!(error instanceof GrammarError)) throw error;
+			const rank = (node: number): number => Number(isGiven(this.#task, nodeName(node, this.#plan)));
+			const machinesFirst = nodes.toSorted((a, b) => rank(a) - rank(b));
+			return parseWithNodes(line, plan, machinesFirst);
+		}
 	}
 
 	/** Invariants alone would pass a design that stops answering. */

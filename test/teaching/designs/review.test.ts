@@ -168,4 +168,13 @@ describe("a task", () => {
 	])("with %s is reported", (_, from, to, reason) => {
 		expect(() => check(changed(taskLab, from, to))).toThrow(reason);
 	});
+
+	test.each([
+		"cut <web> door",
+		"cut <web> <other web>",
+		"partition {<web>} {crowd}",
+		"partition {<machine>} {role:web}",
+	])("with the fault %s is valid, whichever nodes it starts with", (command) => {
+		expect(() => check(changed(taskLab, "crash <region>", command))).not.toThrow();
+	});
 });
