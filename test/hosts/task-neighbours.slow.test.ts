@@ -1,4 +1,4 @@
-/** A teacher makes a task from `leaderless`, learns that W = 1 passes, and adds a fault that breaks it. */
+/** A teacher makes a task from a built-in lab, learns which wrong designs pass, and adds a fault that breaks one. */
 
 import { expect, onTestFinished, test } from "vitest";
 import { buildDesignLab } from "../../src/engine/design-test/design-lab.ts";
@@ -12,11 +12,10 @@ import { firstSeeds, isDeep } from "../support/depth.ts";
 import { testLab } from "../support/lab-window.ts";
 
 const { text } = readLab("leaderless");
-/** Ends before the scenario, which a task replaces anyway. */
-const shortened = `${text.slice(0, text.indexOf("\nstory:")).replace("duration: 40s", "duration: 10s")}
+/** Ends before the scenario, so that the task has only the standard faults. */
+const labText = `${text.slice(0, text.indexOf("\nstory:")).replace("duration: 40s", `duration: ${isDeep ? 40 : 10}s`)}
 checks: [{ id: reads, expression: holds quorum.readsSeeWrites, shows: Reads see writes. }]
 `;
-const labText = isDeep ? text : shortened;
 const edits = { "setting quorum-store.write": true, "start store": "3", "value quorum-store.write": "" };
 const writeOne = "value quorum-store.write 1";
 
@@ -55,4 +54,31 @@ test("the fault that the search finds breaks W = 1 but not the lab, with other s
 		const statuses = [model, wrong].map((lab) => testInline(engineContext, lab, { firstSeed: seed * 777_000 }).status);
 		expect(statuses, `first seed ${seed * 777_000}`).toEqual(["passed", "failed"]);
 	}
+});
+
+const replicas = readLab("primary-replicas").text;
+const cleared = (...ids: readonly string[]) => Object.fromEntries(ids.map((id) => [`fault ${id}`, false]));
+
+test("the search finds the variant's fault for a monitor that promotes the first replica", async () => {
+	const variants = ["one-replica", "not-in-sync", "unconfirmed-reads"].map((id) => `variant ${id} 1`);
+	const { found, triedCount } = await connect().call("editor.findTaskFault", {
+		labText: replicas,
+		edits: { "setting db-monitor.promote": true, ...cleared("scenario 1", "restart", ...variants) },
+		neighbour: "value db-monitor.promote first",
+	});
+	expect(found?.evidence).toContain("acknowledged writes were lost");
+	expect(triedCount).toBeLessThanOrEqual(3);
+});
+
+test("a fault of the scenario that the lab does not survive is cleared, unless the teacher has selected it", async () => {
+	const story = "story: [1s pause db-1 for 100ms, 2s crash db-*]";
+	const source = {
+		labText: `${replicas.slice(0, replicas.indexOf("\nstory:"))}\n${story}\n`,
+		edits: cleared("restart"),
+	};
+	const client = connect();
+	expect((await client.call("editor.tryTask", source)).edits).toEqual(cleared("restart", "scenario 2"));
+	await expect(
+		client.call("editor.tryTask", { ...source, edits: { ...source.edits, "fault scenario 2": true } }),
+	).rejects.toThrow("does not pass its own task");
 });

@@ -31,7 +31,10 @@ export const ownLabCalls = {
 		request: z.strictObject({ own: ownLabId.nullable(), name: text(255), bytes: bytes(ownLabBytesMax) }),
 		reply: z.strictObject({ lab: ownLabView }),
 	},
-	/** Tests the neighbours of a lab that passes its task. The reply's edits fill empty starting values. */
+	/**
+	 * Tests the neighbours of a lab that passes its task. The reply's edits fill empty starting values, and clear the
+	 * lab's own faults that were selected by default and that it does not survive.
+	 */
 	"editor.tryTask": {
 		request: taskSource,
 		reply: z.strictObject({ edits: taskEdits, neighbours: z.array(neighbour) }),

@@ -30,8 +30,7 @@ import {
 	withSetting,
 } from "./model-lab.ts";
 import type { TaskEdits } from "./task-edits.ts";
-import { taskTimes } from "./task-faults.ts";
-import { fillTaskForm, type TaskForm, ticked } from "./task-form.ts";
+import { fillTaskForm, needsTwo, selectedFaults, type TaskForm, ticked } from "./task-form.ts";
 
 export interface TaskSource {
 	readonly id: string;
@@ -94,6 +93,11 @@ function requireComplete(form: TaskForm): void {
 	)
 		refuse("Fill in the goal, all titles, and the sentence of each fault.");
 	if (ticked(form.faults).length === 0) refuse("Select at least one fault to survive.");
+	const lone = form.kinds.find((kind) => Number(kind.startCount.value) < 2 && needsTwo(kind, form.faults));
+	if (lone !== undefined)
+		refuse(
+			`A selected fault cuts the links between the “${lone.title.value}” machines. Start with at least two of them.`,
+		);
 	if (form.modelCost > Number(form.budget.value))
 		refuse(`Your lab costs ${form.modelCost}, which is more than the budget. Raise the budget.`);
 }
@@ -119,6 +123,12 @@ export function networkOf(lab: DividedLab, nodes: readonly Vertex[], adapt = (no
 		.map(({ path, between }) => ({ ...asMap(rawAt(lab.data, path)), between }));
 	return { ...pick(lab.data, ["regions", "switches"]), nodes: entries, links };
 }
+
+/** The length of a run. Keeps the lab's spelling unless the lab's own faults make the run longer. */
+export const durationOf = ({ lab, times }: TaskForm): RawMap =>
+	times.durationUs === lab.description.durationUs
+		? pick(lab.data, ["duration"])
+		: { duration: formatDurationUs(times.durationUs) };
 
 /** Students may link whatever kinds the lab links, with the lab's values. */
 function allowedLinks({ lab, kinds }: TaskForm): readonly RawMap[] {
@@ -161,11 +171,11 @@ function designSection(form: TaskForm): RawMap {
 		})),
 		settings: form.openSettings,
 		links: allowedLinks(form),
-		faults: ticked(form.faults).map(({ sentence, commands }) => ({
+		faults: selectedFaults(form).map(({ sentence, commands }) => ({
 			shows: asLabText(sentence.value.trim()),
 			commands,
 		})),
-		randomDelay: formatDurationUs(taskTimes(form.lab.description.durationUs).randomDelayUs),
+		randomDelay: formatDurationUs(form.times.randomDelayUs),
 	};
 	const [issue] = designSchema.safeParse(section).error?.issues ?? [];
 	return issue === undefined ? section : refuse(`Check the ${String(issue.path[0])} of the task: ${issue.message}.`);
@@ -180,12 +190,12 @@ function workloadOf(lab: DividedLab, plan: Plan): readonly string[] {
 }
 
 function checksOf(
-	{ lab, checks, span, servedPercent, limit }: TaskForm,
+	{ times, checks, span, servedPercent, limit }: TaskForm,
 	services: readonly ServiceInfo[],
 ): readonly RawMap[] {
-	const { faultAtUs, randomDelayUs } = taskTimes(lab.description.durationUs);
+	const { durationUs, faultAtUs, randomDelayUs } = times;
 	const fromUs = faultAtUs + randomDelayUs;
-	const remainingUs = lab.description.durationUs - fromUs;
+	const remainingUs = durationUs - fromUs;
 	const limitUs = tryParseDurationUs(limit.value);
 	if (limitUs === undefined || limitUs <= 0 || limitUs >= remainingUs)
 		refuse(
@@ -235,7 +245,7 @@ export function deriveTask(
 	};
 	const title = form.title.value.trim();
 	const goal = form.goal.value.trim();
-	const timing = pick(lab.data, ["duration", "exploreRaces"]);
+	const timing = { ...durationOf(form), ...pick(lab.data, ["exploreRaces"]) };
 	const head = { format: 1, id, title: asLabText(title), shows: asLabText(goal), ...timing };
 	const leftOut = form.kinds.flatMap(({ members, startCount }) => members.slice(Number(startCount.value)));
 	const startNodes = lab.nodes.filter((node) => !leftOut.includes(node));

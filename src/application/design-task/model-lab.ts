@@ -16,6 +16,7 @@ import type { Catalogue } from "../lab-editor/model.ts";
 import { readOutline } from "../lab-editor/outline.ts";
 import { outlinePlan } from "../lab-editor/outline-plan.ts";
 import { asList, asMap, asText, type RawMap, rawAt, stringsWithin } from "../lab-editor/raw-data.ts";
+import { type Episode, readEpisodes } from "./lab-scenarios.ts";
 
 export interface ModelLab {
 	readonly description: LabDescription;
@@ -30,11 +31,25 @@ export interface ModelLab {
 	readonly services: Catalogue;
 	/** Of all services, because a shell also records those of others. */
 	readonly spans: readonly ServiceSpan[];
+	readonly episodes: readonly Episode[];
 }
 
 /** A lab whose nodes are divided into given ones and machines. */
 export interface DividedLab extends ModelLab {
 	readonly machines: readonly Vertex[];
+}
+
+/** A kind of machine, with the title that students see. */
+export interface NamedKind {
+	readonly id: string;
+	readonly title: string;
+	readonly members: readonly Vertex[];
+}
+
+/** @returns undefined unless the kind's role selects this kind alone */
+export function roleSelectorOf({ nodes }: ModelLab, { members }: Pick<NamedKind, "members">): string | undefined {
+	const role = members[0]?.role;
+	return nodes.some((node) => node.role === role && !members.includes(node)) ? undefined : `role:${role}`;
 }
 
 function withRole(node: RawMap): RawMap {
@@ -51,7 +66,8 @@ export function readModelLab(text: string, catalogue: Catalogue): ModelLab {
 	const nodes = graph.vertices.filter(({ kind }) => kind === "node");
 	const plan = outlinePlan(required(readOutline(formatLab(data)), "the outline of a valid lab"), catalogue);
 	const services = catalogue.filter(({ name }) => nodes.some((node) => node.services.includes(name)));
-	return { description, data, graph, nodes, plan, services, spans: mergeMeasures(catalogue).spans };
+	const episodes = readEpisodes(required(readOutline(text), "the outline of a valid lab"), description, catalogue);
+	return { description, data, graph, nodes, plan, services, spans: mergeMeasures(catalogue).spans, episodes };
 }
 
 function selectedBy({ plan, nodes }: ModelLab, targets: readonly string[]): readonly Vertex[] {

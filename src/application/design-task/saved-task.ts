@@ -1,11 +1,14 @@
 /** Recovers the lab and the form from the files of a task. The inverse of `deriveTask`. Pure. */
 import { Lexer } from "yaml";
+import { randomDelayUsOf } from "../../shared/design/placements.ts";
 import { type DesignTask, formatLab, pick, readCluster, readTask } from "../../shared/design/task.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { formatDurationUs, tryParseDurationUs } from "../../shared/units.ts";
 import { asList, asMap, asText, isSameValue, type RawMap } from "../lab-editor/raw-data.ts";
 import { catalogueOf, type DerivedTask, deriveTask, type Services, type TaskSource } from "./derive-task.ts";
 import { type ModelLab, readModelLab, valuesOfSetting } from "./model-lab.ts";
 import type { TaskEdits } from "./task-edits.ts";
+import { savedCommandsPrefix, standardFaults, taskTimes } from "./task-faults.ts";
 import { fillTaskForm, ticked } from "./task-form.ts";
 
 export type TaskFiles = Pick<DerivedTask, "task" | "model">;
@@ -21,12 +24,26 @@ export function refuseToReopen(reason: string): never {
 const idCharsMax = 63;
 const typedText = (text: string): string => text.replaceAll("$ {", "${");
 
-/** Each group of fields depends on those before it. */
-function readEdits(lab: ModelLab, { rules, data, topology, sections }: DesignTask): TaskEdits {
-	const servedPattern = /^answered (\S+)% of (\S+) within (\S+)/;
-	const [, served, span, limit] = servedPattern.exec(sections.checks.entries[0]?.value.expression ?? "") ?? [];
-	if (served === undefined || span === undefined || limit === undefined)
+function readServed({ sections }: DesignTask) {
+	const servedPattern = /^answered (\S+)% of (\S+) within (\S+) after (\S+)/;
+	const [, served, span, limit, from] = servedPattern.exec(sections.checks.entries[0]?.value.expression ?? "") ?? [];
+	const fromUs = tryParseDurationUs(from ?? "");
+	if (served === undefined || span === undefined || limit === undefined || fromUs === undefined)
 		refuseToReopen("its first check is not the time limit for the users");
+	return { served, span, limit, fromUs };
+}
+
+/** The time that the lab's own faults have added to each run. The random delay is a tenth of the lab's duration. */
+function readPreludeUs(task: DesignTask): number {
+	const { faultAtUs, randomDelayUs } = taskTimes(10 * randomDelayUsOf(task));
+	const preludeUs = readServed(task).fromUs - faultAtUs - randomDelayUs;
+	return preludeUs > 0 && preludeUs < task.sections.head.duration ? preludeUs : 0;
+}
+
+/** Each group of fields depends on those before it. */
+function readEdits(lab: ModelLab, task: DesignTask): TaskEdits {
+	const { rules, data, topology } = task;
+	const { served, span, limit } = readServed(task);
 	const edits: Record<string, string | boolean> = { served, span, limit, budget: String(rules.budget) };
 	edits.title = typedText(asText(data.title));
 	edits.goal = typedText(asText(data.shows));
@@ -39,13 +56,23 @@ function readEdits(lab: ModelLab, { rules, data, topology, sections }: DesignTas
 		edits[cost.key] = String(part?.cost ?? cost.value);
 		edits[startCount.key] = String(starting.length);
 	}
-	const { checks, faults, startValues } = fillTaskForm(lab, edits);
+	const form = fillTaskForm(lab, edits);
+	const times = taskTimes(lab.description.durationUs, readPreludeUs(task));
+	const kinds = form.kinds.map((kind) => ({ ...kind, title: kind.title.value }));
+	const standard = standardFaults(form.lab, kinds, times);
+	const own = rules.faults.filter((fault) => !standard.some(({ commands }) => isSameValue(fault.commands, commands)));
+	for (const [index, { commands }] of own.entries()) {
+		edits[`${savedCommandsPrefix}saved ${index + 1}`] = commands.join("\n");
+		edits[`fault saved ${index + 1}`] = true;
+	}
+	const { checks, faults, startValues, times: derivedTimes } = fillTaskForm(lab, edits);
+	if (derivedTimes.durationUs !== times.durationUs) refuseToReopen("it has a fault that the form does not offer");
 	for (const { key } of checks) edits[key] = true;
-	for (const { key, commands, sentence, isRare } of faults) {
+	for (const { key, commands, sentence, origin } of faults) {
 		const saved = rules.faults.find((fault) => isSameValue(fault.commands, commands));
 		edits[key] = saved !== undefined;
 		if (saved === undefined) continue;
-		if (isRare || typedText(saved.shows) !== sentence.value) edits[sentence.key] = typedText(saved.shows);
+		if (origin !== "common" || typedText(saved.shows) !== sentence.value) edits[sentence.key] = typedText(saved.shows);
 	}
 	const templates = asList(asMap(data.design).parts).map((part) => asMap(asMap(part).node));
 	for (const open of startValues)
@@ -71,8 +98,10 @@ export function reopenTask(files: TaskFiles, services: Services): ReopenedTask {
 	const id = asText(task.data.id);
 	const model = readCluster(files.model, "model.yaml").data;
 	const workload = { ...pick(task.data, ["scenario"]), checks: asList(task.data.checks).slice(1) };
+	const preludeUs = readPreludeUs(task);
+	const timing = preludeUs > 0 && { duration: formatDurationUs(task.sections.head.duration - preludeUs) };
 	// The form's entries are stored by the lab's id, which the teacher's original lab may share with the task.
-	const labText = formatLab({ ...model, id: `model-${id}`.slice(0, idCharsMax), ...workload });
+	const labText = formatLab({ ...model, id: `model-${id}`.slice(0, idCharsMax), ...timing, ...workload });
 	const lab = readModelLab(labText, catalogueOf(services));
 	const edits = readEdits(lab, task);
 	if (ticked(fillTaskForm(lab, edits).faults).length < task.rules.faults.length)

@@ -1,37 +1,75 @@
 /** The faults that a teacher can choose for a task, and their times. Pure. */
+import { writtenDurationUs, writtenTimeUs } from "../../shared/command/written-line.ts";
 import { formatDurationText } from "../../shared/time-text.ts";
 import { formatDurationUs } from "../../shared/units.ts";
-import type { Vertex } from "../lab-editor/lab-graph.ts";
-import type { DividedLab } from "./model-lab.ts";
+import { isSameValue } from "../lab-editor/raw-data.ts";
+import { toTaskFault } from "./lab-faults.ts";
+import { type DividedLab, type NamedKind, roleSelectorOf } from "./model-lab.ts";
+import type { TaskEdits } from "./task-edits.ts";
 
 export interface OfferedFault {
 	readonly id: string;
 	readonly label: string;
 	readonly commands: readonly string[];
-	/** The form lists it only after a search has found that it breaks a wrong design. */
-	readonly isRare: boolean;
+	/** The form lists a `rare` one only after a search has found that it breaks a wrong design. */
+	readonly origin: "lab" | "common" | "rare";
+	/** The title of the variant that a lab fault is from; null for the lab's scenario. */
+	readonly variant?: string | null;
 }
 
 /** Its sentence has no full stop. */
 type UntimedFault = readonly [id: string, sentence: string, ...commands: string[]];
 
-interface FaultTarget {
-	readonly id: string;
-	readonly title: string;
-	readonly members: readonly Vertex[];
-}
+export type TaskTimes = Record<
+	"durationUs" | "faultAtUs" | "randomDelayUs" | "faultDurationUs" | "limitUsDefault",
+	number
+>;
 
-/** A passing fault outlasts the default time limit, so that waiting for its end is no solution. */
-export function taskTimes(
-	durationUs: number,
-): Record<"faultAtUs" | "randomDelayUs" | "faultDurationUs" | "limitUsDefault", number> {
-	const tenthUs = Math.ceil(durationUs / 10);
+/**
+ * A passing fault outlasts the default time limit, so that waiting for its end is no solution.
+ * @param preludeUs time that is added to the start of each run, for the lab's own faults
+ */
+export function taskTimes(labDurationUs: number, preludeUs = 0): TaskTimes {
+	const tenthUs = Math.ceil(labDurationUs / 10);
 	return {
-		faultAtUs: 2 * tenthUs,
+		durationUs: preludeUs + labDurationUs,
+		faultAtUs: preludeUs + 2 * tenthUs,
 		randomDelayUs: tenthUs,
 		faultDurationUs: 4 * tenthUs,
 		limitUsDefault: 2 * tenthUs,
 	};
+}
+
+/**
+ * Many designs must refuse requests during a fault of their lab, such as a partition. So these faults are over, with
+ * time to recover, before the standard faults begin and the time limit applies.
+ */
+export function preludeUsFor(labFaults: readonly OfferedFault[], labDurationUs: number): number {
+	const { faultAtUs, randomDelayUs: recoveryUs } = taskTimes(labDurationUs);
+	const endsUs = labFaults
+		.flatMap(({ commands }) => commands)
+		.map((line) => (writtenTimeUs(line) ?? 0) + (writtenDurationUs(line) ?? 0));
+	return Math.max(0, ...endsUs.map((endUs) => endUs + recoveryUs - faultAtUs));
+}
+
+/** The edit with this prefix and a fault's id has the commands of a lab fault in a reopened task. */
+export const savedCommandsPrefix = "commands ";
+
+/** The distinct faults of the lab's scenario and breaking variants. A saved task has lost these, so its edits have them. */
+export function labFaults(lab: DividedLab, kinds: readonly NamedKind[], edits: TaskEdits): readonly OfferedFault[] {
+	const startUsMax = taskTimes(lab.description.durationUs).faultAtUs;
+	const saved = Object.entries(edits).flatMap(([key, lines]): OfferedFault | [] => {
+		if (!key.startsWith(savedCommandsPrefix)) return [];
+		const id = key.slice(savedCommandsPrefix.length);
+		return { id, label: String(lines), commands: String(lines).split("\n"), origin: "lab" };
+	});
+	const written = lab.episodes.flatMap((episode): OfferedFault | [] => {
+		const fault = toTaskFault(episode, { lab, kinds, startUsMax });
+		return fault === null ? [] : { ...fault, id: episode.id, origin: "lab", variant: episode.variant };
+	});
+	return [...saved, ...written].filter(
+		(fault, index, all) => all.findIndex(({ commands }) => isSameValue(commands, fault.commands)) === index,
+	);
 }
 
 /** The faults that end by themselves, and that the form always lists. */
@@ -55,21 +93,16 @@ function commonPassingFaults({ machines, graph }: DividedLab, durationUs: number
 }
 
 /** Those with few places come first, because a search tries them in this order. */
-function rarePassingFaults(
-	lab: DividedLab,
-	kinds: readonly FaultTarget[],
-	durationUs: number,
-): readonly UntimedFault[] {
+function rarePassingFaults(lab: DividedLab, kinds: readonly NamedKind[], durationUs: number): readonly UntimedFault[] {
 	const time = formatDurationUs(durationUs);
 	const duration = formatDurationText(durationUs);
 	const ofKinds = kinds.flatMap(({ id, title, members }): UntimedFault[] => {
-		const role = members[0]?.role;
-		// The role must select this kind alone: given nodes never fail.
-		if (members.length < 2 || lab.nodes.some((node) => node.role === role && !members.includes(node))) return [];
+		const role = roleSelectorOf(lab, { members });
+		if (members.length < 2 || role === undefined) return [];
 		const apart = `For ${duration}, one “${title}” loses its links to every other “${title}”. Its links to clients and other kinds of node still work`;
 		return [
-			[`apart ${id}`, apart, `cut <${id}> role:${role} for ${time}`],
-			[`power ${id}`, `Every “${title}” crashes and restarts after ${duration}`, `crash role:${role} for ${time}`],
+			[`apart ${id}`, apart, `cut <${id}> ${role} for ${time}`],
+			[`power ${id}`, `Every “${title}” crashes and restarts after ${duration}`, `crash ${role} for ${time}`],
 		];
 	});
 	const ofOne = (id: string, effect: string, ...commands: readonly string[]): UntimedFault => [
@@ -94,12 +127,16 @@ function rarePassingFaults(
 }
 
 /** The first fault is a level of its own, so the easier ones come first. */
-export function offeredFaults(lab: DividedLab, kinds: readonly FaultTarget[]): readonly OfferedFault[] {
-	const { faultAtUs, faultDurationUs, randomDelayUs } = taskTimes(lab.description.durationUs);
-	const at = (atUs: number, isRare: boolean, faults: readonly UntimedFault[]): readonly OfferedFault[] =>
+export function standardFaults(
+	lab: DividedLab,
+	kinds: readonly NamedKind[],
+	times: TaskTimes,
+): readonly OfferedFault[] {
+	const { faultAtUs, faultDurationUs, randomDelayUs } = times;
+	const at = (atUs: number, origin: OfferedFault["origin"], faults: readonly UntimedFault[]): readonly OfferedFault[] =>
 		faults.map(([id, sentence, ...lines]) => {
 			const commands = lines.map((line) => `${formatDurationUs(atUs)} ${line}`);
-			return { id, label: `${sentence}.`, commands, isRare };
+			return { id, label: `${sentence}.`, commands, origin };
 		});
 	const common: UntimedFault[] = [];
 	for (const { id, title } of kinds.length > 1 ? kinds : [])
@@ -114,11 +151,11 @@ export function offeredFaults(lab: DividedLab, kinds: readonly FaultTarget[]): r
 	// These are over before the time limit applies, so a design may refuse requests as long as it stays correct.
 	const early = [...commonPassingFaults(lab, randomDelayUs), ...rarePassingFaults(lab, kinds, randomDelayUs)];
 	return [
-		...at(faultAtUs, false, common),
-		...at(faultAtUs, true, rarePassingFaults(lab, kinds, faultDurationUs)),
-		...at(faultAtUs, true, [
+		...at(faultAtUs, "common", common),
+		...at(faultAtUs, "rare", rarePassingFaults(lab, kinds, faultDurationUs)),
+		...at(faultAtUs, "rare", [
 			["crash-two", "Any two machines crash and stay down", "crash <machine>", "crash <other machine>"],
 		]),
-		...at(faultAtUs - randomDelayUs, true, early).map((fault) => ({ ...fault, id: `early ${fault.id}` })),
+		...at(faultAtUs - randomDelayUs, "rare", early).map((fault) => ({ ...fault, id: `early ${fault.id}` })),
 	];
 }

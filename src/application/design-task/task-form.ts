@@ -6,6 +6,7 @@ import type { Check } from "../../shared/check/check.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { mergeMeasures, type ServiceSpan } from "../../shared/check/service-measures.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
+import { writtenWords } from "../../shared/command/written-line.ts";
 import { namesNodes } from "../../shared/lab/service-calls.ts";
 import { clientRoles } from "../../shared/plan/client-roles.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
@@ -23,7 +24,14 @@ import {
 	withoutSettings,
 } from "./model-lab.ts";
 import { type TaskEdits, taskLimits } from "./task-edits.ts";
-import { type OfferedFault, offeredFaults, taskTimes } from "./task-faults.ts";
+import {
+	labFaults,
+	type OfferedFault,
+	preludeUsFor,
+	standardFaults,
+	type TaskTimes,
+	taskTimes,
+} from "./task-faults.ts";
 
 export interface TaskField {
 	readonly key: string;
@@ -59,7 +67,9 @@ export interface TaskForm extends Record<"title" | "goal" | "budget" | "servedPe
 	readonly startValues: readonly StartValue[];
 	/** Some settings are open, and the lab has the default of each. */
 	readonly hasDefaults: boolean;
+	/** The lab's own come first. */
 	readonly faults: readonly TaskFault[];
+	readonly times: TaskTimes;
 	readonly checks: readonly (Tick & { readonly expression: string })[];
 	/** The kinds of request that the given nodes make. */
 	readonly spans: readonly ServiceSpan[];
@@ -68,6 +78,10 @@ export interface TaskForm extends Record<"title" | "goal" | "budget" | "servedPe
 
 export const ticked = <Item extends Tick>(ticks: readonly Item[]): readonly Item[] =>
 	ticks.filter(({ isTicked }) => isTicked);
+
+/** In the order of the task. The first fault is a level of its own, so the lab's harder ones come last. */
+export const selectedFaults = ({ faults }: Pick<TaskForm, "faults">): readonly TaskFault[] =>
+	ticked(faults).toSorted((a, b) => Number(a.origin === "lab") - Number(b.origin === "lab"));
 
 /** Changes with everything that decides whether a design passes. Wording, costs and the starting design do not. */
 export function testInputsOf(form: TaskForm): string {
@@ -80,6 +94,8 @@ export function testInputsOf(form: TaskForm): string {
 /** Of the similar design in which all open settings are empty. */
 export const defaultsId = "default values";
 const scalarKinds = ["choice", "duration", "integer", "number"];
+/** Leaves room for further faults, and keeps the test short. */
+const defaultLabFaultsMax = 4;
 const placeholders = ["machine", "region", "link"];
 const defaultGoal = "Change the design so that its users are still served after each fault. Stay within the budget.";
 
@@ -111,6 +127,19 @@ function kindTitle(lab: ModelLab, { id, members }: MachineKind): string {
 function defaultTitle(lab: ModelLab, kind: MachineKind, kinds: readonly MachineKind[]): string {
 	const title = kindTitle(lab, kind);
 	return kinds.some((other) => other !== kind && kindTitle(lab, other) === title) ? `${title} (${kind.id})` : title;
+}
+
+/** Whether a selected fault cuts a machine's links to its own kind, which a design with only one does not have. */
+export function needsTwo({ id, members }: MachineKind, faults: readonly TaskFault[]): boolean {
+	const ownLinks = new RegExp(`<(other )?${id}> (-> )?role:${members[0]?.role}( |$)`);
+	return ticked(faults).some(({ commands }) => commands.some((line) => ownLinks.test(line)));
+}
+
+/** The standard faults that are selected by default cover this. */
+function isSingleCrash({ commands }: OfferedFault): boolean {
+	const [, verb, target = "", next = "for"] = commands.flatMap(writtenWords);
+	const isOneMachine = target.startsWith("<") && target !== "<region>" && next === "for";
+	return commands.length === 1 && verb === "crash" && isOneMachine;
 }
 
 /** A cluster keeps half of its members, because its settings may ask for more than one. */
@@ -188,14 +217,31 @@ export function fillTaskForm(model: ModelLab, edits: TaskEdits): TaskForm {
 	const lab = { ...model, machines: given.flatMap(({ nodes, isTicked }) => (isTicked ? [] : nodes)) };
 	const settings = offeredSettings(lab).map((setting) => tick("setting", setting, false));
 	const openSettings = ticked(settings).map(({ id }) => id);
-	const kinds = findKinds(lab, openSettings).map((kind, _, all) => ({
+	const titledKinds = findKinds(lab, openSettings).map((kind, _, all) => ({
 		...kind,
 		title: field(`title ${kind.id}`, defaultTitle(lab, kind, all)),
+	}));
+	const titles = titledKinds.map(({ id, title, members }) => ({ id, title: title.value, members }));
+	const toField = (fault: OfferedFault, isUsual: boolean): TaskFault => ({
+		...tick("fault", fault, isUsual),
+		sentence: field(`sentence ${fault.id}`, fault.label),
+		isListed: fault.origin !== "rare" || `sentence ${fault.id}` in edits,
+	});
+	const offered = labFaults(lab, titles, edits);
+	const usual = offered.filter((fault) => !isSingleCrash(fault)).slice(0, defaultLabFaultsMax);
+	const ownFaults = offered.map((fault) => toField(fault, usual.includes(fault)));
+	const { durationUs } = lab.description;
+	const times = taskTimes(durationUs, preludeUsFor(ticked(ownFaults), durationUs));
+	const faults = [
+		...ownFaults,
+		...standardFaults(lab, titles, times).map((fault) => toField(fault, ["crash", "restart"].includes(fault.id))),
+	];
+	const kinds = titledKinds.map((kind) => ({
+		...kind,
 		cost: field(`cost ${kind.id}`, 1),
-		startCount: field(`start ${kind.id}`, defaultStartCount(lab, kind)),
+		startCount: field(`start ${kind.id}`, Math.max(defaultStartCount(lab, kind), needsTwo(kind, faults) ? 2 : 1)),
 	}));
 	const modelCost = kinds.reduce((sum, { cost, members }) => sum + Number(cost.value) * members.length, 0);
-	const titles = kinds.map(({ id, title, members }) => ({ id, title: title.value, members }));
 	const spans = offeredSpans(
 		lab,
 		ticked(given).flatMap(({ nodes }) => nodes),
@@ -209,11 +255,6 @@ export function fillTaskForm(model: ModelLab, edits: TaskEdits): TaskForm {
 			modelValues: valuesOfSetting(asList(lab.data.nodes), open),
 		}));
 	const atDefault = startValues.filter((open) => open.modelValues.join() === asText(open.setting.default));
-	const faults = offeredFaults(lab, titles).map((fault) => ({
-		...tick("fault", fault, ["crash", "restart"].includes(fault.id)),
-		sentence: field(`sentence ${fault.id}`, fault.label),
-		isListed: !fault.isRare || `sentence ${fault.id}` in edits,
-	}));
 	return {
 		lab,
 		title: field("title", `Design: ${lab.description.title}`.slice(0, taskLimits.titleChars)),
@@ -227,10 +268,11 @@ export function fillTaskForm(model: ModelLab, edits: TaskEdits): TaskForm {
 		startValues,
 		hasDefaults: atDefault.length > 0 && atDefault.length === openSettings.length,
 		faults,
+		times,
 		checks: usableChecks(lab).map((check) => tick("check", check, check.isRule)),
 		spans,
 		span: spans.find(({ name }) => name === edits.span) ?? spans[0],
 		servedPercent: field("served", 100),
-		limit: field("limit", formatDurationUs(taskTimes(lab.description.durationUs).limitUsDefault)),
+		limit: field("limit", formatDurationUs(times.limitUsDefault)),
 	};
 }

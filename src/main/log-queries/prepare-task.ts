@@ -1,6 +1,12 @@
 /** Derives a design task from a lab, and the designs to test it with. Runs on a reader thread. */
 
-import { type DerivedTask, deriveTask, networkOf, type TaskSource } from "../../application/design-task/derive-task.ts";
+import {
+	type DerivedTask,
+	deriveTask,
+	durationOf,
+	networkOf,
+	type TaskSource,
+} from "../../application/design-task/derive-task.ts";
 import { settingValue, withoutSettings, withSetting } from "../../application/design-task/model-lab.ts";
 import { defaultsId, type TaskForm } from "../../application/design-task/task-form.ts";
 import type { RawMap } from "../../application/lab-editor/raw-data.ts";
@@ -26,9 +32,10 @@ export interface PreparedTask extends Record<"task" | "model" | "start", LabText
 }
 
 /** The defaults come first, then one machine fewer of each kind, then the nearest values, then the second nearest. */
-function neighboursOf({ lab, kinds, startValues, openSettings, hasDefaults }: TaskForm): readonly Neighbour[] {
+function neighboursOf(form: TaskForm): readonly Neighbour[] {
+	const { lab, kinds, startValues, openSettings, hasDefaults } = form;
 	const designOf = (network: RawMap): string =>
-		formatLab({ ...pick(lab.data, ["id", "title", "shows", "duration"]), ...network });
+		formatLab({ ...pick(lab.data, ["id", "title", "shows"]), ...durationOf(form), ...network });
 	const smaller = kinds.map(({ id, members }) => {
 		const nodes = lab.nodes.filter((node) => node !== members.at(-1));
 		const label = `Machines (${id}): ${members.length - 1} instead of ${members.length}`;

@@ -16,6 +16,10 @@ export function writtenTimeUs(line: string): number | undefined {
 	return tryParseDurationUs(/^\s*([\d.,]+\s*[a-zµ]+)/i.exec(stripListBullet(line))?.[1] ?? "");
 }
 
+/** Undefined if the line does not end with `for` and a duration. */
+export const writtenDurationUs = (line: string): number | undefined =>
+	tryParseDurationUs(/ for (\S+)$/.exec(line)?.[1] ?? "");
+
 /** `leader` or `followers`, if the target that begins at this offset has a standing. */
 export function standingBefore(line: string, offset: number): string | undefined {
 	return /\b(leader|followers) of $/.exec(line.slice(0, offset))?.[1];

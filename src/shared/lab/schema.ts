@@ -385,7 +385,13 @@ export const cardSchema = fields({
 }).describe("How a click on the lab's card starts free play.");
 export type CardFile = z.output<typeof cardSchema>;
 
-export const designLimits = { machines: 24, faults: 10, placements: 600, randomRunsDefault: 10 } as const;
+export const designLimits = {
+	machines: 24,
+	faults: 10,
+	faultCommands: 10,
+	placements: 600,
+	randomRunsDefault: 10,
+} as const;
 
 function listOf<Schema extends z.ZodType>(schema: Schema, countMax: number) {
 	return z.array(schema, { error: "expected a list" }).max(countMax, tooManyEntriesError(countMax));
@@ -407,7 +413,10 @@ const partSchema = fields({
 
 const taskFaultSchema = fields({
 	shows: sentence.describe("The fault, as a sentence for students."),
-	commands: listOf(z.string({ error: "expected a line such as 4s crash <machine>" }).max(1_000), 10)
+	commands: listOf(
+		z.string({ error: "expected a line such as 4s crash <machine>" }).max(1_000),
+		designLimits.faultCommands,
+	)
 		.min(1, emptyListError)
 		.describe("Lines as in a scenario, with placeholders for the machines."),
 });

@@ -1,11 +1,12 @@
 /** Derives design tasks from labs. test/hosts/make-task.slow.test.ts saves some. */
 
+import { readFileSync } from "node:fs";
 import { lexer, walkTokens } from "marked";
 import { expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
 import { catalogueOf, deriveTask } from "../../../src/application/design-task/derive-task.ts";
 import { describeWidenings, readModelLab } from "../../../src/application/design-task/model-lab.ts";
-import { reopenTask } from "../../../src/application/design-task/saved-task.ts";
+import { reopenTask, type TaskFiles } from "../../../src/application/design-task/saved-task.ts";
 import type { TaskEdits } from "../../../src/application/design-task/task-edits.ts";
 import { fillTaskForm, testInputsOf } from "../../../src/application/design-task/task-form.ts";
 import { taskLessonFiles, updatedLessonText } from "../../../src/application/design-task/task-lesson.ts";
@@ -168,9 +169,9 @@ test("by default, only safety rules count, and the only node with a service is g
 
 test("every fault that a search may try is a valid fault of a task", () => {
 	const { text } = readLab("leaderless");
-	const rare = derive(text).form.faults.filter(({ isRare }) => isRare);
-	for (let from = 0; from < rare.length; from += 8) {
-		const edits = Object.fromEntries(rare.slice(from, from + 8).map(({ key }) => [key, true]));
+	const rare = derive(text).form.faults.filter(({ origin }) => origin === "rare");
+	for (let from = 0; from < rare.length; from += 4) {
+		const edits = Object.fromEntries(rare.slice(from, from + 4).map(({ key }) => [key, true]));
 		expect(() => prepareTask({ id: "task", labText: text, edits })).not.toThrow();
 	}
 });
@@ -196,6 +197,87 @@ test("the design with empty settings is a neighbour, unless it is the model", ()
 	const tasks = [derive(webService, edits), derive(labText, edits), derive(webService)];
 	expect(tasks.map(({ form }) => form.hasDefaults)).toEqual([true, false, false]);
 });
+
+const labFaultsOf = (labText: string, edits: TaskEdits = {}) =>
+	fillTaskForm(readModelLab(labText, catalogue), edits).faults.filter(({ origin }) => origin === "lab");
+const replicas = readLab("primary-replicas").text;
+const replicasWith = (lines: readonly string[]): string =>
+	`${replicas.slice(0, replicas.indexOf("\nstory:"))}\nstory: ${JSON.stringify(lines)}\n`;
+
+test("the faults of the scenario and of the breaking variants are offered first, once each, and selected", () => {
+	const { faults } = derive(replicas).form;
+	expect(faults.slice(0, 5).map(({ id, isTicked }) => isTicked && id)).toEqual([
+		"scenario 1",
+		"variant one-replica 1",
+		"variant not-in-sync 1",
+		"variant unconfirmed-reads 1",
+		"crash",
+	]);
+	expect(faults[2]?.commands).toEqual(["3s cut <db> role:database for 6s", "7s crash <db> for 2s"]);
+	expect(faults.map(({ label }) => label).join()).not.toMatch(/db-\d/);
+});
+
+test.each([
+	[
+		["1s crash db-2", "2s restart db-2", "9s pause db-1 for 1s"],
+		["1s crash <db> for 1s", "3.2s pause <db> for 1s"],
+	],
+	[["1s partition {db-1 db-2 ann monitor} {db-3 shop}", "3s heal all"], ["1s partition {shop <db>} {*} for 2s"]],
+	[["1s crash db-1 for 3s", "2s crash db-3"], ["1s crash <db> for 3s; 2s crash <other db>"]],
+	[["1s crash db-* monitor for 1s"], ["1s crash role:database for 1s"]],
+	[["1s cut db-2 -> monitor for 1s"], ["1s cut <db> -> monitor for 1s"]],
+	[["1s pause leader of db-* for 1s"], ["1s pause <db> for 1s"]],
+	[["1s crash monitor for 1s", "every 2s 3 times pause db-1 for 1s"], []],
+	[["1s crash db-1", "2s pause db-2", "3s slow db-3 2x"], []],
+])("the scenario %j gives the faults %j", (lines, expected) => {
+	expect(labFaultsOf(replicasWith(lines)).map(({ commands }) => commands.join("; "))).toEqual(expected);
+});
+
+test("only the crash of a single machine is left to the standard faults", () => {
+	const isSelected = (labText: string) => labFaultsOf(labText)[0]?.isTicked;
+	const lines = [
+		"1s crash db-1",
+		"1s crash db-1 for 1s",
+		"1s crash db-1 db-2",
+		"1s crash db-*",
+		"1s pause db-1 for 1s",
+	];
+	expect(lines.map((line) => isSelected(replicasWith([line])))).toEqual([false, false, true, true, true]);
+	expect(isSelected(readLab("movie-night").text), "the crash of a region").toBe(true);
+});
+
+test("the lab's faults are over before the time limit applies, and the standard faults move back with it", () => {
+	const { rules, data, sections } = readTask(derive(replicas).task);
+	expect(rules.faults[0]?.commands).toEqual(["10.6s crash <machine>"]);
+	expect(sections.checks.entries[0]?.value.expression).toMatch(/within 3.2s after 12.2s$/);
+	expect(data.duration).toBe("23.4s");
+	const cleared = Object.fromEntries(labFaultsOf(replicas).map(({ key }) => [key, false]));
+	const plain = readTask(derive(replicas, cleared).task);
+	expect([plain.data.duration, plain.rules.faults[0]?.commands]).toEqual(["16s", ["3.2s crash <machine>"]]);
+});
+
+test("students start with two machines of a kind whose links to each other are cut", () => {
+	expect(derive(replicas).form.kinds[0]?.startCount.value).toBe("2");
+	expect(() => derive(replicas, { "start db": "1" })).toThrow("Start with at least two");
+});
+
+test("a reopened task keeps the faults of its lab, and one of them can be cleared", () => {
+	const saved = derive(replicas);
+	const { labText, edits } = reopenTask(saved, services);
+	const { rules } = readTask(derive(labText, { ...edits, "fault saved 1": false }).task);
+	expect(rules.faults).toEqual(readTask(saved.task).rules.faults.toSpliced(2, 1));
+});
+
+const releasedTasks: { readonly [lab: string]: TaskFiles } = JSON.parse(
+	readFileSync(new URL("../../fixtures/releases/7043e85d-tasks.json", import.meta.url), "utf8"),
+);
+
+test.each(Object.entries(releasedTasks))(
+	"the task that a release made from %s is saved again unchanged",
+	(_, files) => {
+		expect(deriveTask(reopenTask(files, services), services).task).toBe(files.task);
+	},
+);
 
 const fullEdits = {
 	title: `Shop \${name}`,

@@ -82,7 +82,8 @@ export async function makeDesignTask(
 	const id = saved?.id ?? freeName(labIdFor(name), (candidate) => lessonIds().includes(candidate));
 	const prepared = await tester.prepare({ id, labText, edits });
 	if (saved === null && ifTaken === "ask" && existsSync(folderOf(store, id))) return { kind: "taken", lesson: id };
-	await tester.requirePassingModel(prepared);
+	const refusal = await tester.findModelRefusal(prepared);
+	if (refusal !== null) throw refusal;
 	const start = await tester.test(prepared.start, { stage: "start" });
 	if (start.status === "passed")
 		throw new QuorateError("usage", "The starting design already passes, so students would have nothing to do.", {

@@ -1,9 +1,9 @@
 /** Shows a teacher which other designs pass a task, and looks for a fault that breaks one of them. */
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import type { TaskEdits } from "../../../application/design-task/task-edits.ts";
-import { ticked } from "../../../application/design-task/task-form.ts";
+import { type Tick, ticked } from "../../../application/design-task/task-form.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";
-import { QuorateError } from "../../../shared/errors.ts";
+import { QuorateError, required } from "../../../shared/errors.ts";
 import { designLimits } from "../../../shared/lab/schema.ts";
 import type { Neighbour, PreparedTask } from "../../log-queries/prepare-task.ts";
 import type { TaskTester } from "./task-tester.ts";
@@ -43,10 +43,30 @@ async function withFailingStart(tester: TaskTester, source: Source, failing: rea
 	return edits;
 }
 
-/** See `editor.tryTask` in the contract. */
-export async function tryTask(tester: TaskTester, source: Source): Promise<Review> {
+const clearing = (faults: readonly Tick[]): TaskEdits => Object.fromEntries(faults.map(({ key }) => [key, false]));
+
+/**
+ * Requires the lab to pass its task. To get there, it clears those of the lab's own faults that the lab does not
+ * survive, unless the teacher has selected them.
+ */
+async function preparePassing(tester: TaskTester, source: Source): Promise<{ source: Source; prepared: PreparedTask }> {
+	const { labText, edits } = source;
 	const prepared = await tester.prepare(source);
-	await tester.requirePassingModel(prepared);
+	const refusal = await tester.findModelRefusal(prepared);
+	if (refusal === null) return { source, prepared };
+	const selected = ticked(prepared.faults);
+	const fatal: Tick[] = [];
+	for (const fault of selected.filter(({ key, origin }) => origin === "lab" && edits[key] === undefined)) {
+		const { model } = await tester.prepare({ labText, edits: { ...edits, ...clearing(selected), [fault.key]: true } });
+		if ((await tester.test(model, { stage: "model" })).status !== "passed") fatal.push(fault);
+	}
+	if (fatal.length === 0 || fatal.length === selected.length) throw refusal;
+	return preparePassing(tester, { labText, edits: { ...edits, ...clearing(fatal) } });
+}
+
+/** See `editor.tryTask` in the contract. */
+export async function tryTask(tester: TaskTester, request: Source): Promise<Review> {
+	const { source, prepared } = await preparePassing(tester, request);
 	const sample = prepared.neighbours.slice(0, neighboursMax);
 	const neighbours: Review["neighbours"][number][] = [];
 	for (const { id, label, design } of sample) {
@@ -62,9 +82,18 @@ export async function tryTask(tester: TaskTester, source: Source): Promise<Revie
 	return { edits: await withFailingStart(tester, source, failing), neighbours };
 }
 
+/** The design must come from the same task, because the lab's own faults change the duration of both. */
+async function neighbourLab(tester: TaskTester, prepared: PreparedTask, neighbour: string): Promise<LabText | null> {
+	const { design } = required(
+		prepared.neighbours.find(({ id }) => id === neighbour),
+		"the neighbour",
+	);
+	return labOf(tester, prepared, design);
+}
+
 /** @returns how the design fails, if it does so with all confirming seeds while the model passes */
-async function tellsApart(tester: TaskTester, prepared: PreparedTask, design: string): Promise<string | null> {
-	const lab = await labOf(tester, prepared, design);
+async function tellsApart(tester: TaskTester, prepared: PreparedTask, neighbour: string): Promise<string | null> {
+	const lab = await neighbourLab(tester, prepared, neighbour);
 	let evidence: string | null = null;
 	for (const [done, firstSeed] of confirmingFirstSeeds.entries()) {
 		tester.context.onProgress({ stage: "confirming", done, total: confirmingFirstSeeds.length });
@@ -82,12 +111,11 @@ export async function findTaskFault(
 	{ labText, edits, neighbour }: CallRequest<"editor.findTaskFault">,
 ): Promise<CallReply<"editor.findTaskFault">> {
 	const { faults, neighbours } = await tester.prepare({ labText, edits });
-	const design = neighbours.find(({ id }) => id === neighbour)?.design;
-	if (design === undefined) throw new QuorateError("usage", "The form has changed. Test the task again.");
+	if (!neighbours.some(({ id }) => id === neighbour))
+		throw new QuorateError("usage", "The form has changed. Test the task again.");
 	const selected = ticked(faults);
 	if (selected.length >= designLimits.faults)
 		throw new QuorateError("usage", `A task can have at most ${designLimits.faults} faults. Leave one out first.`);
-	const withoutFaults = Object.fromEntries(selected.map(({ key }) => [key, false]));
 	const prepare = (changes: TaskEdits): Promise<PreparedTask | null> =>
 		tester.prepare({ labText, edits: { ...edits, ...changes } }).catch(nullIfRefused);
 	const candidates = faults.filter(({ isTicked }) => !isTicked);
@@ -95,13 +123,13 @@ export async function findTaskFault(
 	for (const [done, { id, key }] of candidates.entries()) {
 		tester.context.onProgress({ stage: "faults", done, total: candidates.length });
 		// Most faults break nothing, which takes fewer runs to see without the other faults and the random runs.
-		const alone = await prepare({ ...withoutFaults, [key]: true });
-		const lab = alone && (await labOf(tester, alone, design));
+		const alone = await prepare({ ...clearing(selected), [key]: true });
+		const lab = alone && (await neighbourLab(tester, alone, neighbour));
 		if (lab === null) continue;
 		triedCount++;
 		if ((await tester.test(lab, { skipsRandomRuns: true })).status !== "failed") continue;
 		const extended = await prepare({ [key]: true });
-		const evidence = extended && (await tellsApart(tester, extended, design));
+		const evidence = extended && (await tellsApart(tester, extended, neighbour));
 		if (evidence !== null) return { triedCount, found: { fault: id, evidence } };
 	}
 	return { triedCount, found: null };

@@ -74,11 +74,11 @@ export class TaskTester {
 		return verdict;
 	}
 
-	/** @throws QuorateError `usage` with the reason and advice */
-	async requirePassingModel({ model }: PreparedTask): Promise<void> {
+	/** @returns the error `usage` with the reason and advice; null if the model design passes */
+	async findModelRefusal({ model }: PreparedTask): Promise<QuorateError | null> {
 		const verdict = await this.test(model, { stage: "model" });
-		if (verdict.status === "passed") return;
+		if (verdict.status === "passed") return null;
 		const message = `Your lab does not pass its own task.\n${verdict.summary} ${verdict.explanation}`;
-		throw new QuorateError("usage", message.trim(), { advice: adviceFor(verdict) });
+		return new QuorateError("usage", message.trim(), { advice: adviceFor(verdict) });
 	}
 }

@@ -5,7 +5,7 @@ import type { CallReply, CallRequest } from "../../../../application/contract/ca
 import { findObstacle } from "../../../../application/design-task/derive-task.ts";
 import { readModelLab } from "../../../../application/design-task/model-lab.ts";
 import { type TaskEdits, taskEdits } from "../../../../application/design-task/task-edits.ts";
-import { fillTaskForm, type TaskForm, testInputsOf } from "../../../../application/design-task/task-form.ts";
+import { fillTaskForm, type TaskForm, testInputsOf, ticked } from "../../../../application/design-task/task-form.ts";
 import { designLevels } from "../../../../shared/design/levels.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { useApp } from "../../../parts/context.ts";
@@ -114,7 +114,8 @@ function TaskMaker({ edits, results, setEdits, setResults }: MakerProps): ReactE
 		void run(async (options) => {
 			const reply = await app.client.call("editor.tryTask", { labText, edits: { ...edits, ...changes } }, options);
 			setEdits(reply.edits);
-			setResults({ ...reply, inputs: testInputsOf(fillTaskForm(lab, reply.edits)), searches: {} });
+			const clearedFaults = ticked(form.faults).flatMap(({ key, label }) => (reply.edits[key] === false ? label : []));
+			setResults({ ...reply, inputs: testInputsOf(fillTaskForm(lab, reply.edits)), clearedFaults, searches: {} });
 			setReviewing(true);
 			return { kind: "editing" };
 		});

@@ -3,8 +3,14 @@
 import type { ChangeEvent, ReactElement, ReactNode } from "react";
 import { describeWidenings } from "../../../../application/design-task/model-lab.ts";
 import { type TaskEdits, taskLimits } from "../../../../application/design-task/task-edits.ts";
-import { taskTimes } from "../../../../application/design-task/task-faults.ts";
-import { type TaskField, type TaskForm, type Tick, ticked } from "../../../../application/design-task/task-form.ts";
+import {
+	selectedFaults,
+	type TaskFault,
+	type TaskField,
+	type TaskForm,
+	type Tick,
+	ticked,
+} from "../../../../application/design-task/task-form.ts";
 import { QuantityInput } from "../../../parts/QuantityInput.tsx";
 import { SelectOptions } from "../../../parts/SelectOptions.tsx";
 import { strings } from "../../../strings.ts";
@@ -39,7 +45,6 @@ export function Group(props: {
 
 export function TaskFields({ form, edit }: FieldsProps): ReactElement {
 	const checkCount = form.lab.description.checks.length;
-	const listed = form.faults.filter(({ isListed }) => isListed);
 	const boxes = (ticks: readonly Tick[]): ReactNode =>
 		ticks.map(({ key, label, isTicked }) => (
 			<label key={key} className="make-task-tick">
@@ -64,11 +69,9 @@ export function TaskFields({ form, edit }: FieldsProps): ReactElement {
 				<Widenings form={form} />
 			</div>
 			<div>
-				<Group title={labels.faults} hint={labels.faultsHint}>
-					{boxes(listed.map((fault) => ({ ...fault, label: fault.sentence.value || fault.label })))}
-				</Group>
+				<Faults form={form} edit={edit} />
 				<Group title={labels.levels}>
-					<small>{labels.levelList(ticked(form.faults)[0]?.sentence.value)}</small>
+					<small>{labels.levelList(selectedFaults(form)[0]?.sentence.value)}</small>
 				</Group>
 				<Served form={form} edit={edit} />
 				{checkCount > 0 && (
@@ -87,6 +90,23 @@ export function TaskFields({ form, edit }: FieldsProps): ReactElement {
 				<StartValues form={form} edit={edit} />
 			</div>
 		</>
+	);
+}
+
+function Faults({ form, edit }: FieldsProps): ReactElement {
+	const box = ({ key, label, sentence, variant, isTicked }: TaskFault): ReactElement => (
+		<label key={key} className="make-task-tick">
+			<input type="checkbox" checked={isTicked} onChange={() => edit({ [key]: !isTicked })} />
+			<span>
+				{sentence.value || label}{" "}
+				{variant !== undefined && <small className="soft">{labels.faultOrigin(variant)}</small>}
+			</span>
+		</label>
+	);
+	return (
+		<Group title={labels.faults} hint={labels.faultsHint}>
+			{form.faults.filter(({ isListed }) => isListed).map(box)}
+		</Group>
 	);
 }
 
@@ -159,10 +179,10 @@ function Kinds({ form, edit }: FieldsProps): ReactElement {
 	);
 }
 
-function Served({ form: { lab, span, spans, servedPercent, limit }, edit }: FieldsProps): ReactNode {
+function Served({ form: { times, span, spans, servedPercent, limit }, edit }: FieldsProps): ReactNode {
 	if (span === undefined) return null;
 	return (
-		<Group title={labels.served} hint={labels.servedHint(taskTimes(lab.description.durationUs))}>
+		<Group title={labels.served} hint={labels.servedHint(times)}>
 			<div className="make-task-served">
 				<input
 					{...inputProps(servedPercent, edit)}

@@ -11,6 +11,8 @@ const labels = strings.makeTask;
 export interface Review extends Pick<CallReply<"editor.tryTask">, "neighbours"> {
 	/** The results hold while `testInputsOf` the form is this. */
 	readonly inputs: string;
+	/** The sentences of the faults that the test has cleared. */
+	readonly clearedFaults: readonly string[];
 	/** By the neighbour's id. */
 	readonly searches: { readonly [id: string]: CallReply<"editor.findTaskFault"> };
 }
@@ -55,6 +57,13 @@ export function TaskReview(props: ReviewProps): ReactElement {
 							))}
 						</Group>
 					))}
+				{review.clearedFaults.length > 0 && (
+					<Group title={labels.clearedFaults}>
+						{review.clearedFaults.map((sentence) => (
+							<p key={sentence}>{sentence}</p>
+						))}
+					</Group>
+				)}
 				<StartValues form={form} edit={edit} />
 			</div>
 		</>

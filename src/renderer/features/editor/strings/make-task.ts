@@ -24,11 +24,13 @@ export const makeTaskStrings = {
 	settings: "Settings that students can change",
 	openCount: (count: number) => (count === 0 ? "" : ` (${count} open)`),
 	faults: "Faults to survive",
-	faultsHint: "Each is tried in every possible place. They replace the faults of your scenario.",
+	faultsHint: "Each is tried in every possible place.",
+	faultOrigin: (variant: string | null) => (variant === null ? "From your scenario" : `From the variant “${variant}”`),
+	clearedFaults: "Your lab does not pass the task with these faults, so they are left out",
 	levels: "The four levels",
 	levelList: (firstFault: string | undefined) =>
 		designLevels.map(({ title }, index) => `${index + 1}.\u00a0${title}.`).join(" ") +
-		(firstFault === undefined ? "" : ` The first fault is the top one that you select: “${firstFault}”`),
+		(firstFault === undefined ? "" : ` The first fault is: “${firstFault}”`),
 	widened: "Your lab is tested with these changes",
 	widenedHint: "Students name their own machines, so the task selects all machines with the same role.",
 	checks: "Checks that count",
