@@ -17,7 +17,7 @@ import type { MarkOptions } from "../../marking/class-marking.ts";
 import { MarkingFolder } from "../../marking/marking-folder.ts";
 import { WorkingCopies } from "../../marking/working-copies.ts";
 import { lessonIds, readListedLessonText, withLibraryLabs } from "../../run/lesson-catalog.ts";
-import { attachPickedPrograms } from "../../run/lesson-lab-files.ts";
+import { attachPickedPrograms, placePickedPictures } from "../../run/lesson-lab-files.ts";
 import type { ProgressListener } from "../../threads/worker-protocol.ts";
 import type { Connection } from "../connection/connection.ts";
 import type { Download, FileTransfers } from "../transfers/file-transfers.ts";
@@ -31,7 +31,7 @@ export function loadAssignedLessons(
 	lessons: CallRequest<"assignments.make">["lessons"],
 	library: string,
 ): readonly AssignedLesson[] {
-	return lessons.map(({ lesson, text, labFiles = {}, pictureFiles, questions }) => {
+	return lessons.map(({ lesson, text, labFiles = {}, pictureFiles = {}, questions }) => {
 		if (text === null)
 			return { text: readListedLessonText(lesson, "en", { library }), isOpen: lessonIds().includes(lesson), questions };
 		return {
@@ -42,7 +42,7 @@ export function loadAssignedLessons(
 					id: lesson,
 					language: "en",
 					labFiles: attachPickedPrograms(labFiles, text),
-					pictureFiles,
+					pictureFiles: placePickedPictures(pictureFiles, text),
 				},
 				library,
 			),
