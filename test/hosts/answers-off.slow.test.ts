@@ -3,6 +3,7 @@
  * lesson answers.
  */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { noChoices } from "../../src/application/assignment/correction/correction.ts";
 import { lessonFormats } from "../../src/application/lesson/lesson-formats.ts";
 import { runCli } from "../support/command-line.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
@@ -30,10 +31,10 @@ test("with answers off, the lab service rejects exports, keys and marking, but s
 	await expect(client.call("assignments.make", { title: "Key", lessons, seeds: 1, points: {} })).rejects.toMatchObject(
 		rejection,
 	);
-	const correction = { source: { key: "{}" }, lessons, choices: { add: [], withdraw: [], confirmed: [], points: {} } };
+	const correction = { assignment: "0".repeat(16), lessons, skipped: [], choices: noChoices };
 	await expect(client.call("assignments.reviewCorrection", correction)).rejects.toMatchObject(rejection);
 	await expect(client.call("coursePlans.list", {})).rejects.toMatchObject(rejection);
-	await expect(client.call("marking.list", {})).rejects.toMatchObject(rejection);
+	await expect(client.call("teaching.list", {})).rejects.toMatchObject(rejection);
 	await expect(client.call("editor.readTask", { lesson })).rejects.toMatchObject(rejection);
 	expect((await client.call("lessons.read", { lesson, language: "en" })).lesson.id).toBe(lesson);
 });

@@ -1,10 +1,10 @@
 /** Labs and lessons in the library: in the window's lists, on the command line, and in assignments. */
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { readKey } from "../../src/application/assignment/assignment.ts";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
+import { MarkingFolder } from "../../src/main/marking/marking-folder.ts";
 import { labIds, readLab } from "../../src/main/run/lab-catalog.ts";
 import { lessonIds } from "../../src/main/run/lesson-catalog.ts";
 import { createHandIn, pingLesson } from "../support/assignment.ts";
@@ -112,7 +112,7 @@ test("windows are notified of files that another program adds to the library", a
 test("an assignment from the library is solved and marked without that library", async () => {
 	const lessons = [{ lesson: "one-link", text: null, questions: [] }];
 	const made = await client.call("assignments.make", { title: "Fast", lessons, seeds: 1, points: {} });
-	const key = readKey(readFileSync(lab.service.files.get(made.key.ticket).path, "utf8"), "key");
+	const key = MarkingFolder.in(lab.folder, made.assignment).readKey();
 	expect(key.parts[0]?.isOpen).toBe(false);
 	onTestFinished(writeLibrary);
 	for (const folder of ["labs", "lessons"]) rmSync(join(lab.folder, folder), { recursive: true });

@@ -161,3 +161,9 @@ export function createHandIn({
 	saveHandIn(target, { header, lessons, attachments: [], nowMs: 0 }, simulator);
 	return target;
 }
+
+/** Without the lessons' own files, which a key keeps so that they can be edited. */
+export const withoutSources = (key: AssignmentKey): AssignmentKey => ({
+	...key,
+	parts: key.parts.map(({ source: _, ...part }) => part),
+});

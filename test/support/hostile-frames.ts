@@ -164,6 +164,7 @@ const expensiveCalls: ReadonlySet<CallName> = new Set([
 	"jobs.coupling",
 	"assignments.make",
 	"assignments.correct",
+	"teaching.copyCourse",
 	"sweeps.start",
 	"searches.start",
 	"tests.start",

@@ -4,11 +4,12 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { CallRequest } from "../../src/application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../src/application/contract/calls.ts";
 import { type ByteTransport, LabClient } from "../../src/application/contract/client.ts";
 import type { Push, PushName } from "../../src/application/contract/pushes.ts";
 import { LabService, type LabServiceOptions } from "../../src/main/lab-service/lab-service.ts";
 import type { HostCapabilities } from "../../src/main/lab-service/transfers/host-capabilities.ts";
+import { uploadParts } from "../../src/renderer/state/upload.ts";
 
 /** In-process transport between a client and the service. Each frame arrives on a later turn of the event loop. */
 class DirectTransport implements ByteTransport {
@@ -115,4 +116,9 @@ export function nextPush<Name extends PushName>(
 		});
 		client.onClose(reject);
 	});
+}
+
+/** Opens a key's file as the teacher's list does. */
+export async function openKey(client: LabClient, json: string): Promise<CallReply<"teaching.openKey">> {
+	return uploadParts(client, new File([json], "key.json"), (upload) => client.call("teaching.openKey", { upload }));
 }

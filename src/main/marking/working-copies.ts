@@ -7,7 +7,8 @@ import { picturesByLesson } from "../../application/assignment/part-pictures.ts"
 import { questionsOf } from "../../application/assignment/questions.ts";
 import { contentIdOf } from "../../application/lesson/editions/layout.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
-import { base64Of } from "../../application/lesson/pictures.ts";
+import { storedNameOf } from "../../application/lesson/picture-paths.ts";
+import { base64Of, findPicturePaths } from "../../application/lesson/pictures.ts";
 import { lessonFileName } from "../../application/lesson-editor/lesson-document.ts";
 import { z } from "../../shared/encoding/schema.ts";
 import { required, unlessInvalid } from "../../shared/errors.ts";
@@ -53,9 +54,12 @@ export class WorkingCopies {
 		const { id } = required(firstCases(this.#key)[part], "a part");
 		const source = this.#key.parts[part]?.source;
 		if (source === undefined) return lessonIds().includes(id) ? readListedLessonText(id) : undefined;
-		const pictures = Object.entries(picturesByLesson(this.#key)[id] ?? {});
+		const pictures = picturesByLesson(this.#key)[id] ?? {};
 		const pictureFiles = Object.fromEntries(
-			pictures.map(([name, url]) => [name, Buffer.from(base64Of(url), "base64")]),
+			findPicturePaths(source.text).flatMap((path) => {
+				const url = pictures[storedNameOf(path)];
+				return url === undefined ? [] : [[path, Buffer.from(base64Of(url), "base64")]];
+			}),
 		);
 		return { ...source, pictureFiles, id, fileName: lessonFileName, language: "en", library: this.#library };
 	}

@@ -15,6 +15,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { Database } from "../../../src/main/database/database.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
 import { runCli } from "../../support/command-line.ts";
+import { openKey } from "../../support/lab-window.ts";
 import { Desk, fixturePath, readTables } from "./desk.ts";
 
 const modeOf = (path: string): number => statSync(path).mode & 0o777;
@@ -58,7 +59,7 @@ test("keys and marks are private, and a key and an assignment never replace each
 	const desk = await Desk.forTest();
 	const { client, home } = desk;
 	const keyText = readFileSync(fixturePath("assignments/format-6/a-walkthrough.key.json"), "utf8");
-	await client.call("marking.open", { key: keyText });
+	await openKey(client, keyText);
 	const download = async (kind: "key" | "assignment" | "feedback"): Promise<{ readonly ticket: string }> =>
 		(await client.call("marking.download", { assignment: JSON.parse(keyText).assignment.id, kind })).file;
 	for (const kind of ["assignment", "key", "feedback"] as const)

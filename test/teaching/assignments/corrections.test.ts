@@ -114,7 +114,7 @@ test("a question about a later point of the run is marked at the point where it 
 
 test("a question of the lesson is added only on request, and then waits for the teacher in earlier hand-ins", async () => {
 	const lesson = `${pingLesson}\n${newQuestion}`;
-	expect(plan(key, lesson).review).toMatchObject({ edition: null, effects: [] });
+	expect(plan(key, lesson).review).toMatchObject({ edition: null, affectsWork: false });
 	const corrected = await plan(key, lesson, { add: ["one-link/nodes"] }).verify(trustingTester);
 	expect(mark(handIn, corrected).questions.at(-1)).toMatchObject({ points: null, isUnseen: true });
 	const later = new Pupil("Cy", corrected).handIn(folder.path);
@@ -146,16 +146,14 @@ test("a second right option is accepted, and students still choose one", async (
 	expect(summarise(handIn, await verify(trustingTester))).toContain("who right");
 });
 
-test("the review shows where the lesson would undo a correction of the key, and a dropped question stays out", async () => {
+test("an unchanged lesson does not undo a correction of the key, and a dropped question stays out", async () => {
 	const edited = correctKey(correctKey(key, { question: "one-link/who", answer: "1" }), {
 		question: "one-link/why",
 		drop: true,
 	});
 	const { review, verify } = plan(edited, pingLesson);
-	expect(review.effects).toEqual([
-		expect.stringMatching(/who: The right answer is now “server-1”/),
-		expect.stringMatching(/why: It is withdrawn/),
-	]);
+	expect(review.answers).toMatchObject([{ name: "one-link/who", inKey: "“client-1”", isKept: true }]);
+	expect(review.effects).toEqual([expect.stringMatching(/why: It is withdrawn/)]);
 	const [assigned] = (await verify(trustingTester)).assignment.parts[0]?.cases ?? [];
 	expect(questionsOf(assigned?.lesson ?? { steps: [] }).map(({ id }) => id)).not.toContain("why");
 });
@@ -307,4 +305,12 @@ test("the sample of format 10 marks a hand-in of each edition", () => {
 		"cut none",
 		"nodes right",
 	]);
+});
+
+test("the sample of format 11 marks a hand-in of each edition by the teacher's decisions", () => {
+	const sample = "test/fixtures/assignments/format-11";
+	const sampleKey = readKey(readFileSync(`${sample}/voters.key.json`, "utf8"), "sample");
+	expect([sampleKey.version, sampleKey.assignment.version]).toEqual([11, 11]);
+	expect(summarise(`${sample}/edition-1.quorate`, sampleKey)).toEqual(["five right", "more right in 1"]);
+	expect(summarise(`${sample}/edition-2.quorate`, sampleKey)).toEqual(["five right", "more wrong"]);
 });

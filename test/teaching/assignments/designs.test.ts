@@ -10,7 +10,7 @@ import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
 import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
 import { parseWithLabs, readLessonText, readListedLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import { attachPickedPrograms } from "../../../src/main/run/lesson-lab-files.ts";
-import { inlineTester, trustingTester } from "../../support/assignment.ts";
+import { inlineTester, trustingTester, withoutSources } from "../../support/assignment.ts";
 import { runCli } from "../../support/command-line.ts";
 import { designs, taskLab, taskLesson } from "../../support/design-task.ts";
 import { twoLanguageFiles, writeExercise } from "../../support/exercise.ts";
@@ -56,7 +56,7 @@ function pickedTask(model: string) {
 	return { text, isOpen: false, questions: [] };
 }
 
-test("a language restricts only the exercises, and neither file has the model design", async () => {
+test("a language restricts only the exercises, and only the source in the key has the model design", async () => {
 	const exercise = {
 		text: readLessonText(writeExercise(new Course().path, twoLanguageFiles)),
 		isOpen: false,
@@ -67,9 +67,9 @@ test("a language restricts only the exercises, and neither file has the model de
 	const blocks = mixed.assignment.parts.flatMap(({ cases }) => programBlocksOf(cases[0]!.lesson.steps));
 	expect(blocks.map(({ file }) => file)).toEqual(["design.yaml", "counter.py"]);
 	expect(questionsToAssign([task])[0]?.questions[0]).not.toHaveProperty("languages");
-	expect(JSON.stringify(mixed)).not.toContain("secret-server");
-	expect(mixed).toMatchObject({ version: 8, assignment: { version: 8 } });
-	expect(await makeAssignment({ ...settings, lessons: [exercise] }, trustingTester)).toMatchObject({ version: 7 });
+	expect(JSON.stringify(withoutSources(mixed))).not.toContain("secret-server");
+	expect(mixed.assignment.version).toBe(8);
+	expect((await makeAssignment({ ...settings, lessons: [exercise] }, trustingTester)).assignment.version).toBe(7);
 });
 
 test("a task whose model design fails cannot be assigned", async () => {

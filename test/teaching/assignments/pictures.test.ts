@@ -26,7 +26,7 @@ test("an assignment has each picture once, and those of the answers only in its 
 	expect(key.parts[0]?.cases).toHaveLength(2);
 	expect(copiesIn(key.assignment)).toEqual([1, 0]);
 	expect(copiesIn(key)).toEqual([1, 1]);
-	expect(withDeadline(key, "2030-01-01T12:00:00+00:00").version).toBe(9);
+	expect(withDeadline(key, "2030-01-01T12:00:00+00:00").assignment.version).toBe(9);
 });
 
 test("a key whose pictures are too large for the marking screen is refused", async () => {
@@ -44,7 +44,7 @@ test.each([
 	["{a, b}", 9],
 ])("a lesson with %s needs format %i", async (markdown, version) => {
 	const lesson = pingLesson.replace(/^## .*/m, (heading) => `${heading}\n\n${markdown}`);
-	expect((await makeTestAssignment({ lesson, seeds: 1 })).version).toBe(version);
+	expect((await makeTestAssignment({ lesson, seeds: 1 })).assignment.version).toBe(version);
 });
 
 test("the pictures of a saved assignment reach the student and the feedback page", async () => {

@@ -62,7 +62,7 @@ test("a course warns while its assignment lacks a change to the lesson in the li
 	author.addAssignment(key.assignment);
 	expect(author.check()).toEqual([]);
 	author.write("lessons/one-link", { "lesson.md": pingLesson.replace("Who answers?", "Who replies?") });
-	expect(author.check()).toEqual([expect.stringMatching(/^warning: .*“Correct an assignment”/)]);
+	expect(author.check()).toEqual([expect.stringMatching(/^warning: .*open the assignment's key/)]);
 });
 
 test("a copy of an exercise is recognised when only its second language is assigned", async () => {

@@ -5,7 +5,7 @@ import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
 import { chooseMainAction } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
-import { makeTestAssignment } from "../../support/assignment.ts";
+import { makeTestAssignment, withoutSources } from "../../support/assignment.ts";
 import { parseTestLesson, setUpTab, taskLesson } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
 import { attemptTask } from "./task-driver.ts";
@@ -111,6 +111,6 @@ describe("an assignment", () => {
 		const lesson = taskLesson.replace(":::task{#stop ", ":::wait{").replace("the server.\n", "$&\n> It is silent.\n");
 		expect(parseTestLesson(lesson).steps[1]?.blocks).toMatchObject([{ kind: "wait", feedback: "It is silent." }]);
 		const key = await makeTestAssignment({ lesson, seeds: 1 });
-		expect(JSON.stringify(key)).not.toContain("It is silent");
+		expect(JSON.stringify(withoutSources(key))).not.toContain("It is silent");
 	});
 });

@@ -20,7 +20,7 @@ import { loadAssignedLessons } from "../../../src/main/lab-service/marking/assig
 import { type LessonText, parseWithLabs, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import { detachFiles } from "../../../src/shared/program/attached-files.ts";
 import type { ProgramLanguage } from "../../../src/shared/program/language.ts";
-import { trustingTester } from "../../support/assignment.ts";
+import { trustingTester, withoutSources } from "../../support/assignment.ts";
 import {
 	counterCode,
 	exerciseFiles,
@@ -197,13 +197,13 @@ describe("an assignment", () => {
 		[["javascript"], 6, [counterCode.starter]],
 	])("with the languages %j has format %i, also after a new deadline", async (languages, version, starters) => {
 		const key = withDeadline(await make(languages), "2027-01-15T23:59+01:00");
-		expect([key.version, key.assignment.version]).toEqual([version, version]);
+		expect(key.assignment.version).toBe(version);
 		for (const each of [key.assignment.parts[0]?.cases[0]?.lesson ?? lesson, key.parts[0]?.cases[0] ?? lesson]) {
 			const programs = programBlocksOf(each.steps).flatMap(languageBlocks);
 			expect(programs.map((program) => starterCode(each, program))).toEqual(starters);
 			expect(Object.keys(each.labs ?? {})).toHaveLength(starters.length);
 		}
-		expect(JSON.stringify(key)).not.toContain("secret");
+		expect(JSON.stringify(withoutSources(key))).not.toContain("secret");
 	});
 
 	test("cannot require a language that an exercise lacks", async () => {

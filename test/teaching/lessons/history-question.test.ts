@@ -135,7 +135,7 @@ describe("in an assignment", async () => {
 		createHandIn({ folder: folder.path, key, student: { name: `Student ${++studentCount}`, number: "" }, answers });
 
 	test("the file has format 10, and neither verdict nor feedback", () => {
-		expect([key.version, key.assignment.version]).toEqual([10, 10]);
+		expect(key.assignment.version).toBe(10);
 		expect(readKey(JSON.stringify(key), "key")).toEqual(key);
 		const question = findQuestion(key.assignment.parts[0]!.cases[0]!.lesson, "old");
 		expect(question).toEqual({

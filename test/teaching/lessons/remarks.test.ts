@@ -5,7 +5,7 @@ import { matchesNumber } from "../../../src/application/lesson/remarks.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
-import { makeTestAssignment } from "../../support/assignment.ts";
+import { makeTestAssignment, withoutSources } from "../../support/assignment.ts";
 import { parseTestLesson, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
 
@@ -125,5 +125,5 @@ test.each([
 
 test("an assignment and its key contain no remarks", async () => {
 	const key = await makeTestAssignment({ lesson, seeds: 1 });
-	expect(JSON.stringify(key)).not.toMatch(/REMARK|"remarks"/);
+	expect(JSON.stringify(withoutSources(key))).not.toMatch(/REMARK|"remarks"/);
 });

@@ -15,7 +15,7 @@ import { isBlockVisible } from "../../../src/renderer/features/lessons/state/ste
 import { describeMoment } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
 import { assert } from "../../../src/shared/errors.ts";
 import { GrammarError } from "../../../src/shared/text/scanner.ts";
-import { makeTestAssignment } from "../../support/assignment.ts";
+import { makeTestAssignment, withoutSources } from "../../support/assignment.ts";
 import { readCachedLesson } from "../../support/cached-lessons.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { parseTestLesson, runStateOf, setUpTab } from "./lesson-page.ts";
@@ -187,7 +187,7 @@ describe("a question", () => {
 		const head = "lecture: { names: A, assumes: B, rule: C, reference: D }\nexperiment: { text: E }\nlab: ping";
 		const lessons = [lessonWith(withQuestion(yesOrNo), "timeline=true").replace("lab: ping", head), lessonWith(call)];
 		const [withExtras, plain] = await Promise.all(lessons.map((lesson) => makeTestAssignment({ lesson, seeds: 1 })));
-		expect(withExtras?.parts).toEqual(plain?.parts);
+		expect(withoutSources(withExtras!).parts).toEqual(withoutSources(plain!).parts);
 		expect(withExtras?.assignment.parts).toEqual(plain?.assignment.parts);
 	});
 });

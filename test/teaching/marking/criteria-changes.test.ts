@@ -31,10 +31,10 @@ async function markTicks(key: AssignmentKey, ticks: readonly string[]): Promise<
 const openMarking = (course: Course, key: AssignmentKey): ClassMarking =>
 	new ClassMarking(key, { folder: course.file("marks"), database: course.file(`marking-${key.assignment.id}.db`) });
 
-test("only the key has the points of criteria, and only the key needs format 10", async () => {
+test("only the key has the points of criteria, so the students' file needs no newer format", async () => {
 	const lesson = pingLesson.replace("takes time.", "takes time.\n\n- a (2 points)\n- b [0,5 marks]\n- c (-1 point)");
 	const key = withDeadline(await makeTestAssignment({ seeds: 1, lesson }), "2030-01-01T12:00:00+01:00");
-	expect([key.version, key.assignment.version]).toEqual([10, 6]);
+	expect(key.assignment.version).toBe(6);
 	expect(JSON.stringify(key.parts)).toContain('"criteriaPoints":[2,0.5,-1]');
 	expect(JSON.stringify(key.assignment)).not.toMatch(/criteriaPoints|2 points/);
 });

@@ -19,7 +19,7 @@ import { correctKeyFile } from "../../../src/main/marking/key-file.ts";
 import { readLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import { createHandIn, goodAnswers, pingLesson, trustingTester } from "../../support/assignment.ts";
 import { counterCode, levelsLesson, writeExercise } from "../../support/exercise.ts";
-import type { TestLab } from "../../support/lab-window.ts";
+import { openKey, type TestLab } from "../../support/lab-window.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { Course, pool } from "./course.ts";
 
@@ -144,8 +144,8 @@ export class WindowTeacher implements Teacher {
 
 	async mark(downloads: readonly Uint8Array[], worksheet: string | null, rules: TermRules): Promise<void> {
 		const client = this.#client;
-		await client.call("marking.remove", this.#marking);
-		await client.call("marking.open", { key: JSON.stringify(termKey) });
+		await client.call("teaching.delete", { id: termKey.assignment.id });
+		await openKey(client, JSON.stringify(termKey));
 		for (const [index, archive] of downloads.entries()) {
 			const path = `download-${index}.zip`;
 			const { upload } = await client.call("uploads.begin", { name: path, bytes: archive.length });

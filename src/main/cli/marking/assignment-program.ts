@@ -56,8 +56,16 @@ export function addAssignmentCommands({ program, terminal, finish }: CommandCont
 		.option("--add <question>", "with --lesson: a question to add, such as voters/majority; can be repeated", collect)
 		.option("--withdraw <question>", "with --lesson: a question to withdraw; can be repeated", collect)
 		.option("--same <numbers>", "with --lesson: the listed rewordings that mean the same, such as 1,3", collect)
-		.option("--key-was-wrong [question]", "its new answer also marks earlier hand-ins; can be repeated", collect)
-		.option("--new-question [question]", "earlier hand-ins keep its earlier answer; can be repeated", collect)
+		.option(
+			"--key-was-wrong [question]",
+			"the question's new answer also marks earlier hand-ins; with --lesson, can be repeated",
+			collect,
+		)
+		.option(
+			"--new-question [question]",
+			"earlier hand-ins keep the question's earlier answer; with --lesson, can be repeated",
+			collect,
+		)
 		.option("--earlier <n>", "correct or decide on this listed earlier version of the question", Number)
 		.option("--join <key>", "also mark the editions of this key, which another computer made")
 		.option("--yes", "with --lesson: save although answers or marks are affected")
@@ -66,7 +74,7 @@ export function addAssignmentCommands({ program, terminal, finish }: CommandCont
 		.option("--tolerance <n>", "how far a number may be from the answer")
 		.option("--points <n>", "points of the question")
 		.option("--full-points", "give everybody full points for the question")
-		.option("--no-full-points", "mark the question again")
+		.option("--no-full-points", "undo --full-points")
 		.option("--deadline <time>", "a new deadline, or none; also writes the file for students again")
 		.option("--drop", "remove the question from all marks")
 		.option("--case <n>", "only for students with this set of the lesson's numbers", Number)

@@ -16,10 +16,11 @@ import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { checkKey } from "../../assignment/new-assignment.ts";
 import { correctKeyFile, readKeyFile, saveKey } from "../../marking/key-file.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
-import type { LibraryFlag } from "../library-flag.ts";
+import { type LibraryFlag, libraryOf } from "../library-flag.ts";
 import type { Terminal } from "../terminal.ts";
 import { parseDeadlineOption } from "./assignment-command.ts";
 import { correctLessonsCommand, type LessonCorrectionFlags, writeStudentsFile } from "./correct-lessons.ts";
+import { withLibraryKey } from "./library-key.ts";
 
 export type CorrectFlags = Omit<KeyCorrection, "question" | "decision"> &
 	LessonCorrectionFlags & { readonly deadline?: string; readonly join?: string };
@@ -159,8 +160,11 @@ export async function correctCommand(
 		);
 	if (lesson === undefined && (add ?? withdraw ?? same) !== undefined)
 		throw new QuorateError("usage", "Expected the lesson too, after --lesson");
-	if (join !== undefined) return joinKeyFiles({ path, otherPath: join }, terminal);
-	if (correctsLessons) return correctLessonsCommand(path, allFlags, terminal);
-	if (deadline !== undefined) return correctDeadline(path, allFlags, terminal);
-	return correctQuestion(path, { ...flags, ...readDecision(question, allFlags) }, allFlags, terminal);
+	const correct = (): ExitCode | Promise<ExitCode> => {
+		if (join !== undefined) return joinKeyFiles({ path, otherPath: join }, terminal);
+		if (correctsLessons) return correctLessonsCommand(path, allFlags, terminal);
+		if (deadline !== undefined) return correctDeadline(path, allFlags, terminal);
+		return correctQuestion(path, { ...flags, ...readDecision(question, allFlags) }, allFlags, terminal);
+	};
+	return withLibraryKey({ path, library: libraryOf(allFlags), terminal }, correct);
 }

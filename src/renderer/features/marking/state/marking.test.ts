@@ -51,7 +51,7 @@ async function openMarking() {
 	const files = handIns.map(({ file, hash }) => ({ file, uploader: null, content: { kind: "handIn", hash } }));
 	const records = { files, results: handIns, roster: null, marks: [], decisions: [] };
 	const call = async (name: string, { changes }: { readonly changes: readonly MarkEdit[] }): Promise<unknown> => {
-		if (name === "marking.open") return { assignment: "a", records, warnings: [], isComplete: true };
+		if (name === "marking.continue") return { assignment: "a", records, warnings: [], isComplete: true };
 		if (disk.isFull) throw new Error("Disk full");
 		saved.push(...changes.map(({ target, after }) => ({ target, value: after, revision: "r" })));
 		return { marks: [...saved], decisions: [], conflicts: [] };
@@ -60,7 +60,7 @@ async function openMarking() {
 		client: { call, on: () => () => {} } as unknown as MarkingDependencies["client"],
 		fail: (error) => failures.push(error),
 	});
-	await marking.openKey("");
+	await marking.open("a");
 	/** Edits the open answer. @returns its student and question */
 	const edit = (fields: Partial<MarkValue>): string => {
 		const { results, open } = marking.store.get().opened ?? {};
