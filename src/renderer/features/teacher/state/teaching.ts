@@ -88,6 +88,8 @@ export class Teaching {
 
 	/** Performs the action, unless the teacher must first look at changes. */
 	async request(action: ItemAction, id: string): Promise<void> {
+		if (action === "mark" && this.#host.state.lacks.includes("marking"))
+			return this.#host.notify("warning", strings.host.markElsewhere, { action: this.backupAction(id) });
 		const item = await this.#find(id);
 		if (item === undefined) return;
 		await Promise.all(item.assignments.map((assignment) => this.corrections.review(assignment.id)));
@@ -98,21 +100,15 @@ export class Teaching {
 
 	/** @throws QuorateError */
 	async perform(action: ItemAction, { kind, id }: TeachingItem): Promise<void> {
-		if (action === "mark") return this.mark(id);
+		if (action === "mark") return this.#mark(id);
 		await this.#host.client.call("teaching.try", { id });
 		if (kind === "course") this.#host.goHome();
 		else await this.#host.lessons.reopenAssignment(id);
 	}
 
-	/** @throws QuorateError */
-	async mark(assignment: string): Promise<void> {
-		const host = this.#host;
-		if (host.state.lacks.includes("marking")) {
-			host.openDialog(null);
-			return host.notify("warning", strings.host.markElsewhere, { action: this.backupAction(assignment) });
-		}
-		await host.marking.open(assignment);
-		host.goHome("marking");
+	async #mark(assignment: string): Promise<void> {
+		await this.#host.marking.open(assignment);
+		this.#host.goHome("marking");
 	}
 
 	backupAction(assignment: string): { readonly label: string; perform(): void } {
@@ -140,7 +136,7 @@ export class Teaching {
 		host.openDialog(null);
 		const isListShown = host.state.page === "teacher";
 		if (isListShown || relation === "older") host.notify("note", strings.teaching.keyOpened[relation](title));
-		await (isListShown ? this.refresh() : this.mark(assignment));
+		await (isListShown ? this.refresh() : this.#mark(assignment));
 	}
 
 	/** Continues a course from its file. @throws QuorateError */
