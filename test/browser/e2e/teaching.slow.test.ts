@@ -8,6 +8,7 @@ import { correctKey } from "../../../src/application/marking/key-correction.ts";
 import { PlanFolder } from "../../../src/main/course/plan-folder.ts";
 import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
 import { Pupil } from "../../support/corrections.ts";
+import { teacherList } from "./teacher-list.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 /** The key of `five` is wrong, and its text has a typo. */
@@ -47,8 +48,7 @@ const fixture = setUpWindow({
 });
 const { driver } = fixture;
 
-const row = (title: string): Locator => driver.page.getByRole("listitem", { name: title, exact: true });
-const rowButton = (title: string, name: string): Locator => row(title).getByRole("button", { name, exact: true });
+const { row, rowButton, saveButton } = teacherList(driver);
 const dialog = (): Locator => driver.page.getByRole("dialog");
 const storedKey = (): AssignmentKey => MarkingFolder.listIn(fixture.library)[0]!.readKey();
 
@@ -88,9 +88,6 @@ async function editLesson(text: string): Promise<void> {
 	await driver.button("Save and close").click();
 	await row("Week 1").getByText("Changes not published").waitFor();
 }
-
-/** Publishing waits for the check of the course. */
-const saveButton = (name: string): Locator => dialog().getByRole("button", { name, disabled: false });
 
 async function saveFile(): Promise<void> {
 	await fixture.lab.saveFile(() => saveButton("Save the file…").click());
