@@ -106,10 +106,10 @@ test("marking opens its key and a folder of hand-ins in the native dialog, which
 	copyFileSync(fixturePath("assignments/format-6/right.quorate"), computer.file("course/class/group/work.quorate"));
 	const app = await computer.start();
 	await app.driver.button(/For teachers/).click();
-	await app.driver.button("Mark hand-ins").click();
-	await expectTitle(app, "Mark hand-ins · Quorate");
 	await app.answerOpen(computer.file("course/key.json"));
-	await app.driver.button("Open the key…").click();
+	await app.driver.button("Open a key or course file…").click();
+	await app.driver.button("Mark").click();
+	await expectTitle(app, "Mark hand-ins · Quorate");
 	await app.answerOpen(computer.file("course/class"));
 	await app.driver
 		.button(/folder/)

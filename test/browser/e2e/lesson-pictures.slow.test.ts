@@ -7,6 +7,7 @@ import { expect, test } from "vitest";
 import { runCli } from "../../support/command-line.ts";
 import { describePicture, place, quarters, uprightQuarters, withMetadata } from "../../support/pictures.ts";
 import { brokenSvgs, displayedSvgs } from "../../support/svg-samples.ts";
+import { teacherList } from "./teacher-list.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
@@ -189,9 +190,7 @@ test("the marking screen shows the picture of a model answer", async () => {
 		"--out",
 		out,
 	]);
-	await driver.button(/For teachers/).click();
-	await driver.button("Mark hand-ins").click();
-	await page.getByLabel("Open the key…").last().setInputFiles(pathOf("ring.key.json"));
+	await teacherList(driver).markWithKey(pathOf("ring.key.json"));
 	await page
 		.getByLabel("Open files…")
 		.last()

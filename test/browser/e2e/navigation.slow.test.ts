@@ -3,6 +3,7 @@ import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { makeTestAssignment } from "../../support/assignment.ts";
+import { teacherList } from "./teacher-list.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
@@ -31,9 +32,7 @@ test("Back, Forward and Reload work across the start page, the labs and a run", 
 test("Back, Forward and Reload work across the teacher's pages and keep the opened key", async () => {
 	const keyPath = join(fixture.folder, "key.json");
 	writeFileSync(keyPath, JSON.stringify(await makeTestAssignment({ seeds: 1 })));
-	await driver.button(/For teachers/).click();
-	await driver.button(/^Mark/).click();
-	await driver.page.locator(".marking input[type=file]").setInputFiles(keyPath);
+	await teacherList(driver).markWithKey(keyPath);
 	const keyOpenedSelector = ".marking input[webkitdirectory]";
 	await expectVisible(keyOpenedSelector);
 	await navigateAndExpect("reload", keyOpenedSelector);

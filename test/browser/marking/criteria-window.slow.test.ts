@@ -1,6 +1,7 @@
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { criteriaHandIns, criteriaKey } from "../../teaching/marking/criteria-course.ts";
+import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver } = setUpWindow();
@@ -16,9 +17,7 @@ test("a teacher ticks criteria and reuses a comment by keyboard, then changes a 
 			.last()
 			.setInputFiles({ name: "download.zip", mimeType: "", buffer: Buffer.from(content) });
 	const totals = async () => (await page.locator(".marking-sum").allInnerTexts()).map(Number.parseFloat);
-	await driver.button(/For teachers/).click();
-	await driver.button("Mark hand-ins").click();
-	await chooseFile("Open the key…", JSON.stringify(criteriaKey));
+	await teacherList(driver).markWithKey(criteriaKey);
 	await chooseFile("Open files…", zipSync({ ...criteriaHandIns, "counter.js": Buffer.from("x") }));
 	await page.getByText("not in a hand-in: download.zip/counter.js").waitFor();
 	await page.getByRole("checkbox", { name: "names the latency" }).focus();

@@ -3,9 +3,12 @@ import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { findClipped } from "../../support/clipping.ts";
 import { buildHandIn, key } from "../../teaching/marking/course.ts";
+import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
-const { driver } = setUpWindow();
+const fixture = setUpWindow();
+const { driver } = fixture;
+const teacher = teacherList(driver);
 
 test("a teacher sets a late penalty and an extension, opens a newer download, and reviews a total", async () => {
 	const { page } = driver;
@@ -20,9 +23,7 @@ test("a teacher sets a late penalty and an extension, opens a newer download, an
 			"student2_LATE_2_910_a.quorate": buildHandIn("Student 2"),
 		});
 	const totals = async () => (await page.locator(".marking-sum").allInnerTexts()).map((text) => text.split(" ")[0]);
-	await driver.button(/For teachers/).click();
-	await driver.button("Mark hand-ins").click();
-	await chooseFile("Open the key…", JSON.stringify(key));
+	await teacher.markWithKey(key);
 	await chooseFile("Open files…", download("2"));
 	await page.getByText("Files: 2 marked.").waitFor();
 	await page.getByLabel("Override total").fill("7");
@@ -57,9 +58,7 @@ test("a teacher corrects the deadline, marks anonymously from the start, and giv
 			.last()
 			.setInputFiles({ name: "download.zip", mimeType: "", buffer: Buffer.from(content) });
 	const stated = { ...key, assignment: { ...key.assignment, deadline: "2027-01-15T23:59+01:00" } };
-	await driver.button(/For teachers/).click();
-	await driver.button("Mark hand-ins").click();
-	await chooseFile("Open the key…", JSON.stringify(stated));
+	await teacher.markWithKey(stated);
 	await page.getByLabel("Mark anonymously").check();
 	await driver.button("Deadline and attempts…").click();
 	await page.getByText("Students see: 15 January 2027, 23:59 (UTC+01:00)").waitFor();
@@ -85,12 +84,12 @@ test("a teacher corrects the deadline, marks anonymously from the start, and giv
 	await driver.button("Deadline and attempts…").click();
 	await page.getByText("Students see: 22 January 2027, 12:00").waitFor();
 
-	const [download] = await Promise.all([page.waitForEvent("download"), driver.button("Save the assignment…").click()]);
 	await driver.button("Done").click();
 	await driver.button(/For teachers/).click();
+	await teacher.rowButton(key.assignment.title, "Publish").click();
+	const published = await fixture.lab.saveFile(() => teacher.saveButton("Save the file…").click());
 	await driver.button("Start page").click();
-	const [chooser] = await Promise.all([page.waitForEvent("filechooser"), driver.button("Open a file…").click()]);
-	await chooser.setFiles({ name: "a.assignment.json", mimeType: "", buffer: readFileSync(await download.path()) });
+	await fixture.lab.chooseFile(published, () => driver.button("Open a file…").click());
 	await page.getByText(/^Deadline: 22 January 2027, 12:00 \(UTC[+-]\d\d:\d\d\)\.$/).waitFor();
 });
 
@@ -101,14 +100,14 @@ test("a stored key can be saved again, and a double click does not remove a clas
 			.getByLabel(label)
 			.last()
 			.setInputFiles({ name: "a.quorate", mimeType: "", buffer: Buffer.from(content) });
-	const removeItem = page.getByRole("menuitem", { name: "Remove all from this computer…" });
-	await driver.button(/For teachers/).click();
-	await driver.button("Mark hand-ins").click();
-	await chooseFile("Open the key…", JSON.stringify(key));
-	const [download] = await Promise.all([page.waitForEvent("download"), driver.button("Save the key…").click()]);
-	expect(JSON.parse(readFileSync(await download.path(), "utf8"))).toEqual(key);
+	const removeItem = page.getByRole("menuitem", { name: "Remove the class from this computer…" });
+	await teacher.markWithKey(key);
 	await chooseFile("Open files…", buildHandIn("Student 1"));
 	await page.getByText("Files: 1 marked.").waitFor();
+	const backup = await fixture.lab.saveFile(() =>
+		driver.chooseMenuItem("Save the marks…", "Save a backup of the key…"),
+	);
+	expect(JSON.parse(readFileSync(backup, "utf8"))).toEqual(key);
 
 	await driver.button("Save the marks…").click();
 	await removeItem.dblclick();
@@ -120,6 +119,8 @@ test("a stored key can be saved again, and a double click does not remove a clas
 	await page.getByRole("dialog", { name: "Remove this class?" }).waitFor();
 	expect([...(await findClipped(page)), ...(await driver.axe())]).toEqual([]);
 	await driver.button("Remove the class").click();
-	await page.getByText("Open the key of your assignment.").waitFor();
-	expect(await driver.button(key.assignment.title).count()).toBe(0);
+	await page.getByText("Open the folder with the hand-ins").waitFor();
+	await driver.button(/For teachers/).click();
+	await teacher.rowButton(key.assignment.title, "Mark").click();
+	await page.getByText("Open the folder with the hand-ins").waitFor();
 });

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver } = setUpWindow();
@@ -7,9 +8,7 @@ const pathOf = (name: string): string => join(import.meta.dirname, "../../fixtur
 
 test("the teacher sees a design's drawing, cost and levels, and opens the run that broke it", async () => {
 	const { page } = driver;
-	await driver.button(/For teachers/).click();
-	await driver.button("Mark hand-ins").click();
-	await page.getByLabel("Open the key…").last().setInputFiles(pathOf("canteen.key.json"));
+	await teacherList(driver).markWithKey(pathOf("canteen.key.json"));
 	await page.getByLabel("Open files…").last().setInputFiles(pathOf("one-region.quorate"));
 	await driver.button(/Ben Okoro, question 1: partly right/).click();
 	const drawing = page.getByRole("img", { name: "Drawing of the design" });

@@ -5,6 +5,7 @@ import readXlsxFile from "read-excel-file/node";
 import { expect, test } from "vitest";
 import { buildHandIn, Course, key, moodlePath } from "../../teaching/marking/course.ts";
 import { buildWorkbook, listRows } from "../../teaching/marking/workbooks.ts";
+import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const fixture = setUpWindow();
@@ -29,10 +30,7 @@ test("the window hides names, reads a workbook, and saves the same files as the 
 		await driver.button("Save the marks…").click();
 		await page.getByRole("menuitem", { name }).click();
 	};
-	await driver.button(/For teachers/).click();
-	await driver.button("Mark hand-ins").click();
-	await chooseFile("Open the key…", "key.json", JSON.stringify(key));
-	await page.getByText("Open the folder with the hand-ins").waitFor();
+	await teacherList(driver).markWithKey(key);
 	await chooseFile("Open files…", "class.zip", zipSync(files));
 	await page.getByText("Files: 2 marked.").waitFor();
 	await driver.button("Check the files…").click();

@@ -2,6 +2,7 @@ import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { findClipped } from "../../support/clipping.ts";
 import { buildHandIn, key, moodlePath } from "../../teaching/marking/course.ts";
+import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver } = setUpWindow();
@@ -15,9 +16,7 @@ test("a named partner has no points until the teacher accepts the group, and non
 			.setInputFiles({ name: "download.zip", mimeType: "", buffer: Buffer.from(content) });
 	const countTotals = async () =>
 		(await page.locator(".marking-sum").allInnerTexts()).filter((text) => text.startsWith("4 ")).length;
-	await driver.button(/For teachers/).click();
-	await driver.button("Mark hand-ins").click();
-	await chooseFile("Open the key…", JSON.stringify(key));
+	await teacherList(driver).markWithKey(key);
 	await chooseFile("Open files…", zipSync({ [moodlePath("Mira Holt", 11)]: buildHandIn("Mira Holt, Tom Vance") }));
 	await page.getByText("1 unconfirmed group. Partners get no points until you accept them.").waitFor();
 	expect(await countTotals()).toBe(1);

@@ -6,6 +6,7 @@ import { runCli } from "../../support/command-line.ts";
 import { writeExercise } from "../../support/exercise.ts";
 import { testLab } from "../../support/lab-window.ts";
 import { buildHandIn, Course, key, moodlePath } from "../../teaching/marking/course.ts";
+import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const fixture = setUpWindow();
@@ -98,10 +99,15 @@ test("the window's service reports the same pairs as the command line, and saves
 	const lab = testLab();
 	try {
 		const client = lab.connectClient();
-		const { assignment, title } = await client.call("marking.open", { key: JSON.stringify(key) });
-		for (const [path, part] of Object.entries(copies)) {
-			const { upload } = await client.call("uploads.begin", { name: path, bytes: part.length });
+		const uploadBytes = async (name: string, part: Uint8Array): Promise<string> => {
+			const { upload } = await client.call("uploads.begin", { name, bytes: part.length });
 			await client.call("uploads.part", { upload, part });
+			return upload;
+		};
+		const keyUpload = await uploadBytes("key.json", Buffer.from(JSON.stringify(key)));
+		const { assignment, title } = await client.call("teaching.openKey", { upload: keyUpload });
+		for (const [path, part] of Object.entries(copies)) {
+			const upload = await uploadBytes(path, part);
 			await client.call("marking.add", { assignment, upload, path, download: "first" });
 		}
 		await client.call("marking.run", { assignment });
@@ -122,9 +128,7 @@ test("the window counts the pairs, and shows one side by side with its matching 
 			.getByLabel(label)
 			.last()
 			.setInputFiles({ name, mimeType: "", buffer: Buffer.from(content) });
-	await driver.button(/For teachers/).click();
-	await driver.button("Mark hand-ins").click();
-	await chooseFile("Open the key…", "key.json", JSON.stringify(key));
+	await teacherList(driver).markWithKey(key);
 	await chooseFile("Open files…", "class.zip", zipSync(copies));
 	await driver.button("Similar answers (1)").click();
 	const side = (name: string) => page.getByRole("dialog").getByRole("region", { name });

@@ -3,6 +3,7 @@ import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../../support/assignment.ts";
 import { findClipped } from "../../support/clipping.ts";
+import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const fixture = setUpWindow();
@@ -25,12 +26,7 @@ test("a teacher marks a 20-question assignment, assigns a file to a student, cor
 			.last()
 			.setInputFiles({ name, mimeType: "", buffer: Buffer.from(content) });
 	const totals = () => page.locator(".marking-sum").allInnerTexts();
-	await driver.button(/For teachers/).click();
-	await driver.button("Mark hand-ins").click();
-	await chooseFile("Open the key…", "key.json", JSON.stringify(key.assignment));
-	await page.getByText("not the key of an assignment").waitFor();
-	await chooseFile("Open the key…", "key.json", JSON.stringify(key));
-	await page.getByText("not the key of an assignment").waitFor({ state: "detached" });
+	await teacherList(driver).markWithKey(key);
 	for (const [name, number] of [
 		["Same Name", "41"],
 		["Same Name", "42"],
@@ -75,12 +71,15 @@ test("a teacher marks a 20-question assignment, assigns a file to a student, cor
 	await page.keyboard.press("Escape");
 
 	await driver.button("Correct the key…").click();
-	const options = page.getByRole("dialog").locator("ol");
+	const options = page.getByRole("group", { name: "Right answers" });
 	await page.getByRole("dialog").getByRole("combobox").selectOption({ label: "2. one-link/who" });
-	expect(await options.evaluate((list) => getComputedStyle(list).listStyleType)).toBe("decimal");
+	await options.getByRole("checkbox", { name: "server-1", checked: true }).waitFor();
+	expect(await options.getByRole("checkbox", { checked: true }).count()).toBe(1);
 	await page.getByRole("dialog").getByRole("combobox").selectOption({ label: "6. one-link/n0" });
 	await page.getByLabel("Expected answer").fill("2");
+	await page.getByLabel("The key was wrong").check();
 	await driver.button("Correct and mark again").click();
+	await expect.poll(totals).toContain("7.5 of 40");
 	await page.getByText("Same Name (41): from 5.5 to 7.5 points").waitFor();
 	await expectAccessibleAndUnclipped("key");
 	await page.keyboard.press("Escape");
