@@ -10,10 +10,7 @@ const sha256 = (content: string | Uint8Array): string => createHash("sha256").up
 async function summarizeCourses(client: LabClient): Promise<object> {
 	const installed = await client.call("courses.list", { language: "en" });
 	const authored = await client.call("coursePlans.list", {});
-	const checkPlans = authored.plans.map(async (plan) => {
-		const { lastEdition } = await client.call("coursePlans.check", { course: plan.id });
-		return { ...plan, lastEdition };
-	});
+	const { items: listed } = await client.call("teaching.list", {});
 	return {
 		installed: installed.courses.map(({ id, title, edition, items }) => ({
 			id,
@@ -21,7 +18,7 @@ async function summarizeCourses(client: LabClient): Promise<object> {
 			edition,
 			items: items.map((item) => `${item.kind} ${item.id}`),
 		})),
-		plans: await Promise.all(checkPlans),
+		plans: authored.plans.map((plan) => ({ ...plan, lastEdition: listed.find(({ id }) => id === plan.id)?.edition })),
 		offered: authored.assignments.map(({ item }) => item),
 		invalid: [...installed.invalid, ...authored.invalid],
 	};
