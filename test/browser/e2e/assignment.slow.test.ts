@@ -14,6 +14,7 @@ import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
 import { pingLesson } from "../../support/assignment.ts";
+import { teacherList } from "./teacher-list.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const fixture = setUpWindow();
@@ -28,6 +29,7 @@ test("a teacher creates an assignment, a student hands in one file, and the teac
 	].map((file) => join(folder, file)) as [string, string, string, string];
 	writeFileSync(lessonPath, pingLesson);
 	const { page, saveFile, chooseFile } = fixture.lab;
+	const teacher = teacherList(driver);
 	const nextButton = page.locator(".lesson-foot .go");
 
 	// The teacher creates the assignment and its answer key.
@@ -45,13 +47,12 @@ test("a teacher creates an assignment, a student hands in one file, and the teac
 	await page.getByText("5 questions, 13 points in total").waitFor();
 	await driver.button("Make the assignment").click();
 	await page.keyboard.press("Escape");
-	await driver.button("Save the files…").click();
-	copyFileSync(await saveFile(() => driver.button("Save the assignment…").click()), assignmentPath);
-	copyFileSync(await saveFile(() => driver.button("Save the key…").click()), keyPath);
+	await teacher.rowButton("One link", "Publish").click();
+	copyFileSync(await saveFile(() => teacher.saveButton("Save the file…").click()), assignmentPath);
+	copyFileSync(await saveFile(() => teacher.saveBackup("One link")), keyPath);
 	const key = readKey(readFileSync(keyPath, "utf8"), "key");
 	expect(key.assignment.areSolversOff).toBe(true);
 	expect(key.points).toEqual({ "one-link/why": 5 });
-	await page.keyboard.press("Escape");
 	await page.locator(".home").click();
 
 	// The student answers the questions and saves the hand-in file.
@@ -93,8 +94,7 @@ test("a teacher creates an assignment, a student hands in one file, and the teac
 	// The teacher marks the hand-in.
 	await page.locator(".home").click();
 	await driver.button(/For teachers/).click();
-	await driver.button("Mark hand-ins").click();
-	await page.getByLabel("Open the key…").last().setInputFiles(keyPath);
+	await teacher.rowButton("One link", "Mark").click();
 	const archivePath = join(folder, "class.zip");
 	writeFileSync(
 		archivePath,
@@ -138,8 +138,7 @@ test("a teacher creates an assignment, a student hands in one file, and the teac
 	// The marks are still there when the teacher returns.
 	await page.keyboard.press("Escape");
 	await page.locator(".home").click();
-	await driver.button("Mark hand-ins").click();
-	await driver.button("One link").click();
+	await teacher.rowButton("One link", "Mark").click();
 	await page.getByText("All answers are marked.").waitFor();
 	expect(driver.pageErrors).toEqual([]);
 });

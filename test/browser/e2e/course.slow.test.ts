@@ -3,16 +3,25 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { courseJson, readCourse } from "../../../src/application/course/course.ts";
+import { type Course, courseJson, readCourse } from "../../../src/application/course/course.ts";
 import { startRoute } from "../../../src/renderer/shell/route.ts";
 import { pingLesson } from "../../support/assignment.ts";
 import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
 import { reloadAt } from "./reload-at.ts";
+import { teacherList } from "./teacher-list.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const fixture = setUpWindow({
 	prepare: async ({ library }) => new CourseAuthor(library).write("lessons/one-link", { "lesson.md": pingLesson }),
 });
+const teacher = teacherList(fixture.driver);
+
+/** Saves the course's file from the open Publish dialog. */
+async function saveCourse(): Promise<Course> {
+	const path = await fixture.lab.saveFile(() => teacher.saveButton("Save the file…").click());
+	await fixture.lab.page.getByRole("dialog").waitFor({ state: "detached" });
+	return readCourse(readFileSync(path, "utf8"), "saved");
+}
 
 test("a teacher's selection survives a reload, and is saved once it gives no answers away", async () => {
 	const { driver, folder } = fixture;
@@ -23,13 +32,10 @@ test("a teacher's selection survives a reload, and is saved once it gives no ans
 	await page.getByRole("checkbox", { name: /^One link/ }).check();
 	await page.getByLabel("Different runs").fill("1");
 	await driver.button("Make the assignment").click();
-	await saveFile(() => driver.button("Save the assignment…").click());
 	const keyPath = join(folder, "key.json");
-	writeFileSync(keyPath, readFileSync(await saveFile(() => driver.button("Save the key…").click())));
-	await page.keyboard.press("Escape");
+	writeFileSync(keyPath, readFileSync(await saveFile(() => teacher.saveBackup("Week 1"))));
 
 	await driver.button("Make a course").click();
-	await driver.button("New course").click();
 	await page.getByLabel("Title of the course").pressSequentially("Spring");
 	await page.getByRole("group", { name: "Labs" }).getByRole("checkbox").first().check();
 	await page.getByRole("checkbox", { name: /^Week 1/ }).check();
@@ -44,44 +50,39 @@ test("a teacher's selection survives a reload, and is saved once it gives no ans
 	await driver.button("Set the opening date of “Week 1”").click();
 	await page.keyboard.type("02012099");
 	await page.getByText("Enter both a date and a time").waitFor();
-	for (const name of ["Save course file", "Save as web page…", "Set the opening date of “Week 1”"]) {
+	for (const name of ["Publish", "Set the opening date of “Week 1”"]) {
 		await driver.button(name).click();
 		expect(await page.locator("[type=datetime-local]:focus").count(), name).toBe(1);
 	}
 	await page.getByLabel("Opening date, in").fill("2099-02-01T09:00");
 	await page.getByText("Students see: 1 February 2099, 09:00").waitFor();
-	const saved = readFileSync(await saveFile(() => driver.button("Save course file").click()), "utf8");
+	await driver.button("Publish").click();
 	const items = [{ title: "Week 1", opens: expect.stringMatching(/^2099-02-01T09:00/) }, { kind: "lab" }];
-	expect(readCourse(saved, "saved")).toMatchObject({ title: "Spring", items });
-	await driver.button("I cancelled the download").click();
-	await page.getByText("No edition yet").waitFor();
+	expect(await saveCourse()).toMatchObject({ title: "Spring", edition: 1, items });
 	await page.getByLabel("Opening date, in").press("Backspace");
 	await page.getByText("Enter both a date and a time").waitFor();
 	await page.getByLabel("Opening date, in").fill("");
-	const undated = readFileSync(await saveFile(() => driver.button("Save course file").click()), "utf8");
-	expect(readCourse(undated, "saved")).toMatchObject({ version: 1, edition: 1 });
+	await driver.button("Publish").click();
+	const undated = await saveCourse();
+	expect(undated.edition).toBe(2);
+	expect(undated.items[0]).not.toHaveProperty("opens");
 });
 
-test("a teacher confirms a reworded option, and a cancelled download keeps the tick", async () => {
+test("a teacher says that a reworded option means the same, and the new edition records that", async () => {
 	const { driver, library } = fixture;
-	const { page, saveFile } = fixture.lab;
+	const { page } = fixture.lab;
 	const author = new CourseAuthor(library);
 	author.addLesson("quiz", quizLesson.replace("] two", "] two sevrers out of five"));
 	author.publish();
 	author.addLesson("quiz", quizLesson.replace("] two", "] two servers out of five"));
 	await driver.button(/For teachers/).click();
-	await driver.button("Make a course").click();
-	const box = page.getByRole("checkbox", { name: /^Same meaning/ });
-	expect(await box.isChecked()).toBe(false);
-	expect(await page.locator(".rewordings mark").allTextContents()).toEqual(["sevrers", "servers"]);
+	await teacher.rowButton("Networks", "Publish").click();
+	const sameMeaning = page.getByRole("radio", { name: /^It means the same/ });
+	expect(await sameMeaning.isChecked()).toBe(false);
+	expect(await page.locator(".change-decision mark").allTextContents()).toEqual(["sevrers", "servers"]);
 	expect(await driver.axe()).toEqual([]);
-	await box.check();
-	await saveFile(() => driver.button("Save course file").click());
-	await driver.button("I cancelled the download").click();
-	await page.getByText("Latest edition: 1").waitFor();
-	expect(await box.isChecked()).toBe(true);
-	const saved = readFileSync(await saveFile(() => driver.button("Save course file").click()), "utf8");
-	expect(readCourse(saved, "saved").lessons[0]?.history?.formerOptions).toHaveProperty("majority");
+	await sameMeaning.check();
+	expect((await saveCourse()).lessons[0]?.history?.formerOptions).toHaveProperty("majority");
 });
 
 test("an item stays closed until its date, unless the student has begun it", async () => {

@@ -1,5 +1,6 @@
 /** The broadcast exercise as an assignment, in the window: from the teacher's key to the student's mark. */
 import { expect, test } from "vitest";
+import { teacherList } from "./teacher-list.ts";
 import { setUpWindow } from "./window-fixture.ts";
 import { WorkbenchDriver } from "./workbench-driver.ts";
 
@@ -25,6 +26,7 @@ test("a student sees a broadcast without retries fail under a partition, fixes i
 	const { driver, lab } = fixture;
 	const { page } = driver;
 	const workbench = new WorkbenchDriver(page);
+	const teacher = teacherList(driver);
 	const leave = (): Promise<void> => page.locator(".home").click();
 	const openExercise = (): Promise<void> => driver.button(/^Broadcast across partitions/).click();
 	const saveHandIn = (): Promise<string> => lab.saveFile(() => driver.button(/Save the file to hand in/).click());
@@ -38,9 +40,8 @@ test("a student sees a broadcast without retries fail under a partition, fixes i
 	expect(await page.locator(".making-lessons").evaluate((list) => list.scrollTop)).toBeGreaterThan(0);
 	await page.getByLabel("Different runs").fill("1");
 	await driver.button("Make the assignment").click();
-	const assignmentPath = await lab.saveFile(() => driver.button("Save the assignment…").click());
-	const keyPath = await lab.saveFile(() => driver.button("Save the key…").click());
-	await page.keyboard.press("Escape");
+	await teacher.rowButton("Week 5", "Publish").click();
+	const assignmentPath = await lab.saveFile(() => teacher.saveButton("Save the file…").click());
 	await leave();
 
 	// The student's first program loses a message.
@@ -80,8 +81,7 @@ test("a student sees a broadcast without retries fail under a partition, fixes i
 
 	// The teacher sees why the first hand-in fails, and that the second gets its points.
 	await driver.button(/For teachers/).click();
-	await driver.button("Mark hand-ins").click();
-	await page.getByLabel("Open the key…").last().setInputFiles(keyPath);
+	await teacher.rowButton("Week 5", "Mark").click();
 	await page.getByLabel("Open files…").last().setInputFiles([firstHandIn, secondHandIn]);
 	await page.locator(".marking-table").waitFor();
 	await page.locator(".level-results").getByText("Passed 3 of 3 levels").waitFor();

@@ -95,5 +95,6 @@ test("a lesson that repeats a question of the library's lessons can be assigned"
 	const text = pingLesson.replace("lab: ping", "lab: ping\nrepeats: one-link who");
 	const lessons = [{ lesson: "sequel", text, questions: [] }];
 	const { assignment } = await client.call("assignments.make", { title: "Sequel", lessons, seeds: 1, points: {} });
-	expect(assignment.name).toBe("Sequel.assignment.json");
+	const { file } = await client.call("marking.download", { assignment, kind: "assignment" });
+	expect(file.name).toBe("Sequel.assignment.json");
 });

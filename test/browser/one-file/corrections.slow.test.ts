@@ -4,10 +4,12 @@ import { expect, test } from "vitest";
 import { readKey } from "../../../src/application/assignment/assignment.ts";
 import { makeTestAssignment } from "../../support/assignment.ts";
 import { mark, Pupil } from "../../support/corrections.ts";
+import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpPage } from "./page-fixture.ts";
 
 const fixture = setUpPage();
 const { driver } = fixture;
+const teacher = teacherList(driver);
 
 const lesson = `---
 title: Voters
@@ -59,6 +61,8 @@ test("after a typo is fixed, an option removed and a question withdrawn, a stude
 	const nextButton = page.locator(".lesson-foot .go");
 	const openFile = (name: string): Promise<void> =>
 		chooseFile(folder.file(name), () => driver.button(/Open a file/).click());
+	const openFirstKey = (): Promise<void> =>
+		chooseFile(folder.file("1.key.json"), () => driver.button("Open a key or course file…").click());
 	await openFile("1.assignment.json");
 	await page.getByLabel("Your name").fill("Late Student");
 	await driver.button("Begin").click();
@@ -75,31 +79,31 @@ test("after a typo is fixed, an option removed and a question withdrawn, a stude
 	await page.locator(".home").click();
 
 	await driver.button(/For teachers/).click();
-	await driver.button("Correct an assignment").click();
-	await chooseFile(folder.file("1.key.json"), () => driver.button("Open the key…").click());
-	await page.getByText("Nothing changes so far.").waitFor();
+	await openFirstKey();
+	await teacher.rowButton("Week", "Edit").click();
+	await page.getByText("Withdraw or add questions").waitFor();
+	expect(await page.locator(".correction-effects").count()).toBe(0);
 	await page.locator("[role=dialog] input[type=file]").setInputFiles(folder.file("lesson.md"));
+	await page.getByLabel("It is another option").check();
 	await page.getByText("Students who chose “Two” or “Thre” are asked again.").waitFor();
-	await page.locator(".rewordings").getByRole("checkbox").check();
+	await page.getByLabel("It means the same").check();
 	await page.getByText("Withdraw or add questions").click();
 	await page.getByRole("checkbox", { name: "And of nine?" }).uncheck();
 	await page.getByText("It is withdrawn.").waitFor();
 	await page.getByText("Students who chose “Two” are asked again.").waitFor();
 	expect(await driver.axe(undefined, { within: "[role=dialog]" })).toEqual([]);
-	await driver.button("Make the correction").click();
-	await driver.button("Discard the files").click();
-	await page.getByText("It is withdrawn.").waitFor();
-	await driver.button("Make the correction").click();
-	await page.getByText("This is edition 2.").waitFor();
-	copyFileSync(await saveFile(() => driver.button("Save the assignment…").click()), folder.file("2.assignment.json"));
-	const key = readKey(readFileSync(await saveFile(() => driver.button("Save the key…").click()), "utf8"), "key");
+	// The input outlives its dialog.
 	await page.keyboard.press("Escape");
+	await teacher.rowButton("Week", "Publish").click();
+	await page.getByText("It is withdrawn.").waitFor();
+	copyFileSync(await saveFile(() => teacher.saveButton("Save the file…").click()), folder.file("2.assignment.json"));
+	await teacher.row("Week").getByText("Edition 2").waitFor();
+	const key = readKey(readFileSync(await saveFile(() => teacher.saveBackup("Week")), "utf8"), "key");
 
 	// The old key leads to the edition that was made here.
-	await driver.button("Correct an assignment").click();
-	await chooseFile(folder.file("1.key.json"), () => driver.button("Open the key…").click());
-	await page.getByText("Edition 2, with “Voters”.").waitFor();
-	await page.keyboard.press("Escape");
+	await openFirstKey();
+	await page.getByText("Your library has a later key").first().waitFor();
+	await teacher.row("Week").getByText("Edition 2").waitFor();
 	await page.locator(".home").click();
 
 	await openFile("2.assignment.json");

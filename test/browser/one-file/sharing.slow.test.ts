@@ -9,10 +9,12 @@ import { recogniseFile } from "../../../src/shared/text/file-kind.ts";
 import { record, runCli } from "../../support/command-line.ts";
 import { CourseAuthor, quizLesson } from "../../support/course.ts";
 import { chooseExport, exportAs } from "../e2e/export-dialog.ts";
+import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpPage } from "./page-fixture.ts";
 
 const fixture = setUpPage();
 const { driver, open } = fixture;
+const { saveButton } = teacherList(driver);
 const pythonSession = "test/fixtures/sessions/python/nodes.quorate";
 
 test("the page has Help, hides the lab that it cannot run, and says what an opened session needs", async () => {
@@ -132,8 +134,9 @@ test("a teacher saves a course as a page without the teachers' tools", async () 
 	await driver.button("Make a course").click();
 	await lab.page.getByLabel("Title of the course").fill("</script><b>Networks");
 	await lab.page.getByRole("checkbox").first().check();
-	await driver.button("Save as web page…").click();
-	const html = readFileSync(await lab.saveFile(() => driver.button("Save web page").click()), "utf8");
+	await driver.button("Publish").click();
+	await lab.page.getByLabel("A web page").check();
+	const html = readFileSync(await lab.saveFile(() => saveButton("Save the page…").click()), "utf8");
 	await lab.close();
 	const { page } = await open(html);
 	await page.getByRole("heading", { name: "</script><b>Networks" }).waitFor();
@@ -146,10 +149,11 @@ test("a teacher saves a course for a learning platform, and then sees its settin
 	await driver.button("Make a course").click();
 	await lab.page.getByLabel("Title of the course").fill("Networks");
 	await lab.page.getByRole("checkbox").first().check();
-	await driver.button("Save for a learning platform…").click();
-	expect(await lab.page.getByLabel(/^Tell the platform/).isChecked()).toBe(false);
-	await lab.page.getByLabel(/^Tell the platform/).check();
-	const zip = readFileSync(await lab.saveFile(() => driver.button("Save package").click()));
+	await driver.button("Publish").click();
+	await lab.page.getByLabel("A SCORM package").check();
+	expect(await lab.page.getByLabel("Tell the platform").isChecked()).toBe(false);
+	await lab.page.getByLabel("Tell the platform").check();
+	const zip = readFileSync(await lab.saveFile(() => saveButton("Save the package…").click()));
 	expect(recogniseFile(zip)).toBe("scormPackage");
 	await lab.page
 		.getByRole("dialog")
@@ -157,7 +161,8 @@ test("a teacher saves a course for a learning platform, and then sees its settin
 		.waitFor();
 	expect(await driver.axe()).toEqual([]);
 	await lab.page.keyboard.press("Escape");
-	await driver.button("Save for a learning platform…").click();
+	await driver.button("Publish").click();
+	await saveButton("Save the package…").waitFor();
 	await lab.page.getByRole("checkbox", { name: /^Tell the platform/, checked: true }).waitFor();
 });
 

@@ -1,56 +1,52 @@
-/** Making an assignment against a real lab service, without its dialog. */
-import { readFileSync } from "node:fs";
-import { afterAll, expect, test } from "vitest";
-import { AssignmentMaker, isUnfinished } from "../../../src/renderer/features/teacher/state/assignment-maker.ts";
+/** Making an assignment against a real lab service, without rendering its dialog. */
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { AppController } from "../../../src/renderer/app/app-controller.ts";
 import { addPickedFiles, noPickedLessons } from "../../../src/renderer/features/teacher/state/picked-lessons.ts";
 import { pingLesson } from "../../support/assignment.ts";
 import { testLab } from "../../support/lab-window.ts";
+import { untilState } from "../../support/store-state.ts";
+
+vi.mock("../../../src/renderer/state/theme.ts", () => ({ savedTheme: () => "light", applyTheme() {} }));
 
 const lab = testLab();
+beforeAll(() => {
+	vi.stubGlobal("document", {});
+	vi.stubGlobal("window", { addEventListener() {} });
+	vi.stubGlobal("history", { state: null, pushState() {}, replaceState() {} });
+});
 afterAll(() => lab.close());
 
-function fillForm(lessonText: string) {
-	const errors: unknown[] = [];
-	const saved: string[] = [];
-	const user = { cancelsSave: false };
-	const maker = new AssignmentMaker({
-		client: lab.connectClient(),
-		fail: (error) => void errors.push(error),
-		save: async (ticket) => {
-			if (user.cancelsSave) return "cancelled";
-			saved.push(readFileSync(lab.service.files.get(ticket).path, "utf8"));
-			return "saved";
-		},
-	});
-	maker.edit({
+const errorsOf = (app: AppController) => app.state.notices.filter(({ tone }) => tone === "fault");
+
+async function fillForm(lessonText: string): Promise<AppController> {
+	const app = new AppController({ client: lab.connectClient() });
+	await untilState(app.store, ({ connection }) => connection === "open");
+	app.openDialog({ kind: "makeAssignment" });
+	app.assignmentMaker.edit({
 		title: "Week 5",
 		seeds: 1,
 		picked: addPickedFiles(noPickedLessons, [{ fileName: "one-link.md", text: lessonText }], []),
 	});
-	return { maker, errors, saved, user };
+	return app;
 }
 
-test("closing the dialog keeps the work in progress and its files, until both are saved", async () => {
-	const { maker, errors, saved, user } = fillForm(pingLesson);
+test("closing the dialog keeps the work in progress, which ends in the teacher's list", async () => {
+	const app = await fillForm(pingLesson);
+	const { assignmentMaker: maker, teaching } = app;
 	const made = maker.make();
-	maker.clearIfSaved();
-	expect(isUnfinished(maker.state)).toBe(true);
+	app.openDialog(null);
+	expect(maker.store.get()).toMatchObject({ form: { title: "Week 5" }, isMaking: true });
+	expect(teaching.seedTests.store.get().progress).toMatchObject({ title: "Week 5" });
 	await made;
-	await maker.save("assignment");
-	user.cancelsSave = true;
-	await maker.save("key");
-	maker.clearIfSaved();
-	expect(maker.listUnsaved()).toEqual([{ place: "Week 5", name: "the key", text: null }]);
-	user.cancelsSave = false;
-	await maker.save("key");
-	maker.clearIfSaved();
-	expect(maker.state).toMatchObject({ form: { title: "" }, phase: { kind: "editing" } });
-	expect([errors, JSON.parse(saved[1] ?? "").assignment]).toEqual([[], JSON.parse(saved[0] ?? "")]);
+	expect(teaching.store.get().items).toMatchObject([{ title: "Week 5", isPublished: false, lacksBackup: true }]);
+	expect(maker.store.get()).toMatchObject({ form: { title: "" }, isMaking: false });
+	expect(errorsOf(app)).toEqual([]);
 });
 
 test("a failure is reported, and keeps the form", async () => {
-	const { maker, errors } = fillForm("not a lesson");
-	await maker.make();
-	expect(errors).toHaveLength(1);
-	expect(maker.state).toMatchObject({ form: { title: "Week 5" }, phase: { kind: "editing" } });
+	const app = await fillForm("not a lesson");
+	await app.assignmentMaker.make();
+	expect(errorsOf(app)).toHaveLength(1);
+	expect(app.state.dialog).toEqual({ kind: "makeAssignment" });
+	expect(app.assignmentMaker.store.get()).toMatchObject({ form: { title: "Week 5" }, isMaking: false });
 });
