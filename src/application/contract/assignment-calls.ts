@@ -94,6 +94,8 @@ const reviewedLesson = z.strictObject({
 });
 export type ReviewedLesson = Infer<typeof reviewedLesson>;
 
+/** `key` is the content id of the corrected key. */
+const storedCorrection = z.strictObject({ assignment: assignmentId, key: text(64) });
 const ofLesson = z.strictObject({ assignment: assignmentId, part: lessonIndex });
 
 export const assignmentCalls = {
@@ -157,7 +159,9 @@ export const assignmentCalls = {
 		}),
 	},
 	/** Tests and stores the correction with this review. `assignmentProgress` pushes report progress. */
-	"assignments.correct": { request: correctionRequest.extend({ review: correctionReview }), reply: emptyObject },
+	"assignments.correct": { request: correctionRequest.extend({ review: correctionReview }), reply: storedCorrection },
+	/** Undoes a correction whose file was not saved. Does nothing if the key has changed since. */
+	"assignments.takeBack": { request: storedCorrection, reply: emptyObject },
 	/** The source of one of the assignment's lessons, from which to make its working copy. */
 	"assignments.readLesson": { request: ofLesson, reply: lessonDocument },
 	/** Makes a lesson of the library the working copy. */

@@ -30,7 +30,7 @@ const ofItem = z.strictObject({ id: courseId });
 const keyDifference = z.strictObject({ subject: z.string(), master: z.string(), other: z.string() });
 
 export const teachingCalls = {
-	/** The courses, then the assignments, each with the most recent first. */
+	/** The courses, then the assignments, each in the order of their titles. */
 	"teaching.list": {
 		request: emptyObject,
 		reply: z.strictObject({
@@ -64,6 +64,6 @@ export const teachingCalls = {
 		request: ofItem.extend({ title: courseTitle.min(1), weeks: z.int().min(-weeksShiftedMax).max(weeksShiftedMax) }),
 		reply: ofItem,
 	},
-	/** For an assignment, this includes its key, its hand-ins and their marks. */
+	/** For an assignment, this includes its key, its hand-ins and their marks. It also leaves its courses. */
 	"teaching.delete": { request: ofItem, reply: emptyObject },
 } as const;

@@ -45,7 +45,7 @@ const earlierVersion = z.strictObject({
 export type EarlierVersion = Infer<typeof earlierVersion>;
 
 export const describeVersion = ({ edition, isParallel }: EarlierVersion): string =>
-	isParallel ? `the other computer's edition ${edition}` : `up to edition ${edition}`;
+	isParallel ? `the other computer's edition ${edition}` : `last in edition ${edition}`;
 
 export const correctableQuestion = z.strictObject({
 	name: text(200),

@@ -89,13 +89,19 @@ class TeachingLibrary {
 	}
 }
 
+/** Does not depend on the time of the last change, so that a correction moves no row. */
+const byTitle = (a: TeachingItem, b: TeachingItem): number =>
+	a.title.localeCompare(b.title, "en", { numeric: true }) ||
+	(a.date ?? "").localeCompare(b.date ?? "") ||
+	a.id.localeCompare(b.id);
+
 export function listTeachingItems(library: string): CallReply<"teaching.list"> {
 	const teaching = new TeachingLibrary(library);
 	const courses = teaching.plans.map((plan) => teaching.describeCourse(plan));
 	const assignments = teaching.assignments.map(({ assignment, folder }) =>
 		teaching.describeAssignment(assignment, folder),
 	);
-	return { items: [...courses, ...assignments], invalid: teaching.invalid };
+	return { items: [...courses.toSorted(byTitle), ...assignments.toSorted(byTitle)], invalid: teaching.invalid };
 }
 
 export function listChangedItems(library: string): readonly string[] {

@@ -433,6 +433,7 @@ function revealsAnswers(call: CallName): boolean {
 		call === "assignments.make" ||
 		call === "assignments.reviewCorrection" ||
 		call === "assignments.correct" ||
+		call === "assignments.takeBack" ||
 		call === "assignments.readLesson" ||
 		call === "assignments.linkLesson" ||
 		call === "editor.readTask" ||

@@ -20,7 +20,7 @@ import { z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { checkKey } from "../assignment/new-assignment.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
-import { makeFolderSync } from "../files/durable-folder.ts";
+import { makeFolderSync, renameDurablySync } from "../files/durable-folder.ts";
 import { hashFile } from "../files/hash.ts";
 import { moveSync, removeSync } from "../files/held-file.ts";
 import { listEntries } from "../run/catalog-folders.ts";
@@ -162,6 +162,15 @@ export class MarkingFolder {
 	#replaceKey(key: AssignmentKey): void {
 		if (this.hasKey) this.#trackTotals();
 		this.#store.write(() => saveKey(this.#keyPath, key));
+	}
+
+	/** Returns to the previous key, also across editions, if the present one still has this content id. */
+	takeBack(keyId: string): void {
+		this.store.write(() => {
+			const backup = listKeyBackups(this.#keyPath).at(-1);
+			if (backup !== undefined && contentIdOf(readKeyFile(this.#keyPath)) === keyId)
+				renameDurablySync(backup, this.#keyPath);
+		});
 	}
 
 	/** Marks the class with a corrected key, whose results stay cached for when the correction is made. */

@@ -141,7 +141,7 @@ test("three students on three editions get the right totals, also after the teac
 	await dialog()
 		.getByLabel("Question", { exact: false })
 		.first()
-		.selectOption({ label: "2. voters/more (up to edition 2)" });
+		.selectOption({ label: "2. Earlier version (last in edition 2): What is the smallest majority of seven?" });
 	await page.getByLabel("The key was wrong").check();
 	await page.getByText("This will change the points of 2 students:").waitFor();
 	expect(await page.locator(".marking-preview p").allTextContents()).toEqual([
@@ -152,7 +152,7 @@ test("three students on three editions get the right totals, also after the teac
 	await driver.button("Correct and mark again").click();
 	await expect.poll(totals).toEqual(["2 of 4", "2 of 4", "4 of 4"]);
 
-	await dialog().getByRole("combobox").selectOption({ label: "1. voters/five" });
+	await dialog().getByRole("combobox").selectOption({ label: "1. What is the smallest majority of five?" });
 	await page.getByLabel("Give everybody full points").check();
 	await page.getByText("Bob: from 2 to 4 points").waitFor();
 	await driver.button("Correct and mark again").click();
@@ -240,8 +240,26 @@ test("an old backup undoes nothing, and a key from another computer asks which o
 			.getByRole("row", { name: /voters\/five/ })
 			.getByRole("cell")
 			.allTextContents(),
-	).toEqual(["3 (2 points)", "4 (2 points)"]);
+	).toEqual([
+		"What is the smallest majority of five? Answer: 3 (2 points)",
+		"What is the smalest majority of five? Answer: 4 (2 points)",
+	]);
 	await driver.button("Keep this computer's key").click();
 	await page.getByText("now marks the editions of both computers").first().waitFor();
 	expect(storedKey().assignment.edition).toBe(2);
+});
+
+test("edits that were not saved are named in the list, and can be left out of a publication", async () => {
+	const { page } = driver;
+	await makeAssignment();
+	await editLesson(withRightKey);
+	await rowButton("Week 1", "Edit").click();
+	await dialog().getByLabel("Title").fill("Week one");
+	await page.keyboard.press("Escape");
+	await row("Week 1").getByText("Edits not saved").waitFor();
+	await rowButton("Week 1", "Publish").click();
+	await driver.button("Discard that").click();
+	await page.getByLabel("This is a new question").check();
+	await page.getByText("It counts as a new question").waitFor();
+	expect(await dialog().getByText("The title is now").count()).toBe(0);
 });

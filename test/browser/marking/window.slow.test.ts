@@ -72,10 +72,10 @@ test("a teacher marks a 20-question assignment, assigns a file to a student, cor
 
 	await driver.button("Correct the key…").click();
 	const options = page.getByRole("group", { name: "Right answers" });
-	await page.getByRole("dialog").getByRole("combobox").selectOption({ label: "2. one-link/who" });
+	await page.getByRole("dialog").getByRole("combobox").selectOption("one-link/who 0 0");
 	await options.getByRole("checkbox", { name: "server-1", checked: true }).waitFor();
 	expect(await options.getByRole("checkbox", { checked: true }).count()).toBe(1);
-	await page.getByRole("dialog").getByRole("combobox").selectOption({ label: "6. one-link/n0" });
+	await page.getByRole("dialog").getByRole("combobox").selectOption("one-link/n0 0 0");
 	await page.getByLabel("Expected answer").fill("2");
 	await page.getByLabel("The key was wrong").check();
 	await driver.button("Correct and mark again").click();

@@ -41,9 +41,9 @@ const requestWith = (choices: Partial<CorrectionChoices> = {}) => ({
 	choices: { ...noChoices, ...choices },
 });
 
-async function correct(choices: Partial<CorrectionChoices> = {}): Promise<void> {
+async function correct(choices: Partial<CorrectionChoices> = {}) {
 	const { review } = await client.call("assignments.reviewCorrection", requestWith(choices));
-	await client.call("assignments.correct", { ...requestWith(choices), review });
+	return client.call("assignments.correct", { ...requestWith(choices), review });
 }
 
 async function publish(): Promise<void> {
@@ -112,4 +112,20 @@ test("a copy of a course has shifted dates and its own assignments, which keep t
 
 test("a date in another time zone keeps its offset", () => {
 	expect(shiftDate("2027-12-25T23:59+05:45", 70)).toBe("2028-03-04T23:59+05:45");
+});
+
+test("a correction whose file was not saved is taken back, unless the key has changed since", async () => {
+	const before = storedKey();
+	editLesson(lesson.replace("That was all", "That is all"));
+	await client.call("assignments.takeBack", await correct());
+	expect(storedKey()).toEqual(before);
+	const again = await correct();
+	await client.call("marking.correct", { assignment, correction: { question: "quiz/majority", points: "5" } });
+	await client.call("assignments.takeBack", again);
+	expect(storedKey()).toMatchObject({ assignment: { edition: 2 }, points: { "quiz/majority": 5 } });
+});
+
+test("a deleted assignment leaves its course", async () => {
+	await client.call("teaching.delete", { id: assignment });
+	expect(author.plans.plan(author.course).items).toEqual([]);
 });

@@ -6,6 +6,7 @@
 import { pluralise } from "../../../shared/plural.ts";
 import { contentIdOf } from "../../lesson/editions/layout.ts";
 import type { Lesson } from "../../lesson/lesson.ts";
+import { plainLine } from "../../lesson/lesson-text.ts";
 import { type AssignmentKey, editionOf, type KeyPart } from "../assignment.ts";
 import { formatDeadline } from "../deadline.ts";
 import { editionIdIn, lastSharedEdition, reviseKey } from "../lineage.ts";
@@ -105,6 +106,8 @@ export function joinKeys(keys: KeyPair): AssignmentKey {
 	return reviseKey({ ...master, parts }, master, other);
 }
 
+const questionCharsMax = 200;
+
 /** What decides the marks, in words, by subject. */
 function summariseKey({ assignment, parts, points, fullPoints = [] }: AssignmentKey): ReadonlyMap<string, string> {
 	const questions = parts.flatMap(({ cases }) =>
@@ -116,7 +119,8 @@ function summariseKey({ assignment, parts, points, fullPoints = [] }: Assignment
 		const answers = new Set(versions.map(({ block }) => describeAnswer(block)).filter((answer) => answer !== ""));
 		const worth = points[name] ?? Math.max(...versions.map(({ block }) => defaultPointsOf(block)));
 		const share = `${pluralise(worth, "point")}${fullPoints.includes(name) ? " for everybody" : ""}`;
-		return [name, `${[...answers].join("; ")} (${share})`.trim()] as const;
+		const text = plainLine(versions[0]?.block.text ?? "", questionCharsMax);
+		return [name, `${text} ${answers.size === 0 ? "" : `Answer: ${[...answers].join("; ")} `}(${share})`] as const;
 	});
 	const { deadline, title } = assignment;
 	return new Map([

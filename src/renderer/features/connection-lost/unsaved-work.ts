@@ -6,6 +6,7 @@ import { strings } from "../../strings.ts";
 export const listUnsavedWork = (app: AppController): readonly UnsavedItem[] => [
 	...listUnsavedWrites(),
 	...app.marking.listUnsaved(),
+	...app.teaching.corrections.listUnsaved(),
 ];
 
 function nameUnsavedWork(app: AppController): readonly string[] {

@@ -9,6 +9,7 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { formatDate } from "../library/SessionRow.tsx";
 import type { PlanProps } from "./PlanPanel.tsx";
+import { coursesWith } from "./state/course-titles.ts";
 
 const labels = strings.coursePlan;
 
@@ -30,10 +31,11 @@ export function MaterialPicker({ planner, plan }: PlanProps): ReactElement {
 	const app = useApp();
 	const lessons = useStore(app.store, (state) => state.lessons);
 	const labs = useStore(app.store, (state) => state.labs);
-	const assignments = useStore(planner.store, (state) => state.assignments).map(({ item, addedMs }) => ({
-		item,
-		remark: labels.addedOn(formatDate(addedMs)),
-	}));
+	const items = useStore(app.teaching.store, (state) => state.items);
+	const assignments = useStore(planner.store, (state) => state.assignments).map(({ item, addedMs }) => {
+		const courses = coursesWith(items, item.id);
+		return { item, remark: courses.length > 0 ? labels.inCourses(courses) : labels.addedOn(formatDate(addedMs)) };
+	});
 	const [search, setSearch] = useState("");
 	const matches = ({ item }: Offer): boolean =>
 		`${item.id} ${item.title}`.toLowerCase().includes(search.trim().toLowerCase());

@@ -43,6 +43,7 @@ export const courseStrings = {
 		offered: { lesson: "Lessons", lab: "Labs", assignment: "Assignments" },
 		search: "Search the material",
 		addAssignment: "Add assignment file…",
+		inCourses: (titles: readonly string[]) => `in “${titles.join("”, “")}”`,
 		addedOn: (date: string) => `added on ${date}`,
 		assignmentsHint: "The assignments that you make under “For teachers” are listed here.",
 		selected: "In this course",

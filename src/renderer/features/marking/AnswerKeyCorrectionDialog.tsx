@@ -1,6 +1,7 @@
 /** Dialog that corrects one question of the answer key, or an earlier version of it, and marks the hand-ins again. */
 
 import { type ReactElement, useState } from "react";
+import { plainLine } from "../../../application/lesson/lesson-text.ts";
 import {
 	type CorrectableQuestion,
 	describeVersion,
@@ -17,6 +18,7 @@ import { TotalChanges } from "./CorrectionPreview.tsx";
 import type { MarkingState } from "./state/marking.ts";
 
 const labels = strings.marking.correction;
+const labelCharsMax = 70;
 
 interface Choice extends CorrectionTarget {
 	/** Independent of the question's position, which changes when a question is dropped. */
@@ -30,7 +32,8 @@ function listChoices(questions: readonly CorrectableQuestion[]): readonly Choice
 		[question, ...question.earlier].flatMap((version, position) =>
 			version.cases.map((shown, caseIndex) => {
 				const caseNumber = caseIndex + 1;
-				const name = "edition" in version ? `${question.name} (${describeVersion(version)})` : question.name;
+				const text = plainLine(shown.text, labelCharsMax);
+				const name = "edition" in version ? `${labels.earlierVersion(describeVersion(version))}: ${text}` : text;
 				const label = labels.option(questionIndex + 1, name, version.cases.length > 1 ? caseNumber : null);
 				const id = `${question.name} ${position} ${caseIndex}`;
 				return { id, label, question, earlier: position === 0 ? undefined : position, caseNumber, shown };
@@ -67,6 +70,14 @@ function CorrectionDialog({ state }: { readonly state: MarkingState }): ReactEle
 		await app.marking.correct(correction).catch((error: unknown) => app.fail(error, { isOfDialog: true }));
 		setBusy(false);
 	};
+	const lastChange = (isCorrected || changes.length > 0) && (
+		<TotalChanges title={labels.changed(changes.length)} changes={changes} />
+	);
+	const undoButton = isCorrected && (
+		<button type="button" className="button quiet" onClick={() => void applyCorrection(null)}>
+			{labels.undo}
+		</button>
+	);
 	return (
 		<Dialog title={labels.title} onClose={() => app.openDialog(null)}>
 			<div className="marking-form">
@@ -88,24 +99,13 @@ function CorrectionDialog({ state }: { readonly state: MarkingState }): ReactEle
 							assignment={state.assignment}
 							target={choice}
 							isBusy={isBusy}
+							status={isBusy ? strings.marking.progress(done, total) : lastChange}
+							undoButton={undoButton}
 							onSubmit={(correction) => void applyCorrection(correction)}
 						/>
 					</PicturesContext>
 				)}
-				<div role="status">
-					{isBusy && strings.marking.progress(done, total)}
-					{!isBusy && (isCorrected || changes.length > 0) && (
-						<TotalChanges title={labels.changed(changes.length)} changes={changes} />
-					)}
-				</div>
 			</div>
-			{isCorrected && (
-				<div className="dialog-foot">
-					<button type="button" className="button quiet" onClick={() => void applyCorrection(null)}>
-						{labels.undo}
-					</button>
-				</div>
-			)}
 		</Dialog>
 	);
 }

@@ -1,5 +1,5 @@
 /** The form that corrects one version of a question: its answer, tolerance and points. */
-import { type ReactElement, useId, useState } from "react";
+import { type ReactElement, type ReactNode, useId, useState } from "react";
 import type { CorrectableQuestion, QuestionCase } from "../../../application/marking/correctable-questions.ts";
 import { correctionCharsMax, type KeyCorrection } from "../../../application/marking/key-correction.ts";
 import { Decision } from "../../parts/ChangeDecisions.tsx";
@@ -22,6 +22,9 @@ interface CorrectionFormProps {
 	readonly assignment: string;
 	readonly target: CorrectionTarget;
 	readonly isBusy: boolean;
+	/** The progress or the result of the last correction. Hidden while the next one is entered. */
+	readonly status: ReactNode;
+	readonly undoButton: ReactNode;
 	onSubmit(correction: KeyCorrection): void;
 }
 
@@ -46,7 +49,14 @@ function listChanges(entered: Changes, { question, earlier, shown }: CorrectionT
 	return answer === undefined && tolerance === undefined ? others : changes;
 }
 
-export function CorrectionForm({ assignment, target, isBusy, onSubmit }: CorrectionFormProps): ReactElement {
+export function CorrectionForm({
+	assignment,
+	target,
+	isBusy,
+	status,
+	undoButton,
+	onSubmit,
+}: CorrectionFormProps): ReactElement {
 	const { question, earlier, caseNumber, shown } = target;
 	const [entered, setEntered] = useState<Changes>({});
 	const enter = (fields: Changes): void => setEntered({ ...entered, ...fields });
@@ -56,7 +66,8 @@ export function CorrectionForm({ assignment, target, isBusy, onSubmit }: Correct
 	const asks = version?.canFollow ?? (changes.answer !== undefined || changes.tolerance !== undefined);
 	const isDecided = !asks || decision === "wrongKey" || decision === "newQuestion";
 	const hasOwnAnswer = version === undefined || !version.canFollow || decision === "newQuestion";
-	const isComplete = isDecided && Object.keys(changes).length > 0;
+	const hasChanges = Object.keys(changes).length > 0;
+	const isComplete = isDecided && hasChanges;
 	const correction: KeyCorrection = { question: question.name, case: caseNumber, earlier, ...changes };
 	return (
 		<form
@@ -85,7 +96,7 @@ export function CorrectionForm({ assignment, target, isBusy, onSubmit }: Correct
 					</Decision>
 				)}
 				{version === undefined && (
-					<div className="marking-actions">
+					<div className="marking-actions marking-worth">
 						<Field label={strings.marking.points} name="points" initial={String(question.points)} enter={enter} />
 						<label>
 							<input
@@ -104,8 +115,10 @@ export function CorrectionForm({ assignment, target, isBusy, onSubmit }: Correct
 				</label>
 			)}
 			{isComplete && !isBusy && <CorrectionPreview assignment={assignment} correction={correction} />}
-			<div className="marking-actions">
-				<button type="submit" className="button go" aria-disabled={Object.keys(changes).length === 0 || isBusy}>
+			<div role="status">{(!hasChanges || isBusy) && status}</div>
+			<div className="dialog-foot">
+				{undoButton}
+				<button type="submit" className="button primary" aria-disabled={!hasChanges || isBusy}>
 					{labels.apply}
 				</button>
 			</div>

@@ -81,6 +81,7 @@ export const markingStrings = {
 				`${number}. ${name}${caseNumber === null ? "" : `, case ${caseNumber}`}`,
 			expectedOptionNumbers: "Expected answer (numbers from the list, with commas)",
 			rightOptions: "Right answers",
+			earlierVersion: (edition: string) => `Earlier version (${edition})`,
 			laterAnswer: (answer: string) => `The present version has the answer ${answer}.`,
 			undecided: (numbers: readonly number[]) =>
 				`The answer to question${numbers.length === 1 ? "" : "s"} ${numbers.join(", ")} has changed. Under “Correct the key…”, say whether the key was wrong.`,

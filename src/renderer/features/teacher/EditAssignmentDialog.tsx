@@ -4,6 +4,7 @@ import { type ReactElement, useState } from "react";
 import { assignmentLimits } from "../../../application/assignment/assignment.ts";
 import type { CorrectionChoices, CorrectionReview } from "../../../application/assignment/correction/correction.ts";
 import type { ReviewedLesson } from "../../../application/contract/assignment-calls.ts";
+import { plainLine } from "../../../application/lesson/lesson-text.ts";
 import { useApp } from "../../parts/context.ts";
 import { DeadlineField } from "../../parts/DeadlineField.tsx";
 import { Dialog } from "../../parts/Dialog.tsx";
@@ -12,10 +13,11 @@ import { strings } from "../../strings.ts";
 import { LessonFilesButton, PickedLessonList } from "./LessonPicker.tsx";
 import { Changes, Reviewing, usePendingCorrection } from "./PendingChanges.tsx";
 import { PointsField } from "./QuestionPoints.tsx";
-import { isEdited } from "./state/corrections.ts";
+import { hasEntries } from "./state/corrections.ts";
 import { SubmitBar, TeachingForm } from "./TeachingForm.tsx";
 
 const labels = strings.correcting;
+const questionCharsMax = 80;
 
 export function EditAssignmentDialog({ assignment }: { readonly assignment: string }): ReactElement {
 	const app = useApp();
@@ -56,6 +58,14 @@ export function EditAssignmentDialog({ assignment }: { readonly assignment: stri
 							/>
 						</div>
 						<Lessons assignment={assignment} lessons={reviewed.lessons} />
+						{reviewed.review.answers.map(
+							({ name, after, inKey, inLesson, isKept }) =>
+								isKept && (
+									<p key={name} className="soft">
+										{labels.lessonIsBehind(plainLine(after, questionCharsMax), { inKey, inLesson })}
+									</p>
+								),
+						)}
 						<PickedLessonList picked={form.picked} onChange={(picked) => corrections.edit(assignment, { picked })} />
 						<LessonFilesButton
 							label={labels.useFile}
@@ -67,7 +77,7 @@ export function EditAssignmentDialog({ assignment }: { readonly assignment: stri
 				)}
 				<Changes assignment={assignment} correction={correction} />
 				<SubmitBar label={labels.save}>
-					{isEdited(correction) && (
+					{hasEntries(correction) && (
 						<button type="button" className="button quiet" onClick={discard}>
 							{labels.discard}
 						</button>

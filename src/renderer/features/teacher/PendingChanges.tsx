@@ -8,7 +8,7 @@ import { useIsTestingSeeds } from "../../parts/SeedTestProgress.tsx";
 import { useRefresh } from "../../parts/use-refresh.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { hasChanges, isUndecided, noCorrection, type PendingCorrection } from "./state/corrections.ts";
+import { hasChanges, hasEntries, isUndecided, noCorrection, type PendingCorrection } from "./state/corrections.ts";
 
 const labels = strings.correcting;
 
@@ -88,11 +88,24 @@ function Problem({ text }: { readonly text: string }): ReactElement {
 }
 
 function AssignmentChanges({ id, title }: TeachingItem["assignments"][number]): ReactElement | null {
+	const { corrections } = useApp().teaching;
 	const correction = usePendingCorrection(id);
+	const discard = (): void => {
+		corrections.reset(id);
+		void corrections.review(id);
+	};
 	if (!hasChanges(correction)) return correction.isReviewing ? <Reviewing /> : null;
 	return (
 		<section className="teaching-section">
 			<h3>{labels.changesTo(title)}</h3>
+			{hasEntries(correction) && (
+				<p>
+					{labels.withEntries}{" "}
+					<button type="button" className="teaching-link" onClick={discard}>
+						{labels.discardEntries}
+					</button>
+				</p>
+			)}
 			<Changes assignment={id} correction={correction} />
 		</section>
 	);

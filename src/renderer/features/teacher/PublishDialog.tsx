@@ -49,12 +49,14 @@ export function PublishDialog({ item }: { readonly item: TeachingItem }): ReactE
 	const isReady = check !== null && !(hasError(check) && isInCourse(item, publication));
 	const assignments = item.assignments.map(({ id }) => id);
 	const submit = async (isOpen: () => boolean): Promise<void> => {
-		if (!isReady || !(await teaching.corrections.apply(assignments))) return;
+		if (!isReady) return;
 		const request = { item, publication, shown: rewordings.map(({ id }) => id), confirmed: decisions.confirmed };
-		const isSaved = await publish(app, request).catch((error: unknown) => {
-			refresh();
-			throw error;
-		});
+		const isSaved = await teaching.corrections
+			.apply(assignments, () => publish(app, request))
+			.catch((error: unknown) => {
+				refresh();
+				throw error;
+			});
 		await teaching.refresh();
 		if (!isSaved) return;
 		const needsSetup = publication.form === "platform" && (!item.isPublished || item.publication.form !== "platform");

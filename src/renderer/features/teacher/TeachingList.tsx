@@ -9,8 +9,9 @@ import { Menu, MenuItem } from "../../parts/Menu.tsx";
 import { useRefresh } from "../../parts/use-refresh.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { coursesWith } from "../course/state/course-titles.ts";
 import { FileProblems } from "../library/Lessons.tsx";
-import { isEdited, noCorrection } from "./state/corrections.ts";
+import { hasEntries, noCorrection } from "./state/corrections.ts";
 
 const labels = strings.teaching;
 
@@ -33,29 +34,34 @@ export function TeachingList(): ReactElement {
 	);
 }
 
+function useCourseTitles(assignment: string): readonly string[] {
+	return coursesWith(
+		useStore(useApp().teaching.store, ({ items }) => items),
+		assignment,
+	);
+}
+
 function Status({ item }: { readonly item: TeachingItem }): ReactElement {
 	const { teaching } = useApp();
 	const { id, kind, edition, date, isPublished, assignments } = item;
 	const hasChanged = useStore(teaching.store, ({ changedIds }) => changedIds.includes(id));
 	const hasInput = useStore(teaching.corrections.store, ({ pending }) =>
-		assignments.some((assignment) => isEdited(pending.get(assignment.id) ?? noCorrection)),
+		assignments.some((assignment) => hasEntries(pending.get(assignment.id) ?? noCorrection)),
 	);
-	const items = useStore(teaching.store, (state) => state.items);
-	const courses = items.filter((other) => other.kind === "course" && other.assignments.some((each) => each.id === id));
+	const courses = useCourseTitles(id);
 	const facts = [
-		courses.length === 0
-			? labels.kinds[kind]
-			: labels.inCourses(courses.map(({ title }) => title || strings.coursePlan.untitled)),
+		courses.length === 0 ? labels.kinds[kind] : labels.inCourses(courses),
 		...(isPublished || edition > 1 ? [strings.course.edition(edition)] : []),
 		...(date === undefined ? [] : [labels.dates[kind](formatDeadline(date))]),
 	];
-	const isAhead = hasChanged || hasInput;
+	const unpublished = edition > 1 ? labels.unpublishedHere : labels.unpublished;
+	const warning = hasInput ? labels.unsaved : hasChanged ? labels.changed : null;
 	return (
 		<p className="soft">
-			{facts.join(" · ")} {!isPublished && !isAhead && <span className="chip">{labels.unpublished}</span>}
-			{isAhead && <span className="chip warning">{labels.changed}</span>}{" "}
+			{facts.join(" · ")} {!isPublished && warning === null && <span className="chip">{unpublished}</span>}
+			{warning !== null && <span className="chip warning">{warning}</span>}{" "}
 			{item.lacksBackup && isPublished && (
-				<button type="button" className="teaching-backup" onClick={teaching.backupAction(id).perform}>
+				<button type="button" className="teaching-link" onClick={teaching.backupAction(id).perform}>
 					{labels.saveBackup}
 				</button>
 			)}
@@ -127,6 +133,7 @@ function MoreMenu({ item, title }: { readonly item: TeachingItem; readonly title
 	const app = useApp();
 	const { teaching } = app;
 	const [isDeleting, setDeleting] = useState(false);
+	const courses = useCourseTitles(item.id);
 	const deletion = labels.deletion[item.kind];
 	return (
 		<>
@@ -149,7 +156,7 @@ function MoreMenu({ item, title }: { readonly item: TeachingItem; readonly title
 			{isDeleting && (
 				<ConfirmDialog
 					title={labels.deleteTitle(title)}
-					text={deletion.effect}
+					text={courses.length === 0 ? deletion.effect : `${labels.leavesCourses(courses)} ${deletion.effect}`}
 					confirmLabel={deletion.label}
 					onConfirm={() => void app.attempt(teaching.delete(item.id))}
 					onClose={() => setDeleting(false)}

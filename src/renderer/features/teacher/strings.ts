@@ -31,6 +31,12 @@ export const teacherStrings = {
 		dates: { course: (date: string) => `First date: ${date}`, assignment: (date: string) => `Deadline: ${date}` },
 		inCourses: (titles: readonly string[]) => `Assignment in “${titles.join("”, “")}”`,
 		unpublished: "Not published yet",
+		unpublishedHere: "Not published from this computer",
+		unsaved: "Edits not saved",
+		trying: "This is what your students will see.",
+		backToList: "Back to your list",
+		leavesCourses: (titles: readonly string[]) =>
+			`This assignment is in “${titles.join("”, “")}”, and will be taken out.`,
 		changed: "Changes not published",
 		edit: "Edit",
 		editLesson: "Edit the lesson",
@@ -61,7 +67,7 @@ export const teacherStrings = {
 		diverged: {
 			title: "Which key should continue?",
 			about: (title: string) =>
-				`“${title}” was corrected separately on two computers. The key that you choose will also mark the hand-ins for the other one's editions.`,
+				`“${title}” was corrected separately on two computers. Choose the side whose questions and answers should continue. The other side's corrections are not taken over, so repeat those that you need. Hand-ins from both computers can still be marked.`,
 			stored: "On this computer",
 			opened: "In the file",
 			continueWith: { stored: "Keep this computer's key", opened: "Use the file's key" },
@@ -128,6 +134,11 @@ export const teacherStrings = {
 		notAssigned: "Tick to add",
 		pointsOf: (question: string) => `Points of ${question}`,
 		effects: "What this means for your students' work",
+		lessonIsBehind: (question: string, { inKey, inLesson }: Record<"inKey" | "inLesson", string>) =>
+			`You corrected the key of “${question}” to ${inKey}. That counts, but the lesson still says ${inLesson}.`,
+		entries: "your edits",
+		withEntries: "This includes what you entered under “Edit”, but have not saved.",
+		discardEntries: "Discard that",
 		discard: "Discard what I entered here",
 		save: "Save",
 		before: {

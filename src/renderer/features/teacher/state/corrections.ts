@@ -13,6 +13,8 @@ import type { CallReply, CallRequest } from "../../../../application/contract/ca
 import type { LabClient } from "../../../../application/contract/client.ts";
 import { errorSentences, QuorateError, required } from "../../../../shared/errors.ts";
 import { Store } from "../../../state/store.ts";
+import type { UnsavedItem } from "../../../state/unsaved-work.ts";
+import { strings } from "../../../strings.ts";
 import { noPickedLessons, type PickedLessons, toLessonRequests } from "./picked-lessons.ts";
 import type { SeedTests } from "./seed-tests.ts";
 
@@ -39,7 +41,12 @@ const emptyForm: CorrectionForm = {
 };
 export const noCorrection: PendingCorrection = { form: emptyForm, problem: null, isReviewing: true };
 
-export const isEdited = ({ form }: PendingCorrection): boolean => form !== emptyForm;
+/** Whether the form has changes of its own, as opposed to decisions about those in the library's lessons. */
+export function hasEntries({ form: { choices, picked } }: PendingCorrection): boolean {
+	const { title, deadline, add, withdraw, points } = choices;
+	const lists = [add, withdraw, Object.keys(points), picked.lessons];
+	return title !== undefined || deadline !== undefined || lists.some(({ length }) => length > 0);
+}
 
 export const hasChanges = ({ reviewed, problem }: PendingCorrection): boolean =>
 	problem !== null ||
@@ -84,6 +91,8 @@ export class Corrections {
 	readonly #dependencies: CorrectionsDependencies;
 	/** The newest review of each assignment. Replies to older ones are ignored. */
 	readonly #reviews = new Map<string, Promise<unknown>>();
+	/** Their stored keys may still be taken back, so a review would be misleading. */
+	readonly #applying = new Set<string>();
 
 	constructor(dependencies: CorrectionsDependencies) {
 		this.#dependencies = dependencies;
@@ -114,6 +123,7 @@ export class Corrections {
 
 	/** Resolves when the newest review has arrived. Never rejects. */
 	async review(assignment: string): Promise<void> {
+		if (this.#applying.has(assignment)) return;
 		const review = this.#requestReview(assignment).then((outcome) => {
 			if (this.#reviews.get(assignment) === review) this.#receive(assignment, outcome);
 		});
@@ -154,24 +164,48 @@ export class Corrections {
 	}
 
 	/**
-	 * Tests and stores the corrections of these assignments. Stores none unless all are ready.
-	 * @returns whether all were stored; a failure has been reported
+	 * Tests and stores the corrections of these assignments: all of them, or none.
+	 * @param isWanted runs once they are stored. Unless it resolves with true, they are taken back, and pending again
+	 * @returns whether they stay stored; a failed test has been reported
 	 */
-	async apply(assignments: readonly string[]): Promise<boolean> {
-		const { client, seedTests } = this.#dependencies;
+	async apply(assignments: readonly string[], isWanted = async (): Promise<boolean> => true): Promise<boolean> {
+		const { client } = this.#dependencies;
 		await Promise.all(assignments.map((assignment) => this.#whenReviewed(assignment)));
 		if (!assignments.every((assignment) => isReady(this.of(assignment)))) return false;
-		for (const assignment of assignments) {
-			const { form, reviewed } = this.of(assignment);
-			const { title, review } = required(reviewed, "a review");
-			if (review.effects.length === 0) continue;
-			const stored = await seedTests.run(title, () =>
-				client.call("assignments.correct", { ...toRequest(assignment, form), review }),
-			);
-			if (stored !== undefined) this.reset(assignment);
-			await this.review(assignment);
-			if (stored === undefined) return false;
+		const changed = assignments.filter((assignment) => this.of(assignment).reviewed?.review.effects.length !== 0);
+		const stored: CallReply<"assignments.correct">[] = [];
+		let isKept = false;
+		for (const assignment of changed) this.#applying.add(assignment);
+		try {
+			for (const assignment of changed) {
+				const correction = await this.#store(assignment);
+				if (correction === undefined) return false;
+				stored.push(correction);
+			}
+			isKept = await isWanted();
+			return isKept;
+		} finally {
+			for (const correction of isKept ? [] : stored) await client.call("assignments.takeBack", correction);
+			for (const assignment of changed) {
+				this.#applying.delete(assignment);
+				if (isKept) this.reset(assignment);
+				await this.review(assignment);
+			}
 		}
-		return true;
+	}
+
+	#store(assignment: string): Promise<CallReply<"assignments.correct"> | undefined> {
+		const { client, seedTests } = this.#dependencies;
+		const { form, reviewed } = this.of(assignment);
+		const { title, review } = required(reviewed, "a review");
+		return seedTests.run(title, () => client.call("assignments.correct", { ...toRequest(assignment, form), review }));
+	}
+
+	listUnsaved(): readonly UnsavedItem[] {
+		return [...this.store.get().pending.values()].filter(hasEntries).map(({ form, reviewed }) => ({
+			place: reviewed?.title ?? "",
+			name: strings.correcting.entries,
+			text: form.choices.title ?? null,
+		}));
 	}
 }

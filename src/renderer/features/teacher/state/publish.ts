@@ -32,7 +32,9 @@ export async function publish(host: TeachingHost, request: PublishRequest): Prom
 	const { ticket, newEdition } = await makeFile(host, request);
 	const outcome = await host.save(ticket);
 	const isSaved = outcome !== undefined && outcome !== "cancelled";
-	if (isSaved) await host.client.call("teaching.recordPublication", { id, publication: request.publication });
+	// A failure to record it must not take back the edition of a file that exists.
+	if (isSaved)
+		await host.attempt(host.client.call("teaching.recordPublication", { id, publication: request.publication }));
 	else if (newEdition !== null) await host.client.call("coursePlans.takeBack", { course: id, edition: newEdition });
 	return isSaved;
 }

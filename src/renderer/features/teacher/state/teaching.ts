@@ -103,7 +103,9 @@ export class Teaching {
 		if (action === "mark") return this.#mark(id);
 		await this.#host.client.call("teaching.try", { id });
 		if (kind === "course") this.#host.goHome();
-		else await this.#host.lessons.reopenAssignment(id);
+		else if (!(await this.#host.lessons.reopenAssignment(id))) return;
+		const back = { label: strings.teaching.backToList, perform: () => this.#host.goHome("teacher") };
+		this.#host.notify("note", strings.teaching.trying, { action: back });
 	}
 
 	async #mark(assignment: string): Promise<void> {
