@@ -214,9 +214,12 @@ describe("a workload's check", () => {
 });
 
 test.each([
-	["different timeouts", [20, 50, 80], []],
-	["a pause and a crash", [40], ["300ms pause caller for 70ms", "600ms crash caller for 20ms"]],
-])("with %s, each timeout belongs to the call for which the program saw it", (_, timeoutsMs, story) => {
+	{ name: "different timeouts", timeoutsMs: [20, 50, 80] },
+	{ name: "a pause and a crash", story: ["300ms pause caller for 70ms", "600ms crash caller for 20ms"] },
+	{ name: "a drifting clock", timeoutsMs: [20, 50, 80], clock: "{ drift: 50000ppm }" },
+	{ name: "cancelled timers", cancelledRatio: 0.5 },
+])("with $name, a timeout belongs to the call for which the program saw it, or to none", (options) => {
+	const { timeoutsMs = [40], story = [], clock = "{}", cancelledRatio = 0 } = options;
 	const lab = `
 format: 1
 id: calls
@@ -224,7 +227,7 @@ title: Calls
 shows: Calls overlap, and replies are lost or late.
 duration: 2s
 nodes:
-  - { name: caller, services: [{ service: ./caller.js }] }
+  - { name: caller, clock: ${clock}, services: [{ service: ./caller.js }] }
   - { name: server, services: [{ service: ./server.js }] }
 links:
   - { between: [caller, server], latency: 2ms, loss: 0.2 }
@@ -232,6 +235,7 @@ links:
 	const caller = `export default (node) => {
 		async function call(timeout) {
 			const name = node.random();
+			if (name < ${cancelledRatio}) node.after(1000, () => {}).cancel();
 			if (!(await node.call("server", "work", { name }, timeout)).ok) node.log(name);
 		}
 		const tick = () => { Array(3).fill([${timeoutsMs}][Math.floor(${timeoutsMs.length} * node.random())]).forEach(call); node.after(30 * node.random(), tick); };
@@ -241,7 +245,8 @@ links:
 	const files = new Map(Object.entries({ "caller.js": caller, "server.js": server }));
 	const { traffic, events } = followedRun(labPlan("calls", { story }, attachFiles(lab, files)), 1);
 	const timedOut = traffic.finish().filter(({ timeout }) => timeout !== null);
-	const derived = timedOut.sort((a, b) => a.timeout!.index - b.timeout!.index).map(({ fields }) => String(fields.name));
-	expect(derived.length).toBeGreaterThan(100);
-	expect(derived).toEqual(events.of("logLine", "caller").map(({ body }) => body));
+	const seen = new Map(events.of("logLine", "caller").map(({ body, atUs }) => [body, atUs]));
+	expect(timedOut.filter(({ fields, timeout }) => seen.get(String(fields.name)) !== timeout?.atUs)).toEqual([]);
+	expect(seen.size).toBeGreaterThan(100);
+	expect(timedOut.length / seen.size).toBeGreaterThan(0.9);
 });

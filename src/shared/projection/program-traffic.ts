@@ -13,6 +13,7 @@ import {
 } from "../events/program-messages.ts";
 import type { Plan } from "../plan/plan.ts";
 import { messageKey } from "./causal-cone.ts";
+import { type FiredTimer, matchTimeouts } from "./match-timeouts.ts";
 import { runsProcess } from "./program-nodes.ts";
 
 export interface Place {
@@ -22,7 +23,7 @@ export interface Place {
 
 /** An event that runs a handler. */
 export interface Trigger extends Place {
-	/** The message that arrived, or the call that timed out. The log does not say who waited for a timer or the disk. */
+	/** The message that arrived, or the call that timed out. The log does not say who waited for a timer or the disk, and not always which call timed out. */
 	subject: Message | "timerOrDisk" | "unknown";
 }
 
@@ -43,6 +44,7 @@ export interface Message extends Place {
 	readonly replies: Message[];
 	readonly deliveries: Place[];
 	lossReason: string | null;
+	/** Also null if the log does not show which of several calls timed out. */
 	timeout: Place | null;
 	/** Set if a client of a workload or an exercise gave up on this request. */
 	deadlineUs: number | null;
@@ -59,7 +61,6 @@ const clientTimeoutTimer = "maelstrom.timeout";
 /** Events beyond these totals are ignored, which bounds the memory. */
 const messagesMax = 100_000;
 const bodyBytesMax = 16_000_000;
-const usPerMs = 1_000;
 
 const kinds: readonly EventKind[] = [
 	"messageSent",
@@ -81,38 +82,21 @@ export function answerOf(call: Message): (Place & { readonly reply: Message }) |
 	return arrivals.sort((a, b) => a.index - b.index)[0];
 }
 
-/** The calls and timeouts of one start of a node. */
+/** The calls and fired timers of one start of a node. */
 interface Start {
 	readonly calls: Message[];
-	readonly timeouts: { readonly trigger: Trigger; readonly sequence: number; readonly isClient: boolean }[];
+	readonly timers: (FiredTimer & { readonly trigger: Trigger; readonly isClient: boolean })[];
 }
 
-/**
- * A timeout's event does not name its call. Timers are numbered in the order of the calls, so each timeout belongs to
- * the oldest open call, unless that has a longer timeout. A wait of whole milliseconds tells them apart. After a pause
- * or with a drifting clock, calls of one type are assumed to have one timeout.
- */
-function matchTimeouts({ calls, timeouts }: Start): void {
-	const answeredIndexes = new Map(calls.map((call) => [call, answerOf(call)?.index ?? Number.POSITIVE_INFINITY]));
-	let first = 0;
-	for (const { trigger, isClient } of timeouts.sort((a, b) => a.sequence - b.sequence)) {
-		const open: Message[] = [];
-		for (let position = first; (calls[position]?.index ?? trigger.index) < trigger.index; position++) {
-			const call = calls[position] as Message;
-			if ((answeredIndexes.get(call) as number) > trigger.index) open.push(call);
-		}
-		const unanswered = open.find((candidate) => answeredIndexes.get(candidate) === Number.POSITIVE_INFINITY);
-		const call =
-			open.find(({ atUs }) => atUs < trigger.atUs && (trigger.atUs - atUs) % usPerMs === 0) ??
-			open.find(({ type }) => type === unanswered?.type) ??
-			open[0];
-		if (call === undefined) continue;
+function linkTimeouts({ calls, timers }: Start): void {
+	const openCalls = calls.map((call) => ({ sentIndex: call.index, answeredIndex: answerOf(call)?.index ?? null }));
+	for (const [{ trigger, isClient }, position] of matchTimeouts(openCalls, timers)) {
+		const call = calls[position] as Message;
 		if (isClient) call.deadlineUs = trigger.atUs;
 		else {
 			call.timeout = trigger;
 			trigger.subject = call;
 		}
-		first = calls.indexOf(call, first) + 1;
 	}
 }
 
@@ -130,12 +114,12 @@ export class ProgramTraffic {
 
 	constructor(plan: Plan) {
 		this.plan = plan;
-		this.#starts = plan.nodes.map(() => [{ calls: [], timeouts: [] }]);
+		this.#starts = plan.nodes.map(() => [{ calls: [], timers: [] }]);
 	}
 
 	/** The messages in log order. Call it after the last event. */
 	finish(): readonly Message[] {
-		for (const start of this.#starts.flat()) if (start.timeouts.length > 0) matchTimeouts(start);
+		for (const start of this.#starts.flat()) linkTimeouts(start);
 		return [...this.#messages.values()];
 	}
 
@@ -163,7 +147,7 @@ export class ProgramTraffic {
 		// The timers of a process's node only play back its output.
 		if (nodePlan === undefined || (kind === "timerFired" && runsProcess(nodePlan))) return;
 		this.#latestTriggers.set(node, trigger);
-		if (kind === "nodeBooted") this.#starts[node]?.push({ calls: [], timeouts: [] });
+		if (kind === "nodeBooted") this.#starts[node]?.push({ calls: [], timers: [] });
 		else if (kind === "messageDelivered") {
 			const message = this.#messages.get(messageKey(Number(fields.from), Number(fields.sequence)));
 			message?.deliveries.push(trigger);
@@ -171,9 +155,12 @@ export class ProgramTraffic {
 		} else {
 			const timer = kind === "timerFired" ? this.plan.names[Number(fields.name)] : undefined;
 			const isClient = timer === clientTimeoutTimer;
-			if (isClient || timer === timeoutTimer)
-				this.#starts[node]?.at(-1)?.timeouts.push({ trigger, sequence: Number(fields.timerSequence), isClient });
-			if (timer !== timeoutTimer) trigger.subject = "timerOrDisk";
+			const isTimeout = isClient || timer === timeoutTimer;
+			if (kind === "timerFired")
+				this.#starts[node]
+					?.at(-1)
+					?.timers.push({ index, sequence: Number(fields.timerSequence), isTimeout, isClient, trigger });
+			trigger.subject = "timerOrDisk";
 		}
 	}
 
