@@ -121,7 +121,7 @@ export function compileLab({
 	const binder = new ServiceBinder(source, services, {
 		programs,
 		isFreePlay,
-		isDesignTask: sections.design !== undefined,
+		design: sections.design,
 		overrides: changes.flatMap(({ value, path }) => toEntries(value.services, [...path, "services"])),
 		allOverrides: sections.variants.entries.flatMap(({ value }) => value.services ?? []),
 		originOf: (path) => originOf(valueAt(source.data, path), overrides),

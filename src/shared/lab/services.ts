@@ -17,7 +17,7 @@ import type { SettingCause } from "./problem-cause.ts";
 import type { Path, Problems, SourceRange } from "./problems.ts";
 import { isProgramReference, parseProgramReference } from "./program-references.ts";
 import type { LabPrograms } from "./programs.ts";
-import type { NodeFile, VariantFile } from "./schema.ts";
+import type { DesignFile, NodeFile, VariantFile } from "./schema.ts";
 import { describeUnserved, findCalls, findCycle, type ServiceCall } from "./service-calls.ts";
 import type { ServiceNeeds } from "./service-needs.ts";
 import { type ConfigMap, formatCondition, isConfigMap, type Setting } from "./settings.ts";
@@ -114,7 +114,7 @@ export interface BinderOptions {
 	readonly programs: LabPrograms;
 	/** Gives each service the settings that it declares for free play. */
 	readonly isFreePlay: boolean;
-	readonly isDesignTask: boolean;
+	readonly design: Pick<DesignFile, "settings"> | undefined;
 	/** Those of free play, then those of the selected variant. */
 	readonly overrides: readonly Entry<ServiceOverride>[];
 	/** Those of all variants. */
@@ -138,12 +138,12 @@ export class ServiceBinder {
 	readonly #originOf: BinderOptions["originOf"];
 	readonly #programs: LabPrograms;
 	readonly #isFreePlay: boolean;
-	readonly #isDesignTask: boolean;
+	readonly #design: BinderOptions["design"];
 
 	constructor(
 		source: FileSource,
 		services: Iterable<ServiceInfo>,
-		{ programs, isFreePlay, isDesignTask, overrides, allOverrides, originOf }: BinderOptions,
+		{ programs, isFreePlay, design, overrides, allOverrides, originOf }: BinderOptions,
 	) {
 		this.#source = source;
 		this.locatedRemarks = source.warnings.createEmpty();
@@ -153,7 +153,7 @@ export class ServiceBinder {
 		this.#originOf = originOf;
 		this.#programs = programs;
 		this.#isFreePlay = isFreePlay;
-		this.#isDesignTask = isDesignTask;
+		this.#design = design;
 	}
 
 	/** @returns the nodes with their services */
@@ -172,7 +172,7 @@ export class ServiceBinder {
 				this.#source.warnings.add(range.offset, text, range);
 			};
 			const lab = { self: instance.node, nodes: boundNodes, untilUs, remark };
-			const context = this.#isDesignTask ? lab : { ...lab, warnOfWeakness };
+			const context = this.#design === undefined ? { ...lab, warnOfWeakness } : lab;
 			this.#validate(instance, isComplete ? context : undefined);
 		}
 		return boundNodes;
@@ -328,6 +328,8 @@ export class ServiceBinder {
 		if (onlyWith === undefined || layer === undefined || (config[key] ?? null) === null) return;
 		const choice = String(config[onlyWith.key] ?? settings?.find((setting) => setting.key === onlyWith.key)?.default);
 		if (onlyWith.choices.includes(choice)) return;
+		// A student can neither change nor remove a design's other settings.
+		if (this.#design !== undefined && this.#design.settings?.includes(`${name}.${key}`) !== true) return;
 		const isSelectable =
 			layers.some(({ path }) => this.#originOf([...path, onlyWith.key]) !== "literal") ||
 			this.#allOverrides.some(

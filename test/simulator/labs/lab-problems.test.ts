@@ -141,6 +141,17 @@ test("replicas without a monitor get one warning, except in a design task", () =
 		expect(compile(lab(nodes)).warnings).toEqual([]);
 });
 
+test("a design task warns of an ignored setting only if students may change it", () => {
+	const warningsWith = (settings: string): readonly string[] => {
+		const parts = "parts: [{ id: db, title: Server, node: { role: database } }]";
+		const faults = "faults: [{ shows: A crash., commands: [0s crash <machine>] }]";
+		const design = `design: { budget: 4, given: [a-1], settings: [${settings}], ${parts}, ${faults} }\n`;
+		return compile(labWith("db-server", 'acknowledge: primary, confirmReads: "off"', design)).warnings;
+	};
+	expect(warningsWith("db-server.acknowledge")).toEqual([]);
+	expect(warningsWith("db-server.confirmReads")).toEqual([expect.stringContaining("confirmReads has no effect")]);
+});
+
 describe("a duration setting without a unit", () => {
 	test("means microseconds, with a warning", () => {
 		const { plan, warnings, locatedWarnings } = compile(labWith("ping", "timeout: 200, period: 500000"));
