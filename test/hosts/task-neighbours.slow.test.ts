@@ -34,6 +34,12 @@ test("the neighbours show that W = 1 passes, and students start with a value tha
 		["Write quorum (W): 4 instead of 2. “Write quorum (W)” must be no more than replicas; got 4", "invalid"],
 	]);
 	expect(review.edits).toEqual({ ...edits, "value quorum-store.write": "3" });
+	expect(review.startPasses).toBe(false);
+});
+
+test("the test of a task says if the starting design passes", async () => {
+	const passing = { ...edits, "value quorum-store.write": "1" };
+	expect(await connect().call("editor.tryTask", { labText, edits: passing })).toMatchObject({ startPasses: true });
 });
 
 test("the fault that the search finds breaks W = 1 but not the lab, with other seeds too", async () => {

@@ -37,7 +37,7 @@ export const ownLabCalls = {
 	 */
 	"editor.tryTask": {
 		request: taskSource,
-		reply: z.strictObject({ edits: taskEdits, neighbours: z.array(neighbour) }),
+		reply: z.strictObject({ edits: taskEdits, neighbours: z.array(neighbour), startPasses: z.boolean() }),
 	},
 	/** Looks for one more fault that breaks a neighbour, but not the lab. `fault` is its id in the form. */
 	"editor.findTaskFault": {

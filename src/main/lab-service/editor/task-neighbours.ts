@@ -79,7 +79,12 @@ export async function tryTask(tester: TaskTester, request: Source): Promise<Revi
 	for (const { id, label } of prepared.neighbours.slice(neighboursMax))
 		neighbours.push({ id, label, outcome: "untested" });
 	const failing = sample.filter((_, index) => neighbours[index]?.outcome === "failed");
-	return { edits: await withFailingStart(tester, source, failing), neighbours };
+	const edits = await withFailingStart(tester, source, failing);
+	// If no neighbour passes, neither will the start, which lacks at least as much. Saving tests it anyway.
+	const start = neighbours.some(({ outcome }) => outcome === "passed")
+		? (await tester.prepare({ ...source, edits })).start
+		: null;
+	return { edits, neighbours, startPasses: start !== null && (await tester.test(start)).status === "passed" };
 }
 
 /** The design must come from the same task, because the lab's own faults change the duration of both. */

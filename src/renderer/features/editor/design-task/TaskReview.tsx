@@ -8,7 +8,7 @@ import { type FieldsProps, Group, inputProps, StartValues } from "./TaskFields.t
 
 const labels = strings.makeTask;
 
-export interface Review extends Pick<CallReply<"editor.tryTask">, "neighbours"> {
+export interface Review extends Pick<CallReply<"editor.tryTask">, "neighbours" | "startPasses"> {
 	/** The results hold while `testInputsOf` the form is this. */
 	readonly inputs: string;
 	/** The sentences of the faults that the test has cleared. */
@@ -41,6 +41,11 @@ export function TaskReview(props: ReviewProps): ReactElement {
 				{(form.hasDefaults || passing.some(({ id }) => id === defaultsId)) && (
 					<p className="make-task-warning">
 						<strong>{labels.defaultsPass}</strong> {labels.defaultsAdvice}
+					</p>
+				)}
+				{review.startPasses && (
+					<p className="make-task-warning">
+						<strong>{labels.startPasses}</strong> {labels.startAdvice}
 					</p>
 				)}
 				{passing.map(({ id, label }) => (

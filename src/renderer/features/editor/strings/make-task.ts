@@ -73,6 +73,8 @@ export const makeTaskStrings = {
 		"Each design differs only a little from your lab. This is a sample, so others may pass too." +
 		(hasPassing ? " If you mark one as wrong, Quorate looks for a fault that breaks it." : ""),
 	outcomes: { failed: "These failed the test", invalid: "These cannot run", untested: "These were not tested" },
+	startPasses: "The students' starting design passed too.",
+	startAdvice: "Before you save, mark it as wrong, or go back and give them less to start with.",
 	defaultsPass: "The default values solve this task.",
 	defaultsAdvice:
 		"With your lab's machines, students get full marks by emptying the open settings, and an empty field shows its default. Use other values in your lab, and add a fault that breaks the defaults.",
