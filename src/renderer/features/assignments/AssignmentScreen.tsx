@@ -57,7 +57,7 @@ export function AssignmentScreen(): ReactElement | null {
 				{assignment.deadline !== undefined && (
 					<p className="assignment-deadline">{describeDeadline(assignment.deadline)}</p>
 				)}
-				<AssignmentChanges assignment={assignment} />
+				{work !== null && <AssignmentChanges assignment={assignment} />}
 				{work === null || learner === null ? (
 					<StudentForm key={learner?.id} assignment={assignment} />
 				) : (

@@ -59,7 +59,7 @@ export const courseStrings = {
 			none: "Without a date, students can open it at once.",
 			inThePast: "This date is in the past.",
 		},
-		checking: "Checking the course…",
+		checking: "Checking the material…",
 		testing: (title: string) => `Comparing “${title}” with its runs…`,
 		untested: (title: string, reason: string) => `“${title}” could not be compared with its runs: ${reason}`,
 	},
