@@ -20,7 +20,7 @@ import { ProgramMarker, saveFailingRun } from "../../../src/main/marking/program
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
-import { inlineTester, makeTestAssignment } from "../../support/assignment.ts";
+import { inlineTester, makeTestAssignment, withoutSources } from "../../support/assignment.ts";
 import { CliProcess, type CliResult } from "../../support/cli-process.ts";
 import { counterCode, writeExercise } from "../../support/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
@@ -90,16 +90,17 @@ async function mark(out: string, markingPool: MarkOptions["pool"]): Promise<Read
 	return new Map(marking.records().results.map((result) => [result.student.name, result]));
 }
 
-test("only the key has the test seeds, neither file has the solution, and an assignment without programs keeps version 2", async () => {
+test("only the key has the test seeds, or the solution in its source, and an assignment without programs has no test seeds", async () => {
 	const [assignmentText, keyText] = ["assignment", "key"].map((kind) =>
 		readFileSync(folder.file(`rising-numbers.${kind}.json`), "utf8"),
 	) as [string, string];
-	const { firstTestSeed = 0, version } = readKey(keyText, "key");
-	expect([firstTestSeed >= 1_000_000, version]).toEqual([true, 6]);
+	const key = readKey(keyText, "key");
+	const { firstTestSeed = 0 } = key;
+	expect([firstTestSeed >= 1_000_000, key.assignment.version]).toEqual([true, 6]);
 	expect(assignmentText).not.toContain(String(firstTestSeed));
-	expect(assignmentText + keyText).not.toContain("secret");
+	expect(assignmentText + JSON.stringify(withoutSources(key))).not.toContain("secret");
 	const plain = await makeTestAssignment({ seeds: 1 });
-	expect([plain.version, plain.assignment.version, "firstTestSeed" in plain]).toEqual([6, 6, false]);
+	expect([plain.assignment.version, "firstTestSeed" in plain]).toEqual([6, false]);
 });
 
 test("quorate lessons reports starter code that passes, and a solution that fails", async () => {

@@ -2,9 +2,11 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { LabClient } from "../../../src/application/contract/client.ts";
 import { type Course, courseJson, readCourse } from "../../../src/application/course/course.ts";
+import { defaultPublication, type Publication } from "../../../src/application/course/publication.ts";
 import { installedCoursePath } from "../../../src/main/run/course-catalog.ts";
-import { CoursePlanner } from "../../../src/renderer/features/course/state/course-planner.ts";
 import { LessonTests } from "../../../src/renderer/features/course/state/lesson-tests.ts";
+import { publish } from "../../../src/renderer/features/teacher/state/publish.ts";
+import type { TeachingHost } from "../../../src/renderer/features/teacher/state/teaching.ts";
 import { uploadParts } from "../../../src/renderer/state/upload.ts";
 import { pingLesson } from "../../support/assignment.ts";
 import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
@@ -137,43 +139,41 @@ test("a course reports a claim that its lesson's run contradicts, until the less
 	expect(await problemsWith("count messageDelivered > 0")).toEqual([]);
 });
 
-test("a save that is cancelled, fails or is taken back leaves no edition, and keeps the ticks", async () => {
+type SaveOutcome = "saved" | "cancelled" | "download" | undefined;
+
+/** Publishes the library's only course, as the dialog does. */
+async function publishWith(
+	outcome: SaveOutcome,
+	{ confirmed = [] as string[], form = "file" as Publication["form"] } = {},
+): Promise<boolean> {
+	const host = { client, attempt: (call: unknown) => call, save: async () => outcome } as unknown as TeachingHost;
+	const item = (await client.call("teaching.list", {})).items[0]!;
+	const shown = (await client.call("coursePlans.check", { course: item.id })).rewordings.map(({ id }) => id);
+	return publish(host, { item, publication: { ...defaultPublication, form }, shown, confirmed });
+}
+
+test("a save that is cancelled or fails leaves no edition", async () => {
 	const author = new CourseAuthor(lab.folder);
 	const lastEdition = () => author.plans.lastEdition(author.course);
-	let outcome: "saved" | "cancelled" | "download" | undefined;
-	const planner = new CoursePlanner({ client, attempt: (call) => call, notify() {}, save: async () => outcome });
-	const check = () => client.call("coursePlans.check", { course: author.course });
-	const saveAs = async (next: typeof outcome): Promise<void> => {
-		outcome = next;
-		planner.store.set({ check: await check() });
-		return planner.save(author.course);
-	};
 	author.addLesson("quiz", quizLesson);
-	await saveAs("cancelled");
+	await publishWith("cancelled");
 	expect(lastEdition()).toBeUndefined();
-	await saveAs("saved");
+	await publishWith("saved");
 	const released = lastEdition();
-	await saveAs("cancelled");
+	await publishWith("cancelled");
 	expect(lastEdition()).toMatchObject({ edition: 1 });
 
 	author.addLesson("quiz", quizLesson.replace("] two", "] four"));
 	const unseen = client.call("coursePlans.publish", { course: author.course, shown: [], confirmed: [] });
 	await expect(unseen).rejects.toThrow("An option has just changed");
-	const { rewordings } = await check();
-	planner.store.set({ confirmed: rewordings.map(({ id }) => id) });
+	const { rewordings } = await client.call("coursePlans.check", { course: author.course });
+	const confirmed = rewordings.map(({ id }) => id);
 	for (const failure of ["cancelled", undefined] as const) {
-		await saveAs(failure);
+		await publishWith(failure, { confirmed });
 		expect(lastEdition()).toEqual(released);
 	}
-	await saveAs("download");
+	await publishWith("download", { confirmed });
 	expect(lastEdition()?.lessons[0]?.history?.formerOptions).toHaveProperty("majority");
-	await saveAs("download");
-	await planner.takeBack(planner.store.get().downloaded!);
-	expect(await check()).toMatchObject({ rewordings, lastEdition: 1 });
-	expect(planner.store.get().confirmed).toEqual(rewordings.map(({ id }) => id));
-	planner.store.set({ confirmed: [] });
-	await saveAs("saved");
-	expect(lastEdition()?.lessons[0]?.history?.formerOptions).toEqual({});
 });
 
 test.each([
@@ -181,11 +181,13 @@ test.each([
 	["download", true],
 	["cancelled", false],
 	[undefined, false],
-] as const)("after a package's save ends as %s, it has an edition and settings: %s", async (outcome, isMade) => {
-	const author = new CourseAuthor(lab.folder);
-	author.addLesson("quiz", quizLesson);
-	const planner = new CoursePlanner({ client, attempt: (call) => call, notify() {}, save: async () => outcome });
-	await planner.save(author.course, { areAnswersOff: true, platform: { reportsCompletion: false } });
-	expect(planner.store.get().showsSetup).toBe(isMade);
-	expect(author.plans.lastEdition(author.course) !== undefined).toBe(isMade);
-});
+] as const)(
+	"after a package's save ends as %s, it has an edition and its form is remembered: %s",
+	async (outcome, isMade) => {
+		const author = new CourseAuthor(lab.folder);
+		author.addLesson("quiz", quizLesson);
+		expect(await publishWith(outcome, { form: "platform" })).toBe(isMade);
+		expect(author.plans.lastEdition(author.course) !== undefined).toBe(isMade);
+		expect(author.plans.lastPublication(author.course).publication.form === "platform").toBe(isMade);
+	},
+);

@@ -56,12 +56,15 @@ function buildInput(
 	shownBlock: LessonBlock,
 	{ isMistake, choice }: { readonly isMistake: boolean; readonly choice: number },
 ): AnswerInput {
-	if ("options" in solvedBlock)
+	// An assignment shuffles the options.
+	if ("options" in solvedBlock && "options" in shownBlock)
 		return {
 			text: "",
 			chosen: solvedBlock.options
-				.flatMap((option, index) => (option.isRight !== isMistake ? [index] : []))
-				.slice(0, isMistake ? 1 : undefined),
+				.filter((option) => option.isRight !== isMistake)
+				.map((option) => shownBlock.options.findIndex(({ text }) => text === option.text))
+				.slice(0, isMistake ? 1 : undefined)
+				.toSorted((a, b) => a - b),
 		};
 	if (solvedBlock.kind === "order" && shownBlock.kind === "order")
 		return {

@@ -207,7 +207,7 @@ test("two windows on one marking folder see each other's marks, key corrections 
 	);
 	expect(secondWindow.view().records.marks[0]?.value.comment).toBe("Right");
 	firstWindow.correct({ question: "one-link/who", drop: true });
-	expect(secondWindow.open(key)).toHaveLength(1);
+	expect(secondWindow.open(key).relation).toBe("older");
 	await secondWindow.mark(options);
 	expect(secondWindow.view().changes[0]).toEqual({ student: "Student 1", before: 5, after: 3 });
 	firstWindow.correct(null);
