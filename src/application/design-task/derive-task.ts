@@ -6,9 +6,9 @@ import { composeDesign, formatLab, pick, readTask } from "../../shared/design/ta
 import { findTaskProblems } from "../../shared/design/task-check.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { compileLab } from "../../shared/lab/compile.ts";
+import { designLimits, designSchema } from "../../shared/lab/design-section.ts";
 import { type LabProblem, LabProblemsError } from "../../shared/lab/problems.ts";
 import { isProgramReference } from "../../shared/lab/program-references.ts";
-import { designLimits, designSchema } from "../../shared/lab/schema.ts";
 import { namesNodes } from "../../shared/lab/service-calls.ts";
 import { endInvariantsOf, type ServiceInfo } from "../../shared/lab/services.ts";
 import type { Plan } from "../../shared/plan/plan.ts";

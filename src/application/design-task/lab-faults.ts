@@ -6,7 +6,7 @@ import { formatLink, nodeName } from "../../shared/command/command-targets.ts";
 import { commandHead, joinWords } from "../../shared/command/command-verbs.ts";
 import { restPattern } from "../../shared/command/descriptors/partition.ts";
 import { placeholderPattern } from "../../shared/design/placements.ts";
-import { designLimits } from "../../shared/lab/schema.ts";
+import { designLimits } from "../../shared/lab/design-section.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import type { Episode, TimedFault } from "./lab-scenarios.ts";

@@ -3,7 +3,7 @@
 import { listMachines, type Machine, totalCost } from "../../shared/design/machines.ts";
 import { placeFault, randomDelayUsOf } from "../../shared/design/placements.ts";
 import { readTask } from "../../shared/design/task.ts";
-import { type DesignFile, designLimits } from "../../shared/lab/schema.ts";
+import { type DesignFile, designLimits } from "../../shared/lab/design-section.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { WrittenFault } from "../../shared/search/fault-kinds.ts";
 import type { DesignSummary } from "../../shared/search/search-spec.ts";

@@ -2,7 +2,7 @@
 import { parseScheduled } from "../command/command-grammar.ts";
 import { formatRule, parseRule } from "../command/command-rule.ts";
 import { QuorateError, required } from "../errors.ts";
-import { designLimits } from "../lab/schema.ts";
+import { designLimits } from "../lab/design-section.ts";
 import type { Plan } from "../plan/plan.ts";
 import { faultKindOf, type WrittenFault } from "../search/fault-kinds.ts";
 import { type Machine, serviceNameOf } from "./machines.ts";

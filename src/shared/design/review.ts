@@ -5,9 +5,9 @@
 import { joinWithAnd } from "../command/wording.ts";
 import { asMap, type PlainMap, type PlainValue } from "../encoding/plain-value.ts";
 import { required } from "../errors.ts";
+import { designLimits } from "../lab/design-section.ts";
 import { toLinkModel } from "../lab/hardware-settings.ts";
 import type { LabProblem, Path } from "../lab/problems.ts";
-import { designLimits } from "../lab/schema.ts";
 import type { LabSections } from "../lab/sections.ts";
 import { valueAt } from "../lab/shape.ts";
 import type { Topology } from "../lab/topology.ts";

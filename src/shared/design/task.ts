@@ -6,7 +6,7 @@ import { Document, isCollection, visit } from "yaml";
 import { asMap, type PlainMap, type PlainValue } from "../encoding/plain-value.ts";
 import { QuorateError } from "../errors.ts";
 import { type DefaultLab, readWithDefaults } from "../lab/compile.ts";
-import type { DesignFile } from "../lab/schema.ts";
+import type { DesignFile } from "../lab/design-section.ts";
 import { valueAt } from "../lab/shape.ts";
 import { buildTopology, type Topology } from "../lab/topology.ts";
 import { globMatches } from "../plan/plan-index.ts";

@@ -3,7 +3,7 @@
  * Published as resources/lab.schema.json by scripts/write-lab-schema.ts. Pure.
  */
 import { z } from "zod";
-import { labSchema } from "./schema.ts";
+import { labSchema } from "./file-schema.ts";
 import type { ServiceInfo } from "./services.ts";
 import { configJsonSchema, settingDefinitions } from "./settings-json-schema.ts";
 

@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { PlainValue } from "../codec.ts";
 import { type DetachedLab, detachFiles } from "../program/attached-files.ts";
 import { frameKeys } from "./drawing-section.ts";
-import { labSchema } from "./schema.ts";
+import { labSchema } from "./file-schema.ts";
 import { isConfigMap } from "./settings.ts";
 import { type FileSource, readSource } from "./source.ts";
 import { repairLabText } from "./text-repair.ts";

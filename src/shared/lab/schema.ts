@@ -1,17 +1,12 @@
 /**
- * The zod schemas of a lab file, by section. The published JSON Schema is generated from them, so editors and the
- * compiler agree; docs/reference/lab-format.md documents them. Semantic checks (known names, reachable nodes) are in
+ * The zod schemas of a lab file's sections, which file-schema.ts combines. The published JSON Schema is generated from
+ * them, so editors and the compiler agree; docs/reference/lab-format.md documents them. Semantic checks (known names, reachable nodes) are in
  * compile.ts. Pure.
  */
 import { z } from "zod";
-import { describeFormatLimit } from "../newer-format.ts";
 import { freePlayLimits } from "../plan/free-play.ts";
 import { drivesMax, nodesMax } from "../plan/plan.ts";
 import { normaliseQuantity } from "../text/typed-text.ts";
-import { drawingSchema } from "./drawing-section.ts";
-import { incidentSchema } from "./incident-section.ts";
-import { searchSchema } from "./search-section.ts";
-import { labTopics } from "./topics.ts";
 import {
 	bitsPerSecond,
 	bytes,
@@ -43,16 +38,24 @@ export const entriesMax = {
 } as const;
 export const scenarioLinesMax = 1_000;
 
-const yearUs = 365 * 86_400_000_000;
+export const yearUs = 365 * 86_400_000_000;
 const tooManyEntriesError = (count: number): { readonly error: string } => ({
 	error: `expected at most ${count} entries`,
 });
+
+export function listOf<Schema extends z.ZodType>(schema: Schema, countMax: number) {
+	return z.array(schema, { error: "expected a list" }).max(countMax, tooManyEntriesError(countMax));
+}
+
+export function section<Schema extends z.ZodType>(schema: Schema, name: keyof typeof entriesMax) {
+	return listOf(schema, entriesMax[name]);
+}
 
 /** What applies to an optional key without a value, for forms. It is no part of the JSON schema. */
 export const defaultTexts = z.registry<{ readonly text: string }>();
 
 /** Describes an optional key, and ends the description with its default. */
-function withDefault<Schema extends z.ZodType>(
+export function withDefault<Schema extends z.ZodType>(
 	schema: Schema,
 	{ help = "", text }: { readonly help?: string; readonly text: string },
 ): Schema {
@@ -89,7 +92,7 @@ const jitterSchema = z
 	)
 	.meta({ id: "jitter", description: "Random delay of each message, in addition to the latency." });
 
-const linkSettingsShape = {
+export const linkSettingsShape = {
 	latency: duration({ minUs: 1 }).optional().describe("Minimum travel time of a message; at least 1us."),
 	jitter: jitterSchema.optional(),
 	loss: ratio.optional().describe("Share of messages that are lost."),
@@ -236,7 +239,7 @@ export type NodeFile = z.output<typeof nodeSchema>;
 const linkEnd = z.union([target, z.array(target).min(1)], {
 	error: "expected a name, a pattern such as web-*, a @region, or a list of these",
 });
-const between = z.tuple([linkEnd, linkEnd], { error: "expected the two ends, such as [balancer, web-*]" });
+export const between = z.tuple([linkEnd, linkEnd], { error: "expected the two ends, such as [balancer, web-*]" });
 const linkShape = {
 	between: between.describe("The two ends. With a pattern, a @region or a list, every pair gets a link."),
 	...linkSettingsShape,
@@ -250,7 +253,7 @@ export type LinkFile = z.output<typeof linkSchema>;
 export const scenarioLine = z
 	.string({ error: "expected a line such as 6s crash web-3" })
 	.describe("A time and a command: 6s crash web-3. Or a hidden fault: 6s to 10s crash one of web-*.");
-const scenario = z
+export const scenario = z
 	.array(scenarioLine, { error: "expected a list of lines such as 6s crash web-3" })
 	.max(scenarioLinesMax, tooManyEntriesError(scenarioLinesMax));
 
@@ -261,7 +264,7 @@ export const checkSchema = fields({
 });
 
 const parameterShape = { name, title };
-const booleanSchema = z.boolean({ error: "expected true or false" });
+export const booleanSchema = z.boolean({ error: "expected true or false" });
 const numberExpected = { error: "expected a number" };
 /** A number or a percentage: `10%` is 0.1. */
 const anyNumber = z
@@ -384,129 +387,3 @@ export const cardSchema = fields({
 	experiment: sentence.optional().describe("The experiment to suggest in a run with these values and no variant."),
 }).describe("How a click on the lab's card starts free play.");
 export type CardFile = z.output<typeof cardSchema>;
-
-export const designLimits = {
-	machines: 24,
-	faults: 10,
-	faultCommands: 10,
-	placements: 600,
-	randomRunsDefault: 10,
-} as const;
-
-function listOf<Schema extends z.ZodType>(schema: Schema, countMax: number) {
-	return z.array(schema, { error: "expected a list" }).max(countMax, tooManyEntriesError(countMax));
-}
-
-const emptyListError = { error: "expected at least one entry" };
-
-const partSchema = fields({
-	id: id.describe("The name of the part in faults and links. New machines are named after it."),
-	title: title.describe("The name that students see."),
-	help: sentence.optional().describe("What such a machine does."),
-	cost: withDefault(wholeNumber(0, 1_000_000).optional(), { help: "The price of one machine.", text: "1" }),
-	max: wholeNumber(1, designLimits.machines).optional().describe("The most machines of this kind in a design."),
-	sole: sentence.optional().describe("What the report says if the crash of the only such machine breaks a design."),
-	node: nodeSchema
-		.pick({ role: true, cores: true, bootDelay: true, clock: true, disk: true, services: true })
-		.describe("The machine's role, cores, bootDelay, clock, disk and services, as for a node."),
-});
-
-const taskFaultSchema = fields({
-	shows: sentence.describe("The fault, as a sentence for students."),
-	commands: listOf(
-		z.string({ error: "expected a line such as 4s crash <machine>" }).max(1_000),
-		designLimits.faultCommands,
-	)
-		.min(1, emptyListError)
-		.describe("Lines as in a scenario, with placeholders for the machines."),
-});
-
-export const designSchema = fields({
-	budget: wholeNumber(1, 1_000_000).describe("The most that all machines together may cost."),
-	given: listOf(target, nodesMax)
-		.min(1, emptyListError)
-		.describe("Names or patterns of the nodes that are fixed, cost nothing and never fail, such as the users."),
-	parts: listOf(partSchema, 20).min(1, emptyListError).describe("The kinds of machine that a design may have."),
-	regions: listOf(name, entriesMax.regions)
-		.optional()
-		.describe("Each machine must be in one of these regions. Without them, it must be in none."),
-	settings: listOf(z.string().regex(/^[\w-]+\.\w+$/, { error: "expected a setting such as balancer.retries" }), 100)
-		.optional()
-		.describe("The settings that students may change on any node, such as balancer.retries."),
-	links: listOf(fields({ between, ...linkSettingsShape, latency: duration({ minUs: 1 }) }), 200)
-		.optional()
-		.describe("The links that students may add to their machines, with the values that these must have."),
-	faults: listOf(taskFaultSchema, designLimits.faults)
-		.min(1, emptyListError)
-		.describe("The faults to survive, the easiest first."),
-	advice: listOf(fields({ check: id, text: sentence }), entriesMax.checks)
-		.optional()
-		.describe("A list of check and text: what the report says if that check fails, unless a whole service was lost."),
-	randomRuns: withDefault(wholeNumber(0, 1_000).optional(), {
-		help: "Further runs, each with one of the faults at a random place and time.",
-		text: String(designLimits.randomRunsDefault),
-	}),
-	randomDelay: withDefault(duration().optional(), {
-		help: "In these runs, the fault begins up to this much later.",
-		text: "a tenth of the duration",
-	}),
-}).describe("Makes the lab a design task, in which students build the cluster.");
-export type DesignFile = z.output<typeof designSchema>;
-
-function section<Schema extends z.ZodType>(schema: Schema, name: keyof typeof entriesMax) {
-	return listOf(schema, entriesMax[name]);
-}
-
-/** The report of a problem adds the value that was found. */
-const formatError = ({ input }: { readonly input?: unknown }): string =>
-	typeof input === "number" && input > 1
-		? describeFormatLimit({ name: "lab format", versionMax: 1 })
-		: "expected the number 1, the only format";
-
-const headShape = {
-	format: z.literal(1, { error: formatError }).optional().describe("Version of the file format: 1."),
-	id: id.describe("The name of the lab in commands and files."),
-	version: withDefault(wholeNumber(1, 1_000_000).optional(), {
-		help: "Version of the lab; increase it when the lab changes.",
-		text: "1",
-	}),
-	title: title.describe("The heading of the lab."),
-	shows: sentence.describe("What the lab shows, in one sentence."),
-	topic: z
-		.enum(labTopics, { error: `expected one of ${labTopics.join(", ")}` })
-		.optional()
-		.describe("The topic of the lab on the page of labs. Without it: other labs."),
-	place: wholeNumber(1, 1_000).optional().describe("Position within the topic. Labs without it come last."),
-	duration: duration({ minUs: 1, maxUs: yearUs }).describe("Length of a run, in simulation time."),
-	exploreRaces: booleanSchema.optional().describe("The seed decides the order of events that happen at the same time."),
-};
-
-/** The top-level keys other than the sections. */
-export const headSchema = fields(headShape);
-export type HeadFile = z.output<typeof headSchema>;
-
-const sectionShape = {
-	parameters: section(parameterSchema, "parameters").optional().describe("Values that the user may set."),
-	regions: section(regionSchema, "regions").optional().describe("Locations, each with a switch of the same name."),
-	switches: section(switchSchema, "switches").optional().describe("Switches forward messages and run no services."),
-	nodes: section(nodeSchema, "nodes")
-		.min(1, { error: "expected at least one node" })
-		.describe("The computers of the cluster."),
-	links: section(linkSchema, "links").optional().describe("Connections between nodes, switches and regions."),
-	scenario: scenario.optional().describe("Commands with their times, such as 6s crash web-3."),
-	story: scenario.optional().describe("The same as scenario. Use only one of the two."),
-	checks: section(checkSchema, "checks").optional().describe("Conditions that a run must meet."),
-	variants: section(variantSchema, "variants").optional().describe("Versions of the lab with one change."),
-	search: searchSchema.optional(),
-	freePlay: freePlaySchema.optional(),
-	card: cardSchema.optional(),
-	design: designSchema.optional(),
-	incident: incidentSchema.optional(),
-	drawing: drawingSchema.optional(),
-};
-
-export const headKeys: readonly string[] = Object.keys(headShape);
-export const sectionKeys: readonly string[] = Object.keys(sectionShape);
-
-/** The whole file; source of the published JSON Schema. */
-export const labSchema = fields({ ...headShape, ...sectionShape }).describe("A Quorate lab");

@@ -7,7 +7,9 @@ import type { z } from "zod";
 import type { PlainValue } from "../codec.ts";
 import { asMap, isPlainMap, type PlainMap } from "../encoding/plain-value.ts";
 import { suggestionHint, unknownKeyHint } from "../text/nearest.ts";
+import { type DesignFile, designSchema } from "./design-section.ts";
 import { type DrawingFile, readDrawing } from "./drawing-section.ts";
+import { type HeadFile, headKeys, headSchema, sectionKeys } from "./file-schema.ts";
 import { type IncidentFile, incidentSchema } from "./incident-section.ts";
 import { checkParameters } from "./parameters.ts";
 import type { Path } from "./problems.ts";
@@ -15,14 +17,9 @@ import {
 	type CardFile,
 	cardSchema,
 	checkSchema,
-	type DesignFile,
-	designSchema,
 	entriesMax,
 	type FreePlayFile,
 	freePlaySchema,
-	type HeadFile,
-	headKeys,
-	headSchema,
 	linkSchema,
 	nodeSchema,
 	type ParameterFile,
@@ -30,7 +27,6 @@ import {
 	regionSchema,
 	scenarioLine,
 	scenarioLinesMax,
-	sectionKeys,
 	switchSchema,
 	type VariantFile,
 	variantCheckKeys,

@@ -4,8 +4,9 @@
  */
 import { isMap, isSeq } from "yaml";
 import type { PlainValue } from "../../../shared/codec.ts";
+import { headKeys, sectionKeys } from "../../../shared/lab/file-schema.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
-import { headKeys, nodeSchema, sectionKeys } from "../../../shared/lab/schema.ts";
+import { nodeSchema } from "../../../shared/lab/schema.ts";
 import { type LabGraph, readGraph } from "../lab-graph.ts";
 import type { TextChange } from "../model.ts";
 import { asList, isRawList, isRawMap, isSameValue, type Located, rawAt, withValue } from "../raw-data.ts";

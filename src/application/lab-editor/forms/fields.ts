@@ -3,9 +3,10 @@
  * Pure.
  */
 import type { PlainValue } from "../../../shared/codec.ts";
+import { headKeys } from "../../../shared/lab/file-schema.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
 import { isProgramReference } from "../../../shared/lab/program-references.ts";
-import { headKeys, scenarioLine } from "../../../shared/lab/schema.ts";
+import { scenarioLine } from "../../../shared/lab/schema.ts";
 import { effectiveType, type Setting, settingHelp } from "../../../shared/lab/settings.ts";
 import type { Catalogue, EntryKind, Field, FieldGroup, FieldType, Outline, OutlineEntry } from "../model.ts";
 import { asList, asMap, asText, rawAt } from "../raw-data.ts";

@@ -1,8 +1,9 @@
 /** Derives the keys, types and help texts of the lab format from its zod schemas, for forms and completion. Pure. */
 import { z } from "zod";
 import type { PlainValue } from "../../../shared/codec.ts";
+import { labSchema } from "../../../shared/lab/file-schema.ts";
 import type { Path } from "../../../shared/lab/problems.ts";
-import { defaultTexts, labSchema } from "../../../shared/lab/schema.ts";
+import { defaultTexts } from "../../../shared/lab/schema.ts";
 import type { FieldType } from "../model.ts";
 import { asMap, rawAt } from "../raw-data.ts";
 

@@ -4,7 +4,7 @@ import type { TaskEdits } from "../../../application/design-task/task-edits.ts";
 import { type Tick, ticked } from "../../../application/design-task/task-form.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";
-import { designLimits } from "../../../shared/lab/schema.ts";
+import { designLimits } from "../../../shared/lab/design-section.ts";
 import type { Neighbour, PreparedTask } from "../../log-queries/prepare-task.ts";
 import type { TaskTester } from "./task-tester.ts";
 
