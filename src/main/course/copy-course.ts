@@ -16,7 +16,7 @@ import { PlanFolder } from "./plan-folder.ts";
 const daysPerWeek = 7;
 const newId = (): string => randomBytes(8).toString("hex");
 
-/** The last class's feedback has revealed a secret seed. Without their lessons' sources, the seeds cannot be tested anew. */
+/** The last class's feedback has revealed a secret seed. Without their lessons' sources, the seeds cannot be retested. */
 async function withNewTestSeed(key: AssignmentKey, copies: WorkingCopies, tester: SeedTester): Promise<AssignmentKey> {
 	if (key.firstTestSeed === undefined) return key;
 	const cases = firstCases(key).flatMap((assigned, part) => {

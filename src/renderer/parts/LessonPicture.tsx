@@ -49,7 +49,7 @@ export function LessonPicture({ description, address, isInLink }: LessonPictureP
 				{picture}
 			</button>
 			{enlarged?.url === url && (
-				// biome-ignore lint/a11y/noStaticElementInteractions: it only keeps the dialog's events from its ancestors
+				// biome-ignore lint/a11y/noStaticElementInteractions: it only stops the propagation of the dialog's events
 				<span hidden onClick={stopPropagation} onKeyDown={stopPropagation}>
 					<Dialog
 						title={description || strings.app.picture}

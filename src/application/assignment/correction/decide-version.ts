@@ -58,7 +58,7 @@ function askAgain(key: AssignmentKey, { part, id }: QuestionInKey): AssignmentKe
 }
 
 /**
- * Answers are told apart by the edition of their lesson. So if the lesson has not changed since that version, a new
+ * Answers are distinguished by the edition of their lesson. So if the lesson has not changed since that version, a new
  * question needs a new edition.
  * @param position of the version, in the result of `editionsOfCase`
  */
