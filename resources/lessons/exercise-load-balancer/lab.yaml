@@ -15,7 +15,7 @@ nodes:
           backends: [web-1, web-2, web-3]
           until: 4s
           burstGap: 3ms
-          crashes: also-one-by-one
+          crashes: also-repeated
           outage: 12s
   - name: balancer
     role: balancer

@@ -37,8 +37,8 @@ const settings = [
 	{
 		key: "crashes",
 		label: "Crashes",
-		help: "Crashes during work hit requests that the backends have already begun. They catch programs that check the health before each request and retry too little. Crashes one by one also come while another backend is down, and need 9 s more. Each choice includes the earlier ones.",
-		type: { kind: "choice", choices: ["before-requests", "also-during-work", "also-one-by-one"] },
+		help: "Crashes during work hit requests that the backends have already begun. They catch programs that check the health before each request and retry too little. Crashes one by one also come while another backend is down, and need 9 s more. Repeated crashes hit one backend several times, and catch programs that leak a little on each timeout. Each choice includes the earlier ones.",
+		type: { kind: "choice", choices: ["before-requests", "also-during-work", "also-one-by-one", "also-repeated"] },
 		default: "before-requests",
 	},
 	{
@@ -56,6 +56,9 @@ const oneByOneChanges = 7;
 /** The share of the other runs in which a single request crashes one backend after another. */
 const atWorkRatio = 0.5;
 const atWorkRounds = 4;
+/** The share of the remaining runs in which one backend crashes again and again. */
+const repeatedRatio = 0.6;
+const repeatedCrashes = 4;
 /** The share of runs that have one long outage instead of the rounds. */
 const outageRatio = 0.15;
 /** Covers the time that the scenario needs to carry out a fault. */
@@ -161,6 +164,19 @@ function startJudge(ctx: NodeContext, config: ConfigOf<typeof settings>): Servic
 		}
 	}
 
+	/** Each crash leaves many requests to time out, so whatever a balancer forgets to release adds up on one backend. */
+	function* crashRepeatedly(): Task {
+		const crash = { backend: random.pick(backends), faults: new DrawnFaults(ctx) };
+		for (let count = 0; count < repeatedCrashes; count++) {
+			yield* sleepBetween(ctx, pause);
+			crash.faults.crash(crash.backend);
+			yield* ctx.sleep(marginUs, judgeTimer);
+			yield* visits.sendBurst();
+			yield* restart([crash]);
+		}
+		yield* visits.sendBurst();
+	}
+
 	function* boot(): Task {
 		const hasOutage = outageUs !== undefined && random.chance(outageRatio);
 		yield* visits.sendUntil(untilUs);
@@ -173,9 +189,10 @@ function startJudge(ctx: NodeContext, config: ConfigOf<typeof settings>): Servic
 			yield* sleepBetween(ctx, pause);
 			yield* crashAndRestart();
 		}
-		if (config.crashes !== "also-one-by-one") return;
+		if (config.crashes !== "also-one-by-one" && config.crashes !== "also-repeated") return;
 		if (random.chance(oneByOneRatio)) yield* changeOneByOne();
 		else if (random.chance(atWorkRatio)) yield* crashAtWork();
+		else if (config.crashes === "also-repeated" && random.chance(repeatedRatio)) yield* crashRepeatedly();
 	}
 
 	return { boot, on: visits.on };

@@ -85,6 +85,20 @@ export const loadBalancerPrograms: ExercisePrograms = {
 			],
 			explanation: waited,
 		},
+		"counts open requests, and forgets those that time out": {
+			program: [
+				["let turn = 0;", "const open = Object.fromEntries(backends.map((backend) => [backend, 0]));"],
+				[
+					"alive[turn++ % alive.length];",
+					"alive.reduce((best, other) => (open[other] < open[best] ? other : best));\nopen[backend]++;",
+				],
+				[
+					"if (reply.ok) return { result",
+					"if (reply.ok) open[backend]--;\nif (!reply.ok) dead.add(backend);\nelse return { result",
+				],
+			],
+			explanation: /web-\d got [01]\b/,
+		},
 		"never retries": {
 			program: [["tries < 8", "tries < 1"]],
 			explanation: /got error 11 \(no backend answers\), although web-\d was running all the time/,
