@@ -11,8 +11,9 @@ import {
 	programBlocksOf,
 	starterCode,
 } from "../../application/lesson/exercise.ts";
-import type { Lesson } from "../../application/lesson/lesson.ts";
+import type { Lesson, LessonStep } from "../../application/lesson/lesson.ts";
 import { fillPlaceholders } from "../../application/lesson/lesson-text.ts";
+import { stagesOf } from "../../application/lesson/stages.ts";
 import { labWithCode } from "../../engine/program-test/lab-with-code.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import { embeddedLab } from "../../engine/run/lab-text.ts";
@@ -28,8 +29,10 @@ const shippedPrefix = "exercise-";
 
 export interface Exercise extends Pick<ProgramBlock, "file" | "variant" | "parameters" | "levels"> {
 	readonly title: string;
-	/** The texts of the exercise's step, as Markdown. */
+	/** The texts of the exercise's step, or of all stages of a project, as Markdown. */
 	readonly description: string;
+	/** For a project: the selected stage, and the names that select each stage. */
+	readonly stage?: { readonly id: string; readonly names: readonly string[] };
 	/** With the starter code attached as `file`. For a design, the task. */
 	readonly lab: LabText;
 	readonly starter: string;
@@ -76,9 +79,39 @@ function describeLevels({ levels, file }: ProgramBlock): readonly string[] {
 	];
 }
 
+const textsOf = (blocks: LessonStep["blocks"]): readonly string[] =>
+	blocks.flatMap((block) => ("text" in block ? [block.text] : []));
+
+/** The texts of the block's step, up to the block itself. */
+function describeBlock({ steps }: Lesson, block: ProgramBlock): readonly string[] {
+	const blocks = steps.find((step) => step.blocks.includes(block))?.blocks ?? [];
+	return [...textsOf(blocks.slice(0, blocks.indexOf(block) + 1)), ...describeLevels(block)];
+}
+
+/** The steps of the stages, and those that only have text. */
+function describeStages(lesson: Lesson, stages: readonly ProgramBlock[]): readonly string[] {
+	return lesson.steps.flatMap(({ heading, blocks }) => {
+		const stage = stages.find((candidate) => blocks.includes(candidate));
+		if (stage !== undefined) return [`## ${heading}`, ...describeBlock(lesson, stage)];
+		return blocks.every(({ kind }) => kind === "text") ? [`## ${heading}`, ...textsOf(blocks)] : [];
+	});
+}
+
+/** Without an id: the only program, or the last stage of the only project. @throws QuorateError `usage` */
+function selectBlock(
+	lesson: Lesson,
+	{ lessonName, blockId }: { readonly lessonName: string; readonly blockId: string | undefined },
+): ProgramBlock {
+	const blocks = programBlocksOf(lesson.steps);
+	const block = blocks.findLast(({ id }) => blockId === undefined || id === blockId);
+	if (block !== undefined && (blockId !== undefined || stagesOf(lesson, block).length === blocks.length)) return block;
+	const names = blocks.map(({ id }) => `${lessonName}#${id}`);
+	throw new QuorateError("usage", `Name one program of "${lesson.title}": ${names.join(", ")}`);
+}
+
 /**
  * @param name `broadcast` for the lesson `exercise-broadcast`, a lesson's id, or a lesson file. `NAME#BLOCK` selects
- * one of several programs.
+ * one of several programs, or an earlier stage of a project.
  * @param language by default, the exercise's first
  * @throws QuorateError `lab-not-found`, `lab-invalid`, `usage`
  */
@@ -92,16 +125,8 @@ export function readExercise(name: string, library: string, language?: ProgramLa
 		throw new QuorateError("usage", `The lesson "${lesson.title}" has no program to write`, {
 			advice: `The exercises are: ${exerciseNames(library).join(", ")}.`,
 		});
-	const [block, ...others] = blocks.filter(({ id }) => blockId === undefined || id === blockId);
-	if (block === undefined || others.length > 0)
-		throw new QuorateError(
-			"usage",
-			`Name one program of "${lesson.title}": ${blocks.map(({ id }) => `${lessonName}#${id}`).join(", ")}`,
-		);
-	const stepBlocks = lesson.steps.find((step) => step.blocks.includes(block))?.blocks ?? [];
-	const texts = stepBlocks
-		.slice(0, stepBlocks.indexOf(block) + 1)
-		.flatMap((candidate) => ("text" in candidate ? [candidate.text] : []));
+	const block = selectBlock(lesson, { lessonName, blockId });
+	const stages = stagesOf(lesson, block);
 	if (isDesign(block) && language !== undefined)
 		throw new QuorateError(
 			"usage",
@@ -110,10 +135,13 @@ export function readExercise(name: string, library: string, language?: ProgramLa
 	const program = language === undefined ? block : requireLanguage(lesson, block, language);
 	const { file, variant, parameters, levels } = program;
 	const starter = starterCode(lesson, program);
-	const description = fillPlaceholders([...texts, ...describeLevels(program)].join("\n\n"), () => "…");
+	const texts = stages.length > 1 ? describeStages(lesson, stages) : describeBlock(lesson, block);
 	return {
 		title: lesson.title,
-		description,
+		description: fillPlaceholders(texts.join("\n\n"), () => "…"),
+		...(stages.length > 1 && {
+			stage: { id: block.id, names: stages.map(({ id }) => `${lessonName}#${id}`) },
+		}),
 		lab: isDesign(block)
 			? embeddedLab(block.lab, labTextOf(lesson, block))
 			: labWithCode(serviceTables, lesson, program, starter),

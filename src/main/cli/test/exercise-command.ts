@@ -50,6 +50,10 @@ function startExercise(
 	const files = isDesign(exercise) ? designFiles(exercise) : starterFiles(exercise);
 	const existingPaths = writeNewFiles(folder, files);
 	const library = flags.library === undefined ? [] : ["--library", flags.library];
+	const testCommand = (tested: string): string =>
+		joinShellWords([...ownCommand(), "test", join(folder, exercise.file), "--exercise", tested, ...library]);
+	const subject = isDesign(exercise) ? "design" : "program";
+	const testLines = exercise.stage?.names.map((stage, index) => `To test stage ${index + 1}: ${testCommand(stage)}`);
 	return [
 		exercise.title,
 		...[...files.keys()].map((path) =>
@@ -57,6 +61,6 @@ function startExercise(
 				? `  kept   ${join(folder, path)} (it already exists)`
 				: `  wrote  ${join(folder, path)}`,
 		),
-		`To test your ${isDesign(exercise) ? "design" : "program"}: ${joinShellWords([...ownCommand(), "test", join(folder, exercise.file), "--exercise", name, ...library])}`,
+		...(testLines ?? [`To test your ${subject}: ${testCommand(name)}`]),
 	];
 }

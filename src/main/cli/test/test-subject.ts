@@ -128,7 +128,8 @@ function exerciseTest(args: readonly string[], name: string, flags: TestFlags): 
 	if (isDesign(exercise)) return designTest(exercise, [file, "--exercise", name, ...library], flags);
 	const overrides = parseSpecOverrides(flags);
 	const fullSetup = prepareExerciseTest(exercise, file, overrides);
-	const title = `Testing ${file} against the exercise "${exercise.title}"`;
+	const stage = exercise.stage === undefined ? "" : `, stage ${exercise.stage.id}`;
+	const title = `Testing ${file} against the exercise "${exercise.title}"${stage}`;
 	const seedArguments = (levelId: string | undefined, seed: number): readonly string[] => [
 		file,
 		"--exercise",

@@ -2,11 +2,11 @@
 import type { ReactElement } from "react";
 import {
 	answeredProgram,
-	chosenLanguage,
 	languageNames,
 	languagesOf,
 	type ProgramBlock,
 } from "../../../application/lesson/exercise.ts";
+import { editorLanguage, isTouched } from "../../../application/lesson/stages.ts";
 import { languageOf, type ProgramLanguage } from "../../../shared/program/language.ts";
 import { useCapability } from "../../parts/capabilities.ts";
 import { strings } from "../../strings.ts";
@@ -15,14 +15,16 @@ import { useLesson, useLessonState } from "./context.ts";
 const labels = strings.workbench.languages;
 
 export const useChosenLanguage = (block: ProgramBlock): ProgramLanguage =>
-	useLessonState(({ work }) => chosenLanguage(block, work.blocks.get(block.id)));
+	useLessonState(({ lesson, work }) => editorLanguage(lesson, block, work));
 
 export function LanguageChoice({ block }: { readonly block: ProgramBlock }): ReactElement | null {
 	const controller = useLesson();
 	const chosen = useChosenLanguage(block);
 	const isAssigned = useLessonState((state) => state.isAssigned);
 	const answered = useLessonState(({ lesson, work }) =>
-		languageOf(answeredProgram(lesson, block, work.blocks.get(block.id)).file),
+		isTouched(work.blocks.get(block.id))
+			? languageOf(answeredProgram(lesson, block, work.blocks.get(block.id)).file)
+			: chosen,
 	);
 	const hasPython = useCapability("python");
 	// A student who began in Python elsewhere must still see which program counts.

@@ -8,6 +8,7 @@ import { requiredStepCount } from "../../../application/lesson/step-count.ts";
 import { FoldButton } from "../../parts/FoldButton.tsx";
 import { isFocusLost } from "../../parts/focus.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
+import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { Workbench } from "../workbench/Workbench.tsx";
 import { Goal } from "./blocks/Goal.tsx";
@@ -53,6 +54,7 @@ export function ProgramStep({ block }: { readonly block: ProgramBlock }): ReactE
 	useChosenLanguage(block);
 	const lesson = useLesson();
 	const source = lesson.codeSourceOf(block);
+	const isInherited = useStore(source.store, (state) => state.isInherited);
 	const description = (
 		<div className="lesson-words lesson-program-task">
 			<StepText />
@@ -81,9 +83,13 @@ export function ProgramStep({ block }: { readonly block: ProgramBlock }): ReactE
 				/>
 			</Suspense>
 		);
-	return (
-		<Workbench source={source} description={description} actions={actions} header={<LanguageChoice block={block} />} />
+	const header = (
+		<div>
+			<LanguageChoice block={block} />
+			{isInherited && <p className="lesson-inherited tone-warning">{strings.lesson.program.inherited}</p>}
+		</div>
 	);
+	return <Workbench source={source} description={description} actions={actions} header={header} />;
 }
 
 /** Whether the block is the open question or task. A program's long description is read from its top instead. */

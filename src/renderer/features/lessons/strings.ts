@@ -122,6 +122,7 @@ export const lessonStrings = {
 			passed: "Your program passes the test.",
 			passedEarlier: "Your program passed an earlier test. The rules may have changed, so test it again.",
 			marked: "Your code is kept. Your teacher tests it with other seeds.",
+			inherited: "This is your code from an earlier stage. It counts here once you edit, save or test it.",
 			levels: "Levels",
 			aboutLevels: "Each level that your program passes earns its share of the points. The last one is the full test.",
 			level: (title: string, share: string) => `${title} (${share})`,

@@ -16,6 +16,7 @@ import {
 import { lessonLimits } from "../../../../application/lesson/lesson.ts";
 import { foldLog } from "../../../../application/lesson/lesson-work.ts";
 import type { LessonCase } from "../../../../application/lesson/progress.ts";
+import { inheritedCode } from "../../../../application/lesson/stages.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { languageOf } from "../../../../shared/program/language.ts";
 import { Store } from "../../../state/store.ts";
@@ -32,6 +33,8 @@ const deletedCharsMin = 200;
 export interface ExerciseState extends CodeState {
 	/** Stored versions other than the current code, newest first. */
 	readonly earlierVersions: readonly string[];
+	/** The code is that of an earlier stage. The first edit, Save or Test makes it this stage's own. */
+	readonly isInherited: boolean;
 }
 
 export interface ExerciseSourceDependencies {
@@ -98,6 +101,7 @@ export class ExerciseSource implements CodeSource {
 			saveState: "saved",
 			saveError: "",
 			earlierVersions: [],
+			isInherited: false,
 		});
 		this.update();
 		this.closed.addEventListener("abort", () => clearTimeout(this.#pollTimer));
@@ -119,7 +123,9 @@ export class ExerciseSource implements CodeSource {
 	update(): void {
 		const { log, stored, error, isSaved } = this.#dependencies.journal;
 		const { id, file } = this.#block;
-		const code = currentCode(this.#lesson, this.#block, foldLog(log).blocks.get(id));
+		const work = foldLog(log);
+		const inherited = inheritedCode(this.#lesson, this.#block, work);
+		const code = inherited ?? currentCode(this.#lesson, this.#block, work.blocks.get(id));
 		// From the stored log, which has no intermediate texts of this tab's typing.
 		const versions = foldLog(stored).blocks.get(id)?.codeVersions[languageOf(file)].slice(0, -1) ?? [];
 		const earlierVersions = versions.filter((version) => version !== code && version !== this.#starterCode).reverse();
@@ -129,6 +135,7 @@ export class ExerciseSource implements CodeSource {
 			...(code !== this.#code && { files: new Map([[file, code]]) }),
 			...((before.length !== earlierVersions.length ||
 				before.some((version, index) => version !== earlierVersions[index])) && { earlierVersions }),
+			isInherited: inherited !== undefined,
 			saveState: error !== null ? "failed" : this.#isPreview ? "preview" : progress,
 			saveError: error?.message ?? "",
 		});
@@ -168,6 +175,7 @@ export class ExerciseSource implements CodeSource {
 	}
 
 	async editElsewhere(): Promise<string> {
+		await this.#replaceCode(this.#code, { keepsCurrent: false });
 		const path = await this.#syncCopy({ create: true });
 		this.#schedulePoll();
 		return path ?? "";
@@ -204,7 +212,7 @@ export class ExerciseSource implements CodeSource {
 	}
 
 	async #replaceCode(text: string, { keepsCurrent }: { readonly keepsCurrent: boolean }): Promise<void> {
-		if (text === this.#code) return;
+		if (text === this.#code && !this.store.get().isInherited) return;
 		const action = { kind: "code", block: this.#block.id, ...languageField(this.#block.file) } as const;
 		const kept: ActionLog =
 			keepsCurrent && this.#code !== this.#starterCode ? [{ ...action, text: this.#code, isKept: true }] : [];

@@ -17,13 +17,7 @@ import {
 import { buildPinActions } from "../../../../application/lesson/editions/layout.ts";
 import { resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
 import { deriveProgress } from "../../../../application/lesson/engine.ts";
-import {
-	chosenLanguage,
-	codeStatus,
-	inLanguage,
-	type ProgramBlock,
-	programBlocksOf,
-} from "../../../../application/lesson/exercise.ts";
+import { codeStatus, inLanguage, type ProgramBlock, programBlocksOf } from "../../../../application/lesson/exercise.ts";
 import { findCorrectSelection } from "../../../../application/lesson/marking.ts";
 import {
 	type BlockProgress,
@@ -35,6 +29,7 @@ import {
 	stepAt,
 } from "../../../../application/lesson/progress.ts";
 import { expectedKind, formatSelected, parseSelected } from "../../../../application/lesson/selection.ts";
+import { editorLanguage } from "../../../../application/lesson/stages.ts";
 import {
 	buildCommandActions,
 	buildPassedExerciseActions,
@@ -210,7 +205,7 @@ export class LessonController {
 			logStore: this.#logStore,
 			closed: this.#closing.signal,
 		};
-		const program = inLanguage(block, chosenLanguage(block, this.state.work.blocks.get(block.id)));
+		const program = inLanguage(block, editorLanguage(this.state.lesson, block, this.state.work));
 		const key = `${block.id} ${program.file}`;
 		const source = this.#codeSources.get(key) ?? new ExerciseSource(this.state, program, dependencies);
 		this.#codeSources.set(key, source);
