@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { testSpec } from "../../src/application/batch/test-spec.ts";
 import { compile } from "../../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
-import { type TestOutcome, testInTurn, waitsOf } from "../../src/main/maelstrom/test-run.ts";
+import { probeFailure, type TestOutcome, testInTurn } from "../../src/main/maelstrom/test-run.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { registry } from "../../src/os/registry.ts";
 import { messageWithCallers } from "../../src/shared/check/wait-note.ts";
@@ -12,6 +12,8 @@ import { type ExerciseName, exerciseLab, mistakeOf } from "./exercises/exercise-
 import { readKnownFailures } from "./exercises/known-failures.ts";
 import { withNode } from "./program-run.ts";
 import { python } from "./python-run.ts";
+
+const waitsOf = async (outcome: TestOutcome) => (await probeFailure(outcome)).waits;
 
 async function failedTest(
 	name: ExerciseName,

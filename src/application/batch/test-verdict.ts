@@ -5,6 +5,7 @@ import { joinWithAnd } from "../../shared/command/wording.ts";
 import { required } from "../../shared/errors.ts";
 import { failureSentence } from "../../shared/overview/failure-text.ts";
 import { pluralise } from "../../shared/plural.ts";
+import { splitExplanation } from "../../shared/program/judge-report.ts";
 import type { SearchFailure, SearchResult, SearchSpec } from "../../shared/search/search-spec.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { causeLines, causeNotes, failureHeadline } from "./cause-text.ts";
@@ -15,6 +16,12 @@ import type { TestVerdict } from "./verdict.ts";
 export type { TestVerdict };
 
 const withFullStop = (text: string): string => (/[.!?]$/.test(text) ? text : `${text}.`);
+
+/** A judge's evidence can end with a table. */
+function withCompleteReason(text: string): string {
+	const { reason, evidence } = splitExplanation(text);
+	return [withFullStop(reason), ...evidence].join("\n");
+}
 
 function failureVerdict(failure: SearchFailure): TestVerdict {
 	const { seed, commands, check, happened, expression, observed, evidence } = failure;
@@ -34,7 +41,7 @@ function failureVerdict(failure: SearchFailure): TestVerdict {
 	return {
 		...failed,
 		summary: `${when}. ${failureSentence(happened, failure)}`,
-		explanation: details.map(withFullStop).join(" "),
+		explanation: details.map(withCompleteReason).join(" "),
 	};
 }
 

@@ -20,6 +20,7 @@ import {
 } from "../../shared/encoding/schema.ts";
 import { controlMarks } from "../../shared/events/control-mark.ts";
 import { kind } from "../../shared/events/event-kind.ts";
+import { restartsMax } from "../../shared/overview/restart-text.ts";
 import { coneMessageSides, coneSides } from "../../shared/projection/causal-cone.ts";
 import { queryEntriesMax } from "../../shared/projection/latest-facts.ts";
 import { story, storySubject } from "../../shared/story/story.ts";
@@ -252,6 +253,13 @@ export const logCalls = {
 	"log.waits": {
 		request: z.strictObject({ runId, requests: citedRequestViews, untilUs: timeUs.nullable() }),
 		reply: z.strictObject({ notes: list(waitNote, waitNotesMax) }),
+	},
+	/** What the programs read from their disks after the last restarts before `untilUs`, or before the end. */
+	"log.restarts": {
+		request: z.strictObject({ runId, untilUs: timeUs.nullable() }),
+		reply: z.strictObject({
+			restarts: list(z.strictObject({ index: count, atUs: timeUs, text: text(100_000) }), restartsMax),
+		}),
 	},
 	"log.traces": {
 		/**

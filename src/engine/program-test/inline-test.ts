@@ -1,6 +1,6 @@
 /**
  * Tests a lab synchronously on the calling thread, for marking. Its only limits are counts, so every computer gets the
- * same verdict, which is also that of `findFailure` on a pool.
+ * same verdict. `findFailure` on a pool finds the same failure, but can describe it in a run with fewer faults.
  */
 
 import { testSpec } from "../../application/batch/test-spec.ts";
@@ -36,5 +36,6 @@ export function testInline(
 			`A lab with the service ${unlimited.service} cannot be marked, because its nodes may hang`,
 		);
 	const spec = levelSpec(testSpec(description.search, overrides), level);
-	return testVerdict(findFailureInline(context, prepareSearch(context, lab, spec)), spec);
+	const setup = { ...prepareSearch(context, lab, spec), keepsScenario: true } as const;
+	return testVerdict(findFailureInline(context, setup), spec);
 }

@@ -4,7 +4,8 @@
  */
 
 import { locateViolation } from "../../shared/check/violation.ts";
-import { isTest, type SearchProgress } from "../../shared/search/search-spec.ts";
+import { judgeInvariantName, splitExplanation } from "../../shared/program/judge-report.ts";
+import { isTest, reducedScenarioLinesMax, type SearchProgress } from "../../shared/search/search-spec.ts";
 import type { ServiceTables } from "../context.ts";
 import { type Fault, isMessageFault } from "../faults/fault.ts";
 import { timeLimitsOf } from "../faults/limits.ts";
@@ -58,6 +59,13 @@ interface Experiment {
 	isSameFailure(run: CheckedRun | null): boolean;
 }
 
+/** The scenario's faults that a failure needs. */
+interface Cause {
+	readonly kept: readonly ScenarioFault[];
+	/** Unset if the scenario has no other faults. */
+	readonly experiment?: Experiment;
+}
+
 class CauseFinder {
 	readonly #services: ServiceTables;
 	readonly #found: Candidate;
@@ -80,17 +88,27 @@ class CauseFinder {
 
 	/** @returns null if the shrunk run, which was stopped at its failure, goes over the event limit later */
 	*explain(): Trials<Finding | null> {
-		const kept = yield* this.#withinBudget(this.#experiments());
+		const needed = yield* this.#withinBudget(this.#experiments());
 		const run = yield* this.#wholeRun();
 		if (run === null) return null;
 		const { faults } = this.#best;
-		const cause = kept && [...faults.map((added) => ({ added })), ...kept.map((scenario) => ({ scenario }))];
-		const drawnFaults = this.#found.faults.length;
-		return describeFailure(this.#services, this.#setup, { ...this.#found, faults, run }, { drawnFaults, cause });
+		const cause = needed && [...faults.map((added) => ({ added })), ...needed.kept.map((scenario) => ({ scenario }))];
+		const reported = { ...this.#found, faults, run, ...(needed && (yield* this.#rerunWithOnly(needed))) };
+		return describeFailure(this.#services, this.#setup, reported, { drawnFaults: this.#found.faults.length, cause });
 	}
 
-	/** @returns the scenario's faults that the failure needs */
-	*#experiments(): Trials<readonly ScenarioFault[] | undefined> {
+	/** The evidence of a test must not show faults that its report calls needless. @returns null to report the whole run */
+	*#rerunWithOnly({ kept, experiment }: Cause): Trials<Pick<Candidate, "run" | "story"> | null> {
+		const { spec, plan, design, isWorkload = false, keepsScenario = false } = this.#setup;
+		const isWholeRunNeeded = isWorkload || keepsScenario || design !== undefined || plan.hiddenFaults !== undefined;
+		if (experiment === undefined || !isTest(spec) || isWholeRunNeeded) return null;
+		const { stop: _stop, ...trial } = experiment.trialOf(kept);
+		if (trial.story === undefined || trial.story.length > reducedScenarioLinesMax) return null;
+		const run = yield* this.#runs.one(trial);
+		return run !== null && this.#violationText(run) !== undefined ? { run, story: trial.story } : null;
+	}
+
+	*#experiments(): Trials<Cause | undefined> {
 		// Short runs shrink faster, and a shrunk run can fail sooner.
 		yield* this.#shorten();
 		do yield* this.#shrink();
@@ -212,7 +230,7 @@ class CauseFinder {
 		}
 	}
 
-	*#findCause(whole: CheckedRun): Trials<readonly ScenarioFault[]> {
+	*#findCause(whole: CheckedRun): Trials<Cause> {
 		const { plan } = this.#setup;
 		const { check } = this.#found;
 		const observed = this.#violationText(whole) ?? "";
@@ -224,7 +242,7 @@ class CauseFinder {
 			return check.invariant === null || violationPattern(text, plan) === violationPattern(observed, plan);
 		};
 		const trial = this.#trial(this.#best.faults, this.#horizonUs());
-		if (!(whole.firedStory ?? plan.story).some(({ atUs }) => atUs < failedByUs)) return [];
+		if (!(whole.firedStory ?? plan.story).some(({ atUs }) => atUs < failedByUs)) return { kept: [] };
 		const fired = whole.firedStory === undefined ? [] : [{ ...trial, story: whole.firedStory }];
 		const unsplit = fired[yield* this.#runs.firstIndex(fired, isSameFailure)]?.story ?? plan.story;
 		const story = splitSharedRestarts(unsplit, plan, this.#services.registry);
@@ -236,7 +254,8 @@ class CauseFinder {
 			isSameFailure,
 		};
 		const fewest = yield* this.#minimise(experiment);
-		return (yield* this.#matchSingleFault(experiment, fewest)) ?? (yield* this.#matchNodes(experiment, fewest));
+		const kept = (yield* this.#matchSingleFault(experiment, fewest)) ?? (yield* this.#matchNodes(experiment, fewest));
+		return kept.length === all.length ? { kept } : { kept, experiment };
 	}
 
 	#minimise({ candidates, trialOf, isSameFailure }: Experiment): Trials<readonly ScenarioFault[]> {
@@ -294,6 +313,12 @@ export function shrinkingProgress({ seed, check, faults }: Candidate): SearchPro
 	return { phase: faults.length === 0 ? "explaining" : "shrinking", done: 0, total: faults.length, found };
 }
 
+/** Such a judge aims the scenario's faults and counts on them, so a run without some of them would prove nothing. */
+function hasJudgeEvidence({ check, faults }: Candidate, { failure }: Finding): boolean {
+	const isJudged = check.invariant === judgeInvariantName && faults.length === 0;
+	return isJudged && splitExplanation(failure.observed).evidence.length > 0;
+}
+
 /** @throws QuorateError `usage` if the failure does not repeat */
 export function* explainFailure(services: ServiceTables, setup: SearchSetup, found: Candidate): Trials<Finding> {
 	const step = {
@@ -306,7 +331,7 @@ export function* explainFailure(services: ServiceTables, setup: SearchSetup, fou
 	const unshrunk = describeFailure(services, setup, { ...found, run });
 	// The printed command of a workload's failure takes a single run.
 	const isRepetition = setup.isWorkload === true && setup.space.kinds.length === 0 && setup.spec.story.length > 0;
-	return isRepetition
+	return isRepetition || hasJudgeEvidence(found, unshrunk)
 		? unshrunk
 		: ((yield* new CauseFinder(services, setup, found, unshrunk.reported.run).explain()) ?? unshrunk);
 }

@@ -42,6 +42,8 @@ export interface Candidate {
 	readonly faults: readonly Fault[];
 	/** The whole run with these faults, unless the seed's result comes from a file. */
 	readonly run?: CheckedRun | undefined;
+	/** Replaces the scenario in that run. */
+	readonly story?: readonly ScheduledCommand[] | undefined;
 }
 
 export type NeededFault = { readonly added: Fault } | { readonly scenario: ScenarioFault };
@@ -52,6 +54,8 @@ export interface ReportedRun {
 	readonly setup: SearchSetup;
 	readonly seed: number;
 	readonly faults: readonly Fault[];
+	/** Replaces the scenario. */
+	readonly story?: readonly ScheduledCommand[] | undefined;
 	readonly run: CheckedRun;
 }
 
@@ -174,7 +178,7 @@ export function describeFailure(
 	}: { readonly drawnFaults?: number; readonly cause?: readonly NeededFault[] | undefined } = {},
 ): Finding {
 	const { plan, spec, design } = setup;
-	const { seed, faults, run } = found;
+	const { seed, faults, story, run } = found;
 	const check = earliestFailed(setup, found);
 	const verdict = violationIn(run ?? null, check);
 	if (run === undefined || verdict === undefined)
@@ -183,7 +187,9 @@ export function describeFailure(
 		});
 	const { when } = parseCheck(check.expression, plan);
 	const needed = cause ?? faults.filter(({ atUs }) => atUs <= failureTimeUs(run, check)).map((added) => ({ added }));
-	const commands = [...(run.firedStory ?? plan.story), ...faults.map(commandOf)].sort((a, b) => a.atUs - b.atUs);
+	const commands = [...(story ?? run.firedStory ?? plan.story), ...faults.map(commandOf)].sort(
+		(a, b) => a.atUs - b.atUs,
+	);
 	const listed = withOneStart(
 		needed.map((fault) => listFault(fault, when, setup, commands)).sort((a, b) => a.atUs - b.atUs),
 		when,
@@ -205,6 +211,7 @@ export function describeFailure(
 		atUs: evidence?.atUs ?? run.untilUs,
 		eventIndex: evidence?.index ?? null,
 		commands: faults.map(scheduledFaultLine),
+		...(story !== undefined && { reducedScenario: story.map(scenarioLine) }),
 		...(userCommands(spec).length > 0 && { hasUserCommands: true }),
 		drawnFaults,
 		cause: {
@@ -220,7 +227,7 @@ export function describeFailure(
 		}),
 		digest: run.digest,
 	};
-	return { failure, reported: { setup, seed, faults, run } };
+	return { failure, reported: { setup, seed, faults, ...(story && { story }), run } };
 }
 
 /** The result of a search that has ended. */

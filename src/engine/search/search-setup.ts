@@ -60,6 +60,8 @@ export interface SearchSetup extends SeedSetup {
 	readonly warnings: readonly string[];
 	/** Earlier releases can have other results because of these. */
 	readonly corrections: readonly Correction[];
+	/** The report describes a run with the whole scenario, because a mark stores only the seed and the added faults. */
+	readonly keepsScenario?: true;
 	/** The same test with requests only until shortly after this time; null if that saves little. */
 	readonly shorten?: (failedUs: number) => SearchSetup | null;
 }
@@ -179,7 +181,7 @@ function selectKinds(
 	checks: readonly WatchedCheck[],
 	targets: SearchTargets,
 ): readonly FaultKind[] {
-	if (spec.withoutAddedFaults === true) return [];
+	if (spec.withoutAddedFaults === true && (isTest(spec) || spec.kinds.length === 0)) return [];
 	if (spec.kinds.length > 0) return spec.kinds;
 	const invariants = checks.flatMap(({ invariant }) => invariant ?? []);
 	const kinds = isTest(spec) ? testKinds(invariants) : toleratedKinds(services, invariants, targets);

@@ -43,7 +43,7 @@ export interface CheckedRun {
 
 interface RunOptions {
 	/** Replaces the scenario. */
-	readonly story?: readonly ScheduledCommand[];
+	readonly story?: readonly ScheduledCommand[] | undefined;
 	/** Stops the run at this time, or as soon as this check has failed for good. */
 	readonly stop?: { readonly atUs: number; readonly check: string } | undefined;
 	/** Follows the checks and the rules. Not for faults that are drawn during the run, which that would disturb. */

@@ -10,11 +10,17 @@ import type { SearchFailure, SearchSpec } from "../../shared/search/search-spec.
 import { LabRun } from "../run/lab-run.ts";
 import { defaultTask, newSession } from "../run/options.ts";
 
-type RunToSave = Pick<SearchFailure, "seed" | "commands" | "check" | "isAddedInvariant">;
+type RunToSave = Pick<SearchFailure, "seed" | "commands" | "check" | "isAddedInvariant" | "reducedScenario">;
 
 /** With the failure's seed, these give the failing run. */
-export function failureOverrides(spec: SearchSpec, { commands, check, isAddedInvariant }: RunToSave): LabOverrides {
-	return { ...labOverridesOf(spec), story: [...spec.story, ...commands], invariants: isAddedInvariant ? [check] : [] };
+export function failureOverrides(spec: SearchSpec, failure: RunToSave): LabOverrides {
+	const { commands, check, isAddedInvariant, reducedScenario } = failure;
+	return {
+		...labOverridesOf(spec),
+		...(reducedScenario !== undefined && { withoutScenario: true }),
+		story: [...(reducedScenario ?? spec.story), ...commands],
+		invariants: isAddedInvariant ? [check] : [],
+	};
 }
 
 export interface SaveTarget {

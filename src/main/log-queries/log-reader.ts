@@ -43,7 +43,9 @@ import type { PastNodes, RerunSource } from "../run/past-nodes.ts";
 import { prepareFork, requireReproducible } from "../run/session-fork.ts";
 import { prepareRerun } from "../run/session-rerun.ts";
 import { readShownStory } from "../run/stories.ts";
+import { findRestarts } from "../run/waits/find-restarts.ts";
 import { findWaits } from "../run/waits/find-waits.ts";
+import type { FailedRun } from "../run/waits/probed-run.ts";
 import { copySession } from "../session-store/copy.ts";
 import type { LogLocation, OpenLog } from "../session-store/log-location.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
@@ -187,11 +189,13 @@ export class LogReader {
 			return { timers: (await this.#pastNodes(location).timersAt(source, atUs ?? Number.POSITIVE_INFINITY)) ?? [] };
 		},
 		"log.requests": ({ location, request }, hooks) => readRequests(this.#scanContext(location, hooks), request),
-		"log.waits": async ({ location, request }, { yieldControl }) => {
-			const { session, branch } = this.#logs.open(location);
-			if (changedPartNames(session, this.#registry).length > 0) return { notes: [] };
-			const run = { plan: session.plan, seed: session.header.seed, commands: externalCommands(session, branch) };
-			return { notes: await findWaits({ ...run, endUs: session.head(branch).untilUs, yieldControl }, request) };
+		"log.waits": async ({ location, request }, hooks) => {
+			const run = this.#repeatableRun(location, hooks);
+			return { notes: run === null ? [] : await findWaits(run, request) };
+		},
+		"log.restarts": async ({ location, request }, hooks) => {
+			const run = this.#repeatableRun(location, hooks);
+			return { restarts: run === null ? [] : await findRestarts(run, request.untilUs) };
 		},
 		"log.traces": async ({ location, request }, hooks) => {
 			requireValidRange(request);
@@ -406,6 +410,14 @@ export class LogReader {
 
 	#rerunSource(location: LogLocation, hooks: QueryHooks): RerunSource {
 		return { ...this.#scanContext(location, hooks), flushedUs: location.flushedUs };
+	}
+
+	/** Null if a part of the simulator has changed since the run. */
+	#repeatableRun(location: LogLocation, { yieldControl }: QueryHooks): FailedRun | null {
+		const { session, branch } = this.#logs.open(location);
+		if (changedPartNames(session, this.#registry).length > 0) return null;
+		const run = { plan: session.plan, seed: session.header.seed, commands: externalCommands(session, branch) };
+		return { ...run, endUs: session.head(branch).untilUs, yieldControl };
 	}
 
 	/** Advances the state index to `atUs`, in slices. */

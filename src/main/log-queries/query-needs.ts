@@ -43,6 +43,7 @@ export const queryNeeds: { readonly [Name in QueryName]: TaskDeclaration<QueryPa
 	"log.turningPoints": withFiles,
 	"log.view": withFiles,
 	"log.waits": withFiles,
+	"log.restarts": withFiles,
 	"log.xray": withFiles,
 
 	// Sessions and batches

@@ -13,16 +13,17 @@ import type { SearchSetup } from "../../engine/search/search-setup.ts";
 import { addSeed, nothingTried, sumByKind } from "../../engine/search/search-tally.ts";
 import { type CheckedRun, checkedRun, failedVerdicts, overEventLimit } from "../../engine/search/seed-search.ts";
 import { serviceTables } from "../../os/registry.ts";
-import { citationsOfDelay } from "../../shared/check/violation.ts";
+import { citationsOfDelay, locateViolation } from "../../shared/check/violation.ts";
 import type { WaitNote } from "../../shared/check/wait-note.ts";
 import { assert, required } from "../../shared/errors.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
+import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import { scheduledFaultLine } from "../../shared/search/fault-kinds.ts";
 import type { SearchResult, SeedResult } from "../../shared/search/search-spec.ts";
 import { runHeadless } from "../batch/headless-executor.ts";
 import type { SearchOutcome } from "../batch/search.ts";
 import { type SaveTarget, saveFailure } from "../batch/search-session.ts";
 import type { Interference, ProcessRecording } from "../processes/record-processes.ts";
+import { findRestarts } from "../run/waits/find-restarts.ts";
 import { findWaits } from "../run/waits/find-waits.ts";
 import { verdictsDespite } from "./interference.ts";
 
@@ -31,6 +32,8 @@ export interface ObservedRun {
 	readonly setup: SearchSetup;
 	readonly seed: number;
 	readonly faults: readonly Fault[];
+	/** Replaces the scenario. */
+	readonly story?: readonly ScheduledCommand[] | undefined;
 	/** Null if the run has too many events, or was aborted. */
 	readonly checked: CheckedRun | null;
 	readonly summary: RunSummary;
@@ -64,13 +67,18 @@ interface RunHooks {
 	readonly watch?: WatchRun | undefined;
 }
 
+type ObserveOptions = RunHooks & Pick<ObservedRun, "story">;
+
 async function observe(
 	setup: SearchSetup,
 	seed: number,
 	planned: PlannedRun,
-	{ record, watch }: RunHooks,
+	{ record, watch, story }: ObserveOptions,
 ): Promise<ObservedRun> {
-	const sequence = checkedRun(serviceTables, setup, seed, planned, { hasKnownFaults: setup.isWorkload === true });
+	const sequence = checkedRun(serviceTables, setup, seed, planned, {
+		story,
+		hasKnownFaults: setup.isWorkload === true,
+	});
 	const start = sequence.next();
 	assert(start.done !== true, "a checked run yields one run");
 	const { plan, observers } = start.value;
@@ -126,19 +134,26 @@ export async function observeResult(
 	{ result, run }: TestOutcome,
 	{ includesOverLimit, watch }: RepeatOptions,
 ): Promise<TestOutcome> {
-	if (run !== null && watch !== undefined) await observe(run.setup, run.seed, replayOf(run.faults), { watch });
+	if (run !== null && watch !== undefined)
+		await observe(run.setup, run.seed, replayOf(run.faults), { watch, story: run.story });
 	const { status, seed } = testVerdict(result, setup.spec);
 	if (status !== "overLimit" || seed === null || !includesOverLimit) return { result, run };
 	return { result, run: await observe(setup, seed, firstRunOfSeed(setup, seed), { watch }) };
 }
 
-/** Where the programs of the reported run wait when it fails. */
-export async function waitsOf({ result, run }: TestOutcome): Promise<readonly WaitNote[]> {
+/** What only a rerun shows of a failure: where the programs wait, and what they read from their disks after a restart. */
+export async function probeFailure({
+	result,
+	run,
+}: TestOutcome): Promise<{ readonly waits: readonly WaitNote[]; readonly restarts: readonly string[] }> {
 	const verdict = run?.checked?.verdicts.find(({ id }) => id === result.failure?.check);
-	if (run?.checked == null || verdict === undefined) return [];
-	const start = checkedRun(serviceTables, run.setup, run.seed, replayOf(run.faults)).next();
+	if (run?.checked == null || verdict === undefined) return { waits: [], restarts: [] };
+	const start = checkedRun(serviceTables, run.setup, run.seed, replayOf(run.faults), { story: run.story }).next();
 	assert(start.done !== true, "a checked run yields one run");
-	return findWaits({ ...start.value, endUs: run.checked.untilUs }, citationsOfDelay(verdict));
+	const failed = { ...start.value, endUs: run.checked.untilUs };
+	const waits = await findWaits(failed, citationsOfDelay(verdict));
+	const restarts = await findRestarts(failed, locateViolation(verdict)?.atUs ?? null);
+	return { waits, restarts: restarts.map(({ text }) => text) };
 }
 
 /** Leaves out the undecided invariants that the lab does not check. */

@@ -21,6 +21,7 @@ import type { Telling } from "../../shared/overview/narration.ts";
 import { toOccurrence } from "../../shared/overview/occurrence-list.ts";
 import { longLabelCharsMax, type Occurrence } from "../../shared/overview/turning-point.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
+import { splitExplanation } from "../../shared/program/judge-report.ts";
 
 function isViolatedByOneEvent({ subject, operator, when }: Check): boolean {
 	if (when.isLastOnly === true) return false;
@@ -156,7 +157,7 @@ export class CheckViolations implements EventObserver {
 		const telling = {
 			...failureOf(failureOnsetText(verdict, this.#plan, serviceProfiles), checkPlan),
 			topic: "failed checks",
-			detail: isInvariant ? `: ${first.text}` : "",
+			detail: isInvariant ? `: ${splitExplanation(first.text).reason}` : "",
 		};
 		return [toOccurrence(telling, { index: first.index, atUs: first.atUs, node: -1, name: "" })];
 	}

@@ -3,6 +3,7 @@ import { count, type Infer, list, text, timeUs, z } from "../encoding/schema.ts"
 import { faultKinds, writtenFault } from "./fault-kinds.ts";
 
 export const searchLimits = { seeds: 1_000_000, faults: 200 } as const;
+export const reducedScenarioLinesMax = 500;
 export const searchDefaults = { seeds: 200, faultsMax: 100 } as const;
 
 export const searchSpec = z.strictObject({
@@ -23,7 +24,7 @@ export const searchSpec = z.strictObject({
 	checks: list(text(200), 1_000),
 	/** Empty: the usual kinds that are inside the fault models of the checked invariants. */
 	kinds: list(z.enum(faultKinds), faultKinds.length),
-	/** Runs each seed once with the scenario alone, whatever `kinds` says. */
+	/** Runs each seed once with the scenario alone. A search does so only if `kinds` is empty. */
 	withoutAddedFaults: z.boolean().optional(),
 	/** Targets such as `server-*` or `role:web`. Empty: all nodes except clients. */
 	nodes: list(text(1_000), 1_024),
@@ -175,6 +176,11 @@ export const searchFailure = z.strictObject({
 	eventIndex: count.nullable(),
 	/** The added faults of the run, as scenario lines. Empty if the check fails without an added fault. */
 	commands: list(text(100_000), searchLimits.faults),
+	/**
+	 * Set if the reported run has these lines in place of the scenario and the user's commands: only the faults that the
+	 * failure needs.
+	 */
+	reducedScenario: list(text(100_000), reducedScenarioLinesMax).optional(),
 	/** Set if the run also has commands that the user gave, whether the failure needs them or not. */
 	hasUserCommands: z.boolean().optional(),
 	/** The number of faults before shrinking. */

@@ -26,8 +26,14 @@ const pool = {
 
 async function verdictOf(lab: LabText, overrides: Partial<SearchSpec> = {}): Promise<TestVerdict> {
 	const spec = testSpec(describeLab(lab.text).search, overrides);
-	const verdict = testVerdict(await findFailure(prepareSearch(engineContext, lab, spec), { pool }), spec);
-	expect(testInline(engineContext, lab, overrides)).toEqual(verdict);
+	const result = await findFailure(prepareSearch(engineContext, lab, spec), { pool });
+	const verdict = testVerdict(result, spec);
+	// The pool describes a run with only the needed faults, so its values and times can differ.
+	const { explanation: _, ...found } = verdict;
+	const isReduced = result.failure?.reducedScenario !== undefined;
+	expect(testInline(engineContext, lab, overrides)).toEqual(
+		isReduced ? { ...found, explanation: expect.any(String) } : verdict,
+	);
 	return verdict;
 }
 

@@ -12,12 +12,12 @@ import { requireFileType } from "../../files/file-type.ts";
 import { isTraced, RunTrace } from "../../maelstrom/run-trace.ts";
 import {
 	observeResult,
+	probeFailure,
 	saveRun,
 	type TestOutcome,
 	testInTurn,
 	toTestOutcome,
 	type WatchRun,
-	waitsOf,
 } from "../../maelstrom/test-run.ts";
 import { engineContext } from "../../run/engine-context.ts";
 import { requireNewSessionPath } from "../../run/session-file.ts";
@@ -184,7 +184,7 @@ async function reportOutcome(test: Test, { result, run }: TestOutcome, execution
 		} else if (save !== undefined && result.status === "cancelled")
 			terminal.note("Nothing was saved, because the test stopped before it had a run to report.");
 		report = { ...report, picture: await writePicture(report.anomaly, flags, terminal) };
-		if (!execution.interruption.signal.aborted) report = { ...report, waits: await waitsOf({ result, run }) };
+		if (!execution.interruption.signal.aborted) report = { ...report, ...(await probeFailure({ result, run })) };
 	} finally {
 		// A full disk must not cost the result of a long test.
 		if (!json) print(testReportLines(report, context));

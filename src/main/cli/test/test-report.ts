@@ -11,6 +11,7 @@ import type { AnomalyExcerpt } from "../../../shared/check/anomaly-excerpt.ts";
 import { type WaitNote, waitNoteText } from "../../../shared/check/wait-note.ts";
 import { levelsBefore } from "../../../shared/design/levels.ts";
 import { pluralise } from "../../../shared/plural.ts";
+import { splitExplanation } from "../../../shared/program/judge-report.ts";
 import type { Latencies } from "../../../shared/service/history-meter.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { formatDurationText, formatMilliseconds, formatNearestMs } from "../../../shared/time-text.ts";
@@ -48,6 +49,8 @@ export interface TestReport extends Pick<TestVerdict, "status" | "summary" | "ex
 	readonly followed: readonly string[];
 	/** Where the handler of an unanswered request waits, and the exceptions that nothing has read. */
 	readonly waits: readonly WaitNote[];
+	/** What the programs read from their disks after the last restarts before the failure. */
+	readonly restarts: readonly string[];
 	readonly errors: readonly NodeError[];
 	/** Another way to run the program that avoids the first error. */
 	readonly hint: string | null;
@@ -152,7 +155,11 @@ function reasonLines(report: TestReport): readonly string[] {
 			...labelled("why", anomalySentences(anomaly)),
 		];
 	}
-	return labelled(status === "passed" || isOnlyOverBudget(report) ? "faults" : "reason", optional(explanation));
+	const { reason, evidence } = splitExplanation(explanation);
+	return [
+		...labelled(status === "passed" || isOnlyOverBudget(report) ? "faults" : "reason", optional(reason)),
+		...labelled("evidence", evidence),
+	];
 }
 
 /** Where to see more of a failure. */
@@ -202,6 +209,7 @@ export function testReportLines(report: TestReport, context: ReportContext): rea
 		...labelled("lag", status === "failed" && report.lag !== null ? [certainFailureText] : []),
 		...labelled("requests", historyLines(checks)),
 		...labelled("followed", report.followed),
+		...labelled("restarts", report.restarts),
 		...labelled("unread", report.waits.filter(({ kind }) => kind === "unread").map(waitNoteText)),
 		...labelled("waits", report.waits.filter(({ kind }) => kind !== "unread").map(waitNoteText)),
 		...errorLines(errors),

@@ -72,6 +72,7 @@ export function buildReport(
 			anomaly === undefined ? null : { ...anomaly, conclusion: inProgramLanguage(anomaly.conclusion, setup.plan) },
 		followed: run?.summary.followed.get(result.failure?.check ?? "") ?? [],
 		waits: [],
+		restarts: [],
 		errors,
 		hint: run === null || verdict.status === "passed" ? null : (adviceOn?.(run.summary) ?? null),
 		statistics: statistics?.operations === 0 ? null : statistics,

@@ -36,6 +36,7 @@ export function logCalls(runs: Runs, reader: ReaderClient): CallHandlers<CallNam
 		"log.stepChange": (request, _, signal) => queryLog("log.stepChange", request, { signal }),
 		"log.requests": (request, _, signal) => queryLog("log.requests", request, { signal }),
 		"log.waits": (request, _, signal) => queryLog("log.waits", request, { signal }),
+		"log.restarts": (request, _, signal) => queryLog("log.restarts", request, { signal }),
 		"log.traces": (request, _, signal) => queryLog("log.traces", request, { signal }),
 		"log.spans": (request, _, signal) => queryLog("log.spans", request, { signal }),
 		"log.story": async (request, _, signal) =>

@@ -4,6 +4,7 @@ import type { ReactElement } from "react";
 import { levelShareText, levelsSummary } from "../../../application/assignment/level-credit.ts";
 import type { MarkedLevel } from "../../../application/assignment/points.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
+import { Explanation } from "../../parts/Evidence.tsx";
 import { strings } from "../../strings.ts";
 
 const labels = strings.marking;
@@ -58,7 +59,7 @@ function LevelFailure({
 	return (
 		<div className="level-failure">
 			<p>{summary}</p>
-			{explanation !== "" && <p>{explanation}</p>}
+			<Explanation text={explanation} />
 			{faults.length > 0 && <CodeText code={faults.join("\n")} />}
 			{cause?.notes.map((note) => (
 				<p key={note} className="soft">

@@ -4,6 +4,7 @@ import { levelShareText, levelsSummary } from "../../../application/assignment/l
 import type { ProgramTest } from "../../../application/assignment/points.ts";
 import { describeFailingSeed, designLevelRule } from "../../../application/marking/feedback-text.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
+import { Explanation } from "../../parts/Evidence.tsx";
 import { strings } from "../../strings.ts";
 import { LevelHeading, LevelResults } from "./LevelResults.tsx";
 
@@ -59,7 +60,7 @@ function Outcome({ test }: Pick<ProgramResultProps, "test">): ReactElement {
 	return (
 		<>
 			<p>{test.summary}</p>
-			{test.explanation !== "" && <p>{test.explanation}</p>}
+			<Explanation text={test.explanation} />
 			{faults.length > 0 && <strong>{labels.faults}</strong>}
 			{faults.length > 0 && <CodeText code={faults.join("\n")} />}
 			{test.cause?.notes.map((note) => (

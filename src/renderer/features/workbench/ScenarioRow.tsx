@@ -19,6 +19,7 @@ export function ScenarioRow(): ReactElement {
 	const seed = useRunState((state) => state.run.seed);
 	const faults = useStore(workbench.runs.store, ({ run }) => run?.inputs.scenario.faults ?? noFaults);
 	const level = useStore(workbench.runs.store, ({ run }) => run?.inputs.scenario.level?.title);
+	const isReduced = useStore(workbench.runs.store, ({ run }) => run?.inputs.scenario.reduced !== undefined);
 	const keep = (kept: readonly string[]) => () => void workbench.changeScenario({ faults: kept });
 	return (
 		<div className="workbench-scenario">
@@ -60,6 +61,16 @@ export function ScenarioRow(): ReactElement {
 					</Menu.Content>
 				</Menu.Portal>
 			</Menu.Root>
+			{isReduced && (
+				<button
+					type="button"
+					className="button quiet"
+					title={labels.faults.leaveReduced}
+					onClick={() => void workbench.changeScenario({ reduced: undefined })}
+				>
+					{labels.faults.reduced} <X size={16} aria-hidden="true" />
+				</button>
+			)}
 			{level !== undefined && (
 				<button
 					type="button"

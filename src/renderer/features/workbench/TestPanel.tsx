@@ -3,10 +3,13 @@
 import type { ReactElement } from "react";
 import { causeLines } from "../../../application/batch/cause-text.ts";
 import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
+import { programErrorsCheck } from "../../../shared/check/check.ts";
 import { required } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { splitExplanation } from "../../../shared/program/judge-report.ts";
 import type { SearchProgress } from "../../../shared/search/search-spec.ts";
 import { useApp } from "../../parts/context.ts";
+import { Evidence } from "../../parts/Evidence.tsx";
 import { NoWrapUnits } from "../../parts/NoWrapUnits.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";
@@ -144,12 +147,17 @@ function Details({
 	const { failure } = result;
 	const faults = failure === null ? [] : causeLines(failure, (fault) => causeText(fault, plan));
 	const isUntested = failure?.cause.isUntested === true;
-	const mayOmitFaults = !isUntested && failure?.cause.hasHiddenFault === false && (level ?? plan).story.length > 0;
+	const hasWholeScenario = failure?.reducedScenario === undefined && (level ?? plan).story.length > 0;
+	const mayOmitFaults = !isUntested && failure?.cause.hasHiddenFault === false && hasWholeScenario;
+	// The further lines of a program's error belong to its sentence.
+	const isError = failure?.check === programErrorsCheck.id;
+	const reason = isError ? explanation : splitExplanation(explanation).reason;
 	return (
 		<>
 			<p>{summary}</p>
 			{mayOmitFaults && <p className="soft">{labels.unlisted}</p>}
-			{explanation !== "" && <p className="workbench-explanation">{asSentence(explanation, plan)}</p>}
+			{reason !== "" && <p className="workbench-explanation">{asSentence(reason, plan)}</p>}
+			{!isError && <Evidence explanation={explanation} />}
 			{failure !== null && <FailedRequests failure={failure} />}
 			{verdict.cause?.notes.map((note) => (
 				<p key={note} className="soft">

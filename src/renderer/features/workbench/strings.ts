@@ -124,6 +124,8 @@ export const workbenchStrings = {
 			remove: (fault: string) => `Remove: ${fault}`,
 			removeAll: "Remove all faults",
 			level: (title: string) => `Level: ${title}`,
+			reduced: "Needed faults only",
+			leaveReduced: "Run this seed with all the faults of the exercise",
 			leaveLevel: "Leave this level, and run with the exercise’s own faults",
 		},
 		test: {

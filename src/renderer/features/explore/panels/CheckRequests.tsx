@@ -1,13 +1,19 @@
-/** What became of the requests that a failed check names. Each message is a link to its event. */
+/**
+ * What became of the requests that a failed check names, and what programs read after a restart. Each message and
+ * restart is a link to its event.
+ */
 
 import { Footprints } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import { programErrorsCheck } from "../../../../shared/check/check.ts";
-import { type Citations, citationsOf } from "../../../../shared/check/violation.ts";
+import { type Citations, citationsOf, locateViolation } from "../../../../shared/check/violation.ts";
 import { type WaitNote, waitNoteText } from "../../../../shared/check/wait-note.ts";
+import type { Clause } from "../../../../shared/overview/followed-lines.ts";
 import type { FollowedRequest } from "../../../../shared/overview/followed-request.ts";
 import { inProgramLanguage } from "../../../../shared/overview/violation-text.ts";
+import { splitExplanation } from "../../../../shared/program/judge-report.ts";
 import { useRun } from "../../../parts/context.ts";
+import { Evidence } from "../../../parts/Evidence.tsx";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
 import { readWaits } from "../state/check-waits.ts";
@@ -46,7 +52,28 @@ function useFollowedRequests(check: CheckResultView): Followed {
 /** A text about the check. If it is the violation, it is worded as in the report of a test. */
 export function CheckText({ check, text }: { readonly check: CheckResultView; readonly text: string }): string {
 	const { reason } = useFollowedRequests(check);
-	return text === check.observed ? reason : text;
+	if (text !== check.observed) return text;
+	return check.id === programErrorsCheck.id ? reason : splitExplanation(reason).reason;
+}
+
+/** The lines that a judge adds to its reason. */
+export function CheckEvidence({ check }: { readonly check: CheckResultView }): ReactElement | null {
+	return check.id === programErrorsCheck.id ? null : <Evidence explanation={check.observed} />;
+}
+
+function useRestarts(check: CheckResultView): readonly Clause[] {
+	const run = useRun();
+	const [restarts, setRestarts] = useState<readonly Clause[]>([]);
+	const isWanted = check.result === "failed" && run.programNodes.length > 0;
+	const untilUs = locateViolation(check)?.atUs ?? null;
+	useEffect(() => {
+		const left = new AbortController();
+		setRestarts([]);
+		if (isWanted)
+			void run.queryLog("log.restarts", { untilUs }, left.signal).then((reply) => reply && setRestarts(reply.restarts));
+		return () => left.abort();
+	}, [run, isWanted, untilUs]);
+	return restarts;
 }
 
 function useWaits(check: CheckResultView): readonly WaitNote[] {
@@ -67,7 +94,8 @@ export function CheckRequests({ check }: { readonly check: CheckResultView }): R
 	const latest = useLatestCheck(check);
 	const { requests, reason } = useFollowedRequests(latest);
 	const waits = useWaits(latest);
-	if (requests.length + waits.length === 0) return null;
+	const restarts = useRestarts(latest);
+	if (requests.length + waits.length + restarts.length === 0) return null;
 	const showSteps = (request: FollowedRequest): void => {
 		run.panels.showInDrawer("steps");
 		void run.stepper.showRequest(request);
@@ -97,6 +125,13 @@ export function CheckRequests({ check }: { readonly check: CheckResultView }): R
 						<Footprints size={16} aria-hidden="true" /> {labels.showSteps}
 					</button>
 				</div>
+			))}
+			{restarts.map((restart) => (
+				<p key={restart.index} className="check-request">
+					<button type="button" className="step-link" onClick={() => run.stepper.goTo(restart)}>
+						{restart.text}
+					</button>
+				</p>
 			))}
 		</div>
 	);

@@ -13,7 +13,7 @@ import { CheckAnomaly } from "./CheckAnomaly.tsx";
 import { CheckFailure } from "./CheckFailure.tsx";
 import { CheckFinding } from "./CheckFinding.tsx";
 import { CheckHistory } from "./CheckHistory.tsx";
-import { CheckRequests, CheckText } from "./CheckRequests.tsx";
+import { CheckEvidence, CheckRequests, CheckText } from "./CheckRequests.tsx";
 import { checkBadge } from "./check-badge.ts";
 
 const labels = strings.checks;
@@ -71,6 +71,7 @@ export function Checks({ focus }: { readonly focus?: string | undefined }): Reac
 									<CheckText check={check} text={first.text} />
 								</button>
 							)}
+							<CheckEvidence check={check} />
 							{others.length > 0 && (
 								<button type="button" className="neighbour soft" onClick={inspect}>
 									{labels.moreEvidence(others.length)}

@@ -5,6 +5,7 @@ import { testSpec } from "../../../../application/batch/test-spec.ts";
 import { type TestVerdict, testVerdict } from "../../../../application/batch/test-verdict.ts";
 import type { SearchView } from "../../../../application/contract/batch-calls.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
+import { codeDigest } from "../../../../application/lesson/exercise.ts";
 import { type Level, levelSpec } from "../../../../application/lesson/level.ts";
 import { errorSentences, isUnloggedBug, QuorateError } from "../../../../shared/errors.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
@@ -58,7 +59,10 @@ export function failingScenario(test: TestReport): Scenario | null {
 	const level = outcome.level === undefined ? {} : { level: outcome.level };
 	if (status === "overLimit") return { seed, faults: tried.overLimitCommands ?? [], invariants: [], ...level };
 	if (status !== "failed") return null;
-	return { seed, faults: commands, invariants: failure?.isAddedInvariant === true ? [failure.check] : [], ...level };
+	const invariants = failure?.isAddedInvariant === true ? [failure.check] : [];
+	const story = failure?.reducedScenario;
+	const reduced = story === undefined ? {} : { reduced: { story, labDigest: codeDigest(test.inputs.labText) } };
+	return { seed, faults: commands, invariants, ...level, ...reduced };
 }
 
 export interface RunningTest {

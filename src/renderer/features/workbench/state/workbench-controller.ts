@@ -3,6 +3,7 @@
  * rendering.
  */
 
+import { codeDigest } from "../../../../application/lesson/exercise.ts";
 import type { ProgramApi } from "../../../../application/program-check/program-api.ts";
 import { scenarioLine } from "../../../../shared/command/command-grammar.ts";
 import { parseLoggedRule } from "../../../../shared/command/logged-command.ts";
@@ -167,7 +168,8 @@ export class WorkbenchController {
 	}
 
 	async changeScenario(changes: Partial<Scenario>): Promise<void> {
-		this.#scenario = { ...this.#scenario, ...changes };
+		const isOtherRun = "seed" in changes || "level" in changes;
+		this.#scenario = { ...this.#scenario, ...(isOtherRun && { reduced: undefined }), ...changes };
 		await this.#run("violation", this.runs.state.run?.inputs);
 	}
 
@@ -272,6 +274,8 @@ export class WorkbenchController {
 		if (this.source.closed.aborted) return null;
 		const { texts } = this.files.state;
 		const { labText, files } = code ?? { labText: attachFiles(this.#labText, texts), files: texts };
+		const { reduced, ...whole } = this.#scenario;
+		if (reduced !== undefined && reduced.labDigest !== codeDigest(labText)) this.#scenario = whole;
 		const run = await this.runs.show({ labText, files, scenario: this.#scenario }, opening);
 		if (run !== null && !this.source.closed.aborted)
 			storeScenario(run.inputs.labText, this.source.setup, run.inputs.scenario);

@@ -27,6 +27,11 @@ export interface Scenario {
 	readonly failure?: NamedFailure | undefined;
 	/** Set for the failure of a level, whose `story` replaces the lab's scenario. */
 	readonly level?: { readonly title: string; readonly story: readonly string[] } | undefined;
+	/**
+	 * The faults that the tested code needs to fail, in place of all others but `faults`. They have fixed times, so with
+	 * other code or another seed they would disagree with a judge that aims them, and could fail a correct program.
+	 */
+	readonly reduced?: { readonly story: readonly string[]; readonly labDigest: string } | undefined;
 }
 
 export interface CodeInputs {
@@ -83,14 +88,14 @@ export class WorkbenchRun {
 		{ title, setup }: Pick<CodeSource, "title" | "setup">,
 		inputs: RunInputs,
 	): Promise<WorkbenchRun> {
-		const { seed, faults, invariants, level } = inputs.scenario;
+		const { seed, faults, invariants, level, reduced } = inputs.scenario;
 		const { run } = await host.client.call("runs.start", {
 			lab: "lab",
 			labText: inputs.labText,
 			variant: setup.variant,
 			parameters: setup.parameters,
-			story: [...(level?.story ?? []), ...setup.story, ...faults],
-			withoutScenario: level !== undefined,
+			story: [...(reduced?.story ?? [...(level?.story ?? []), ...setup.story]), ...faults],
+			withoutScenario: level !== undefined || reduced !== undefined,
 			invariants,
 			seed,
 			untilUs: null,

@@ -12,7 +12,7 @@ import { CheckAnomaly } from "../CheckAnomaly.tsx";
 import { CheckFailure } from "../CheckFailure.tsx";
 import { CheckFinding } from "../CheckFinding.tsx";
 import { CheckHistory } from "../CheckHistory.tsx";
-import { CheckRequests, CheckText } from "../CheckRequests.tsx";
+import { CheckEvidence, CheckRequests, CheckText } from "../CheckRequests.tsx";
 import { checkBadge } from "../check-badge.ts";
 import { RelatedEvents } from "./RelatedEvents.tsx";
 
@@ -44,6 +44,7 @@ export function CheckInspector({ id }: { readonly id: string }): ReactElement | 
 				<CheckFinding check={check} status={status} />
 				<CheckHistory check={check} />
 				<CheckAnomaly check={check} />
+				<CheckEvidence check={check} />
 				<CheckRequests check={check} />
 				{hasFailed && first !== undefined && (
 					<div className="inspect-actions">
