@@ -29,7 +29,7 @@ export * as pair from "./pair/captions.ts";
 export * as paxos from "./paxos/captions.ts";
 export * as ping from "./ping/profile.ts";
 export * as process from "./process/profile.ts";
-export * as program from "./program/profile.ts";
+export * as program from "./program/captions.ts";
 export * as queue from "./queue/captions.ts";
 export * as quorumStore from "./quorum-store/captions.ts";
 export * as search from "./search/captions.ts";

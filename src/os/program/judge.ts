@@ -1,6 +1,7 @@
 /** The invariant that judge programs decide. Any judge can fail a run, and every judge must pass it. */
 import type { ClusterView, Invariant } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
+import { judgeInvariantName } from "../../shared/program/judge-report.ts";
 import { programService } from "../../shared/program/program.ts";
 import { judgeFailedFact, judgePassedFact } from "./fact-names.ts";
 
@@ -11,7 +12,7 @@ function judgesOf(cluster: Pick<ClusterView, "nodesWith">): readonly string[] {
 }
 
 export const judgeInvariant: Invariant = {
-	name: "program.judge",
+	name: judgeInvariantName,
 	shows: "Every judge of the lab passes the run, and none fails it.",
 	facts: [judgeFailedFact, judgePassedFact],
 	isAboutEnd: true,

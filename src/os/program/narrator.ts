@@ -1,12 +1,13 @@
 /**
- * Reports the errors that users' programs log, and the verdict of a judge. Their crashes need no narrator.
- * Pure.
+ * Reports the errors that users' programs log, the leaders that they report, and the verdict of a judge. Their crashes
+ * need no narrator. Pure.
  */
-import type { Narrator } from "../../shared/overview/narration.ts";
+import type { Narrator, Source } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { quoted } from "../../shared/overview/turning-point-text.ts";
+import { splitExplanation } from "../../shared/program/judge-report.ts";
 import { programService } from "../../shared/program/program.ts";
-import { judgeFailedFact, judgePassedFact } from "./fact-names.ts";
+import { judgeFailedFact, judgePassedFact, leaderReported } from "./fact-names.ts";
 
 export const programNarrator: Narrator = {
 	start(run) {
@@ -22,18 +23,29 @@ export const programNarrator: Narrator = {
 				detail: `: ${quoted(firstLine)}`,
 			});
 		});
+		run.onFact(leaderReported, ({ term }) =>
+			run.tell({
+				topic: "elections",
+				tone: "progress",
+				text: `${who} became the leader`,
+				pluralText: `each of ${who} became the leader`,
+				detail: ` of term ${term}`,
+				label: `${who} leads term ${term}`,
+			}),
+		);
 		const topic = "verdicts";
-		run.onFact(judgeFailedFact, (explanation) =>
+		const judgeOn = ({ name }: Source): string => (name === "judge" ? "the judge" : `the judge on ${who}`);
+		run.onFact(judgeFailedFact, (explanation, source) =>
 			run.tell({
 				topic,
 				tone: "problem",
 				importance: "major",
-				text: `the judge on ${who} reported a failure`,
-				detail: `: ${quoted(explanation, 200)}`,
+				text: `${judgeOn(source)} reported a failure`,
+				detail: `: ${quoted(splitExplanation(explanation).reason, 200)}`,
 			}),
 		);
-		run.onFact(judgePassedFact, () =>
-			run.tell({ topic, tone: "progress", text: `the judge on ${who} reported success` }),
+		run.onFact(judgePassedFact, (_value, source) =>
+			run.tell({ topic, tone: "progress", text: `${judgeOn(source)} reported success` }),
 		);
 	},
 };

@@ -1,5 +1,6 @@
 /** The words for `program`. Data only: the window loads it. */
 import type { ServiceProfiles } from "../../shared/service/profile.ts";
+import { leaderReported } from "./fact-names.ts";
 
 export const profiles = {
 	program: {
@@ -12,6 +13,7 @@ export const profiles = {
 			"program.judge": "the lab's judge did not pass the run",
 		},
 		recipe: null,
+		roleFacts: { elected: [leaderReported] },
 		timers: [
 			{ name: "program.timeout", label: "timeout" },
 			{ name: "program.timer", label: "timer" },

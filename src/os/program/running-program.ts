@@ -23,6 +23,7 @@ import { ProgramMeasures } from "./program-measures.ts";
 import { ProgramTimers } from "./program-timers.ts";
 import { ProgramUsage, type SandboxResult } from "./program-usage.ts";
 import type { Effect, GuestEvent, GuestInput, ProgramMode, StartInfo } from "./protocol.ts";
+import { publishReport } from "./reports.ts";
 import { scriptsOf } from "./scripts.ts";
 import { StdioMessages } from "./stdio-messages.ts";
 import { latestProtocolVersion } from "./stdio-protocol.ts";
@@ -67,6 +68,7 @@ export class RunningProgram implements GuestPort {
 	readonly #sandboxVersion: SandboxVersion;
 	/** True for modules, and in every test with a workload. */
 	readonly #hasLatestProtocol: boolean;
+	readonly #showsReports: boolean;
 	readonly #log: ProgramLog;
 	/** Undefined before sandbox version 3, whose events say nothing of usage and obstacles. */
 	readonly #usage: ProgramUsage | undefined;
@@ -100,6 +102,7 @@ export class RunningProgram implements GuestPort {
 		this.#sandbox =
 			wasm === undefined ? ctx.openSandbox(scriptsOf(this.#program), sandboxVersion) : ctx.openModule(wasm);
 		this.#hasLatestProtocol = wasm !== undefined || config.config.protocolVersion === latestProtocolVersion;
+		this.#showsReports = config.showsReports === true;
 		// The log of an exercise's script is not refilled, because its lines count towards a tight limit on events.
 		this.#log = new ProgramLog((text, level) => ctx.log(text, level), sandboxVersion >= 3 && this.#hasLatestProtocol);
 		this.#usage = sandboxVersion >= 3 ? new ProgramUsage() : undefined;
@@ -162,6 +165,8 @@ export class RunningProgram implements GuestPort {
 		const isMeasure = to === measureAddress && this.#sandboxVersion >= 3 && !this.#info.addresses.includes(to);
 		const problem = isMeasure ? this.#measures.record(body.name, body.value) : this.#outbox.send(to, body, src);
 		if (problem !== null) this.fail({ message: problem });
+		// A message to a peer can have the same type as a report.
+		if (this.#showsReports && !this.#info.nodes.includes(to)) publishReport(this.#ctx, body);
 		this.#log.earn();
 	}
 

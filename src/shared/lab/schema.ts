@@ -187,6 +187,10 @@ const serviceEntry = fields({
 		.boolean({ error: "expected true or false" })
 		.optional()
 		.describe("Only for a program: it may decide the invariant program.judge."),
+	showReports: z
+		.boolean({ error: "expected true or false" })
+		.optional()
+		.describe("Only for a program: the drawing and the timeline show its reports leader and applied."),
 });
 
 /** Skipped numbers push a group's last number beyond its count. */

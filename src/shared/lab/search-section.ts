@@ -16,6 +16,7 @@ export type LabSearch = Partial<
 		SearchSpec,
 		| "seeds"
 		| "kinds"
+		| "withoutAddedFaults"
 		| "nodes"
 		| "spared"
 		| "checks"
@@ -41,7 +42,7 @@ const listOf = <Item extends z.ZodType>(item: Item, lengthMax: number): z.ZodArr
 		.max(lengthMax, { error: `expected at most ${lengthMax} entries` });
 
 const listShape = {
-	faults: listOf(faultWord, 100),
+	faults: z.array(faultWord, { error: "expected a list" }).max(100, { error: "expected at most 100 entries" }),
 	nodes: listOf(nodeTarget, 1_024),
 	spare: listOf(nodeTarget, 1_024),
 	checks: listOf(checkName, 1_000),
@@ -72,7 +73,7 @@ export const searchSchema = fields({
 	faults: z
 		.union([faultWord, listShape.faults])
 		.optional()
-		.describe("Kinds of faults, or all. Default: the usual kinds that the invariants tolerate."),
+		.describe("Kinds of faults, all, or [] for none. Default: the usual kinds that the invariants tolerate."),
 	nodes: z
 		.union([nodeTarget, listShape.nodes])
 		.optional()
@@ -112,7 +113,7 @@ export function readSearch(source: LabSource, section: unknown): LabSearch | und
 	} = file;
 	const search = {
 		seeds,
-		kinds: faults && parseFaultKinds(faults.join()),
+		...(faults?.length === 0 ? { withoutAddedFaults: true } : { kinds: faults && parseFaultKinds(faults.join()) }),
 		nodes,
 		spared,
 		checks,

@@ -250,7 +250,7 @@ export class ServiceBinder {
 
 	/** @returns undefined for an invalid reference to a program */
 	#toServicePlan(
-		{ value: { service: written, judge }, path }: Entry<ServiceEntry>,
+		{ value: { service: written, judge, showReports }, path }: Entry<ServiceEntry>,
 		config: ConfigMap,
 	): ServiceInstance["plan"] | undefined {
 		if (this.#isProgram(written)) {
@@ -261,12 +261,17 @@ export class ServiceBinder {
 					"judge",
 					"a WebAssembly module cannot be a judge; write it in JavaScript or Python",
 				);
-			return entry === undefined
-				? undefined
-				: { service: programService, config: { entry, config, isJudge: judge === true } satisfies ProgramConfig };
+			if (entry === undefined) return undefined;
+			const reports = showReports === true && { showsReports: showReports };
+			return {
+				service: programService,
+				config: { entry, config, isJudge: judge === true, ...reports } satisfies ProgramConfig,
+			};
 		}
 		const service = this.#serviceName(written);
 		if (judge !== undefined) this.#source.reportKey(path, "judge", "only a program such as ./judge.js can be a judge");
+		if (showReports !== undefined)
+			this.#source.reportKey(path, "showReports", "only a program such as ./raft.js sends reports");
 		if (service !== programService) return { service, config };
 		this.#source.report([...path, "service"], "expected the program's file, such as ./lock.ts");
 		return undefined;

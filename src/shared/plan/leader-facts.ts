@@ -14,6 +14,7 @@ export const leaderRoleByFact: ReadonlyMap<string, string | null> = new Map([
 	["pair.role", "active"],
 	["election.won", null],
 	["db.role", "primary"],
+	["program.leader", null],
 ]);
 
 export function hasLeaders({ names }: Pick<Plan, "names">): boolean {

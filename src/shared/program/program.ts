@@ -57,4 +57,6 @@ export interface ProgramConfig {
 	readonly config: { readonly [key: string]: unknown };
 	/** Only a judge may decide the invariant `program.judge`. */
 	readonly isJudge: boolean;
+	/** Its reports `leader` and `applied` become facts. Absent otherwise, as in the plans of earlier releases. */
+	readonly showsReports?: true;
 }

@@ -11,7 +11,7 @@ import type { FactEntry } from "./latest-facts.ts";
 
 /** The names of the facts that determine node roles. Services declare them in their profiles. */
 export interface RoleFacts {
-	/** Published by the winner of an election; the latest one counts. */
+	/** Published by the winner of an election; that of the highest `term` counts, or else the latest. */
 	readonly elected: readonly FactName[];
 	/** A node's own role; it leads while the role is the one in `leaderRoleByFact`. */
 	readonly roles: readonly FactName<{ readonly role: string }>[];
@@ -143,7 +143,9 @@ function findLeaders(
 			leaderTitles: new Map(claims.filter(([, role]) => role !== "leader")),
 		};
 	}
-	const latest = elected.toSorted((a, b) => b.index - a.index)[0];
+	// A candidate can learn of its victory after a later term has had its election.
+	const termOf = ({ value }: FactEntry): number => Number(readField(value, "term")) || 0;
+	const latest = elected.toSorted((a, b) => termOf(b) - termOf(a) || b.index - a.index)[0];
 	return { leaders: new Set(latest !== undefined && isRunning(latest.node) ? [latest.node] : []) };
 }
 

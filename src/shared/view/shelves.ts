@@ -28,6 +28,8 @@ export interface ShelfPlace {
 	readonly countsMissing?: boolean;
 	/** The node's plain caption gives the same count as a bar, and is left out beside one. */
 	readonly isCountInCaption?: boolean;
+	/** The slots hold only the end of a longer list. A bar then shows the note, which counts the whole list. */
+	readonly isCountInNote?: boolean;
 }
 
 /**

@@ -65,11 +65,11 @@ function paintLine(
 }
 
 function paintAsBar(painter: Painter, { room, shelf, isStopped }: DrawnShelf): void {
-	const { noun, slots } = room.place;
+	const { noun, slots, isCountInNote = false } = room.place;
 	const value = countOf(shelf, room.place);
 	const tone = shelf.tokens.some(isTroubledToken) ? "bad" : "plain";
 	const texts = [
-		...(tone === "bad" ? (shelf.note?.texts ?? []) : []),
+		...(tone === "bad" || isCountInNote ? (shelf.note?.texts ?? []) : []),
 		shorten(pluralise(value, ...noun), widthEmOf(painter, room.box)),
 	];
 	const runs = texts.map((text) =>

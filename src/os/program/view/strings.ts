@@ -1,0 +1,19 @@
+/** The words for the reports of programs. Pure. */
+import type { FactValue } from "../../../shared/fact.ts";
+import type { entryReported } from "../fact-names.ts";
+
+type Entry = FactValue<typeof entryReported>;
+
+export const reportStrings = {
+	leaderOf: (term: number) => `leader, term ${term}`,
+	led: (term: number) => `led term ${term}`,
+	sharedTerm: (term: number) => `term ${term} has more than one leader`,
+	logsDiffer: (index: number) => `the logs differ at index ${index}`,
+	noun: ["entry", "entries"],
+	appliedLegend: "applied entry, with its term",
+	conflictLegend: "differs between nodes",
+	entry: ({ index, term, value }: Entry) =>
+		`entry ${index}${term === null ? "" : ` of term ${term}`}, ${value === null ? "without a value" : `with the value ${value}`}`,
+	upTo: (index: number) => [`applied up to index ${index}`, `up to index ${index}`, `up to ${index}`],
+	disputed: ({ index, value }: Entry) => [`index ${index}: ${value ?? "no value"}`, `index ${index}`],
+} as const;
