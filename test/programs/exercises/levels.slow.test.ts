@@ -5,14 +5,14 @@
 
 import { describe, expect, test } from "vitest";
 import { testSpec } from "../../../src/application/batch/test-spec.ts";
-import { levelSpec } from "../../../src/application/lesson/level.ts";
+import { type Level, levelSpec } from "../../../src/application/lesson/level.ts";
 import { executeInline } from "../../../src/engine/run/headless-run.ts";
-import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
+import { prepareSearch, type SearchSetup } from "../../../src/engine/search/search-setup.ts";
 import { runSeed } from "../../../src/engine/search/seed-search.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
-import { sample } from "../../support/depth.ts";
+import { sample, seedCount } from "../../support/depth.ts";
 import {
 	type ExerciseName,
 	exerciseLab,
@@ -24,6 +24,9 @@ import {
 	starterOf,
 } from "./exercise-cases.ts";
 
+/** The Raft project has stages instead. */
+type WithLevels = Exclude<ExerciseName, "raft">;
+
 /** A pass needs all of these seeds, and a failure only its own. */
 interface Outcome {
 	readonly isPassed: boolean;
@@ -33,24 +36,29 @@ interface Outcome {
 const passes: Outcome = { isPassed: true, seeds: sample([1, 2, 3, 4, 6, 8, 24, 28], [4]) };
 const failsWith = (seed: number): Outcome => ({ isPassed: false, seeds: [seed] });
 
-/** Runs only the seeds, because shrinking the failures would take most of the time. */
-function expectOutcomes(name: ExerciseName, source: string, outcomes: readonly Outcome[]): void {
+/** Runs only the seed, because shrinking a failure would take most of the time. */
+function passesSeed(setup: SearchSetup, seed: number): boolean {
+	const result = executeInline(engineContext, runSeed(serviceTables, setup, seed));
+	return result.status === "finished" && result.failure === null && result.undecidedRuns === 0;
+}
+
+function prepareLevel(name: ExerciseName, source: string, level: Level): SearchSetup {
 	const lab = exerciseLab(name, source);
+	return prepareSearch(engineContext, lab, levelSpec(testSpec(describeLab(lab.text).search), level));
+}
+
+function expectOutcomes(name: ExerciseName, source: string, outcomes: readonly Outcome[]): void {
 	const lowerLevels = levelsOf(name).slice(0, -1);
 	expect(lowerLevels).toHaveLength(outcomes.length);
 	for (const [index, level] of lowerLevels.entries()) {
-		const setup = prepareSearch(engineContext, lab, levelSpec(testSpec(describeLab(lab.text).search), level));
+		const setup = prepareLevel(name, source, level);
 		const { isPassed, seeds } = outcomes[index]!;
-		for (const seed of seeds) {
-			const result = executeInline(engineContext, runSeed(serviceTables, setup, seed));
-			const hasPassed = result.status === "finished" && result.failure === null && result.undecidedRuns === 0;
-			expect(hasPassed, `level ${level.id}, seed ${seed}`).toBe(isPassed);
-		}
+		for (const seed of seeds) expect(passesSeed(setup, seed), `level ${level.id}, seed ${seed}`).toBe(isPassed);
 	}
 }
 
 /** The outcome of each lower level, by the title of a mistake or an exploit. The comments give the reasons. */
-const expectedLevels: { readonly [name in ExerciseName]: { readonly [title: string]: readonly Outcome[] } } = {
+const expectedLevels: { readonly [name in WithLevels]: { readonly [title: string]: readonly Outcome[] } } = {
 	"at-most-once": {
 		// Only a crash loses a write.
 		"does not sync": [passes, passes],
@@ -113,7 +121,32 @@ const expectedLevels: { readonly [name in ExerciseName]: { readonly [title: stri
 	},
 };
 
-describe.each(exerciseNames)("%s", (name) => {
+/** For each level, the mistake that it is meant to catch. */
+const typicalMistakes: { readonly [name in WithLevels]: readonly string[] } = {
+	"at-most-once": ["remembers only finished payments", "retries the bank", "does not sync"],
+	"lamport-clocks": ["ignores the sender's time", "asks one node for every timestamp", "does not sync"],
+	"load-balancer": ["prefers the first backend", "never retries", "has no health checks"],
+	broadcast: ["always refuses", "never retries", "tries three times"],
+	"leader-election": ["has a fixed leader", "trusts that it still leads", "does not sync"],
+	register: ["reads only its own copy", "waits for all replicas", "does not sync"],
+};
+
+describe.each(exerciseNames.filter((name) => name !== "raft"))("%s", (name) => {
+	test.each(typicalMistakes[name].map((title, index) => [index + 1, title] as const))(
+		"at level %i, at least one seed in ten catches a solution that %s",
+		(number, title) => {
+			const { mistakes, exploits } = programs[name];
+			const source = sourceOf(name, { ...mistakes, ...exploits }[title]?.program);
+			const setup = prepareLevel(name, source, levelsOf(name)[number - 1]!);
+			const seeds = seedCount(30, 200);
+			let failureCount = 0;
+			// Secret seeds begin at a million.
+			for (let offset = 0; offset < seeds && failureCount < seeds / 10; offset++)
+				if (!passesSeed(setup, 1_000_000 + offset)) failureCount++;
+			expect(failureCount).toBe(seeds / 10);
+		},
+	);
+
 	test("the lower levels add only kinds of faults that the full test adds too", () => {
 		const { kinds = [] } = describeLab(exerciseLab(name, starterOf(name)).text).search ?? {};
 		expect(kinds).toEqual(expect.arrayContaining(levelsOf(name).flatMap((level) => level.test?.kinds ?? [])));
