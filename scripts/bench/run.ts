@@ -27,6 +27,7 @@ import { benchMillion } from "./million.ts";
 import { benchOneFile, benchPageStart } from "./one-file.ts";
 import { benchOwnThreads, benchPlaying } from "./playing.ts";
 import { benchExercise, benchPrograms } from "./programs.ts";
+import { benchProject } from "./project.ts";
 import { benchPython } from "./python.ts";
 import { benchRaft } from "./raft.ts";
 import { benchRealTime, busiestLabs } from "./real-time.ts";
@@ -70,6 +71,7 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	python: benchPython,
 	go: benchGo,
 	exercise: benchExercise,
+	project: benchProject,
 	"failing-go": benchFailingGo,
 	"failing-exercise": benchFailingExercise,
 	designs: benchDesigns,

@@ -15,6 +15,7 @@ const marks = [
 	"test/programs/exercises/levels.slow.test.ts",
 	"test/programs/exercises/own-labs.slow.test.ts",
 	"test/programs/exercises/python-programs.slow.test.ts",
+	"test/programs/exercises/raft-project.slow.test.ts",
 	"test/programs/exercises/released-judges.slow.test.ts",
 	"test/programs/exercises/test-verdicts.slow.test.ts",
 	"test/programs/exercises/wrong-programs.slow.test.ts",

@@ -18,6 +18,7 @@ import { lamportClocksPrograms } from "./programs/lamport-clocks.ts";
 import { leaderElectionPrograms } from "./programs/leader-election.ts";
 import { loadBalancerPrograms } from "./programs/load-balancer.ts";
 import { pythonMistakes } from "./programs/python.ts";
+import { raftPrograms } from "./programs/raft.ts";
 import { registerPrograms } from "./programs/register.ts";
 
 export const programs = {
@@ -26,6 +27,7 @@ export const programs = {
 	"load-balancer": loadBalancerPrograms,
 	broadcast: broadcastPrograms,
 	"leader-election": leaderElectionPrograms,
+	raft: raftPrograms,
 	register: registerPrograms,
 };
 

@@ -9,14 +9,16 @@ import { exerciseNames, solutionOf, starterOf } from "./exercise-cases.ts";
 
 const squeeze = (text: string): string => text.replaceAll(/\s/g, "");
 
-test("every built-in exercise has a reference solution, and only its description, lab and starter code in its folder", () => {
+test("every built-in exercise has a reference solution, and only its description, lab, judge and starter code in its folder", () => {
 	const lessons = join(rootDirectory, "resources/lessons");
 	const folders = readdirSync(lessons).filter((name) => name.startsWith("exercise-"));
 	expect(folders.sort()).toEqual(exerciseNames.map((name) => `exercise-${name}`).sort());
 	for (const name of exerciseNames)
-		expect(readdirSync(join(lessons, `exercise-${name}`)).sort()).toEqual(
-			[`${name}.js`, `${name}.py`, "lab.yaml", "lesson.md"].sort(),
-		);
+		expect(
+			readdirSync(join(lessons, `exercise-${name}`))
+				.filter((file) => !file.startsWith("judge"))
+				.sort(),
+		).toEqual([`${name}.js`, `${name}.py`, "lab.yaml", "lesson.md"].sort());
 });
 
 test("no file that a package takes from the repository contains a solution", () => {

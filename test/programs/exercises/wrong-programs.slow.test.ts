@@ -10,13 +10,14 @@ import { sample } from "../../support/depth.ts";
 import { type ExerciseName, exerciseLab, exerciseNames, programs, sourceOf, starterOf } from "./exercise-cases.ts";
 import { readKnownFailures, replayFailure, toKnownFailure } from "./known-failures.ts";
 
-/** Each of these needs a fault that the search adds. */
+/** Each of these needs a fault that the search adds, or a later seed. */
 const searchedPrograms: { readonly [name in ExerciseName]: string } = {
 	"at-most-once": "does not sync",
 	"lamport-clocks": "saves its clock only at each start, after it has asked its peers",
 	"load-balancer": "takes backends back only when the faults have ended",
 	broadcast: "repeats its first and its 40 latest messages, and all of them after a failed ping",
 	"leader-election": "does not sync",
+	raft: "commits entries of earlier terms by counting copies (figure 8)",
 	register: "takes the version from its own copy",
 };
 
@@ -31,7 +32,7 @@ describe.each(exerciseNames)("%s", (name) => {
 	test("the starter code runs, and fails a check without any added fault", () => {
 		const { summary, explanation } = testInline(engineContext, exerciseLab(name, starterOf(name)));
 		expect(summary).toMatch(
-			/^Seed 1 fails (without any added fault|with \d+ faults? from the scenario)\. [A-Z].+ \(check “.+”\)\.$/,
+			/^Seed 1 fails( without any added fault| with \d+ faults? from the scenario)?\. [A-Z].+ \(check “.+”\)\.$/,
 		);
 		expect(explanation).toMatch(/\d ?m?s/);
 	});

@@ -59,6 +59,7 @@ const prerequisites: { readonly [id: string]: readonly string[] } = {
 	"exercise-broadcast": ["remote-calls", "gossip"],
 	"design-replicas": ["primary-replicas"],
 	"exercise-leader-election": ["tickets", "raft"],
+	"exercise-raft": ["tickets", "raft-logs"],
 	"exercise-register": ["tickets", "leaderless", "consistency"],
 };
 

@@ -49,6 +49,14 @@ export const pythonMistakes = {
 		"needs every vote": [["agreed > len(self.node.nodes) / 2", "agreed == len(self.node.nodes)"]],
 		"keeps terms only in memory": [["Election(node, **saved)", "Election(node)"]],
 	},
+	raft: {
+		"does not sync": [without("await self.node.disk.sync()")],
+		"votes for a candidate with any log": [
+			['request["term"] > self.term and request["last"] >= self.last()', 'request["term"] > self.term'],
+			['is_free and request["last"] >= self.last()', "is_free"],
+		],
+		"reads its own copy": [['await self.submit({"key": request["key"]})', 'self.store.get(request["key"])']],
+	},
 	register: {
 		"waits for all replicas": [["len(replies) > len(node.nodes) / 2", "len(replies) == len(node.nodes)"]],
 		"does not write back what it reads": [

@@ -19,7 +19,7 @@ export const startPageStrings = {
 		done: (done: number, all: number) => `${done} of ${pluralise(all, "lesson")} done`,
 		lesson: (number: number) => `Lesson ${number}`,
 		continues: (number: number) => `Continues lesson ${number}`,
-		minutes: (minutes: number) => pluralise(minutes, "minute"),
+		minutes: (minutes: number) => (minutes < 180 ? pluralise(minutes, "minute") : `${Math.round(minutes / 60)} hours`),
 		afterLesson: (number: number) => `after lesson ${number}`,
 		kinds: {
 			exercise: "Programming exercise",

@@ -1,0 +1,65 @@
+# yaml-language-server: $schema=../../lab.schema.json
+format: 1
+id: exercise-raft
+title: Build Raft
+shows: Three nodes keep one log while they lose leader after leader.
+duration: 17s
+
+parameters:
+  - { name: stage, title: Stage, type: choice, choices: [election, log, store], default: store }
+
+nodes:
+  - name: judge
+    role: client
+    services:
+      - service: ./judge.js
+        judge: true
+        config:
+          stage: ${stage}
+          nodes: [n1, n2, n3]
+          endMs: 17000
+          measures: [heal-all, pause-all, resume-all, slow-all, isolate-n1, isolate-n2, isolate-n3, crash-n1, crash-n2, crash-n3, restart-n1, restart-n2, restart-n3]
+  - name: n{n}
+    count: 3
+    role: server
+    bootDelay: 10ms
+    disk: { cacheLoss: 75% }
+    services:
+      - service: ./raft.js
+        showReports: true
+
+links:
+  # A report and the fault that answers it are faster than any message between the nodes.
+  - between: [judge, n*]
+    latency: 1ms
+  - between: [n*, n*]
+    latency: 5ms
+    reorder: { ratio: 30%, by: 50ms }
+    duplicate: 2%
+
+# The judge asks for a fault by recording a measure, and these lines carry it out.
+scenario:
+  - whenever highest pause-all >= 1 then pause n*
+  - whenever highest resume-all >= 1 then resume n*
+  - whenever highest slow-all >= 1 then slow disk n* 10x for 1s
+  - whenever highest heal-all >= 1 then heal all
+  - whenever highest isolate-n1 >= 1 then partition {n1} {n2 n3}
+  - whenever highest isolate-n2 >= 1 then partition {n2} {n1 n3}
+  - whenever highest isolate-n3 >= 1 then partition {n3} {n1 n2}
+  - whenever highest crash-n1 >= 1 then crash n1
+  - whenever highest crash-n2 >= 1 then crash n2
+  - whenever highest crash-n3 >= 1 then crash n3
+  - whenever highest restart-n1 >= 1 then restart n1
+  - whenever highest restart-n2 >= 1 then restart n2
+  - whenever highest restart-n3 >= 1 then restart n3
+
+checks:
+  - id: judged
+    expression: holds program.judge
+    shows: The nodes follow the rules of this stage.
+
+search:
+  seeds: 200
+  # The judge aims all faults itself.
+  faults: []
+  eventsMax: 150000

@@ -1,0 +1,69 @@
+/** The Raft project in the window: its stages, its report and its drawing; and the faults of a reported run. */
+import { expect, test } from "vitest";
+import { mistakeOf, solutionOf } from "../../programs/exercises/exercise-cases.ts";
+import { setUpWindow } from "./window-fixture.ts";
+import { WorkbenchDriver } from "./workbench-driver.ts";
+
+const fixture = setUpWindow();
+
+test("a stage starts from the previous one, and a failure opens at the entry where the logs differ", async () => {
+	const { driver, lab } = fixture;
+	const { page } = driver;
+	const workbench = new WorkbenchDriver(page);
+	const inherited = page.getByText("This is your code from an earlier stage.");
+	await driver.button(/^Build Raft/).click();
+	await driver.button("Work without a name").click();
+	await page.getByText("You have seen Raft at work.").waitFor();
+	// SHOT intro
+	await driver.button("Go to the next step").click();
+	await workbench.editor.waitFor();
+	// SHOT stage1
+	await workbench.setCode(
+		`// Mine\n${mistakeOf("raft", "commits entries of earlier terms by counting copies (figure 8)")}`,
+	);
+	await workbench.save();
+	await driver.button("Skip").click();
+	await driver.button("Go to the next step").click();
+	await inherited.waitFor();
+	await lab.reload();
+	await inherited.waitFor();
+	await workbench.editor.press("ControlOrMeta+Home");
+	expect(await workbench.code()).toMatch(/^\/\/ Mine\n/);
+	// SHOT stage2
+
+	const report = await workbench.test();
+	expect(report).toMatch(/The logs differ at index \d+/);
+	expect(report).toMatch(/Term \d+: n\d is elected at .*Each leader's log when it was elected/s);
+	// The drawing's legend has this entry only from the moment of the failure on.
+	await page.getByText("differs between nodes").waitFor();
+	await page
+		.getByRole("button", { name: /n\d restarted .*and read “state”/ })
+		.first()
+		.waitFor();
+	// SHOT failure
+	expect(await driver.axe()).toEqual([]);
+	await lab.reload();
+	await workbench.editor.waitFor();
+	expect(await inherited.count()).toBe(0);
+});
+
+test("a failure opens with only its needed faults, and changed code runs with all of them", async () => {
+	const { driver } = fixture;
+	const workbench = new WorkbenchDriver(driver.page);
+	const reduced = driver.button("Needed faults only");
+	await driver.button(/^Broadcast across partitions/).click();
+	await driver.button("Work without a name").click();
+	await workbench.setCode(mistakeOf("broadcast", "never retries"));
+	expect(await workbench.test()).toMatch(/fails with 1 fault from the scenario/);
+	await driver
+		.button(/lost: partition/)
+		.first()
+		.waitFor();
+	await driver.page.getByRole("tab", { name: "Checks" }).click();
+	await reduced.waitFor();
+	// SHOT reduced
+	await workbench.setCode(solutionOf("broadcast"));
+	await workbench.save();
+	await reduced.waitFor({ state: "hidden" });
+	await workbench.runStatus.getByText(/pass/).waitFor();
+});

@@ -1,0 +1,187 @@
+/** The stages of the Raft project, and its reports and drawing, compared with the run's messages and crashes. */
+import { describe, expect, test } from "vitest";
+import { labSearchSpec, testSpec } from "../../../src/application/batch/test-spec.ts";
+import type { EventObserver } from "../../../src/core/log-sink.ts";
+import { testInline } from "../../../src/engine/program-test/inline-test.ts";
+import { compile } from "../../../src/engine/run/lab-text.ts";
+import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
+import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { readExercise } from "../../../src/main/run/lesson-exercise.ts";
+import { captions } from "../../../src/os/program/captions.ts";
+import { registry } from "../../../src/os/registry.ts";
+import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
+import { describeLab } from "../../../src/shared/lab/compile.ts";
+import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
+import { type Message, ProgramTraffic } from "../../../src/shared/projection/program-traffic.ts";
+import { sample, seedCount } from "../../support/depth.ts";
+import { runPlan } from "../../support/lab-run.ts";
+import { exerciseLab, mistakeOf, solutionOf, sourceOf } from "./exercise-cases.ts";
+import type { ProgramText } from "./exercise-programs.ts";
+import { readKnownFailures } from "./known-failures.ts";
+import { missedRaftMistakes } from "./programs/raft.ts";
+
+const noLibrary = "/nonexistent";
+const figure8 = "commits entries of earlier terms by counting copies (figure 8)";
+
+const testStage = (source: string, stage: string, seeds: number, firstSeed = 1) =>
+	testInline(engineContext, exerciseLab("raft", source), {
+		seeds,
+		firstSeed,
+		settings: [{ name: "stage", value: stage }],
+	});
+
+/** What a run's messages and crashes say up to a time, without its facts. */
+function observe(source: string, seed: number, untilUs?: number) {
+	const { plan } = compile(exerciseLab("raft", source), registry, {});
+	const traffic = new ProgramTraffic(plan);
+	const facts = new LatestFacts();
+	const bootsUs = new Map<number, number>();
+	const boots: EventObserver = {
+		kindIds: new Set([kindId("nodeBooted"), kindId("nodeCrashed")]),
+		onEvent(words, start) {
+			const event = decodeRecord(words, start);
+			if (typeof event === "string") throw new Error(event);
+			if (event.kind === "nodeBooted") bootsUs.set(event.node, event.atUs);
+			else bootsUs.delete(event.node);
+		},
+	};
+	runPlan(plan, seed, { ...(untilUs && { untilUs }), observers: [traffic, facts, boots] });
+	const reports = (type: string): readonly Message[] =>
+		traffic.finish().filter((message) => message.type === type && plan.nodes[message.to]?.name === "judge");
+	const drawn = captions.read({
+		plan,
+		atUs: untilUs ?? plan.untilUs,
+		facts: facts.entries(new Set(captions.factNames.map((name) => plan.names.indexOf(name))), 4_000),
+		nameOf: ({ name }) => plan.names[name] ?? "",
+		statusOf: (node) => (bootsUs.has(node) ? "up" : "down"),
+		cluster: { nodes: plan.nodes.map((_, node) => ({ restartedUs: bootsUs.get(node) })) } as never,
+	});
+	return { plan, victories: reports("leader"), applied: reports("applied"), bootsUs, drawn };
+}
+
+describe("the stages", () => {
+	test("the name alone selects the last stage, and the text has all stages", () => {
+		const { parameters, description, stage } = readExercise("raft", noLibrary);
+		expect(parameters).toEqual({ stage: "store" });
+		expect(stage?.names).toEqual(["raft#election", "raft#log", "raft#store"]);
+		expect(description.match(/^## .*/gm)).toHaveLength(4);
+		expect(readExercise("raft#log", noLibrary, "python")).toMatchObject({
+			parameters: { stage: "log" },
+			file: "raft.py",
+		});
+		expect(() => readExercise("raft#snapshots", noLibrary)).toThrow("raft#election, raft#log, raft#store");
+	});
+
+	test.each([
+		["election", "log", "never steps back after a refused append"],
+		["log", "store", "reads its own copy"],
+	])("%s passes, and %s fails, a solution that %s", (passed, failed, title) => {
+		expect(testStage(mistakeOf("raft", title), passed, seedCount(3, 50)).status).toBe("passed");
+		expect(testStage(mistakeOf("raft", title), failed, 20).status).toBe("failed");
+	});
+
+	test.each<[string, ProgramText, RegExp]>([
+		[
+			"sends no heartbeats",
+			[["    node.peers.forEach(replicate);\n  }\n\n  async", "  }\n\n  async"]],
+			/no leader stayed/,
+		],
+		["does not save its vote", [["votedFor, log }).then", "votedFor: null, log }).then"]], /has two leaders/],
+		[
+			"claims terms of its own without any votes",
+			`let term = node.nodes.indexOf(node.id), heardAt = node.uptime(), leads = false;
+			const patience = 300 + 150 * term;
+			node.on("beat", (body) => {
+				if (body.term < term) return;
+				heardAt = node.uptime();
+				leads = false;
+				term = body.term;
+			});
+			node.every(100, () => {
+				if (!leads && node.uptime() - heardAt > patience) {
+					leads = true;
+					term = Math.round(node.now()) * 3 + node.nodes.indexOf(node.id);
+					node.send("judge", "leader", { term });
+				}
+				if (leads) for (const peer of node.peers) node.send(peer, "beat", { term });
+			});`,
+			/although it has been cut off since it started/,
+		],
+	])("the first stage fails a solution that %s", (_title, program, explanation) => {
+		expect(testStage(sourceOf("raft", program), "election", 60).explanation).toMatch(explanation);
+	});
+
+	test.each(sample(Object.entries(missedRaftMistakes), []))(
+		"as the manual says, the test misses a solution that %s",
+		(_title, program) => {
+			expect(testStage(sourceOf("raft", program), "store", 200).status).toBe("passed");
+		},
+	);
+
+	test("the test adds no faults to those of the judge, but a search can", () => {
+		const lab = exerciseLab("raft", solutionOf("raft"));
+		const { search } = describeLab(lab.text);
+		expect(prepareSearch(engineContext, lab, testSpec(search)).space.kinds).toEqual([]);
+		expect(prepareSearch(engineContext, lab, { ...labSearchSpec(search), kinds: ["drop"] }).space.kinds).toEqual([
+			"drop",
+		]);
+	});
+});
+
+describe("the report", () => {
+	const failures = Object.entries(readKnownFailures("raft"));
+
+	test.each(sample(failures.map(([title]) => title).slice(0, 10), [figure8, "votes twice in a term"]))(
+		"on a solution that %s has the true leaders, times and logs, and lists no faults",
+		(title) => {
+			const source = mistakeOf("raft", title);
+			const { seed } = readKnownFailures("raft")[title]!;
+			const { summary, explanation, cause } = testStage(source, "store", 1, seed);
+			expect(summary).toMatch(/^Seed \d+ fails\. /);
+			expect(cause).toEqual({ faults: [], notes: [] });
+			expect(explanation).not.toMatch(/…$/);
+			const { plan, victories } = observe(source, seed);
+			const victoryOf = (name = "", term = ""): Message | undefined =>
+				victories.find(({ from, fields }) => plan.nodes[from]?.name === name && fields.term === Number(term));
+			const elections = [...explanation.matchAll(/^Term (\d+): (n\d) is elected at ([\d.]+) s/gm)];
+			expect(elections.length).toBeGreaterThan(1);
+			for (const [, term, name, seconds] of elections)
+				expect(Math.abs(Number(victoryOf(name, term)?.atUs) - Number(seconds) * 1e6)).toBeLessThanOrEqual(6_000);
+			const indexes = /^ index +(.*)/m.exec(explanation)?.[1]?.split(/ +/) ?? [];
+			for (const [, name, term, cells = ""] of explanation.matchAll(/^ (n\d), term (\d+) +([^…\n]*)/gm)) {
+				const log = victoryOf(name, term)?.fields.log as readonly number[];
+				expect(cells.trim().split(/ +/)).toEqual(indexes.map((index) => String(log[Number(index) - 1] ?? "·")));
+			}
+		},
+	);
+});
+
+describe("the drawing", () => {
+	test.each(
+		sample([500, 1_100, 2_300, 3_000, 4_100, 4_900, 6_100, 7_700, 9_300, 12_000, 16_000], [1_100, 4_100, 6_100]),
+	)("at %i ms shows the reported leader and the latest applied entries", (atMs) => {
+		const { plan, victories, applied, bootsUs, drawn } = observe(solutionOf("raft"), 1, atMs * 1_000);
+		const winner = victories.toSorted((a, b) => Number(a.fields.term) - Number(b.fields.term)).at(-1)!;
+		const leads = (bootsUs.get(winner.from) ?? Number.POSITIVE_INFINITY) <= winner.atUs;
+		expect([...(drawn.leaders ?? [])]).toEqual(leads ? [winner.from] : []);
+		expect(drawn.byNode.get(winner.from)?.text).toBe(`${leads ? "leader," : "led"} term ${winner.fields.term}`);
+		const lastIndex = Math.max(7, ...applied.map(({ fields }) => Number(fields.index)));
+		const expected = [1, 2, 3].map((node) => {
+			const own = applied.filter(({ from, fields }) => from === node && Number(fields.index) > lastIndex - 7);
+			return [...new Map(own.map(({ fields }) => [Number(fields.index) - lastIndex + 6, String(fields.term)]))];
+		});
+		expect(plan.nodes.map(({ name }) => name)).toEqual(["judge", "n1", "n2", "n3"]);
+		expect(drawn.shelves?.map(({ tokens }) => tokens.map(({ slot, text }) => [slot, text]))).toEqual(expected);
+	});
+
+	test("marks the index that the judge names", () => {
+		const source = mistakeOf("raft", figure8);
+		const { seed } = readKnownFailures("raft")[figure8]!;
+		const [, index] = /at index (\d+)/.exec(testStage(source, "store", 1, seed).explanation) ?? [];
+		const { conclusion, shelves = [] } = observe(source, seed).drawn;
+		expect(conclusion).toEqual({ text: `the logs differ at index ${index}`, isProblem: true });
+		const marked = shelves.flatMap(({ tokens }) => tokens.filter(({ state }) => state === "bad"));
+		expect(marked.length).toBeGreaterThan(1);
+		for (const { description } of marked) expect(description).toMatch(new RegExp(`^entry ${index} `));
+	});
+});
