@@ -1,5 +1,6 @@
 /** Follows one check through a run, to find when it failed and by how much. Pure. */
 
+import { splitExplanation } from "../../shared/program/judge-report.ts";
 import type { Failure } from "../../application/batch/explanation.ts";
 import type { CheckFold, CheckVerdict } from "../../core/checks/check-fold.ts";
 import { createFoldForCheck } from "../../core/checks/check-set.ts";
@@ -151,7 +152,7 @@ export class CheckWatch {
 			atUs: time?.atUs ?? endUs,
 			isTimeExact: time?.isTimeExact ?? false,
 			happened: describe(verdict),
-			observed: findingText(verdict, this.#plan),
+			observed: splitExplanation(findingText(verdict, this.#plan)).reason,
 			amount: this.#amountOf(verdict),
 			result,
 			isAdded,
