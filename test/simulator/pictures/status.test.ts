@@ -462,3 +462,12 @@ test("an outage hides neither a broken invariant nor its chain", () => {
 		[expect.any(String), [expect.any(String), "restart server"], "an error", "a wrong answer"],
 	]);
 });
+
+test("a failed check is named before the active faults, which it need not depend on", () => {
+	const input = inputAt("tickets", 7, [6.5, "pause client-1"]);
+	const checks = input.snapshot!.checks.map((check) => ({ ...check, result: "failed" as const }));
+	const situation = assessSituation({ ...input, snapshot: { ...input.snapshot!, checks } });
+	const { headline, text } = describeSituation({ ...situation, verdict: { kind: "unmeasured" } }, input.plan);
+	expect(headline).toBe("Check failed");
+	expect(text).toMatch(/^[^.]+\. client-1 is paused\.$/);
+});

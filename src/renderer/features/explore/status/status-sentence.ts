@@ -90,8 +90,12 @@ const faultWordings = ({ faults, faultCount }: Situation): readonly string[] =>
 function draftsOf(situation: Situation): readonly Draft[] {
 	const faults: readonly Draft[] = [...faultWordings(situation).map((wording) => [wording]), []];
 	const others = otherFindings(situation);
+	// Directly after “Check failed:”, a fault would read as the check's finding.
+	const isFindingFirst = headingOf(situation).headline === headlines.checkFailed;
+	const withFaults = (finding: string): readonly Draft[] =>
+		faults.map((fault) => (isFindingFirst ? [finding, ...fault] : [...fault, finding]));
 	return [
-		...urgentFindings(situation).flatMap((finding) => faults.map((fault) => [...fault, finding])),
+		...urgentFindings(situation).flatMap(withFaults),
 		...faults.flatMap((fault) => [...others.map((finding) => [...fault, finding]), fault]),
 	].filter((draft) => draft.length > 0);
 }
