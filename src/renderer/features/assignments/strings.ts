@@ -17,6 +17,8 @@ export const assignmentStrings = {
 			unsolved: "The goal is not reached yet.",
 			unreadable: "This is not a clear number. Correct it in the lesson.",
 			unchanged: "This is still the starter code. It gets no points.",
+			inherited:
+				"This stage has no code of its own yet, so it gets no points. Open it and select “Test” to hand in your code from the earlier stage.",
 			untested: "You have not tested this version of your program. Open the lesson and select “Test”.",
 			failing: "This program does not pass the test.",
 			otherPasses:

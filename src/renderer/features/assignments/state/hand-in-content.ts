@@ -27,6 +27,7 @@ import {
 import type { Lesson } from "../../../../application/lesson/lesson.ts";
 import { isRight } from "../../../../application/lesson/marking.ts";
 import type { PicturesField } from "../../../../application/lesson/pictures.ts";
+import { inheritedCode, isTouched } from "../../../../application/lesson/stages.ts";
 import { readTypedNumber } from "../../../../application/lesson/typed-number.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { AssignedWork, Learners } from "../../learners/state/learner.ts";
@@ -49,6 +50,7 @@ export interface HandInLine extends PicturesField {
 		| "unreadable"
 		| Exclude<CodeStatus, "passing">
 		| "otherPasses"
+		| "inherited"
 		| CopyWarning;
 	/** The file of a program; otherwise empty. */
 	readonly file: string;
@@ -87,13 +89,16 @@ async function syncCopies(lesson: Lesson, store: LessonLogStore): Promise<Readon
 function answerWarning(
 	{ question, input, verdict, warning }: StudentAnswer,
 	lesson: Lesson,
-	{ blocks, outdated }: ResolvedWork,
+	resolved: ResolvedWork,
 ): HandInLine["warning"] {
+	const { blocks, outdated } = resolved;
 	if (outdated.has(question.id)) return "outdated";
 	if (question.kind === "program") {
 		const work = blocks.get(question.id);
 		const status = codeStatus(lesson, question, work);
 		if (status === "passing") return null;
+		const isInherited = languageBlocks(question).some((block) => inheritedCode(lesson, block, resolved) !== undefined);
+		if (status === "unchanged" && isInherited && !isTouched(work)) return "inherited";
 		return languageBlocks(question).some((block) => codeStatus(lesson, block, work) === "passing")
 			? "otherPasses"
 			: status;
