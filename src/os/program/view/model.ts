@@ -34,6 +34,8 @@ export function readLeadership(props: CaptionProps): Leadership {
 export interface AppliedLogs {
 	/** The latest report of each node and index, also from before a crash. */
 	readonly entries: readonly AppliedEntry[];
+	/** Those of `entries` that their nodes have lost in a crash, and not applied again. */
+	readonly forgotten: ReadonlySet<AppliedEntry>;
 	/** The indexes at which nodes have applied different values, ascending. */
 	readonly conflicts: readonly number[];
 }
@@ -43,5 +45,6 @@ export function readAppliedLogs(props: CaptionProps): AppliedLogs {
 	const conflicts = [...Map.groupBy(entries, ({ value }) => value.index)]
 		.filter(([, reports]) => new Set(reports.map(({ value }) => value.value)).size > 1)
 		.map(([index]) => index);
-	return { entries, conflicts: conflicts.sort((a, b) => a - b) };
+	const forgotten = new Set(entries.filter((entry) => !isInMemory(props, entry)));
+	return { entries, forgotten, conflicts: conflicts.sort((a, b) => a - b) };
 }

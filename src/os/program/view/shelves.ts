@@ -21,32 +21,35 @@ export function placeLogs(plan: Plan): readonly ShelfPlace[] {
 	}));
 }
 
-function tokenOf({ index: event, value: entry }: AppliedEntry, isConflict: boolean): Omit<Token, "slot"> {
-	return {
-		text: entry.term === null ? "" : String(entry.term),
-		state: isConflict ? "bad" : "held",
-		hue: Math.max(0, (entry.term ?? 0) - 1),
-		legend: isConflict ? labels.conflictLegend : labels.appliedLegend,
-		description: labels.entry(entry),
-		event,
-	};
+function tokenOf(applied: AppliedEntry, { forgotten, conflicts }: AppliedLogs): Omit<Token, "slot"> {
+	const { index: event, value: entry } = applied;
+	const token = { text: entry.term === null ? "" : String(entry.term), description: labels.entry(entry), event };
+	if (entry.index === conflicts[0]) return { ...token, state: "bad", legend: labels.conflictLegend };
+	if (forgotten.has(applied)) return { ...token, state: "moved", legend: labels.forgottenLegend };
+	return { ...token, state: "held", hue: Math.max(0, (entry.term ?? 0) - 1), legend: labels.appliedLegend };
+}
+
+const lastIndexOf = (entries: readonly AppliedEntry[]): number =>
+	entries.reduce((last, { value }) => Math.max(last, value.index), 0);
+
+/** @param own the entries of one node */
+function noteOf(own: readonly AppliedEntry[], { forgotten, conflicts }: AppliedLogs): Shelf["note"] {
+	const disputed = own.find(({ value }) => value.index === conflicts[0]);
+	if (disputed !== undefined) return { texts: labels.disputed(disputed.value), tone: "bad" };
+	if (own.length === 0) return undefined;
+	const lastIndex = lastIndexOf(own.filter((entry) => !forgotten.has(entry)));
+	return { texts: lastIndex === 0 ? labels.noneSinceCrash : labels.upTo(lastIndex), tone: "plain" };
 }
 
 /** The range ends with the first conflict, or else with the latest entry. */
-export function readLogs(plan: Plan, { entries, conflicts }: AppliedLogs): readonly Shelf[] {
-	const lastIndexOf = (reports: readonly AppliedEntry[]): number =>
-		reports.reduce((last, { value }) => Math.max(last, value.index), 0);
-	const [conflict] = conflicts;
-	const lastShown = Math.max(slots, conflict ?? lastIndexOf(entries));
+export function readLogs(plan: Plan, logs: AppliedLogs): readonly Shelf[] {
+	const lastShown = Math.max(slots, logs.conflicts[0] ?? lastIndexOf(logs.entries));
 	const firstShown = lastShown - slots + 1;
 	return reportingNodes(plan).map((node): Shelf => {
-		const own = entries.filter((entry) => entry.node === node);
+		const own = logs.entries.filter((entry) => entry.node === node);
 		const tokens = own
 			.filter(({ value }) => value.index >= firstShown && value.index <= lastShown)
-			.map((entry) => ({ slot: entry.value.index - firstShown, ...tokenOf(entry, entry.value.index === conflict) }));
-		const disputed = own.find(({ value }) => value.index === conflict);
-		const progress = own.length === 0 ? undefined : ({ texts: labels.upTo(lastIndexOf(own)), tone: "plain" } as const);
-		const note = disputed === undefined ? progress : ({ texts: labels.disputed(disputed.value), tone: "bad" } as const);
-		return { place: placeOf(node), tokens: tokens.sort((a, b) => a.slot - b.slot), note };
+			.map((entry) => ({ slot: entry.value.index - firstShown, ...tokenOf(entry, logs) }));
+		return { place: placeOf(node), tokens: tokens.sort((a, b) => a.slot - b.slot), note: noteOf(own, logs) };
 	});
 }

@@ -11,6 +11,8 @@ export const reportStrings = {
 	logsDiffer: (index: number) => `the logs differ at index ${index}`,
 	noun: ["entry", "entries"],
 	appliedLegend: "applied entry, with its term",
+	forgottenLegend: "applied before a crash",
+	noneSinceCrash: ["none applied since its crash", "none since its crash", "none"],
 	conflictLegend: "differs between nodes",
 	entry: ({ index, term, value }: Entry) =>
 		`entry ${index}${term === null ? "" : ` of term ${term}`}, ${value === null ? "without a value" : `with the value ${value}`}`,
