@@ -91,7 +91,7 @@ export class History {
 function describeReign({ leader, term, absent, atMs, events }, isAbout) {
   const clauses = events.filter((event) => event.isFault || isAbout(event)).map(({ text }) => text);
   const sequel = clauses.length === 0 ? "" : ` Then ${shorten(clauses, clausesMax, (count) => `${count} more things happen`).join(", ")}.`;
-  if (leader === null) return `At first there is no leader.${sequel}`;
+  if (leader === null) return `No node has reported “leader” yet.${sequel}`;
   const circumstances = absent.length === 0 ? "" : `, while ${absent.join(" and ")}`;
   return `Term ${term}: ${leader} is elected at ${seconds(atMs)}${circumstances}.${sequel}`;
 }
@@ -106,10 +106,10 @@ function describeLogs(reigns, index) {
   const indexes = Array.from({ length: lastIndex - firstIndex + 1 }, (_, offset) => firstIndex + offset);
   const row = (title, cellAt, end = "") => ` ${title.padEnd(12)}${indexes.map((column) => String(cellAt(column)).padStart(3)).join("")}${end}`;
   return [
-    "Each leader's log when it was elected, as the terms of its entries:",
+    "Each leader's log when it was elected, as the terms of its entries (· means no entry):",
     row("index", (column) => column),
     ...known.map(({ leader, term, terms }) =>
-      row(`${leader}, term ${term}`, (column) => terms[column - 1] ?? "·", terms.length > lastIndex ? ` … ${terms.at(-1)}` : ""),
+      row(`${leader}, term ${term}`, (column) => terms[column - 1] ?? "·", terms.length > lastIndex ? ` and ${terms.length - lastIndex} more` : ""),
     ),
   ];
 }

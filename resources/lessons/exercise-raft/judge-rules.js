@@ -5,7 +5,7 @@ const noSuchKeyCode = 20;
 /** A write that a cut-off leader has accepted can be answered much later. */
 const patienceMs = 10_000;
 
-const show = (value) => JSON.stringify(value).slice(0, 40);
+const show = (value) => String(JSON.stringify(value)).slice(0, 40);
 
 function describeEntry(value, term) {
   const origin = Number.isInteger(term) ? ` of term ${term}` : "";
@@ -73,7 +73,7 @@ export class Rules {
   }
 
   #onLeader(from, { term, log }) {
-    if (!Number.isInteger(term)) return this.fail(`${from} reported “leader” without a whole number as its term`);
+    if (!Number.isInteger(term)) return this.fail(`${from} reported “leader” with the term ${show(term)}, which is not a whole number`);
     const first = this.#winnersByTerm.get(term);
     if (first === from) return;
     this.#history.addLeader(from, term, log);
@@ -89,7 +89,7 @@ export class Rules {
 
   #onApplied(from, { index, term, value = null }) {
     const nextIndex = this.lastIndexOf(from) + 1;
-    if (!Number.isInteger(index) || index < 1) return this.fail(`${from} reported “applied” without a whole number from 1 as its index`);
+    if (!Number.isInteger(index) || index < 1) return this.fail(`${from} reported “applied” with the index ${show(index)}, but indexes are whole numbers from 1`);
     if (index > nextIndex) return this.fail(`${from} applied index ${index}, but has never applied index ${nextIndex}`, { index });
     if (value !== null && !this.#written.has(value)) return this.fail(`${from} applied ${show(value)} at index ${index}, which nobody wrote`, { index });
     const entry = { from, value, text: describeEntry(value, term) };
@@ -131,8 +131,9 @@ export class Rules {
     if (value !== null && index === 0) this.fail(`${to} answered a read with ${show(value)}, which no node has reported as applied`, { values: [value] });
     if (index < leastIndex) {
       const latest = this.#entries.get(leastIndex).value;
-      const answer = value === null ? "no value" : `${value} (index ${index})`;
-      this.#history.addRequest(`${to} answers a read with ${value ?? "no value"}`, latest);
+      const missing = reply.ok ? "no value" : "“no such key”";
+      const answer = value === null ? missing : `${value} (index ${index})`;
+      this.#history.addRequest(`${to} answers a read with ${value ?? missing}`, latest);
       this.fail(`${to} answered a read with ${answer}, but a client had seen ${latest} (index ${leastIndex}) before that read began`, {
         index: leastIndex,
         values: [latest],

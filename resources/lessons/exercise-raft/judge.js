@@ -40,7 +40,7 @@ export default async function (node) {
   async function tryLeader(untilMs) {
     const { leader, term } = rules;
     if (leader === null) return "no node reported “leader”";
-    if (down.has(leader)) return "no running node reported “leader” with a higher term";
+    if (down.has(leader)) return `no other node reported “leader” with a term above ${term}`;
     if (stage === "election") {
       const isReplaced = now() + stableMs > untilMs || (await rules.until(() => rules.term > term, stableMs));
       return isReplaced ? "no leader stayed for 1.5 s" : null;
@@ -155,7 +155,7 @@ export default async function (node) {
     await fault("resume");
     const hasTime = now() + deadlineMs < endMs;
     if (!(await rules.until(() => rules.term > term, deadlineMs)) && hasTime)
-      rules.fail("All nodes resumed from a pause at the same moment. 5 s passed, and no node reported “leader” with a higher term");
+      rules.fail(`All nodes resumed from a pause at the same moment. 5 s passed, and no node reported “leader” with a term above ${term}`);
     await node.sleep(100);
   }
 
@@ -172,6 +172,9 @@ export default async function (node) {
   }
 
   await requireProgress("After the start");
+  // A calm moment, in which a student can see the first entry reach all nodes.
+  await rules.until(() => nodes.every((name) => rules.lastIndexOf(name) >= rules.confirmedIndex), 500);
+  await node.sleep(200);
   await runRounds(recoveryAtMs);
   if (!rules.hasFailed) await requireRecovery();
   if (rules.hasFailed) return;

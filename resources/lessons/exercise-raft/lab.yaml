@@ -56,7 +56,7 @@ scenario:
 checks:
   - id: judged
     expression: holds program.judge
-    shows: The nodes follow the rules of this stage.
+    shows: The nodes agree on their leaders and their log, and make progress.
 
 search:
   seeds: 200

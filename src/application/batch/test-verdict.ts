@@ -34,6 +34,9 @@ function failureVerdict(failure: SearchFailure): TestVerdict {
 			summary: `${when}: the program has an error.`,
 			explanation: withFullStop(evidence ?? observed),
 		};
+	// Such a judge names the broken rule, so the general sentence of its check would only push that down.
+	if (splitExplanation(observed).evidence.length > 0)
+		return { ...failed, summary: `${when}.`, explanation: withCompleteReason(observed) };
 	// An invariant describes its own violation. Other checks observe only a value.
 	const details = /^\s*holds\b/i.test(expression)
 		? [failure.reason ?? observed]
@@ -41,7 +44,7 @@ function failureVerdict(failure: SearchFailure): TestVerdict {
 	return {
 		...failed,
 		summary: `${when}. ${failureSentence(happened, failure)}`,
-		explanation: details.map(withCompleteReason).join(" "),
+		explanation: details.map(withFullStop).join(" "),
 	};
 }
 

@@ -88,22 +88,11 @@ describe("the stages", () => {
 		],
 		["does not save its vote", [["votedFor, log }).then", "votedFor: null, log }).then"]], /has two leaders/],
 		[
-			"claims terms of its own without any votes",
-			`let term = node.nodes.indexOf(node.id), heardAt = node.uptime(), leads = false;
-			const patience = 300 + 150 * term;
-			node.on("beat", (body) => {
-				if (body.term < term) return;
-				heardAt = node.uptime();
-				leads = false;
-				term = body.term;
-			});
-			node.every(100, () => {
-				if (!leads && node.uptime() - heardAt > patience) {
-					leads = true;
-					term = Math.round(node.now()) * 3 + node.nodes.indexOf(node.id);
-					node.send("judge", "leader", { term });
-				}
-				if (leads) for (const peer of node.peers) node.send(peer, "beat", { term });
+			"takes turns by the clock, without any votes",
+			`let term = Math.floor(node.now() / 1600);
+			node.every(20, () => {
+				if (term === Math.floor(node.now() / 1600)) return;
+				if (++term % 3 === node.nodes.indexOf(node.id)) node.send("judge", "leader", { term });
 			});`,
 			/although it has been cut off since it started/,
 		],
@@ -137,7 +126,7 @@ describe("the report", () => {
 			const source = mistakeOf("raft", title);
 			const { seed } = readKnownFailures("raft")[title]!;
 			const { summary, explanation, cause } = testStage(source, "store", 1, seed);
-			expect(summary).toMatch(/^Seed \d+ fails\. /);
+			expect(summary).toMatch(/^Seed \d+ fails\.$/);
 			expect(cause).toEqual({ faults: [], notes: [] });
 			expect(explanation).not.toMatch(/…$/);
 			const { plan, victories } = observe(source, seed);
@@ -148,7 +137,7 @@ describe("the report", () => {
 			for (const [, term, name, seconds] of elections)
 				expect(Math.abs(Number(victoryOf(name, term)?.atUs) - Number(seconds) * 1e6)).toBeLessThanOrEqual(6_000);
 			const indexes = /^ index +(.*)/m.exec(explanation)?.[1]?.split(/ +/) ?? [];
-			for (const [, name, term, cells = ""] of explanation.matchAll(/^ (n\d), term (\d+) +([^…\n]*)/gm)) {
+			for (const [, name, term, cells = ""] of explanation.matchAll(/^ (n\d), term (\d+) +([\d ·]*)/gm)) {
 				const log = victoryOf(name, term)?.fields.log as readonly number[];
 				expect(cells.trim().split(/ +/)).toEqual(indexes.map((index) => String(log[Number(index) - 1] ?? "·")));
 			}
@@ -167,11 +156,21 @@ describe("the drawing", () => {
 		expect(drawn.byNode.get(winner.from)?.text).toBe(`${leads ? "leader," : "led"} term ${winner.fields.term}`);
 		const lastIndex = Math.max(7, ...applied.map(({ fields }) => Number(fields.index)));
 		const expected = [1, 2, 3].map((node) => {
+			const bootUs = bootsUs.get(node) ?? Number.POSITIVE_INFINITY;
 			const own = applied.filter(({ from, fields }) => from === node && Number(fields.index) > lastIndex - 7);
-			return [...new Map(own.map(({ fields }) => [Number(fields.index) - lastIndex + 6, String(fields.term)]))];
+			return [
+				...new Map(
+					own.map(({ fields, atUs }) => [
+						Number(fields.index) - lastIndex + 6,
+						`${fields.term} ${atUs >= bootUs ? "held" : "moved"}`,
+					]),
+				),
+			];
 		});
 		expect(plan.nodes.map(({ name }) => name)).toEqual(["judge", "n1", "n2", "n3"]);
-		expect(drawn.shelves?.map(({ tokens }) => tokens.map(({ slot, text }) => [slot, text]))).toEqual(expected);
+		expect(
+			drawn.shelves?.map(({ tokens }) => tokens.map(({ slot, text, state }) => [slot, `${text} ${state}`])),
+		).toEqual(expected);
 	});
 
 	test("marks the index that the judge names", () => {

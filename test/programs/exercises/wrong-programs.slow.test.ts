@@ -32,7 +32,9 @@ describe.each(exerciseNames)("%s", (name) => {
 	test("the starter code runs, and fails a check without any added fault", () => {
 		const { summary, explanation } = testInline(engineContext, exerciseLab(name, starterOf(name)));
 		expect(summary).toMatch(
-			/^Seed 1 fails( without any added fault| with \d+ faults? from the scenario)?\. [A-Z].+ \(check “.+”\)\.$/,
+			name === "raft"
+				? /^Seed 1 fails\.$/
+				: /^Seed 1 fails (without any added fault|with \d+ faults? from the scenario)\. [A-Z].+ \(check “.+”\)\.$/,
 		);
 		expect(explanation).toMatch(/\d ?m?s/);
 	});

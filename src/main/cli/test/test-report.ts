@@ -209,7 +209,7 @@ export function testReportLines(report: TestReport, context: ReportContext): rea
 		...labelled("lag", status === "failed" && report.lag !== null ? [certainFailureText] : []),
 		...labelled("requests", historyLines(checks)),
 		...labelled("followed", report.followed),
-		...labelled("restarts", report.restarts),
+		...labelled("last restarts", report.restarts),
 		...labelled("unread", report.waits.filter(({ kind }) => kind === "unread").map(waitNoteText)),
 		...labelled("waits", report.waits.filter(({ kind }) => kind !== "unread").map(waitNoteText)),
 		...errorLines(errors),

@@ -94,7 +94,7 @@ export function CheckRequests({ check }: { readonly check: CheckResultView }): R
 	const latest = useLatestCheck(check);
 	const { requests, reason } = useFollowedRequests(latest);
 	const waits = useWaits(latest);
-	const restarts = useRestarts(latest);
+	const restarts = useRestarts(check);
 	if (requests.length + waits.length + restarts.length === 0) return null;
 	const showSteps = (request: FollowedRequest): void => {
 		run.panels.showInDrawer("steps");
