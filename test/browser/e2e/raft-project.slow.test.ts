@@ -14,10 +14,8 @@ test("a stage starts from the previous one, and a failure opens at the entry whe
 	await driver.button(/^Build Raft/).click();
 	await driver.button("Work without a name").click();
 	await page.getByText("You have seen Raft at work.").waitFor();
-	// SHOT intro
 	await driver.button("Go to the next step").click();
 	await workbench.editor.waitFor();
-	// SHOT stage1
 	await workbench.setCode(
 		`// Mine\n${mistakeOf("raft", "commits entries of earlier terms by counting copies (figure 8)")}`,
 	);
@@ -29,7 +27,6 @@ test("a stage starts from the previous one, and a failure opens at the entry whe
 	await inherited.waitFor();
 	await workbench.editor.press("ControlOrMeta+Home");
 	expect(await workbench.code()).toMatch(/^\/\/ Mine\n/);
-	// SHOT stage2
 
 	const report = await workbench.test();
 	expect(report).toMatch(/The logs differ at index \d+/);
@@ -40,7 +37,6 @@ test("a stage starts from the previous one, and a failure opens at the entry whe
 		.getByRole("button", { name: /n\d restarted .*and read “state”/ })
 		.first()
 		.waitFor();
-	// SHOT failure
 	expect(await driver.axe()).toEqual([]);
 	await lab.reload();
 	await workbench.editor.waitFor();
@@ -61,9 +57,9 @@ test("a failure opens with only its needed faults, and changed code runs with al
 		.waitFor();
 	await driver.page.getByRole("tab", { name: "Checks" }).click();
 	await reduced.waitFor();
-	// SHOT reduced
 	await workbench.setCode(solutionOf("broadcast"));
 	await workbench.save();
 	await reduced.waitFor({ state: "hidden" });
+	await driver.page.getByText("Your changed code runs with all of this seed’s faults").waitFor();
 	await workbench.runStatus.getByText(/pass/).waitFor();
 });

@@ -12,7 +12,7 @@ export const reportStrings = {
 	noun: ["entry", "entries"],
 	appliedLegend: "applied entry, with its term",
 	forgottenLegend: "applied before a crash",
-	noneSinceCrash: ["none applied since its crash", "none since its crash", "none"],
+	noneSinceCrash: ["none applied since its crash", "none since its crash", "memory lost"],
 	conflictLegend: "differs between nodes",
 	entry: ({ index, term, value }: Entry) =>
 		`entry ${index}${term === null ? "" : ` of term ${term}`}, ${value === null ? "without a value" : `with the value ${value}`}`,

@@ -112,13 +112,14 @@ function Result({
 	const workbench = useWorkbench();
 	const isOutdated = useIsOutdated(test.inputs);
 	const outcome = shownOutcome(test);
+	const retryLabel = outcome?.result.failure?.reducedScenario === undefined ? labels.retry : labels.retrySeed;
 	return (
 		<>
 			<div className="workbench-verdict">
 				<Heading status={test.verdict.status} isOutdated={isOutdated} />
 				{failingScenario(test) !== null && (
 					<button type="button" className="button" onClick={() => void workbench.openFailure(test)}>
-						{isOutdated ? labels.retry : labels.open}
+						{isOutdated ? retryLabel : labels.open}
 					</button>
 				)}
 			</div>

@@ -53,6 +53,7 @@ export const workbenchStrings = {
 		reset: "Reset to starter code…",
 		resetQuestion: "Replace your code with the starter code?",
 		resetConfirm: "Replace my code",
+		allFaults: "Your changed code runs with all of this seed’s faults, because the judge adapts them to the program.",
 		wasReset: `The starter code is back. Undo in the editor (${modifierNames.command}+Z) restores your code.`,
 		tooLong: (charsMax: number) =>
 			`That does not fit: a file can have at most ${formatThousands(charsMax)} characters.`,
@@ -168,6 +169,7 @@ export const workbenchStrings = {
 			noChecks: "This lab has no checks, so the test cannot tell whether your program gives the right results.",
 			open: "Show the failure",
 			retry: "Run with these faults",
+			retrySeed: "Run this seed",
 			targets: (nodes: readonly string[]) => `Targets of the added faults: ${nodes.join(", ")}.`,
 		},
 	},

@@ -119,6 +119,7 @@ export function describeSituation(situation: Situation, plan: Plan): StatusSente
 	};
 	const { verdict, lostQuorum } = situation;
 	const text = toText(draftsOf(situation).find(fits) ?? [describeWork(verdict)], plan);
-	const news = [faultWordings(situation)[0], lostQuorum].flatMap((clause) => clause ?? []);
+	const violation = headline === headlines.checkFailed ? labels.violation : null;
+	const news = [violation, faultWordings(situation)[0], lostQuorum].flatMap((clause) => clause ?? []);
 	return { tone, headline, text, announcement: news.length === 0 ? headline : `${headline}: ${toText(news, plan)}` };
 }

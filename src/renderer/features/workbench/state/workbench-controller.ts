@@ -275,7 +275,10 @@ export class WorkbenchController {
 		const { texts } = this.files.state;
 		const { labText, files } = code ?? { labText: attachFiles(this.#labText, texts), files: texts };
 		const { reduced, ...whole } = this.#scenario;
-		if (reduced !== undefined && reduced.labDigest !== codeDigest(labText)) this.#scenario = whole;
+		if (reduced !== undefined && reduced.labDigest !== codeDigest(labText)) {
+			this.#scenario = whole;
+			this.store.set({ note: labels.allFaults });
+		}
 		const run = await this.runs.show({ labText, files, scenario: this.#scenario }, opening);
 		if (run !== null && !this.source.closed.aborted)
 			storeScenario(run.inputs.labText, this.source.setup, run.inputs.scenario);
