@@ -34,6 +34,10 @@ export const programs = {
 export type ExerciseName = keyof typeof programs;
 export const exerciseNames = Object.keys(programs) as ExerciseName[];
 
+/** Those with one program and its levels. The Raft project has stages instead. */
+export const shortExerciseNames = exerciseNames.filter((name) => name !== "raft");
+export type ShortExerciseName = (typeof shortExerciseNames)[number];
+
 const folderOf = (name: ExerciseName): string =>
 	join(import.meta.dirname, "../../../resources/lessons", `exercise-${name}`);
 

@@ -16,16 +16,14 @@ import { sample, seedCount } from "../../support/depth.ts";
 import {
 	type ExerciseName,
 	exerciseLab,
-	exerciseNames,
 	levelsOf,
 	programs,
+	type ShortExerciseName,
+	shortExerciseNames,
 	solutionOf,
 	sourceOf,
 	starterOf,
 } from "./exercise-cases.ts";
-
-/** The Raft project has stages instead. */
-type WithLevels = Exclude<ExerciseName, "raft">;
 
 /** A pass needs all of these seeds, and a failure only its own. */
 interface Outcome {
@@ -58,7 +56,7 @@ function expectOutcomes(name: ExerciseName, source: string, outcomes: readonly O
 }
 
 /** The outcome of each lower level, by the title of a mistake or an exploit. The comments give the reasons. */
-const expectedLevels: { readonly [name in WithLevels]: { readonly [title: string]: readonly Outcome[] } } = {
+const expectedLevels: { readonly [name in ShortExerciseName]: { readonly [title: string]: readonly Outcome[] } } = {
 	"at-most-once": {
 		// Only a crash loses a write.
 		"does not sync": [passes, passes],
@@ -122,7 +120,7 @@ const expectedLevels: { readonly [name in WithLevels]: { readonly [title: string
 };
 
 /** For each level, the mistake that it is meant to catch. */
-const typicalMistakes: { readonly [name in WithLevels]: readonly string[] } = {
+const typicalMistakes: { readonly [name in ShortExerciseName]: readonly string[] } = {
 	"at-most-once": ["remembers only finished payments", "retries the bank", "does not sync"],
 	"lamport-clocks": ["ignores the sender's time", "asks one node for every timestamp", "does not sync"],
 	"load-balancer": ["prefers the first backend", "never retries", "has no health checks"],
@@ -131,7 +129,7 @@ const typicalMistakes: { readonly [name in WithLevels]: readonly string[] } = {
 	register: ["reads only its own copy", "waits for all replicas", "does not sync"],
 };
 
-describe.each(exerciseNames.filter((name) => name !== "raft"))("%s", (name) => {
+describe.each(shortExerciseNames)("%s", (name) => {
 	test.each(typicalMistakes[name].map((title, index) => [index + 1, title] as const))(
 		"at level %i, at least one seed in ten catches a solution that %s",
 		(number, title) => {

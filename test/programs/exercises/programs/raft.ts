@@ -170,6 +170,16 @@ export const raftPrograms: ExercisePrograms = {
 			program: [["Math.max(matchIndex[peer], prevIndex + request.entries.length)", "log.length"]],
 			explanation: anyOf(logsDiffer, noProgress),
 		},
+		"acknowledges a repeated append before the first is synced": {
+			program: [
+				[
+					"    await saving;\n    return reply;\n  });\n\n  function advanceCommit",
+					"    if (saving !== before) await saving;\n    return reply;\n  });\n\n  function advanceCommit",
+				],
+				["    const success =", "    const before = saving;\n    const success ="],
+			],
+			explanation: logsDiffer,
+		},
 	},
 	exploits: {
 		"has a fixed leader": {
@@ -197,11 +207,4 @@ export const missedRaftMistakes: { readonly [title: string]: readonly Edit[] } =
 		["Math.min(leaderCommit, prevIndex + entries.length)", "Math.min(leaderCommit, log.length)"],
 	],
 	"has the mistake of figure 8 behind a no-op entry": [...readIndex, [ownTermOnly, ""]],
-	"acknowledges a repeated append before the first is synced": [
-		[
-			"    await saving;\n    return reply;\n  });\n\n  function advanceCommit",
-			"    if (saving !== before) await saving;\n    return reply;\n  });\n\n  function advanceCommit",
-		],
-		["    const success =", "    const before = saving;\n    const success ="],
-	],
 };

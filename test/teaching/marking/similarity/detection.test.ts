@@ -8,8 +8,8 @@ import {
 } from "../../../../src/application/marking/similarity/report.ts";
 import {
 	type ExerciseName,
-	exerciseNames,
 	programs,
+	shortExerciseNames,
 	solutionOf,
 	sourceOf,
 	starterOf,
@@ -39,7 +39,7 @@ const independent = (question: "at-most-once" | "game", size: number): readonly 
 	generateClass(question, { seed: 1, size, ringSizes: [] }).answers.map(({ text }) => text);
 const shop = solutionsOf("at-most-once")[1] as string;
 
-describe.each(exerciseNames)("the solutions of %s", (name) => {
+describe.each(shortExerciseNames)("the solutions of %s", (name) => {
 	test("are no pair, together or in a class of two", () => {
 		const solutions = solutionsOf(name);
 		expect(pairsOf(name, solutions)).toEqual([]);

@@ -7,7 +7,7 @@ import { compareAnswers } from "../../../../src/application/marking/similarity/c
 import type { SimilarityReport } from "../../../../src/application/marking/similarity/report.ts";
 import { makeAssignment } from "../../../../src/main/assignment/new-assignment.ts";
 import { readListedLessonText } from "../../../../src/main/run/lesson-catalog.ts";
-import { exerciseNames } from "../../../programs/exercises/exercise-cases.ts";
+import { shortExerciseNames } from "../../../programs/exercises/exercise-cases.ts";
 import { trustingTester } from "../../../support/assignment.ts";
 import { Choices } from "./choices.ts";
 import { disguiseProgram, rewordText } from "./disguises.ts";
@@ -17,7 +17,7 @@ import { textWriters, withOwnWords } from "./independent-texts.ts";
 
 /** The built-in lesson of each question. */
 const lessonsByQuestion = new Map<string, string>([
-	...exerciseNames.map((name) => [name, `exercise-${name}`] as const),
+	...shortExerciseNames.map((name) => [name, `exercise-${name}`] as const),
 	["game", "failure-detectors"],
 	["split-brain", "review"],
 ]);
