@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../test/support/tiny-plan.ts";
+import type { PlainValue } from "../shared/codec.ts";
 import type { Narration } from "../shared/overview/narration.ts";
 import { TurningPointFold } from "../shared/overview/turning-point-fold.ts";
 import type { WorkDeclaration } from "../shared/overview/work.ts";
@@ -10,6 +11,18 @@ import { descriptors, serviceProfiles, serviceTables } from "./registry.ts";
 
 const { faultModels, registry } = serviceTables;
 const services = descriptors.flatMap((descriptor) => Object.entries(descriptor.services));
+
+/** Settings with which a service declares the optional names that its narrator or profile reads. */
+const optionalFeatures: { readonly [service: string]: PlainValue } = {
+	"web-server": { calls: "b" },
+	program: { showsReports: true },
+};
+
+const declaredNames = (service: string): readonly string[] => {
+	const { names = [], optionalNames } = registry.get(service) ?? {};
+	const config = optionalFeatures[service];
+	return [...names, ...(config === undefined ? [] : (optionalNames?.(config) ?? []))];
+};
 
 test("every service is described once, under the name of its definition", () => {
 	expect(services.map(([, { definition }]) => definition.name)).toEqual([...registry.keys()]);
@@ -29,8 +42,7 @@ test("every invariant has one fault model", () => {
 test.each([...registry.keys()])(
 	"the narrator and the work of %s read only names that a service declares",
 	(service) => {
-		const withCalls = registry.get("web-server")?.optionalNames?.({ calls: "b" }) ?? [];
-		const declared = new Set([...[...registry.values()].flatMap(({ names }) => names), ...withCalls]);
+		const declared = new Set([...registry.keys()].flatMap(declaredNames));
 		const subscribed: string[] = [];
 		const record = (name: string): void => void subscribed.push(name);
 		const recorders = { onFact: record, onSpanStart: record, onSpan: record, onMeasured: record, onSent: record };
@@ -54,7 +66,7 @@ describe.each([...registry.values()])("the profile of $name", (service) => {
 			...milestones.map(({ name }) => name.split(" with ")[0]),
 			...Object.values(service.roleFacts ?? {}).flat(),
 		];
-		expect(names.filter((name) => name === undefined || !service.names.includes(name))).toEqual([]);
+		expect(names.filter((name) => name === undefined || !declaredNames(service.name).includes(name))).toEqual([]);
 		if (service.serverSetting === undefined) return;
 		expect(service.settings?.map(({ key }) => key)).toContain(service.serverSetting.key);
 		expect(service.serverSetting.services.filter((name) => !registry.has(name))).toEqual([]);

@@ -12,7 +12,8 @@ function describeEntry(value, term) {
   return value === null ? `an empty entry${origin}` : `${show(value)}${origin}`;
 }
 
-const describeRefusal = (to, type, reply) => `${to} ${reply.error === "timeout" ? `did not answer a ${type} in time` : `refused a ${type} with error ${reply.code}`}`;
+const describeRefusal = (to, type, reply) =>
+  `${to} ${reply.error === "timeout" ? `did not answer a ${type} in time` : `refused a ${type} with error ${reply.code}`}`;
 
 export class Rules {
   /** The winner of the highest term so far. */
@@ -89,7 +90,8 @@ export class Rules {
 
   #onApplied(from, { index, term, value = null }) {
     const nextIndex = this.lastIndexOf(from) + 1;
-    if (!Number.isInteger(index) || index < 1) return this.fail(`${from} reported “applied” with the index ${show(index)}, but indexes are whole numbers from 1`);
+    if (!Number.isInteger(index) || index < 1)
+      return this.fail(`${from} reported “applied” with the index ${show(index)}, but indexes are whole numbers from 1`);
     if (index > nextIndex) return this.fail(`${from} applied index ${index}, but has never applied index ${nextIndex}`, { index });
     if (value !== null && !this.#written.has(value)) return this.fail(`${from} applied ${show(value)} at index ${index}, which nobody wrote`, { index });
     const entry = { from, value, text: describeEntry(value, term) };

@@ -1,6 +1,5 @@
 /** Follows one check through a run, to find when it failed and by how much. Pure. */
 
-import { splitExplanation } from "../../shared/program/judge-report.ts";
 import type { Failure } from "../../application/batch/explanation.ts";
 import type { CheckFold, CheckVerdict } from "../../core/checks/check-fold.ts";
 import { createFoldForCheck } from "../../core/checks/check-set.ts";
@@ -10,6 +9,7 @@ import type { CheckResult } from "../../shared/check/result.ts";
 import { failureText } from "../../shared/overview/failure-text.ts";
 import { findingText, measurementText } from "../../shared/overview/finding-text.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { splitExplanation } from "../../shared/program/judge-report.ts";
 import type { ServiceTables } from "../context.ts";
 import type { WatchedCheck } from "../search/search-setup.ts";
 

@@ -10,6 +10,7 @@ import { CommandRecorder } from "../../../src/main/simulation/command-recorder.t
 import { roleChanged as databaseRole } from "../../../src/os/database/fact-names.ts";
 import { electionWon } from "../../../src/os/elections/fact-names.ts";
 import { roleChanged } from "../../../src/os/pair/fact-names.ts";
+import { leaderReported } from "../../../src/os/program/fact-names.ts";
 import { serverState } from "../../../src/os/raft/fact-names.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
@@ -193,7 +194,7 @@ describe("leader of", () => {
 	const leadersOf = (list: EventList): string[] => list.facts("raft.leader").map(({ node }) => node);
 
 	test("is declared by the facts of the services", () => {
-		expect([...leaderRoleByFact.keys()]).toEqual([serverState, roleChanged, electionWon, databaseRole]);
+		expect([...leaderRoleByFact.keys()]).toEqual([serverState, roleChanged, electionWon, databaseRole, leaderReported]);
 	});
 
 	test("is resolved when the command fires, and the fault ends on the former leader", () => {
