@@ -1,6 +1,6 @@
 /** A file's identity, which survives renaming but not replacement, and its size. */
-import { existsSync, statSync } from "node:fs";
-import { bigIntStatIfExists } from "./stat.ts";
+import { existsSync } from "node:fs";
+import { bigIntStatIfExists, statIfExists } from "./stat.ts";
 
 /** @returns "" if the file does not exist */
 export function readFileIdentity(path: string): string {
@@ -10,5 +10,6 @@ export function readFileIdentity(path: string): string {
 
 /** @returns 0 if the file does not exist or the name is invalid */
 export function fileSizeOf(path: string): number {
-	return existsSync(path) ? statSync(path).size : 0;
+	// Another process can delete the file after the first call, as the holder of a lock does.
+	return existsSync(path) ? (statIfExists(path)?.size ?? 0) : 0;
 }
