@@ -33,7 +33,7 @@ export function editorLanguage(lesson: Steps, block: ProgramBlock, { blocks }: L
 }
 
 /**
- * The code that a stage takes over; undefined if it has its own, or if no earlier stage has any.
+ * The code that a stage inherits; undefined if it has its own, or if no earlier stage has any.
  * @param block in one language
  */
 export function inheritedCode(lesson: Steps, block: ProgramBlock, { blocks }: LessonWork): string | undefined {

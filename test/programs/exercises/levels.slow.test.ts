@@ -86,7 +86,7 @@ const expectedLevels: { readonly [name in ShortExerciseName]: { readonly [title:
 		"makes up results": [failsWith(1), failsWith(1)],
 	},
 	broadcast: {
-		// Its tries span 1 s, and the partition at most 500 ms.
+		// Its tries span 1 s, and the partition lasts 500 ms.
 		"tries three times": [passes, passes],
 		"never retries": [passes, failsWith(4)],
 		// It cannot answer during a partition.
