@@ -32,6 +32,7 @@ const nameLengthMax = 90;
 const nameBytesMax = 230;
 const listedSessionsMax = 10_000;
 const statBatchSize = 64;
+const viewFileBytesMax = 4_194_304;
 const incomingAgeMsMax = 86_400_000;
 
 export interface LibraryEntry {
@@ -361,7 +362,12 @@ export class Library {
 
 	readViewFile(kind: ViewFileKind, session: string): string | null {
 		const path = this.#viewFilePath(kind, session);
-		return existsSync(path) && statSync(path).size <= 4_194_304 ? readFileSync(path, "utf8") : null;
+		try {
+			return statSync(path).size <= viewFileBytesMax ? readFileSync(path, "utf8") : null;
+		} catch (error) {
+			// Another window can delete the session at any moment.
+			return nullIfMissing(error as NodeJS.ErrnoException);
+		}
 	}
 
 	writeViewFile(kind: ViewFileKind, session: string, text: string): void {
