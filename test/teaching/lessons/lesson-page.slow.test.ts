@@ -46,7 +46,7 @@ describe("a task", () => {
 		await tab.practise("commit", 4);
 		// The step begins with a walkthrough.
 		await tab.lesson.performMainAction();
-		await tab.lesson.endWalk();
+		await tab.lesson.walkthrough.close();
 		for (const line of ["crash participant-2", "restart coordinator", "restart participant-2"])
 			await tab.lesson.command(line);
 		await tab.lesson.performMainAction();

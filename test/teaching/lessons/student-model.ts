@@ -132,9 +132,9 @@ async function attemptOpenBlock(
 	if (openBlock === undefined || isRunBlock(openBlock.block)) return tab.lesson.performMainAction();
 	if (openBlock.block.kind === "walkthrough") {
 		await tab.lesson.performMainAction();
-		tab.lesson.walkTo(options.choice % openBlock.block.sentences.length);
-		tab.lesson.answerWalk(options.choice % 2);
-		return tab.lesson.endWalk();
+		tab.lesson.walkthrough.goTo(options.choice % openBlock.block.sentences.length);
+		tab.lesson.walkthrough.answer(options.choice % 2);
+		return tab.lesson.walkthrough.close();
 	}
 	const solvedBlock = lesson.steps[step.index]?.blocks[step.blocks.indexOf(openBlock)] ?? openBlock.block;
 	if (solvedBlock.kind === "wait" || solvedBlock.kind === "task") {

@@ -26,5 +26,5 @@ export async function stepForwards(lesson: LessonController): Promise<void> {
 export async function stepBackwards(lesson: LessonController): Promise<void> {
 	const { walk } = lesson.state;
 	if (walk === null) await lesson.back();
-	else lesson.walkTo(walkPosition(walk) - 1);
+	else lesson.walkthrough.goTo(walkPosition(walk) - 1);
 }

@@ -28,7 +28,7 @@ import {
 	type StepProgress,
 	stepAt,
 } from "../../../../application/lesson/progress.ts";
-import { expectedKind, formatSelected, parseSelected } from "../../../../application/lesson/selection.ts";
+import { parseSelected } from "../../../../application/lesson/selection.ts";
 import { editorLanguage } from "../../../../application/lesson/stages.ts";
 import {
 	buildCommandActions,
@@ -43,7 +43,6 @@ import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { RunHost } from "../../explore/state/run-host.ts";
-import { walkthroughStrings } from "../strings/walkthrough.ts";
 import { ActionJournal, flushJournals } from "./action-journal.ts";
 import { ClassView } from "./class-view.ts";
 import { ExerciseSource } from "./exercise-source.ts";
@@ -53,7 +52,8 @@ import { buildMainActions } from "./main-action.ts";
 import { type Animation, RunPlayer } from "./run-player.ts";
 import { SimulationClient } from "./simulation-client.ts";
 import { displayedRunPoint, queryStepValues, visibleComparison } from "./step-view.ts";
-import { answerWalk, beginWalk, isAtLastMoment, moveWalk } from "./walk.ts";
+import { WalkthroughController } from "./walkthrough-controller.ts";
+import { watchSelection } from "./watch-selection.ts";
 
 /** How long an operation may take before the busy indicator appears. */
 const busyIndicatorDelayMs = 200;
@@ -102,6 +102,7 @@ export class LessonController {
 	readonly store: Store<LessonState>;
 	readonly player: RunPlayer;
 	readonly classView: ClassView;
+	readonly walkthrough: WalkthroughController;
 	readonly #host: RunHost;
 	readonly #journal: ActionJournal;
 	readonly #logStore: LessonLogStore;
@@ -129,6 +130,14 @@ export class LessonController {
 		this.store = new Store(state);
 		this.player = new RunPlayer(this.store, host);
 		this.classView = new ClassView(this.store, (actions) => void journal.append(actions));
+		this.walkthrough = new WalkthroughController({
+			host,
+			store: this.store,
+			player: this.player,
+			resolve: (target) => this.#simulation.run(resolveWalkthrough(target)),
+			enqueuePress: (operation) => this.#enqueueForPage("main", operation),
+			apply: (actions) => this.#apply(actions),
+		});
 		this.#hintTimer = new HintTimer({
 			onHint: (shownHintCount) => this.store.set({ shownHintCount }),
 			onSolutionAvailable: () => this.store.set({ canShowSolution: !state.isAssigned }),
@@ -253,11 +262,10 @@ export class LessonController {
 
 	/** Performs the step's primary action; see `MainAction`. */
 	performMainAction(): Promise<void> {
-		const { walk } = this.state;
-		if (walk !== null) return isAtLastMoment(walk) ? this.endWalk() : Promise.resolve(this.walkTo(walk.index + 1));
+		if (this.state.walk !== null) return this.walkthrough.advance();
 		return this.#enqueueForPage("main", () => {
 			const action = chooseMainAction(this.state);
-			if (action.kind === "walk") return this.#openWalk(action.target);
+			if (action.kind === "walk") return this.walkthrough.openNow(action.target);
 			const isAnimated = action.kind === "submit" || action.kind === "run";
 			const actions = buildMainActions(this.state, action);
 			return actions.length === 0 ? Promise.resolve() : this.#apply(actions, isAnimated ? action.target : undefined);
@@ -271,49 +279,6 @@ export class LessonController {
 			if (isOnSummary || step !== progress[0])
 				await this.#apply([{ kind: "back", to: isOnSummary ? step.index : step.index - 1 }]);
 		});
-	}
-
-	/** Opens a walkthrough of the displayed step at its first moment. */
-	startWalk(target: BlockProgress): Promise<void> {
-		return this.#enqueueForPage("main", () => this.#openWalk(target));
-	}
-
-	/** Stops at an unanswered question on the way. Does nothing if the open walkthrough has no such moment. */
-	walkTo(index: number): void {
-		const { walk } = this.state;
-		if (walk?.moments[index] === undefined) return;
-		this.store.set({ walk: moveWalk(walk, index) });
-		this.player.showWalk();
-	}
-
-	/** Answers the open question of the walkthrough. The answer is not logged. */
-	answerWalk(option: number): void {
-		const { walk } = this.state;
-		if (walk?.isAsking !== true) return;
-		this.store.set({ walk: answerWalk(walk, option) });
-		this.player.showWalk();
-	}
-
-	endWalk(): Promise<void> {
-		const { walk } = this.state;
-		return walk === null ? this.settled : this.#enqueueForPage("main", () => this.#closeWalk(walk.key));
-	}
-
-	async #openWalk(target: BlockProgress): Promise<void> {
-		const { key, block, walked } = target;
-		if (block.kind !== "walkthrough") return;
-		const resolved = await this.#simulation.run(resolveWalkthrough(target));
-		if (typeof resolved === "string") {
-			this.#host.showRejection(walkthroughStrings.notInThisRun);
-			return this.#closeWalk(key);
-		}
-		await this.player.show(block.isOfComparedRun ? "compared" : "run", walked, { maySeek: true });
-		this.store.set({ walk: beginWalk({ ...resolved, key, block }) });
-		this.player.showWalk();
-	}
-
-	async #closeWalk(key: string): Promise<void> {
-		await this.#apply(findOpenBlock(this.state.step)?.key === key ? [{ kind: "run", block: key }] : []);
 	}
 
 	/** Leaves the summary for the optional step that follows. */
@@ -526,7 +491,10 @@ export class LessonController {
 		await this.player.show("run", displayedRunPoint(this.state, step), {
 			maySeek: openBlock === undefined && step !== progress.at(-1),
 		});
-		if (openBlock?.block.kind === "select") this.#watchSelection(openBlock, openBlock.block.condition);
+		if (openBlock?.block.kind !== "select") return;
+		this.#unwatchSelection = watchSelection(this.store, openBlock, (input) => {
+			void (this.state.isAssigned ? this.edit(openBlock, input) : this.submit(openBlock, input));
+		});
 	}
 
 	/** Restarts the hint timer whenever a different block becomes the open one. */
@@ -536,30 +504,5 @@ export class LessonController {
 		this.#hintTimer.stop();
 		this.store.set({ shownHintCount: 0, canShowSolution: false });
 		if (isTaskBlock(openBlock?.block)) this.#hintTimer.start(openBlock.block.hints.length);
-	}
-
-	/**
-	 * Records what the student selects in the drawing: as answer attempts in a practice lesson, or as a draft in an
-	 * assigned one. An element of the wrong kind is no answer.
-	 */
-	#watchSelection(target: BlockProgress, condition: string): void {
-		const controller = this.state.run?.controller;
-		if (controller === undefined) return;
-		if (currentInput(this.state, target).text === "") void controller.selection.select(null);
-		let lastSelection = controller.state.selection;
-		this.#unwatchSelection = controller.store.subscribe(() => {
-			const { selection } = controller.state;
-			if (selection === lastSelection) return;
-			lastSelection = selection;
-			if (selection?.kind !== "node" && selection?.kind !== "link" && selection?.kind !== "event") return;
-			const expected = expectedKind(condition, controller.plan) ?? selection.kind;
-			if (selection.kind !== expected) {
-				this.store.set({ missedClick: { kind: "wrongKind", selected: selection.kind, expected } });
-				return;
-			}
-			if (this.state.isAssigned) this.store.set({ missedClick: null });
-			const input = { chosen: [], text: formatSelected(selection, controller.plan) };
-			void (this.state.isAssigned ? this.edit(target, input) : this.submit(target, input));
-		});
 	}
 }

@@ -23,7 +23,7 @@ export function WalkQuestion({ walk }: { readonly walk: Walk }): ReactElement | 
 	}, [question]);
 	if (question == null) return null;
 	const answer = (option: number): void => {
-		lesson.answerWalk(option);
+		lesson.walkthrough.answer(option);
 		focusMainButton();
 	};
 	return (

@@ -23,7 +23,7 @@ export function WalkAgainButton({
 	const lesson = useLesson();
 	if (progress.status === "open") return null;
 	return (
-		<button type="button" className="button walk-again" onClick={() => void lesson.startWalk(progress)}>
+		<button type="button" className="button walk-again" onClick={() => void lesson.walkthrough.open(progress)}>
 			<Footprints aria-hidden="true" /> {labels.again(title)}
 		</button>
 	);
@@ -61,11 +61,11 @@ export function WalkExits({ walk }: { readonly walk: Walk }): ReactElement {
 				type="button"
 				className="button quiet"
 				aria-disabled={walkPosition(walk) === 0}
-				onClick={() => lesson.walkTo(walkPosition(walk) - 1)}
+				onClick={() => lesson.walkthrough.goTo(walkPosition(walk) - 1)}
 			>
 				<ArrowLeft aria-hidden="true" /> {labels.previous}
 			</button>
-			<button type="button" className="button quiet" onClick={() => void lesson.endWalk()}>
+			<button type="button" className="button quiet" onClick={() => void lesson.walkthrough.close()}>
 				<X aria-hidden="true" /> {labels.leave}
 			</button>
 		</div>
@@ -89,7 +89,7 @@ export function WalkBar({ walk }: { readonly walk: Walk }): ReactElement {
 				event.target instanceof Element && event.target.closest("[role=menu], [role=dialog], dialog") !== null;
 			if (target === undefined || isInPopup || event.altKey || event.ctrlKey || event.metaKey) return;
 			event.preventDefault();
-			lesson.walkTo(target);
+			lesson.walkthrough.goTo(target);
 		};
 		document.addEventListener("keydown", onKeyDown);
 		return () => document.removeEventListener("keydown", onKeyDown);
@@ -104,7 +104,7 @@ export function WalkBar({ walk }: { readonly walk: Walk }): ReactElement {
 							className="button number"
 							aria-label={labels.position(index + 1, walk.moments.length)}
 							aria-current={index === walkPosition(walk) ? "step" : undefined}
-							onClick={() => lesson.walkTo(index)}
+							onClick={() => lesson.walkthrough.goTo(index)}
 						>
 							{index + 1}
 						</button>
