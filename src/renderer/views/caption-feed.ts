@@ -21,11 +21,13 @@ const intervalMs = 250;
 /** A model that grows with the run may take at most the inverse share of the time. */
 const restFactor = 20;
 
+const noCaptions: RunCaptions = { byNode: new Map(), conclusion: undefined };
+
 const versionOf = ({ virtualUs, events }: ProjectionSnapshot): number => virtualUs + events;
 
 class CaptionFeed {
 	readonly #run: RunController;
-	readonly #store = new Store<RunCaptions>({ byNode: new Map(), conclusion: undefined });
+	readonly #store = new Store({ captions: noCaptions });
 	#readerCount = 0;
 	#restUntilMs = 0;
 	#stop: (() => void) | null = null;
@@ -35,7 +37,7 @@ class CaptionFeed {
 	}
 
 	get(): RunCaptions {
-		return this.#store.get();
+		return this.#store.get().captions;
 	}
 
 	/** Facts are fetched only while there is a subscriber. */
@@ -62,6 +64,9 @@ class CaptionFeed {
 				// After a seek, the answer to an earlier request does not belong to the cluster that is shown.
 				if (cluster && (version === versionOf(cluster) || isPlaying(run.state)))
 					this.#publish({ facts, cluster, traffic });
+			},
+			onOverdue: () => {
+				if (!isPlaying(run.state)) this.#store.set({ captions: noCaptions });
 			},
 		});
 		const refresh = (): void => {
@@ -95,7 +100,7 @@ class CaptionFeed {
 		const previous = this.get();
 		// An unchanged conclusion keeps its identity, so that the status sentence does not render again.
 		const isSame = JSON.stringify(captions.conclusion) === JSON.stringify(previous.conclusion);
-		this.#store.set(isSame ? { ...captions, conclusion: previous.conclusion } : captions);
+		this.#store.set({ captions: isSame ? { ...captions, conclusion: previous.conclusion } : captions });
 	}
 }
 

@@ -8,6 +8,7 @@ import { statusIntervalMs } from "../../../../application/contract/pushes.ts";
 import type { Traffic } from "../../../../shared/events/traffic.ts";
 import type { FactEntry } from "../../../../shared/projection/latest-facts.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
+import { busyDelayMs } from "./busy-indicator.ts";
 
 const intervalMs = statusIntervalMs * 2;
 /** Extra cooldown per entry: several times the cost of parsing and drawing it, so that the page stays responsive. */
@@ -31,6 +32,8 @@ export interface LatestFactsFeedDependencies {
 	 * @param readUs the time of `entries`
 	 */
 	onFacts(entries: readonly FactEntry[], request: LatestFactsRequest, readUs: number, traffic?: Traffic): void;
+	/** The latest request is slow, so the previous facts, which belong to another time, should no longer be shown. */
+	onOverdue?(): void;
 	fail(error: unknown): void;
 }
 
@@ -43,20 +46,24 @@ export class LatestFactsFeed {
 	#latest: LatestFactsRequest | null = null;
 	/** Minimum time between the starts of two requests; grows with the size of the last response. */
 	#spacingMs = intervalMs;
+	#overdueTimer: ReturnType<typeof setTimeout> | undefined;
 
 	constructor(dependencies: LatestFactsFeedDependencies) {
 		this.#dependencies = dependencies;
 	}
 
 	request(request: LatestFactsRequest): void {
-		const { names, withTraffic } = this.#dependencies;
+		const { names, withTraffic, onOverdue } = this.#dependencies;
 		if (names.length === 0 && !withTraffic) return;
 		if (this.#latest !== null && isSameRequest(request, this.#latest)) return;
 		this.#latest = request;
+		clearTimeout(this.#overdueTimer);
+		if (onOverdue !== undefined) this.#overdueTimer = setTimeout(onOverdue, busyDelayMs);
 		this.#requests.request(request);
 	}
 
 	close(): void {
+		clearTimeout(this.#overdueTimer);
 		this.#requests.close();
 	}
 
@@ -69,6 +76,7 @@ export class LatestFactsFeed {
 				if (!signal.aborted) fail(error);
 			});
 		if (reply === undefined || signal.aborted) return;
+		if (request === this.#latest) clearTimeout(this.#overdueTimer);
 		this.#spacingMs = intervalMs + reply.entries.length * cooldownMsPerEntry;
 		onFacts(reply.entries, request, reply.atUs, reply.traffic);
 	}

@@ -6,6 +6,7 @@
 
 import type { LabClient } from "../../../../application/contract/client.ts";
 import { roleResolver } from "../../../../os/profiles.ts";
+import { noNodeRoles } from "../../../../shared/projection/node-roles.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import type { Store } from "../../../state/store.ts";
@@ -51,6 +52,9 @@ export class SnapshotFeed {
 			fail: (error) => dependencies.fail(error),
 			onFacts: (entries) =>
 				store.set({ nodeRoles: roleResolver.resolve(plan, entries, store.get().shown?.view.nodes ?? []) }),
+			onOverdue: () => {
+				if (!isPlaying(store.get())) store.set({ nodeRoles: noNodeRoles });
+			},
 		});
 	}
 

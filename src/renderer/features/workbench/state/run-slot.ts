@@ -124,8 +124,12 @@ export class RunSlot {
 		if (before !== undefined && this.state.outcome !== null) this.#speed = before.speed;
 		this.store.set({ run, outcome: null, waits: null, startError: "", runError: "" });
 		previous?.close();
-		const open = (ended: RunOutcome | null): void =>
-			this.state.run === run ? this.#open(run, ended, { opening, before }) : undefined;
+		const open = (ended: RunOutcome | null): void => {
+			if (this.state.run !== run) return;
+			this.#open(run, ended, { opening, before });
+			// After the seek, whose queries would otherwise queue behind this rerun.
+			void this.#loadWaits(run, ended);
+		};
 		if (outcome === undefined) void run.outcome.then(open);
 		else open(outcome);
 		return run;
@@ -140,10 +144,6 @@ export class RunSlot {
 		const { error, virtualUs } = controller.state.run;
 		const failure = error === null ? strings.workbench.runFailed : errorSentences(error).join(" ");
 		this.store.set({ outcome, runError: outcome === null ? failure : "" });
-		const failed = outcome?.checks.find(({ id }) => id === outcome.violation?.check);
-		void readWaits(controller, failed).then(
-			(waits) => this.state.run?.controller === controller && this.store.set({ waits }),
-		);
 		void controller.setSpeed(this.#speed ?? initialSpeed(controller.plan.untilUs));
 		if (opening === "violation" && outcome?.violation != null) {
 			this.showViolation();
@@ -153,6 +153,12 @@ export class RunSlot {
 		if (opening === "same" && before?.isReplaying === true) void controller.play();
 		if (before?.selection?.kind === "node" || before?.selection?.kind === "link")
 			void controller.selection.select(before.selection);
+	}
+
+	async #loadWaits(run: WorkbenchRun, outcome: RunOutcome | null): Promise<void> {
+		const failed = outcome?.checks.find(({ id }) => id === outcome.violation?.check);
+		const waits = await readWaits(run.controller, failed);
+		if (this.state.run === run) this.store.set({ waits });
 	}
 
 	#failStart(error: unknown): undefined {
