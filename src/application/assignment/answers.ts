@@ -6,7 +6,6 @@
 import { formatDurationText } from "../../shared/time-text.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { type ActionLog, type AnswerInput, languageField } from "../lesson/action-log.ts";
-import { describeAnswer, describeProblem } from "../lesson/consistency/placement.ts";
 import { resolveWork } from "../lesson/editions/resolve-work.ts";
 import { deriveProgress } from "../lesson/engine.ts";
 import { answeredProgram, codeStatus, currentCode } from "../lesson/exercise.ts";
@@ -14,6 +13,7 @@ import { type Lesson, lessonLimits } from "../lesson/lesson.ts";
 import { type BlockWork, emptyBlockWork, isEmptyInput } from "../lesson/lesson-work.ts";
 import { isRight } from "../lesson/marking.ts";
 import type { BlockProgress, LessonCase } from "../lesson/progress.ts";
+import { findKind, isQuestion, kindOf } from "../lesson/questions/question-kinds.ts";
 import { canContinueTo, fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/simulation.ts";
 import { type GradableBlock, questionsOf } from "./questions.ts";
 
@@ -105,11 +105,8 @@ export function findCoveringRuns(answers: readonly StudentAnswer[]): readonly Ru
 export function answerText({ question, input, script }: Pick<StudentAnswer, "question" | "input" | "script">): string {
 	if (input === null) return "";
 	if (script !== undefined) return script;
-	if (question.kind === "choice")
-		return input.chosen.map((option) => question.options[option]?.text ?? "").join("\n\n");
-	if (question.kind === "order")
-		return input.chosen.map((item, position) => `${position + 1}. ${question.items[item] ?? ""}`).join("\n");
-	if (question.kind === "history") return describeAnswer(question, input);
+	const described = isQuestion(question) ? kindOf(question).describeAnswer?.(question, input) : undefined;
+	if (described !== undefined) return described;
 	// Error messages refer to the lines of the code.
 	return question.kind === "program" ? input.text : input.text.trim();
 }
@@ -121,8 +118,9 @@ export function* renderQuestionAndAnswer(
 	const { question, before } = answer;
 	const text = answerText(answer);
 	const asked = yield* fillPlaceholdersAt(question.text, before);
+	const problem = isQuestion(question) ? kindOf(question).describeProblem?.(question) : undefined;
 	return {
-		question: question.kind === "history" ? `${asked}\n\n${describeProblem(question)}` : asked,
-		answer: question.kind === "choice" || question.kind === "order" ? yield* fillPlaceholdersAt(text, before) : text,
+		question: problem === undefined ? asked : `${asked}\n\n${problem}`,
+		answer: findKind(question)?.answerForm === "markdown" ? yield* fillPlaceholdersAt(text, before) : text,
 	};
 }

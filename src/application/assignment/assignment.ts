@@ -13,8 +13,9 @@ import { isPythonPath } from "../../shared/program/source-path.ts";
 import { fileKinds, recogniseFile, refuseOtherKind } from "../../shared/text/file-kind.ts";
 import { contentId, edition } from "../lesson/editions/history.ts";
 import { isDesign, programBlocksOf } from "../lesson/exercise.ts";
-import { hasHistoryQuestion, lesson, lessonBlock, lessonLimits } from "../lesson/lesson.ts";
+import { lesson, lessonBlock, lessonLimits } from "../lesson/lesson.ts";
 import { picturesSchema } from "../lesson/pictures.ts";
+import { formatsNeededBy } from "../lesson/questions/question-kinds.ts";
 import { deadlineSchema } from "./deadline.ts";
 
 export const assignmentLimits = {
@@ -170,7 +171,8 @@ export function assignmentVersionFor(
 	{ areSolversOff = false, hasRichText = false } = {},
 ): Assignment["version"] {
 	const lessons = parts.flatMap(({ cases }) => cases.map((assigned) => assigned.lesson));
-	if (lessons.some(hasHistoryQuestion)) return 10;
+	const ofQuestions = lessons.flatMap(formatsNeededBy).map((since) => since.assignmentVersion);
+	if (ofQuestions.length > 0) return Math.max(...new Set(ofQuestions)) as Assignment["version"];
 	if (areSolversOff || hasRichText) return 9;
 	if (lessons.some(({ steps }) => programBlocksOf(steps).some(isDesign))) return 8;
 	const labs = lessons.flatMap((assigned) => Object.values(assigned.labs ?? {}));

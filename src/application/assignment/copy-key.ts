@@ -1,5 +1,7 @@
 /** Copies an assignment for another class: its present questions and corrected answers, without its history. Pure. */
+
 import { required } from "../../shared/errors.ts";
+import { findKind } from "../lesson/questions/question-kinds.ts";
 import { type AssignmentKey, assignmentVersion, type KeyPart } from "./assignment.ts";
 import { withWritten, writtenQuestion } from "./correction/stored-part.ts";
 import { shuffleOptions } from "./option-order.ts";
@@ -20,7 +22,8 @@ function copyAskedPart(part: Part, { cases: solvedCases, isShuffled }: KeyPart, 
 		const lesson = mapQuestions(asked, (block) => {
 			const question = findQuestion(solved, block.id);
 			if (question === undefined) return block.kind === "task" || block.kind === "try" ? block : [];
-			return question.kind === "order" ? question : block;
+			// The order in which students get the items depends on the id.
+			return findKind(question)?.arrangesOptions ? question : block;
 		});
 		return { lesson: isShuffled ? lesson : shuffleOptions(lesson), seeds };
 	});

@@ -2,7 +2,7 @@
  * Marking rules for hand-ins (students' submitted files) in the legacy file format 1, so that a newer version of
  * Quorate does not lower their marks. Pure.
  */
-import { isExpression } from "../lesson/expressions.ts";
+import { isExpression } from "../lesson/expression-syntax.ts";
 import { type RunPoint, type Simulated, valuesAt } from "../lesson/simulation.ts";
 import type { QuestionMark } from "./points.ts";
 import type { GradableBlock } from "./questions.ts";

@@ -6,16 +6,14 @@
 
 import { required } from "../../shared/errors.ts";
 import type { AnswerInput } from "../lesson/action-log.ts";
-import { describeSolution } from "../lesson/consistency/placement.ts";
 import { splitPoints } from "../lesson/criterion-points.ts";
 import { isDesign } from "../lesson/exercise.ts";
 import type { BlockOf } from "../lesson/lesson.ts";
 import type { Level } from "../lesson/level.ts";
-import { checkAnswer, expectedNumber, findCorrectSelection, type Verdict } from "../lesson/marking.ts";
-import { asksForHiddenFault } from "../lesson/selection.ts";
+import { checkAnswer, type Verdict } from "../lesson/marking.ts";
+import { isQuestion, kindOf } from "../lesson/questions/question-kinds.ts";
 import { fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/simulation.ts";
-import { formatNumberWithUnit } from "../lesson/typed-number.ts";
-import { answerText, renderQuestionAndAnswer, type StudentAnswer } from "./answers.ts";
+import { renderQuestionAndAnswer, type StudentAnswer } from "./answers.ts";
 import { assignmentLimits } from "./assignment.ts";
 import { criterionIds, roundPoints, shareCriteriaPoints, sumPositive } from "./key-criteria.ts";
 import { levelPoints } from "./level-credit.ts";
@@ -131,38 +129,14 @@ function* computeCredit(
 	{ question: displayedQuestion, point, verdict }: StudentAnswer,
 	answer: AnswerInput,
 ): Simulated<number | undefined> {
-	switch (question.kind) {
-		case "choice": {
-			const correctOptionCount = question.options.filter(({ isRight }) => isRight).length;
-			const chosen = new Set(answer.chosen);
-			const correctChosenCount = [...chosen].filter((option) => question.options[option]?.isRight === true).length;
-			// A corrected answer key can accept several options of a single-choice question.
-			if (!question.severalRight) return chosen.size === 1 ? correctChosenCount : 0;
-			return Math.max(0, correctChosenCount - (chosen.size - correctChosenCount)) / Math.max(1, correctOptionCount);
-		}
-		case "number":
-		case "history":
-		case "select":
-			return verdictToCredit(yield* checkAnswer(question, answer, point));
-		case "order": {
-			const items =
-				displayedQuestion.kind === "order" ? answer.chosen.map((item) => displayedQuestion.items[item]) : [];
-			const { items: correctOrder } = question;
-			if (correctOrder.every((item, index) => items[index] === item)) return 1;
-			return (
-				correctOrder.slice(1).filter((item, index) => items.indexOf(item) === items.indexOf(correctOrder[index]) + 1)
-					.length / correctOrder.length
-			);
-		}
-		case "write":
-			return undefined;
-		case "program":
-			// Tested afterwards, once for all students with the same code.
-			return undefined;
-		case "task":
-		case "try":
-			return verdictToCredit(verdict);
-	}
+	// A program is tested afterwards, once for all students with the same code.
+	if (question.kind === "program") return undefined;
+	if (!isQuestion(question)) return verdictToCredit(verdict);
+	const asked =
+		isQuestion(displayedQuestion) && displayedQuestion.kind === question.kind ? displayedQuestion : undefined;
+	const { credit } = kindOf(question);
+	if (credit !== undefined) return credit(question, answer, asked);
+	return verdictToCredit(yield* checkAnswer(question, answer, point));
 }
 
 /** Rounds down to half points. Only a fully correct answer gets the maximum. */
@@ -170,31 +144,12 @@ function creditToPoints(credit: number, pointsMax: number): number {
 	return credit === 1 ? pointsMax : Math.min(Math.floor(credit * pointsMax * 2) / 2, Math.max(0, pointsMax - 0.5));
 }
 
-/** A condition such as `hiddenFault` does not tell a student what to select. */
-function* formatExpectedSelection(question: BlockOf<"select">, point: RunPoint | null): Simulated<string> {
-	const { condition } = question;
-	if (/^\s*(node|link)\s/.test(condition)) return condition;
-	const selection = yield* findCorrectSelection(question, point);
-	if (selection === "") return condition;
-	return asksForHiddenFault(question) ? selection : `${selection}, or any other ${condition}`;
-}
-
 function* formatExpectedAnswer(question: GradableBlock, point: RunPoint | null): Simulated<string> {
+	if (isQuestion(question)) {
+		const { run, describeSolution } = kindOf(question);
+		return run === undefined ? describeSolution(question) : yield* run.describeSolution(question, point);
+	}
 	switch (question.kind) {
-		case "choice":
-			return question.options.flatMap(({ text, isRight }) => (isRight ? [text] : [])).join("\n\n");
-		case "number": {
-			const expected = yield* expectedNumber(question, point);
-			return expected === null ? "…" : formatNumberWithUnit(expected);
-		}
-		case "order":
-			return answerText({ question, input: { chosen: [...question.items.keys()], text: "" } });
-		case "history":
-			return describeSolution(question);
-		case "write":
-			return question.model;
-		case "select":
-			return yield* formatExpectedSelection(question, point);
 		case "task":
 			return question.solution.join("; ");
 		case "try":

@@ -2,26 +2,14 @@
  * Selects the blocks of a lesson (the elements of its steps) that give points, and strips a lesson of its answers for
  * students. Pure.
  */
+
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../lesson/lesson.ts";
-import { asksForHiddenFault } from "../lesson/selection.ts";
-import { shuffledItems } from "../lesson/shuffle.ts";
+import { withoutRightOptions } from "../lesson/questions/choice.ts";
+import { isQuestion, kindOf, questionKindNames } from "../lesson/questions/question-kinds.ts";
 import { withCriteriaPoints } from "./key-criteria.ts";
 
-/**
- * `write` is a free-text question, `select` asks for a node, link or event, and `try` asks for a parameter value to run
- * the lab with.
- */
-export const markedKinds = [
-	"choice",
-	"number",
-	"order",
-	"history",
-	"write",
-	"select",
-	"task",
-	"try",
-	"program",
-] as const;
+/** Besides questions, tasks and programs give points. `try` asks for a parameter value to run the lab with. */
+export const markedKinds = [...questionKindNames, "task", "try", "program"] as const;
 export type GradableBlock = BlockOf<(typeof markedKinds)[number]>;
 
 /** Whether the block gives points. */
@@ -79,13 +67,6 @@ export function requireGradedSteps(lesson: Lesson, points: { readonly [question:
 	return { ...lesson, steps };
 }
 
-/**
- * Blanks an answer expression unless it refers to a hidden fault: the lesson page needs such an expression to know that
- * it must hide the fault. This reveals nothing, because the seed determines the fault.
- */
-const redactExpression = (block: LessonBlock, condition: string): string =>
-	asksForHiddenFault(block) ? condition : "";
-
 /** The reason for a dead end may tell the solution. Its condition stays, so that the student learns of the dead end. */
 function withoutExplanations(task: BlockOf<"wait" | "task">): LessonBlock {
 	const { deadEnds } = task;
@@ -109,35 +90,22 @@ export function forAnswerKey({ lecture: _, experiment: __, history: ___, ...less
 }
 
 /**
- * The lesson as students get it, without answers, feedback and solutions. @param salt seeds the shuffle of `order`
+ * The lesson as students get it, without answers, feedback and solutions. @param salt seeds the shuffle of
  * items, so that their positions reveal nothing
  */
 export function withoutAnswers(fullLesson: Lesson, salt: string): Lesson {
 	const { recap: _, ...lesson } = forAnswerKey(fullLesson);
-	const shuffle = (items: readonly string[]): readonly string[] =>
-		shuffledItems(items, salt).map((index) => items[index] ?? "");
 	const strip = (block: LessonBlock): LessonBlock => {
+		if (isQuestion(block)) return kindOf(block).withoutAnswer(block, salt);
 		switch (block.kind) {
 			case "predict":
-			case "choice":
-				return { ...block, options: block.options.map(({ text }) => ({ text, isRight: false, feedback: "" })) };
-			case "number":
-				return { ...block, answer: redactExpression(block, block.answer), tolerance: 0, feedback: "" };
-			case "order":
-				return { ...block, items: shuffle(block.items), feedback: "" };
-			case "write": {
-				const { criteriaPoints: _points, ...question } = block;
-				return { ...question, model: "", criteria: [] };
-			}
-			case "select":
-				return { ...block, condition: redactExpression(block, block.condition), feedback: "" };
+				return withoutRightOptions(block);
 			case "wait":
 				return withoutExplanations({ ...block, solution: [] });
 			case "task":
 				return withoutExplanations({ ...block, solution: [], feedback: "" });
 			case "try":
 				return { ...block, solution: "", feedback: "" };
-			case "history":
 			case "program":
 				return { ...block, feedback: "" };
 			default:

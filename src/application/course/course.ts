@@ -2,13 +2,15 @@
  * The course file: an ordered list of items, and the content of those that are not built in. Lessons are stored parsed,
  * so the schema has no place for a teacher's notes, solution files or keys. See docs/reference/course-format.md. Pure.
  */
+
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { type Infer, labId, list, text, z } from "../../shared/encoding/schema.ts";
 import { assignmentId, assignmentLimits, assignmentSchema, parseFile } from "../assignment/assignment.ts";
 import { deadlineSchema } from "../assignment/deadline.ts";
 import { lessonHistory } from "../lesson/editions/history.ts";
 import { codeDigest } from "../lesson/exercise.ts";
-import { hasHistoryQuestion, lesson } from "../lesson/lesson.ts";
+import { lesson } from "../lesson/lesson.ts";
+import { formatsNeededBy } from "../lesson/questions/question-kinds.ts";
 
 export const courseLimits = {
 	items: 200,
@@ -74,8 +76,9 @@ export function courseVersionFor(course: CourseContent & Pick<Course, "ancestors
 		omittedLessons === undefined &&
 		items.every(({ opens }) => opens === undefined) &&
 		assignments.every(({ version }) => version <= 9) &&
-		lessons.every((each) => each.history === undefined && !hasHistoryQuestion(each));
-	return fitsVersion1 ? 1 : 2;
+		lessons.every((each) => each.history === undefined);
+	const ofQuestions = new Set(lessons.flatMap(formatsNeededBy).map((since) => since.courseVersion));
+	return Math.max(fitsVersion1 ? 1 : 2, ...ofQuestions) as Course["version"];
 }
 
 /** The entries of the course that hold the item's content. Empty for a built-in lesson or lab. */

@@ -1,10 +1,12 @@
 /** Continues the histories of a course's lessons, and says what a new edition means for students' work. Pure. */
+
 import { required } from "../../shared/errors.ts";
 import { ownValue } from "../lesson/editions/history.ts";
 import { layoutOf, namedBlocks, optionTexts, stampStep } from "../lesson/editions/layout.ts";
 import { compareOptions, continueHistory, type Editions } from "../lesson/editions/next-edition.ts";
 import { findStep } from "../lesson/editions/resolve-work.ts";
 import type { Lesson } from "../lesson/lesson.ts";
+import { findKind } from "../lesson/questions/question-kinds.ts";
 import type { Course } from "./course.ts";
 
 /** A lesson's first language is its original, which holds the history for all. */
@@ -54,7 +56,7 @@ export function describeLostWork(editions: Editions): readonly string[] {
 		if (!blocks.has(name)) return `${subject} is gone, so students will no longer see their answers to it.`;
 		if (blocks.get(name)?.kind !== kind) return `${subject} is now of another kind, so students are asked again.`;
 		const { removed, added } = compareOptions(editions, name);
-		if ((kind === "order" || kind === "history") && removed.length + added.length > 0)
+		if (findKind({ kind })?.arrangesOptions && removed.length + added.length > 0)
 			return `${subject} has other items, so students put them in order again.`;
 		return removed.map((text) => `${subject} no longer has “${text}”, so students who chose that are asked again.`);
 	});

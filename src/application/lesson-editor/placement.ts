@@ -1,10 +1,12 @@
 /** Chooses where an example goes, so that it works and leaves the rest of the lesson true. Pure. */
+
 import { required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { expressionsInLesson } from "../lesson/expressions.ts";
 import type { BlockOf, LessonBlock } from "../lesson/lesson.ts";
 import type { ParsedLesson } from "../lesson/parse-lesson.ts";
 import { isRunBlock, isTaskBlock } from "../lesson/progress.ts";
+import { replacesDrawing } from "../lesson/questions/question-kinds.ts";
 import { type ExampleContext, type ExampleKind, exampleGroups, pauseTimeUs, writeExample } from "./examples.ts";
 import { type LessonOutline, locateLine } from "./lesson-document.ts";
 
@@ -65,7 +67,7 @@ function placeInStep(kind: Parameters<typeof writeExample>[0], request: Placemen
 	const next = blocks.findIndex((block, index) => (index > cursor.block && block.kind !== "show") || isRunBlock(block));
 	const beforeLine = outline.lines[step]?.[next] ?? outline.headingLines[step + 1] ?? null;
 	const run = blocksBefore(outline, beforeLine).findLast(startsRun);
-	const canObserve = run !== undefined && !blocks.some((block) => block.kind === "program" || block.kind === "history");
+	const canObserve = run !== undefined && !blocks.some((block) => block.kind === "program" || replacesDrawing(block));
 	if (!isIn(exampleGroups.plain, kind) && !(isIn(exampleGroups.observing, kind) && canObserve)) return null;
 	const plan = run === undefined ? request.plan : request.planOf(run);
 	return { beforeLine, text: writeExample(kind, { ...request, plan }).join("\n\n") };

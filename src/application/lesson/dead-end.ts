@@ -1,5 +1,5 @@
 /** Decides whether an unsolved attempt at a `wait` or `task` block can still reach its goal. Pure. */
-import { conditionParts } from "./expressions.ts";
+import { conditionParts } from "./expression-syntax.ts";
 import type { BlockOf } from "./lesson.ts";
 import type { DeadEnd } from "./progress.ts";
 import { type Simulated, valuesAt } from "./simulation.ts";

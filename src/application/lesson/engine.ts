@@ -11,13 +11,14 @@
  * - Restored work was imported from format 1, the legacy progress format, which stored a snapshot of the answers
  *   instead of a log.
  */
+
 import type { AnswerInput, RecoveredRun } from "./action-log.ts";
 import { findDeadEnd } from "./dead-end.ts";
 import { earlierQuestionKey, earlierStepIndex } from "./earlier-question.ts";
 import { blockKeys } from "./editions/layout.ts";
 import type { ResolvedWork } from "./editions/resolve-work.ts";
 import { codeStatus } from "./exercise.ts";
-import type { BlockOf, Lesson, LessonBlock, LessonStep } from "./lesson.ts";
+import type { BlockOf, Lesson, LessonBlock, LessonStep, Question } from "./lesson.ts";
 import { type BlockWork, emptyBlockWork, type LessonWork } from "./lesson-work.ts";
 import { checkAnswer, isRight, type Verdict } from "./marking.ts";
 import {
@@ -28,6 +29,7 @@ import {
 	type StepProgress,
 	type Trial,
 } from "./progress.ts";
+import { isAboutRun, isMarkedByTeacher, isQuestion } from "./questions/question-kinds.ts";
 import { format1Order } from "./shuffle.ts";
 import { type RunPoint, type Simulated, withCommand } from "./simulation.ts";
 import { replayTask, runUntil, scriptToMoves, tryInput, tryValue } from "./tasks.ts";
@@ -35,7 +37,7 @@ import { replayTask, runUntil, scriptToMoves, tryInput, tryValue } from "./tasks
 type IndexedStep = LessonStep & { readonly index: number };
 type Work = LessonWork & Partial<Pick<ResolvedWork, "missedSteps">>;
 type BlockOutcome = Partial<BlockProgress>;
-type Question = BlockOf<"predict" | "choice" | "number" | "order" | "history" | "write" | "select">;
+type Answerable = Question | BlockOf<"predict">;
 
 /** The lesson's steps, preceded by the review question from an earlier lesson, if there is one. */
 function indexSteps({ earlier, steps }: Lesson): readonly IndexedStep[] {
@@ -143,6 +145,10 @@ class ProgressDeriver {
 	}
 
 	*#deriveBlock(block: LessonBlock, blockKey: string, blockWork: BlockWork): Simulated<BlockOutcome> {
+		if (isQuestion(block) || block.kind === "predict")
+			return blockWork.restored === null
+				? yield* this.#deriveQuestion(block, blockWork)
+				: yield* this.#deriveRestoredQuestion(block, blockWork);
 		switch (block.kind) {
 			case "text":
 			case "note":
@@ -171,16 +177,6 @@ class ProgressDeriver {
 				return yield* this.#deriveTry(block, blockWork);
 			case "program":
 				return this.#deriveProgram(block, blockWork);
-			case "predict":
-			case "choice":
-			case "number":
-			case "order":
-			case "history":
-			case "write":
-			case "select":
-				return blockWork.restored === null
-					? yield* this.#deriveQuestion(block, blockWork)
-					: yield* this.#deriveRestoredQuestion(block, blockWork);
 		}
 	}
 
@@ -285,13 +281,13 @@ class ProgressDeriver {
 		};
 	}
 
-	*#deriveQuestion(block: Question, blockWork: BlockWork): Simulated<BlockOutcome> {
+	*#deriveQuestion(block: Answerable, blockWork: BlockWork): Simulated<BlockOutcome> {
 		// A prediction cannot be changed once its result was seen.
 		const answer = blockWork.attempts.at(block.kind === "predict" ? 0 : -1) ?? null;
 		if (answer === null) return { status: unsolvedStatus(blockWork) };
-		if (block.kind === "predict" || block.kind === "write") return { status: "done", answer };
+		if (block.kind === "predict" || isMarkedByTeacher(block)) return { status: "done", answer };
 		if (this.#lessonCase.isAssigned) {
-			const isOutdated = (block.kind === "number" || block.kind === "select") && blockWork.revision < this.#runRevision;
+			const isOutdated = isAboutRun(block) && blockWork.revision < this.#runRevision;
 			return { status: "done", answer, warning: isOutdated ? "runChanged" : null };
 		}
 		let verdict: Verdict | null = null;
@@ -303,14 +299,14 @@ class ProgressDeriver {
 	}
 
 	/** Format 1 let a wrong answer complete a question, and checked each answer at the simulation time stored with it. */
-	*#deriveRestoredQuestion(block: Question, { attempts, restored, revision }: BlockWork): Simulated<BlockOutcome> {
+	*#deriveRestoredQuestion(block: Answerable, { attempts, restored, revision }: BlockWork): Simulated<BlockOutcome> {
 		const storedAnswer = attempts[0] as AnswerInput;
 		const answer =
 			block.kind === "order" && storedAnswer.chosen.length === 0
 				? { ...storedAnswer, chosen: format1Order(block.items.length) }
 				: storedAnswer;
 		if (!this.#lessonCase.isAssigned) {
-			const hasVerdict = block.kind !== "predict" && block.kind !== "write" && block.kind !== "select";
+			const hasVerdict = block.kind !== "predict" && block.kind !== "select";
 			return { status: "done", answer, verdict: hasVerdict ? yield* checkAnswer(block, answer, this.#runPoint) : null };
 		}
 		if (this.#runPoint !== null && restored?.run != null) {
@@ -318,11 +314,10 @@ class ProgressDeriver {
 			if (this.#hasUnloggedCommands) this.#runPoint = before;
 			return { status: "done", answer, before };
 		}
-		const needsRun = block.kind === "number" || block.kind === "select";
 		return {
 			status: "done",
 			answer,
-			warning: needsRun && (this.#hasUnloggedCommands || this.#runRevision > revision) ? "runMissing" : null,
+			warning: isAboutRun(block) && (this.#hasUnloggedCommands || this.#runRevision > revision) ? "runMissing" : null,
 		};
 	}
 }

@@ -5,6 +5,7 @@ import { detachFiles } from "../../shared/program/attached-files.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { isDesign, type ProgramBlock } from "./exercise.ts";
 import { type LessonBlock, lessonLimits } from "./lesson.ts";
+import { replacesDrawing } from "./questions/question-kinds.ts";
 
 export interface ExerciseFiles {
 	/** Undefined for a lab of Quorate. */
@@ -58,16 +59,16 @@ const kindsWithDrawing: readonly LessonBlock["kind"][] = [
 	"task",
 	"try",
 	"program",
-	"history",
 ];
 
-/** Programs and histories take the drawing's place, so their step can have no other block that needs it. */
+/** Programs and some questions take the drawing's place, so their step can have no other block that needs it. */
 export function findDrawingConflict(blocks: readonly LessonBlock[], added: LessonBlock): string | undefined {
-	const conflicting = [...blocks, added].filter(({ kind }) => kindsWithDrawing.includes(kind));
+	const conflicting = [...blocks, added].filter(
+		(block) => kindsWithDrawing.includes(block.kind) || replacesDrawing(block),
+	);
 	if (!conflicting.includes(added) || conflicting.length === 1) return undefined;
 	if (conflicting.some(({ kind }) => kind === "program"))
 		return "a step with :::program or :::design has no other program, run, drawing or task";
-	return conflicting.some(({ kind }) => kind === "history")
-		? "a step with :::history has no other history, run, drawing or task"
-		: undefined;
+	const kind = conflicting.find(replacesDrawing)?.kind;
+	return kind && `a step with :::${kind} has no other ${kind}, run, drawing or task`;
 }

@@ -2,22 +2,12 @@
  * Collects the value expressions (such as `errors of visit`) that a lesson uses in its text placeholders, goals and
  * answers. The simulator must know them before a run starts, in order to measure them. Pure.
  */
+
+import { conditionParts, expressionsInTexts, isExpression } from "./expression-syntax.ts";
 import { type Lesson, type LessonBlock, remarksOf } from "./lesson.ts";
-import { findPlaceholders } from "./lesson-text.ts";
+import { allOptionTexts } from "./questions/choice.ts";
+import { isQuestion, kindOf } from "./questions/question-kinds.ts";
 import { questionTexts } from "./walkthrough/walkthrough.ts";
-
-/** Splits a condition at semicolons outside of quotation marks. All parts must be true. */
-export function conditionParts(condition: string): readonly string[] {
-	return (condition.match(/(?:"[^"]*"|[^;])+/g) ?? [condition]).map((part) => part.trim());
-}
-
-/** Whether the answer to a number question is an expression to evaluate on the run, rather than a numeric constant. */
-export const isExpression = (answer: string): boolean => !/^[+-]?\d+(\.\d+)?$/.test(answer);
-
-/** The distinct expressions in the texts' `{...}` placeholders. */
-export const expressionsInTexts = (texts: readonly string[]): readonly string[] => [
-	...new Set(texts.flatMap((text) => findPlaceholders(text).map(({ expression }) => expression))),
-];
 
 /**
  * The Markdown texts of a block (one element of a lesson step), grouped by when their placeholders are evaluated:
@@ -27,6 +17,7 @@ export function blockTexts(block: LessonBlock): {
 	readonly before: readonly string[];
 	readonly after: readonly string[];
 } {
+	if (isQuestion(block)) return { after: [], ...kindOf(block).texts(block) };
 	switch (block.kind) {
 		case "run":
 		case "continue":
@@ -42,20 +33,10 @@ export function blockTexts(block: LessonBlock): {
 		case "result":
 			return { before: [block.happened], after: [] };
 		case "predict":
-		case "choice":
-			return { before: [block.text, ...block.options.flatMap(({ text, feedback }) => [text, feedback])], after: [] };
-		case "number":
-		case "history":
-			return { before: [block.text, block.feedback], after: [] };
-		case "order":
-			return { before: [block.text, ...block.items, block.feedback], after: [] };
-		case "write":
-			return { before: [block.text, block.model, ...block.criteria], after: [] };
+			return { before: allOptionTexts(block), after: [] };
 		case "wait":
 		case "task":
 			return { before: [block.text, ...block.hints], after: [block.feedback ?? ""] };
-		case "select":
-			return { before: [block.text, ...block.hints], after: [block.feedback] };
 		case "program":
 			return {
 				before: [

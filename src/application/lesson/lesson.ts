@@ -130,9 +130,23 @@ const write = z.strictObject({
 	/** The points that the criteria state; null for an equal share. Only in answer keys, from format 10 on. */
 	criteriaPoints: list(z.number().min(-100).max(100).nullable(), 10).optional(),
 });
+/**
+ * The student selects something in the drawing. `condition` defines the matches (see selection.ts): `node web-3`,
+ * `link server-1 server-2`, `event nodeCrashed`, `fact pair.record with was`. The solution is the first match.
+ */
+const select = z.strictObject({
+	kind: z.literal("select"),
+	...questionFields,
+	condition: line,
+	hints: list(markdown, 5),
+	remarks,
+	feedback: markdown,
+});
 
-/** Questions that need no run, so a later lesson can repeat them. */
+/** Questions that can do without a run, so a later lesson can repeat them. */
 const earlierQuestion = z.discriminatedUnion("kind", [choice, number, order, historyBlock, write]);
+/** Each has a descriptor in questions/question-kinds.ts. */
+const questions = [...earlierQuestion.options, select] as const;
 
 export const lessonBlock = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("text"), text: markdown }),
@@ -166,23 +180,7 @@ export const lessonBlock = z.discriminatedUnion("kind", [
 	 * (`happened`).
 	 */
 	z.strictObject({ kind: z.literal("result"), of: id, happened: markdown }),
-	choice,
-	number,
-	order,
-	historyBlock,
-	write,
-	/**
-	 * The student selects something in the drawing. `condition` defines the matches (see selection.ts): `node web-3`,
-	 * `link server-1 server-2`, `event nodeCrashed`, `fact pair.record with was`. The solution is the first match.
-	 */
-	z.strictObject({
-		kind: z.literal("select"),
-		...questionFields,
-		condition: line,
-		hints: list(markdown, 5),
-		remarks,
-		feedback: markdown,
-	}),
+	...questions,
 	/** An unnamed task: the student issues commands to the run, and the next step opens when the condition is true. */
 	z.strictObject({ kind: z.literal("wait"), text: markdown, ...goalFields, feedback: markdown.optional() }),
 	/** Like `wait`, but with an id: "Make two servers write." */
@@ -300,10 +298,7 @@ export type LessonStep = Lesson["steps"][number];
 export type LessonBlock = LessonStep["blocks"][number];
 export type BlockOf<Kind extends LessonBlock["kind"]> = Extract<LessonBlock, { readonly kind: Kind }>;
 export type Remark = Infer<typeof remark>;
+export type Question = Infer<(typeof questions)[number]>;
 export type EarlierQuestion = Infer<typeof earlierQuestion>;
-
-/** Whether the lesson has a `history` question, which needs assignment format 10 and course format 2. */
-export const hasHistoryQuestion = ({ earlier, steps }: Lesson): boolean =>
-	earlier?.question.kind === "history" || steps.some(({ blocks }) => blocks.some(({ kind }) => kind === "history"));
 
 export const remarksOf = (block: LessonBlock): readonly Remark[] => ("remarks" in block ? (block.remarks ?? []) : []);

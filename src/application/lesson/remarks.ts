@@ -2,10 +2,11 @@
  * Chooses the author's responses to an unsuccessful attempt: a wrong number or selection, a tested value, or the state
  * of a task. They inform the student, and never affect a verdict. Pure.
  */
-import { conditionParts } from "./expressions.ts";
+
+import { conditionParts } from "./expression-syntax.ts";
 import { type BlockOf, type Remark, remarksOf } from "./lesson.ts";
-import { expectedNumber } from "./marking.ts";
 import type { BlockProgress, Trial } from "./progress.ts";
+import { expectedNumber } from "./questions/number.ts";
 import { isMet, type Simulated } from "./simulation.ts";
 import { readTypedNumber } from "./typed-number.ts";
 

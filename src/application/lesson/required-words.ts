@@ -1,5 +1,8 @@
 /** Counts the words that a student has to read in a lesson. Pure. */
+
 import type { Lesson, LessonBlock } from "./lesson.ts";
+import { requiredOptionTexts } from "./questions/choice.ts";
+import { isQuestion, kindOf } from "./questions/question-kinds.ts";
 
 /** Excludes the optional steps. */
 export function countRequiredWords({ steps, earlier }: Pick<Lesson, "steps" | "earlier">): number {
@@ -16,25 +19,15 @@ export function countRequiredWords({ steps, earlier }: Pick<Lesson, "steps" | "e
  * correctly. Excludes expressions, ids and commands.
  */
 function requiredTexts(block: LessonBlock): readonly string[] {
+	if (isQuestion(block)) return kindOf(block).requiredTexts(block);
 	switch (block.kind) {
 		case "predict":
-		case "choice":
-			return [
-				block.text,
-				...block.options.flatMap(({ text, feedback, isRight }) => (isRight ? [text, feedback] : [text])),
-			];
+			return requiredOptionTexts(block);
 		case "walkthrough":
 			// Its sentences have a page of their own.
 			return [block.title];
 		case "result":
 			return [block.happened];
-		case "order":
-			return [block.text, ...block.items, block.feedback];
-		case "write":
-			return [block.text, block.model];
-		case "number":
-		case "history":
-		case "select":
 		case "task":
 		case "program":
 			return [block.text, block.feedback];

@@ -3,9 +3,10 @@
  * cached. Engine functions are generators that yield queries: the command line executes them synchronously, and the UI
  * sends them to the lab service (the simulation backend). Pure.
  */
+
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { timedCommands } from "./action-log.ts";
-import { conditionParts, expressionsInTexts } from "./expressions.ts";
+import { conditionParts, expressionsInTexts } from "./expression-syntax.ts";
 import { eventBreakpoint, labSetup, lessonLimits } from "./lesson.ts";
 import { fillPlaceholders } from "./lesson-text.ts";
 import { foundWalkthrough, walkthroughBlock } from "./walkthrough/walkthrough.ts";

@@ -4,7 +4,9 @@
  *
  * @source Moodle, mod/assign/classes/downloader.php; Canvas, lib/content_zipper.rb
  */
+
 import { type MarkedHandIn, toAnonymousFlag } from "../assignment/marked-hand-in.ts";
+import { findKind } from "../lesson/questions/question-kinds.ts";
 import type { AttributedUpload } from "./authorship.ts";
 import { declaredAuthor } from "./directory.ts";
 import { createNameRedactor, type NameRedactor, singleWords, wordsIn } from "./name-redaction.ts";
@@ -126,8 +128,7 @@ export class Pseudonyms {
 		const lessonWords = wordsIn(result.questions.map(({ asked, expected }) => `${asked}\n${expected}`).join("\n"));
 		const redact = (text: string): string => this.#redactor(text, { authors, groupNames, lessonWords });
 		const questions = result.questions.map((mark) => {
-			// These answers quote the lesson or the run, and nothing that the student typed.
-			if (["choice", "order", "history", "select"].includes(mark.kind)) return mark;
+			if ((findKind(mark)?.answerForm ?? "typed") !== "typed") return mark;
 			// A test quotes what the program logged or threw.
 			const test = mark.test && { test: mapStrings(mark.test, redact) };
 			return { ...mark, ...test, answer: redact(mark.answer), originalDigest: answerDigest(mark.answer) };

@@ -2,6 +2,7 @@
  * Lists the questions of an answer key for correction, with their earlier versions. A lesson can give students
  * different numbers; each set of numbers is a "case", with its own form of every question. Pure.
  */
+
 import { type Infer, text, z } from "../../shared/encoding/schema.ts";
 import { required } from "../../shared/errors.ts";
 import { type AssignmentKey, answerDecisions } from "../assignment/assignment.ts";
@@ -14,6 +15,7 @@ import { defaultPointsOf } from "../assignment/points.ts";
 import { findQuestion, type GradableBlock, qualifiedQuestionId, questionsOf } from "../assignment/questions.ts";
 import { optionTexts } from "../lesson/editions/layout.ts";
 import { pairTexts } from "../lesson/editions/next-edition.ts";
+import { isQuestion, keyAnswerOf } from "../lesson/questions/question-kinds.ts";
 
 /** A question in one case. A null field cannot be corrected for this kind of question. */
 const questionCase = z.strictObject({
@@ -75,35 +77,17 @@ export function listedOrder(
 }
 
 function toQuestionCase(block: GradableBlock, order: readonly number[]): QuestionCase {
+	const answer = isQuestion(block) ? keyAnswerOf(block)?.format(block, order) : undefined;
+	const texts = answer === undefined ? [] : optionTexts(block);
 	const isChoice = block.kind === "choice";
-	const base = {
+	return {
 		text: block.text,
-		options: [],
+		options: isChoice ? order.flatMap((position) => texts[position] ?? []) : texts,
 		isChoice,
-		answer: null,
+		answer: answer ?? null,
 		answerInWords: describeAnswer(block),
-		tolerance: null,
+		tolerance: block.kind === "number" ? String(block.tolerance) : null,
 	};
-	switch (block.kind) {
-		case "choice": {
-			const options = order.flatMap((position) => block.options[position] ?? []);
-			const answer = options.flatMap(({ isRight }, index) => (isRight ? index + 1 : [])).join(", ");
-			return { ...base, options: options.map((option) => option.text), answer };
-		}
-		case "order":
-			return { ...base, options: block.items, answer: block.items.map((_, index) => index + 1).join(", ") };
-		case "number":
-			return { ...base, answer: block.answer, tolerance: String(block.tolerance) };
-		case "write":
-			return { ...base, answer: block.model };
-		case "select":
-			return { ...base, answer: block.condition };
-		case "history":
-		case "task":
-		case "try":
-		case "program":
-			return base;
-	}
 }
 
 /** The question in each case. @param position of the version, in the result of `editionsOfCase` */

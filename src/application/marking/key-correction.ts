@@ -5,7 +5,7 @@
 
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { type Infer, text, z } from "../../shared/encoding/schema.ts";
-import { QuorateError, required } from "../../shared/errors.ts";
+import { required } from "../../shared/errors.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import {
@@ -25,6 +25,8 @@ import { deadlineSchema } from "../assignment/deadline.ts";
 import { reviseKey } from "../assignment/lineage.ts";
 import { type GradableBlock, mapQuestions } from "../assignment/questions.ts";
 import type { Lesson } from "../lesson/lesson.ts";
+import { normaliseDecimalComma, rejectCorrection } from "../lesson/questions/key-text.ts";
+import { isQuestion, kindOf } from "../lesson/questions/question-kinds.ts";
 import {
 	findEarlierVersions,
 	listCorrectableQuestions,
@@ -58,67 +60,20 @@ export type KeyCorrection = Infer<typeof keyCorrection>;
 export const correction = z.union([keyCorrection, z.strictObject({ deadline: deadlineSchema.nullable() })]);
 export type Correction = Infer<typeof correction>;
 
-/** The error's `kept` text tells the user which data is unaffected. */
-function reject(message: string): never {
-	throw new QuorateError("usage", message, { kept: "The key was not changed." });
-}
-
-/** Parses 1-based option numbers such as `2, 3` into 0-based indexes. */
-function parseIndexList(answer: string, count: number): readonly number[] {
-	const indexes = answer.split(/[\s,;]+/).map((number) => Number(number) - 1);
-	const isValid =
-		new Set(indexes).size === indexes.length &&
-		indexes.every((index) => Number.isInteger(index) && index >= 0 && index < count);
-	return isValid ? indexes : reject(`Expected different numbers from 1 to ${count}; found "${answer}"`);
-}
-
-function normaliseDecimalComma(typed: string): string {
-	if (/^[+-]?[1-9]\d{0,2},\d{3}$/.test(typed))
-		reject(`"${typed}" is not clear. Write ${typed.replace(",", "")} or ${typed.replace(",", ".")}`);
-	return /^[+-]?\d+,\d+$/.test(typed) ? typed.replace(",", ".") : typed;
-}
-
-/**
- * A `write` (free-text) question stores its model answer in `model`; a `select` question stores its answer in
- * `condition`.
- */
 function withAnswer(block: GradableBlock, answer: string, order: readonly number[]): GradableBlock {
-	if (answer === "") reject("The answer is empty");
-	switch (block.kind) {
-		case "choice": {
-			const correctIndexes = parseIndexList(answer, block.options.length).map((index) => order[index]);
-			return {
-				...block,
-				options: block.options.map((option, index) => ({ ...option, isRight: correctIndexes.includes(index) })),
-			};
-		}
-		case "order": {
-			const items = parseIndexList(answer, block.items.length).map((index) => block.items[index] ?? "");
-			return items.length === block.items.length
-				? { ...block, items }
-				: reject(`Name all ${block.items.length} items in their right order`);
-		}
-		case "number":
-			return { ...block, answer: normaliseDecimalComma(answer) };
-		case "write":
-			return { ...block, model: answer };
-		case "select":
-			return { ...block, condition: answer };
-		case "history":
-			return reject("The right orders follow from the history, so they cannot change. Change its points, or drop it");
-		case "task":
-		case "try":
-		case "program":
-			return reject(
-				"The goal of a task cannot change, because students worked towards it. Change its points, or drop it",
-			);
-	}
+	const advice = "Change its points, or drop it";
+	if (answer === "") rejectCorrection("The answer is empty");
+	if (!isQuestion(block))
+		rejectCorrection(`The goal of a task cannot change, because students worked towards it. ${advice}`);
+	const { key } = kindOf(block);
+	return typeof key === "string" ? rejectCorrection(`${key}. ${advice}`) : key.correct(block, answer, order);
 }
 
 function parseTolerance(typed: string): number {
 	// A tolerance has the same syntax as points: a non-negative decimal number.
 	return (
-		parsePoints(normaliseDecimalComma(typed.trim())) ?? reject(`Expected a tolerance such as 0.5; found "${typed}"`)
+		parsePoints(normaliseDecimalComma(typed.trim())) ??
+		rejectCorrection(`Expected a tolerance such as 0.5; found "${typed}"`)
 	);
 }
 
@@ -129,7 +84,7 @@ function applyCorrection(
 ): GradableBlock {
 	const updated = answer === undefined ? block : withAnswer(block, answer.trim(), order);
 	if (tolerance === undefined) return updated;
-	if (updated.kind !== "number") reject("Only a number question has a tolerance");
+	if (updated.kind !== "number") rejectCorrection("Only a number question has a tolerance");
 	return { ...updated, tolerance: parseTolerance(tolerance) };
 }
 
@@ -153,10 +108,10 @@ function correctCases(
 	{ part, id, correction, listed }: AnswerCorrection,
 ): (lesson: Lesson, index: number) => Lesson {
 	if (correction.case !== undefined && listed[correction.case - 1] === undefined)
-		reject(`Expected a case from 1 to ${listed.length}`);
+		rejectCorrection(`Expected a case from 1 to ${listed.length}`);
 	const differsByCase = new Set(listed.map(({ answer }) => answer)).size > 1;
 	if (correction.answer !== undefined && correction.case === undefined && differsByCase)
-		reject(
+		rejectCorrection(
 			`The answer of ${correction.question} depends on the student's numbers. Name a case from 1 to ${listed.length} with --case`,
 		);
 	return (lesson, index) => {
@@ -187,14 +142,14 @@ function correctEarlierVersion(key: AssignmentKey, question: QuestionInKey, corr
 	const { question: name, earlier = 1, decision } = correction;
 	const versions = findEarlierVersions(key, question);
 	const { position, version } =
-		versions[earlier - 1] ?? reject(`${name} has ${pluralise(versions.length, "earlier version")}`);
+		versions[earlier - 1] ?? rejectCorrection(`${name} has ${pluralise(versions.length, "earlier version")}`);
 	if (decision === "wrongKey" && !version.canFollow)
-		reject(`That version of ${name} cannot take the present answer. Correct its own answer instead`);
+		rejectCorrection(`That version of ${name} cannot take the present answer. Correct its own answer instead`);
 	const decided =
 		decision === undefined || !version.canFollow ? key : decideVersion(key, { ...question, position, decision });
 	if (!changesAnswer(correction)) return decided;
 	if (decision === undefined ? !version.hasOwnAnswer : decision === "wrongKey")
-		reject(
+		rejectCorrection(
 			`That version of ${name} is marked with the later answer. To give it its own, call the later one a new question`,
 		);
 	const correctCase = correctCases(key, { ...question, correction, listed: version.cases });
@@ -215,7 +170,7 @@ function correctEarlierVersion(key: AssignmentKey, question: QuestionInKey, corr
 }
 
 function dropQuestion(key: AssignmentKey, { part, id }: QuestionInKey): AssignmentKey {
-	if (locateQuestions(key).size === 1) reject("The last question cannot be dropped");
+	if (locateQuestions(key).size === 1) rejectCorrection("The last question cannot be dropped");
 	const { cases } = required(key.parts[part], "a part");
 	return withPart(key, part, {
 		cases: cases.map((lesson) => mapQuestions(lesson, (block) => (block.id === id ? [] : block))),
@@ -228,7 +183,7 @@ function correctPoints(
 ): AssignmentKey {
 	const points = typed === undefined ? undefined : parsePoints(typed);
 	if (typed !== undefined && (points === undefined || points > assignmentLimits.pointsMax))
-		reject(`Expected 0 to ${assignmentLimits.pointsMax} points; found "${typed}"`);
+		rejectCorrection(`Expected 0 to ${assignmentLimits.pointsMax} points; found "${typed}"`);
 	const { fullPoints: former = [], ...rest } = key;
 	const others = former.filter((other) => other !== name);
 	const fullPoints = (isFull ?? former.includes(name)) ? [...others, name].toSorted() : others;
@@ -252,6 +207,7 @@ export function correctKey(key: AssignmentKey, correction: KeyCorrection): Assig
 	const { question: name } = correction;
 	const questions = locateQuestions(key);
 	const question =
-		questions.get(name) ?? reject(`There is no question "${name}"${suggestionHint(name, [...questions.keys()])}`);
+		questions.get(name) ??
+		rejectCorrection(`There is no question "${name}"${suggestionHint(name, [...questions.keys()])}`);
 	return reviseKey(correctPoints(correctQuestion(key, question, correction), correction), key);
 }

@@ -5,7 +5,7 @@
  */
 
 import { LRUCache } from "lru-cache";
-import { conditionParts } from "../../application/lesson/expressions.ts";
+import { conditionParts } from "../../application/lesson/expression-syntax.ts";
 import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
 import {
 	formatSelected,

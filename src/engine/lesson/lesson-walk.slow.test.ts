@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
 import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
-import { expectedNumber } from "../../application/lesson/marking.ts";
 import { parseLesson } from "../../application/lesson/parse-lesson.ts";
+import { expectedNumber } from "../../application/lesson/questions/number.ts";
 import { fillPlaceholdersAt, type RunPoint } from "../../application/lesson/simulation.ts";
 import { engineContext } from "../../main/run/engine-context.ts";
 import { createPlanCache } from "../../main/run/lesson-catalog.ts";

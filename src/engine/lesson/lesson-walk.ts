@@ -5,19 +5,16 @@
 
 import type { LessonAction } from "../../application/lesson/action-log.ts";
 import { deriveProgress } from "../../application/lesson/engine.ts";
-import {
-	blockTexts,
-	conditionParts,
-	expressionsInLesson,
-	expressionsInTexts,
-} from "../../application/lesson/expressions.ts";
+import { conditionParts, expressionsInTexts } from "../../application/lesson/expression-syntax.ts";
+import { blockTexts, expressionsInLesson } from "../../application/lesson/expressions.ts";
 import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
 import type { BlockOf } from "../../application/lesson/lesson.ts";
 import { type Remark, remarksOf } from "../../application/lesson/lesson.ts";
 import { foldLog } from "../../application/lesson/lesson-work.ts";
-import { expectedNumber, findCorrectSelection } from "../../application/lesson/marking.ts";
 import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
 import { type BlockProgress, isRunBlock, type StepProgress, stepAt } from "../../application/lesson/progress.ts";
+import { expectedNumber } from "../../application/lesson/questions/number.ts";
+import { findCorrectSelection } from "../../application/lesson/questions/select.ts";
 import { matchesNumber } from "../../application/lesson/remarks.ts";
 import { isMet, type RunPoint, type RunValue, type Simulated, valuesAt } from "../../application/lesson/simulation.ts";
 import { pointAtMoment } from "../../application/lesson/walkthrough/resolve.ts";

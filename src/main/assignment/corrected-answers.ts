@@ -6,7 +6,7 @@
 
 import type { StudentAnswer } from "../../application/assignment/answers.ts";
 import { needsOnlyLab } from "../../application/assignment/questions.ts";
-import { conditionParts, isExpression } from "../../application/lesson/expressions.ts";
+import { conditionParts, isExpression } from "../../application/lesson/expression-syntax.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import type { RunPoint } from "../../application/lesson/simulation.ts";
 import { tryInput } from "../../application/lesson/tasks.ts";

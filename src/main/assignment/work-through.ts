@@ -9,7 +9,6 @@ import { describeLevels } from "../../application/assignment/program-verdict.ts"
 import { isGradable, qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
 import { type ActionLog, type LessonAction, languageField, logLimits } from "../../application/lesson/action-log.ts";
-import { describeTask, isCompleteAnswer, noOrderWord } from "../../application/lesson/consistency/placement.ts";
 import { optionTexts, stampActions } from "../../application/lesson/editions/layout.ts";
 import { deriveProgress } from "../../application/lesson/engine.ts";
 import {
@@ -25,6 +24,7 @@ import { type Lesson, type LessonBlock, lessonLimits } from "../../application/l
 import { foldLog } from "../../application/lesson/lesson-work.ts";
 import { isRight } from "../../application/lesson/marking.ts";
 import { type BlockProgress, type StepProgress, stepAt } from "../../application/lesson/progress.ts";
+import { findKind, isQuestion, kindOf } from "../../application/lesson/questions/question-kinds.ts";
 import { parseSelected } from "../../application/lesson/selection.ts";
 import { fillPlaceholdersAt, type Simulated } from "../../application/lesson/simulation.ts";
 import { scriptToMoves } from "../../application/lesson/tasks.ts";
@@ -159,8 +159,8 @@ const optionsOf = (block: LessonBlock): readonly string[] => (block.kind === "pr
 function printedTexts(block: LessonBlock): readonly string[] {
 	if (block.kind === "result") return [`${block.happened}\n`];
 	const unit = "unit" in block && block.unit !== "" ? ` [${block.unit}]` : "";
-	const rules =
-		block.kind === "history" ? [`${describeTask(block)} Answer "${noOrderWord}" if no such order exists.\n`] : [];
+	const sheetRules = isQuestion(block) ? kindOf(block).sheet?.describeRules(block) : undefined;
+	const rules = sheetRules === undefined ? [] : [`${sheetRules}\n`];
 	return "text" in block
 		? [`${block.text}${unit}\n`, ...rules, ...optionsOf(block).map((option, index) => `${index + 1}. ${option}`)]
 		: [];
@@ -212,14 +212,15 @@ function parseAnswerActions(
 	if (parsed !== null && "problem" in parsed) reject(`cannot read "${answerText}". ${parsed.problem}`);
 	if (block.kind === "select" && before !== null && parseSelected(answerText, planOf(before.setup)) === null)
 		reject(`expected a part of the run, such as node web-3, link web-3 balancer or event 812; found "${answerText}"`);
-	if (block.kind === "history" && answerText.trim().toLowerCase() === noOrderWord)
-		return [{ kind: "answer", block: key, chosen: [], text: noOrderWord }];
+	const syntax = findKind(block)?.sheet;
+	if (answerText.trim().toLowerCase() === syntax?.word)
+		return [{ kind: "answer", block: key, chosen: [], text: syntax.word }];
 	const optionCount = optionsOf(block).length;
 	if (optionCount === 0) return [{ kind: "answer", block: key, chosen: [], text: answerText }];
 	const chosen = [...new Set(answerText.split(/[\s,;]+/).map((number) => Number(number) - 1))];
 	if (chosen.some((index) => !Number.isInteger(index) || index < 0 || index >= optionCount))
 		reject(`expected numbers from 1 to ${optionCount}, such as 2; found "${answerText}"`);
-	if (block.kind === "history" && !isCompleteAnswer(block, { chosen, text: "" }))
-		reject(`expected each operation of the order once, or ${noOrderWord}; found "${answerText}"`);
+	if (syntax !== undefined && isQuestion(block) && !kindOf(block).canSubmit(block, { chosen, text: "" }))
+		reject(`expected ${syntax.expected}; found "${answerText}"`);
 	return [{ kind: "answer", block: key, chosen, text: "" }];
 }

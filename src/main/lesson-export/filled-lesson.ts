@@ -3,14 +3,15 @@
  * Simulates on the calling thread.
  */
 
-import { isExpression } from "../../application/lesson/expressions.ts";
+import { isExpression } from "../../application/lesson/expression-syntax.ts";
 import { createFormulaTest } from "../../application/lesson/formula-syntax.ts";
 import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../../application/lesson/lesson.ts";
 import { fillPlaceholders, findPlaceholders } from "../../application/lesson/lesson-text.ts";
-import { expectedNumber, findCorrectSelection } from "../../application/lesson/marking.ts";
 import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
 import type { BlockProgress } from "../../application/lesson/progress.ts";
+import { expectedNumber } from "../../application/lesson/questions/number.ts";
+import { findCorrectSelection } from "../../application/lesson/questions/select.ts";
 import { asksForHiddenFault } from "../../application/lesson/selection.ts";
 import { defaultLessonSeed, type RunPoint, type Simulated, valuesAt } from "../../application/lesson/simulation.ts";
 import type { TeacherNotes } from "../../application/lesson/teacher-notes.ts";

@@ -5,12 +5,12 @@
 
 import type { Element } from "@xmldom/xmldom";
 import { levelShareText } from "../../application/assignment/level-credit.ts";
-import { describeProblem, describeSolution } from "../../application/lesson/consistency/placement.ts";
 import { isDesign, labTextOf } from "../../application/lesson/exercise.ts";
 import type { BlockOf, Lesson, LessonBlock } from "../../application/lesson/lesson.ts";
 import { allTokensOf, isExternalAddress } from "../../application/lesson/markdown-tokens.ts";
 import { inflectNoun } from "../../application/lesson/noun-after-number.ts";
 import type { PicturesField } from "../../application/lesson/pictures.ts";
+import { kindOf } from "../../application/lesson/questions/question-kinds.ts";
 import type { TeacherNotes } from "../../application/lesson/teacher-notes.ts";
 import { readTask } from "../../shared/design/task.ts";
 import { text } from "../export/report/report-html.ts";
@@ -162,12 +162,6 @@ class PageWriter {
 					),
 					feedback,
 				];
-			case "history":
-				return [
-					this.#element("p", "", [describeProblem(block)]),
-					this.#correctAnswer("p", [describeSolution(block)]),
-					feedback,
-				];
 			case "write":
 				return [
 					this.#correctAnswer("p", [this.#line("span", "model", block.model)]),
@@ -206,6 +200,11 @@ class PageWriter {
 					]),
 					feedback,
 				];
+			default: {
+				const { describeProblem, describeSolution } = kindOf(block);
+				const problem = describeProblem && this.#element("p", "", [describeProblem(block)]);
+				return [problem, this.#correctAnswer("p", [describeSolution(block)]), feedback];
+			}
 		}
 	}
 

@@ -8,6 +8,7 @@ import { levelShareText, levelsSummary } from "../../application/assignment/leve
 import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
 import type { MarkedLevel, MarkState, ProgramTest } from "../../application/assignment/points.ts";
 import { pagePalette } from "../../application/drawing/palette.ts";
+import { findKind } from "../../application/lesson/questions/question-kinds.ts";
 import type { Mark } from "../../application/marking/attempts.ts";
 import type { ClassResults, StudentResult } from "../../application/marking/class-results.ts";
 import {
@@ -53,14 +54,14 @@ const renderCode = (source: string): string => `<pre style="white-space:pre-wrap
 function renderAnswer(mark: Mark, key: TaskSource): readonly string[] {
 	const { kind, state, basis, answer, expected } = mark;
 	const renderRichText = (source: string): string => renderMarkdown(source, mark, key);
-	const hasOptions = kind === "choice" || kind === "order";
+	const { answerForm, solutionForm } = findKind(mark) ?? {};
 	const isAutomaticallyRight =
 		basis.pointsMax > 0 ? basis.points === basis.pointsMax : state === "right" && kind !== "write";
 	return [
-		`<strong>Your answer</strong>${(hasOptions ? renderRichText : renderPlainText)(answer || "–")}`,
+		`<strong>Your answer</strong>${(answerForm === "markdown" ? renderRichText : renderPlainText)(answer || "–")}`,
 		isAutomaticallyRight
 			? ""
-			: `<strong>Expected answer</strong>${(hasOptions || kind === "write" ? renderRichText : renderPlainText)(expected)}`,
+			: `<strong>Expected answer</strong>${(solutionForm === "markdown" ? renderRichText : renderPlainText)(expected)}`,
 	];
 }
 

@@ -2,13 +2,14 @@
  * Reads, writes and corrects the file with an assignment's answer key ("key" in this module). Each replacement backs up
  * the previous key as `NAME.before-N.json`.
  */
+
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type AssignmentKey, editionOf, readKey } from "../../application/assignment/assignment.ts";
 import { withWritten } from "../../application/assignment/correction/stored-part.ts";
 import { reviseKey } from "../../application/assignment/lineage.ts";
 import { findQuestion, isGradable, qualifiedQuestionId } from "../../application/assignment/questions.ts";
-import { isExpression } from "../../application/lesson/expressions.ts";
+import { isExpression } from "../../application/lesson/expression-syntax.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { parseSelectionCondition } from "../../application/lesson/selection.ts";
 import { type Correction, correctKey, withDeadline } from "../../application/marking/key-correction.ts";

@@ -18,6 +18,7 @@ import {
 	parseLesson,
 } from "../../application/lesson/parse-lesson.ts";
 import { picturesUsedBy } from "../../application/lesson/pictures.ts";
+import { isAboutRun, isQuestion, kindOf } from "../../application/lesson/questions/question-kinds.ts";
 import { requireValidTask } from "../../engine/design-test/design-lab.ts";
 import { compile, embeddedLab, type LabText } from "../../engine/run/lab-text.ts";
 import { registry, serviceProfiles, serviceTables } from "../../os/registry.ts";
@@ -161,13 +162,7 @@ function createEarlierQuestionLookup(language: string, folders: CatalogFolders):
 }
 
 function isAnswerableWithoutRun(block: Lesson["steps"][number]["blocks"][number]): block is EarlierQuestion {
-	return (
-		block.kind === "choice" ||
-		block.kind === "order" ||
-		block.kind === "history" ||
-		block.kind === "write" ||
-		(block.kind === "number" && /^[\d.+-]+$/.test(block.answer))
-	);
+	return isQuestion(block) && (kindOf(block).canRepeat?.(block) ?? !isAboutRun(block));
 }
 
 /** All languages in which at least one lesson exists. */

@@ -3,7 +3,7 @@
  * reached, so it is independent of the rules that report dead ends.
  */
 
-import { conditionParts } from "../../../src/application/lesson/expressions.ts";
+import { conditionParts } from "../../../src/application/lesson/expression-syntax.ts";
 import type { BlockOf } from "../../../src/application/lesson/lesson.ts";
 import type { Move } from "../../../src/application/lesson/lesson-work.ts";
 import type { RunPoint } from "../../../src/application/lesson/simulation.ts";

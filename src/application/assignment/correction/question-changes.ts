@@ -1,16 +1,19 @@
 /** Compares the questions of one lesson in two editions of an assignment, and says what that means for answers. Pure. */
+
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { optionTexts } from "../../lesson/editions/layout.ts";
 import { compareOptions, type Rewording } from "../../lesson/editions/next-edition.ts";
 import type { Lesson } from "../../lesson/lesson.ts";
 import { picturesUsedBy } from "../../lesson/pictures.ts";
+import { quote } from "../../lesson/questions/key-text.ts";
+import { findKind, isAboutRun, isQuestion, keyAnswerOf } from "../../lesson/questions/question-kinds.ts";
 import type { AssignmentChange } from "../assignment.ts";
 import { findQuestion, type GradableBlock, qualifiedQuestionId } from "../questions.ts";
 import type { CaseEdition } from "./case-editions.ts";
 import { runPosition } from "./corrected-lesson.ts";
 import type { ChangedAnswer, CorrectionChoices } from "./correction.ts";
 import type { VersionDecision } from "./question-versions.ts";
-import { describeAnswer, hasSameAnswer, quote } from "./right-answers.ts";
+import { describeAnswer, hasSameAnswer } from "./right-answers.ts";
 
 /** The lessons of students have their pictures. */
 export interface CasePair {
@@ -44,9 +47,9 @@ function describeNewAnswer(after: GradableBlock, { inKey, inLesson }: ChangedAns
 	return `The right answer is now ${inLesson}, instead of ${inKey}. This applies to all hand-ins.`;
 }
 
-/** Any change to a history or its model can change which orders are right. */
-const historyOf = (block: GradableBlock): string | null =>
-	block.kind === "history" ? canonicalJson({ ...block, text: "", feedback: "" }) : null;
+/** Without a stored answer, any change but to the wording can change which answers are right. */
+const problemOf = (block: GradableBlock): string | null =>
+	isQuestion(block) && keyAnswerOf(block) === undefined ? canonicalJson({ ...block, text: "", feedback: "" }) : null;
 
 const askedAgain = "An answer that is not given again is marked as it was asked.";
 const replacement: Omit<QuestionChange, "rewordings"> = {
@@ -59,8 +62,8 @@ export function compareQuestion({ former, next }: CasePair, id: string, choices:
 	const [before, after] = [findQuestion(former.solved, id), findQuestion(next.solved, id)];
 	if (before === undefined || after === undefined) return { kind: null, rewordings: [], effects: [] };
 	const isMoved = runPosition(former.asked, id) !== runPosition(next.asked, id);
-	const isOtherQuestion = before.kind !== after.kind || historyOf(before) !== historyOf(after);
-	if (isOtherQuestion || (isMoved && (after.kind === "number" || after.kind === "select")))
+	const isOtherQuestion = before.kind !== after.kind || problemOf(before) !== problemOf(after);
+	if (isOtherQuestion || (isMoved && isAboutRun(after)))
 		return { ...replacement, rewordings: [], decision: "newQuestion" };
 
 	const { confirmed, replaced, keepsReworded } = choices;
@@ -79,7 +82,7 @@ export function compareQuestion({ former, next }: CasePair, id: string, choices:
 		: { name, ...texts, inKey: describeAnswer(before), inLesson: describeAnswer(after), isKept: false };
 	const isReworded = texts.before !== texts.after;
 	// The goal of a task and the test of an exercise cannot change, so their work always carries over.
-	const canBeReplaced = !["task", "try", "program"].includes(after.kind);
+	const canBeReplaced = isQuestion(after);
 	const wordings = isReworded && canBeReplaced ? [{ id: name, lesson: next.asked.id, question: id, ...texts }] : [];
 	if (canBeReplaced && replaced.includes(name))
 		return { ...replacement, rewordings: wordings, answer, decision: "newQuestion" };
@@ -92,9 +95,9 @@ export function compareQuestion({ former, next }: CasePair, id: string, choices:
 		confirmed.includes(each.id) ? "carried" : "lost",
 	);
 	const gone = [...options.removed, ...lost.map((rewording) => rewording.before)];
-	const isAskedAgain = gone.length > 0 || (after.kind === "order" && withOptions);
-	const who =
-		after.kind === "order" ? "Its items change, so all students" : `Students who chose ${gone.map(quote).join(" or ")}`;
+	const isArranged = findKind(after)?.arrangesOptions === true;
+	const isAskedAgain = gone.length > 0 || (isArranged && withOptions);
+	const who = isArranged ? "Its items change, so all students" : `Students who chose ${gone.map(quote).join(" or ")}`;
 	const isNewText = isReworded || carried.length > 0;
 	return {
 		kind: isAskedAgain ? "options" : isNewText ? "reworded" : null,

@@ -2,10 +2,12 @@
  * Finds the right answer for each version of one question, from the teacher's decisions. The key keeps every version's
  * own answer, so that a decision can change later. Positions are those in the result of `editionsOfCase`. Pure.
  */
+
 import { required } from "../../../shared/errors.ts";
 import { ownValue } from "../../lesson/editions/history.ts";
 import { layoutOf, optionTexts } from "../../lesson/editions/layout.ts";
 import { findOptions } from "../../lesson/editions/resolve-work.ts";
+import { findKind } from "../../lesson/questions/question-kinds.ts";
 import type { AnswerDecision } from "../assignment.ts";
 import { findQuestion, type GradableBlock } from "../questions.ts";
 import type { NumberedCase } from "./case-editions.ts";
@@ -97,8 +99,8 @@ export class QuestionVersions {
 		const isWrongKey = this.decisionAt(position) === "wrongKey";
 		const alike = matchOptions(question, source);
 		if (this.isParallel(position)) return withAnswerOf(question, source, alike);
-		if (question.kind === "order" && !isWrongKey && !question.items.every((item) => optionTexts(source).includes(item)))
-			return question;
+		const hasLostOption = !optionTexts(question).every((text) => optionTexts(source).includes(text));
+		if (findKind(question)?.arrangesOptions && !isWrongKey && hasLostOption) return question;
 		if (question.kind !== "choice") return withAnswerOf(question, source, alike);
 		const confirmed = findOptions(this.#caseAt(successor).asked, this.#id, this.#layoutAt(position)?.options ?? []);
 		if (!isWrongKey) return withAnswerOf(question, source, confirmed);

@@ -9,19 +9,11 @@ import { type ContainerName, containerNames, type LeafName, leafNames } from "..
 import type { LessonBlock } from "../lesson.ts";
 import type { Directive } from "../lesson-source.ts";
 import type { Level } from "../level.ts";
+import type { ClaimSink } from "../questions/question-kind.ts";
+import { isQuestionKind, kindOf } from "../questions/question-kinds.ts";
 import { DirectiveReader, type LessonContext } from "./directive-reader.ts";
 import { ExerciseReader } from "./exercise-reader.ts";
-import { readHistory } from "./history-reader.ts";
 import { PredictionReader } from "./prediction-reader.ts";
-import {
-	type ClaimSink,
-	readChoice,
-	readClaim,
-	readNumber,
-	readOrder,
-	readSelect,
-	readWrite,
-} from "./question-blocks.ts";
 import { addDeadEnd, addRemark } from "./response-lines.ts";
 import { readChart, readCompare, readContinue, readRun, readShow } from "./run-blocks.ts";
 import { readTask, readTry } from "./task-blocks.ts";
@@ -46,6 +38,14 @@ function findFormProblem({ name, isContainer, at, end }: Directive, text: string
 	if (isContainer && !/(^|\n)[ \t]*:::+[ \t]*$/.test(text.slice(at, end)))
 		return "expected a line with ::: where this ends";
 	return undefined;
+}
+
+function readClaim(reader: DirectiveReader, addClaim: ClaimSink): undefined {
+	const attributes = reader.readAttributes("claim");
+	if (attributes === undefined) return;
+	reader.requireRun();
+	reader.textReader.validateCondition(attributes.condition, reader.attributeReporter("condition"));
+	addClaim(attributes.condition, reader.directive.at);
 }
 
 export class BlockReader {
@@ -78,6 +78,7 @@ export class BlockReader {
 
 	#readAs(name: LeafName | ContainerName, reader: DirectiveReader): LessonBlock | undefined {
 		const { addClaim, amendLastBlock, addLevel } = this.#dependencies;
+		if (isQuestionKind(name)) return kindOf({ kind: name }).read(reader, addClaim);
 		switch (name) {
 			case "run":
 				return readRun(reader);
@@ -100,18 +101,6 @@ export class BlockReader {
 				return this.#predictions.readPrediction(reader);
 			case "result":
 				return this.#predictions.readResult(reader, addClaim);
-			case "choice":
-				return readChoice(reader, addClaim);
-			case "number":
-				return readNumber(reader);
-			case "order":
-				return readOrder(reader);
-			case "history":
-				return readHistory(reader);
-			case "write":
-				return readWrite(reader);
-			case "select":
-				return readSelect(reader);
 			case "wait":
 			case "task":
 				return readTask(reader, name);

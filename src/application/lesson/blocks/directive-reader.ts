@@ -2,6 +2,7 @@
  * Reads the pieces that directives have in common: attributes, label, body and the setup of a run. Reports each error at
  * its offset in the file. Pure.
  */
+
 import type { EventKind } from "../../../shared/events/event-schema.ts";
 import { readShape } from "../../../shared/lab/shape.ts";
 import {
@@ -12,7 +13,7 @@ import {
 	type LessonHead,
 	leafSchemas,
 } from "../directives.ts";
-import { conditionParts } from "../expressions.ts";
+import { conditionParts } from "../expression-syntax.ts";
 import type { LabValidator, RunSetup } from "../lab-validator.ts";
 import type { BlockOf } from "../lesson.ts";
 import {
@@ -23,7 +24,7 @@ import {
 	rangeOf,
 } from "../lesson-source.ts";
 import type { TextReader } from "../text-reader.ts";
-import { type ContainerParts, splitContainer } from "./container-parts.ts";
+import { type ContainerParts, readOptions, splitContainer } from "./container-parts.ts";
 
 export interface LessonContext {
 	readonly source: LessonSource;
@@ -131,6 +132,14 @@ export class DirectiveReader {
 		if (parts.text === "" && !isTextOptional) this.report("expected a question");
 		if (label !== "") this.report(`"${label}" belongs into the text below`);
 		return parts;
+	}
+
+	/** Parses a list of options such as `- [x] Two`. */
+	readOptions(
+		{ items }: Pick<ContainerParts, "items">,
+		{ rightMax }: { readonly rightMax: number },
+	): BlockOf<"choice">["options"] {
+		return readOptions(this.source, { at: this.directive.at, items, rightMax });
 	}
 
 	/** Validates each semicolon-separated part of a goal, and expands the value names that the front matter defines. */

@@ -1,10 +1,10 @@
 /** Reads `predict` and `result` directives, and checks that each prediction has a result. Pure. */
+
 import { suggestionHint } from "../../../shared/text/nearest.ts";
 import type { BlockOf } from "../lesson.ts";
 import type { LessonSource } from "../lesson-source.ts";
-import { readOptions } from "./container-parts.ts";
+import type { ClaimSink } from "../questions/question-kind.ts";
 import type { DirectiveReader } from "./directive-reader.ts";
-import type { ClaimSink } from "./question-blocks.ts";
 
 export class PredictionReader {
 	readonly #questionKinds: ReadonlyMap<string, string>;
@@ -26,7 +26,7 @@ export class PredictionReader {
 			reader.textReader.validateCondition(check, reader.attributeReporter("check"));
 			this.#checks.set(id, check);
 		}
-		const options = readOptions(reader.source, { at: reader.directive.at, items, rightMax: 1 });
+		const options = reader.readOptions({ items }, { rightMax: 1 });
 		// The result shows only the feedback of the student's option.
 		const explained = options.map((option) => ({ ...option, feedback: `${option.feedback}\n\n${quote}`.trim() }));
 		return { kind: "predict", id, text, options: explained };

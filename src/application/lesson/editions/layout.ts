@@ -2,11 +2,11 @@
 
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import type { ActionLog, LessonAction } from "../action-log.ts";
-import { formatOperation } from "../consistency/history-block.ts";
 import { earlierQuestionKey } from "../earlier-question.ts";
 import { codeDigest } from "../exercise.ts";
 import type { Lesson, LessonBlock } from "../lesson.ts";
 import type { LessonCase } from "../progress.ts";
+import { isQuestion, kindOf } from "../questions/question-kinds.ts";
 import { type Layout, type LessonHistory, ownValue, type StepStamp } from "./history.ts";
 
 const digestChars = 12;
@@ -24,9 +24,8 @@ export function digestTexts(texts: readonly string[]): readonly string[] {
 
 /** The options of a question, or the items or operations to order. */
 export function optionTexts(block: LessonBlock): readonly string[] {
-	if (block.kind === "order") return block.items;
-	if (block.kind === "history") return block.operations.map(formatOperation);
-	return "options" in block ? block.options.map(({ text }) => text) : [];
+	if (isQuestion(block)) return kindOf(block).options?.(block) ?? [];
+	return block.kind === "predict" ? block.options.map(({ text }) => text) : [];
 }
 
 export type NamedBlock = Extract<LessonBlock, { readonly id: string }>;

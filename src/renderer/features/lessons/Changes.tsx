@@ -1,6 +1,8 @@
 /** Tells a student which of their work a new edition of the lesson has affected. */
+
 import type { ReactElement } from "react";
 import type { BlockProgress } from "../../../application/lesson/progress.ts";
+import { findKind } from "../../../application/lesson/questions/question-kinds.ts";
 import { strings } from "../../strings.ts";
 import { Feedback } from "./blocks/Feedback.tsx";
 import { useLesson, useLessonState } from "./context.ts";
@@ -13,7 +15,7 @@ export function FormerAnswer({ progress }: { readonly progress: BlockProgress })
 	const { work } = useLessonState((state) => state);
 	const former = work.formerAnswers.get(progress.key);
 	if (former === undefined || progress.status === "done") return null;
-	const hasItems = progress.block.kind === "order" || progress.block.kind === "history";
+	const hasItems = findKind(progress.block)?.arrangesOptions === true;
 	const reason = former.reason === "options" && hasItems ? "items" : former.reason;
 	return (
 		<Feedback tone="neutral" title={labels.outdated[reason]}>

@@ -5,6 +5,8 @@ import { Ellipsis, Presentation, Wrench } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useState } from "react";
 import glossary from "../../../../docs/reference/glossary.md?raw";
 import { positionOnPath } from "../../../application/lesson/lesson-order.ts";
+import type { BlockProgress } from "../../../application/lesson/progress.ts";
+import { isQuestion } from "../../../application/lesson/questions/question-kinds.ts";
 import { errorSentences, QuorateError } from "../../../shared/errors.ts";
 import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
@@ -12,17 +14,17 @@ import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { coursePath } from "../library/state/course-path.ts";
+import { viewOf } from "./blocks/question-views.ts";
 import { PendingStepNotice } from "./Changes.tsx";
 import { LessonContext, useLesson, useLessonState } from "./context.ts";
 import { wouldRevealAnswer } from "./hidden-fault.ts";
-import { HistoryStage } from "./history/HistoryStage.tsx";
 import { useKeptFocus } from "./input-focus.ts";
 import { TermExplainerContext } from "./LessonText.tsx";
 import { Stage } from "./Stage.tsx";
 import { ProgramStep, Step } from "./Step.tsx";
 import { Summary } from "./Summary.tsx";
 import type { LessonController } from "./state/lesson-controller.ts";
-import { displayedRunPoint, visibleHistory, visibleProgram } from "./state/step-view.ts";
+import { displayedRunPoint, visibleProgram, visibleStageQuestion } from "./state/step-view.ts";
 import { TimeBar } from "./TimeBar.tsx";
 import { type Term, Terms } from "./terms.ts";
 import { useClicker } from "./use-clicker.ts";
@@ -105,13 +107,13 @@ function StepAndStage(): ReactElement {
 	const isClassView = useLessonState((state) => state.isClassView);
 	const walk = useLessonState((state) => state.walk);
 	const hasRun = useLessonState((state) => displayedRunPoint(state, state.step) !== null);
-	const history = useLessonState((state) => visibleHistory(state.step));
-	const isTextOnly = !hasRun && history === undefined;
+	const stageQuestion = useLessonState((state) => visibleStageQuestion(state.step));
+	const isTextOnly = !hasRun && stageQuestion === undefined;
 	const layoutClass = `${isClassView ? "is-class" : ""} ${isTextOnly ? "is-alone" : ""}`;
 	return (
 		<main ref={pageRef} className={`lesson ${layoutClass}`} tabIndex={-1}>
 			<Step />
-			{history?.block.kind === "history" && <HistoryStage key={history.key} block={history.block} progress={history} />}
+			{stageQuestion && <QuestionStage key={stageQuestion.key} progress={stageQuestion} />}
 			{hasRun && <Stage />}
 			{hasRun && (walk === null ? <TimeBar /> : <WalkBar walk={walk} />)}
 		</main>
@@ -163,4 +165,11 @@ function MoreMenu(): ReactElement {
 			</Menu.Portal>
 		</Menu.Root>
 	);
+}
+
+function QuestionStage({ progress }: { readonly progress: BlockProgress }): ReactElement | null {
+	const { block } = progress;
+	if (!isQuestion(block)) return null;
+	const View = viewOf(block).Stage;
+	return View === undefined ? null : <View block={block} progress={progress} />;
 }

@@ -4,6 +4,7 @@ import { ArrowLeft, X } from "lucide-react";
 import { lazy, type ReactElement, Suspense, useContext, useEffect, useRef } from "react";
 import { isDesign, labTextOf, type ProgramBlock, programBlocksOf } from "../../../application/lesson/exercise.ts";
 import { type BlockProgress, isRunBlock } from "../../../application/lesson/progress.ts";
+import { isQuestion } from "../../../application/lesson/questions/question-kinds.ts";
 import { requiredStepCount } from "../../../application/lesson/step-count.ts";
 import { FoldButton } from "../../parts/FoldButton.tsx";
 import { isFocusLost } from "../../parts/focus.ts";
@@ -12,16 +13,13 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { Workbench } from "../workbench/Workbench.tsx";
 import { Goal } from "./blocks/Goal.tsx";
-import { NumberQuestion } from "./blocks/NumberQuestion.tsx";
 import { Options } from "./blocks/Options.tsx";
-import { OrderQuestion } from "./blocks/OrderQuestion.tsx";
 import { ProgramTask } from "./blocks/ProgramTask.tsx";
+import { viewOf } from "./blocks/question-views.ts";
 import { Result } from "./blocks/Result.tsx";
 import { TryTask } from "./blocks/TryTask.tsx";
-import { WriteQuestion } from "./blocks/WriteQuestion.tsx";
 import { FormerAnswer } from "./Changes.tsx";
 import { useLesson, useLessonState } from "./context.ts";
-import { HistoryQuestion } from "./history/HistoryQuestion.tsx";
 import { LanguageChoice, useChosenLanguage } from "./LanguageChoice.tsx";
 import { LessonText, TermExplainerContext } from "./LessonText.tsx";
 import { MoreText } from "./MoreText.tsx";
@@ -192,25 +190,19 @@ function StepIndicator(): ReactElement {
 
 function Block({ progress, index }: { readonly progress: BlockProgress; readonly index: number }): ReactElement | null {
 	const { block } = progress;
+	if (isQuestion(block)) {
+		const { Component } = viewOf(block);
+		return <Component block={block} progress={progress} index={index} />;
+	}
 	switch (block.kind) {
 		case "text":
 			return <LessonText text={block.text} blockIndex={index} />;
 		case "predict":
-		case "choice":
 			return <Options block={block} progress={progress} index={index} />;
-		case "number":
-			return <NumberQuestion block={block} progress={progress} index={index} />;
-		case "order":
-			return <OrderQuestion block={block} progress={progress} index={index} />;
-		case "history":
-			return <HistoryQuestion block={block} progress={progress} index={index} />;
-		case "write":
-			return <WriteQuestion block={block} progress={progress} index={index} />;
 		case "result":
 			return <Result block={block} index={index} />;
 		case "try":
 			return <TryTask block={block} progress={progress} index={index} />;
-		case "select":
 		case "wait":
 		case "task":
 			return <Goal block={block} progress={progress} index={index} />;

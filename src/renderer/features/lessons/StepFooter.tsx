@@ -15,9 +15,11 @@ import type { ReactElement } from "react";
 import { isDesign } from "../../../application/lesson/exercise.ts";
 import type { LessonBlock } from "../../../application/lesson/lesson.ts";
 import { findOpenBlock, isTaskBlock } from "../../../application/lesson/progress.ts";
+import { isQuestion } from "../../../application/lesson/questions/question-kinds.ts";
 import { buildNextStepActions } from "../../../application/lesson/student-actions.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
+import { viewOf } from "./blocks/question-views.ts";
 import { useLesson, useLessonState } from "./context.ts";
 import { revealInput } from "./input-focus.ts";
 import { singleClick } from "./single-click.ts";
@@ -30,23 +32,11 @@ import { WalkExits } from "./walkthrough/WalkthroughText.tsx";
 const labels = strings.lesson;
 const { go } = labels;
 
-type LabelsByKind = { readonly [kind in LessonBlock["kind"]]?: string };
-const incompleteLabels: LabelsByKind = {
-	number: go.number,
-	try: go.number,
-	history: go.place,
-	write: go.write,
-	select: go.select,
-	wait: go.act,
-	task: go.act,
-};
-const submitLabels: LabelsByKind = {
-	choice: go.check,
-	number: go.check,
-	order: go.checkOrder,
-	history: go.check,
-	write: go.compareText,
-};
+function incompleteLabel(block: LessonBlock): string {
+	if (isQuestion(block)) return viewOf(block).incompleteLabel(block);
+	if (block.kind === "predict") return go.choose;
+	return block.kind === "try" ? go.number : go.act;
+}
 
 function describeMainButton(state: LessonState): {
 	readonly text: string;
@@ -78,15 +68,9 @@ function describeMainButton(state: LessonState): {
 		const firstStep = isDesign(block) ? strings.design.changeFirst : go.writeProgram;
 		return { text: isAssigned ? firstStep : go.passTest, icon: Hand, isDisabled: true };
 	}
-	if (action.kind === "incomplete")
-		return {
-			text:
-				incompleteLabels[block.kind] ?? (block.kind === "choice" && block.severalRight ? go.chooseSeveral : go.choose),
-			icon: Hand,
-			isDisabled: true,
-		};
+	if (action.kind === "incomplete") return { text: incompleteLabel(block), icon: Hand, isDisabled: true };
 	if ("button" in block) return { text: block.button, icon: Play };
-	return { text: (isAssigned ? undefined : submitLabels[block.kind]) ?? go.give, icon: Check };
+	return { text: isQuestion(block) && !isAssigned ? viewOf(block).submitLabel : go.give, icon: Check };
 }
 
 export function StepFooter(): ReactElement {
@@ -100,9 +84,9 @@ export function StepFooter(): ReactElement {
 	const hasTask =
 		walk === null && step.blocks.slice(0, openBlockIndex(step) + 1).some(({ block }) => isTaskBlock(block));
 	const canRestart = hasTask && action.kind !== "restart" && action.kind !== "skip";
-	const isQuestion = openBlock !== undefined && openBlock.block.kind in submitLabels;
+	const hasOpenQuestion = openBlock !== undefined && isQuestion(openBlock.block);
 	const isSkippable =
-		isTaskBlock(openBlock?.block) || openBlock?.block.kind === "program" || (isQuestion && isAssigned);
+		isTaskBlock(openBlock?.block) || openBlock?.block.kind === "program" || (hasOpenQuestion && isAssigned);
 	const canSkip = isSkippable && action.kind !== "skip";
 	const isAnimating = activity === "running" && openBlock?.clock == null;
 	const press = (): void => {
@@ -147,7 +131,7 @@ export function StepFooter(): ReactElement {
 					{labels.changes.later}
 				</button>
 			)}
-			{isQuestion && openBlock.verdict !== null && (
+			{hasOpenQuestion && openBlock.verdict !== null && (
 				<button type="button" className="button quiet" onClick={singleClick(() => lesson.revealSolution())}>
 					{labels.showAnswer}
 				</button>

@@ -1,9 +1,11 @@
 /** One answer of one student, with the model answer beside it, and the points that the teacher gives. */
+
 import { ArrowRight } from "lucide-react";
 import { Fragment, type KeyboardEvent, type ReactElement, useEffect, useId, useRef, useState } from "react";
 import { editionNote } from "../../../application/assignment/correction/change-text.ts";
 import { storedLanguage } from "../../../application/lesson/action-log.ts";
 import { languageNames } from "../../../application/lesson/exercise.ts";
+import { findKind } from "../../../application/lesson/questions/question-kinds.ts";
 import type { Mark, MarkFields } from "../../../application/marking/attempts.ts";
 import { studentLabel } from "../../../application/marking/class-results.ts";
 import { describeCost } from "../../../application/marking/feedback-text.ts";
@@ -245,20 +247,20 @@ function Answer({ mark, position, answerId, openFailingRun }: AnswerProps): Reac
 			{mark.kind !== "program" && (
 				<div className="marking-expected">
 					<strong>{labels.expected}</strong>
-					{hasOptions(mark) || mark.kind === "write" ? <PlainText text={mark.expected} /> : <p>{mark.expected}</p>}
+					{findKind(mark)?.solutionForm === "markdown" ? <PlainText text={mark.expected} /> : <p>{mark.expected}</p>}
 				</div>
 			)}
 		</>
 	);
 }
 
-const hasOptions = ({ kind }: Mark): boolean => kind === "choice" || kind === "order";
+const isMarkdown = (mark: Mark): boolean => findKind(mark)?.answerForm === "markdown";
 
 function StudentAnswer({ mark, answerId }: Pick<AnswerProps, "mark" | "answerId">): ReactElement {
 	const answer = mark.kind === "program" ? "" : mark.answer;
 	return (
 		<blockquote id={answerId} className="marking-answer">
-			{answer === "" ? labels.noAnswer : hasOptions(mark) ? <PlainText text={answer} /> : answer}
+			{answer === "" ? labels.noAnswer : isMarkdown(mark) ? <PlainText text={answer} /> : answer}
 		</blockquote>
 	);
 }

@@ -3,6 +3,7 @@
 import { Check, CircleDot, Clock, TriangleAlert, X } from "lucide-react";
 import { memo, type ReactElement, useEffect, useRef } from "react";
 import { isRefusedDesign, type QuestionMark } from "../../../application/assignment/points.ts";
+import { isQuestionKind, kindOf } from "../../../application/lesson/questions/question-kinds.ts";
 import {
 	type ClassResults,
 	describeOpenAnswers,
@@ -98,7 +99,9 @@ export function MarkTable({ marking, state }: MarkTableProps): ReactElement {
 							{questions.map(({ name, kind, isDesign }, index) => (
 								<th key={name} scope="col" title={name}>
 									{index + 1}
-									<small>{labels.kinds[isDesign ? "design" : kind]}</small>
+									<small>
+										{isQuestionKind(kind) ? kindOf({ kind }).label : labels.kinds[isDesign ? "design" : kind]}
+									</small>
 								</th>
 							))}
 							<th scope="col">{labels.points}</th>

@@ -174,12 +174,6 @@ export const markingStrings = {
 		cell: (name: string, question: number, state: string, points: number | null) =>
 			`${name}, question ${question}: ${state}${points === null ? "" : `, ${points}`}`,
 		kinds: {
-			choice: "Choose",
-			number: "Number",
-			order: "Order",
-			history: "History",
-			write: "Explain",
-			select: "Find",
 			task: "Do",
 			try: "Try",
 			program: "Program",

@@ -27,6 +27,7 @@ import {
 import type { Lesson } from "../../../../application/lesson/lesson.ts";
 import { isRight } from "../../../../application/lesson/marking.ts";
 import type { PicturesField } from "../../../../application/lesson/pictures.ts";
+import { findKind } from "../../../../application/lesson/questions/question-kinds.ts";
 import { inheritedCode, isTouched } from "../../../../application/lesson/stages.ts";
 import { readTypedNumber } from "../../../../application/lesson/typed-number.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
@@ -137,7 +138,7 @@ export async function loadHandIn(
 				name: qualifiedQuestionId(lesson.id, id),
 				...(await simulation.run(renderQuestionAndAnswer(answer))),
 				pictures: lesson.pictures,
-				form: kind === "choice" || kind === "order" ? "markdown" : kind === "program" ? "code" : "text",
+				form: findKind({ kind })?.answerForm === "markdown" ? "markdown" : kind === "program" ? "code" : "text",
 				file:
 					answer.question.kind === "program"
 						? answeredProgram(lesson, answer.question, resolved.blocks.get(id)).file

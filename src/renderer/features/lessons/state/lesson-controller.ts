@@ -18,7 +18,6 @@ import { buildPinActions } from "../../../../application/lesson/editions/layout.
 import { resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
 import { deriveProgress } from "../../../../application/lesson/engine.ts";
 import { codeStatus, inLanguage, type ProgramBlock, programBlocksOf } from "../../../../application/lesson/exercise.ts";
-import { findCorrectSelection } from "../../../../application/lesson/marking.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -28,6 +27,7 @@ import {
 	type StepProgress,
 	stepAt,
 } from "../../../../application/lesson/progress.ts";
+import { findCorrectSelection } from "../../../../application/lesson/questions/select.ts";
 import { parseSelected } from "../../../../application/lesson/selection.ts";
 import { editorLanguage } from "../../../../application/lesson/stages.ts";
 import {

@@ -7,7 +7,6 @@
  */
 
 import type { AnswerInput } from "../../../../application/lesson/action-log.ts";
-import { isCompleteAnswer } from "../../../../application/lesson/consistency/placement.ts";
 import type { ResolvedWork } from "../../../../application/lesson/editions/resolve-work.ts";
 import {
 	type BlockProgress,
@@ -17,8 +16,8 @@ import {
 	type LessonProgress,
 	type StepProgress,
 } from "../../../../application/lesson/progress.ts";
+import { isQuestion, kindOf } from "../../../../application/lesson/questions/question-kinds.ts";
 import type { Selected } from "../../../../application/lesson/selection.ts";
-import { shuffledItems } from "../../../../application/lesson/shuffle.ts";
 import { readTypedNumber } from "../../../../application/lesson/typed-number.ts";
 import type { LessonRun } from "./lesson-run.ts";
 import { openBlockIndex, type StepValues } from "./step-view.ts";
@@ -87,12 +86,8 @@ export function currentInput(state: LessonState, { key, block, status, answer }:
 	// without waiting for the engine.
 	const submitted = block.kind === "write" ? (blockWork?.attempts.at(-1) ?? answer) : answer;
 	const input = (status === "done" ? submitted : (blockWork?.draft ?? blockWork?.attempts.at(-1))) ?? emptyInput;
-	if (block.kind !== "order" || input.chosen.length === block.items.length) return input;
-	// An assignment file has its items shuffled already, and a second shuffle could restore the correct order.
-	return {
-		text: "",
-		chosen: state.isAssigned ? [...block.items.keys()] : shuffledItems(block.items, shuffleSalt(state, key)),
-	};
+	const student = { isAssigned: state.isAssigned, salt: shuffleSalt(state, key) };
+	return (isQuestion(block) ? kindOf(block).completeInput?.(block, input, student) : undefined) ?? input;
 }
 
 /** Whether the last attempt was wrong or unreadable, and the input has not been edited since. */
@@ -104,10 +99,9 @@ export function isRejected(state: LessonState, blockProgress: BlockProgress): bo
 
 function canSubmit(state: LessonState, blockProgress: BlockProgress): boolean {
 	const { block } = blockProgress;
-	const { text, chosen } = currentInput(state, blockProgress);
-	if (block.kind === "number" || block.kind === "try") return !("problem" in readTypedNumber(text, block.unit));
-	if (block.kind === "history") return isCompleteAnswer(block, { text, chosen });
-	return block.kind === "write" || block.kind === "select" ? text.trim() !== "" : chosen.length > 0;
+	const input = currentInput(state, blockProgress);
+	if (isQuestion(block)) return kindOf(block).canSubmit(block, input);
+	return block.kind === "try" ? !("problem" in readTypedNumber(input.text, block.unit)) : input.chosen.length > 0;
 }
 
 /**

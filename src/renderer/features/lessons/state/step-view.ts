@@ -3,11 +3,11 @@
  * texts. A step is a list of blocks (texts, questions, tasks, run buttons). A run point (`RunPoint`) identifies a
  * simulation state by lab setup, seed, commands and time. Pure.
  */
+
 import { isDesign, type ProgramBlock } from "../../../../application/lesson/exercise.ts";
 import { expressionsInLesson } from "../../../../application/lesson/expressions.ts";
 import type { Lesson, Remark } from "../../../../application/lesson/lesson.ts";
 import { fillPlaceholders } from "../../../../application/lesson/lesson-text.ts";
-import { expectedNumber } from "../../../../application/lesson/marking.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -18,6 +18,8 @@ import {
 	type LessonProgress,
 	type StepProgress,
 } from "../../../../application/lesson/progress.ts";
+import { expectedNumber } from "../../../../application/lesson/questions/number.ts";
+import { replacesDrawing } from "../../../../application/lesson/questions/question-kinds.ts";
 import { findRemarks } from "../../../../application/lesson/remarks.ts";
 import {
 	isSameState,
@@ -67,9 +69,9 @@ export function visibleProgram(step: StepProgress): ProgramBlock | undefined {
 		.find((block) => block.kind === "program");
 }
 
-/** The step's `history` question, once the questions before it are answered. */
-export const visibleHistory = (step: StepProgress): BlockProgress | undefined =>
-	step.blocks.find(({ block }, index) => block.kind === "history" && isBlockVisible(step, index));
+/** The step's question that takes the drawing's place, once the questions before it are answered. */
+export const visibleStageQuestion = (step: StepProgress): BlockProgress | undefined =>
+	step.blocks.find(({ block }, index) => replacesDrawing(block) && isBlockVisible(step, index));
 
 export function showsDesign(step: StepProgress): boolean {
 	const block = visibleProgram(step);
@@ -90,7 +92,7 @@ function runPointBefore({ before, blocks }: StepProgress, blockIndex: number): R
  */
 export function displayedRunPoint(lessonCase: LessonCase, step: StepProgress): RunPoint | null {
 	// The workbench has runs of its own, and a history needs none.
-	if (visibleProgram(step) !== undefined || visibleHistory(step) !== undefined) return null;
+	if (visibleProgram(step) !== undefined || visibleStageQuestion(step) !== undefined) return null;
 	const lastBlock = step.blocks.at(-1);
 	const endsWithRun = isRunBlock(lastBlock?.block) && step.index < lessonCase.lesson.steps.length - 1;
 	const openBlock = findOpenBlock(step);

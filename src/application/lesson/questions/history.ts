@@ -1,9 +1,26 @@
-/** Reads a `:::history` directive, and checks its stated verdict by exhaustive search. Pure. */
-import { clientsOf, findOperationProblem, type Operation, parseOperation } from "../consistency/history-block.ts";
+/** A question about a history of reads and writes, which the student orders as a consistency model allows. Pure. */
+
+import type { ContainerParts } from "../blocks/container-parts.ts";
+import type { DirectiveReader } from "../blocks/directive-reader.ts";
+import {
+	clientsOf,
+	findOperationProblem,
+	formatOperation,
+	type Operation,
+	parseOperation,
+} from "../consistency/history-block.ts";
 import { findStrongestModel, orderedOperations } from "../consistency/orders.ts";
+import {
+	describeAnswer,
+	describeProblem,
+	describeSolution,
+	describeTask,
+	isCompleteAnswer,
+	isRightAnswer,
+	noOrderWord,
+} from "../consistency/placement.ts";
 import type { BlockOf } from "../lesson.ts";
-import type { ContainerParts } from "./container-parts.ts";
-import type { DirectiveReader } from "./directive-reader.ts";
+import type { QuestionKind } from "./question-kind.ts";
 
 const syntaxProblem =
 	'expected an operation such as "Ann writes x = 1 from 0 to 3" or "Bob reads x = 0 from 2 to 5", with a name of up to 10 characters, one small letter as the variable, and a value up to 99';
@@ -32,7 +49,8 @@ function readOperations(reader: DirectiveReader, { items }: ContainerParts): rea
 	return undefined;
 }
 
-export function readHistory(reader: DirectiveReader): BlockOf<"history"> | undefined {
+/** Checks the stated verdict by exhaustive search. */
+function readHistory(reader: DirectiveReader): BlockOf<"history"> | undefined {
 	const parts = reader.readQuestion();
 	const attributes = reader.readAttributes("history");
 	const operations = readOperations(reader, parts);
@@ -51,3 +69,31 @@ export function readHistory(reader: DirectiveReader): BlockOf<"history"> | undef
 		reader.reportAttribute("client", `the order of ${client} would have only one operation`);
 	return { kind: "history", id, text: parts.text, ...problem, feedback: parts.quote };
 }
+
+export const historyKind: QuestionKind<BlockOf<"history">> = {
+	label: "History",
+	since: { assignmentVersion: 10, courseVersion: 2 },
+
+	read: readHistory,
+	texts: ({ text, feedback }) => ({ before: [text, feedback] }),
+	requiredTexts: ({ text, feedback }) => [text, feedback],
+	options: ({ operations }) => operations.map(formatOperation),
+	arrangesOptions: true,
+	replacesDrawing: true,
+	withoutAnswer: (block) => ({ ...block, feedback: "" }),
+
+	canSubmit: isCompleteAnswer,
+	isRight: isRightAnswer,
+
+	answerForm: "plain",
+	solutionForm: "plain",
+	describeProblem,
+	describeAnswer,
+	describeSolution,
+	sheet: {
+		describeRules: (block) => `${describeTask(block)} Answer "${noOrderWord}" if no such order exists.`,
+		word: noOrderWord,
+		expected: `each operation of the order once, or ${noOrderWord}`,
+	},
+	key: "The right orders follow from the history, so they cannot change",
+};
