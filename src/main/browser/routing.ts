@@ -2,7 +2,7 @@
 import { required } from "../../shared/errors.ts";
 import { workerTaskNeeds } from "../assignment/worker-tasks.ts";
 import { batchTaskNeeds } from "../batch/batch-tasks.ts";
-import { queryNeeds } from "../log-queries/query-needs.ts";
+import { queryNeedsOf } from "../log-queries/query-needs.ts";
 import { type ClusterJob, clusterJobNeeds, type ToCluster } from "../simulation/cluster-protocol.ts";
 import { type TaskDeclaration, type TaskNeeds, withFiles, withoutFiles } from "../threads/task-needs.ts";
 import { type ToWorker, warmUpTask } from "../threads/worker-protocol.ts";
@@ -43,7 +43,7 @@ const warmUpNeeds: Declarations = { [warmUpTask]: withoutFiles };
 export const routers = {
 	batch: routeTasks({ ...warmUpNeeds, ...batchTaskNeeds }),
 	work: routeTasks({ ...warmUpNeeds, ...workerTaskNeeds }),
-	reader: routeTasks(queryNeeds),
+	reader: routeRequests((query) => required(queryNeedsOf(query), `the declaration of the query ${query}`)),
 	cluster: routeCluster,
 	// Each request calls a method of an object that has the library's database open.
 	progress: routeRequests(() => withFiles),

@@ -56,10 +56,3 @@ export const courseQueries = {
 		return { ...file, newEdition: course.edition === material.previous?.edition ? null : course.edition };
 	},
 } as const;
-
-export type CourseQueries = {
-	readonly [Name in keyof typeof courseQueries]: {
-		readonly params: Parameters<(typeof courseQueries)[Name]>[0];
-		readonly result: ReturnType<(typeof courseQueries)[Name]>;
-	};
-};

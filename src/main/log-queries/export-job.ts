@@ -1,4 +1,5 @@
 /** Exports a log to a file and reports progress. Runs on a reader thread. */
+import type { CallRequest } from "../../application/contract/calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { isSearchError, parseSearch, type SearchQuery } from "../../shared/events/search-query.ts";
 import { explainFailures } from "../batch/why/explain-session.ts";
@@ -7,9 +8,8 @@ import { progressSource } from "../export/progress-source.ts";
 import { makeReplay } from "../export/replay.ts";
 import type { ExportFilter } from "../export/source.ts";
 import { partialPathOf, writeOutputFile } from "../files/output-file.ts";
-import type { OpenLog } from "../session-store/log-location.ts";
+import type { LogLocation, OpenLog } from "../session-store/log-location.ts";
 import type { ProgressListener } from "../threads/worker-protocol.ts";
-import type { QueryParams } from "./reader-protocol.ts";
 
 const experimentsRatioMax = 0.9;
 
@@ -20,11 +20,14 @@ function parseOptionalSearch(line: string | null, log: OpenLog): SearchQuery | u
 	return search;
 }
 
+export interface ExportParams {
+	readonly location: LogLocation;
+	readonly request: Omit<CallRequest<"jobs.export">, "runId">;
+	readonly target: string;
+}
+
 /** @throws QuorateError `usage` for an invalid search */
-export function toExportOptions(
-	{ location, request }: Omit<QueryParams<"export">, "target">,
-	log: OpenLog,
-): ExportOptions {
+export function toExportOptions({ location, request }: Omit<ExportParams, "target">, log: OpenLog): ExportOptions {
 	const { fromUs, toUs, kinds, nodes, drawing } = request;
 	const search = parseOptionalSearch(request.search, log);
 	const filter: ExportFilter = {
@@ -56,7 +59,7 @@ export function toExportOptions(
 /** @throws QuorateError `usage` for an invalid search; other codes for an unreadable log or a full disk */
 export async function exportLog(
 	log: OpenLog,
-	{ location, request, target }: QueryParams<"export">,
+	{ location, request, target }: ExportParams,
 	onProgress: ProgressListener,
 ): Promise<{ readonly bytes: number }> {
 	const { format, drawing } = request;

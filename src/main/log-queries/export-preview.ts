@@ -1,25 +1,33 @@
 /** Makes the start of an export in memory, with the code that writes its file. Runs on a reader thread. */
+
 import { setTimeout as delay } from "node:timers/promises";
 import type { Explanation } from "../../application/batch/explanation.ts";
+import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { explainFailures } from "../batch/why/explain-session.ts";
 import { exportSession } from "../export/export.ts";
-import type { OpenLog } from "../session-store/log-location.ts";
+import type { LogLocation, OpenLog } from "../session-store/log-location.ts";
 import { toExportOptions } from "./export-job.ts";
 import { OpenLogs } from "./open-logs.ts";
-import type { QueryHooks, QueryParams, QueryResult } from "./reader-protocol.ts";
+import type { QueryHooks } from "./query-hooks.ts";
 
 const cancelPollMs = 100;
 /** Exports yield very often, and each turn of the scheduler waits for the event loop. */
 const sliceMs = 15;
 
+export interface PreviewParams {
+	readonly location: LogLocation;
+	readonly request: Omit<CallRequest<"exports.preview">, "runId">;
+	readonly explanation: Explanation | null;
+}
+
 /** Stops an export that has written enough. */
 class PreviewFull extends Error {}
 
 export async function previewExport(
-	{ location, request, explanation }: QueryParams<"log.exportPreview">,
+	{ location, request, explanation }: PreviewParams,
 	{ registry, yieldControl }: { readonly registry: ServiceRegistry } & Pick<QueryHooks, "yieldControl">,
-): Promise<QueryResult<"log.exportPreview">> {
+): Promise<CallReply<"exports.preview">> {
 	const chunks: Uint8Array[] = [];
 	let roomBytes = request.bytesMax;
 	let sliceStartMs = performance.now();

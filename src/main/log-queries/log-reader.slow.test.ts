@@ -12,8 +12,8 @@ import { QuorateError } from "../../shared/errors.ts";
 import { newSession, prepareLab } from "../run/options.ts";
 import type { LogLocation } from "../session-store/log-location.ts";
 import { Session } from "../session-store/reader.ts";
-import { LogReader } from "./log-reader.ts";
-import type { QueryHooks, QueryName, QueryParams, QueryResult } from "./reader-protocol.ts";
+import { LogReader, type QueryName, type QueryParams, type QueryResult } from "./log-reader.ts";
+import type { QueryHooks } from "./query-hooks.ts";
 
 let folder = "";
 let location: LogLocation;

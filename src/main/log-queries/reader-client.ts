@@ -1,9 +1,10 @@
 /** Typed queries to a reader thread, and exclusive access to the files that it reads. Never blocks. */
+
 import { Worker } from "node:worker_threads";
 import { QuorateError } from "../../shared/errors.ts";
 import { threadEntry } from "../threads/thread-entry.ts";
 import { type RequestOptions, WorkerClient } from "../threads/worker-client.ts";
-import type { QueryName, QueryParams, QueryResult } from "./reader-protocol.ts";
+import type { QueryName, QueryParams, QueryResult } from "./log-reader.ts";
 
 const pendingMax = 256;
 const resourceLimits = { maxOldGenerationSizeMb: 1_024 };

@@ -1,7 +1,8 @@
 /** Checks the scheduling order by recording each step that a request takes. */
+
 import { describe, expect, test } from "vitest";
 import type { WorkerRequest } from "../threads/worker-protocol.ts";
-import type { QueryName } from "./reader-protocol.ts";
+import type { QueryName } from "./log-reader.ts";
 import { RequestScheduler } from "./request-scheduler.ts";
 
 const createRequest = (id: number, query: QueryName): WorkerRequest => ({ id, name: query, params: null });

@@ -3,8 +3,7 @@ import { registry } from "../../os/registry.ts";
 import { receiveRequests, reply } from "../threads/serve-requests.ts";
 import type { ThreadPort } from "../threads/thread-port.ts";
 import { cancelledError, type FromWorker, type WorkerRequest } from "../threads/worker-protocol.ts";
-import { LogReader } from "./log-reader.ts";
-import type { QueryName } from "./reader-protocol.ts";
+import { LogReader, type QueryName } from "./log-reader.ts";
 import { RequestScheduler } from "./request-scheduler.ts";
 
 const progressIntervalMs = 100;

@@ -8,7 +8,6 @@ import { labIdentity } from "../../shared/plan/lab-identity.ts";
 import { mapLabModules, toReference } from "../../shared/program/module-references.ts";
 import type { FileSummaries } from "../run/file-summaries.ts";
 import type { Session } from "../session-store/reader.ts";
-import type { QueryResult } from "./reader-protocol.ts";
 import { buildThumbnail } from "./thumbnails.ts";
 
 const damageReasonsMax = 100;
@@ -29,7 +28,7 @@ function worstCheckCounts({ branches }: Session): typeof noCheckCounts {
 export function summariseSession(
 	session: Session,
 	cache: FileSummaries,
-): NonNullable<QueryResult<"summary">["content"]> {
+): NonNullable<CallReply<"sessions.list">["sessions"][number]["content"]> {
 	const { header, plan, branches, damage } = session;
 	const mainHead = session.head(0);
 	const longest = branches.reduce(

@@ -1,12 +1,13 @@
 /** Re-runs one or all branches of a session and reports a result for each. */
+import type { CallReply } from "../../application/contract/calls.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { executorOptionsFor } from "../run/options.ts";
 import { correctionNotes } from "../run/parts.ts";
 import { type BranchVerification, obstacleMessages, overallResult, verifyBranch } from "../run/verify-session.ts";
 import { openSession } from "../session-store/reader.ts";
 import type { ProgressListener } from "../threads/worker-protocol.ts";
-import type { VerifyReport } from "./reader-protocol.ts";
 
+type VerifyReport = NonNullable<CallReply<"jobs.verify">["job"]["verdict"]>;
 type BranchReport = VerifyReport["branches"][number];
 
 export interface VerifyJobOptions {

@@ -2,8 +2,12 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type PagedEvent, readEventPage } from "../../../src/application/contract/event-page.ts";
 import { exportFormats } from "../../../src/application/session/export-formats.ts";
-import { LogReader } from "../../../src/main/log-queries/log-reader.ts";
-import type { QueryName, QueryParams, QueryResult } from "../../../src/main/log-queries/reader-protocol.ts";
+import {
+	LogReader,
+	type QueryName,
+	type QueryParams,
+	type QueryResult,
+} from "../../../src/main/log-queries/log-reader.ts";
 import type { LogLocation } from "../../../src/main/session-store/log-location.ts";
 import { LiveState } from "../../../src/main/simulation/live-state.ts";
 import { parseCheck } from "../../../src/shared/check/check-grammar.ts";

@@ -8,8 +8,8 @@ import type { Infer } from "../../../shared/encoding/schema.ts";
 import { QuorateError, type SerialisedError } from "../../../shared/errors.ts";
 import { removeSync } from "../../files/held-file.ts";
 import { partialPathOf } from "../../files/output-file.ts";
+import type { QueryParams } from "../../log-queries/log-reader.ts";
 import { ReaderClient } from "../../log-queries/reader-client.ts";
-import type { QueryParams } from "../../log-queries/reader-protocol.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 
 export type JobView = Infer<typeof jobView>;

@@ -9,8 +9,8 @@ import type { LearnerView, progressCalls, UnreadableFile } from "../../../applic
 import { QuorateError } from "../../../shared/errors.ts";
 import { fileKinds } from "../../../shared/text/file-kind.ts";
 import { recognisePath } from "../../files/text-file.ts";
+import type { QueryParams } from "../../log-queries/log-reader.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
-import type { QueryParams } from "../../log-queries/reader-protocol.ts";
 import { format1Folder } from "../../progress/format-1-folder.ts";
 import { ProgressClient } from "../../progress/progress-client.ts";
 import { readAssignmentFile } from "../../run/assignment-file.ts";

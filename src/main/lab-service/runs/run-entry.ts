@@ -5,7 +5,7 @@ import type { SessionDetail } from "../../../application/session/session.ts";
 import type { Infer } from "../../../shared/encoding/schema.ts";
 import { QuorateError, serialiseError } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import type { OpenedBranch } from "../../log-queries/reader-protocol.ts";
+import type { QueryResult } from "../../log-queries/log-reader.ts";
 import { planNeeds } from "../../run/plan-needs.ts";
 import type { LiveRun } from "./live-run.ts";
 
@@ -33,7 +33,7 @@ export interface RunEntry {
 	readonly scratch?: { readonly title: string; readonly isWorkbench: boolean };
 	/** Null for a run that was opened from a file; `opened` is set instead. */
 	readonly live: LiveRun | null;
-	readonly opened: OpenedBranch | null;
+	readonly opened: QueryResult<"open"> | null;
 }
 
 /** @throws QuorateError `run-not-live` */

@@ -1,0 +1,91 @@
+/** The queries that list, read and compile labs and lessons. They run on a reader thread, so they may block. */
+
+import type { SweepSpec } from "../../application/batch/sweep-spec.ts";
+import type { CallRequest } from "../../application/contract/calls.ts";
+import { reopenTask, type TaskFiles } from "../../application/design-task/saved-task.ts";
+import type { ServiceRegistry } from "../../core/node-api.ts";
+import { buildDesignLab } from "../../engine/design-test/design-lab.ts";
+import type { LabText } from "../../engine/run/lab-text.ts";
+import { recoverOverrides } from "../../engine/run/recover-overrides.ts";
+import { prepareSearch } from "../../engine/search/search-setup.ts";
+import { prepareSweep } from "../../engine/sweep/sweep-setup.ts";
+import { type FailedRun, findDesignRemedies } from "../../engine/why/design-remedies.ts";
+import { serviceTables } from "../../os/registry.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import type { SearchSpec } from "../../shared/search/search-spec.ts";
+import { type AssignedLesson, questionsToAssign } from "../assignment/new-assignment.ts";
+import { withSweptSettings } from "../batch/swept-settings.ts";
+import { exportLessons } from "../lesson-export/export-lessons.ts";
+import { findCourseLesson } from "../run/course-catalog.ts";
+import { checkEditedLab, type EditorCheck } from "../run/editor-check.ts";
+import { engineContext } from "../run/engine-context.ts";
+import type { FileSummaries } from "../run/file-summaries.ts";
+import { resolveLabName } from "../run/lab-catalog.ts";
+import { listLessons, readLesson } from "../run/lesson-catalog.ts";
+import { readLessonWithHistory } from "../run/lesson-history.ts";
+import { type LabOptions, prepareLab } from "../run/options.ts";
+import { describeLabFully, listLabs, readUserLab, type StoredLab } from "./labs.ts";
+import { prepareTask } from "./prepare-task.ts";
+import type { QueryHandlers } from "./query-hooks.ts";
+
+/** The library folder, whose labs and lessons extend the shipped ones. */
+interface InLibrary {
+	readonly library: string;
+}
+
+export function createLabQueries(registry: ServiceRegistry, summaries: FileSummaries) {
+	return {
+		labs: ({ library }: InLibrary) => listLabs(registry, { library, summaries }),
+		lab: (params: InLibrary & { readonly lab: string; readonly stored?: StoredLab | undefined }) =>
+			describeLabFully(params),
+		/** Reads and compiles a user's own lab file. */
+		ownLab: (params: { readonly path: string; readonly fileName: string }) => readUserLab(params, registry),
+		checkLab: (request: EditorCheck) => checkEditedLab(request, registry.values()),
+		lessons: ({ language, library }: InLibrary & CallRequest<"lessons.list">) =>
+			listLessons(language, { library, summaries }),
+		lesson: ({ lesson, language, library }: InLibrary & CallRequest<"lessons.read">) => ({
+			lesson: findCourseLesson(library, { id: lesson, language }) ?? readLessonWithHistory(lesson, language, library),
+		}),
+		lessonExport: ({ lesson, language, format, library }: InLibrary & CallRequest<"lessons.export">) => ({
+			bytes: exportLessons([readLesson(lesson, language, { library })], format),
+		}),
+		compile: ({ library, ...options }: InLibrary & LabOptions) => {
+			const found = options.stored ?? resolveLabName(options.lab, library);
+			const source = typeof found === "string" ? { lab: found } : { stored: found };
+			const { lab, plan, warnings } = prepareLab({ ...options, ...source }, registry);
+			return { plan, labText: lab.text, guide: lab.guide, warnings };
+		},
+		prepareSweep: ({ lab, spec }: { readonly lab: LabText; readonly spec: SweepSpec }) =>
+			prepareSweep(engineContext, withSweptSettings(lab, spec), spec),
+		prepareSearch: ({ lab, spec }: { readonly lab: LabText; readonly spec: SearchSpec }) =>
+			prepareSearch(engineContext, lab, spec),
+		designLab: (texts: { readonly task: LabText; readonly design: string }) => buildDesignLab(serviceTables, texts),
+		designRemedies: ({ lab, failedRun }: { readonly lab: LabText; readonly failedRun: FailedRun }) =>
+			findDesignRemedies(engineContext, lab, failedRun),
+		prepareTask,
+		reopenTask: (files: TaskFiles) => reopenTask(files, [...serviceTables.registry.values()]),
+		/** Recovers the overrides with which a plan was compiled from its lab. */
+		setup: ({ plan, labText }: { readonly plan: Plan; readonly labText: string }) => {
+			const {
+				variant = "",
+				parameters = {},
+				untilUs = null,
+				story = [],
+				freePlay,
+				withoutScenario,
+				invariants,
+			} = recoverOverrides(serviceTables, plan, labText);
+			return {
+				variant,
+				parameters: { ...parameters },
+				untilUs,
+				story: [...story],
+				...(freePlay && { freePlay }),
+				...(withoutScenario && { withoutScenario }),
+				...(invariants && { invariants }),
+			};
+		},
+		/** Lists the graded questions of lessons. */
+		questions: ({ lessons }: { readonly lessons: readonly AssignedLesson[] }) => questionsToAssign(lessons),
+	} satisfies QueryHandlers;
+}

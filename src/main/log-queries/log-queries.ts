@@ -1,0 +1,264 @@
+/** The queries about the events of a recorded branch. They run on a reader thread, so they may block. */
+
+import type { CallName, CallReply, CallRequest } from "../../application/contract/calls.ts";
+import { pageBytesMax } from "../../application/contract/views.ts";
+import { toHex } from "../../core/digest.ts";
+import type { ServiceRegistry } from "../../core/node-api.ts";
+import { addedCommandLines } from "../../engine/run/recover-overrides.ts";
+import type { SavedRun } from "../../engine/why/saved-run.ts";
+import { serviceTables } from "../../os/registry.ts";
+import { scenarioLine, withRestGroup } from "../../shared/command/command-grammar.ts";
+import { isSkipLine } from "../../shared/command/descriptors/skip.ts";
+import { QuorateError } from "../../shared/errors.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { explainShownRun, type ShownQuestion, shownRunOf } from "../batch/why/shown-failures.ts";
+import { SeriesFold } from "../export/series.ts";
+import { externalCommands } from "../run/external-commands.ts";
+import { changedPartNames } from "../run/parts.ts";
+import type { PastNodes, RerunSource } from "../run/past-nodes.ts";
+import { readShownStory } from "../run/stories.ts";
+import { findRestarts } from "../run/waits/find-restarts.ts";
+import { findWaits } from "../run/waits/find-waits.ts";
+import type { FailedRun } from "../run/waits/probed-run.ts";
+import type { LogLocation, OpenLog } from "../session-store/log-location.ts";
+import { BranchSummaries } from "./branch-summaries.ts";
+import { computeCausalCone, eventAt } from "./causality.ts";
+import { computeChart } from "./chart.ts";
+import { compareLogs } from "./compare.ts";
+import { type ExportParams, exportLog } from "./export-job.ts";
+import { explainForPreview, type PreviewParams, previewExport } from "./export-preview.ts";
+import { manualCommands } from "./manual-commands.ts";
+import { findMessagesInRange } from "./messages.ts";
+import { findNeighbours } from "./neighbours.ts";
+import type { OpenLogs } from "./open-logs.ts";
+import { queryEventPage, singleEventPage } from "./pages.ts";
+import type { QueryHandlers, QueryHooks } from "./query-hooks.ts";
+import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
+import { lastEventUs, type StateIndex } from "./state-index.ts";
+import { readRequests } from "./steps/traffic.ts";
+import { SpanFold } from "./traces.ts";
+import { computeXray } from "./xray.ts";
+
+export type LogCall = Exclude<CallName & `log.${string}`, "log.compare">;
+
+interface InLog {
+	readonly location: LogLocation;
+}
+
+/** The contract's log calls, with the run id replaced by the `location` of its log. */
+type LogCallHandlers = {
+	readonly [Call in LogCall]: (
+		params: InLog & { readonly request: Omit<CallRequest<Call>, "runId"> },
+		hooks: QueryHooks,
+	) => CallReply<Call> | Promise<CallReply<Call>>;
+};
+
+export interface LogQueryDependencies {
+	readonly logs: OpenLogs;
+	readonly registry: ServiceRegistry;
+	/** Events per slice of a long scan. */
+	readonly sliceEvents: number;
+}
+
+export function createLogQueries({ logs, registry, sliceEvents }: LogQueryDependencies) {
+	const branches = new BranchSummaries(registry);
+
+	function scanContext(location: LogLocation, { yieldControl }: QueryHooks): ScanContext {
+		return { log: () => logs.open(location), sliceEvents, yieldControl };
+	}
+
+	function pastNodes(location: LogLocation): PastNodes {
+		return logs.indexesFor(location, logs.open(location)).pastNodes;
+	}
+
+	function rerunSource(location: LogLocation, hooks: QueryHooks): RerunSource {
+		return { ...scanContext(location, hooks), flushedUs: location.flushedUs };
+	}
+
+	/** Null if a part of the simulator has changed since the run. */
+	function repeatableRun(location: LogLocation, { yieldControl }: QueryHooks): FailedRun | null {
+		const { session, branch } = logs.open(location);
+		if (changedPartNames(session, registry).length > 0) return null;
+		const run = { plan: session.plan, seed: session.header.seed, commands: externalCommands(session, branch) };
+		return { ...run, endUs: session.head(branch).untilUs, yieldControl };
+	}
+
+	/** Advances the state index to `atUs`, in slices. */
+	async function advanceIndex(
+		location: LogLocation,
+		atUs: number,
+		{ yieldControl }: QueryHooks,
+	): Promise<{ readonly log: OpenLog; readonly stateIndex: StateIndex }> {
+		let log = logs.open(location);
+		const { stateIndex } = logs.indexesFor(location, log);
+		while (!stateIndex.advanceTowards(log, atUs, sliceEvents)) {
+			await yieldControl();
+			log = logs.open(location);
+		}
+		return { log, stateIndex };
+	}
+
+	return {
+		"log.events": ({ location, request }, hooks) => queryEventPage(scanContext(location, hooks), request),
+		"log.event": ({ location, request: { index } }) => {
+			const log = logs.open(location);
+			const event = eventAt(log, index);
+			return {
+				page: singleEventPage(event, log.eventCount),
+				neighbours: event === undefined ? [] : findNeighbours(log, event),
+			};
+		},
+		"log.causality": ({ location, request: { index, limit } }, hooks) =>
+			computeCausalCone(scanContext(location, hooks), index, limit),
+		"log.density": async ({ location, request }, { onProgress, yieldControl }) => {
+			requireValidRange(request);
+			let log = logs.open(location);
+			requireResultSize(request.buckets * (request.nodes?.length ?? log.session.plan.nodes.length) * 8);
+			const { density } = logs.indexesFor(location, log);
+			const isLong = log.eventCount - density.eventCount > sliceEvents;
+			while (!density.advance(log, sliceEvents)) {
+				onProgress(density.eventCount, log.eventCount);
+				await yieldControl();
+				// An interleaved query may have reopened the file.
+				log = logs.open(location);
+			}
+			if (isLong) onProgress(log.eventCount, log.eventCount);
+			return density.query(log, request);
+		},
+		"log.turningPoints": ({ location, request }, hooks) => {
+			requireValidRange(request);
+			const { account } = logs.indexesFor(location, logs.open(location));
+			return account.query(scanContext(location, hooks), request, location.flushedUs);
+		},
+		"log.timeline": ({ location, request }, hooks) => {
+			requireValidRange({ fromUs: request.fromUs ?? 0, toUs: request.toUs ?? Number.POSITIVE_INFINITY });
+			const { timeline } = logs.indexesFor(location, logs.open(location));
+			return timeline.query(scanContext(location, hooks), request, location.flushedUs);
+		},
+		"log.messages": ({ location, request }, hooks) => {
+			requireValidRange(request);
+			return findMessagesInRange(scanContext(location, hooks), request);
+		},
+		"log.view": async ({ location, request: { atUs } }, hooks) => {
+			const { log, stateIndex } = await advanceIndex(location, atUs, hooks);
+			return stateIndex.at(log, atUs);
+		},
+		"log.facts": async ({ location, request }, hooks) => {
+			const { log, stateIndex } = await advanceIndex(location, request.atUs ?? lastEventUs(logs.open(location)), hooks);
+			return stateIndex.factsAt(log, request);
+		},
+		"log.step": ({ location, request }, hooks) =>
+			logs.indexesFor(location, logs.open(location)).programSteps.query(scanContext(location, hooks), request),
+		"log.stepChange": ({ location, request }, hooks) =>
+			logs.indexesFor(location, logs.open(location)).programSteps.findChange(scanContext(location, hooks), request),
+		/** A node at a past time; null if the rerun cannot show it. */
+		"log.node": ({ location, request }: InLog & { readonly request: { node: number; atUs: number } }, hooks) =>
+			pastNodes(location).contentsAt(rerunSource(location, hooks), request),
+		"log.timers": async ({ location, request: { atUs } }, hooks) => {
+			const source = rerunSource(location, hooks);
+			return { timers: (await pastNodes(location).timersAt(source, atUs ?? Number.POSITIVE_INFINITY)) ?? [] };
+		},
+		"log.requests": ({ location, request }, hooks) => readRequests(scanContext(location, hooks), request),
+		"log.waits": async ({ location, request }, hooks) => {
+			const run = repeatableRun(location, hooks);
+			return { notes: run === null ? [] : await findWaits(run, request) };
+		},
+		"log.restarts": async ({ location, request }, hooks) => {
+			const run = repeatableRun(location, hooks);
+			return { restarts: run === null ? [] : await findRestarts(run, request.untilUs) };
+		},
+		"log.traces": async ({ location, request }, hooks) => {
+			requireValidRange(request);
+			const { traces } = logs.indexesFor(location, logs.open(location));
+			return traces.query(scanContext(location, hooks), request);
+		},
+		"log.spans": async ({ location, request }, hooks) => {
+			const fold = new SpanFold(request);
+			await scanInSlices(scanContext(location, hooks), {}, (event) => fold.apply(event));
+			return fold.result();
+		},
+		"log.story": async ({ location, request: { subject, atUs } }, hooks) => {
+			const options = { subject, atUs, pastNodes: pastNodes(location) };
+			return { story: await readShownStory(rerunSource(location, hooks), options) };
+		},
+		"log.xray": ({ location, request }, hooks) => computeXray(scanContext(location, hooks), request),
+		"log.series": async ({ location, request }, hooks) => {
+			requireValidRange(request);
+			const { session } = logs.open(location);
+			const { plan } = session;
+			const { untilUs: reachUs } = session.head(location.branch);
+			requireResultSize(request.points * (request.nodes?.length ?? plan.nodes.length) * 8);
+			const fold = new SeriesFold(plan, request);
+			await scanInSlices(scanContext(location, hooks), { toUs: request.toUs }, (event) => {
+				fold.add(event);
+				return false;
+			});
+			return fold.result(reachUs);
+		},
+		"log.clocks": ({ location, request }) => {
+			requireValidRange(request);
+			const log = logs.open(location);
+			const nodes = (request.nodes ?? log.session.plan.nodes.map((_, node) => node)).filter(
+				(node) => node < log.session.plan.nodes.length,
+			);
+			const grid = {
+				fromUs: request.fromUs,
+				stepUs: (request.toUs - request.fromUs) / (request.points - 1),
+				points: request.points,
+			};
+			const wallTimesUs = logs.indexesFor(location, log).stateIndex.clocks(log, nodes, grid);
+			return { ...grid, nodes, wallUs: new Uint8Array(wallTimesUs.buffer) };
+		},
+		"log.chart": ({ location, request }, hooks) => {
+			requireValidRange(request);
+			const { session } = logs.open(location);
+			return computeChart(scanContext(location, hooks), request, {
+				plan: session.plan,
+				registry,
+				reachUs: Math.max(session.head(location.branch).untilUs, location.flushedUs ?? 0),
+			});
+		},
+		"log.commands": async ({ location }, hooks) => ({
+			commands: await manualCommands(scanContext(location, hooks)),
+		}),
+		"log.head": async ({ location }, hooks) => {
+			const { session, branch } = scanContext(location, hooks).log();
+			const { eventCount, untilUs, digest } = session.head(branch);
+			return { events: eventCount, untilUs, digest: toHex(digest) };
+		},
+		"log.branches": async ({ location, request }, hooks) => ({
+			branches: await branches.query(location, request.hasOutcomes, (branch) => scanContext(branch, hooks)),
+		}),
+		"log.compare": ({ location, other }: InLog & { readonly other: LogLocation }, { yieldControl }) =>
+			compareLogs({
+				logs: () => [logs.open(location), logs.open(other)],
+				sliceEvents,
+				yieldControl,
+			}),
+		scenario: async ({ location, plan, labText }: InLog & { readonly plan: Plan; readonly labText: string }, hooks) => {
+			const commands = await manualCommands(scanContext(location, hooks));
+			const given = commands.filter(({ line }) => !isSkipLine(line)).map((command) => withRestGroup(command, plan));
+			const lines = [...addedCommandLines(serviceTables, plan, labText), ...given.map(scenarioLine)];
+			return { lines, ...(given.length < commands.length && { hasSkips: true }) };
+		},
+		/** The input of `causes`, or why there is none. */
+		shownRun: ({ location, question }: InLog & { readonly question: ShownQuestion }) =>
+			shownRunOf(logs.open(location), question),
+		/** Needs a thread of its own. Its progress has the answers so far. */
+		causes: (saved: SavedRun, { onProgress }) =>
+			explainShownRun(saved, (found) => onProgress(found.runCount, found.runCount, found)),
+		/** Needs a thread of its own. */
+		reportCauses: ({ location }: InLog, hooks) => explainForPreview(logs.open(location), hooks),
+		"log.exportPreview": (params: PreviewParams, { yieldControl }) => previewExport(params, { registry, yieldControl }),
+		export: (params: ExportParams, { onProgress }) => exportLog(logs.open(params.location), params, onProgress),
+	} satisfies LogCallHandlers & QueryHandlers;
+}
+
+function requireValidRange({ fromUs, toUs }: { readonly fromUs: number; readonly toUs: number }): void {
+	if (toUs < fromUs) throw new QuorateError("usage", "The period ends before it begins");
+}
+
+function requireResultSize(bytes: number): void {
+	if (bytes > pageBytesMax)
+		throw new QuorateError("usage", "The result is too large", { advice: "Select a shorter period or fewer nodes." });
+}
