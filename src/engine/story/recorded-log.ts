@@ -1,4 +1,5 @@
 /** Answers the queries of a story from the events of a recorded branch. Every scan is bounded. Pure. */
+
 import type { PlainValue } from "../../shared/codec.ts";
 import {
 	type DecodedEvent,
@@ -8,7 +9,8 @@ import {
 	recordAtWord,
 	recordKindWord,
 } from "../../shared/events/event-record.ts";
-import type { DropReason, EventKind } from "../../shared/events/event-schema.ts";
+import type { EventKind } from "../../shared/events/event-schema.ts";
+import { decidesFate, type MessageStep, messageKey, messageStepOf } from "../../shared/events/message-pairing.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import {
 	eventName,
@@ -231,7 +233,7 @@ export class RecordedLog implements StoryLog {
 				const ids = this.#callIdsOf(event);
 				const call = calls.get(ids.answered ?? "");
 				if (call === undefined && !(isInRange && isWanted(event) && !this.#isFull(found.size))) continue;
-				const id = idOf(node, fields.sequence);
+				const id = messageKey(node, Number(fields.sequence));
 				const message = this.#messages.get(id) ?? this.#toMessage(event, ids);
 				this.#messages.set(id, message);
 				found.set(id, message);
@@ -242,10 +244,11 @@ export class RecordedLog implements StoryLog {
 				call.reply = message;
 				message.call = call;
 			} else {
-				const message = found.get(idOf(kind === "messageDelivered" ? fields.from : node, fields.sequence));
-				if (message === undefined) continue;
-				recordFate(message, event);
-				if (kind !== "messageHeld") travelling.delete(message);
+				const step = messageStepOf(event);
+				const message = step && found.get(step.key);
+				if (step === undefined || message === undefined) continue;
+				recordFate(message, step, event.atUs);
+				if (step.kind !== "held") travelling.delete(message);
 			}
 		}
 		return [...found.values()];
@@ -312,15 +315,10 @@ interface CallIds {
 	readonly answered: string | null;
 }
 
-/** The first delivered copy counts. A message is lost only if no copy is delivered. */
-function recordFate(message: Message, { kind, atUs, fields }: DecodedEvent): void {
-	if (message.fate === "delivered" || (message.fate === "lost" && kind !== "messageDelivered")) return;
-	if (kind === "messageHeld") {
-		message.fate = "held";
-		return;
-	}
-	const isLost = kind === "messageDropped";
-	message.fate = isLost ? "lost" : "delivered";
-	message.loss = isLost ? (fields.reason as DropReason) : null;
+function recordFate(message: Message, step: MessageStep, atUs: number): void {
+	if (step.kind === "held" && message.fate === "inTransit") message.fate = "held";
+	if (!decidesFate(step, message.fate)) return;
+	message.fate = step.kind === "lost" ? "lost" : "delivered";
+	message.loss = step.reason;
 	message.endUs = atUs;
 }

@@ -15,7 +15,7 @@ import { offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/eve
 import { dropReasons, eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
 import { RunAccount } from "../run/run-account.ts";
 import { readOutcomes, readPoints } from "../timeline/timeline-account.ts";
-import { InFlightMessages } from "./in-flight-messages.ts";
+import { SentMessages } from "./sent-messages.ts";
 import {
 	decodeEvent,
 	type ExportFilter,
@@ -63,7 +63,7 @@ export function* readTimelineData(
 	const fromUs = filter.fromUs ?? 0;
 	const toUs = Math.max(fromUs + 1, Math.min(filter.toUs ?? headUs, Math.max(headUs, fromUs + 1)));
 	const densityMap = new DensityMap(nodes, { fromUs, toUs, buckets });
-	const inFlight = new InFlightMessages();
+	const inFlight = new SentMessages();
 	const events: DiagramEvent[] = [];
 	const arrows: DiagramArrow[] = [];
 	const faults: DiagramFault[] = [];
@@ -110,9 +110,9 @@ export function* readTimelineData(
 		if (events.length > eventsMax) isOverLimit = true;
 	}
 	if (!isOverLimit)
-		for (const message of inFlight.remaining)
+		for (const { message, copies } of inFlight.remaining)
 			if (visibleSends.has(messageKey(message.from, message.sequence)))
-				for (const copy of message.copies) arrows.push(toArrow(message, copy, undefined));
+				for (const copy of copies) arrows.push(toArrow(message, copy, undefined));
 	const { bands, omitted: bandsOmitted } = bandFold.within(fromUs, toUs, bandsMax);
 	const isOpenEnded = filter.toUs === undefined;
 	const log = { source, branch: filter.branch ?? 0 };
@@ -134,7 +134,7 @@ export function* readTimelineData(
 const messageKey = (node: number, sequence: unknown): string => `${node}:${Number(sequence)}`;
 
 interface ArrowContext {
-	readonly inFlight: InFlightMessages;
+	readonly inFlight: SentMessages;
 	/** Keys of messages whose send event is visible. */
 	readonly visibleSends: Set<string>;
 	readonly isVisible: boolean;

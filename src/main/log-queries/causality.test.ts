@@ -2,12 +2,13 @@
  * Compares an event's causal cone (its causal past and future, with their nodes, links and messages) with a brute-force
  * search over the happened-before relation.
  */
+
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/memory-log.ts";
 import { decodeRecord } from "../../shared/events/event-record.ts";
+import { messageKey } from "../../shared/events/message-pairing.ts";
 import { planIndexOf } from "../../shared/plan/plan-index.ts";
-import { messageKey } from "../../shared/projection/causal-cone.ts";
 import type { OpenLog } from "../session-store/log-location.ts";
 import { computeCausalCone } from "./causality.ts";
 

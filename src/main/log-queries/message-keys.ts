@@ -1,6 +1,7 @@
 /** Reads the key that identifies a message from its events. */
+
 import { offsetOf } from "../../shared/events/event-record.ts";
-import { messageKey } from "../../shared/projection/causal-cone.ts";
+import { messageKey } from "../../shared/events/message-pairing.ts";
 import { nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 

@@ -3,9 +3,9 @@
 import type { arrowView } from "../../application/contract/views.ts";
 import type { Infer } from "../../shared/encoding/schema.ts";
 import { offsetsOf } from "../../shared/events/event-record.ts";
-import { dropReasons } from "../../shared/events/event-schema.ts";
+import { InFlightMessages, readMessageStep } from "../../shared/events/message-pairing.ts";
 import { isReplyType } from "../../shared/events/program-messages.ts";
-import { type FlightList, type LoggedFlight, parentCopyOf } from "../../shared/projection/flight-tracker.ts";
+import type { FlightList, LoggedFlight } from "../../shared/projection/flight-tracker.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { readWord } from "./message-keys.ts";
@@ -15,11 +15,7 @@ import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 export type Arrow = Infer<typeof arrowView>;
 
 const sentOffsets = offsetsOf("messageSent");
-const deliveredOffsets = offsetsOf("messageDelivered");
 const droppedOffsets = offsetsOf("messageDropped");
-const duplicatedOffsets = offsetsOf("messageDuplicated");
-
-const copyKey = (from: number, sequence: number, copy: number): string => `${from}:${sequence}:${copy}`;
 
 /** The message that an event sends, still under way. */
 export function toSentArrow(event: StoredEvent): Arrow {
@@ -41,60 +37,28 @@ export function toSentArrow(event: StoredEvent): Arrow {
 	};
 }
 
-/**
- * Tracks in-flight messages. Sequence numbers are not reset on restart, so sender, sequence and copy identify a message
- * uniquely.
- */
+/** Follows each copy of a message from its send to its end. */
 export class MessageTracker {
-	/** In-flight messages, oldest first. */
-	readonly open = new Map<string, Arrow>();
+	readonly #inFlight = new InFlightMessages<Arrow>();
 
-	/** @returns the message that the event delivers or drops, if any */
+	get isEmpty(): boolean {
+		return this.#inFlight.size === 0;
+	}
+
+	/** The copies in flight, oldest first. */
+	get open(): readonly Arrow[] {
+		return [...this.#inFlight.remaining].flatMap(({ message, copies }) => copies.map((copy) => ({ ...message, copy })));
+	}
+
+	/** @returns the copy that the event delivers or drops, if any */
 	apply(event: StoredEvent): Arrow | undefined {
-		switch (kindOf(event)) {
-			case idOf.messageSent:
-				this.open.set(copyKey(nodeOf(event), readWord(event, sentOffsets.sequence), 0), toSentArrow(event));
-				return undefined;
-			case idOf.messageDuplicated:
-				this.#onDuplicated(event);
-				return undefined;
-			case idOf.messageDelivered:
-				return this.#onEnded(
-					event,
-					copyKey(
-						readWord(event, deliveredOffsets.from),
-						readWord(event, deliveredOffsets.sequence),
-						readWord(event, deliveredOffsets.copy),
-					),
-					-1,
-				);
-			case idOf.messageDropped:
-				return this.#onEnded(
-					event,
-					copyKey(nodeOf(event), readWord(event, droppedOffsets.sequence), readWord(event, droppedOffsets.copy)),
-					readWord(event, droppedOffsets.reason),
-				);
-			default:
-				return undefined;
-		}
-	}
-
-	#onDuplicated(event: StoredEvent): void {
-		const from = nodeOf(event);
-		const sequence = readWord(event, duplicatedOffsets.sequence);
-		const copy = readWord(event, duplicatedOffsets.copy);
-		const original = this.open.get(copyKey(from, sequence, parentCopyOf(copy)));
-		if (original !== undefined) this.open.set(copyKey(from, sequence, copy), { ...original, copy });
-	}
-
-	#onEnded(event: StoredEvent, key: string, reason: number): Arrow | undefined {
-		const inFlight = this.open.get(key);
-		if (inFlight === undefined) return undefined;
-		this.open.delete(key);
-		const ended = { ...inFlight, endIndex: event.index, endUs: atUsOf(event) };
-		if (reason < 0) return { ...ended, fate: "delivered" };
+		const step = readMessageStep(event);
+		const sent = step && this.#inFlight.apply(step, () => toSentArrow(event));
+		if (step === undefined || sent === undefined) return undefined;
+		const ended = { ...sent, copy: step.copy, endIndex: event.index, endUs: atUsOf(event) };
+		if (step.kind === "delivered") return { ...ended, fate: "delivered" };
 		const link = readWord(event, droppedOffsets.link);
-		return { ...ended, fate: "lost", reason: dropReasons[reason] ?? null, ...(link >= 0 && { lostOnLink: link }) };
+		return { ...ended, fate: "lost", reason: step.reason, ...(link >= 0 && { lostOnLink: link }) };
 	}
 }
 
@@ -128,9 +92,9 @@ export async function findMessagesInRange(
 		const ended = tracker.apply(event);
 		if (ended !== undefined && isMatch(ended)) matches.push(ended);
 		truncated ||= matches.length > limit;
-		return truncated || (isAfter && (tracker.open.size === 0 || ++scannedAfterCount > lookAheadEvents));
+		return truncated || (isAfter && (tracker.isEmpty || ++scannedAfterCount > lookAheadEvents));
 	});
-	for (const arrow of tracker.open.values()) {
+	for (const arrow of tracker.open) {
 		if (arrow.sentUs > toUs || (nodeFilter !== null && !nodeFilter.has(arrow.from) && !nodeFilter.has(arrow.to)))
 			continue;
 		if (matches.length >= limit) truncated = true;

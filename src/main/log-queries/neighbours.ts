@@ -5,7 +5,7 @@
 
 import type { CallReply } from "../../application/contract/calls.ts";
 import { offsetOf } from "../../shared/events/event-record.ts";
-import { messageKey } from "../../shared/projection/causal-cone.ts";
+import { messageKey } from "../../shared/events/message-pairing.ts";
 import { atUsOf, idOf, iterateBackwards, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
 import { deliveredMessageKey, readWord, sentMessageKey } from "./message-keys.ts";

@@ -4,11 +4,12 @@ import type { CallReply, CallRequest } from "../../application/contract/calls.ts
 import type { spanView, traceSummary } from "../../application/contract/views.ts";
 import type { Infer } from "../../shared/encoding/schema.ts";
 import { bodyOf, offsetsOf, readUs } from "../../shared/events/event-record.ts";
-import { dropReasons, spanStatuses } from "../../shared/events/event-schema.ts";
+import { spanStatuses } from "../../shared/events/event-schema.ts";
+import { decidesFate, type MessageStep, readMessageStep } from "../../shared/events/message-pairing.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import { atUsOf, idOf, kindOf, nodeOf } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
-import { readWord } from "./message-keys.ts";
+import { readWord, sentMessageKey } from "./message-keys.ts";
 import { type Arrow, toSentArrow } from "./messages.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
@@ -18,8 +19,6 @@ type Trace = Infer<typeof traceSummary>;
 const startedOffsets = offsetsOf("spanStarted");
 const finishedOffsets = offsetsOf("spanFinished");
 const sentOffsets = offsetsOf("messageSent");
-const deliveredOffsets = offsetsOf("messageDelivered");
-const droppedOffsets = offsetsOf("messageDropped");
 const scanEventsMax = 1_000_000;
 const spansMax = 2_000;
 const messagesMax = 2_000;
@@ -194,15 +193,9 @@ export class SpanFold {
 	apply(event: StoredEvent): boolean {
 		if (isAfter(event, this.#trace.asOfUs)) return true;
 		const kind = kindOf(event);
+		const step = this.#messages.size === 0 ? undefined : readMessageStep(event);
 		if (kind === idOf.messageSent) this.#onMessageSent(event);
-		else if (kind === idOf.messageDelivered)
-			this.#endMessage(
-				event,
-				`${readWord(event, deliveredOffsets.from)}:${readWord(event, deliveredOffsets.sequence)}`,
-				"delivered",
-			);
-		else if (kind === idOf.messageDropped)
-			this.#endMessage(event, `${nodeOf(event)}:${readWord(event, droppedOffsets.sequence)}`, "lost");
+		else if (step !== undefined) this.#endMessage(event, step);
 		else if (kind === idOf.spanStarted && this.#belongsToTrace(event)) {
 			if (this.#spans.size >= spansMax) {
 				this.#truncated = true;
@@ -237,16 +230,16 @@ export class SpanFold {
 			this.#truncated = true;
 			return;
 		}
-		this.#messages.set(keyOf(nodeOf(event), readWord(event, sentOffsets.sequence)), toSentArrow(event));
+		this.#messages.set(sentMessageKey(event), toSentArrow(event));
 		this.#scannedSinceMatch = 0;
 	}
 
-	/** The first delivered copy counts. A message is lost only if no copy is delivered. */
-	#endMessage(event: StoredEvent, key: string, outcome: "delivered" | "lost"): void {
+	#endMessage(event: StoredEvent, step: MessageStep): void {
+		const { key, kind, reason } = step;
 		const message = this.#messages.get(key);
-		if (message === undefined || message.fate === "delivered" || message.fate === outcome) return;
-		const reason = outcome === "lost" ? (dropReasons[readWord(event, droppedOffsets.reason)] ?? null) : null;
-		this.#messages.set(key, { ...message, endIndex: event.index, endUs: atUsOf(event), fate: outcome, reason });
+		if (message === undefined || !decidesFate(step, message.fate)) return;
+		const fate = kind === "lost" ? "lost" : "delivered";
+		this.#messages.set(key, { ...message, endIndex: event.index, endUs: atUsOf(event), fate, reason });
 		this.#scannedSinceMatch = 0;
 	}
 

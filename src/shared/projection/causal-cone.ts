@@ -3,6 +3,7 @@
  * else is concurrent. Pure; the caller walks the log and feeds a `ConeBuilder`.
  * @source Lamport: Time, Clocks, and the Ordering of Events in a Distributed System (CACM 1978)
  */
+import { messageKey } from "../events/message-pairing.ts";
 import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 
@@ -31,11 +32,6 @@ export interface CausalCone {
 	readonly messages: ReadonlyMap<string, ConeMessageSide>;
 	/** The nodes of each side, nearest first, excluding the event's own node. */
 	readonly nearest: { readonly [side in ConeMessageSide]: readonly number[] };
-}
-
-/** Unique within a run, because sequence numbers are not reset on restart. */
-export function messageKey(from: number, sequence: number): string {
-	return `${from}:${sequence}`;
 }
 
 export function deserialiseCone({ nodes, links, messages, nearest }: SerialisedCone): CausalCone {

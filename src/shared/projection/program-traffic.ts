@@ -2,8 +2,10 @@
  * Links the program messages in a part of a log: each to the event that made its node send it, a reply to its call, and
  * a call to its timeout. Bodies come from users' programs, so any shape is tolerated. Pure.
  */
+
 import { type DecodedEvent, decodeRecord, kindId } from "../events/event-record.ts";
 import type { EventKind } from "../events/event-schema.ts";
+import { messageKey } from "../events/message-pairing.ts";
 import {
 	hasFields,
 	isProgramSend,
@@ -12,7 +14,6 @@ import {
 	readMessageType,
 } from "../events/program-messages.ts";
 import type { Plan } from "../plan/plan.ts";
-import { messageKey } from "./causal-cone.ts";
 import { type FiredTimer, matchTimeouts } from "./match-timeouts.ts";
 import { runsProcess } from "./program-nodes.ts";
 

@@ -66,7 +66,7 @@ function start(lab: string, overrides: LabOverrides) {
 			statusOf: (node: number) => cluster.nodes[node]?.status ?? "down",
 			nameOf: ({ name }: FactEntry) => plan.names[name] ?? "",
 		};
-		const messages = [...ended, ...tracker.open.values()].sort((a, b) => a.sentIndex - b.sentIndex);
+		const messages = [...ended, ...tracker.open].sort((a, b) => a.sentIndex - b.sentIndex);
 		return { props, history: { ...props, facts: history }, messages };
 	};
 	const inspect = (node: number, service: string) => kernel.inspect(node)?.[service] ?? {};

@@ -1,7 +1,9 @@
 /** Collects the events of a run that a walkthrough's selectors could mean, and pairs each message with its end. Pure. */
+
 import type { PlainValue } from "../../../shared/codec.ts";
 import { type DecodedEvent, kindId } from "../../../shared/events/event-record.ts";
 import type { EventKind } from "../../../shared/events/event-schema.ts";
+import { decidesFate, messageKey, messageStepOf } from "../../../shared/events/message-pairing.ts";
 import { decodeOrNull } from "../../../shared/events/preview.ts";
 import { eventName } from "../../../shared/events/program-messages.ts";
 import { labelBody, type MessageShapes } from "../../../shared/plan/body-shape.ts";
@@ -78,13 +80,7 @@ export class OccurrenceCollector {
 	add(event: DecodedEvent, index: number): void {
 		const { kind, atUs, node, fields } = event;
 		if (atUs < this.#options.afterUs) return;
-		if (kind === "messageDelivered" || kind === "messageDropped") {
-			const isLost = kind === "messageDropped";
-			const isCutOff = isLost && (fields.reason === "cut" || fields.reason === "noRoute");
-			const message = this.#messagesById.get(`${isLost ? node : fields.from}:${fields.sequence}`);
-			if (message !== undefined && (message.end === undefined || (message.end.isLost && !isLost)))
-				message.end = { index, atUs, isLost, isCutOff };
-		}
+		this.#noteEnd(event, index);
 		const { selectors, hiddenNodes, shapes } = this.#options;
 		const occurrence = this.#describe(event, index);
 		if (node < 0 || hiddenNodes.has(node) || hiddenNodes.has(occurrence.to)) return;
@@ -101,6 +97,16 @@ export class OccurrenceCollector {
 		};
 		this.occurrences.push(kept);
 		if (kind === "messageSent") this.#messagesById.set(kept.id, kept);
+	}
+
+	#noteEnd(event: DecodedEvent, index: number): void {
+		const step = messageStepOf(event);
+		const message = step && this.#messagesById.get(step.key);
+		if (step === undefined || message === undefined) return;
+		const fate = message.end === undefined ? "underWay" : message.end.isLost ? "lost" : "delivered";
+		if (!decidesFate(step, fate)) return;
+		const isCutOff = step.reason === "cut" || step.reason === "noRoute";
+		message.end = { index, atUs: event.atUs, isLost: step.kind === "lost", isCutOff };
 	}
 
 	/** Leaves out the body, because most events are not kept. */
@@ -121,8 +127,8 @@ export class OccurrenceCollector {
 				...common,
 				kind: isReply ? "reply" : "message",
 				to: Number(fields.to),
-				id: `${node}:${fields.sequence}`,
-				request: isReply ? `${fields.to}:${fields.inReplyTo}` : undefined,
+				id: messageKey(node, Number(fields.sequence)),
+				request: isReply ? messageKey(Number(fields.to), Number(fields.inReplyTo)) : undefined,
 				trace: Number(fields.traceNode) < 0 ? undefined : `${fields.traceNode}:${fields.traceSequence}`,
 			};
 		}

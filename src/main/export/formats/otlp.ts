@@ -15,8 +15,8 @@ import type { ExportMetadata } from "../../../application/session/export-metadat
 import { decode } from "../../../shared/codec.ts";
 import { readCallIds } from "../../../shared/events/program-messages.ts";
 import { NameResolver } from "../../../shared/projection/named-fields.ts";
-import { InFlightMessages, type MessageEnd, type SentMessage } from "../in-flight-messages.ts";
 import { buildMetadata } from "../metadata.ts";
+import { type MessageEnd, type SentMessage, SentMessages } from "../sent-messages.ts";
 import { type ExportFilter, type ExportSource, filteredEvents, type IndexedEvent } from "../source.ts";
 import { messageSpanId, messageTraceId, spanId, traceId } from "./span-ids.ts";
 
@@ -106,7 +106,7 @@ class OtlpWriter {
 	readonly #source: ExportSource;
 	readonly #names: NameResolver;
 	readonly #openSpans = new Map<string, OpenSpan>();
-	readonly #messages = new InFlightMessages();
+	readonly #messages = new SentMessages();
 	/** Trace and span ids of requests that await a reply. */
 	readonly #requests = new Map<string, Json>();
 	readonly #batches = new Map<number, Batch>();
@@ -146,7 +146,7 @@ class OtlpWriter {
 	*end(): Generator<string> {
 		for (const node of [...new Set([...this.#openSpans.values()].map((span) => span.node))])
 			yield* this.#abortSpans(node, this.#lastUs, "not finished at the end of the run");
-		for (const message of this.#messages.remaining)
+		for (const { message } of this.#messages.remaining)
 			yield* this.#addSpan(
 				message.from,
 				this.#messageSpan(message, 0, { endUs: this.#lastUs, status: { code: statusCodes.unset }, fate: "underWay" }),

@@ -13,8 +13,8 @@ import { oneLine } from "../../../shared/events/preview.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { eventText } from "../../../shared/projection/event-text.ts";
 import { NameResolver } from "../../../shared/projection/named-fields.ts";
-import { InFlightMessages, type SentMessage } from "../in-flight-messages.ts";
 import { buildMetadata } from "../metadata.ts";
+import { type SentMessage, SentMessages } from "../sent-messages.ts";
 import {
 	decodeEvent,
 	type ExportFilter,
@@ -82,7 +82,7 @@ function interfaces(plan: Plan): readonly Buffer[] {
 class PacketWriter {
 	readonly #source: ExportSource;
 	readonly #names: NameResolver;
-	readonly #messages = new InFlightMessages();
+	readonly #messages = new SentMessages();
 
 	readonly #metadata: ExportMetadata;
 

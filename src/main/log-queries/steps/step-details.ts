@@ -74,7 +74,7 @@ class StepOutput {
 	readonly #tracker = new MessageTracker();
 
 	get hasMessagesInFlight(): boolean {
-		return this.#tracker.open.size > 0;
+		return !this.#tracker.isEmpty;
 	}
 
 	addOwn(stored: StoredEvent, { session: { plan } }: OpenLog): void {
