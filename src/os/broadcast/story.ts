@@ -8,7 +8,7 @@ import { numberedAction } from "../common/group/member-names.ts";
 import { evidenceFact, hasArrived, inspected, listIn, reasonAt, upTo } from "../common/story.ts";
 import { broadcastMessage, heldBackMeasure, statusMessage } from "./broadcast.ts";
 import { messageDelivered, messagePosted } from "./fact-names.ts";
-import { deliveryNoun } from "./work.ts";
+import { deliveryWorkId } from "./work.ts";
 
 type Post = LoggedFact<FactValue<typeof messagePosted>>;
 
@@ -95,7 +95,7 @@ export const broadcastStoryteller: Storyteller = {
 	explain(scene) {
 		const { check, request } = scene;
 		if (check?.invariant === "broadcast.causalOrder") return explainOvertaking(scene);
-		const asker = request?.noun === deliveryNoun.one ? request.asker : null;
+		const asker = request?.workId === deliveryWorkId ? request.asker : null;
 		const node = check?.subject === heldBackMeasure ? check.evidence?.node : asker;
 		return node ? explainMissing(node, scene) : null;
 	},

@@ -7,10 +7,10 @@ import { broadcastMessage } from "./broadcast.ts";
 import { readBroadcastConfig } from "./config.ts";
 import { messageDelivered, messagePosted } from "./fact-names.ts";
 
-export const deliveryNoun = { one: "delivery", many: "deliveries" };
+export const deliveryWorkId = "broadcast.delivery";
 
 export const broadcastWork: WorkDeclaration = (run, openBook) => {
-	const book = openBook({ ...deliveryWording, noun: deliveryNoun });
+	const book = openBook({ ...deliveryWording, id: deliveryWorkId, noun: { one: "delivery", many: "deliveries" } });
 	const deliveries = new Deliveries(run, book, "broadcast");
 	run.onFact(messagePosted, ({ key }, { node, name }) => deliveries.begin(key, node, name));
 	run.onFact(messageDelivered, ({ key }, { node }) => deliveries.arrive(key, node));

@@ -27,7 +27,7 @@ import { decideMessage, precommitMessage, prepareMessage, stateMessage } from ".
 import { transactionBegun, transactionDecided, transactionPrecommitted, transactionVoted } from "./fact-names.ts";
 import { inDoubtMeasure, inDoubtSpan } from "./participant.ts";
 import { acceptedMessage, ballotMessage, proposeMessage, voteMessage } from "./paxos.ts";
-import { transactionNoun } from "./work.ts";
+import { transactionWorkId } from "./work.ts";
 
 const service = "commit";
 const lookBackSeconds = 60;
@@ -191,7 +191,7 @@ function* explain(scene: Scene): Telling<Tale | null> {
 	}
 	const decision = check?.invariant?.startsWith("commit.") && evidenceFact(scene, transactionDecided);
 	if (decision) return tellDisagreement(new Transaction(scene, { number: decision.value.transaction, atUs: stuckUs }));
-	if (check?.invariant || request?.asker !== coordinator || request.noun !== transactionNoun.one) return null;
+	if (check?.invariant || request?.asker !== coordinator || request.workId !== transactionWorkId) return null;
 	const number = log.facts(secondsBefore(request.beganUs, 0), transactionBegun)[0]?.value.transaction;
 	if (number !== undefined) {
 		const transaction = new Transaction(scene, { number, atUs: stuckUs });

@@ -7,11 +7,12 @@ import { configOf, declareDemand } from "../common/work.ts";
 import { readCommitConfig } from "./config.ts";
 import { transactionBegun, transactionDecided, transactionVoted } from "./fact-names.ts";
 
-export const transactionNoun = { one: "transaction", many: "transactions" };
+export const transactionWorkId = "commit.transaction";
 
 export const commitWork: WorkDeclaration = (run, openBook) => {
 	const book = openBook({
-		noun: transactionNoun,
+		id: transactionWorkId,
+		noun: { one: "transaction", many: "transactions" },
 		success: { one: "committed", many: "committed" },
 		failure: "aborted although nobody voted no",
 		voidText: "got a no vote",

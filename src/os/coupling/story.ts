@@ -6,7 +6,7 @@ import { readBoxConfig, readLeadConfig } from "./config.ts";
 import { partUnanswered, workBegun, workDone } from "./fact-names.ts";
 import { names } from "./invariants.ts";
 import { boxService, leadService, messages } from "./protocol.ts";
-import { computationNoun } from "./work.ts";
+import { computationWorkId } from "./work.ts";
 
 const stepOf = (add: LoggedMessage): string => `${add.from} ${fieldsOf(add).round} ${fieldsOf(add).step}`;
 
@@ -105,7 +105,7 @@ export const couplingStoryteller: Storyteller = {
 		const invariant = scene.check?.invariant;
 		if (invariant === names.right) return explainWrongResult(scene);
 		if (invariant === names.little) return explainSilence(0, scene);
-		return invariant === names.finishes || scene.request?.noun === computationNoun.one
+		return invariant === names.finishes || scene.request?.workId === computationWorkId
 			? explainUnfinished(scene)
 			: null;
 	},

@@ -5,11 +5,12 @@ import { bulk, declareOwnAsker } from "../common/work.ts";
 import { workBegun, workDone } from "./fact-names.ts";
 import { workNames } from "./works.ts";
 
-export const computationNoun = { one: "computation", many: "computations" };
+export const computationWorkId = "coupling.computation";
 
 export const couplingWork: WorkDeclaration = (run, openBook) => {
 	const book = openBook({
-		noun: computationNoun,
+		id: computationWorkId,
+		noun: { one: "computation", many: "computations" },
 		success: { one: "finished", many: "finished" },
 		failure: "broke off",
 		askerWord: "on",

@@ -6,7 +6,7 @@ import { readCoordinatorConfig } from "./config.ts";
 import { stripesFound, stripesLost } from "./fact-names.ts";
 import { noDataLost } from "./invariants.ts";
 import { coordinatorService, measures, messages } from "./protocol.ts";
-import { reportNoun } from "./work.ts";
+import { reportWorkId } from "./work.ts";
 
 export const drivesStoryteller: Storyteller = {
 	messages: {
@@ -19,7 +19,7 @@ export const drivesStoryteller: Storyteller = {
 	},
 	explain(scene) {
 		const { check, request, log, stuckUs } = scene;
-		const isReport = request?.noun === reportNoun.one && request.hasFailed;
+		const isReport = request?.workId === reportWorkId && request.hasFailed;
 		if (!isReport && check?.subject !== noDataLost && check?.subject !== measures.lost) return null;
 		const loss = log.facts(upTo(stuckUs), stripesLost).at(-1);
 		if (loss === undefined) return null;

@@ -6,13 +6,14 @@ import { readCoordinatorConfig } from "./config.ts";
 import { stateSampled } from "./fact-names.ts";
 import { coordinatorService } from "./protocol.ts";
 
-export const reportNoun = { one: "status report", many: "status reports" };
+export const reportWorkId = "drives.report";
 
 export const drivesWork: WorkDeclaration = (run, openBook) => {
 	for (const asker of run.nodesOf(coordinatorService)) {
 		const { sampleUs } = configOf(run, { node: asker, service: coordinatorService }, readCoordinatorConfig);
 		const book = openBook({
-			noun: reportNoun,
+			id: reportWorkId,
+			noun: { one: "status report", many: "status reports" },
 			success: { one: "showed all data readable", many: "showed all data readable" },
 			failure: "showed lost stripes",
 			patienceUs: sampleUs,

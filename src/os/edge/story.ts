@@ -20,7 +20,7 @@ import {
 import { nameServiceName, originServiceName, resolveMessage } from "./contract.ts";
 import { serverChecked } from "./fact-names.ts";
 import { segmentSpan } from "./playback.ts";
-import { downloadNoun } from "./work.ts";
+import { downloadWorkId } from "./work.ts";
 
 interface Download {
 	readonly viewer: string;
@@ -44,7 +44,7 @@ function downloadOf({ check, request, path, log, stuckUs }: Scene): Download | n
 		const span = spans.find(({ node, endUs }) => node === viewer && (endUs ?? atUs) >= atUs);
 		return span === undefined ? null : { viewer, path: log.pathOf(span, atUs), atUs, isStalled: true };
 	}
-	const viewer = request?.noun === downloadNoun.one ? request.asker : null;
+	const viewer = request?.workId === downloadWorkId ? request.asker : null;
 	return viewer === null ? null : { viewer, path, atUs: stuckUs, isStalled: false };
 }
 

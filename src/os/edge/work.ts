@@ -5,10 +5,10 @@ import { bulk, declareSpans } from "../common/work.ts";
 import { playerStated } from "./fact-names.ts";
 import { playSpan, segmentSpan } from "./playback.ts";
 
-export const downloadNoun = { one: "download", many: "downloads" };
+export const downloadWorkId = "edge.download";
 
 export const viewerWork: WorkDeclaration = (run, openBook) => {
-	const book = openBook({ noun: downloadNoun, ...bulk });
+	const book = openBook({ id: downloadWorkId, noun: { one: "download", many: "downloads" }, ...bulk });
 	const stopped = new Set<number>();
 	run.onFact(playerStated, ({ phase }, { node }) => (phase === "stopped" ? stopped.add(node) : stopped.delete(node)));
 	// The download of a film that the user has stopped ends with an error.

@@ -6,7 +6,7 @@ import { inspected, listIn, secondsBefore, settingsOf, silenceClause } from "../
 import { readElectionConfig } from "./config.ts";
 import { aliveMessage, messageName, serviceName as service } from "./elections.ts";
 import { electionWon } from "./fact-names.ts";
-import { searchNoun } from "./work.ts";
+import { searchWorkId } from "./work.ts";
 
 const lookBackSeconds = 10;
 
@@ -93,6 +93,6 @@ export const electionsStoryteller: Storyteller = {
 	explain(scene) {
 		const { check, request } = scene;
 		if (check?.invariant) return check.invariant === "election.oneLeaderARound" ? tellTwoWinners(scene) : null;
-		return request?.asker && request.noun === searchNoun.one ? tellNoLeader(request.asker, scene) : null;
+		return request?.asker && request.workId === searchWorkId ? tellNoLeader(request.asker, scene) : null;
 	},
 };

@@ -4,11 +4,12 @@ import type { WorkDeclaration } from "../../shared/overview/work.ts";
 import { closeWhenPaused, declarePeerDemand, isRunning } from "../common/work.ts";
 import { leaderFollowed } from "./fact-names.ts";
 
-export const searchNoun = { one: "search for a leader", many: "searches for a leader" };
+export const searchWorkId = "elections.search";
 
 export const electionsWork: WorkDeclaration = (run, openBook) => {
 	const book = openBook({
-		noun: searchNoun,
+		id: searchWorkId,
+		noun: { one: "search for a leader", many: "searches for a leader" },
 		success: { one: "succeeded", many: "succeeded" },
 		askerWord: "by",
 		isLasting: true,

@@ -7,7 +7,7 @@ import { rumourKnown } from "./fact-names.ts";
 import { serviceName } from "./gossip.ts";
 import { answerMessage, callMessage, learnedMeasure } from "./rumour-stream.ts";
 import { spreadRoundsMax } from "./spread-tracker.ts";
-import { rumourDeliveryNoun } from "./work.ts";
+import { rumourDeliveryWorkId } from "./work.ts";
 
 const rumourMessage = "gossip.rumour";
 const knownMessage = "gossip.known";
@@ -73,7 +73,7 @@ export const gossipStoryteller: Storyteller = {
 		// The evidence of a late node is the moment at which it learns.
 		if (check?.subject === learnedMeasure && check.evidence !== null)
 			return explainIgnorance(check.evidence.node, check.evidence.atUs - 1, scene);
-		const isOwn = check?.invariant?.startsWith("gossip.") || request?.noun === rumourDeliveryNoun.one;
+		const isOwn = check?.invariant?.startsWith("gossip.") || request?.workId === rumourDeliveryWorkId;
 		return isOwn ? explainIgnorance(request?.asker, stuckUs, scene) : null;
 	},
 };

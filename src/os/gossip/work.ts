@@ -10,16 +10,22 @@ import { rumourKnown, rumourLearned, rumourStarted } from "./fact-names.ts";
 import { serviceName } from "./gossip.ts";
 import { spreadRoundsMax } from "./spread-tracker.ts";
 
-export const rumourDeliveryNoun = { one: "rumour delivery", many: "rumour deliveries" };
+export const rumourDeliveryWorkId = "gossip.rumourDelivery";
 
 const singleRumour = "rumour";
 
 export const gossipWork: WorkDeclaration = (run, openBook) => {
 	const node = required(run.nodesOf(serviceName)[0], "the first member");
 	const { roundUs } = configOf(run, { node, service: serviceName }, readGossipConfig);
-	const noun = rumourDeliveryNoun;
+	const noun = { one: "rumour delivery", many: "rumour deliveries" };
 	const voidText = "ended with a crash or a pause";
-	const book = openBook({ ...deliveryWording, noun, voidText, patienceUs: spreadRoundsMax * roundUs });
+	const book = openBook({
+		...deliveryWording,
+		id: rumourDeliveryWorkId,
+		noun,
+		voidText,
+		patienceUs: spreadRoundsMax * roundUs,
+	});
 	const deliveries = new Deliveries(run, book, serviceName);
 	/** A node that was stopped when the rumour started has no unit yet. */
 	const learn = (rumour: string, learner: number): void => {

@@ -21,7 +21,7 @@ import { readWorkerConfig } from "./config.ts";
 import { newMessage, statusMessage, workerServiceName } from "./contract.ts";
 import { effectApplied, jobRecorded, jobTakenOver } from "./fact-names.ts";
 import { isOver, type JobRecord } from "./records.ts";
-import { stepNoun } from "./work.ts";
+import { stepWorkId } from "./work.ts";
 
 const title = "Why this job is stuck";
 
@@ -130,7 +130,7 @@ export const jobsStoryteller: Storyteller = {
 	explain(scene) {
 		const { check, request, log, stuckUs, untilUs } = scene;
 		if (check?.invariant === "jobs.effectsOnce") return explainRepeatedEffect(scene);
-		const isStep = request?.noun === stepNoun.one;
+		const isStep = request?.workId === stepWorkId;
 		if (!isStep && check?.subject !== "shell.run") return null;
 		const atUs = check?.subject === "shell.run" ? untilUs : stuckUs;
 		const records = log.facts(upTo(atUs), jobRecorded);

@@ -6,14 +6,15 @@ import { theService } from "../../shared/overview/work.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { jobRecorded } from "./fact-names.ts";
 
-export const stepNoun = { one: "job step", many: "job steps" };
+export const stepWorkId = "jobs.step";
 
 /** A step takes as long as its program needs. */
 const stepPatienceUs = 2 * usPerSecond;
 
 export const jobsWork: WorkDeclaration = (run, openBook) => {
 	const book = openBook({
-		noun: stepNoun,
+		id: stepWorkId,
+		noun: { one: "job step", many: "job steps" },
 		success: { one: "was done", many: "were done" },
 		isBulk: true,
 		patienceUs: stepPatienceUs,

@@ -10,7 +10,7 @@ import { heartbeatMessage } from "./heartbeats.ts";
 import { serviceName as service } from "./membership.ts";
 import { aliveMeasure, suspectedMeasure } from "./roster.ts";
 import { ackMessage, pingMessage, pingRequestMessage } from "./swim.ts";
-import { opinionNoun } from "./work.ts";
+import { opinionWorkId } from "./work.ts";
 
 type OpinionFact = LoggedFact<FactValue<typeof opinionChanged>>;
 
@@ -55,7 +55,7 @@ function tellFalseSuspicion({ node, value }: OpinionFact, all: readonly OpinionF
 
 function explain(scene: Scene): Tale | null {
 	const { log, check, request, stuckUs } = scene;
-	if (check === null ? request?.noun !== opinionNoun.one : !checkSubjects.includes(check.subject)) return null;
+	if (check === null ? request?.workId !== opinionWorkId : !checkSubjects.includes(check.subject)) return null;
 	const observer = check === null ? request?.asker : check.evidence?.node;
 	const all = log.facts(upTo(stuckUs), opinionChanged);
 	const latest = [...new Map(all.map((fact) => [`${fact.node} ${fact.value.key}`, fact])).values()];

@@ -8,7 +8,7 @@ import type { Opinion } from "./fact-names.ts";
 import { opinionChanged } from "./fact-names.ts";
 import { serviceName } from "./membership.ts";
 
-export const opinionNoun = { one: "opinion", many: "opinions" };
+export const opinionWorkId = "membership.opinion";
 
 /** Generous, because phi depends on the intervals that a member has seen. */
 const heartbeatPatiencePeriods = 10;
@@ -23,7 +23,8 @@ export const membershipWork: WorkDeclaration = (run, openBook) => {
 	const members = run.nodesOf(serviceName);
 	const config = configOf(run, { node: members[0] ?? -1, service: serviceName }, readMembershipConfig);
 	const book = openBook({
-		noun: opinionNoun,
+		id: opinionWorkId,
+		noun: { one: "opinion", many: "opinions" },
 		success: { one: "became right", many: "became right" },
 		overdue: { one: "is still wrong", many: "are still wrong" },
 		late: "stayed wrong for too long",

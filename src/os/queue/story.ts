@@ -35,7 +35,7 @@ import { readQueueConfig } from "./config.ts";
 import { acknowledgeMessage, appendMessage, receiveMessage } from "./contract.ts";
 import { effectKey, queueChanged, queueService, workerService, workerStepped } from "./fact-names.ts";
 import { MessageFates, type TrackedMessage } from "./message-fates.ts";
-import { feedNodeEvent, messageNoun, nodeEventKinds, readWorkerLeniently } from "./work.ts";
+import { feedNodeEvent, messageWorkId, nodeEventKinds, readWorkerLeniently } from "./work.ts";
 
 type Step = LoggedFact<FactValue<typeof workerStepped>>;
 
@@ -317,7 +317,7 @@ function tellMessage(scene: Scene, { key: queue, beganUs, endUs, hasFailed }: St
 function explain(scene: Scene): Tale | null {
 	const { check, request, untilUs } = scene;
 	if (check?.invariant === "queue.noDuplicate") return tellDuplicate(scene);
-	if (!check?.invariant) return request?.noun === messageNoun.one ? tellMessage(scene, request) : null;
+	if (!check?.invariant) return request?.workId === messageWorkId ? tellMessage(scene, request) : null;
 	const failedUs = check.evidence?.atUs ?? untilUs;
 	const [lost] = check.invariant === "queue.noLostMessage" ? lostBy(scene, failedUs) : [];
 	return lost === undefined ? null : tellLost(scene, lost, failedUs);

@@ -10,7 +10,7 @@ import { readWorkerConfig, type WorkerConfig } from "./config.ts";
 import { workerService } from "./fact-names.ts";
 import { type FateListener, MessageFates } from "./message-fates.ts";
 
-export const messageNoun = { one: "message", many: "messages" };
+export const messageWorkId = "queue.message";
 
 /** Enough for a second delivery after the default visibility timeout. */
 const redeliveryUs = 3 * usPerSecond;
@@ -62,7 +62,8 @@ export function longestWorkUs(run: Pick<RunEvents, "plan">): number {
 
 export const queueWork: WorkDeclaration = (run, openBook) => {
 	const book = openBook({
-		noun: messageNoun,
+		id: messageWorkId,
+		noun: { one: "message", many: "messages" },
 		success: { one: "took effect", many: "took effect" },
 		keyWord: "in",
 		isQueued: true,

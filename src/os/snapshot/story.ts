@@ -9,7 +9,7 @@ import { readSnapshotConfig } from "./config.ts";
 import { excerptSnapshot } from "./excerpt.ts";
 import { accountChanged, partFinished, snapshotBegun } from "./fact-names.ts";
 import { markerMessage, reportMessage, serviceName as service, snapshotSpan, transferMessage } from "./snapshot.ts";
-import { snapshotNoun } from "./work.ts";
+import { snapshotWorkId } from "./work.ts";
 
 const coins = (count: number): string => pluralise(count, "coin");
 const amountOf = (transfer: LoggedMessage): number => [transfer.body()].find((body) => typeof body === "number") ?? 0;
@@ -146,7 +146,7 @@ function explain(scene: Scene): Tale | null {
 			.find(({ value }) => (parts.get(value.snapshot)?.length ?? 0) < value.members);
 		return begun ? tellUnfinished(readSnapshot(begun.value.snapshot, scene), scene) : null;
 	}
-	const node = request?.noun === snapshotNoun.one ? request.asker : null;
+	const node = request?.workId === snapshotWorkId ? request.asker : null;
 	if (check?.invariant || request === null || node === null) return null;
 	const stopped = tellStoppedServer(scene, { code: "snapshot.noStarter", node, task: "takes snapshots" });
 	const begun =

@@ -7,11 +7,12 @@ import { readSnapshotConfig } from "./config.ts";
 import { snapshotBegun } from "./fact-names.ts";
 import { snapshotSpan } from "./snapshot.ts";
 
-export const snapshotNoun = { one: "snapshot", many: "snapshots" };
+export const snapshotWorkId = "snapshot.snapshot";
 
 export const snapshotWork: WorkDeclaration = (run, openBook) => {
 	const book = openBook({
-		noun: snapshotNoun,
+		id: snapshotWorkId,
+		noun: { one: "snapshot", many: "snapshots" },
 		success: { one: "was completed", many: "were completed" },
 		failure: "never finished",
 		hasOwnAskers: true,

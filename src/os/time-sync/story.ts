@@ -6,7 +6,7 @@ import { hasArrived, listIn, reasonAt, settingsOf, silenceClause, upTo, whichCla
 import { readTimeConfig, timeSyncService } from "./config.ts";
 import { clockSet, timeServed } from "./fact-names.ts";
 import { adjustMessage, askMessage } from "./time-sync.ts";
-import { synchronisationNoun } from "./work.ts";
+import { synchronisationWorkId } from "./work.ts";
 
 const lookBackPeriods = 4;
 const transitUs = ({ atUs, endUs }: LoggedMessage): number => (endUs ?? atUs) - atUs;
@@ -94,7 +94,7 @@ export const timeSyncStoryteller: Storyteller = {
 		const { check, request, stuckUs } = scene;
 		const { node = request?.asker, atUs = stuckUs } = check?.evidence ?? {};
 		if (check?.invariant === "time.skewLimited") return explainSkew(atUs, scene);
-		const isOwn = check?.invariant === "time.boundKept" || request?.noun === synchronisationNoun.one;
+		const isOwn = check?.invariant === "time.boundKept" || request?.workId === synchronisationWorkId;
 		return isOwn && node ? explainClock(node, atUs, scene) : null;
 	},
 };

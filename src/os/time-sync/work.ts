@@ -7,7 +7,7 @@ import { readTimeConfig, timeSyncService } from "./config.ts";
 import { clockSet } from "./fact-names.ts";
 import { roundTripMeasure } from "./time-sync.ts";
 
-export const synchronisationNoun = { one: "synchronisation", many: "synchronisations" };
+export const synchronisationWorkId = "time-sync.synchronisation";
 
 /** One lost message delays a synchronisation by a period, and does no harm. */
 const patiencePeriods = 2;
@@ -16,7 +16,8 @@ export const timeSyncWork: WorkDeclaration = (run, openBook) => {
 	const [server = -1, ...clients] = run.nodesOf(timeSyncService);
 	const { algorithm, periodUs, timeoutUs } = configOf(run, { node: server, service: timeSyncService }, readTimeConfig);
 	const book = openBook({
-		noun: synchronisationNoun,
+		id: synchronisationWorkId,
+		noun: { one: "synchronisation", many: "synchronisations" },
 		success: { one: "succeeded", many: "succeeded" },
 		askerWord: "of",
 		patienceUs: patiencePeriods * periodUs + timeoutUs,

@@ -13,6 +13,8 @@ export const theService = -1;
 
 /** Units of one kind usually take about as long. Kinds with the same noun are shown as one. */
 export interface WorkKind {
+	/** For a storyteller that must recognise the work. Unique among all services, such as `jobs.step`. */
+	readonly id?: string;
 	readonly noun: Noun;
 	/** Default: "was served", "were served". */
 	readonly success?: Noun;

@@ -18,6 +18,8 @@ export type Telling<Result> = Generator<number, Result, ClusterState>;
 
 /** The request that a story follows, or the work that stands in for one. */
 export interface StoryRequest {
+	/** The `id` of its `WorkKind`, if it has one. */
+	readonly workId: string | undefined;
 	/** "write", "visit" */
 	readonly noun: string;
 	/** Null for work that the whole service owes. */
