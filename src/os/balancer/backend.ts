@@ -2,10 +2,13 @@
  * What the balancer knows about one server: its health, the CPU time that it can still get, and the requests that wait
  * for its answer. The real state of the server can be different.
  */
-import type { PeerInfo, PlainValue } from "../../core/node-api.ts";
+
+import type { PeerInfo } from "../../core/node-api.ts";
 import { selectsNode } from "../../shared/plan/plan-index.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { type BalancerConfig, balancerService } from "./config.ts";
 import { CpuBudget } from "./cpu-budget.ts";
+import type { backendInspection } from "./fact-names.ts";
 import { Health, type HealthState } from "./health.ts";
 import { OpenTries } from "./open-tries.ts";
 import { SlowStart } from "./slow-start.ts";
@@ -79,7 +82,7 @@ export class Backend implements Candidate {
 		return this.#warmRatio < 1;
 	}
 
-	inspect(nowUs: number): { readonly [field: string]: PlainValue } {
+	inspect(nowUs: number): Inspected<typeof backendInspection> {
 		const { budget, health } = this;
 		return {
 			state: this.state,

@@ -12,15 +12,8 @@
  *
  * Must not know: how servers work, or that nodes crash. It sees only answers and timeouts.
  */
-import type {
-	Inspection,
-	Message,
-	NodeContext,
-	Service,
-	ServiceDefinition,
-	Signal,
-	Task,
-} from "../../core/node-api.ts";
+
+import type { Message, NodeContext, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
 import { asMap } from "../../shared/encoding/plain-value.ts";
 import { required } from "../../shared/errors.ts";
 import { formatLogEntry, type LogEntry } from "../../shared/events/recorded-texts.ts";
@@ -37,11 +30,12 @@ import {
 	requestMessage,
 } from "../common/http/contract.ts";
 import { RetryBudget } from "../common/http/retry-budget.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { Attempt, type Outcome } from "./attempt.ts";
 import { Backend, selectServers } from "./backend.ts";
 import { type BalancerConfig, balancerService, balancerSettings, readBalancerConfig } from "./config.ts";
 import { Dispatcher, type Lease, type Routing, releaseTimer } from "./dispatcher.ts";
-import { keyPlaced, ringBuilt } from "./fact-names.ts";
+import { type balancerInspection, keyPlaced, ringBuilt } from "./fact-names.ts";
 import type { HealthState } from "./health.ts";
 import { HealthChecks, healthTimer } from "./health-checks.ts";
 import { buildRing } from "./strategies/consistent-hash.ts";
@@ -325,7 +319,7 @@ class Balancer {
 			.join("\n");
 	}
 
-	inspect(): Inspection {
+	inspect(): Inspected<typeof balancerInspection> {
 		const nowUs = this.#ctx.monoUs();
 		return {
 			algorithm: this.#config.algorithm,

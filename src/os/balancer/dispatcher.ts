@@ -139,7 +139,7 @@ export class Dispatcher {
 			: Math.ceil(((this.waiting + 1) * 1_000_000) / servedPerSecond);
 	}
 
-	inspect(): { readonly [field: string]: PlainValue } {
+	inspect(): { readonly waiting: number; readonly queueLimit: number; readonly strategy: PlainValue } {
 		return { waiting: this.waiting, queueLimit: this.#queueLimit, strategy: this.#strategy.inspect() };
 	}
 

@@ -15,3 +15,7 @@ export const ringBuilt = factName("balancer.ring", is.list({ hash: is.number, se
 
 /** The defaults of the settings that the drawing needs too. */
 export const balancerDefaults = { servers: "role:web", maxUtilisation: 0.8 } as const;
+
+/** The fields of `inspect()` that stories read, for each server and in all. */
+export const backendInspection = { state: is.string, wentDown: is.number };
+export const balancerInspection = { waiting: is.number, servers: is.record(backendInspection) };

@@ -1,5 +1,7 @@
 /** Why a balancer answers with an error, keeps a request waiting, or sends it to the wrong server. Pure. */
-import { asMap, type PlainMap } from "../../shared/encoding/plain-value.ts";
+
+import { asMap } from "../../shared/encoding/plain-value.ts";
+import type { SchemaType } from "../../shared/encoding/value-schema.ts";
 import { pluralise } from "../../shared/plural.ts";
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type {
@@ -17,6 +19,7 @@ import { blameCallee, httpWords, isHttpCall, isHttpError, loadMeasurement, statu
 import { hasArrived, inspected, secondsBefore, serversText, settingsOf, silenceClause } from "../common/story.ts";
 import { retryReasons } from "../crowd/story.ts";
 import { type BalancerConfig, balancerService, readBalancerConfig } from "./config.ts";
+import { balancerInspection } from "./fact-names.ts";
 
 /** One request at one balancer. */
 interface Visit {
@@ -34,10 +37,13 @@ interface Visit {
 /** With more servers, notes would fill the picture. */
 const notedServersMax = 8;
 
-const serversIn = (state: ClusterState, node: string): PlainMap =>
-	asMap(inspected(state, node, balancerService).servers);
-const believedUp = (servers: PlainMap): readonly string[] =>
-	Object.keys(servers).filter((name) => asMap(servers[name]).state === "up");
+type Servers = SchemaType<typeof balancerInspection>["servers"];
+
+const balancerIn = (state: ClusterState, node: string) =>
+	inspected(state, { node, service: balancerService }, balancerInspection);
+const serversIn = (state: ClusterState, node: string): Servers => balancerIn(state, node).servers ?? {};
+const believedUp = (servers: Servers): readonly string[] =>
+	Object.keys(servers).filter((name) => servers[name]?.state === "up");
 
 const reasonOf = (
 	{ node, subject }: Visit,
@@ -101,8 +107,8 @@ function* foundNoServer(visit: Visit): Telling<Tale | null> {
 			? []
 			: names.flatMap((name) => (up.includes(name) ? [] : { node: name, text: "taken out" }));
 	if (up.length > 0) {
-		const { waiting } = inspected(state, node, balancerService);
-		const queue = `its queue holds ${pluralise(Number(waiting), "request")}`;
+		const { waiting = 0 } = balancerIn(state, node);
+		const queue = `its queue holds ${pluralise(waiting, "request")}`;
 		const detail = `it has ${pluralise(up.length, "server")} in use, and ${queue}.`;
 		const reason = reasonOf(visit, "overloaded", ["finds no server with spare capacity:", detail]);
 		const reasons = [reason, ...retryReasons(scene, atUs)];
@@ -112,7 +118,7 @@ function* foundNoServer(visit: Visit): Telling<Tale | null> {
 		.messages(secondsBefore(atUs, 2), healthMessage)
 		.filter((one) => one.from === node && !one.isReply && one.atUs + visit.config.healthTimeoutUs <= atUs);
 	const messages = names.flatMap((name) => checks.findLast(({ to }) => to === name) ?? []);
-	const isDown = names.every((name) => asMap(servers[name]).state === "down");
+	const isDown = names.every((name) => servers[name]?.state === "down");
 	const detail = isDown
 		? "all its servers have failed their health checks."
 		: "none of its servers is ready for requests.";
@@ -130,8 +136,8 @@ function* choseBadly(visit: Visit, attempt: LoggedMessage): Telling<Tale | null>
 	const { scene, node, config } = visit;
 	const { to } = attempt;
 	const atUs = Math.min(attempt.endUs ?? attempt.atUs, scene.untilUs);
-	const server = asMap(serversIn(yield atUs, node)[to]);
-	if (server.state !== "up") return null;
+	const server = serversIn(yield atUs, node)[to];
+	if (server?.state !== "up") return null;
 	const path = [arrival(visit), { messages: [attempt] }];
 	if (silenceClause(scene, { from: node, to }, atUs) !== null) {
 		const detail = "because its health checks have not taken that server out.";
@@ -141,7 +147,7 @@ function* choseBadly(visit: Visit, attempt: LoggedMessage): Telling<Tale | null>
 	const computed = evidence ? scene.log.events(secondsBefore(evidence.atUs, 1), "computeFinished") : [];
 	if (evidence?.node !== to || !computed.some(({ index }) => index === evidence.index)) return null;
 	const hasRestarted = scene.log.events(secondsBefore(atUs, 2), "nodeBooted").some((boot) => boot.node === to);
-	const isSudden = config.slowStartUs === 0 && hasRestarted && Number(server.wentDown) > 0;
+	const isSudden = config.slowStartUs === 0 && hasRestarted && server.wentDown > 0;
 	if (!isSudden && config.budget.maxUtilisation !== undefined) return null;
 	const reason = isSudden
 		? reasonOf(visit, "noSlowStart", [
@@ -161,7 +167,7 @@ function* tellDeepChecks(visit: Visit, reply: LoggedMessage): Telling<Tale | nul
 		settingsOf(scene, { node: name, service: "web-server" }, asMap).healthCheck === "deep";
 	if (!scene.nodesOf("web-server").some(isDeep)) return null;
 	const servers = serversIn(yield atUs, node);
-	const down = Object.keys(servers).filter((name) => asMap(servers[name]).state === "down");
+	const down = Object.keys(servers).filter((name) => servers[name]?.state === "down");
 	const hasFailed = (call: LoggedMessage, byUs: number): boolean =>
 		!hasArrived(call.reply, byUs) || isHttpError(call.reply);
 	const fromUs = atUs - config.healthTimeoutUs - (config.healthRule.successes + 1) * config.healthPeriodUs;
@@ -217,7 +223,7 @@ function* tellLateChecks(visit: Visit): Telling<Tale | null> {
 	};
 	const checks = scene.log.messages({ fromUs, toUs: atUs }, healthMessage).filter((one) => one.from === node);
 	const late = Object.keys(servers)
-		.filter((to) => asMap(servers[to]).state === "down" && silenceClause(scene, { from: node, to }, atUs) === null)
+		.filter((to) => servers[to]?.state === "down" && silenceClause(scene, { from: node, to }, atUs) === null)
 		.flatMap((to) => checks.findLast((check) => check.to === to && isLate(check)) ?? []);
 	const check = late.find(({ to }) => to === (tries.at(-1)?.to ?? to));
 	if (check === undefined || (tries.length === 0 && believedUp(servers).length > 0)) return null;

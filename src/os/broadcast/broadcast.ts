@@ -5,25 +5,18 @@
  * Must not know: what the other nodes have delivered. The invariants check that.
  */
 
-import type {
-	Inspection,
-	Message,
-	NodeContext,
-	PlainValue,
-	Service,
-	ServiceDefinition,
-	Task,
-} from "../../core/node-api.ts";
+import type { Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { required } from "../../shared/errors.ts";
 import { formatPost, parsePost } from "../../shared/events/recorded-texts.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { endlessConfig } from "../common/config/endless.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { type BroadcastConfig, broadcastSettings, readBroadcastConfig } from "./config.ts";
 import { type Broadcast, DeliveryQueue, messagesPerBroadcast, numberOf } from "./delivery.ts";
 import { keyOf } from "./delivery-history.ts";
-import { messageDelivered, messagePosted } from "./fact-names.ts";
+import { type memberInspection, messageDelivered, messagePosted } from "./fact-names.ts";
 import { broadcastInvariants } from "./invariants.ts";
 import { Outbox } from "./outbox.ts";
 
@@ -141,7 +134,7 @@ class BroadcastMember {
 		return this.#config.endless ? `${this.#ctx.self.name} has posted the message.` : "posted";
 	}
 
-	inspect(): Inspection {
+	inspect(): Inspected<typeof memberInspection> {
 		const { names, me } = this.#group;
 		return {
 			order: this.#config.order,

@@ -21,3 +21,6 @@ export const messageDelivered = factName("broadcast.delivered", {
 	sender: is.number,
 	number: is.number,
 });
+
+/** The fields of `inspect()` that stories read. */
+export const memberInspection = { heldBack: is.number };

@@ -7,7 +7,7 @@ import type { MessageWords, Scene, Storyteller, Tale, Telling } from "../../shar
 import { numberedAction } from "../common/group/member-names.ts";
 import { evidenceFact, hasArrived, inspected, listIn, reasonAt, upTo } from "../common/story.ts";
 import { broadcastMessage, heldBackMeasure, statusMessage } from "./broadcast.ts";
-import { messageDelivered, messagePosted } from "./fact-names.ts";
+import { memberInspection, messageDelivered, messagePosted } from "./fact-names.ts";
 import { deliveryWorkId } from "./work.ts";
 
 type Post = LoggedFact<FactValue<typeof messagePosted>>;
@@ -67,11 +67,11 @@ function* explainMissing(node: string, scene: Scene): Telling<Tale | null> {
 		const isLost = message.fate === "lost" && (message.endUs ?? atUs) <= atUs;
 		if (!isLost && scene.log.obstacleOf(message, atUs) !== "clogged") continue;
 		if (scene.log.stopOf(node, atUs) !== null) return null;
-		const { heldBack } = inspected(yield atUs, node, "broadcast");
+		const { heldBack = 0 } = inspected(yield atUs, { node, service: "broadcast" }, memberInspection);
 		const fate = isLost ? "it was lost on its way" : "a link holds it";
 		const waiting =
-			Number(heldBack) > 0
-				? [{ text: `${node} holds back ${pluralise(Number(heldBack), "other message")}, whose causes are missing.` }]
+			heldBack > 0
+				? [{ text: `${node} holds back ${pluralise(heldBack, "other message")}, whose causes are missing.` }]
 				: [];
 		const reason = reasonAt(node, "broadcast.missing", `${node} cannot deliver ${nameOf(post)}:`, `${fate}.`);
 		return { reasons: [reason], path: [{ messages: [message] }, ...waiting], atUs };

@@ -7,9 +7,11 @@
  *
  * @source Nishtala and others, Scaling Memcache at Facebook (NSDI 2013), 3.2.1
  */
-import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+
+import type { Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { Cache } from "../edge/cache.ts";
 import {
 	cacheClientNames,
@@ -21,7 +23,7 @@ import {
 	setMessage,
 } from "./client.ts";
 import { type CacheConfig, cacheSettings, readCacheConfig } from "./config.ts";
-import { cacheService, cacheUsed, firstVersion, itemName, listedItemsMax } from "./fact-names.ts";
+import { type cacheInspection, cacheService, cacheUsed, firstVersion, itemName, listedItemsMax } from "./fact-names.ts";
 import { cacheInvariants } from "./invariants.ts";
 
 const versionBytes = 4;
@@ -107,7 +109,7 @@ class LookAsideCache {
 		this.#ctx.fact(cacheUsed, { did, item, version, ...this.#tally, size, capacity: this.#config.size, listed });
 	}
 
-	inspect(): Inspection {
+	inspect(): Inspected<typeof cacheInspection> {
 		return { items: this.#items.size, size: this.#config.size, ...this.#tally, evicted: this.#items.evicted };
 	}
 }

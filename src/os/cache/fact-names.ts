@@ -45,3 +45,6 @@ export const itemWritten = factName("cache.written", {
 
 /** The defaults of the settings that the drawing needs too. */
 export const cacheDefaults = { size: 1_000 } as const;
+
+/** The fields of `inspect()` that stories read. */
+export const cacheInspection = { items: is.number, hits: is.number, misses: is.number };

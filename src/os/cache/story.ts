@@ -30,7 +30,7 @@ import {
 import { readMessage, writeMessage } from "../database/protocol.ts";
 import { getMessage, invalidateMessage, setMessage } from "./client.ts";
 import { readCacheConfig } from "./config.ts";
-import { cacheService, cacheUsed, itemWritten } from "./fact-names.ts";
+import { cacheInspection, cacheService, cacheUsed, itemWritten } from "./fact-names.ts";
 
 /** How long before an event the call that led to it is sought. */
 const historySeconds = 10;
@@ -61,12 +61,12 @@ export function whyMissing(scene: Scene, state: ClusterState, reader: Reader): N
 		if (silence !== null)
 			return reasonAt(name, "cache.silent", `${silence},`, "so the database gets all reads of its items.");
 		const { warm, size } = settingsOf(scene, { node: name, service: cacheService }, readCacheConfig);
-		const cache = inspected(state, name, cacheService);
-		const [items, misses, lookups] = [
-			Number(cache.items),
-			Number(cache.misses),
-			Number(cache.misses) + Number(cache.hits),
-		];
+		const {
+			items = 0,
+			hits = 0,
+			misses = 0,
+		} = inspected(state, { node: name, service: cacheService }, cacheInspection);
+		const lookups = hits + misses;
 		const isRestarted = log.events(upTo(stuckUs), "nodeBooted").filter(({ node }) => node === name).length > 1;
 		const isCold = items < Math.min(size, reader.items) && misses > coldMissRatio * lookups;
 		if (!isCold || (warm > 0 && !isRestarted)) continue;

@@ -4,19 +4,12 @@
  * commit they can continue if there is no partition; with Paxos Commit they can continue while a majority is available.
  */
 
-import type {
-	Handled,
-	Inspection,
-	Message,
-	NodeContext,
-	Service,
-	ServiceDefinition,
-	Task,
-} from "../../core/node-api.ts";
+import type { Handled, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { offerActions } from "../common/actions.ts";
 import { endlessConfig } from "../common/config/endless.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { type CommitConfig, commitSettings, readCommitConfig } from "./config.ts";
 import {
 	Coordinator,
@@ -31,6 +24,7 @@ import {
 	transactionSpan,
 } from "./coordinator.ts";
 import {
+	type memberInspection,
 	transactionBegun,
 	transactionDecided,
 	transactionDone,
@@ -120,7 +114,7 @@ class CommitMember {
 		return this.#isReady ? this.#coordinator.beginNext() : `${this.#ctx.self.name} is still reading its log.`;
 	}
 
-	inspect(): Inspection {
+	inspect(): Inspected<typeof memberInspection> {
 		const { protocol, faults } = this.#config;
 		const participants = this.#group.names.length - 1;
 		return {

@@ -33,3 +33,6 @@ export const transactionDone = factName("commit.done", {
 	/** Number of messages of a transaction without faults. */
 	expected: is.number,
 });
+
+/** The fields of `inspect()` that stories read. */
+export const memberInspection = { inDoubt: is.list(is.number) };

@@ -24,7 +24,13 @@ import {
 } from "../common/story.ts";
 import { type CommitConfig, readCommitConfig } from "./config.ts";
 import { decideMessage, precommitMessage, prepareMessage, stateMessage } from "./coordinator.ts";
-import { transactionBegun, transactionDecided, transactionPrecommitted, transactionVoted } from "./fact-names.ts";
+import {
+	memberInspection,
+	transactionBegun,
+	transactionDecided,
+	transactionPrecommitted,
+	transactionVoted,
+} from "./fact-names.ts";
 import { inDoubtMeasure, inDoubtSpan } from "./participant.ts";
 import { acceptedMessage, ballotMessage, proposeMessage, voteMessage } from "./paxos.ts";
 import { transactionWorkId } from "./work.ts";
@@ -127,8 +133,8 @@ function tellUndecided(transaction: Transaction, node: string): Tale | null {
 function* tellBlocked(scene: Scene, atUs: number, nodes: readonly string[]): Telling<Tale | null> {
 	const state = yield atUs;
 	for (const node of nodes) {
-		const [number] = listIn(inspected(state, node, service).inDoubt);
-		if (typeof number !== "number" || scene.log.stopOf(node, atUs) !== null) continue;
+		const [number] = inspected(state, { node, service }, memberInspection).inDoubt ?? [];
+		if (number === undefined || scene.log.stopOf(node, atUs) !== null) continue;
 		const tale = tellUndecided(new Transaction(scene, { number, atUs }), node);
 		if (tale !== null) return tale;
 	}

@@ -1,6 +1,8 @@
 /** Pieces that the storytellers of several services share. Pure. */
+
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { asMap, type PlainMap, type PlainValue } from "../../shared/encoding/plain-value.ts";
+import { matchesSchema, type Schema, type SchemaType } from "../../shared/encoding/value-schema.ts";
 import type { ValidatedFactName } from "../../shared/fact.ts";
 import type { LoggedFact, LoggedMessage, StoryLog, TimeRange } from "../../shared/story/story-log.ts";
 import type { ClusterState, NodeReason, Scene, Tale } from "../../shared/story/storyteller.ts";
@@ -12,9 +14,18 @@ export const secondsBefore = (toUs: number, seconds: number): TimeRange => ({
 	toUs,
 });
 
-/** Has no fields if the node is down. */
-export const inspected = (state: ClusterState, node: string, service: string): PlainMap =>
-	asMap(state.get(node)?.[service]);
+/**
+ * The fields of a service's `inspect()` that a schema names. It has none if the node is down or the schema does not fit
+ * yet, as while a node reads its disk.
+ */
+export function inspected<Declared extends Schema>(
+	state: ClusterState,
+	{ node, service }: { readonly node: string; readonly service: string },
+	schema: Declared,
+): Partial<SchemaType<Declared>> {
+	const inspection = state.get(node)?.[service];
+	return matchesSchema(schema, inspection) ? inspection : {};
+}
 
 export const listIn = (value: PlainValue | undefined): readonly PlainValue[] => (Array.isArray(value) ? value : []);
 

@@ -1,7 +1,9 @@
 /** Follows a node's waits for locks or permissions to the one that cannot end. Pure. */
+
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { ClusterState, NodeReason, Scene, Tale, Wait } from "../../shared/story/storyteller.ts";
-import { inspected, listIn, reasonAt, secondsBefore, silenceClause } from "./story.ts";
+import { recoveryInspection } from "./group/recovery.ts";
+import { inspected, reasonAt, secondsBefore, silenceClause } from "./story.ts";
 
 /** A node waits for something that `keeper` gives out. */
 export interface Need {
@@ -81,7 +83,7 @@ export function tellRecovery(
 	state: ClusterState,
 	{ node, service }: { readonly node: string; readonly service: string },
 ): Tale | null {
-	for (const to of listIn(inspected(state, node, service).recoveryWaitsFor).map(String)) {
+	for (const to of inspected(state, { node, service }, recoveryInspection).recoveryWaitsFor ?? []) {
 		const silence = silenceClause(scene, { from: node, to }, scene.stuckUs);
 		if (silence === null) continue;
 		const waits = [{ from: node, to, label, sinceUs: scene.stuckUs }];

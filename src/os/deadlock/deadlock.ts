@@ -8,7 +8,6 @@
 
 import type {
 	Alarm,
-	Inspection,
 	Message,
 	NodeContext,
 	PlainValue,
@@ -23,9 +22,10 @@ import { offerActions, Rest } from "../common/actions.ts";
 import { endlessConfig, isEndlessConfig } from "../common/config/endless.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { Recovery, recoveryNames } from "../common/group/recovery.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { type DeadlockConfig, deadlockSettings, readDeadlockConfig } from "./config.ts";
 import { EdgeChaser, type Probe, probesPerCycle, type Waiting } from "./edge-chasing.ts";
-import { deadlockFound, resourceHeld, resourceWanted } from "./fact-names.ts";
+import { deadlockFound, resourceHeld, resourceWanted, type workerInspection } from "./fact-names.ts";
 import { deadlockInvariants } from "./invariants.ts";
 import { Lock } from "./lock-table.ts";
 
@@ -270,7 +270,7 @@ class Worker {
 		this.#ctx.fact(resourceWanted, { member: this.#group.me, resource });
 	}
 
-	inspect(): Inspection {
+	inspect(): Inspected<typeof workerInspection> {
 		return {
 			detector: this.#config.detector,
 			holds: [...this.#locked].map((resource) => this.#group.nameOf(resource)),

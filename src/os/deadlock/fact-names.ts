@@ -21,3 +21,11 @@ export const deadlockFound = factName("deadlock.found", {
 	/** Number of deadlocks that this member has detected, including this one. */
 	count: is.number,
 });
+
+/** The fields of `inspect()` that stories read. */
+export const workerInspection = {
+	detector: is.string,
+	holds: is.list(is.string),
+	waitsFor: is.nullable(is.string),
+	resourceHeldBy: is.nullable(is.string),
+};

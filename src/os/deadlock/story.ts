@@ -1,6 +1,7 @@
 /** Tells whom a task waits for: a node that cannot answer, or a cycle of waiting nodes. Pure. */
+
 import type { ClusterState, Scene, Storyteller, Tale, Telling } from "../../shared/story/storyteller.ts";
-import { inspected, listIn } from "../common/story.ts";
+import { inspected } from "../common/story.ts";
 import { type Blockage, cycleReason, findBlockage, type Need, tellRecovery, waitsText } from "../common/wait-story.ts";
 import {
 	grantMessage,
@@ -11,17 +12,21 @@ import {
 	serviceName,
 	workSpan,
 } from "./deadlock.ts";
+import { workerInspection } from "./fact-names.ts";
+
+const workerIn = (state: ClusterState, node: string) =>
+	inspected(state, { node, service: serviceName }, workerInspection);
 
 function blockageOf(
 	start: string,
 	{ scene, state, atUs }: { readonly scene: Scene; readonly state: ClusterState; readonly atUs: number },
 ): Blockage {
 	const needsOf = (node: string): readonly Need[] => {
-		const keeper = inspected(state, node, serviceName).waitsFor;
+		const keeper = workerIn(state, node).waitsFor;
 		if (typeof keeper !== "string") return [];
-		const holder = inspected(state, keeper, serviceName).resourceHeldBy;
+		const holder = workerIn(state, keeper).resourceHeldBy;
 		if (typeof holder !== "string" || holder === node) return [{ keeper, holder: null, isHeld: false }];
-		return [{ keeper, holder, isHeld: listIn(inspected(state, holder, serviceName).holds).includes(keeper) }];
+		return [{ keeper, holder, isHeld: workerIn(state, holder).holds?.includes(keeper) === true }];
 	};
 	const names = { toKeeper: [requestMessage, releaseMessage], fromKeeper: [grantMessage] };
 	return findBlockage(scene, start, { atUs, ...names, needsOf });
@@ -40,7 +45,7 @@ function tellBlockage(blockage: Blockage, state: ClusterState): Tale | null {
 	}
 	const node = waits[0]?.from;
 	if (blockage.kind === "open" || node === undefined) return null;
-	const isUnnoticed = inspected(state, node, serviceName).detector === "off";
+	const isUnnoticed = workerIn(state, node).detector === "off";
 	return {
 		title: "Why these nodes are stuck",
 		reasons: [cycleReason("deadlock.cycle", waits)],
@@ -54,7 +59,7 @@ function* tellFalseAlarm(scene: Scene, node: string): Telling<Tale | null> {
 	const atUs = scene.stuckUs - 1;
 	const state = yield atUs;
 	const { kind, waits } = blockageOf(node, { scene, state, atUs });
-	if (kind === "cycle" || inspected(state, node, serviceName).detector !== "timeout") return null;
+	if (kind === "cycle" || workerIn(state, node).detector !== "timeout") return null;
 	const detail = "it has waited a long time, but it is in no cycle.";
 	return {
 		reasons: [{ code: "deadlock.falseAlarm", node, headline: `${node} reports a deadlock by mistake:`, detail }],

@@ -7,25 +7,17 @@
  * messages in it (output commit delays them), and asks the others for their round when it starts (restart-rules.ts).
  */
 
-import type {
-	Alarm,
-	Inspection,
-	Message,
-	NodeContext,
-	PlainValue,
-	Service,
-	ServiceDefinition,
-	Task,
-} from "../../core/node-api.ts";
+import type { Alarm, Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { MessageShapes, PartsOf } from "../../shared/plan/body-shape.ts";
 import { offerActions } from "../common/actions.ts";
 import { endlessConfig } from "../common/config/endless.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { Journal } from "../common/journal/journal.ts";
 import { BullyElection } from "./bully.ts";
 import { type ElectionConfig, electionSettings, readElectionConfig } from "./config.ts";
 import { type ElectionCore, type ElectionMessage, type ElectionMessageKind, electionMessageKinds } from "./election.ts";
-import { electionSettled, electionWon, leaderFollowed } from "./fact-names.ts";
+import { electionSettled, electionWon, leaderFollowed, type memberInspection } from "./fact-names.ts";
 import { bullyWorstCase, ringMean, roundExpected, roundMost } from "./formulas.ts";
 import { electionInvariants } from "./invariants.ts";
 import { joinsRoundsWhileAsking, roundToContinueFrom } from "./restart-rules.ts";
@@ -303,7 +295,7 @@ class ElectionMember {
 		if (round === this.#sentRound) this.#sent++;
 	}
 
-	inspect(): Inspection {
+	inspect(): Inspected<typeof memberInspection> {
 		const { algorithm } = this.#config;
 		const members = this.#group.names.length;
 		return {

@@ -25,3 +25,6 @@ export const leaderFollowed = factName("election.member", {
 	isElecting: is.boolean,
 	leader: is.string,
 });
+
+/** The fields of `inspect()` that stories read. */
+export const memberInspection = { round: is.number, leader: is.string, electing: is.boolean };

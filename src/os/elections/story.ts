@@ -5,7 +5,7 @@ import { formatAccountDuration } from "../../shared/time-text.ts";
 import { inspected, listIn, secondsBefore, settingsOf, silenceClause } from "../common/story.ts";
 import { readElectionConfig } from "./config.ts";
 import { aliveMessage, messageName, serviceName as service } from "./elections.ts";
-import { electionWon } from "./fact-names.ts";
+import { electionWon, memberInspection } from "./fact-names.ts";
 import { searchWorkId } from "./work.ts";
 
 const lookBackSeconds = 10;
@@ -63,7 +63,7 @@ function tellTwoWinners(scene: Scene): Tale | null {
 
 function* tellNoLeader(node: string, scene: Scene): Telling<Tale | null> {
 	const { log, stuckUs } = scene;
-	const { leader, round, electing } = inspected(yield stuckUs, node, service);
+	const { leader, round, electing } = inspected(yield stuckUs, { node, service }, memberInspection);
 	if (electing === true) {
 		const winner = log.facts(secondsBefore(stuckUs, lookBackSeconds), electionWon).find(({ value }) => value === round);
 		const fault = winner && silenceClause(scene, { from: node, to: winner.node }, stuckUs);

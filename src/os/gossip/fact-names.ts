@@ -36,3 +36,6 @@ export const rumourKnown = factName(
 		{ key: is.string, gone: is.literal(true) },
 	),
 );
+
+/** The fields of `inspect()` that stories read. Endless gossip has none of them. */
+export const memberInspection = { knows: is.boolean, interested: is.boolean };

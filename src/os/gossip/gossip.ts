@@ -3,23 +3,16 @@
  * is essential, and losing a tenth of all messages costs only one or two rounds.
  */
 
-import type {
-	Fact,
-	Inspection,
-	Invariant,
-	Message,
-	NodeContext,
-	Service,
-	ServiceDefinition,
-} from "../../core/node-api.ts";
+import type { Fact, Invariant, Message, NodeContext, Service, ServiceDefinition } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { offerActions } from "../common/actions.ts";
 import { endlessConfig, isEndlessConfig } from "../common/config/endless.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { type GossipConfig, gossipSettings, readGossipConfig } from "./config.ts";
-import { rumourKnown, rumourLearned, rumourStarted, spreadExpected } from "./fact-names.ts";
+import { type memberInspection, rumourKnown, rumourLearned, rumourStarted, spreadExpected } from "./fact-names.ts";
 import { predictSpread, pushRounds } from "./formulas.ts";
 import {
 	answerMessage,
@@ -99,7 +92,7 @@ class Gossip {
 		this.#ctx.send(to, messageName(kind), this.#round);
 	}
 
-	inspect(): Inspection {
+	inspect(): Inspected<typeof memberInspection> {
 		const members = this.#group.names.length;
 		return {
 			mode: this.#config.mode,

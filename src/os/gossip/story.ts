@@ -3,7 +3,7 @@ import { pluralise } from "../../shared/plural.ts";
 import type { Scene, Storyteller, Tale, Telling } from "../../shared/story/storyteller.ts";
 import { inspected, reasonAt, settingsOf, upTo } from "../common/story.ts";
 import { readGossipConfig } from "./config.ts";
-import { rumourKnown } from "./fact-names.ts";
+import { memberInspection, rumourKnown } from "./fact-names.ts";
 import { serviceName } from "./gossip.ts";
 import { answerMessage, callMessage, learnedMeasure } from "./rumour-stream.ts";
 import { spreadRoundsMax } from "./spread-tracker.ts";
@@ -26,7 +26,7 @@ function* explainIgnorance(asker: string | null | undefined, atUs: number, scene
 	const members = scene.nodesOf(serviceName).filter((node) => log.stopOf(node, atUs) === null);
 	const { endless, roundUs } = settingsOf(scene, { node: members[0] ?? "", service: serviceName }, readGossipConfig);
 	const state = yield atUs;
-	const stateOf = (node: string) => inspected(state, node, serviceName);
+	const stateOf = (node: string) => inspected(state, { node, service: serviceName }, memberInspection);
 	const all = endless ? streamKnowers(atUs, roundUs, scene) : [...state.keys()].filter((one) => stateOf(one).knows);
 	const knowers = all.filter((one) => members.includes(one));
 	const node = [asker ?? "", ...members].find((one) => members.includes(one) && !all.includes(one));

@@ -46,3 +46,6 @@ export const jobTakenOver = factName("jobs.takeover", {
 	step: is.number,
 	why: is.string,
 });
+
+/** The fields of `inspect()` that stories read. */
+export const workerInspection = { silent: is.list(is.string) };

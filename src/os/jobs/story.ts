@@ -5,21 +5,12 @@ import type { LoggedFact, LoggedMessage } from "../../shared/story/story-log.ts"
 import type { NodeReason, Scene, Storyteller, Tale, Telling } from "../../shared/story/storyteller.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
-import {
-	evidenceFact,
-	fieldsOf,
-	inspected,
-	listIn,
-	reasonAt,
-	settingsOf,
-	silenceClause,
-	upTo,
-} from "../common/story.ts";
+import { evidenceFact, fieldsOf, inspected, reasonAt, settingsOf, silenceClause, upTo } from "../common/story.ts";
 import { whyNoService } from "../raft/story.ts";
 import { runMessage } from "../store/contract.ts";
 import { readWorkerConfig } from "./config.ts";
 import { newMessage, statusMessage, workerServiceName } from "./contract.ts";
-import { effectApplied, jobRecorded, jobTakenOver } from "./fact-names.ts";
+import { effectApplied, jobRecorded, jobTakenOver, workerInspection } from "./fact-names.ts";
 import { isOver, type JobRecord } from "./records.ts";
 import { stepWorkId } from "./work.ts";
 
@@ -65,7 +56,8 @@ function* whyNotTakenOver(owner: string, atUs: number, scene: Scene): Telling<re
 	if (node === undefined) return [];
 	const { takeOver, silenceUs } = settingsOf(scene, { node, service: workerServiceName }, readWorkerConfig);
 	if (!takeOver) return [reasonAt(node, "jobs.noTakeover", `${node} does not take over:`, "takeovers are turned off.")];
-	if (listIn(inspected(state, node, workerServiceName).silent).includes(owner)) return [];
+	const { silent = [] } = inspected(state, { node, service: workerServiceName }, workerInspection);
+	if (silent.includes(owner)) return [];
 	const detail = `it waits until ${owner}'s heartbeats have been missing for ${formatAccountDuration(silenceUs)}.`;
 	return [reasonAt(node, "jobs.awaitsSilence", `${node} does not take over yet:`, detail)];
 }

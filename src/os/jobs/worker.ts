@@ -5,12 +5,13 @@
  *
  * Must not know: who receives the answers.
  */
-import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type { Inspected } from "../common/inspection.ts";
+import type { Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { StoreClient } from "../store/client.ts";
 import { checkpointNames, checkpointsOf, sweepCheckpoints } from "./checkpoints.ts";
 import { readWorkerConfig, type WorkerConfig, workerSettings } from "./config.ts";
 import { isJobRequest, newMessage, pollUs, type StatusReply, statusMessage, workerServiceName } from "./contract.ts";
-import { answerReceived, effectApplied, jobRecorded, jobTakenOver } from "./fact-names.ts";
+import { answerReceived, effectApplied, jobRecorded, jobTakenOver, type workerInspection } from "./fact-names.ts";
 import { jobInvariants } from "./invariants.ts";
 import { programs } from "./programs.ts";
 import {
@@ -321,7 +322,7 @@ class JobWorker {
 		this.#ctx.reply(message, reply);
 	}
 
-	#inspect(): Inspection {
+	#inspect(): Inspected<typeof workerInspection> {
 		return {
 			running: [...this.#running.values()].map(
 				({ job }) => `${job.id}: ${job.program} ${job.argument}, ${job.done} of ${job.steps} steps`,

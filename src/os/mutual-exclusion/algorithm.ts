@@ -2,7 +2,8 @@
  * The common interface of the four algorithms for mutual exclusion: members numbered from 0, incoming and outgoing
  * messages, one request of this member at a time. Pure: without time and network.
  */
-import type { Consent, MutexAlgorithm } from "./fact-names.ts";
+import type { Inspected } from "../common/inspection.ts";
+import type { algorithmInspection, Consent, MutexAlgorithm } from "./fact-names.ts";
 
 export const mutexAlgorithms: readonly MutexAlgorithm[] = ["central", "token-ring", "ricart-agrawala", "maekawa"];
 
@@ -63,7 +64,7 @@ export interface MutexCore {
 	release(): void;
 	receive(from: number, message: MutexMessage): void;
 	/** State for the inspector. */
-	inspect(): { readonly [field: string]: number | string | boolean | readonly (number | string)[] };
+	inspect(): Inspected<typeof algorithmInspection>;
 }
 
 /** Requests are ordered by number, then by member. */

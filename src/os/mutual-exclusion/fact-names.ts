@@ -50,3 +50,20 @@ export const sectionLeft = factName("mutex.left", {
 	least: is.number,
 	most: is.nullable(is.number),
 });
+
+/** The number of a member, or "nobody". */
+const memberOrNobody = is.union(is.number, is.string);
+
+/** The fields of an algorithm's `inspect()` that stories read. Each algorithm has some of them. */
+export const algorithmInspection = {
+	coordinator: is.optional(is.number),
+	inside: is.optional(memberOrNobody),
+	awaiting: is.optional(is.list(is.number)),
+	quorum: is.optional(is.list(is.number)),
+	votes: is.optional(is.list(is.number)),
+	voteOf: is.optional(memberOrNobody),
+	holdsToken: is.optional(is.boolean),
+};
+
+/** The fields of `inspect()` that stories read. */
+export const memberInspection = { algorithm: is.string, state: is.string, ...algorithmInspection };

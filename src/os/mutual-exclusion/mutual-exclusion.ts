@@ -8,24 +8,24 @@
  * Must not know: which other members are in the critical section. The invariants check that.
  */
 
-import type {
-	Inspection,
-	Message,
-	NodeContext,
-	Service,
-	ServiceDefinition,
-	Signal,
-	Task,
-} from "../../core/node-api.ts";
+import type { Message, NodeContext, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
 import type { MessageShapes } from "../../shared/plan/body-shape.ts";
 import { offerActions, Rest } from "../common/actions.ts";
 import { endlessConfig, isEndlessConfig } from "../common/config/endless.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
 import { Recovery, recoveryNames } from "../common/group/recovery.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { type MutexCore, type MutexMessage, type MutexMessageKind, mutexMessageKinds } from "./algorithm.ts";
 import { type MutexConfig, mutexSettings, readMutexConfig } from "./config.ts";
 import { createMutex } from "./create-mutex.ts";
-import { type Consent, consentChanged, entryWanted, sectionEntered, sectionLeft } from "./fact-names.ts";
+import {
+	type Consent,
+	consentChanged,
+	entryWanted,
+	type memberInspection,
+	sectionEntered,
+	sectionLeft,
+} from "./fact-names.ts";
 import { entryCost } from "./formulas.ts";
 import { mutexInvariants } from "./invariants.ts";
 import { askedBy } from "./quorums.ts";
@@ -201,7 +201,7 @@ class MutexMember {
 		this.#core.receive(sender, message);
 	}
 
-	inspect(): Inspection {
+	inspect(): Inspected<typeof memberInspection> {
 		const { algorithm } = this.#config;
 		const { formula } = entryCost(algorithm, this.#group.names.length);
 		return {

@@ -1,10 +1,9 @@
 /** Tells what a member lacks to enter the critical section, and why two members are in it. Pure. */
-import type { PlainValue } from "../../shared/encoding/plain-value.ts";
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { ClusterState, Passage, Scene, Storyteller, Tale, Telling } from "../../shared/story/storyteller.ts";
-import { inspected, listIn, reasonAt, secondsBefore, silenceClause } from "../common/story.ts";
+import { inspected, reasonAt, secondsBefore, silenceClause } from "../common/story.ts";
 import { cycleReason, findBlockage, type Need, tellRecovery, waitsText } from "../common/wait-story.ts";
-import { entryWanted } from "./fact-names.ts";
+import { entryWanted, memberInspection } from "./fact-names.ts";
 import { serviceName, waitSpan } from "./mutual-exclusion.ts";
 
 const lookBackSeconds = 30;
@@ -31,19 +30,22 @@ const collisions = {
 	},
 };
 
+const memberIn = (state: ClusterState, node: string) =>
+	inspected(state, { node, service: serviceName }, memberInspection);
+
 function needsOf(node: string, members: readonly string[], state: ClusterState): readonly Need[] {
-	const own = inspected(state, node, serviceName);
-	if (own.state !== "waiting") return [];
-	const nameOf = (member: PlainValue | undefined): string | null =>
+	const { state: own, coordinator, awaiting = [], quorum = [], votes = [] } = memberIn(state, node);
+	if (own !== "waiting") return [];
+	const nameOf = (member: number | string | undefined): string | null =>
 		(typeof member === "number" && members[member]) || null;
-	const unanswered = listIn(own.quorum).filter((member) => !listIn(own.votes).includes(member));
-	return [own.coordinator, ...listIn(own.awaiting), ...unanswered].flatMap((member): Need | readonly Need[] => {
+	const unanswered = quorum.filter((member) => !votes.includes(member));
+	return [coordinator, ...awaiting, ...unanswered].flatMap((member): Need | readonly Need[] => {
 		const keeper = nameOf(member);
 		if (keeper === null) return [];
-		const { inside, voteOf } = inspected(state, keeper, serviceName);
+		const { inside, voteOf } = memberIn(state, keeper);
 		const holder = nameOf(inside ?? voteOf);
 		if (holder === null || holder === node) return { keeper, holder: null, isHeld: false };
-		return { keeper, holder, isHeld: listIn(inspected(state, holder, serviceName).votes).includes(member ?? null) };
+		return { keeper, holder, isHeld: memberIn(state, holder).votes?.some((voter) => voter === member) === true };
 	});
 }
 
@@ -74,7 +76,7 @@ function tellMissingToken(node: string, scene: Scene): Tale | null {
 }
 
 function tellWait(start: string, scene: Scene, state: ClusterState): Tale | null {
-	const permission = permissionOf[String(inspected(state, start, serviceName).algorithm)];
+	const permission = permissionOf[String(memberIn(state, start).algorithm)];
 	if (permission === undefined) return tellMissingToken(start, scene);
 	const members = scene.nodesOf(serviceName);
 	const blockage = findBlockage(scene, start, {
@@ -103,13 +105,12 @@ function tellWait(start: string, scene: Scene, state: ClusterState): Tale | null
 }
 
 function tellCollision(node: string, scene: Scene, state: ClusterState): Tale | null {
-	const isInside = (member: string): boolean =>
-		member !== node && inspected(state, member, serviceName).state === "inside";
+	const isInside = (member: string): boolean => member !== node && memberIn(state, member).state === "inside";
 	const other = scene.nodesOf(serviceName).find(isInside);
 	if (other === undefined) return null;
 	const pair = [other, node];
-	const [first = {}, second = {}] = pair.map((member) => inspected(state, member, serviceName));
-	const hasCommonVoter = listIn(first.quorum).some((member) => listIn(second.quorum).includes(member));
+	const [first = {}, second = {}] = pair.map((member) => memberIn(state, member));
+	const hasCommonVoter = first.quorum?.some((member) => second.quorum?.includes(member)) === true;
 	const hasTokens = first.holdsToken === true && second.holdsToken === true;
 	const hasSplitQuorums = first.quorum !== undefined && !hasCommonVoter;
 	const cause = hasTokens ? collisions.tokens : hasSplitQuorums ? collisions.quorums : collisions.permissions;
@@ -134,7 +135,7 @@ function* explain(scene: Scene): Telling<Tale | null> {
 	const asker = !check?.invariant && request?.span?.name === waitSpan ? request.span.node : null;
 	if (asker === null && check?.invariant !== "mutex.everyoneEnters") return null;
 	const state = yield stuckUs;
-	const isWaiting = (node: string): boolean => inspected(state, node, serviceName).state === "waiting";
+	const isWaiting = (node: string): boolean => memberIn(state, node).state === "waiting";
 	const start = (asker === null ? scene.nodesOf(serviceName) : [asker]).find(isWaiting);
 	if (start === undefined) return null;
 	return tellRecovery(scene, state, { node: start, service: serviceName }) ?? tellWait(start, scene, state);

@@ -6,18 +6,11 @@
  * the resource itself must check, because no other node knows which writes are still in transit
  */
 
-import type {
-	Inspection,
-	Message,
-	NodeContext,
-	PlainValue,
-	Service,
-	ServiceDefinition,
-	Task,
-} from "../../core/node-api.ts";
+import type { Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { required } from "../../shared/errors.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { Journal } from "../common/journal/journal.ts";
 import {
 	databaseService,
@@ -29,7 +22,7 @@ import {
 	type WriteAnswer,
 	writeMessage,
 } from "./contract.ts";
-import { type Content, recordWritten, writeRefused } from "./fact-names.ts";
+import { type Content, type databaseInspection, recordWritten, writeRefused } from "./fact-names.ts";
 import { pairInvariants } from "./invariants.ts";
 
 /** More than the number of tokens that a disk ever assigns. */
@@ -139,7 +132,7 @@ class Database {
 		this.#ctx.reply(message, { kind: "fenced" });
 	}
 
-	inspect(): Inspection {
+	inspect(): Inspected<typeof databaseInspection> {
 		return {
 			tokens: this.#config.tokens,
 			newestToken: this.#newestToken,

@@ -23,3 +23,9 @@ export const writeRefused = factName("pair.fenced", { by: is.string, token: is.n
 
 /** A customer was told that its order, which is the key, is in a record. */
 export const orderAcknowledged = factName("pair.acknowledged", { key: is.string, record: is.string, by: is.string });
+
+/** The fields of a server's `inspect()` that stories read. */
+export const serverInspection = { role: is.string };
+
+/** The fields of the database's `inspect()` that stories read. */
+export const databaseInspection = { tokens: is.string };

@@ -13,7 +13,7 @@ import {
 	voteMessage,
 	writeMessage,
 } from "./contract.ts";
-import { type Content, recordWritten } from "./fact-names.ts";
+import { type Content, databaseInspection, recordWritten, serverInspection } from "./fact-names.ts";
 
 /** How long before the violation the first of the two requests is sought. */
 const historySeconds = 30;
@@ -65,7 +65,8 @@ function* whyStillWriting(
 		return { reason: reasonAt(node, "pair.lateWrite", `${node}'s write arrives late:`, detail) };
 	}
 	const state = yield atUs;
-	const isActive = (name: string): boolean => inspected(state, name, pairService).role === "active";
+	const isActive = (name: string): boolean =>
+		inspected(state, { node: name, service: pairService }, serverInspection).role === "active";
 	if (!isActive(node) || !isActive(other)) return null;
 	const evidence = findLostPowerCut(scene, recent);
 	if (evidence !== null) {
@@ -90,7 +91,7 @@ function* explainTwoWrites(scene: Scene, [first, second]: readonly [Written, Wri
 	const isOverwrite = scene.check?.invariant === "pair.noLostOrder";
 	const [old, recent] = value.token < first.value.token ? [second, first] : [first, second];
 	const cause = value.by === first.value.by ? null : yield* whyStillWriting(scene, { old, recent }, atUs);
-	const isIgnored = inspected(yield atUs, node, databaseService).tokens === "ignored";
+	const isIgnored = inspected(yield atUs, { node, service: databaseService }, databaseInspection).tokens === "ignored";
 	const passageOf = (written: Written, strand: 0 | 1): Passage => {
 		const { by, key, token } = written.value;
 		const messages = messagesOf(scene, written);

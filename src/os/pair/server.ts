@@ -3,9 +3,11 @@
  * heartbeats are missing, the standby takes over, provided that its guard allows it. The active server numbers the
  * orders of customers and writes them to the database. It stores the number of the next order in memory.
  */
-import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+
+import type { Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { formatLogEntry } from "../../shared/events/recorded-texts.ts";
 import type { Requirement } from "../../shared/lab/service-needs.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { type PairConfig, pairSettings, readPairConfig } from "./config.ts";
 import {
 	databaseService,
@@ -28,7 +30,7 @@ import {
 	type WriteRequest,
 	writeMessage,
 } from "./contract.ts";
-import { type Role, roleChanged } from "./fact-names.ts";
+import { type Role, roleChanged, type serverInspection } from "./fact-names.ts";
 import { createGuard, drainTimer, type Guard, leaseTimer, majorityTimer } from "./guards.ts";
 import { pairInvariants } from "./invariants.ts";
 import { findOutTimer, Voter } from "./votes.ts";
@@ -195,7 +197,7 @@ class Server {
 		return { kind: "not-active" };
 	}
 
-	inspect(): Inspection {
+	inspect(): Inspected<typeof serverInspection> {
 		return {
 			guard: this.#config.guard,
 			role: this.#role,

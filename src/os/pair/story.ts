@@ -1,4 +1,5 @@
 /** Why neither server of the pair takes an order, and the words for its messages. Pure. */
+
 import type { PlainValue } from "../../shared/codec.ts";
 import { asMap } from "../../shared/encoding/plain-value.ts";
 import { pluralise } from "../../shared/plural.ts";
@@ -37,6 +38,7 @@ import {
 	voteMessage,
 	writeMessage,
 } from "./contract.ts";
+import { serverInspection } from "./fact-names.ts";
 import { explainViolation } from "./safety-story.ts";
 import { takeOverSpan } from "./server.ts";
 
@@ -156,8 +158,10 @@ function* explainAt(scene: Scene, atUs: number): Telling<Tale | null> {
 	const { log, nodesOf, request } = scene;
 	const state = yield atUs;
 	const servers = nodesOf(pairService);
-	const roleOf = (node: string): PlainValue | undefined =>
-		log.stopOf(node, atUs) === null ? inspected(state, node, pairService).role : undefined;
+	const roleOf = (node: string): string | undefined =>
+		log.stopOf(node, atUs) === null
+			? inspected(state, { node, service: pairService }, serverInspection).role
+			: undefined;
 	const active = servers.filter((node) => roleOf(node) === "active");
 	const findings = active.flatMap((node) => activeFinding(scene, node, atUs) ?? []);
 	if (findings.length < active.length) return null;

@@ -64,3 +64,6 @@ export const readSent = factName("quorum.asked", { id: is.string, about: is.stri
 
 /** The client has received the answer. */
 export const readAnswered = factName("quorum.saw", { id: is.string, items: is.list(is.string) });
+
+/** The fields of `inspect()` that stories read. */
+export const replicaInspection = { isRecovering: is.boolean };

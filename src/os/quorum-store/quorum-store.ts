@@ -3,18 +3,11 @@
  * consensus would have no majority. The price: there can be several versions without an order.
  */
 
-import type {
-	Inspection,
-	Message,
-	NodeContext,
-	PlainValue,
-	Service,
-	ServiceDefinition,
-	Task,
-} from "../../core/node-api.ts";
+import type { Message, NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { asMap } from "../../shared/encoding/plain-value.ts";
 import { HashRing } from "../../shared/hashing/hash-ring.ts";
 import { type Group, groupOf } from "../common/group/group.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { Forgotten } from "../common/journal/forgotten.ts";
 import { type QuorumConfig, quorumSettings, readQuorumConfig } from "./config.ts";
 import {
@@ -30,7 +23,14 @@ import {
 	storeMessage,
 } from "./contract.ts";
 import { Coordinator } from "./coordinator.ts";
-import { hintStored, itemsDropped, keysLoaded, type Version, versionsStored } from "./fact-names.ts";
+import {
+	hintStored,
+	itemsDropped,
+	keysLoaded,
+	type replicaInspection,
+	type Version,
+	versionsStored,
+} from "./fact-names.ts";
 import { quorumInvariants } from "./invariants.ts";
 import { Replica } from "./replica.ts";
 import { isItems, isVector, readVersions } from "./versions.ts";
@@ -209,7 +209,7 @@ class QuorumNode {
 		this.#ctx.reply(message, different);
 	}
 
-	inspect(): Inspection {
+	inspect(): Inspected<typeof replicaInspection> {
 		const { replicas, read, write, sloppy, versions } = this.#config;
 		return {
 			quorum: `N ${replicas}, R ${read}, W ${write}${sloppy ? ", sloppy" : ""}${read + write > replicas ? "" : ": a read can miss a write"}`,

@@ -22,7 +22,7 @@ import {
 	quorumStoreService as service,
 	storeMessage,
 } from "./contract.ts";
-import { itemAdded, itemsDropped, readAnswered, readSent, versionsStored } from "./fact-names.ts";
+import { itemAdded, itemsDropped, readAnswered, readSent, replicaInspection, versionsStored } from "./fact-names.ts";
 import { readVersions } from "./versions.ts";
 
 const lookBackSeconds = 60;
@@ -65,7 +65,10 @@ function* tellNoQuorum(scene: Scene): Telling<Tale | null> {
 	const reasons = [reasonAt(call.to, "quorum.tooFewReplicas", headline, `${answers}, and it needs ${neededCount}.`)];
 	const atUs = call.reply.endUs ?? call.reply.atUs;
 	const state = yield atUs;
-	const wiped = asked.find((one) => !answered.includes(one) && inspected(state, one.to, service).isRecovering === true);
+	const wiped = asked.find(
+		(one) =>
+			!answered.includes(one) && inspected(state, { node: one.to, service }, replicaInspection).isRecovering === true,
+	);
 	if (wiped?.name === fetchMessage) {
 		const why = "it lost its disk, and must first copy its data from all other nodes.";
 		reasons.push({ code: "quorum.recovering", node: wiped.to, headline: `${wiped.to} answers no reads:`, detail: why });

@@ -12,17 +12,7 @@ import type {
 	Telling,
 } from "../../shared/story/storyteller.ts";
 import { usPerSecond } from "../../shared/units.ts";
-import {
-	fieldsOf,
-	hasArrived,
-	haveSameFaults,
-	inspected,
-	listIn,
-	reasonAt,
-	secondsBefore,
-	serversText,
-	silenceClause,
-} from "../common/story.ts";
+import { fieldsOf, hasArrived, haveSameFaults, listIn, reasonAt, secondsBefore, serversText, silenceClause } from "../common/story.ts";
 
 const serverSchema = {
 	role: is.string,
@@ -63,7 +53,7 @@ export const raftAnswers = Object.fromEntries(
 /** Those that are up and have read their disks. */
 export function raftServers({ nodesOf }: Scene, state: ClusterState): readonly Server[] {
 	return nodesOf("store").flatMap((name) => {
-		const server = inspected(state, name, "store");
+		const server = state.get(name)?.store;
 		return matchesSchema(serverSchema, server) ? { ...server, name } : [];
 	});
 }

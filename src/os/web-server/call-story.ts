@@ -1,5 +1,5 @@
 /** Why a request fails or is late at a web server that calls other services. Pure. */
-import type { PlainMap } from "../../shared/encoding/plain-value.ts";
+import type { SchemaType } from "../../shared/encoding/value-schema.ts";
 import { selectsNode } from "../../shared/plan/plan-index.ts";
 import { pluralise } from "../../shared/plural.ts";
 import type { LoggedMessage, LoggedSpan } from "../../shared/story/story-log.ts";
@@ -9,18 +9,19 @@ import { formatThousands, usPerSecond } from "../../shared/units.ts";
 import { getMessage } from "../cache/client.ts";
 import { whyMissing } from "../cache/story.ts";
 import { blameCallee, isComputing, isHttpCall, isHttpError, lastSecondText, waitedUs } from "../common/http/story.ts";
-import { hasArrived, inspected, listIn, reasonAt, secondsBefore, upTo } from "../common/story.ts";
+import { hasArrived, inspected, reasonAt, secondsBefore, upTo } from "../common/story.ts";
 import { serverService } from "../database/fact-names.ts";
 import type { WebServerConfig } from "./config.ts";
 import { callSpan, type DependencyState } from "./dependency.ts";
-import { databaseDependency } from "./fact-names.ts";
+import { databaseDependency, serverInspection } from "./fact-names.ts";
 
 /** From this many attempts for each call, retries are worth naming. */
 const multipleMin = 1.5;
 
-const serverIn = (state: ClusterState, node: string): PlainMap => inspected(state, node, "web-server");
-const dependenciesOf = (server: PlainMap): readonly DependencyState[] =>
-	listIn(server.dependencies) as readonly DependencyState[];
+type ServerState = Partial<SchemaType<typeof serverInspection>>;
+
+const serverIn = (state: ClusterState, node: string): ServerState => inspected(state, { node, service: "web-server" }, serverInspection);
+const dependenciesOf = ({ dependencies = [] }: ServerState): readonly DependencyState[] => dependencies;
 const waitersOf = ({ busy, waiting }: DependencyState): number => busy + waiting;
 
 function nodesOfDependency({ plan, nodesOf }: Scene, key: string): readonly string[] {
@@ -53,9 +54,10 @@ function whyRefused(node: string, { key, pool }: DependencyState, result: unknow
 	return result === "poolFull" ? reasonAt(node, "web.poolFull", `${node} cannot call ${key}:`, detail) : null;
 }
 
-function whyNoWorker(node: string, server: PlainMap, dependency: DependencyState): NodeReason | null {
-	const [workers, count] = [Number(server.workers), waitersOf(dependency)];
-	if (server.working !== workers || 2 * count < workers) return null;
+function whyNoWorker(node: string, server: ServerState, dependency: DependencyState): NodeReason | null {
+	const { workers, working } = server;
+	const count = waitersOf(dependency);
+	if (workers === undefined || working !== workers || 2 * count < workers) return null;
 	const share =
 		count === workers ? `all ${formatThousands(count)}` : `${formatThousands(count)} of ${formatThousands(workers)}`;
 	const detail = `${workers === 1 ? "its only one" : share} ${count === 1 ? "waits" : "wait"} for ${dependency.key}.`;
@@ -63,7 +65,7 @@ function whyNoWorker(node: string, server: PlainMap, dependency: DependencyState
 }
 
 /** @returns null unless retries have multiplied the calls since the earlier state */
-function whyMultiplied(node: string, now: DependencyState, earlier: PlainMap, atUs: number): NodeReason | null {
+function whyMultiplied(node: string, now: DependencyState, earlier: ServerState, atUs: number): NodeReason | null {
 	const before = dependenciesOf(earlier).find(({ key }) => key === now.key) ?? { calls: 0, attempts: 0 };
 	const [calls, attempts] = [now.calls - before.calls, now.attempts - before.attempts];
 	if (calls <= 0 || attempts < multipleMin * calls) return null;
@@ -96,7 +98,7 @@ interface Holdup {
 	readonly worst: LoggedMessage | undefined;
 }
 
-function findHoldup(scene: Scene, request: LoggedMessage, server: PlainMap, config: WebServerConfig): Holdup | null {
+function findHoldup(scene: Scene, request: LoggedMessage, server: ServerState, config: WebServerConfig): Holdup | null {
 	const { log, path, stuckUs: atUs } = scene;
 	const node = request.to;
 	const span = findTroubledCall(scene, request);

@@ -28,7 +28,7 @@ export const databaseDependency = "the database";
  * limit, and `waiting` calls have no connection yet. The counts begin at the server's start: `attempts` were sent, of
  * which some `failed`, and `refused` ones were stopped by the breaker or the pool.
  */
-export const dependencyChanged = factName("web.dependency", {
+export const dependencyState = {
 	key: is.string,
 	pool: is.number,
 	busy: is.number,
@@ -38,7 +38,12 @@ export const dependencyChanged = factName("web.dependency", {
 	attempts: is.number,
 	failed: is.number,
 	refused: is.number,
-});
+};
+export const dependencyChanged = factName("web.dependency", dependencyState);
 
 /** The defaults of the settings that the drawing needs too. */
 export const webDefaults = { meanWork: "4ms", items: 100, callTimeout: "500ms" } as const;
+
+/** The fields of `inspect()` that stories read. */
+export const serverInspection = {
+workers: is.number, working: is.number, waiting: is.number, queueLimit: is.number, dependencies: is.optional(is.list(dependencyState)) };

@@ -1,4 +1,5 @@
 /** Why a web server refuses a request or answers it too late. Pure. */
+import { serverInspection } from "./fact-names.ts";
 import { pluralise } from "../../shared/plural.ts";
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { Scene, Storyteller, Tale, Telling } from "../../shared/story/storyteller.ts";
@@ -35,10 +36,10 @@ function* explainOverload(scene: Scene): Telling<Tale | null> {
 		(isAnswered ? "cpuUs" in fieldsOf(reply) : !isComputing(scene, node, atUs))
 	)
 		return null;
-	const { waiting, workers, queueLimit } = inspected(yield atUs, node, "web-server");
-	if (typeof waiting !== "number" || typeof workers !== "number" || (!isAnswered && waiting <= workers)) return null;
+	const { waiting, workers, queueLimit = 0 } = inspected(yield atUs, { node, service: "web-server" }, serverInspection);
+	if (waiting === undefined || workers === undefined || (!isAnswered && waiting <= workers)) return null;
 	const room =
-		queueLimit === 0 ? "has no queue" : `its queue has room for only ${pluralise(Number(queueLimit), "request")}`;
+		queueLimit === 0 ? "has no queue" : `its queue has room for only ${pluralise(queueLimit, "request")}`;
 	const reason = isAnswered
 		? {
 				code: "web.queueFull",

@@ -14,16 +14,8 @@
  *
  * @source Google, Site Reliability Engineering, chapter 20 (the lame duck state)
  */
-import type {
-	Inspection,
-	Message,
-	NodeContext,
-	PlainValue,
-	Service,
-	ServiceDefinition,
-	Signal,
-	Task,
-} from "../../core/node-api.ts";
+import type { Inspected } from "../common/inspection.ts";
+import type { Message, NodeContext, PlainValue, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
 import { asMap } from "../../shared/encoding/plain-value.ts";
 import { formatDrainAnswer } from "../../shared/events/recorded-texts.ts";
 import type { FactValue } from "../../shared/fact.ts";
@@ -52,7 +44,7 @@ import { Application } from "./application.ts";
 import { withDatabase } from "./call-settings.ts";
 import { readWebServerConfig, type WebServerConfig, webServerSettings } from "./config.ts";
 import { breakerTimer, callSpan, poolTimer, retryTimer } from "./dependency.ts";
-import { dependencyChanged, queueChanged, replyRemembered, workersChanged } from "./fact-names.ts";
+import { dependencyChanged, queueChanged, replyRemembered, workersChanged, type serverInspection } from "./fact-names.ts";
 
 const retryAfterUs = 1_000_000;
 /** A worker that waits for a call needs no core, so such a server has many. */
@@ -206,7 +198,7 @@ class WebServer {
 		this.#ctx.reply(message, response);
 	}
 
-	inspect(): Inspection {
+	inspect(): Inspected<typeof serverInspection> {
 		return {
 			draining: this.#isDraining,
 			workers: this.#workers,

@@ -4,7 +4,9 @@
  * discard the algorithm's state and begin a new epoch. A member resumes only when it has heard from all others in that
  * epoch, so nothing of an earlier one is still in use, and the group stays blocked while a member is unreachable.
  */
+
 import type { Message, NodeContext, PlainValue, Service, Task } from "../../../core/node-api.ts";
+import { is, type SchemaType } from "../../../shared/encoding/value-schema.ts";
 import { usPerSecond } from "../../../shared/units.ts";
 import type { Group } from "./group.ts";
 
@@ -26,6 +28,9 @@ export interface RecoveryPort {
 	/** All members have reset. */
 	resume(): void;
 }
+
+/** The fields of `inspect()` that stories read. */
+export const recoveryInspection = { recoveryWaitsFor: is.optional(is.list(is.string)) };
 
 export class Recovery {
 	readonly #ctx: NodeContext;
@@ -52,7 +57,7 @@ export class Recovery {
 		return this.#awaited.size === 0;
 	}
 
-	inspect(): { readonly recoveryWaitsFor?: readonly string[] } {
+	inspect(): SchemaType<typeof recoveryInspection> {
 		return this.isReady ? {} : { recoveryWaitsFor: [...this.#awaited] };
 	}
 
