@@ -52,3 +52,6 @@ export const followersProgress = factName(
  * own clock.
  */
 export const leaderSilent = factName("raft.waiting", is.union({ inUs: is.number }, { gone: is.literal(true) }));
+
+/** The one service that runs a Raft server. */
+export const storeServiceName = "store";

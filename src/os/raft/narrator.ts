@@ -10,8 +10,7 @@ import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
-import { storeServiceName } from "../store/store.ts";
-import { leaderElected, serverState } from "./fact-names.ts";
+import { leaderElected, serverState, storeServiceName } from "./fact-names.ts";
 import { majorityOf } from "./safety.ts";
 
 type ServerState = FactValue<typeof serverState>;

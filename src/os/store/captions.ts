@@ -5,11 +5,11 @@ import { selectFacts } from "../../shared/view/members.ts";
 import { leadershipCaptionStrings } from "../../shared/view/strings.ts";
 import type { Caption, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
 import { leaderElected } from "../raft/fact-names.ts";
-import { explainLeadership, type Leadership } from "./view/leadership.ts";
-import { findLeader, raftFacts, readServerRows, type ServerRow } from "./view/model.ts";
-import { outline } from "./view/outline.ts";
-import { readLogs } from "./view/shelves.ts";
-import { raftCaptionStrings } from "./view/strings.ts";
+import { explainLeadership, type Leadership } from "../raft/view/leadership.ts";
+import { findLeader, raftFacts, readServerRows, type ServerRow } from "../raft/view/model.ts";
+import { outline } from "../raft/view/outline.ts";
+import { readLogs } from "../raft/view/shelves.ts";
+import { raftCaptionStrings } from "../raft/view/strings.ts";
 
 export { profiles } from "./profile.ts";
 

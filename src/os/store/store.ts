@@ -5,6 +5,7 @@
  * Changes go through Raft's log. Reads do not; before a read, the server makes sure that it is still the leader (thesis
  * 6.4). Other servers answer with the name of the leader.
  */
+import { storeServiceName } from "../raft/fact-names.ts";
 import type {
 	Inspection,
 	Message,
@@ -35,7 +36,6 @@ import { storeInvariants } from "./invariants.ts";
 import { KeyValue } from "./key-value.ts";
 import { readRequestError, runRequestError } from "./validate.ts";
 
-export const storeServiceName = "store";
 const serveSpan = "store.serve";
 
 class Store {

@@ -1,8 +1,8 @@
 /** The Raft view's explanations in real runs, compared with what the servers do next. */
 import { expect, test } from "vitest";
-import { explainLeadership } from "../../../src/os/store/view/leadership.ts";
-import { findLeader, readServerRows } from "../../../src/os/store/view/model.ts";
-import { explainVacancy } from "../../../src/os/store/view/no-leader.ts";
+import { explainLeadership } from "../../../src/os/raft/view/leadership.ts";
+import { findLeader, readServerRows } from "../../../src/os/raft/view/model.ts";
+import { explainVacancy } from "../../../src/os/raft/view/no-leader.ts";
 import { buildLogModel } from "../../../src/renderer/views/raft/drawing-model.ts";
 import { labPlan } from "../../support/lab-run.ts";
 import { type Props, type Run, restart, runUntil, separate, start } from "./view-run.ts";

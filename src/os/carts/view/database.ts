@@ -7,8 +7,8 @@ import { findSeparations } from "../../../shared/view/reachability.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import { roleChanged, serverService } from "../../database/fact-names.ts";
 import { leaderSilent, logRecovered, serverState } from "../../raft/fact-names.ts";
-import { explainLeadership } from "../../store/view/leadership.ts";
-import { findLeader, hasQuorumInReach, readServerRows } from "../../store/view/model.ts";
+import { explainLeadership } from "../../raft/view/leadership.ts";
+import { findLeader, hasQuorumInReach, readServerRows } from "../../raft/view/model.ts";
 
 /** Enough to tell who leads and who votes; the logs are left out. */
 export const databaseFacts = [serverState, logRecovered, leaderSilent, roleChanged];

@@ -1,13 +1,13 @@
 /** View model for the replicated log lesson drawing: the term and state of each entry on each server. Pure. */
 
-import { explainLeadership } from "../../../os/store/view/leadership.ts";
+import { explainLeadership } from "../../../os/raft/view/leadership.ts";
 import {
 	findLeader,
 	hasQuorumInReach,
 	raftFacts,
 	readServerRows,
 	type ServerRow,
-} from "../../../os/store/view/model.ts";
+} from "../../../os/raft/view/model.ts";
 import { listMembers } from "../../../shared/view/members.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 

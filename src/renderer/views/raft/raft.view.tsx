@@ -4,7 +4,7 @@
  */
 
 import { type CSSProperties, Fragment, type ReactElement } from "react";
-import { raftStrings as labels } from "../../../os/store/view/strings.ts";
+import { raftStrings as labels } from "../../../os/raft/view/strings.ts";
 import { Partition } from "../../../shared/network/partition.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
@@ -12,8 +12,8 @@ import { EmptyView } from "../parts/EmptyView.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { LogDrawing } from "./LogDrawing.tsx";
 import "./raft.css";
-import { explainLeadership, type Leadership } from "../../../os/store/view/leadership.ts";
-import { raftFacts, readServerRows, type ServerRow } from "../../../os/store/view/model.ts";
+import { explainLeadership, type Leadership } from "../../../os/raft/view/leadership.ts";
+import { raftFacts, readServerRows, type ServerRow } from "../../../os/raft/view/model.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import { FactLink, highlightClass, useHighlight } from "../parts/FactLink.tsx";
 import { memoRow } from "../parts/memo-row.ts";

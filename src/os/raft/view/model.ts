@@ -20,7 +20,7 @@ import {
 	logRecovered,
 	serverState,
 	snapshotInstalled,
-} from "../../raft/fact-names.ts";
+} from "../fact-names.ts";
 import { findNoVoteReason, isDegraded, type NoVoteReason } from "./voters.ts";
 
 export const raftFacts = [
