@@ -6,12 +6,12 @@ import type { Narration, Narrator, Source } from "../../shared/overview/narratio
 import type { Clause } from "../../shared/overview/reason-list.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { listText } from "../../shared/overview/turning-point-text.ts";
-import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { leaderElected, serverState, storeServiceName } from "./fact-names.ts";
 import { majorityOf } from "./safety.ts";
+import { countVotesInReach, readVotingRules } from "./view/electorate.ts";
 
 type ServerState = FactValue<typeof serverState>;
 
@@ -59,7 +59,7 @@ class RaftNarration {
 		const [first] = this.#servers;
 		if (first === undefined || this.#mayHaveNewVoters) return null;
 		const voters = this.#votersOf(first);
-		const quorum = Number(this.#settingOf(first, "quorum") ?? 0) || majorityOf(voters.length);
+		const quorum = readVotingRules(this.#run.plan, first).quorum ?? majorityOf(voters.length);
 		const canWin = (server: number): boolean =>
 			!this.#isSilent(server, { observer: server }) && this.#reachOf(server) >= quorum;
 		if (quorum > voters.length || this.#servers.some(canWin)) return null;
@@ -185,8 +185,8 @@ class RaftNarration {
 
 	/** The number of voters that can answer a server, itself included. */
 	#reachOf(observer: number): number {
-		const others = this.#votersOf(observer).filter((server) => server !== observer);
-		return 1 + others.filter((server) => !this.#isSilent(server, { observer })).length;
+		const voters = [...new Set([observer, ...this.#votersOf(observer)])];
+		return countVotesInReach({ voters, canAnswer: ({ to }) => !this.#isSilent(to, { observer }) }, observer);
 	}
 
 	#isSilent(server: number, { observer }: { readonly observer: number }): boolean {
@@ -195,19 +195,13 @@ class RaftNarration {
 
 	/** A lab can set any quorum, and only the smallest number above half is "a majority". */
 	#quorumWord(server: number): "majority" | "quorum" {
-		const quorum = Number(this.#settingOf(server, "quorum") ?? 0);
-		return quorum === 0 || quorum === majorityOf(this.#votersOf(server).length) ? "majority" : "quorum";
-	}
-
-	#settingOf(server: number, key: "voters" | "quorum"): unknown {
-		const { config } = this.#run.plan.nodes[server]?.services.find(({ service }) => service === storeServiceName) ?? {};
-		return (config as { readonly [key: string]: unknown } | null | undefined)?.[key];
+		const { quorum } = readVotingRules(this.#run.plan, server);
+		return quorum === null || quorum === majorityOf(this.#votersOf(server).length) ? "majority" : "quorum";
 	}
 
 	#votersOf(server: number): readonly number[] {
-		const names = this.#settingOf(server, "voters");
-		if (this.#mayHaveNewVoters || !Array.isArray(names) || names.length === 0) return this.#servers;
-		return names.flatMap((name) => planIndexOf(this.#run.plan).nodesMatching(String(name)));
+		const { voters } = readVotingRules(this.#run.plan, server);
+		return voters === null || this.#mayHaveNewVoters ? this.#servers : voters;
 	}
 
 	#reachText(reachable: number, quorum: number): string {

@@ -1,4 +1,5 @@
 /** Why a Raft group cannot serve a request, and the words for its messages. Pure. */
+
 import { is, matchesSchema, type SchemaType } from "../../shared/encoding/value-schema.ts";
 import { pluralise } from "../../shared/plural.ts";
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
@@ -12,7 +13,17 @@ import type {
 	Telling,
 } from "../../shared/story/storyteller.ts";
 import { usPerSecond } from "../../shared/units.ts";
-import { fieldsOf, hasArrived, haveSameFaults, listIn, reasonAt, secondsBefore, serversText, silenceClause } from "../common/story.ts";
+import {
+	fieldsOf,
+	hasArrived,
+	haveSameFaults,
+	listIn,
+	reasonAt,
+	secondsBefore,
+	serversText,
+	silenceClause,
+} from "../common/story.ts";
+import { countVotesInReach } from "./view/electorate.ts";
 
 const serverSchema = {
 	role: is.string,
@@ -114,12 +125,11 @@ interface Moment {
 	readonly servers: readonly Server[];
 }
 
-/** The voters with which a server can exchange messages, including itself. */
-function reachOf({ scene, atUs, servers }: Moment, { name: from, members }: Server): readonly Server[] {
-	return servers.filter(
-		({ name: to, hasLostDisk }) =>
-			members.voters.includes(to) && !hasLostDisk && (to === from || silenceClause(scene, { from, to }, atUs) === null),
+function reachOf({ scene, atUs, servers }: Moment, { name: from, members }: Server): number {
+	const voters = servers.flatMap(({ name, hasLostDisk }) =>
+		members.voters.includes(name) && !hasLostDisk ? name : [],
 	);
+	return countVotesInReach({ voters, canAnswer: (way) => silenceClause(scene, way, atUs) === null }, from);
 }
 
 function wipedOf({ servers }: Moment): Pick<Tale, "reasons" | "notes"> {
@@ -137,7 +147,7 @@ function cannotCommit(moment: Moment, leader: Server): GroupTale {
 		.messages(secondsBefore(atUs, 1), "raft.append")
 		.filter((one) => one.from === name && (one.endUs === null ? one.fate === "held" : one.endUs <= atUs));
 	const latest = [...Map.groupBy(sent, ({ to }) => to).values()].flatMap((all) => all.slice(-1));
-	const reach = reachOf(moment, leader).length;
+	const reach = reachOf(moment, leader);
 	const detail = `it needs ${quorum} servers, and reaches only ${reach === 1 ? "itself" : `${reach}, counting itself`}.`;
 	const { reasons, notes = [] } = wipedOf(moment);
 	return {
@@ -211,13 +221,13 @@ export function* whyNoService(
 	}
 	const reached = asked.flatMap((name) => running.find((server) => server.name === name) ?? []);
 	const leaders = running.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
-	const able = leaders.filter((leader) => reachOf(moment, leader).length >= leader.quorum);
+	const able = leaders.filter((leader) => reachOf(moment, leader) >= leader.quorum);
 	if (able.some(({ name: to }) => client === null || silenceClause(scene, { from: client, to }, atUs) === null))
 		return null;
 	const [working] = able;
 	const concerned = [...new Set([...reached, ...(working === undefined ? running : [])])];
 	const stranded = concerned.find((server) => server !== working && leaders.includes(server));
-	if (stranded?.members.voters.includes(stranded.name) && reachOf(moment, stranded).length < stranded.quorum)
+	if (stranded?.members.voters.includes(stranded.name) && reachOf(moment, stranded) < stranded.quorum)
 		return cannotCommit(moment, stranded);
 	const election = yield* lostElection(
 		moment,

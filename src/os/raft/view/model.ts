@@ -21,6 +21,7 @@ import {
 	serverState,
 	snapshotInstalled,
 } from "../fact-names.ts";
+import { countVotesInReach, type Electorate } from "./electorate.ts";
 import { findNoVoteReason, isDegraded, type NoVoteReason } from "./voters.ts";
 
 export const raftFacts = [
@@ -127,13 +128,16 @@ export function readServerRows(props: ModelInput): readonly ServerRow[] {
 			isDegraded: isDegraded(props, node, nodes),
 		};
 	});
-	const voters = new Set(rows.filter(({ noVoteReason }) => noVoteReason === null).map(({ node }) => node));
+	const electorate: Electorate<ServerRow> = {
+		voters: rows.filter(({ noVoteReason }) => noVoteReason === null),
+		canAnswer: ({ from, to }) => from.reachedNodes.includes(to.node),
+	};
 	const leader = findLeader(rows);
 	const longest = Math.max(0, ...rows.map(({ lastIndex }) => lastIndex));
 	return rows.map(
 		(row): ServerRow => ({
 			...row,
-			votesInReach: row.status === "up" ? row.reachedNodes.filter((node) => voters.has(node)).length : 0,
+			votesInReach: row.status === "up" ? countVotesInReach(electorate, row) : 0,
 			entriesBehind: longest - row.lastIndex,
 			lastCommitted: findLastCommitted(row, rows, serverFacts),
 			progress: leader === undefined ? null : progressOf(row, leader, serverFacts.get(leader.node)?.progress),

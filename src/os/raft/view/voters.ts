@@ -2,12 +2,13 @@
  * Which Raft servers have a vote, and what hinders them. No fact names the voters, so they are derived from the lab's
  * settings, the disk wipes and the servers' behaviour. Pure.
  */
-import { getFieldByPath } from "../../../shared/check/fact-fields.ts";
+
 import { hasSlowDisk } from "../../../shared/events/node-faults.ts";
 import { type LinkOverrides, linkDirections } from "../../../shared/events/snapshot.ts";
 import type { LinkModel } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
+import { readVotingRules } from "./electorate.ts";
 
 type ClusterProps = Pick<ViewProps, "plan" | "cluster">;
 
@@ -27,11 +28,8 @@ export function findNoVoteReason(
 	const { hardware, restartedUs = 0 } = cluster?.nodes[node] ?? {};
 	// A running server keeps its state in memory, so a wipe takes effect at the next start.
 	if (hardware?.wiped !== undefined && hardware.wiped.firstUs <= restartedUs) return "wiped";
-	const config = plan.nodes[node]?.services.find(({ service }) => service === "store")?.config;
-	const patterns = getFieldByPath(config ?? null, "voters");
-	if (!Array.isArray(patterns) || patterns.length === 0) return null;
-	const { nodesMatching } = planIndexOf(plan);
-	return patterns.some((pattern) => nodesMatching(String(pattern)).includes(node)) ? null : "notVoter";
+	const { voters } = readVotingRules(plan, node);
+	return voters === null || voters.includes(node) ? null : "notVoter";
 }
 
 /** Whether a command has slowed the server's CPU or disk, or made a link towards the other servers slow or lossy. */
