@@ -32,6 +32,7 @@ export { descriptor as search } from "./search/descriptor.ts";
 export { descriptor as shell } from "./shell/descriptor.ts";
 export { descriptor as snapshot } from "./snapshot/descriptor.ts";
 export { descriptor as store } from "./store/descriptor.ts";
+export { descriptor as storeLoad } from "./store-load/descriptor.ts";
 export { descriptor as tickets } from "./tickets/descriptor.ts";
 export { descriptor as timeSync } from "./time-sync/descriptor.ts";
 export { descriptor as webServer } from "./web-server/descriptor.ts";

@@ -36,6 +36,7 @@ export * as search from "./search/captions.ts";
 export * as shell from "./shell/captions.ts";
 export * as snapshot from "./snapshot/captions.ts";
 export * as store from "./store/captions.ts";
+export * as storeLoad from "./store-load/profile.ts";
 export * as tickets from "./tickets/captions.ts";
 export * as timeSync from "./time-sync/profile.ts";
 export * as webServer from "./web-server/captions.ts";

@@ -2,8 +2,10 @@
  * A test service that dumps the shared database: `ask probe "job/ effect/"` returns all entries with these key prefixes
  * as JSON.
  */
+
 import type { ServiceDefinition, Task } from "../../src/core/node-api.ts";
-import { StoreClient, storeClientNames } from "../../src/os/store/client.ts";
+import { StoreClient } from "../../src/os/database/store-client.ts";
+import { storeClientNames } from "../../src/os/store/client-names.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
 import { service } from "./tiny-plan.ts";
 

@@ -2,8 +2,8 @@
 import type { InvariantResult } from "../../src/core/invariants.ts";
 import type { Kernel } from "../../src/core/kernel.ts";
 import type { EventObserver } from "../../src/core/log-sink.ts";
-import { storeLoadDefinition } from "../../src/os/store/load-generator.ts";
 import { storeDefinition } from "../../src/os/store/store.ts";
+import { storeLoadDefinition } from "../../src/os/store-load/load-generator.ts";
 import type { PlainValue } from "../../src/shared/codec.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
 import { runWithInvariants } from "./checked-run.ts";

@@ -4,9 +4,6 @@ import { factName } from "../../shared/fact.ts";
 
 export const cacheService = "cache";
 
-/** Both invariants assume that the database never returns an old version. */
-export const cacheGuarantees: readonly string[] = ["cache.freshReads", "cache.boundedStaleness"];
-
 /** The version of an item that has never been written. */
 export const firstVersion = 1;
 

@@ -4,6 +4,7 @@
  *
  * Must not know: that there is a balancer, or that there are other servers.
  */
+
 import type {
 	Inspection,
 	Message,
@@ -25,8 +26,9 @@ import {
 	isHttpRequest,
 	requestMessage,
 } from "../common/http/contract.ts";
-import { eitherStore, storeClientNames } from "../store/client.ts";
-import { hasShortPatience } from "../store/client-versions.ts";
+import { eitherStore } from "../database/store-client.ts";
+import { hasShortPatience } from "../database/store-client-versions.ts";
+import { storeClientNames } from "../store/client-names.ts";
 import { type CartResult, type CartStorage, type Change, DatabaseCarts, MemoryCarts } from "./cart-storage.ts";
 import { type CartContent, cartPath, isCartRequest, withItem, withoutItem } from "./contract.ts";
 import { cartKept, cartShelf } from "./fact-names.ts";

@@ -6,7 +6,7 @@
  * time: `compare-and-set` detects this and starts again, `last-writer-wins` overwrites the other change.
  */
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
-import { StoreClient, type StoreResult } from "../store/client.ts";
+import { StoreClient, type StoreResult } from "../database/store-client.ts";
 import type { Condition, Versioned } from "../store/contract.ts";
 import { isTexts, itemsMax } from "./contract.ts";
 

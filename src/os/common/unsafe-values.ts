@@ -23,3 +23,6 @@ export function minority(key: string): UnsafeSetting {
 		safeValue: (config, nodeCount) => (config[key] !== 0 && 2 * Number(config[key]) <= nodeCount ? 0 : null),
 	};
 }
+
+/** Both of the cache's invariants assume that the database never returns an old version. */
+export const cacheGuarantees: readonly string[] = ["cache.freshReads", "cache.boundedStaleness"];

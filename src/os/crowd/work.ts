@@ -2,8 +2,8 @@
 
 import type { WorkDeclaration } from "../../shared/overview/work.ts";
 import { usPerSecond } from "../../shared/units.ts";
+import { dependencyChanged } from "../common/fact-names.ts";
 import { declareSpans } from "../common/work.ts";
-import { dependencyChanged } from "../web-server/fact-names.ts";
 import { visitSpan } from "./crowd.ts";
 
 const statusTexts: ReadonlyMap<unknown, string> = new Map([

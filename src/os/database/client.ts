@@ -4,11 +4,11 @@ import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { endlessSetting } from "../common/config/endless.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
-import { StoreClient } from "../store/client.ts";
-import { recordRequest, storeRegister } from "../store/recorded-request.ts";
+import { recordRequest } from "../store/recorded-request.ts";
 import { onOff } from "./config.ts";
 import { primaryReads } from "./connection.ts";
 import { clientService, keyMissing, keysAudited, requestEnded, serverService } from "./fact-names.ts";
+import { StoreClient, storeRegister } from "./store-client.ts";
 
 export const periodTimer = "db-client.period";
 export const readSpan = "db-client.read";

@@ -1,9 +1,10 @@
 /** A key-value database with a primary and replicas for each shard: the definitions of its three services. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { NamedNode } from "../../shared/lab/lab-context.ts";
 import { listInstances } from "../../shared/plan/plan.ts";
 import { endlessConfig } from "../common/config/endless.ts";
-import { storeClientNames } from "../store/client.ts";
+import { storeClientNames } from "../store/client-names.ts";
 import { answerReceived, requestSent } from "../store/fact-names.ts";
 import {
 	Client,

@@ -3,9 +3,8 @@
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
 import type { ServiceDescriptor, UnsafeSetting } from "../../shared/service/descriptor.ts";
-import { cacheGuarantees } from "../cache/fact-names.ts";
 import { disksSurvive } from "../common/fault-groups.ts";
-import { choice, switchedOff } from "../common/unsafe-values.ts";
+import { cacheGuarantees, choice, switchedOff } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { clientDefinition, monitorDefinition, serverDefinition } from "./database.ts";
 import { clientService } from "./fact-names.ts";

@@ -1,9 +1,11 @@
 /** One shard: acknowledgements, failover, catching up, and what reads see. */
+
 import { describe, expect, test } from "vitest";
 import { type Config, DatabaseRun, type DatabaseSetup, safeSettings } from "../../../test/support/database-run.ts";
 import type { NodeContext, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { StoreClient, storeClientNames } from "../store/client.ts";
+import { storeClientNames } from "../store/client-names.ts";
 import { entriesDropped, fullCopy, logChanged, viewStored, writeAcknowledged } from "./fact-names.ts";
+import { StoreClient } from "./store-client.ts";
 
 const writer = { writer: { period: "100ms", readRatio: 0 } };
 const asked = { ann: { period: "0us" } };

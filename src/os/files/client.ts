@@ -6,9 +6,11 @@
  * `store`, `files-steward` and `files-blocks`. The client sends its requests to the store and the block servers; there
  * is no separate name server that could fail.
  */
+
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import { contentSum } from "../common/content.ts";
-import { StoreClient, storeClientNames } from "../store/client.ts";
+import { StoreClient } from "../database/store-client.ts";
+import { storeClientNames } from "../store/client-names.ts";
 import { rangeLimitMax } from "../store/contract.ts";
 import { type Cluster, ClusterView } from "./client/cluster-view.ts";
 import { FileReader, readBlocks } from "./client/open-file.ts";

@@ -111,3 +111,6 @@ export const allFilesFacts: readonly string[] = [
 	openingBegun,
 	openingEnded,
 ];
+
+/** Where the job service keeps its checkpoints. */
+export const checkpointFolder = "jobs/";

@@ -6,8 +6,7 @@ import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Source, Telling } from "../../shared/overview/narration.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
-import { checkpointFolder } from "../jobs/checkpoints.ts";
-import { changeBegun, changeEnded, copiesFound, copyHarmed, copyHeld } from "./fact-names.ts";
+import { changeBegun, changeEnded, checkpointFolder, copiesFound, copyHarmed, copyHeld } from "./fact-names.ts";
 import { parsePart } from "./records.ts";
 
 interface Replica {

@@ -5,9 +5,8 @@ import type { Narration, Narrator, Telling } from "../../shared/overview/narrati
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { usPerSecond } from "../../shared/units.ts";
-import { checkpointFolder } from "../jobs/checkpoints.ts";
 import { blocksServiceName, stewardServiceName } from "./blocks/block-server.ts";
-import { blockStated } from "./fact-names.ts";
+import { blockStated, checkpointFolder } from "./fact-names.ts";
 import { FileLossNarration } from "./loss-narration.ts";
 
 type Health = Extract<FactValue<typeof blockStated>, { readonly path: string }>;

@@ -7,7 +7,7 @@ import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { contentFor } from "../common/content.ts";
-import { hasShortPatience } from "../store/client-versions.ts";
+import { hasShortPatience } from "../database/store-client-versions.ts";
 import { FilesClient, filesClientNames } from "./client.ts";
 import type { FilesResult } from "./contract.ts";
 

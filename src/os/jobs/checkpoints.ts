@@ -4,11 +4,13 @@
  * before the job's record contains it, or before it has removed the previous one. All nodes can recognise them by name
  * and remove them.
  */
+
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
 import { decode, encode } from "../../shared/codec.ts";
+import type { StoreClient } from "../database/store-client.ts";
 import { blocksServiceName } from "../files/blocks/block-server.ts";
 import { FilesClient, filesClientNames } from "../files/client.ts";
-import type { StoreClient } from "../store/client.ts";
+import { checkpointFolder } from "../files/fact-names.ts";
 import { isOver, type JobRecord } from "./records.ts";
 
 /** To add to the `names` of every service that uses checkpoints. */
@@ -16,7 +18,6 @@ export const checkpointNames: readonly string[] = filesClientNames;
 
 /** A job waits no longer than this for a checkpoint; it then continues without it. */
 const patienceUs = 3_000_000;
-export const checkpointFolder = "jobs/";
 const listMax = 200;
 
 /** `gone`: there is no such checkpoint, or it is lost. `later`: it is not available now. */

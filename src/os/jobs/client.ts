@@ -5,7 +5,7 @@
 
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import { required } from "../../shared/errors.ts";
-import type { StoreClient } from "../store/client.ts";
+import type { StoreClient } from "../database/store-client.ts";
 import { newMessage, pollUs, type StatusReply, statusMessage, workerServiceName } from "./contract.ts";
 import { answerReceived, jobRecorded } from "./fact-names.ts";
 import { programs } from "./programs.ts";

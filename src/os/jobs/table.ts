@@ -3,7 +3,7 @@
  * conflicting changes only one succeeds.
  */
 import type { PlainValue, Task } from "../../core/node-api.ts";
-import type { StoreClient } from "../store/client.ts";
+import type { StoreClient } from "../database/store-client.ts";
 import type { Operation } from "../store/contract.ts";
 import { effectKey, type JobRecord, jobKey, putJob, unchanged, type VersionedJob, versionedJobOf } from "./records.ts";
 

@@ -5,9 +5,10 @@
  *
  * Must not know: who receives the answers.
  */
-import type { Inspected } from "../common/inspection.ts";
+
 import type { Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { StoreClient } from "../store/client.ts";
+import type { Inspected } from "../common/inspection.ts";
+import { StoreClient } from "../database/store-client.ts";
 import { checkpointNames, checkpointsOf, sweepCheckpoints } from "./checkpoints.ts";
 import { readWorkerConfig, type WorkerConfig, workerSettings } from "./config.ts";
 import { isJobRequest, newMessage, pollUs, type StatusReply, statusMessage, workerServiceName } from "./contract.ts";

@@ -1,11 +1,12 @@
 /** A queue whose messages are in the database with a primary: the definitions of its two services. */
+
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { NamedNode } from "../../shared/lab/lab-context.ts";
 import type { ServiceNeeds } from "../../shared/lab/service-needs.ts";
 import { requestMessage } from "../common/http/contract.ts";
 import { entryAppended, serverService } from "../database/fact-names.ts";
-import { storeClientNames } from "../store/client.ts";
-import { hasSeveralDatabaseServers } from "../store/client-versions.ts";
+import { hasSeveralDatabaseServers } from "../database/store-client-versions.ts";
+import { storeClientNames } from "../store/client-names.ts";
 import { Broker, deadMeasure, pollTimer, visibilityTimer, waitingMeasure } from "./broker.ts";
 import {
 	type QueueConfig,

@@ -5,7 +5,7 @@
  */
 import type { NodeContext, Signal, Task } from "../../core/node-api.ts";
 import { primaryReads } from "../database/connection.ts";
-import { StoreClient } from "../store/client.ts";
+import { StoreClient } from "../database/store-client.ts";
 import type { Versioned } from "../store/contract.ts";
 import type { QueueConfig } from "./config.ts";
 import type { Delivery } from "./contract.ts";

@@ -9,7 +9,7 @@ import type { NodeContext, Service, Task } from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import { Upstream } from "../common/http/upstream.ts";
 import { primaryReads } from "../database/connection.ts";
-import { StoreClient } from "../store/client.ts";
+import { StoreClient } from "../database/store-client.ts";
 import type { WorkerConfig } from "./config.ts";
 import {
 	type Acknowledgement,

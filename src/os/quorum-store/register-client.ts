@@ -2,15 +2,17 @@
  * A client that reads and writes one key, in the quorum store or through `StoreClient`. It publishes the history of its
  * requests, which the checker of the Raft store judges, so that the guarantees of the stores can be compared.
  */
+
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { listInstances } from "../../shared/plan/plan.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
-import { StoreClient, storeClientNames } from "../store/client.ts";
+import { StoreClient, storeRegister } from "../database/store-client.ts";
+import { storeClientNames } from "../store/client-names.ts";
 import { answerReceived, requestSent } from "../store/fact-names.ts";
 import { Linearizable } from "../store/invariants.ts";
-import { type Register, recordRequest, storeRegister } from "../store/recorded-request.ts";
+import { type Register, recordRequest } from "../store/recorded-request.ts";
 import { type GetAnswer, getMessage, type PutRequest, putMessage } from "./contract.ts";
 import { reconcile } from "./versions.ts";
 

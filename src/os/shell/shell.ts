@@ -5,19 +5,21 @@
  *
  * Must not know: which nodes there are, and where files are stored.
  */
+
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { cartClientNames, defaultShopTargets } from "../carts/client.ts";
 import { endlessConfig, endlessSetting } from "../common/config/endless.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
+import { StoreClient } from "../database/store-client.ts";
+import { hasShortPatience } from "../database/store-client-versions.ts";
 import { playerClientNames } from "../edge/player-client.ts";
 import { blocksServiceName } from "../files/blocks/block-server.ts";
 import { filesClientNames } from "../files/client.ts";
-import { checkpointFolder } from "../jobs/checkpoints.ts";
+import { checkpointFolder } from "../files/fact-names.ts";
 import { JobsClient, jobsClientNames } from "../jobs/client.ts";
-import { StoreClient, storeClientNames } from "../store/client.ts";
-import { hasShortPatience } from "../store/client-versions.ts";
+import { storeClientNames } from "../store/client-names.ts";
 import { BlockFiles } from "./block-files.ts";
 import { type Answer, bad, type Command, good } from "./command.ts";
 import { helpOf, helpText, parseLine } from "./command-line.ts";

@@ -1,4 +1,4 @@
-/** Describes `store` and `store-load` to the rest of Quorate. Node threads never load it. */
+/** Describes `store` to the rest of Quorate. Node threads never load it. */
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import { judgedByKind } from "../../shared/projection/traffic/request-rule.ts";
@@ -8,11 +8,9 @@ import { choice, minority, switchedOff } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { raftNarrator } from "../raft/narrator.ts";
 import { openMessage, readMessage, runMessage } from "./contract.ts";
-import { storeLoadDefinition } from "./load-generator.ts";
 import { profiles } from "./profile.ts";
 import { storeDefinition } from "./store.ts";
 import { storeStoryteller } from "./story.ts";
-import { storeLoadWork } from "./work.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,
@@ -35,13 +33,6 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				{ ...choice("reads", { unsafe: "lease", safe: "index" }), givesUp: ["store.linearizable"], under: ["drift"] },
 			],
 			protectiveSettings: [switchedOff("preVote"), switchedOff("stickiness"), switchedOff("checkQuorum")],
-		},
-		"store-load": {
-			definition: storeLoadDefinition,
-			narrator: { silentBecause: "its work tells how its requests fare" },
-			work: storeLoadWork,
-			unsafeSettings: [],
-			protectiveSettings: [],
 		},
 	},
 	faultModels: {

@@ -1,11 +1,11 @@
-/** The words, measures and recipe of `store` and `store-load`. Data only: the window loads it. */
+/** The words, measures and recipe of `store`. Data only: the window loads it. */
 import type { ServiceProfiles } from "../../shared/service/profile.ts";
 import { holds, type Member, noErrors, type ReadyPart } from "../../shared/service/recipe.ts";
 import { leaderElected, serverState } from "../raft/fact-names.ts";
 
 export const raftServers: Member = { stem: "raft", count: 3, role: "database", services: [{ service: "store" }] };
 
-const raftCluster: ReadyPart = {
+export const raftCluster: ReadyPart = {
 	id: "raft-cluster",
 	rank: 1,
 	title: "Raft cluster",
@@ -65,20 +65,5 @@ export const profiles = {
 		timers: [{ name: "raft.clock", label: "election timeout", leaderLabel: "heartbeat" }],
 		traffic: { members: "peers", routineNames: ["raft.append", "raft.appendReply"] },
 		view: "raft",
-	},
-	"store-load": {
-		title: "Raft client",
-		category: "replication",
-		workloadSettings: "all",
-		keywords: ["database", "load generator", "workload", "linearizability"],
-		summary: "Clients that write, read and swap keys of the store, and record the answers.",
-		measures: {
-			spans: [
-				{ name: "store-load.request", one: "store request", many: "store requests", canFail: true, isRequest: true },
-			],
-		},
-		recipe: raftCluster,
-		traffic: { calls: [{ service: "store", orElse: "db-server" }], rate: { setting: "think", default: "20ms" } },
-		view: null,
 	},
 } satisfies ServiceProfiles;

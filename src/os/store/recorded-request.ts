@@ -1,6 +1,5 @@
 /** Reads and writes of one key that are published as a history, for the checks of consistency. */
 import type { NodeContext, Task } from "../../core/node-api.ts";
-import type { StoreClient } from "./client.ts";
 import { answerReceived, requestSent } from "./fact-names.ts";
 
 export interface Register {
@@ -8,19 +7,6 @@ export interface Register {
 	read(): Task<string | null | undefined>;
 	/** @returns false if the write was not acknowledged; it may still take effect */
 	write(value: string): Task<boolean>;
-}
-
-export function storeRegister(store: StoreClient, key: string): Register {
-	return {
-		*read() {
-			const result = yield* store.get(key);
-			if (!result.ok) return undefined;
-			return result.value === null ? null : String(result.value.value);
-		},
-		*write(value) {
-			return (yield* store.put(key, value)).ok;
-		},
-	};
 }
 
 interface Request {

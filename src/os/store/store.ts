@@ -5,7 +5,7 @@
  * Changes go through Raft's log. Reads do not; before a read, the server makes sure that it is still the leader (thesis
  * 6.4). Other servers answer with the name of the leader.
  */
-import { storeServiceName } from "../raft/fact-names.ts";
+
 import type {
 	Inspection,
 	Message,
@@ -15,10 +15,11 @@ import type {
 	ServiceDefinition,
 	Task,
 } from "../../core/node-api.ts";
+import { storeServiceName } from "../raft/fact-names.ts";
 import { raftInvariants } from "../raft/invariants.ts";
 import { RaftServer, raftNames } from "../raft/server.ts";
 import type { SessionCommand } from "../raft/sessions.ts";
-import { storeClientNames } from "./client.ts";
+import { storeClientNames } from "./client-names.ts";
 import { readStoreConfig, type StoreConfig, storeSettings } from "./config.ts";
 import {
 	openMessage,

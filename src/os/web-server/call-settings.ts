@@ -1,6 +1,7 @@
 /** The settings with which a web server calls other services. By default it calls none. */
+
 import type { Setting } from "../../shared/lab/settings.ts";
-import { webDefaults } from "./fact-names.ts";
+import { webDefaults } from "../common/fact-names.ts";
 
 const onOff = { kind: "choice", choices: ["on", "off"] } as const;
 export const withDatabase = { key: "database", choices: ["primary", "replica"] } as const;

@@ -1,4 +1,5 @@
 /** Why a request fails or is late at a web server that calls other services. Pure. */
+
 import type { SchemaType } from "../../shared/encoding/value-schema.ts";
 import { selectsNode } from "../../shared/plan/plan-index.ts";
 import { pluralise } from "../../shared/plural.ts";
@@ -8,19 +9,21 @@ import { formatAccountDuration } from "../../shared/time-text.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";
 import { getMessage } from "../cache/client.ts";
 import { whyMissing } from "../cache/story.ts";
+import { databaseDependency } from "../common/fact-names.ts";
 import { blameCallee, isComputing, isHttpCall, isHttpError, lastSecondText, waitedUs } from "../common/http/story.ts";
 import { hasArrived, inspected, reasonAt, secondsBefore, upTo } from "../common/story.ts";
 import { serverService } from "../database/fact-names.ts";
 import type { WebServerConfig } from "./config.ts";
 import { callSpan, type DependencyState } from "./dependency.ts";
-import { databaseDependency, serverInspection } from "./fact-names.ts";
+import { serverInspection } from "./inspection.ts";
 
 /** From this many attempts for each call, retries are worth naming. */
 const multipleMin = 1.5;
 
 type ServerState = Partial<SchemaType<typeof serverInspection>>;
 
-const serverIn = (state: ClusterState, node: string): ServerState => inspected(state, { node, service: "web-server" }, serverInspection);
+const serverIn = (state: ClusterState, node: string): ServerState =>
+	inspected(state, { node, service: "web-server" }, serverInspection);
 const dependenciesOf = ({ dependencies = [] }: ServerState): readonly DependencyState[] => dependencies;
 const waitersOf = ({ busy, waiting }: DependencyState): number => busy + waiting;
 

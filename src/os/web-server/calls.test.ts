@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { type Config, DatabaseRun, nodeWith } from "../../../test/support/database-run.ts";
 import type { TinyNode } from "../../../test/support/tiny-plan.ts";
+import { dependencyChanged } from "../common/fact-names.ts";
 import { requestMessage } from "../common/http/contract.ts";
 import { readWebServerConfig } from "./config.ts";
-import { dependencyChanged, workersChanged } from "./fact-names.ts";
+import { workersChanged } from "./fact-names.ts";
 
 const second = 1_000_000;
 const server = (config: Config = {}): TinyNode =>

@@ -6,17 +6,9 @@ import { runsAny } from "../../shared/view/plan-nodes.ts";
 import type { Detail } from "../../shared/view/shelves.ts";
 import { readDurationUs } from "../../shared/view/values.ts";
 import type { Caption, CaptionSource } from "../../shared/view/view.ts";
-import { webDefaults } from "./fact-names.ts";
-import {
-	callFactNames,
-	configOf,
-	type Dependency,
-	findWorstProblem,
-	isAboutCalls,
-	readServers,
-	type Server,
-	webService,
-} from "./view/model.ts";
+import { webDefaults } from "../common/fact-names.ts";
+import { configOf, isAboutCalls, webService } from "../common/view/web-settings.ts";
+import { callFactNames, type Dependency, findWorstProblem, readServers, type Server } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
 import { callStrings as labels } from "./view/strings.ts";
 

@@ -1,12 +1,13 @@
 /** Settings of `web-server`. */
+
 import type { PlainValue } from "../../shared/codec.ts";
 import { asMap } from "../../shared/encoding/plain-value.ts";
 import { type LabContext, settingsOf } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
+import { webDefaults } from "../common/fact-names.ts";
 import { type WorkModel, workShapes } from "../common/http/work.ts";
 import { callSettings } from "./call-settings.ts";
-import { webDefaults } from "./fact-names.ts";
 
 export const webServerSettings = [
 	{

@@ -7,14 +7,15 @@
  *
  * @source Google, Site Reliability Engineering (2016), ch. 22
  */
+
 import type { NodeContext, Signal, Task } from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
+import { dependencyChanged } from "../common/fact-names.ts";
 import { drawBackoffUs } from "../common/http/backoff.ts";
 import { RetryBudget } from "../common/http/retry-budget.ts";
 import type { AttemptResult } from "../common/http/upstream.ts";
 import { Breaker } from "./breaker.ts";
 import type { WebServerConfig } from "./config.ts";
-import { dependencyChanged } from "./fact-names.ts";
 
 /** One call with all its attempts. It ends with `to`, `result` and `attempts`. */
 export const callSpan = "web.call";

@@ -2,8 +2,8 @@
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
-import { cacheGuarantees } from "../cache/fact-names.ts";
 import { httpRequestRules } from "../common/http/request-rules.ts";
+import { cacheGuarantees } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { hasReplicas } from "../database/obstacles.ts";
 import { breakerNarrator } from "./narrator.ts";

@@ -4,16 +4,17 @@
  *
  * @source Nishtala and others, Scaling Memcache at Facebook (NSDI 2013), figure 1
  */
+
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import { CacheClient } from "../cache/client.ts";
 import { firstVersion, itemWritten } from "../cache/fact-names.ts";
+import { databaseDependency } from "../common/fact-names.ts";
 import type { AttemptResult } from "../common/http/upstream.ts";
 import { primaryReads } from "../database/connection.ts";
-import { StoreClient } from "../store/client.ts";
+import { StoreClient } from "../database/store-client.ts";
 import type { Condition } from "../store/contract.ts";
 import type { WebServerConfig } from "./config.ts";
 import { type CallOutcome, Dependency } from "./dependency.ts";
-import { databaseDependency } from "./fact-names.ts";
 
 export class Items {
 	readonly database: Dependency;

@@ -1,8 +1,9 @@
 /** Reports when a circuit breaker opens and closes. A trial that fails is no news. Pure. */
+
 import type { Narrator } from "../../shared/overview/narration.ts";
 import { who } from "../../shared/overview/turning-point.ts";
 import { usPerSecond } from "../../shared/units.ts";
-import { dependencyChanged } from "./fact-names.ts";
+import { dependencyChanged } from "../common/fact-names.ts";
 
 export const breakerNarrator: Narrator = {
 	start(run) {

@@ -1,6 +1,7 @@
 /** The words, measures and recipe of `web-server`. Data only: the window loads it. */
+
 import type { ServiceProfiles } from "../../shared/service/profile.ts";
-import { webTier } from "../balancer/profile.ts";
+import { webTier } from "../crowd/profile.ts";
 
 export const profiles = {
 	"web-server": {

@@ -1,5 +1,5 @@
 /** Why a web server refuses a request or answers it too late. Pure. */
-import { serverInspection } from "./fact-names.ts";
+
 import { pluralise } from "../../shared/plural.ts";
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { Scene, Storyteller, Tale, Telling } from "../../shared/story/storyteller.ts";
@@ -9,6 +9,7 @@ import { fieldsOf, hasArrived, inspected, settingsOf } from "../common/story.ts"
 import { retryReasons } from "../crowd/story.ts";
 import { explainCalls } from "./call-story.ts";
 import { readWebServerConfig, type WebServerConfig } from "./config.ts";
+import { serverInspection } from "./inspection.ts";
 
 const configAt = (scene: Scene, node: string): WebServerConfig =>
 	settingsOf(scene, { node, service: "web-server" }, readWebServerConfig);
@@ -38,8 +39,7 @@ function* explainOverload(scene: Scene): Telling<Tale | null> {
 		return null;
 	const { waiting, workers, queueLimit = 0 } = inspected(yield atUs, { node, service: "web-server" }, serverInspection);
 	if (waiting === undefined || workers === undefined || (!isAnswered && waiting <= workers)) return null;
-	const room =
-		queueLimit === 0 ? "has no queue" : `its queue has room for only ${pluralise(queueLimit, "request")}`;
+	const room = queueLimit === 0 ? "has no queue" : `its queue has room for only ${pluralise(queueLimit, "request")}`;
 	const reason = isAnswered
 		? {
 				code: "web.queueFull",

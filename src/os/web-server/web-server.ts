@@ -14,8 +14,16 @@
  *
  * @source Google, Site Reliability Engineering, chapter 20 (the lame duck state)
  */
-import type { Inspected } from "../common/inspection.ts";
-import type { Message, NodeContext, PlainValue, Service, ServiceDefinition, Signal, Task } from "../../core/node-api.ts";
+
+import type {
+	Message,
+	NodeContext,
+	PlainValue,
+	Service,
+	ServiceDefinition,
+	Signal,
+	Task,
+} from "../../core/node-api.ts";
 import { asMap } from "../../shared/encoding/plain-value.ts";
 import { formatDrainAnswer } from "../../shared/events/recorded-texts.ts";
 import type { FactValue } from "../../shared/fact.ts";
@@ -23,6 +31,7 @@ import type { NamedNode } from "../../shared/lab/lab-context.ts";
 import { RecentMap } from "../../shared/overview/recent-map.ts";
 import { listInstances } from "../../shared/plan/plan.ts";
 import { cacheClientNames, getMessage } from "../cache/client.ts";
+import { dependencyChanged } from "../common/fact-names.ts";
 import { Fifo } from "../common/fifo.ts";
 import { callPathsOf, isRelayed, namesCaller } from "../common/http/call-ids.ts";
 import {
@@ -36,15 +45,17 @@ import {
 	requestMessage,
 } from "../common/http/contract.ts";
 import { drawWorkUs } from "../common/http/work.ts";
+import type { Inspected } from "../common/inspection.ts";
 import { serverService } from "../database/fact-names.ts";
+import { hasSeveralDatabaseServers } from "../database/store-client-versions.ts";
 import { appendMessage } from "../queue/contract.ts";
-import { storeClientNames } from "../store/client.ts";
-import { hasSeveralDatabaseServers } from "../store/client-versions.ts";
+import { storeClientNames } from "../store/client-names.ts";
 import { Application } from "./application.ts";
 import { withDatabase } from "./call-settings.ts";
 import { readWebServerConfig, type WebServerConfig, webServerSettings } from "./config.ts";
 import { breakerTimer, callSpan, poolTimer, retryTimer } from "./dependency.ts";
-import { dependencyChanged, queueChanged, replyRemembered, workersChanged, type serverInspection } from "./fact-names.ts";
+import { queueChanged, replyRemembered, workersChanged } from "./fact-names.ts";
+import type { serverInspection } from "./inspection.ts";
 
 const retryAfterUs = 1_000_000;
 /** A worker that waits for a call needs no core, so such a server has many. */

@@ -1,6 +1,7 @@
 /** Free play of the labs with a crowd or a quorum store: work keeps coming, and the buttons and experiments work. */
+
 import { expect, test } from "vitest";
-import { dependencyChanged } from "../../../src/os/web-server/fact-names.ts";
+import { dependencyChanged } from "../../../src/os/common/fact-names.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { EventList } from "../../support/event-list.ts";
 import { labPlan, runPlan, variantsOf } from "../../support/lab-run.ts";

@@ -6,7 +6,7 @@ import type { Gauge, ServiceOutline } from "../../../shared/view/outline.ts";
 import type { Instance } from "../../../shared/view/plan-nodes.ts";
 import { instancesOf, selectNodes } from "../../../shared/view/plan-nodes.ts";
 import { readNames, readNumber } from "../../../shared/view/values.ts";
-import { webDefaults } from "../../web-server/fact-names.ts";
+import { webDefaults } from "../../common/fact-names.ts";
 import { cacheDefaults, cacheService } from "../fact-names.ts";
 import type { CacheModel } from "./model.ts";
 import { placeItems } from "./shelves.ts";

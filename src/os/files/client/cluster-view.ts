@@ -3,7 +3,7 @@
  * of each node, measured with earlier requests.
  */
 import type { CallResult, NodeContext, Task } from "../../../core/node-api.ts";
-import type { StoreClient, StoreResult } from "../../store/client.ts";
+import type { StoreClient, StoreResult } from "../../database/store-client.ts";
 import { rangeLimitMax } from "../../store/contract.ts";
 import type { Candidate } from "../placement.ts";
 import { haveMessage } from "../protocol.ts";

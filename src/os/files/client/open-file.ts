@@ -5,7 +5,7 @@
  */
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
-import type { StoreClient } from "../../store/client.ts";
+import type { StoreClient } from "../../database/store-client.ts";
 import { pullShards } from "../blocks/rebuild-part.ts";
 import type { FilesResult, LostBlock } from "../contract.ts";
 import type { NumberedShard } from "../erasure/reed-solomon.ts";

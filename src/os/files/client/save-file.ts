@@ -7,7 +7,7 @@ import type { NodeContext, Signal, Task } from "../../../core/node-api.ts";
 import type { FactValue } from "../../../shared/fact.ts";
 import { sizeText } from "../../../shared/text/sizes.ts";
 import { contentSum } from "../../common/content.ts";
-import type { StoreClient } from "../../store/client.ts";
+import type { StoreClient } from "../../database/store-client.ts";
 import type { Operation, Versioned } from "../../store/contract.ts";
 import type { FilesResult, SavedFile } from "../contract.ts";
 import type { changeEnded } from "../fact-names.ts";

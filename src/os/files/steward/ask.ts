@@ -2,7 +2,7 @@
 import type { Task } from "../../../core/node-api.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { notASize, parseSize, sizeText } from "../../../shared/text/sizes.ts";
-import type { StoreClient, StoreResult } from "../../store/client.ts";
+import type { StoreClient, StoreResult } from "../../database/store-client.ts";
 import { afterPrefix, keys, type LeaderRecord, type MachineRecord } from "../records.ts";
 import { pageMax, readRemainingBlocks } from "./block-scan.ts";
 import { describeDrain } from "./drain-progress.ts";

@@ -1,6 +1,6 @@
 /** Reads the records of all blocks from the store, page by page. */
 import type { Task } from "../../../core/node-api.ts";
-import type { StoreClient } from "../../store/client.ts";
+import type { StoreClient } from "../../database/store-client.ts";
 import type { Versioned } from "../../store/contract.ts";
 import { afterPrefix, type BlockRecord, keys } from "../records.ts";
 import type { ScannedBlock } from "./repair-planner.ts";

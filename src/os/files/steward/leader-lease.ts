@@ -8,7 +8,7 @@
  */
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import { formatLogEntry } from "../../../shared/events/recorded-texts.ts";
-import type { StoreClient } from "../../store/client.ts";
+import type { StoreClient } from "../../database/store-client.ts";
 import type { Condition } from "../../store/contract.ts";
 import { keys, type LeaderRecord, plain } from "../records.ts";
 

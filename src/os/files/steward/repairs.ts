@@ -5,7 +5,7 @@
 
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import { required } from "../../../shared/errors.ts";
-import type { StoreClient } from "../../store/client.ts";
+import type { StoreClient } from "../../database/store-client.ts";
 import type { StewardConfig } from "../config.ts";
 import { choosePlaces, hasRoom, type Taken } from "../placement.ts";
 import {

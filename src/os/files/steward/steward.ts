@@ -8,8 +8,9 @@
 
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition, Task } from "../../../core/node-api.ts";
 import { required } from "../../../shared/errors.ts";
-import { StoreClient, storeClientNames } from "../../store/client.ts";
-import { hasShortPatience } from "../../store/client-versions.ts";
+import { StoreClient } from "../../database/store-client.ts";
+import { hasShortPatience } from "../../database/store-client-versions.ts";
+import { storeClientNames } from "../../store/client-names.ts";
 import type { Operation, Versioned } from "../../store/contract.ts";
 import { blocksServiceName, stewardServiceName } from "../blocks/block-server.ts";
 import { readStewardConfig, type StewardConfig, stewardSettings } from "../config.ts";

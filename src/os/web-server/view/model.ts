@@ -1,13 +1,13 @@
 /** The workers, pools and breakers of a lab's web servers, and the worst of their problems. Pure. */
-import type { PlainValue } from "../../../shared/codec.ts";
-import type { FactValue } from "../../../shared/fact.ts";
-import type { Plan } from "../../../shared/plan/plan.ts";
-import { latestByNode, listMembers, type Member, selectMemoryFacts } from "../../../shared/view/members.ts";
-import { readNames, readString } from "../../../shared/view/values.ts";
-import type { CaptionProps } from "../../../shared/view/view.ts";
-import { databaseDependency, dependencyChanged, queueChanged, workersChanged } from "../fact-names.ts";
 
-export const webService = "web-server";
+import type { FactValue } from "../../../shared/fact.ts";
+import { latestByNode, listMembers, type Member, selectMemoryFacts } from "../../../shared/view/members.ts";
+import { readString } from "../../../shared/view/values.ts";
+import type { CaptionProps } from "../../../shared/view/view.ts";
+import { dependencyChanged } from "../../common/fact-names.ts";
+import { configOf, listDependencyKeys, webService } from "../../common/view/web-settings.ts";
+import { queueChanged, workersChanged } from "../fact-names.ts";
+
 export const callFactNames = [workersChanged, dependencyChanged, queueChanged];
 
 export type BreakerState = NonNullable<FactValue<typeof dependencyChanged>["breaker"]>;
@@ -34,30 +34,6 @@ export interface Problem {
 	/** The names of all servers that have the problem. */
 	readonly servers: readonly string[];
 }
-
-export const configOf = (node: Plan["nodes"][number] | undefined): PlainValue =>
-	node?.services.find(({ service }) => service === webService)?.config ?? null;
-
-export function listDependencyKeys(config: PlainValue): readonly string[] {
-	const database = readString(config, "database", "none") === "none" ? [] : [databaseDependency];
-	const required = [...readNames(config, "calls"), ...database, ...readNames(config, "queue")];
-	return [...new Set([...required, ...readNames(config, "optionalCalls")])];
-}
-
-export const callsServices = (config: PlainValue): boolean =>
-	readNames(config, "calls").length + readNames(config, "optionalCalls").length > 0;
-
-const hasDependencies = ({ nodes }: Plan): boolean =>
-	nodes.some((node) => listDependencyKeys(configOf(node)).length > 0);
-
-/** Unless a server calls a service, a lab with one of these is about the cache, the queue or a failover. */
-const otherSubjects = ["cache", "queue", "db-monitor"];
-
-const hasOtherSubject = ({ nodes }: Plan): boolean =>
-	nodes.some(({ services }) => services.some(({ service }) => otherSubjects.includes(service)));
-
-export const isAboutCalls = (plan: Plan): boolean =>
-	plan.nodes.map(configOf).some(callsServices) || (hasDependencies(plan) && !hasOtherSubject(plan));
 
 /** The web servers that have dependencies or publish their queue. A crash erases all numbers of a server. */
 export function readServers(props: CaptionProps): readonly Server[] {

@@ -8,8 +8,9 @@ import { instancesOf, nodesWith, selectNodes } from "../../../shared/view/plan-n
 import { readDurationUs, readNames, readNumber, readString } from "../../../shared/view/values.ts";
 import type { CaptionProps } from "../../../shared/view/view.ts";
 import { balancerDefaults } from "../../balancer/fact-names.ts";
-import { webDefaults } from "../fact-names.ts";
-import { callsServices, isPoolFull, listDependencyKeys, type Server, webService } from "./model.ts";
+import { webDefaults } from "../../common/fact-names.ts";
+import { callsServices, listDependencyKeys, webService } from "../../common/view/web-settings.ts";
+import { isPoolFull, type Server } from "./model.ts";
 import { webServerOutlineStrings as labels } from "./strings.ts";
 
 /** More workers or connections are rarely the bottleneck, and too many to count at a glance. */

@@ -1,7 +1,8 @@
 /** How to count the pages that a server has sent with and without an optional part. Pure. */
+
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { readNames } from "../../../shared/view/values.ts";
-import { configOf, listDependencyKeys } from "./model.ts";
+import { configOf, listDependencyKeys } from "../../common/view/web-settings.ts";
 
 export interface OptionalPart {
 	readonly server: string;

@@ -3,11 +3,12 @@
 import { readBalancerConfig } from "../../../../src/os/balancer/config.ts";
 import { readCacheConfig } from "../../../../src/os/cache/config.ts";
 import { cacheUsed, itemWritten } from "../../../../src/os/cache/fact-names.ts";
+import { dependencyChanged } from "../../../../src/os/common/fact-names.ts";
 import { entryAppended, roleChanged } from "../../../../src/os/database/fact-names.ts";
 import { readQueueConfig, readWorkerConfig } from "../../../../src/os/queue/config.ts";
 import { queueChanged, workerStepped } from "../../../../src/os/queue/fact-names.ts";
 import { readWebServerConfig } from "../../../../src/os/web-server/config.ts";
-import { dependencyChanged, workersChanged } from "../../../../src/os/web-server/fact-names.ts";
+import { workersChanged } from "../../../../src/os/web-server/fact-names.ts";
 import { asMap } from "../../../../src/shared/encoding/plain-value.ts";
 import { usPerSecond } from "../../../../src/shared/units.ts";
 import { arrivalUs, isAnswered, type TrueMessage } from "../run-truth.ts";

@@ -2,15 +2,17 @@
  * Clients that write, read and swap a few keys. They publish their requests and answers, which are used to check the
  * store's guarantee.
  */
+
 import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { endlessConfig, endlessSetting } from "../common/config/endless.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { think } from "../common/config/think-time.ts";
-import { eitherStore, StoreClient, storeClientNames } from "./client.ts";
-import { hasShortPatience } from "./client-versions.ts";
-import { keyLengthMax, type Transaction, type Versioned } from "./contract.ts";
-import { answerReceived, requestSent } from "./fact-names.ts";
+import { eitherStore, StoreClient } from "../database/store-client.ts";
+import { hasShortPatience } from "../database/store-client-versions.ts";
+import { storeClientNames } from "../store/client-names.ts";
+import { keyLengthMax, type Transaction, type Versioned } from "../store/contract.ts";
+import { answerReceived, requestSent } from "../store/fact-names.ts";
 
 const thinkTimer = "store-load.think";
 /** One request of a client; it ends with an error if the store was not available. */

@@ -1,13 +1,15 @@
 /** The client library with real servers: it finds the leader, works despite faults, and makes no change twice. */
+
 import { describe, expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
 import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
-import { StoreClient, type StoreClientOptions, storeClientNames } from "./client.ts";
-import type { StoreReply } from "./contract.ts";
-import { storeDefinition } from "./store.ts";
+import { storeClientNames } from "../store/client-names.ts";
+import type { StoreReply } from "../store/contract.ts";
+import { storeDefinition } from "../store/store.ts";
+import { StoreClient, type StoreClientOptions } from "./store-client.ts";
 
 type Story = readonly (readonly [number, string])[];
 

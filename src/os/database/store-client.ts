@@ -8,10 +8,8 @@
 
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
 import { assert } from "../../shared/errors.ts";
-import { DatabaseConnection, type DatabaseReads } from "../database/connection.ts";
-import { serverService } from "../database/fact-names.ts";
+import { readSpan, writeSpan } from "../store/client-names.ts";
 import {
-	backoffTimer,
 	type Connection,
 	defaultTryTimeoutUs,
 	failed,
@@ -20,35 +18,21 @@ import {
 	type StoreResult,
 	type TryOptions,
 	timedOut,
-} from "./connection.ts";
-import {
-	type Condition,
-	type Operation,
-	type OperationResult,
-	openMessage,
-	type ReadOperation,
-	readMessage,
-	runMessage,
-	type Transaction,
-	type Versioned,
-} from "./contract.ts";
-import { openSpan, RaftConnection } from "./raft-connection.ts";
+} from "../store/connection.ts";
+import type {
+	Condition,
+	Operation,
+	OperationResult,
+	ReadOperation,
+	Transaction,
+	Versioned,
+} from "../store/contract.ts";
+import { RaftConnection } from "../store/raft-connection.ts";
+import type { Register } from "../store/recorded-request.ts";
+import { DatabaseConnection, type DatabaseReads } from "./connection.ts";
+import { serverService } from "./fact-names.ts";
 
-export type { StoreResult } from "./connection.ts";
-
-const writeSpan = "store.write";
-const readSpan = "store.query";
-
-/** To add to the `names` of every service with a client. */
-export const storeClientNames: readonly string[] = [
-	openMessage,
-	runMessage,
-	readMessage,
-	backoffTimer,
-	openSpan,
-	writeSpan,
-	readSpan,
-];
+export type { StoreResult } from "../store/connection.ts";
 
 export interface StoreClientOptions {
 	/** First time to wait for a server; it increases to at most a minute. */
@@ -160,4 +144,17 @@ export class StoreClient {
 	#deadlineUs(): number {
 		return this.#ctx.monoUs() + this.#patienceUs;
 	}
+}
+
+export function storeRegister(store: StoreClient, key: string): Register {
+	return {
+		*read() {
+			const result = yield* store.get(key);
+			if (!result.ok) return undefined;
+			return result.value === null ? null : String(result.value.value);
+		},
+		*write(value) {
+			return (yield* store.put(key, value)).ok;
+		},
+	};
 }

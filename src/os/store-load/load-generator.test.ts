@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
 import { runStore, type StoreLab, storePlan } from "../../../test/support/store-run.ts";
-import { answerReceived, requestSent } from "./fact-names.ts";
+import { answerReceived, requestSent } from "../store/fact-names.ts";
 
 const lab: StoreLab = { loads: 2, load: { clients: 2, keys: 3, lasts: "2s" } };
 

@@ -4,8 +4,8 @@ import { asMap } from "../../shared/encoding/plain-value.ts";
 import type { NamedNode } from "../../shared/lab/lab-context.ts";
 import { listInstances } from "../../shared/plan/plan.ts";
 import { tryParseDurationUs } from "../../shared/units.ts";
-import { serverService } from "../database/fact-names.ts";
-import { defaultTryTimeoutUs, hasFewTries } from "./connection.ts";
+import { defaultTryTimeoutUs, hasFewTries } from "../store/connection.ts";
+import { serverService } from "./fact-names.ts";
 
 export const hasSeveralDatabaseServers = (nodes: readonly NamedNode[]): boolean =>
 	listInstances(nodes, serverService).length > 1;
