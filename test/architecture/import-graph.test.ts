@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { readTree, rootDirectory } from "./files.ts";
+import { isTestFile, readTree, rootDirectory } from "./files.ts";
 import { buildImportGraph } from "./import-graph.ts";
 import { checkImportRules, describeViolation, entryPoints, type Manifest } from "./import-rules.ts";
 import { parseImports } from "./imports.ts";
@@ -35,6 +35,25 @@ describe("the project's import graph", () => {
 
 	test("has every module in its place", () => {
 		expect(findMisplacedFiles(graph)).toEqual([]);
+	});
+
+	test("has no cycle among the services' folders", () => {
+		const folderOf = (path: string): string | undefined => /^src\/os\/([^/]+)\//.exec(path)?.[1];
+		const imported = new Map<string, Set<string>>();
+		for (const path of graph.files.filter((file) => !isTestFile(file))) {
+			const folder = folderOf(path);
+			if (folder === undefined) continue;
+			const targets = (graph.edgesOf.get(path) ?? []).map(({ to }) => to.kind === "file" && folderOf(to.path));
+			const others = targets.filter((target) => typeof target === "string").filter((target) => target !== folder);
+			imported.set(folder, new Set([...(imported.get(folder) ?? []), ...others]));
+		}
+		const importsItself = (folder: string): boolean => {
+			const reached = new Set(imported.get(folder));
+			for (const other of reached) for (const next of imported.get(other) ?? []) reached.add(next);
+			return reached.has(folder);
+		};
+		expect(imported.get("store")).toContain("raft");
+		expect([...imported.keys()].filter(importsItself)).toEqual([]);
 	});
 
 	test("contains imports from every layer", () => {

@@ -84,7 +84,10 @@ export function expectedKind(condition: string, plan: Plan): Selected["kind"] | 
 	return kind === "hiddenFault" ? "node" : kind;
 }
 
-/** Whether answering the question requires finding the hidden fault. */
+/**
+ * Whether answering the question requires finding the hidden fault. An assignment keeps such an answer, because the
+ * lesson page must know to hide the fault. This reveals nothing, as the seed determines the fault.
+ */
 export function asksForHiddenFault(question: LessonBlock): boolean {
 	const expression = "condition" in question ? question.condition : "answer" in question ? question.answer : "";
 	return /^\s*hiddenFault\b/.test(expression);
