@@ -5,8 +5,8 @@ import { realpathSync } from "node:fs";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { createServer, type ProxyOptions } from "vite";
-import { openBrowser } from "../src/main/web/browser.ts";
-import { openWebLab } from "../src/main/web/web-lab.ts";
+import { openBrowser } from "../src/main/server/browser.ts";
+import { openWebLab } from "../src/main/server/web-lab.ts";
 import { rootDirectory } from "./build-state.mjs";
 import { rendererConfig } from "./renderer-config.ts";
 

@@ -123,7 +123,7 @@ export async function electronBinary() {
 	return installedBinary(folder);
 }
 
-/** Also defined in src/main/window. */
+/** Also defined in src/main/desktop. */
 const quitFlag = "--end-quorate";
 
 /**
@@ -157,7 +157,7 @@ export async function runDesktop(program, args) {
 	const { QUORATE_WINDOW_SECONDS: givenSeconds = "" } = process.env;
 	const limitSeconds = /^[1-9]\d{0,4}$/.test(givenSeconds) ? Number(givenSeconds) : windowSecondsDefault;
 	const folder = mkdtempSync(join(tmpdir(), "quorate-start-"));
-	// The app creates this file when it shows its first window; see src/main/window/window.ts.
+	// The app creates this file when it shows its first window; see src/main/desktop/window.ts.
 	const shownFile = join(folder, "shown");
 	const timedOut = new AbortController();
 	const timer = setTimeout(() => (existsSync(shownFile) ? undefined : timedOut.abort()), limitSeconds * 1_000);

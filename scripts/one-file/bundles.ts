@@ -4,7 +4,7 @@ import { isBuiltin } from "node:module";
 import { basename, join } from "node:path";
 import react from "@vitejs/plugin-react";
 import { build, defaultClientConditions, normalizePath, type Plugin, type PluginOption, type Rolldown } from "vite";
-import { deferredPrefix, programRoot } from "../../src/main/browser/page-protocol.ts";
+import { deferredPrefix, programRoot } from "../../src/main/one-file/page-protocol.ts";
 import { rootDirectory } from "../build-state.mjs";
 import { keepConstants } from "../bundle.ts";
 import { pageParsers } from "../lazy-parsers.ts";
@@ -33,14 +33,14 @@ function replaceNode(): Plugin {
 			filter: { id: /^[a-z]/ },
 			handler(id, importer) {
 				if (Object.hasOwn(paths, id)) return fromRoot(paths[id][0]);
-				return isBuiltin(id) ? this.error(`${importer} imports ${id}, which src/main/browser/node lacks`) : null;
+				return isBuiltin(id) ? this.error(`${importer} imports ${id}, which src/main/one-file/node lacks`) : null;
 			},
 		},
 		transform: {
-			filter: { id: { include: fromRoot("src/main/**"), exclude: fromRoot("src/main/browser/**") } },
+			filter: { id: { include: fromRoot("src/main/**"), exclude: fromRoot("src/main/one-file/**") } },
 			handler(code) {
 				const names = nodeGlobals.filter((name) => !code.includes(`import { ${name} }`));
-				return `import { ${names.join(", ")} } from ${JSON.stringify(fromRoot("src/main/browser/node/globals.ts"))};${code}`;
+				return `import { ${names.join(", ")} } from ${JSON.stringify(fromRoot("src/main/one-file/node/globals.ts"))};${code}`;
 			},
 		},
 	};
@@ -72,7 +72,7 @@ const dropOldFonts: Plugin = {
 /** Large packages that the start page does not use. Loading them must have no side effects. */
 const deferredPackages = ["cytoscape", "temml", "sucrase", "@lezer/python", "yaml", "mdast-util-from-markdown"];
 
-/** For src/main/browser/window-chunks.ts. */
+/** For src/main/one-file/window-chunks.ts. */
 const windowChunks: Rolldown.OutputOptions = {
 	format: "cjs",
 	dynamicImportInCjs: false,
@@ -133,9 +133,9 @@ async function bundle(entry: string, options: Rolldown.OutputOptions, plugins: P
 }
 
 export const bundleLoader = (): Promise<Bundle> =>
-	bundle("src/main/browser/loader.ts", { format: "es" }, [fixModuleLocation]);
+	bundle("src/main/one-file/loader.ts", { format: "es" }, [fixModuleLocation]);
 export const bundleWindow = (): Promise<Bundle> =>
 	bundle("src/renderer/main.tsx", windowChunks, [dropOldFonts, react()]);
 /** A classic script, because a page from a file cannot start a module as a worker. */
 export const bundleWorker = (): Promise<Bundle> =>
-	bundle("src/main/browser/worker.ts", { format: "iife" }, [fixModuleLocation, replaceNode()]);
+	bundle("src/main/one-file/worker.ts", { format: "iife" }, [fixModuleLocation, replaceNode()]);

@@ -4,8 +4,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { constants, zstdCompressSync } from "node:zlib";
 import { normalizePath } from "vite";
-import { pageFiles, windowFolder } from "../../src/main/browser/page-protocol.ts";
 import { type ArchiveIndex, pageEndId, renderPage } from "../../src/main/files/page-html.ts";
+import { pageFiles, windowFolder } from "../../src/main/one-file/page-protocol.ts";
 import { assert } from "../../src/shared/errors.ts";
 import { rootDirectory } from "../build-state.mjs";
 import { quickJsLicense } from "../sandbox/engine-assets.ts";
@@ -79,7 +79,7 @@ const compiledLicenses = Object.entries({
 export async function packPage(): Promise<string> {
 	const [loader, window, worker] = await Promise.all([bundleLoader(), bundleWindow(), bundleWorker()]);
 	assert(!/<\/script|<!--/i.test(loader.script), "the loader can be an inline script");
-	const style = read("src/main/browser/page.css").toString();
+	const style = read("src/main/one-file/page.css").toString();
 	const licenses = [...window.licenses, ...worker.licenses, quickJsLicense(), ...compiledLicenses];
 	const archive = packArchive({
 		"package.json": JSON.stringify({ version: JSON.parse(read("package.json").toString()).version }),

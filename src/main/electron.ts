@@ -1,17 +1,17 @@
 /** Entry point of the desktop app: manages the process lifecycle. Runs on Electron's main thread and must not block. */
 
 import { app } from "electron";
+import { Desktop } from "./desktop/desktop.ts";
+import { FatalErrorHandler } from "./desktop/fatal-error-handler.ts";
+import { restoreNativeTheme } from "./desktop/native-theme.ts";
+import { registerPageScheme } from "./desktop/page-scheme.ts";
+import { installQuitHandlers, quitFlag } from "./desktop/quit-handlers.ts";
+import { selfTestInElectron } from "./desktop/self-test-host.ts";
 import { defaultLibraryFolder } from "./files/program-folder.ts";
 import { findFilesToOpen } from "./lab-service/library/session-files.ts";
 import { ErrorLog } from "./run/error-log.ts";
 import { findSelfTestFlag } from "./self-test/self-test.ts";
 import { installSandbox } from "./threads/install-sandbox.ts";
-import { Desktop } from "./window/desktop.ts";
-import { FatalErrorHandler } from "./window/fatal-error-handler.ts";
-import { restoreNativeTheme } from "./window/native-theme.ts";
-import { registerPageScheme } from "./window/page-scheme.ts";
-import { installQuitHandlers, quitFlag } from "./window/quit-handlers.ts";
-import { selfTestInElectron } from "./window/self-test-host.ts";
 
 function startApp(): void {
 	const fatalErrors = new FatalErrorHandler(new ErrorLog(defaultLibraryFolder()));

@@ -5,9 +5,9 @@ import { defaultLibraryFolder } from "./files/program-folder.ts";
 import { findFilesToOpen } from "./lab-service/library/session-files.ts";
 import { ErrorLog } from "./run/error-log.ts";
 import { findSelfTestFlag } from "./self-test/self-test.ts";
+import { selfTestInBrowser } from "./server/self-test-host.ts";
+import { serve } from "./server/serve.ts";
 import { installSandbox } from "./threads/install-sandbox.ts";
-import { selfTestInBrowser } from "./web/self-test-host.ts";
-import { serve } from "./web/serve.ts";
 
 installSandbox();
 

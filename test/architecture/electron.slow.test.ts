@@ -145,7 +145,7 @@ describe("asking the application to quit", () => {
 			requestQuit?.();
 			await expect.poll(() => existsSync(argsFile)).toBe(true);
 			const quitFlag = /quitFlag = "(.*)"/.exec(
-				readFileSync(join(rootDirectory, "src/main/window/quit-handlers.ts"), "utf8"),
+				readFileSync(join(rootDirectory, "src/main/desktop/quit-handlers.ts"), "utf8"),
 			)?.[1];
 			expect(readFileSync(argsFile, "utf8").trimEnd().split("\n").at(-1)).toBe(quitFlag);
 			rmSync(folder, { recursive: true, force: true });

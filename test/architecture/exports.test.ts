@@ -9,7 +9,7 @@ import { readTree, rootDirectory } from "./files.ts";
 const isUsedImplicitly = (path: string, name: string): boolean =>
 	(/\.(view\.tsx|lesson\.ts)$/.test(path) && name === "view") ||
 	path.startsWith("test/support/setup/") ||
-	path.startsWith("src/main/browser/node/") ||
+	path.startsWith("src/main/one-file/node/") ||
 	path === "src/main/threads/nodes/sandbox-part.ts";
 
 test("every export is imported by another module", () => {

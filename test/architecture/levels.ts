@@ -62,8 +62,8 @@ const mainLevels: Levels = [
 	["lab-service/course", "lab-service/resource-usage.ts"],
 	["lab-service/lab-service.ts"],
 	["self-test"],
-	["browser", "web"],
-	["cli", "window"],
+	["one-file", "server"],
+	["cli", "desktop"],
 	["cli.ts", "electron.ts", "web.ts"],
 ];
 

@@ -8,7 +8,7 @@ import { runCli } from "../support/command-line.ts";
 import { Computer } from "../support/desktop/computer.ts";
 import type { DesktopApp } from "../support/desktop/desktop-app.ts";
 
-/** Copied from src/main/window/quit-handlers.ts, which only Electron can load. */
+/** Copied from src/main/desktop/quit-handlers.ts, which only Electron can load. */
 const quitFlag = "--end-quorate";
 
 let computer: Computer;

@@ -1,7 +1,7 @@
 /** The web host listens on 127.0.0.1 only, unless it is given another address. */
 import { createServer } from "node:net";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { openWebLab, type WebLabOptions } from "../../src/main/web/web-lab.ts";
+import { openWebLab, type WebLabOptions } from "../../src/main/server/web-lab.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -13,8 +13,8 @@ import { type CallName, calls, contractVersion } from "../../src/application/con
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { type LabFrame, readLabFrame, writeFrame } from "../../src/application/contract/frames.ts";
 import type { LabService } from "../../src/main/lab-service/lab-service.ts";
+import { openWebLab } from "../../src/main/server/web-lab.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import { openWebLab } from "../../src/main/web/web-lab.ts";
 import { errorCodes } from "../../src/shared/errors.ts";
 import { isDeep } from "../support/depth.ts";
 import { type HostileFrame, hostileFrames } from "../support/hostile-frames.ts";
@@ -212,7 +212,7 @@ test("the Electron host survives hostile IPC messages", async () => {
 		const client = lab.connectClient();
 		await client.welcome;
 		const run = await startRuns(client);
-		const { ElectronWindows } = await import("../../src/main/window/electron-windows.ts");
+		const { ElectronWindows } = await import("../../src/main/desktop/electron-windows.ts");
 		const windows = new ElectronWindows(lab.service, (url) => url === "app://quorate/", pageListener);
 		let windowCount = 0;
 		const responseCounts = await sendAll(hostileFrames({ seed: seed + 1, count: frameCount }), async (onFrame) => {
@@ -242,7 +242,7 @@ test("reloading a page in Electron resets its connection and subscriptions", asy
 		const client = lab.connectClient();
 		await client.welcome;
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true }));
-		const { ElectronWindows } = await import("../../src/main/window/electron-windows.ts");
+		const { ElectronWindows } = await import("../../src/main/desktop/electron-windows.ts");
 		const windows = new ElectronWindows(lab.service, () => true, pageListener);
 		const received: LabFrame[] = [];
 		let wake = (): void => {};

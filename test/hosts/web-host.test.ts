@@ -8,7 +8,7 @@ import { WebSocket } from "ws";
 import { contractVersion } from "../../src/application/contract/calls.ts";
 import { type LabFrame, readLabFrame, writeFrame } from "../../src/application/contract/frames.ts";
 import { windowFrameBytesMax } from "../../src/application/contract/limits.ts";
-import { openWebLab, type WebLab } from "../../src/main/web/web-lab.ts";
+import { openWebLab, type WebLab } from "../../src/main/server/web-lab.ts";
 
 let folder: string;
 let lab: WebLab;

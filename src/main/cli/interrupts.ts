@@ -2,7 +2,7 @@
  * Signal handling for CLI commands. The first Ctrl-C requests a graceful stop, which loses no data; the second exits at
  * once. SIGHUP and SIGTERM only ever request a graceful stop. Thread: main.
  */
-import { duplicateSignalDetector } from "../web/duplicate-signal.ts";
+import { duplicateSignalDetector } from "../server/duplicate-signal.ts";
 import { exitCodes } from "./exit-codes.ts";
 import type { Terminal } from "./terminal.ts";
 

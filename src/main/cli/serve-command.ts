@@ -39,7 +39,7 @@ async function serveCommand(
 	terminal: Terminal,
 ): Promise<ExitCode> {
 	// Imported lazily, so that other commands do not load the server.
-	const { serve } = await import("../web/serve.ts");
+	const { serve } = await import("../server/serve.ts");
 	const { validateFileArgs } = await import("../lab-service/library/session-files.ts");
 	await serve({
 		open,

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { openWebLab, type WebLab } from "../../../src/main/web/web-lab.ts";
+import { openWebLab, type WebLab } from "../../../src/main/server/web-lab.ts";
 import { openBrowser } from "../../support/browser.ts";
 
 let browser: Browser;

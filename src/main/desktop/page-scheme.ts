@@ -1,8 +1,8 @@
 /** Serves the built page at `app://quorate/`, which gives it an origin and access only to the files that the user picks. */
 
 import { protocol, type Session } from "electron";
-import { pageHeaders } from "../web/headers.ts";
-import { listPageFiles, readPageFile } from "../web/static-files.ts";
+import { pageHeaders } from "../server/headers.ts";
+import { listPageFiles, readPageFile } from "../server/static-files.ts";
 import type { PickedFiles } from "./picked-files.ts";
 
 const scheme = "app";
