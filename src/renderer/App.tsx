@@ -7,24 +7,24 @@ import { AssignmentScreen } from "./features/assignments/AssignmentScreen.tsx";
 import { ConnectionLostScreen } from "./features/connection-lost/ConnectionLostScreen.tsx";
 import { CourseScreen } from "./features/course/CourseScreen.tsx";
 import { Courses } from "./features/course/Courses.tsx";
-import { CommandPalette } from "./features/explore/CommandPalette.tsx";
-import { ExploreScreen } from "./features/explore/ExploreScreen.tsx";
-import { ExportDialog } from "./features/explore/export/ExportDialog.tsx";
-import { RunUntilDialog } from "./features/explore/RunUntilDialog.tsx";
 import { KeyboardShortcuts } from "./features/help/KeyboardShortcuts.tsx";
 import { HandInDialog } from "./features/learners/HandInDialog.tsx";
 import { LearnerDialog, ResetProgressDialog, SaveAndRemoveLearnerDialog } from "./features/learners/LearnerDialogs.tsx";
 import { LessonScreen } from "./features/lessons/LessonScreen.tsx";
-import { EmptyTrashDialog } from "./features/library/EmptyTrashDialog.tsx";
-import { LabsScreen } from "./features/library/LabsScreen.tsx";
-import { NewRunDialog } from "./features/library/NewRunDialog.tsx";
-import { RenameSessionDialog } from "./features/library/RenameSessionDialog.tsx";
-import { StartScreen } from "./features/library/StartScreen.tsx";
 import { AnswerKeyCorrectionDialog } from "./features/marking/AnswerKeyCorrectionDialog.tsx";
 import { FillGradebookDialog } from "./features/marking/FillGradebookDialog.tsx";
 import { MarkingScreen } from "./features/marking/MarkingScreen.tsx";
 import { RulesDialog } from "./features/marking/RulesDialog.tsx";
 import { SubmissionMatchingDialog } from "./features/marking/SubmissionMatchingDialog.tsx";
+import { CommandPalette } from "./features/run/CommandPalette.tsx";
+import { ExportDialog } from "./features/run/export/ExportDialog.tsx";
+import { RunScreen } from "./features/run/RunScreen.tsx";
+import { RunUntilDialog } from "./features/run/RunUntilDialog.tsx";
+import { EmptyTrashDialog } from "./features/start/EmptyTrashDialog.tsx";
+import { LabsScreen } from "./features/start/LabsScreen.tsx";
+import { NewRunDialog } from "./features/start/NewRunDialog.tsx";
+import { RenameSessionDialog } from "./features/start/RenameSessionDialog.tsx";
+import { StartScreen } from "./features/start/StartScreen.tsx";
 import { TeacherScreen } from "./features/teacher/TeacherScreen.tsx";
 import { TeachingDialogs } from "./features/teacher/TeachingDialogs.tsx";
 import { onWindowKey } from "./keys.ts";
@@ -41,8 +41,12 @@ const SweepDialog = lazy(async () => ({ default: (await import("./features/batch
 const SearchDialog = lazy(async () => ({
 	default: (await import("./features/batches/SearchDialog.tsx")).SearchDialog,
 }));
-const BuildScreen = lazy(async () => ({ default: (await import("./features/editor/BuildScreen.tsx")).BuildScreen }));
-const EditorScreen = lazy(async () => ({ default: (await import("./features/editor/EditorScreen.tsx")).EditorScreen }));
+const BuildScreen = lazy(async () => ({
+	default: (await import("./features/lab-editor/BuildScreen.tsx")).BuildScreen,
+}));
+const EditorScreen = lazy(async () => ({
+	default: (await import("./features/lab-editor/EditorScreen.tsx")).EditorScreen,
+}));
 const LessonEditorScreen = lazy(async () => ({
 	default: (await import("./features/lesson-editor/LessonEditorScreen.tsx")).LessonEditorScreen,
 }));
@@ -83,7 +87,7 @@ function Screen(): ReactElement {
 	const page = useStore(store, (state) => state.page);
 	const course = useStore(store, (state) => state.course);
 	if (lesson !== null && !isExploring) return <LessonScreen key={lesson.id} lesson={lesson} />;
-	if (run !== null) return <ExploreScreen key={run.id} run={run} />;
+	if (run !== null) return <RunScreen key={run.id} run={run} />;
 	if (page === "editor" && editor !== null) return <EditorScreen editor={editor} />;
 	if (page === "write" || page === "lessonEditor") return <LessonEditorScreen />;
 	if (page === "build") return <BuildScreen />;

@@ -2,7 +2,7 @@
 import type { PageState } from "../application/contract/desktop-calls.ts";
 import { type MenuActionId, menuActions } from "../application/contract/window-actions.ts";
 import type { AppController } from "./app/app-controller.ts";
-import { isWindowActionAvailable, runWindowAction } from "./features/explore/actions/window-actions.ts";
+import { isWindowActionAvailable, runWindowAction } from "./features/run/actions/window-actions.ts";
 import { isTextField } from "./keys.ts";
 import { editorKeys } from "./state/editor-keys.ts";
 import { LatestRequest } from "./state/latest-request.ts";

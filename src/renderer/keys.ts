@@ -4,7 +4,7 @@
  */
 import { type WindowActionId, windowActions } from "../application/contract/window-actions.ts";
 import type { AppController } from "./app/app-controller.ts";
-import { isWindowActionAvailable, runWindowAction } from "./features/explore/actions/window-actions.ts";
+import { isWindowActionAvailable, runWindowAction } from "./features/run/actions/window-actions.ts";
 import { pageDirections, pageStepOf } from "./parts/page-keys.ts";
 
 /** Shortcut labels that differ from `KeyboardEvent.key`. */

@@ -17,7 +17,7 @@ const exceptions: { readonly [path: string]: readonly Need[] } = {
 	"test/hosts/cli/process.test.ts": ["child process"],
 	"test/browser/e2e/main-path.test.ts": ["browser", "child process", "wall clock"],
 	"test/hosts/exports/lessons.test.ts": ["child process"], // validators, only on request
-	"src/renderer/features/explore/export/png-text.test.ts": ["child process"], // pngcheck, if installed
+	"src/renderer/features/run/export/png-text.test.ts": ["child process"], // pngcheck, if installed
 };
 
 const packageNeeds: { readonly [specifier: string]: Need } = {

@@ -13,7 +13,7 @@ import {
 	linkActions,
 	messageActions,
 	nodeActions,
-} from "../../src/renderer/features/explore/actions/menus.ts";
+} from "../../src/renderer/features/run/actions/menus.ts";
 import { strings } from "../../src/renderer/strings.ts";
 import { noNodeFaults } from "../../src/shared/events/node-faults.ts";
 import { type LinkView, type NodeView, unchangedHardware } from "../../src/shared/events/snapshot.ts";

@@ -69,7 +69,7 @@ export async function createViewHost(
 	);
 	const { Store } = await importFromRenderer<{ readonly Store: new (state: object) => object }>("state/store.ts");
 	const { initialRunState } = await importFromRenderer<{ initialRunState(run: object, plan: Plan): object }>(
-		"features/explore/state/run-state.ts",
+		"features/run/state/run-state.ts",
 	);
 	if (AppContext === undefined || RunContext === undefined || SelectionContext === undefined)
 		throw new Error("a React context is no longer exported");

@@ -1,6 +1,6 @@
 /**
  * The table of window actions. It drives key bindings, the shortcut list, the command palette and the desktop menus.
- * The handlers are in src/renderer/features/explore/actions/window-actions.ts. Pure.
+ * The handlers are in src/renderer/features/run/actions/window-actions.ts. Pure.
  */
 
 export const actionGroups = ["time", "selection", "views", "lists", "sessions"] as const;

@@ -16,7 +16,7 @@ import { flushJournals } from "../features/lessons/state/action-journal.ts";
 import { LessonController } from "../features/lessons/state/lesson-controller.ts";
 import { findStepOfPart } from "../features/lessons/state/lesson-part.ts";
 import { displayedRunPoint } from "../features/lessons/state/step-view.ts";
-import { findClosedItem } from "../features/library/state/course-path.ts";
+import { findClosedItem } from "../features/start/state/course-path.ts";
 import type { AppHost } from "../shell/app-host.ts";
 import { uploadParts } from "../state/upload.ts";
 import { userLanguage } from "../state/user-language.ts";

@@ -3,8 +3,8 @@ import { readEventPage } from "../../application/contract/event-page.ts";
 import { errorSentences } from "../../shared/errors.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";
-import type { RunController } from "../features/explore/state/run-controller.ts";
-import type { RunHost } from "../features/explore/state/run-host.ts";
+import type { RunController } from "../features/run/state/run-controller.ts";
+import type { RunHost } from "../features/run/state/run-host.ts";
 import { WorkbenchRun } from "../features/workbench/state/workbench-run.ts";
 import { selfTestStrings as labels } from "../strings/self-test.ts";
 

@@ -6,8 +6,8 @@ import { type Capability, describeUnmetNeeds } from "../../application/contract/
 import type { LabDocument } from "../../application/contract/editor-calls.ts";
 import { reasonCharsMax, type StepOutcome, type WindowTestStep } from "../../application/contract/self-test.ts";
 import { errorSentences, QuorateError } from "../../shared/errors.ts";
-import type { RunController } from "../features/explore/state/run-controller.ts";
-import { defaultRunRequest } from "../features/library/state/default-run.ts";
+import type { RunController } from "../features/run/state/run-controller.ts";
+import { defaultRunRequest } from "../features/start/state/default-run.ts";
 import { selfTestStrings as labels } from "../strings/self-test.ts";
 import { strings } from "../strings.ts";
 import type { AppController } from "./app-controller.ts";

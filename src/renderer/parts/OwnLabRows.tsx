@@ -3,7 +3,7 @@ import { Pencil, Play, X } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import { startAndDismissBanner } from "../app/own-labs.ts";
-import { defaultRunRequest } from "../features/library/state/default-run.ts";
+import { defaultRunRequest } from "../features/start/state/default-run.ts";
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";

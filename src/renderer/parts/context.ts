@@ -1,8 +1,8 @@
 /** React contexts and hooks for the app controller and the current run. */
 import { createContext, useContext } from "react";
 import type { AppController } from "../app/app-controller.ts";
-import type { RunController } from "../features/explore/state/run-controller.ts";
-import type { RunState } from "../features/explore/state/run-state.ts";
+import type { RunController } from "../features/run/state/run-controller.ts";
+import type { RunState } from "../features/run/state/run-state.ts";
 import { useStore } from "../state/store.ts";
 
 export const AppContext = createContext<AppController | null>(null);

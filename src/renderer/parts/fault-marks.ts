@@ -1,7 +1,7 @@
 /** Lays out the fault labels on the time bars and on a lesson's charts. Pure. */
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { TimeRange } from "../../shared/story/story-log.ts";
-import type { FaultMark } from "../features/explore/state/run-state.ts";
+import type { FaultMark } from "../features/run/state/run-state.ts";
 import { type BarMark, describeGroup, endsFault, phraseKeyOf } from "./fault-wording.ts";
 
 /** A group of marks with one label. The time range is the extent of the label. */

@@ -1,11 +1,11 @@
 /** The part of `AppController` that its sub-controllers depend on. Types only. */
 
 import type { CallRequest } from "../../application/contract/calls.ts";
-import type { ActionQueue } from "../features/explore/state/action-queue.ts";
-import type { RunController } from "../features/explore/state/run-controller.ts";
-import type { RunHost } from "../features/explore/state/run-host.ts";
 import type { Learners } from "../features/learners/state/learner.ts";
-import type { StoredRuns } from "../features/library/state/stored-runs.ts";
+import type { ActionQueue } from "../features/run/state/action-queue.ts";
+import type { RunController } from "../features/run/state/run-controller.ts";
+import type { RunHost } from "../features/run/state/run-host.ts";
+import type { StoredRuns } from "../features/start/state/stored-runs.ts";
 import type { RunView } from "../state/contract-types.ts";
 import type { Store } from "../state/store.ts";
 import type { AppState, Dialog } from "./app-state.ts";

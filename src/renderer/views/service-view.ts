@@ -22,7 +22,7 @@ import type { LaneNote } from "../../application/drawing/timeline/lesson-timelin
 import type { DiagramArrow } from "../../application/drawing/timeline/timeline-types.ts";
 import type { LabCondition } from "../../shared/view/select-for-plan.ts";
 import type { FactHistory, ViewProps } from "../../shared/view/view.ts";
-import type { RunController } from "../features/explore/state/run-controller.ts";
+import type { RunController } from "../features/run/state/run-controller.ts";
 
 /**
  * Props of a lesson drawing: a large, simplified picture of a run. A walkthrough draws its arrows over it, between the

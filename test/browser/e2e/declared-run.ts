@@ -1,7 +1,7 @@
 /** Brings a run to the state that a test declares, and shows it, without the clicks that a user needs for this. */
 import type { Page } from "playwright-core";
 import type { LabClient } from "../../../src/application/contract/client.ts";
-import { defaultRunRequest, defaultSeed } from "../../../src/renderer/features/library/state/default-run.ts";
+import { defaultRunRequest, defaultSeed } from "../../../src/renderer/features/start/state/default-run.ts";
 import { type Route, startRoute } from "../../../src/renderer/shell/route.ts";
 import { parseDurationUs } from "../../../src/shared/units.ts";
 

@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
-import { commandDisabledReason } from "../../../src/renderer/features/explore/actions/disabled-reason.ts";
+import { commandDisabledReason } from "../../../src/renderer/features/run/actions/disabled-reason.ts";
 import { strings } from "../../../src/renderer/strings.ts";
 import { parseCommand } from "../../../src/shared/command/command-grammar.ts";
 import { type NodeStatusView, type NodeView, nodeStatuses } from "../../../src/shared/events/snapshot.ts";

@@ -2,8 +2,8 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
-import { RunController } from "../../../src/renderer/features/explore/state/run-controller.ts";
-import type { RunHost } from "../../../src/renderer/features/explore/state/run-host.ts";
+import { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
+import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
 import { nextPush, startRequest, testLab } from "../../support/lab-window.ts";
 import type { RunView } from "../../support/run-to-end.ts";
 

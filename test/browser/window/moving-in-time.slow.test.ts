@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { beforeAll, expect, test, vi } from "vitest";
 import type { LabClient } from "../../../src/application/contract/client.ts";
 import { AppController } from "../../../src/renderer/app/app-controller.ts";
-import type { RunController } from "../../../src/renderer/features/explore/state/run-controller.ts";
+import type { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
 import { startRequest, type TestLab } from "../../support/lab-window.ts";
 import { shareLab } from "../../support/shared-lab.ts";
 import { untilState } from "../../support/store-state.ts";

@@ -4,9 +4,9 @@
  */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import type { StepReply } from "../../../src/application/contract/step-views.ts";
-import { RunController } from "../../../src/renderer/features/explore/state/run-controller.ts";
-import type { RunHost } from "../../../src/renderer/features/explore/state/run-host.ts";
-import { shownUs } from "../../../src/renderer/features/explore/state/run-state.ts";
+import { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
+import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
+import { shownUs } from "../../../src/renderer/features/run/state/run-state.ts";
 import { nextPush, startRequest, testLab } from "../../support/lab-window.ts";
 import { type RunView, runToEnd } from "../../support/run-to-end.ts";
 import { writeSteppedLab } from "../../support/stepped-lab.ts";

@@ -5,8 +5,8 @@ import {
 	labelledSpanUs,
 	messagesMaxFor,
 	readableSpanUs,
-} from "../../../src/renderer/features/explore/timeline/readable-span.ts";
-import { sampleTraffic } from "../../../src/renderer/features/explore/timeline/traffic-sample.ts";
+} from "../../../src/renderer/features/run/timeline/readable-span.ts";
+import { sampleTraffic } from "../../../src/renderer/features/run/timeline/traffic-sample.ts";
 import { sample } from "../../support/depth.ts";
 import { labIds } from "../../support/lab-run.ts";
 import { nextPush, startRequest, testLab } from "../../support/lab-window.ts";

@@ -3,8 +3,8 @@
 import { afterAll, beforeEach, expect, test } from "vitest";
 import { type ProgramBlock, programBlocksOf } from "../../../src/application/lesson/exercise.ts";
 import type { BlockProgress } from "../../../src/application/lesson/progress.ts";
-import type { EditorController } from "../../../src/renderer/features/editor/state/editor-controller.ts";
-import { openEditor } from "../../../src/renderer/features/editor/state/open-editor.ts";
+import type { EditorController } from "../../../src/renderer/features/lab-editor/state/editor-controller.ts";
+import { openEditor } from "../../../src/renderer/features/lab-editor/state/open-editor.ts";
 import type { LabSource } from "../../../src/renderer/shell/editor-route.ts";
 import { listUnsavedWrites, unsavedWriters } from "../../../src/renderer/state/unsaved-work.ts";
 import { exerciseFiles, writeExercise } from "../../support/exercise.ts";

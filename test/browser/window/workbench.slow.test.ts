@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { Level } from "../../../src/application/lesson/level.ts";
-import type { RunHost } from "../../../src/renderer/features/explore/state/run-host.ts";
+import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
 import type { CodeSource } from "../../../src/renderer/features/workbench/state/code-source.ts";
 import { type FinishedTest, reportOf } from "../../../src/renderer/features/workbench/state/code-test.ts";
 import { WorkbenchController } from "../../../src/renderer/features/workbench/state/workbench-controller.ts";

@@ -5,7 +5,7 @@ import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
 import { recoverOverrides } from "../../../src/engine/run/recover-overrides.ts";
 import { runArguments } from "../../../src/main/run/run-arguments.ts";
 import { serviceProfiles, serviceTables } from "../../../src/os/registry.ts";
-import { withoutCardValues } from "../../../src/renderer/features/library/state/parameter-values.ts";
+import { withoutCardValues } from "../../../src/renderer/features/start/state/parameter-values.ts";
 import { describeLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { withoutPresentation } from "../../../src/shared/lab/presentation-text.ts";
 import { toStoredPlan } from "../../../src/shared/plan/plan.ts";

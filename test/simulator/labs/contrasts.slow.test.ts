@@ -1,7 +1,7 @@
 /** Of the two runs that a lab's card offers, the failure occurs in one and not in the other. */
 import { expect, test } from "vitest";
-import { contrasts } from "../../../src/renderer/features/library/state/contrasts.ts";
-import { defaultSeed } from "../../../src/renderer/features/library/state/default-run.ts";
+import { contrasts } from "../../../src/renderer/features/start/state/contrasts.ts";
+import { defaultSeed } from "../../../src/renderer/features/start/state/default-run.ts";
 import { labPlan, runPlan, variantsOf } from "../../support/lab-run.ts";
 
 test.each([...contrasts])("%s fails its check only in the variant on its card", (lab, { variant, check }) => {

@@ -17,9 +17,9 @@ import { findUnusedNodes } from "../../../src/application/drawing/topology/unuse
 import type { Outline } from "../../../src/application/lab-editor/model.ts";
 import { readOutline } from "../../../src/application/lab-editor/outline.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
-import { buildScene } from "../../../src/renderer/features/editor/plan-scene.ts";
-import { hitTest } from "../../../src/renderer/features/explore/topology/hit-testing.ts";
-import { placeLabels } from "../../../src/renderer/features/explore/topology/message-labels.ts";
+import { buildScene } from "../../../src/renderer/features/lab-editor/plan-scene.ts";
+import { hitTest } from "../../../src/renderer/features/run/topology/hit-testing.ts";
+import { placeLabels } from "../../../src/renderer/features/run/topology/message-labels.ts";
 import { layOutLesson, withoutContents } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import { hasManyServers } from "../../../src/renderer/views/drawing/server-loads.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";

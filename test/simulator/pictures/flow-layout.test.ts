@@ -15,7 +15,7 @@ import { undrawnEdges } from "../../../src/application/drawing/topology/link-lin
 import { type TopologyLayout, toCanvas } from "../../../src/application/drawing/topology/topology-layout.ts";
 import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
-import { hitTest } from "../../../src/renderer/features/explore/topology/hit-testing.ts";
+import { hitTest } from "../../../src/renderer/features/run/topology/hit-testing.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { firstSeeds } from "../../support/depth.ts";

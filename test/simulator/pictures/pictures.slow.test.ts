@@ -25,7 +25,7 @@ import { checkArrows, checkBands, checkTimelineSvg, type TimeRange } from "./tim
 import { checkFlights, checkTopologySvg } from "./topology-checks.ts";
 
 // Their menu needs a browser.
-vi.mock("../../../src/renderer/features/explore/panels/inspect/ActionButtons.tsx", () => ({
+vi.mock("../../../src/renderer/features/run/panels/inspect/ActionButtons.tsx", () => ({
 	ActionButtons: () => null,
 }));
 // The registry of captions also loads the views.

@@ -18,13 +18,13 @@ async function importFromRenderer<Value>(path: string, name: string): Promise<Va
 }
 
 const importPanel = (folder: string, name: string): Promise<ComponentType<object>> =>
-	importFromRenderer(`features/explore/panels/${folder}/${name}.tsx`, name);
+	importFromRenderer(`features/run/panels/${folder}/${name}.tsx`, name);
 
 const AppContext = await importFromRenderer<Context<object>>("parts/context.ts", "AppContext");
 const RunContext = await importFromRenderer<Context<object>>("parts/context.ts", "RunContext");
 const Store = await importFromRenderer<new (state: object) => { get(): object }>("state/store.ts", "Store");
 const initialRunState = await importFromRenderer<(run: object, plan: Plan) => object>(
-	"features/explore/state/run-state.ts",
+	"features/run/state/run-state.ts",
 	"initialRunState",
 );
 const NodeTable = await importPanel("workspace", "NodeTable");

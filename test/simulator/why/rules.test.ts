@@ -5,7 +5,7 @@ import { omitFault } from "../../../src/engine/faults/omitted-faults.ts";
 import type { ObservedRun } from "../../../src/engine/why/observed-run.ts";
 import { toCausesView } from "../../../src/main/batch/why/shown-failures.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { listFaultSections } from "../../../src/renderer/features/explore/panels/overview/fault-sections.ts";
+import { listFaultSections } from "../../../src/renderer/features/run/panels/overview/fault-sections.ts";
 import { briefly, explain, explainSaved, incident, saveRun, wordsOf } from "./explain-inline.ts";
 
 const watchdog = incident("watchdog");

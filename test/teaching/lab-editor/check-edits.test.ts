@@ -10,7 +10,7 @@ import {
 	makeParameterEdits,
 } from "../../../src/application/lab-editor/edits/parameter-edits.ts";
 import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
-import { followSentences } from "../../../src/renderer/features/editor/state/follow-sentences.ts";
+import { followSentences } from "../../../src/renderer/features/lab-editor/state/follow-sentences.ts";
 import { formatCheckForm, readCheckForm } from "../../../src/shared/check/check-form.ts";
 import { parseCheck } from "../../../src/shared/check/check-grammar.ts";
 import { required } from "../../../src/shared/errors.ts";

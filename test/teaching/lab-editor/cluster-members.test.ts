@@ -4,7 +4,7 @@ import { findMissingTarget } from "../../../src/application/lab-editor/advice/or
 import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
 import { rawAt } from "../../../src/application/lab-editor/raw-data.ts";
 import { editsFor } from "../../../src/application/lab-editor/scenario/track-edits.ts";
-import { rowLabel } from "../../../src/renderer/features/editor/scenario/row-wording.ts";
+import { rowLabel } from "../../../src/renderer/features/lab-editor/scenario/row-wording.ts";
 import { labPlan } from "../../support/lab-run.ts";
 import { catalogue, edit, outlineOf } from "./editing.ts";
 import { trackOf } from "./track-truth.ts";

@@ -6,9 +6,9 @@ import { linkableTo, proposeLinks } from "../../../src/application/lab-editor/ed
 import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
 import { mapsAt, rawAt } from "../../../src/application/lab-editor/raw-data.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { placeFinderOf } from "../../../src/renderer/features/editor/plan-moves.ts";
-import { buildScene } from "../../../src/renderer/features/editor/plan-scene.ts";
-import { DesignEditing } from "../../../src/renderer/features/editor/state/design-editing.ts";
+import { placeFinderOf } from "../../../src/renderer/features/lab-editor/plan-moves.ts";
+import { buildScene } from "../../../src/renderer/features/lab-editor/plan-scene.ts";
+import { DesignEditing } from "../../../src/renderer/features/lab-editor/state/design-editing.ts";
 import { strings } from "../../../src/renderer/strings.ts";
 import { readTask, startingDesign } from "../../../src/shared/design/task.ts";
 import { required } from "../../../src/shared/errors.ts";

@@ -6,8 +6,11 @@ import { unzipSync } from "fflate";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { windowFrameBytesMax } from "../../../src/application/contract/limits.ts";
 import { sha256Hex } from "../../../src/main/files/hash.ts";
-import type { EditorController, EditorHost } from "../../../src/renderer/features/editor/state/editor-controller.ts";
-import { openEditor } from "../../../src/renderer/features/editor/state/open-editor.ts";
+import type {
+	EditorController,
+	EditorHost,
+} from "../../../src/renderer/features/lab-editor/state/editor-controller.ts";
+import { openEditor } from "../../../src/renderer/features/lab-editor/state/open-editor.ts";
 import type { LabSource } from "../../../src/renderer/shell/editor-route.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../../support/lab-window.ts";
 import { moduleLab, moduleVersion } from "../../support/module-lab.ts";

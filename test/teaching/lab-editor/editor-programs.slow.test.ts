@@ -10,10 +10,13 @@ import type { CallRequest } from "../../../src/application/contract/calls.ts";
 import { starterSource } from "../../../src/application/lab-editor/palette/program-template.ts";
 import { newLabCommand } from "../../../src/main/cli/library/lab-command.ts";
 import type { Terminal } from "../../../src/main/cli/terminal.ts";
-import type { EditorController, EditorHost } from "../../../src/renderer/features/editor/state/editor-controller.ts";
-import { Editors, type EditorsHost } from "../../../src/renderer/features/editor/state/editors.ts";
-import type { LabCodeSource } from "../../../src/renderer/features/editor/state/lab-code-source.ts";
-import { openEditor } from "../../../src/renderer/features/editor/state/open-editor.ts";
+import type {
+	EditorController,
+	EditorHost,
+} from "../../../src/renderer/features/lab-editor/state/editor-controller.ts";
+import { Editors, type EditorsHost } from "../../../src/renderer/features/lab-editor/state/editors.ts";
+import type { LabCodeSource } from "../../../src/renderer/features/lab-editor/state/lab-code-source.ts";
+import { openEditor } from "../../../src/renderer/features/lab-editor/state/open-editor.ts";
 import type { EditorRoute, LabSource } from "../../../src/renderer/shell/editor-route.ts";
 import { detachFiles } from "../../../src/shared/program/attached-files.ts";
 import { nextPush, type TestLab, testLab } from "../../support/lab-window.ts";

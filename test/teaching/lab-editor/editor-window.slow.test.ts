@@ -5,10 +5,13 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { fieldGroups } from "../../../src/application/lab-editor/forms/fields.ts";
 import type { Field, Outline } from "../../../src/application/lab-editor/model.ts";
-import { selectedEntry } from "../../../src/renderer/features/editor/state/editing-state.ts";
-import type { EditorController, EditorHost } from "../../../src/renderer/features/editor/state/editor-controller.ts";
-import { Editors, type EditorsHost } from "../../../src/renderer/features/editor/state/editors.ts";
-import { openEditor } from "../../../src/renderer/features/editor/state/open-editor.ts";
+import { selectedEntry } from "../../../src/renderer/features/lab-editor/state/editing-state.ts";
+import type {
+	EditorController,
+	EditorHost,
+} from "../../../src/renderer/features/lab-editor/state/editor-controller.ts";
+import { Editors, type EditorsHost } from "../../../src/renderer/features/lab-editor/state/editors.ts";
+import { openEditor } from "../../../src/renderer/features/lab-editor/state/open-editor.ts";
 import type { LabSource } from "../../../src/renderer/shell/editor-route.ts";
 import { startRequest, type TestLab, testLab } from "../../support/lab-window.ts";
 import { untilState } from "../../support/store-state.ts";

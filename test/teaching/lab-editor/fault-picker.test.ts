@@ -8,8 +8,8 @@ import {
 } from "../../../src/application/lab-editor/scenario/fault-offers.ts";
 import type { TrackRow } from "../../../src/application/lab-editor/scenario/track.ts";
 import { valueFieldOf } from "../../../src/application/lab-editor/scenario/value-field.ts";
-import { LabEditing } from "../../../src/renderer/features/editor/state/lab-editing.ts";
-import { ScenarioEditing, selectedRow } from "../../../src/renderer/features/editor/state/scenario-editing.ts";
+import { LabEditing } from "../../../src/renderer/features/lab-editor/state/lab-editing.ts";
+import { ScenarioEditing, selectedRow } from "../../../src/renderer/features/lab-editor/state/scenario-editing.ts";
 import { type CommandKind, commandKinds, descriptors, repairKindOf } from "../../../src/shared/command/command.ts";
 import { resolveTemplate } from "../../../src/shared/command/command-resolution.ts";
 import { parseRule } from "../../../src/shared/command/command-rule.ts";

@@ -12,8 +12,8 @@ import {
 	isAboutModule,
 	isMissingProgram,
 	type PlacedProblem,
-} from "../../../src/renderer/features/editor/state/editing-state.ts";
-import { editorStrings } from "../../../src/renderer/features/editor/strings.ts";
+} from "../../../src/renderer/features/lab-editor/state/editing-state.ts";
+import { editorStrings } from "../../../src/renderer/features/lab-editor/strings.ts";
 import { catalogue, outlineOf } from "./editing.ts";
 
 const head = "id: a\ntitle: A\nshows: A.\nduration: 2s\n";

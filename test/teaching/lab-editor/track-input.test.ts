@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import type { TrackRow } from "../../../src/application/lab-editor/scenario/track.ts";
-import { type Grip, shiftGrip } from "../../../src/renderer/features/editor/scenario/bar-geometry.ts";
+import { type Grip, shiftGrip } from "../../../src/renderer/features/lab-editor/scenario/bar-geometry.ts";
 import {
 	formatTimeInput,
 	parseTimeInput,
 	timeFieldOf,
-} from "../../../src/renderer/features/editor/scenario/time-field.ts";
+} from "../../../src/renderer/features/lab-editor/scenario/time-field.ts";
 import { trackLab } from "./track-lab.ts";
 import { trackOf } from "./track-truth.ts";
 

@@ -8,9 +8,9 @@ import type { LessonDocument } from "../../../src/application/lesson-editor/less
 import { lessonEditorTasks as tasks } from "../../../src/main/assignment/lesson-editor-tasks.ts";
 import { labsFolder } from "../../../src/main/run/lab-catalog.ts";
 import { lessonIds } from "../../../src/main/run/lesson-catalog.ts";
-import type { RunHost } from "../../../src/renderer/features/explore/state/run-host.ts";
 import { insertExample, insertInline } from "../../../src/renderer/features/lesson-editor/state/insertions.ts";
 import { LessonEditor } from "../../../src/renderer/features/lesson-editor/state/lesson-editor.ts";
+import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
 import { sample } from "../../support/depth.ts";
 
 /** Has neither a `labs` nor a `lessons` folder. */

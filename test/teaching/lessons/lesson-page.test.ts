@@ -1,6 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { ActionLog } from "../../../src/application/lesson/action-log.ts";
-import type { Selection } from "../../../src/renderer/features/explore/state/run-state.ts";
 import { flushJournals } from "../../../src/renderer/features/lessons/state/action-journal.ts";
 import { LessonController } from "../../../src/renderer/features/lessons/state/lesson-controller.ts";
 import {
@@ -9,6 +8,7 @@ import {
 	playingComparison,
 } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { taskFeedback } from "../../../src/renderer/features/lessons/task-feedback.ts";
+import type { Selection } from "../../../src/renderer/features/run/state/run-state.ts";
 import { listUnsavedWrites } from "../../../src/renderer/state/unsaved-work.ts";
 import { pingLesson } from "../../support/assignment.ts";
 import { parseTestLesson, setUpTab, taskLesson } from "./lesson-page.ts";

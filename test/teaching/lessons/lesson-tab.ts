@@ -12,10 +12,10 @@ import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { type HandInContent, loadHandIn } from "../../../src/renderer/features/assignments/state/hand-in-content.ts";
-import type { RunHost } from "../../../src/renderer/features/explore/state/run-host.ts";
 import { Learners } from "../../../src/renderer/features/learners/state/learner.ts";
 import { LessonController } from "../../../src/renderer/features/lessons/state/lesson-controller.ts";
 import { interpolateValues } from "../../../src/renderer/features/lessons/state/step-view.ts";
+import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
 import { assert } from "../../../src/shared/errors.ts";
 import type { TestLab } from "../../support/lab-window.ts";
 

@@ -5,7 +5,7 @@ import { courseJson } from "../../../src/application/course/course.ts";
 import { layoutOf } from "../../../src/application/lesson/editions/layout.ts";
 import { listLessons } from "../../../src/main/run/lesson-catalog.ts";
 import { shuffleSalt } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
-import { lessonsInCourse } from "../../../src/renderer/features/library/state/course-path.ts";
+import { lessonsInCourse } from "../../../src/renderer/features/start/state/course-path.ts";
 import { inlineTester, makeTestAssignment } from "../../support/assignment.ts";
 import { readCachedLesson } from "../../support/cached-lessons.ts";
 import { mark, Pupil, plan } from "../../support/corrections.ts";

@@ -5,7 +5,7 @@ import { viewCourse } from "../../../src/main/run/course-catalog.ts";
 import { FileSummaries } from "../../../src/main/run/file-summaries.ts";
 import { listLessons } from "../../../src/main/run/lesson-catalog.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { listEntries } from "../../../src/renderer/features/library/state/finder.ts";
+import { listEntries } from "../../../src/renderer/features/start/state/finder.ts";
 import { correctQuery, searchItems } from "../../../src/shared/text/keyword-search.ts";
 import { CourseAuthor, quizLesson } from "../../support/course.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

@@ -10,7 +10,7 @@ import { strings } from "../../strings.ts";
 import { displayName } from "../learners/LearnerList.tsx";
 import type { Learner } from "../learners/state/learner.ts";
 import { useHandInStatuses } from "../learners/use-hand-in-statuses.ts";
-import { OpenFileButton } from "../library/OpenFileButton.tsx";
+import { OpenFileButton } from "../start/OpenFileButton.tsx";
 import { type ListedAssignment, listAssignments } from "./state/assignment-list.ts";
 import { describeHandIn } from "./state/hand-in-status.ts";
 

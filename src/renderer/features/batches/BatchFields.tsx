@@ -3,8 +3,8 @@ import { type ReactElement, type ReactNode, useState } from "react";
 import { formatDurationUs } from "../../../shared/units.ts";
 import { SelectOptions } from "../../parts/SelectOptions.tsx";
 import { strings } from "../../strings.ts";
-import { ParameterField } from "../library/ParameterField.tsx";
-import { resolveParameters } from "../library/state/parameter-values.ts";
+import { ParameterField } from "../start/ParameterField.tsx";
+import { resolveParameters } from "../start/state/parameter-values.ts";
 import type { BatchForm, CommonForm } from "./state/batch-form.ts";
 import type { BatchLab } from "./use-batch-lab.ts";
 

@@ -13,7 +13,7 @@ import { chartFontPx, sansFont } from "../../drawing/fonts.ts";
 import { textScale } from "../../state/text-size.ts";
 import { readPalette, withOpacity } from "../../state/theme.ts";
 import { strings } from "../../strings.ts";
-import type { Point } from "../explore/state/run-state.ts";
+import type { Point } from "../run/state/run-state.ts";
 import {
 	countRuns,
 	type Distribution,

@@ -6,7 +6,7 @@ import type { AppController } from "../../app/app-controller.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { reportUnless } from "../../state/ignore-rejection.ts";
 import { useStore } from "../../state/store.ts";
-import type { RunController } from "../explore/state/run-controller.ts";
+import type { RunController } from "../run/state/run-controller.ts";
 import type { RunSetup } from "./state/batch-form.ts";
 import type { BatchKind } from "./state/batches.ts";
 

@@ -6,7 +6,7 @@ import { TopBar } from "../../parts/TopBar.tsx";
 import { useRefresh } from "../../parts/use-refresh.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { FileProblems } from "../library/Lessons.tsx";
+import { FileProblems } from "../start/Lessons.tsx";
 import { MaterialPicker } from "./MaterialPicker.tsx";
 import { PlanPanel } from "./PlanPanel.tsx";
 import { CoursePlanner } from "./state/course-planner.ts";

@@ -13,9 +13,9 @@ import { LabOptionsButton } from "../../parts/LabOptionsButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { AssignmentCard, AssignmentCards, useListedAssignments } from "../assignments/AssignmentCards.tsx";
-import { FileProblems, LeadCard, useLessonProgress } from "../library/Lessons.tsx";
-import { findClosedItem, followCourse, isScheduled, lessonsInCourse } from "../library/state/course-path.ts";
-import { lessonStatus } from "../library/state/lesson-status.ts";
+import { FileProblems, LeadCard, useLessonProgress } from "../start/Lessons.tsx";
+import { findClosedItem, followCourse, isScheduled, lessonsInCourse } from "../start/state/course-path.ts";
+import { lessonStatus } from "../start/state/lesson-status.ts";
 
 const labels = strings.course;
 

@@ -7,7 +7,7 @@ import { useApp } from "../../parts/context.ts";
 import { PickButton } from "../../parts/PickButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { formatDate } from "../library/SessionRow.tsx";
+import { formatDate } from "../start/SessionRow.tsx";
 import type { PlanProps } from "./PlanPanel.tsx";
 import { coursesWith } from "./state/course-titles.ts";
 

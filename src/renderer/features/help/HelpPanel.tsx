@@ -18,7 +18,7 @@ import { contentsPage, type Manual, pageOf, sectionsOf } from "./manual.ts";
 import { readEmbeddedText, readManual } from "./manual-files.ts";
 import { createSearch } from "./search.ts";
 import { keepsPlace, screenPages, type Visit } from "./visits.ts";
-import "../explore/panels/guide/guide.css";
+import "../run/panels/guide/guide.css";
 import "./help.css";
 
 const labels = strings.help;

@@ -9,13 +9,13 @@ import { TopBar } from "../../parts/TopBar.tsx";
 import { useEditorKey } from "../../state/editor-keys.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { newDraft } from "../editor/state/draft-keeper.ts";
+import { newDraft } from "../lab-editor/state/draft-keeper.ts";
 import { LessonSources } from "./LessonSources.tsx";
 import { PreviewPane } from "./PreviewPane.tsx";
 import { SourcePane } from "./SourcePane.tsx";
 import type { LessonEditor } from "./state/lesson-editor.ts";
 import { lessonEditorStrings as labels } from "./strings.ts";
-import "../editor/editor.css";
+import "../lab-editor/editor.css";
 import "./lesson-editor.css";
 
 export function LessonEditorScreen(): ReactElement {

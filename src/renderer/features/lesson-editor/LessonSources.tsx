@@ -5,9 +5,9 @@ import { NoticeRows } from "../../parts/Notices.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { SourceList } from "../editor/BuildScreen.tsx";
-import { OpenFileButton } from "../library/OpenFileButton.tsx";
-import { DraftList } from "../library/OwnLabs.tsx";
+import { SourceList } from "../lab-editor/BuildScreen.tsx";
+import { OpenFileButton } from "../start/OpenFileButton.tsx";
+import { DraftList } from "../start/OwnLabs.tsx";
 import { lessonEditorStrings as labels } from "./strings.ts";
 
 export function LessonSources(): ReactElement {

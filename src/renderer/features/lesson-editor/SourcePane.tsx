@@ -10,7 +10,7 @@ import { MenuItem } from "../../parts/Menu.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { focusTextView } from "../editor/text-view.ts";
+import { focusTextView } from "../lab-editor/text-view.ts";
 import { mountSourceView } from "./source-view.ts";
 import { addFiles, insertExample, insertInline } from "./state/insertions.ts";
 import type { LessonEditor } from "./state/lesson-editor.ts";

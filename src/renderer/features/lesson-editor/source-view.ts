@@ -11,7 +11,7 @@ import { transformModule } from "../../../shared/program/transform-module.ts";
 import { setLineMarks } from "../../parts/code/line-marks.ts";
 import { mountDocument } from "../../parts/code/mount-document.ts";
 import { isPictureFile } from "../../state/picked-pictures.ts";
-import { textExtensions } from "../editor/text-view.ts";
+import { textExtensions } from "../lab-editor/text-view.ts";
 import { pastePictures } from "./state/insertions.ts";
 import type { LessonEditor } from "./state/lesson-editor.ts";
 

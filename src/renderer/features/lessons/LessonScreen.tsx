@@ -13,7 +13,7 @@ import { NoticeRows } from "../../parts/Notices.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { coursePath } from "../library/state/course-path.ts";
+import { coursePath } from "../start/state/course-path.ts";
 import { viewOf } from "./blocks/question-views.ts";
 import { PendingStepNotice } from "./Changes.tsx";
 import { LessonContext, useLesson, useLessonState } from "./context.ts";

@@ -30,7 +30,9 @@ import { useFollowedText } from "./text-scroll.ts";
 import { WalkAgainButton, WalkthroughText } from "./walkthrough/WalkthroughText.tsx";
 
 const labels = strings.lesson;
-const DesignEditor = lazy(async () => ({ default: (await import("../editor/design/DesignEditor.tsx")).DesignEditor }));
+const DesignEditor = lazy(async () => ({
+	default: (await import("../lab-editor/design/DesignEditor.tsx")).DesignEditor,
+}));
 
 export function Step(): ReactElement {
 	const walk = useLessonState((state) => state.walk);

@@ -6,7 +6,7 @@ import { strings } from "../../strings.ts";
 import { SpaceTimeDiagram, timelineQuery } from "../../views/drawing/SpaceTimeDiagram.tsx";
 import { useLogQuery } from "../../views/drawing/use-log-query.ts";
 import { lessonPartsByName } from "../../views/registry.ts";
-import type { RunController } from "../explore/state/run-controller.ts";
+import type { RunController } from "../run/state/run-controller.ts";
 import { type Walk, walkTimeUs } from "./state/walk.ts";
 import { selectLatest, selectWalked } from "./timeline-contents.ts";
 import "./timeline-figure.css";

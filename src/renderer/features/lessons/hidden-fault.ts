@@ -7,8 +7,8 @@ import { hasOpenFaultQuestion } from "../../../application/lesson/fault-question
 import { noNodeFaults } from "../../../shared/events/node-faults.ts";
 import { ratePeriodAt, unchangedHardware } from "../../../shared/events/snapshot.ts";
 import type { Store } from "../../state/store.ts";
-import type { RunController } from "../explore/state/run-controller.ts";
-import type { RunState } from "../explore/state/run-state.ts";
+import type { RunController } from "../run/state/run-controller.ts";
+import type { RunState } from "../run/state/run-state.ts";
 import { isPredictionOpen, type LessonState } from "./state/lesson-state.ts";
 
 /**

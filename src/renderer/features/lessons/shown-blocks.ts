@@ -2,7 +2,7 @@
 import type { BlockOf } from "../../../application/lesson/lesson.ts";
 import { type BlockProgress, findOpenBlock, type StepProgress } from "../../../application/lesson/progress.ts";
 import { canContinueTo, isSameState, type RunPoint } from "../../../application/lesson/simulation.ts";
-import type { RunState } from "../explore/state/run-state.ts";
+import type { RunState } from "../run/state/run-state.ts";
 import type { LessonState } from "./state/lesson-state.ts";
 import { openBlockIndex } from "./state/step-view.ts";
 

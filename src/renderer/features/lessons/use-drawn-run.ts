@@ -1,5 +1,5 @@
 /** The run controller for the lesson page to draw, with a hidden fault masked. */
-import type { RunController } from "../explore/state/run-controller.ts";
+import type { RunController } from "../run/state/run-controller.ts";
 import { useLessonState } from "./context.ts";
 import { isFaultHidden, withoutHiddenFault } from "./hidden-fault.ts";
 

@@ -17,7 +17,7 @@ import { isFocusLost } from "../../parts/focus.ts";
 import { PlainText } from "../../parts/PlainText.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
-import { seekFirstViolation } from "../explore/state/first-violation.ts";
+import { seekFirstViolation } from "../run/state/first-violation.ts";
 import { CommentField } from "./CommentField.tsx";
 import { CriteriaField, ticksForKey } from "./CriteriaField.tsx";
 import { DesignDrawing } from "./DesignDrawing.tsx";

@@ -5,7 +5,7 @@ import { useActiveTheme } from "../../drawing/use-theme.ts";
 import { useApp } from "../../parts/context.ts";
 import { reportRejection } from "../../state/ignore-rejection.ts";
 import { strings } from "../../strings.ts";
-import { svgUrl } from "../explore/export/png.ts";
+import { svgUrl } from "../run/export/png.ts";
 
 type DesignDrawingProps = Omit<CallRequest<"marking.drawDesign">, "theme">;
 

@@ -5,7 +5,7 @@ import { useApp } from "../../parts/context.ts";
 import { NoticeRows } from "../../parts/Notices.tsx";
 import { TopBar } from "../../parts/TopBar.tsx";
 import { strings } from "../../strings.ts";
-import { OpenFileButton } from "../library/OpenFileButton.tsx";
+import { OpenFileButton } from "../start/OpenFileButton.tsx";
 import { LessonPages } from "./LessonPages.tsx";
 import { TeachingList } from "./TeachingList.tsx";
 

@@ -10,7 +10,7 @@ import { useRefresh } from "../../parts/use-refresh.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { coursesWith } from "../course/state/course-titles.ts";
-import { FileProblems } from "../library/Lessons.tsx";
+import { FileProblems } from "../start/Lessons.tsx";
 import { hasEntries, noCorrection } from "./state/corrections.ts";
 
 const labels = strings.teaching;

@@ -3,7 +3,7 @@ import { type ReactElement, useContext } from "react";
 import type { SearchFailure } from "../../../shared/search/search-spec.ts";
 import { RunContext } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
-import { CheckRequests } from "../explore/panels/CheckRequests.tsx";
+import { CheckRequests } from "../run/panels/CheckRequests.tsx";
 import { useWorkbench } from "./context.ts";
 
 export function FailedRequests({ failure }: { readonly failure: SearchFailure }): ReactElement | null {

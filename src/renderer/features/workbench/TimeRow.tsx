@@ -5,8 +5,8 @@ import { formatRunningTime } from "../../../shared/time-text.ts";
 import { speedText } from "../../maths/speed-scale.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
-import { isPlaying, shownUs } from "../explore/state/run-state.ts";
-import { Scrubber } from "../explore/timeline/Scrubber.tsx";
+import { isPlaying, shownUs } from "../run/state/run-state.ts";
+import { Scrubber } from "../run/timeline/Scrubber.tsx";
 
 const labels = strings.transport;
 /** Slow enough to follow a message with a latency of some milliseconds. */

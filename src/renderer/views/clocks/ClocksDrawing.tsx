@@ -3,7 +3,7 @@ import { ArrowDown, Check, Clock, X } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { formatRunningTime, formatTimeOfDay } from "../../../shared/time-text.ts";
-import { isPlaying, shownUs } from "../../features/explore/state/run-state.ts";
+import { isPlaying, shownUs } from "../../features/run/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../service-view.ts";

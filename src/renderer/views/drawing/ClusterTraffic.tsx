@@ -6,8 +6,8 @@ import { drawnFlows } from "../../../application/drawing/topology/flow-painter/f
 import { lossSpot } from "../../../application/drawing/topology/message-marks.ts";
 import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
 import type { TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
-import type { RunController } from "../../features/explore/state/run-controller.ts";
-import { isPlaying } from "../../features/explore/state/run-state.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
+import { isPlaying } from "../../features/run/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { prefersReducedMotion } from "../../state/theme.ts";
 import { LinkMessages } from "./LinkMessages.tsx";

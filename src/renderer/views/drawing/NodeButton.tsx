@@ -1,6 +1,6 @@
 /** A node's icon, name and status. A button that selects the node while the drawing is interactive. */
 import type { ReactElement } from "react";
-import type { RunController } from "../../features/explore/state/run-controller.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { NodeIcon } from "./NodeIcon.tsx";

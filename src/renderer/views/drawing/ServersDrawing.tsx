@@ -1,6 +1,6 @@
 /** Lesson drawing of many web servers: one cell each, filled according to its load. */
 import { type ReactElement, useMemo } from "react";
-import type { RunController } from "../../features/explore/state/run-controller.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
 import { ServerGrid } from "../parts/ServerGrid.tsx";
 import { lessonServersStrings as labels } from "./lesson-strings.ts";

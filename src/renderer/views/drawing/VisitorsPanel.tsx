@@ -1,8 +1,8 @@
 /** A bar above a website's drawing: the visitors of the last second, split into answers and errors, and the queue. */
 import { User } from "lucide-react";
 import type { ReactElement } from "react";
-import type { RunController } from "../../features/explore/state/run-controller.ts";
-import { shownUs } from "../../features/explore/state/run-state.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
+import { shownUs } from "../../features/run/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { viewStrings } from "../parts/strings.ts";

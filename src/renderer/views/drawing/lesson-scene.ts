@@ -13,7 +13,7 @@ import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { describeUnserved } from "../../../shared/view/client-captions.ts";
 import type { Caption, Captions } from "../../../shared/view/view.ts";
-import type { RunState } from "../../features/explore/state/run-state.ts";
+import type { RunState } from "../../features/run/state/run-state.ts";
 import { strings } from "../../strings.ts";
 import { hasVisitors } from "./visitors.ts";
 

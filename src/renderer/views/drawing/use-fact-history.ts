@@ -2,7 +2,7 @@
 import { useMemo } from "react";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
-import type { RunController } from "../../features/explore/state/run-controller.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
 import { readFactHistory } from "./fact-history.ts";
 import { type LogQuery, useLogQuery } from "./use-log-query.ts";
 

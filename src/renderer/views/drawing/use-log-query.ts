@@ -1,7 +1,7 @@
 /** Hook for data that a drawing reads from the event log at a run's displayed time. */
 import { useEffect, useState } from "react";
-import type { RunController } from "../../features/explore/state/run-controller.ts";
-import { isPlaying, type RunState, shownUs } from "../../features/explore/state/run-state.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
+import { isPlaying, type RunState, shownUs } from "../../features/run/state/run-state.ts";
 import { LatestRequest } from "../../state/latest-request.ts";
 import { useStore } from "../../state/store.ts";
 

@@ -1,8 +1,8 @@
 /** Hook for the latest published facts at a run's displayed time. */
 import { useEffect, useState } from "react";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { LatestFactsFeed } from "../../features/explore/state/latest-facts-feed.ts";
-import type { RunController } from "../../features/explore/state/run-controller.ts";
+import { LatestFactsFeed } from "../../features/run/state/latest-facts-feed.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
 
 const noFacts: readonly FactEntry[] = [];
 

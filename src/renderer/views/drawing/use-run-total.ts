@@ -1,6 +1,6 @@
 /** Hook for a count from the start of a run to its displayed time, evaluated as in checks and lesson texts. */
 import { useMemo } from "react";
-import type { RunController } from "../../features/explore/state/run-controller.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
 import { type LogQuery, useLogQuery } from "./use-log-query.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** Hook for the link traffic in a short window before a run's displayed time. */
-import type { RunController } from "../../features/explore/state/run-controller.ts";
-import { isPlaying } from "../../features/explore/state/run-state.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
+import { isPlaying } from "../../features/run/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { type LinkTraffic, type Traffic, trafficAt } from "./traffic.ts";
 import { type LogQuery, useLogQuery } from "./use-log-query.ts";

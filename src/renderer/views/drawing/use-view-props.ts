@@ -1,7 +1,7 @@
 /** Hook for the input of a view model at a run's displayed time. */
 import { useMemo } from "react";
 import type { ViewProps } from "../../../shared/view/view.ts";
-import type { RunController } from "../../features/explore/state/run-controller.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
 import { useRunFacts } from "./use-run-facts.ts";
 

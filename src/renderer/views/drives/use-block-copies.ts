@@ -3,7 +3,7 @@ import { useMemo } from "react";
 import { type PagedEvent, readEventPage } from "../../../application/contract/event-page.ts";
 import { stripesLost, stripesPlaced } from "../../../os/drives/fact-names.ts";
 import { selectFacts } from "../../../shared/view/members.ts";
-import type { RunController } from "../../features/explore/state/run-controller.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
 import { type LogQuery, useLogQuery } from "../drawing/use-log-query.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
 import {

@@ -4,7 +4,7 @@
  */
 import type { ReactElement } from "react";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { type Causality, coneSideOfEvent } from "../../features/explore/state/run-state.ts";
+import { type Causality, coneSideOfEvent } from "../../features/run/state/run-state.ts";
 import { coneSigns } from "../../parts/ConeSign.tsx";
 import { viewStrings } from "./strings.ts";
 

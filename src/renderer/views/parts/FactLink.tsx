@@ -4,7 +4,7 @@
  * selection once, through context.
  */
 import { createContext, type ReactElement, type ReactNode, useContext } from "react";
-import type { Causality } from "../../features/explore/state/run-state.ts";
+import type { Causality } from "../../features/run/state/run-state.ts";
 import { ConeSign } from "../../parts/ConeSign.tsx";
 import { strings } from "../../strings.ts";
 import { computeHighlight, type Highlight, type SourceEvents, toEventIndexes } from "./highlight.ts";

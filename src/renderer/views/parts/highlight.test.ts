@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Causality } from "../../features/explore/state/run-state.ts";
+import type { Causality } from "../../features/run/state/run-state.ts";
 import { computeHighlight, toEventIndexes } from "./highlight.ts";
 
 const causality = { index: 5, past: new Set([1, 2]), future: new Set([8, 9]) } as unknown as Causality;

@@ -1,6 +1,6 @@
 /** Computes the causal relation between a rendered element's source events and the selected event. Pure. */
 import type { ConeSide } from "../../../shared/projection/causal-cone.ts";
-import { type Causality, coneSideOfEvent } from "../../features/explore/state/run-state.ts";
+import { type Causality, coneSideOfEvent } from "../../features/run/state/run-state.ts";
 
 /** `self`: the selected event is one of the source events. */
 export type Highlight = ConeSide | "self";

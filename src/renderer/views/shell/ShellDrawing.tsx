@@ -8,7 +8,7 @@ import { type HistoryEntry, readLaptops, shellFacts } from "../../../os/shell/vi
 import { withOnlyStoredFiles } from "../../../os/shell/view/shelves.ts";
 import { formatCoarseTime, formatRunningTime } from "../../../shared/time-text.ts";
 import type { Captions } from "../../../shared/view/view.ts";
-import { shownUs } from "../../features/explore/state/run-state.ts";
+import { shownUs } from "../../features/run/state/run-state.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { scrollIntoView } from "../../parts/scroll-into-view.ts";
 import { useStore } from "../../state/store.ts";

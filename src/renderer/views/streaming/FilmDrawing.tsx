@@ -7,7 +7,7 @@ import { filmTimelineStrings as labels } from "../../../os/edge/view/strings.ts"
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
-import { shownUs } from "../../features/explore/state/run-state.ts";
+import { shownUs } from "../../features/run/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { withOnlyNodes } from "../drawing/lesson-layout.ts";
 import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";

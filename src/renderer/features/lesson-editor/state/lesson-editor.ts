@@ -20,8 +20,8 @@ import { decodeText } from "../../../../shared/text/text-decoding.ts";
 import { EditorDocument } from "../../../state/editor-document.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
-import { type Draft, DraftKeeper } from "../../editor/state/draft-keeper.ts";
-import type { RunHost } from "../../explore/state/run-host.ts";
+import { type Draft, DraftKeeper } from "../../lab-editor/state/draft-keeper.ts";
+import type { RunHost } from "../../run/state/run-host.ts";
 import { lessonEditorStrings as labels } from "../strings.ts";
 import { LessonPreview } from "./lesson-preview.ts";
 

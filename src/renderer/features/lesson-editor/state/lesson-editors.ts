@@ -13,7 +13,7 @@ import type { Route } from "../../../shell/route.ts";
 import { readFileText } from "../../../state/file-text.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import { newDraft } from "../../editor/state/draft-keeper.ts";
+import { newDraft } from "../../lab-editor/state/draft-keeper.ts";
 import { addFiles } from "./insertions.ts";
 import type { LessonEditor } from "./lesson-editor.ts";
 

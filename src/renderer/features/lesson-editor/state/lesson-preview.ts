@@ -6,8 +6,8 @@ import { defaultLessonSeed } from "../../../../application/lesson/simulation.ts"
 import { type LessonOutline, locateLine } from "../../../../application/lesson-editor/lesson-document.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
-import type { RunHost } from "../../explore/state/run-host.ts";
 import { LessonController } from "../../lessons/state/lesson-controller.ts";
+import type { RunHost } from "../../run/state/run-host.ts";
 
 type Position = ReturnType<typeof locateLine> & { readonly lesson: Lesson };
 

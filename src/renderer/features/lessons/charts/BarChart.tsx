@@ -11,7 +11,7 @@ import { labelMarks } from "../../../parts/fault-marks.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { useDrawingSize } from "../../../views/drawing/use-drawing-size.ts";
-import type { RunController } from "../../explore/state/run-controller.ts";
+import type { RunController } from "../../run/state/run-controller.ts";
 import { useLessonState } from "../context.ts";
 import { useSharedAxisMax } from "./ChartScale.tsx";
 import { axisMax, countAxisMax, drawnSeries, stack } from "./chart-bars.ts";

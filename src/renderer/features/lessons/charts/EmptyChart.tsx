@@ -3,7 +3,7 @@ import type { ReactElement } from "react";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { viewStrings } from "../../../views/parts/strings.ts";
-import type { RunController } from "../../explore/state/run-controller.ts";
+import type { RunController } from "../../run/state/run-controller.ts";
 
 export function EmptyChart({ run }: { readonly run: RunController }): ReactElement {
 	const isAtStart = useStore(run.store, (state) => state.run.virtualUs === 0);

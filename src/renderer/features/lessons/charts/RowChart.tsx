@@ -7,7 +7,7 @@ import type { BlockOf } from "../../../../application/lesson/lesson.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { formatAxisTime } from "../../../../shared/time-text.ts";
 import { useStore } from "../../../state/store.ts";
-import type { RunController } from "../../explore/state/run-controller.ts";
+import type { RunController } from "../../run/state/run-controller.ts";
 import { ChartTable } from "./BarChart.tsx";
 import { EmptyChart } from "./EmptyChart.tsx";
 import { useChartData } from "./use-chart-data.ts";

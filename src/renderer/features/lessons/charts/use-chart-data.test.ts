@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
-import type { RunController } from "../../explore/state/run-controller.ts";
-import type { RunState } from "../../explore/state/run-state.ts";
+import type { RunController } from "../../run/state/run-controller.ts";
+import type { RunState } from "../../run/state/run-state.ts";
 import { chartQuery, countElapsedIntervals } from "./use-chart-data.ts";
 
 const query = chartQuery([{ label: "Errors", expression: "errors of visit" }]);

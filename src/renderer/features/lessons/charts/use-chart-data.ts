@@ -4,8 +4,8 @@ import type { CallReply } from "../../../../application/contract/calls.ts";
 import type { BlockOf } from "../../../../application/lesson/lesson.ts";
 import { useStore } from "../../../state/store.ts";
 import { type LogQuery, useLogQuery } from "../../../views/drawing/use-log-query.ts";
-import type { RunController } from "../../explore/state/run-controller.ts";
-import { isPlaying } from "../../explore/state/run-state.ts";
+import type { RunController } from "../../run/state/run-controller.ts";
+import { isPlaying } from "../../run/state/run-state.ts";
 import { type ChartSpan, chooseChartSpan, withCommonUnit } from "./chart-bars.ts";
 
 type Series = BlockOf<"show">["series"];

@@ -21,7 +21,7 @@ import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { languageOf } from "../../../../shared/program/language.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import type { RunHost } from "../../explore/state/run-host.ts";
+import type { RunHost } from "../../run/state/run-host.ts";
 import type { CodeSource, CodeState, CodeTestResult } from "../../workbench/state/code-source.ts";
 import type { ActionJournal } from "./action-journal.ts";
 import type { LessonState } from "./lesson-state.ts";

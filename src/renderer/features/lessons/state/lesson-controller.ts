@@ -42,7 +42,7 @@ import type { RunView } from "../../../state/contract-types.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import type { RunHost } from "../../explore/state/run-host.ts";
+import type { RunHost } from "../../run/state/run-host.ts";
 import { ActionJournal, flushJournals } from "./action-journal.ts";
 import { ClassView } from "./class-view.ts";
 import { ExerciseSource } from "./exercise-source.ts";

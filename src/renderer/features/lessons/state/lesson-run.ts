@@ -6,8 +6,8 @@
 import { canContinueTo, type RunPoint } from "../../../../application/lesson/simulation.ts";
 import type { Speed } from "../../../maths/speed-scale.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
-import { RunController } from "../../explore/state/run-controller.ts";
-import type { RunHost } from "../../explore/state/run-host.ts";
+import { RunController } from "../../run/state/run-controller.ts";
+import type { RunHost } from "../../run/state/run-host.ts";
 
 export class LessonRun {
 	readonly controller: RunController;

@@ -3,7 +3,7 @@ import type { ActionLog } from "../../../../application/lesson/action-log.ts";
 import { type BlockProgress, findOpenBlock } from "../../../../application/lesson/progress.ts";
 import type { ResolvedWalkthrough } from "../../../../application/lesson/walkthrough/resolve.ts";
 import type { Store } from "../../../state/store.ts";
-import type { RunHost } from "../../explore/state/run-host.ts";
+import type { RunHost } from "../../run/state/run-host.ts";
 import { walkthroughStrings } from "../strings/walkthrough.ts";
 import type { LessonState } from "./lesson-state.ts";
 import type { RunPlayer } from "./run-player.ts";

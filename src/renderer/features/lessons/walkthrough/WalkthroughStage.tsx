@@ -10,7 +10,7 @@ import { LegendItems } from "../../../views/drawing/ClusterDrawing.tsx";
 import { NodeButton } from "../../../views/drawing/NodeButton.tsx";
 import { listNodes } from "../../../views/drawing/node-models.ts";
 import { useViewProps } from "../../../views/drawing/use-view-props.ts";
-import type { RunController } from "../../explore/state/run-controller.ts";
+import type { RunController } from "../../run/state/run-controller.ts";
 import { LessonText } from "../LessonText.tsx";
 import { hasOwnDrawing, LessonView } from "../LessonView.tsx";
 import type { Walk } from "../state/walk.ts";

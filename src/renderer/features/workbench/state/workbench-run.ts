@@ -10,9 +10,9 @@ import { nameErrorSubject } from "../../../../shared/program/error-subject.ts";
 import { type ProgramError, parseProgramError } from "../../../../shared/program/program-error.ts";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
-import { findViolation, type NamedFailure, type Violation } from "../../explore/state/first-violation.ts";
-import { RunController } from "../../explore/state/run-controller.ts";
-import type { RunHost } from "../../explore/state/run-host.ts";
+import { findViolation, type NamedFailure, type Violation } from "../../run/state/first-violation.ts";
+import { RunController } from "../../run/state/run-controller.ts";
+import type { RunHost } from "../../run/state/run-host.ts";
 import type { CodeSource } from "./code-source.ts";
 
 /** What Save keeps. */

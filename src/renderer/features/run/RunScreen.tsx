@@ -20,7 +20,7 @@ function layoutClassOf(state: RunState): string {
 	return state.isSideWide ? "lab has-wide-side" : "lab";
 }
 
-export function ExploreScreen({ run }: { readonly run: RunController }): ReactElement {
+export function RunScreen({ run }: { readonly run: RunController }): ReactElement {
 	const comparison = useStore(useApp().store, (state) => state.beside);
 	const singleRunClass = useStore(run.store, layoutClassOf);
 	// Focus the panel once the run has loaded, so that the keyboard works at once.

@@ -5,7 +5,7 @@ import { isWasmPath } from "../../../../shared/program/source-path.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { randomHex } from "../../../state/random-hex.ts";
 import { type UnsavedItem, unsavedWriters } from "../../../state/unsaved-work.ts";
-import type { RunHost } from "../../explore/state/run-host.ts";
+import type { RunHost } from "../../run/state/run-host.ts";
 
 export interface Draft {
 	readonly draft: string;

@@ -6,7 +6,7 @@ import { useApp } from "../../parts/context.ts";
 import { LabOptionsButton } from "../../parts/LabOptionsButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import type { ListedDraft } from "../editor/state/editors.ts";
+import type { ListedDraft } from "../lab-editor/state/editors.ts";
 import { formatDate } from "./SessionRow.tsx";
 import { ClusterThumbnail } from "./Thumbnail.tsx";
 

@@ -17,7 +17,7 @@ import { TopBar } from "../../parts/TopBar.tsx";
 import { readFileKind } from "../../state/file-text.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { Drafts, OwnLabs } from "../library/OwnLabs.tsx";
+import { Drafts, OwnLabs } from "../start/OwnLabs.tsx";
 
 const labels = strings.building;
 

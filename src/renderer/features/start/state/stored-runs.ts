@@ -4,7 +4,7 @@
  */
 
 import type { RunView } from "../../../state/contract-types.ts";
-import type { RunHost } from "../../explore/state/run-host.ts";
+import type { RunHost } from "../../run/state/run-host.ts";
 
 export interface StoredRunsDependencies {
 	readonly host: Pick<RunHost, "client" | "attempt" | "notify">;

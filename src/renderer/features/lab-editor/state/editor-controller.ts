@@ -19,7 +19,7 @@ import type { EditorRoute, LabSource } from "../../../shell/editor-route.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import type { RunHost } from "../../explore/state/run-host.ts";
+import type { RunHost } from "../../run/state/run-host.ts";
 import { type Draft, DraftKeeper, labDraftStorage } from "./draft-keeper.ts";
 import { isAboutModule, isError, isMissingProgram, labIdOf, labTitle } from "./editing-state.ts";
 import { LabCodeSource } from "./lab-code-source.ts";

@@ -10,7 +10,7 @@ import { useWindowTitle } from "../../../parts/window-title.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { showsDesign } from "../../lessons/state/step-view.ts";
-import { variantName } from "../../library/state/contrasts.ts";
+import { variantName } from "../../start/state/contrasts.ts";
 import { showsDetails } from "../state/run-state.ts";
 import { BranchMenu } from "./BranchMenu.tsx";
 import { MainMenuItems } from "./MainMenuItems.tsx";

@@ -14,7 +14,7 @@ import type { Track } from "../../../../application/lab-editor/scenario/track.ts
 import { descriptors } from "../../../../shared/command/command.ts";
 import type { MenuSection, TargetKind } from "../../../../shared/command/descriptor.ts";
 import { strings } from "../../../strings.ts";
-import { ActionGlyph } from "../../explore/actions/ActionGlyph.tsx";
+import { ActionGlyph } from "../../run/actions/ActionGlyph.tsx";
 import { focusPlan } from "../PlanHandles.tsx";
 import { useScenarioEditing } from "./context.ts";
 
