@@ -37,7 +37,7 @@ const mainEntries = {
 	"recorder-thread": resolve(root, "src/main/session-store/recorder-thread.ts"),
 	"reader-thread": resolve(root, "src/main/log-queries/reader-thread.ts"),
 	"progress-thread": resolve(root, "src/main/progress/progress-thread.ts"),
-	"picture-thread": resolve(root, "src/main/run/picture-thread.ts"),
+	"picture-thread": resolve(root, "src/main/pictures/picture-thread.ts"),
 	"coupling-thread": resolve(root, "src/main/threads/coupling/coupling-thread.ts"),
 	"work-thread": resolve(root, "src/main/assignment/work-thread.ts"),
 };

@@ -1,14 +1,14 @@
 /**
  * Vite plugin that precomputes the lab and lesson summaries and emits them with the build. See
- * src/main/run/file-summaries.ts.
+ * src/main/catalog/file-summaries.ts.
  */
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Plugin } from "vite";
 
 type Labs = typeof import("../src/main/log-queries/labs.ts");
-type Lessons = typeof import("../src/main/run/lesson-catalog.ts");
-type Summaries = typeof import("../src/main/run/file-summaries.ts");
+type Lessons = typeof import("../src/main/lesson-catalog/lesson-catalog.ts");
+type Summaries = typeof import("../src/main/catalog/file-summaries.ts");
 type Registry = typeof import("../src/os/registry.ts");
 
 export function fileSummaries(root: string): Plugin {
@@ -19,10 +19,10 @@ export function fileSummaries(root: string): Plugin {
 		name: "quorate:file-summaries",
 		apply: "build",
 		async buildStart() {
-			const { FileSummaries, summariesFile } = await importSource<Summaries>("main/run/file-summaries.ts");
+			const { FileSummaries, summariesFile } = await importSource<Summaries>("main/catalog/file-summaries.ts");
 			const { registry } = await importSource<Registry>("os/registry.ts");
 			const { listLabs } = await importSource<Labs>("main/log-queries/labs.ts");
-			const { lessonLanguages, listLessons } = await importSource<Lessons>("main/run/lesson-catalog.ts");
+			const { lessonLanguages, listLessons } = await importSource<Lessons>("main/lesson-catalog/lesson-catalog.ts");
 			const summaries = new FileSummaries();
 			listLabs(registry, { summaries });
 			for (const language of lessonLanguages()) listLessons(language, { summaries });

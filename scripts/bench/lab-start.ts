@@ -1,6 +1,6 @@
 /** From Start to the topology and to the first moving message, in labs that start one after another in one window. */
 import type { Page } from "playwright-core";
-import { describeLabs } from "../../src/main/run/lab-catalog.ts";
+import { describeLabs } from "../../src/main/catalog/lab-catalog.ts";
 import { WindowDriver } from "../../test/browser/e2e/window-driver.ts";
 import { type BenchOptions, compareWithBaseline, type Measurements } from "./baseline.ts";
 import { withTempFolder } from "./lab-child.ts";

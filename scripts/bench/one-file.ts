@@ -5,7 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import type { LabClient } from "../../src/application/contract/client.ts";
-import { describeLabs } from "../../src/main/run/lab-catalog.ts";
+import { describeLabs } from "../../src/main/catalog/lab-catalog.ts";
 import { connectToPage } from "../../test/browser/one-file/page-client.ts";
 import { openBrowser } from "../../test/support/browser.ts";
 import { nextPush, startRequest, testLab } from "../../test/support/lab-window.ts";

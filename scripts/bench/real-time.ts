@@ -2,7 +2,7 @@
  * Whether labs hold their default speed in the window, with smooth frames. Host and browser share the computer's cores.
  */
 import type { Page } from "playwright-core";
-import { describeLabs } from "../../src/main/run/lab-catalog.ts";
+import { describeLabs } from "../../src/main/catalog/lab-catalog.ts";
 import { initialSpeed } from "../../src/renderer/maths/speed-scale.ts";
 import type { LabDescription } from "../../src/shared/lab/describe.ts";
 import { WindowDriver } from "../../test/browser/e2e/window-driver.ts";

@@ -5,7 +5,7 @@ import { spawnSync } from "node:child_process";
 const leftOut = [
 	"marking/archives.ts",
 	"marking/workbook.ts",
-	"run/picture-client.ts",
+	"pictures/picture-client.ts",
 	"sandbox/module-client.ts",
 	"sandbox/python/",
 	"sandbox/wasi/",

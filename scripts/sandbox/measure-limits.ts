@@ -11,7 +11,7 @@ import { installSandboxEngine, type OpenSandbox, type SandboxOptions } from "../
 import { parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { testInTurn } from "../../src/main/maelstrom/test-run.ts";
 import { prepareWorkloadTest } from "../../src/main/maelstrom/workload-lab.ts";
-import { readProgram } from "../../src/main/run/program-files.ts";
+import { readProgram } from "../../src/main/programs/program-files.ts";
 import { sandboxLimits } from "../../src/main/sandbox/limits.ts";
 import { QuickJsEngine } from "../../src/main/sandbox/quickjs-engine.ts";
 import { workOf } from "../../src/main/sandbox/work-budget.ts";

@@ -9,7 +9,7 @@ import { installModuleEngine, type ModuleEngine } from "../../src/core/sandbox/s
 import { parseSpecOverrides, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { testInTurn } from "../../src/main/maelstrom/test-run.ts";
 import { prepareWorkloadTest } from "../../src/main/maelstrom/workload-lab.ts";
-import { readProgram } from "../../src/main/run/program-files.ts";
+import { readProgram } from "../../src/main/programs/program-files.ts";
 import { WasiEngine } from "../../src/main/sandbox/module-engine.ts";
 import { hostLimits } from "../../src/main/sandbox/wasi/host-limits.ts";
 import { workOf } from "../../src/main/sandbox/work-budget.ts";

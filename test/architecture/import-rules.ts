@@ -213,7 +213,7 @@ export const entryPoints = [
 	"src/main/session-store/recorder-thread.ts",
 	"src/main/log-queries/reader-thread.ts",
 	"src/main/progress/progress-thread.ts",
-	"src/main/run/picture-thread.ts",
+	"src/main/pictures/picture-thread.ts",
 	"src/main/assignment/work-thread.ts",
 	"src/main/batch/batch-thread.ts",
 	"src/main/sandbox/module-thread.ts",

@@ -11,12 +11,12 @@ import { programBlocksOf, starterCode } from "../../src/application/lesson/exerc
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { prepareSweep } from "../../src/engine/sweep/sweep-setup.ts";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
+import { readLab } from "../../src/main/catalog/lab-catalog.ts";
 import { markCommand, type PoolFactory } from "../../src/main/cli/marking/mark-command.ts";
 import { Terminal } from "../../src/main/cli/terminal.ts";
+import { lessonIds, parseWithLabs, readListedLessonText } from "../../src/main/lesson-catalog/lesson-catalog.ts";
 import { verifySession } from "../../src/main/log-queries/verify-job.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
-import { readLab } from "../../src/main/run/lab-catalog.ts";
-import { lessonIds, parseWithLabs, readListedLessonText } from "../../src/main/run/lesson-catalog.ts";
 import { changedParts } from "../../src/main/run/parts.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { unzipSync } from "fflate/browser";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
-import { lessonsFolder } from "../../src/main/run/lesson-catalog.ts";
+import { lessonsFolder } from "../../src/main/lesson-catalog/lesson-catalog.ts";
 import { type TestLab, testLab } from "../support/lab-window.ts";
 import { ScriptedDialogs } from "../support/scripted-dialogs.ts";
 import { shareLab } from "../support/shared-lab.ts";

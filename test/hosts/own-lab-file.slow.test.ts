@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
-import { readLab } from "../../src/main/run/lab-catalog.ts";
+import { readLab } from "../../src/main/catalog/lab-catalog.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
 
 const validText = readLab("ping").text.replace(/^title: .*$/m, "title: My own pings");

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
-import { readLab } from "../../src/main/run/lab-catalog.ts";
+import { readLab } from "../../src/main/catalog/lab-catalog.ts";
 import { newSession } from "../../src/main/run/options.ts";
 import { registry } from "../../src/os/registry.ts";
 import { DirectRecorder } from "../support/direct-recorder.ts";

@@ -3,9 +3,9 @@
 import { expect, onTestFinished, test } from "vitest";
 import { buildDesignLab } from "../../src/engine/design-test/design-lab.ts";
 import { testInline } from "../../src/engine/program-test/inline-test.ts";
+import { readLab } from "../../src/main/catalog/lab-catalog.ts";
 import { prepareTask } from "../../src/main/log-queries/prepare-task.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
-import { readLab } from "../../src/main/run/lab-catalog.ts";
 import { serviceTables } from "../../src/os/registry.ts";
 import { required } from "../../src/shared/errors.ts";
 import { firstSeeds, isDeep } from "../support/depth.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { offeredMeasures } from "../../src/application/lab-editor/offered-measures.ts";
 import { CheckSet } from "../../src/core/checks/check-set.ts";
-import { checkEditedLab } from "../../src/main/run/editor-check.ts";
+import { checkEditedLab } from "../../src/main/programs/editor-check.ts";
 import { serviceProfiles } from "../../src/os/profiles.ts";
 import { registry } from "../../src/os/registry.ts";
 import { formatCheckForm } from "../../src/shared/check/check-form.ts";

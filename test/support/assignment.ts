@@ -12,8 +12,8 @@ import { makeAssignment, type SeedTester } from "../../src/main/assignment/new-a
 import { saveHandIn } from "../../src/main/assignment/save-hand-in.ts";
 import { applyAnswerSheet } from "../../src/main/assignment/work-through.ts";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
+import { createPlanCache } from "../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
-import { createPlanCache } from "../../src/main/run/lesson-catalog.ts";
 
 const simulator = new LessonSimulator(engineContext, createPlanCache());
 

@@ -1,6 +1,6 @@
 /** Reads each built-in lesson once for all test files of a process, because validating it compiles its labs. */
 import type { ParsedLesson } from "../../src/application/lesson/parse-lesson.ts";
-import { readLesson } from "../../src/main/run/lesson-catalog.ts";
+import { readLesson } from "../../src/main/lesson-catalog/lesson-catalog.ts";
 
 const lessonCache = new Map<string, ParsedLesson>();
 

@@ -12,8 +12,8 @@ import { LessonSimulator } from "../../src/engine/lesson/lesson-simulator.ts";
 import { type PlannedCorrection, planCorrection } from "../../src/main/assignment/correct-assignment.ts";
 import { markHandIn } from "../../src/main/assignment/mark-hand-in.ts";
 import { saveHandIn } from "../../src/main/assignment/save-hand-in.ts";
+import { createPlanCache } from "../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
-import { createPlanCache } from "../../src/main/run/lesson-catalog.ts";
 import { required } from "../../src/shared/errors.ts";
 
 const simulator = new LessonSimulator(engineContext, createPlanCache());

@@ -17,8 +17,8 @@ import { lessonLimits } from "../../application/lesson/lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { normaliseSource } from "../../shared/program/source-path.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
+import { mayBeFile } from "../catalog/catalog-folders.ts";
 import { readTextFile } from "../files/text-file.ts";
-import { mayBeFile } from "../run/catalog-folders.ts";
 import { parseAnswerSheet, type SheetAnswer, type SheetAnswers } from "./answer-sheet-syntax.ts";
 
 const sheetBytesMax = 1_048_576;

@@ -25,7 +25,7 @@ import { pluralise } from "../../shared/plural.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { runBatch } from "../batch/runner.ts";
 import { programVersion } from "../files/program-folder.ts";
-import { type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
+import { type LessonText, parseWithLabs } from "../lesson-catalog/lesson-catalog.ts";
 import {
 	checkKey,
 	drawTestSeed,

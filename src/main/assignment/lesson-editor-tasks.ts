@@ -26,16 +26,22 @@ import { checkExercises } from "../../engine/program-test/program-tests.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { LabProblemsError } from "../../shared/lab/problems.ts";
 import { decodeText } from "../../shared/text/text-decoding.ts";
-import { engineContext } from "../run/engine-context.ts";
 import {
 	createPlanCache,
 	type LessonText,
 	lessonLabOf,
 	parseWithLabs,
 	withLibraryLabs,
-} from "../run/lesson-catalog.ts";
-import { copyLesson, isTrueAtPause, readDocument, readDocumentFile, unpackLabFiles } from "../run/lesson-documents.ts";
-import { attachPickedPrograms } from "../run/lesson-lab-files.ts";
+} from "../lesson-catalog/lesson-catalog.ts";
+import {
+	copyLesson,
+	isTrueAtPause,
+	readDocument,
+	readDocumentFile,
+	unpackLabFiles,
+} from "../lesson-catalog/lesson-documents.ts";
+import { attachPickedPrograms } from "../lesson-catalog/lesson-lab-files.ts";
+import { engineContext } from "../run/engine-context.ts";
 import { type TaskDeclarations, withFiles, withoutFiles } from "../threads/task-needs.ts";
 
 interface EditedLesson {

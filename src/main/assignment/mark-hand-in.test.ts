@@ -7,8 +7,8 @@ import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import { computeTotal } from "../../application/assignment/marked-hand-in.ts";
 import { assignCases } from "../../application/assignment/student.ts";
 import { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
+import { createPlanCache } from "../lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../run/engine-context.ts";
-import { createPlanCache } from "../run/lesson-catalog.ts";
 import { markHandIn } from "./mark-hand-in.ts";
 
 const folder = new TempFolder();

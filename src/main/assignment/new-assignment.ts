@@ -42,8 +42,8 @@ import { pluralise } from "../../shared/plural.ts";
 import { type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
+import { readLab } from "../catalog/lab-catalog.ts";
 import { programVersion } from "../files/program-folder.ts";
-import { readLab } from "../run/lab-catalog.ts";
 import {
 	createPlanCache,
 	type LessonText,
@@ -51,8 +51,8 @@ import {
 	parseWithLabs,
 	readListedLessonText,
 	shippedLessons,
-} from "../run/lesson-catalog.ts";
-import { requireLanguage } from "../run/lesson-exercise.ts";
+} from "../lesson-catalog/lesson-catalog.ts";
+import { requireLanguage } from "../lesson-catalog/lesson-exercise.ts";
 import { timeFactorFor, type WorkPool } from "./work-pool.ts";
 
 export interface AssignedLesson {

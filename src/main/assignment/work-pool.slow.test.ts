@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from "vitest";
-import { type LessonText, parseWithLabs } from "../run/lesson-catalog.ts";
+import { type LessonText, parseWithLabs } from "../lesson-catalog/lesson-catalog.ts";
 import { WorkPool } from "./work-pool.ts";
 
 const pools: WorkPool[] = [];

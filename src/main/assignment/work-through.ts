@@ -38,8 +38,8 @@ import { readTask } from "../../shared/design/task.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { languageOf } from "../../shared/program/language.ts";
 import { normaliseLine } from "../../shared/text/typed-text.ts";
+import { requireLanguage } from "../lesson-catalog/lesson-exercise.ts";
 import { engineContext } from "../run/engine-context.ts";
-import { requireLanguage } from "../run/lesson-exercise.ts";
 import type { AnswerSheet } from "./answer-sheet.ts";
 
 export interface WorkOptions {

@@ -5,9 +5,9 @@ import { type Course, type CourseContent, type CourseItem, courseJson } from "..
 import type { CourseFinding } from "../../application/course/course-review.ts";
 import { compile, embeddedLab } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
+import { answersOffMarker } from "../catalog/answer-policy.ts";
 import { addPagePayload, readBarePage } from "../files/page-file.ts";
 import type { PageCourse } from "../files/page-html.ts";
-import { answersOffMarker } from "../run/answer-policy.ts";
 import { planNeeds } from "../run/plan-needs.ts";
 import { scormPackage } from "./scorm-package.ts";
 

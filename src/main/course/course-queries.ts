@@ -2,8 +2,8 @@
 import type { CallRequest } from "../../application/contract/calls.ts";
 import { compareEditions, courseJson } from "../../application/course/course.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { readAssignmentFile } from "../run/assignment-file.ts";
-import { installedCourses, readCourseFile, viewCourse } from "../run/course-catalog.ts";
+import { readAssignmentFile } from "../catalog/assignment-file.ts";
+import { installedCourses, readCourseFile, viewCourse } from "../catalog/course-catalog.ts";
 import { makeCourseDownload, reviewCoursePage } from "./course-page.ts";
 import { CourseMaterial } from "./make-course.ts";
 import { PlanFolder } from "./plan-folder.ts";

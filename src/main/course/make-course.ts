@@ -19,10 +19,16 @@ import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { QuorateError, unlessInvalid } from "../../shared/errors.ts";
 import { checkFileSize } from "../../shared/text/text-decoding.ts";
+import { describeFileProblem } from "../catalog/catalog-folders.ts";
+import { labIds, libraryLabIds, readLab, resolveLabName } from "../catalog/lab-catalog.ts";
+import {
+	allLessonIds,
+	lessonIds,
+	readLesson,
+	readTranslations,
+	shippedLessons,
+} from "../lesson-catalog/lesson-catalog.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
-import { describeFileProblem } from "../run/catalog-folders.ts";
-import { labIds, libraryLabIds, readLab, resolveLabName } from "../run/lab-catalog.ts";
-import { allLessonIds, lessonIds, readLesson, readTranslations, shippedLessons } from "../run/lesson-catalog.ts";
 import { PlanFolder } from "./plan-folder.ts";
 
 export const isBuiltIn = ({ kind, id }: CourseItem): boolean =>

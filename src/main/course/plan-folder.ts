@@ -23,15 +23,15 @@ import { defaultPublication, type Publication, publication } from "../../applica
 import { contentIdOf } from "../../application/lesson/editions/layout.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { readAssignmentFile } from "../catalog/assignment-file.ts";
+import { readIdFiles } from "../catalog/catalog-folders.ts";
+import { readCourseFile } from "../catalog/course-catalog.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { moveSync, removeSync } from "../files/held-file.ts";
 import { readTextFile } from "../files/text-file.ts";
 import { readCached } from "../marking/cached-json.ts";
 import { readKeyIfValid } from "../marking/key-file.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
-import { readAssignmentFile } from "../run/assignment-file.ts";
-import { readIdFiles } from "../run/catalog-folders.ts";
-import { readCourseFile } from "../run/course-catalog.ts";
 
 /** The subfolders. A plan is deleted last, so that an interrupted deletion can be repeated. */
 const fileKinds = [

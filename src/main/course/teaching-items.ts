@@ -6,10 +6,10 @@ import type { TeachingItem } from "../../application/contract/teaching-calls.ts"
 import type { CoursePlan } from "../../application/course/course-plan.ts";
 import { contentIdOf } from "../../application/lesson/editions/layout.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { describeFileProblem, type InvalidFile } from "../catalog/catalog-folders.ts";
 import { readKeyFile } from "../marking/key-file.ts";
 import { LibraryCorrection } from "../marking/library-correction.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
-import { describeFileProblem, type InvalidFile } from "../run/catalog-folders.ts";
 import { CourseMaterial } from "./make-course.ts";
 import { PlanFolder } from "./plan-folder.ts";
 

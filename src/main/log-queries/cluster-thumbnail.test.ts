@@ -3,9 +3,9 @@ import { flowCanvases, layOutRun } from "../../../test/support/flow-picture.ts";
 import { labSummary } from "../../application/contract/library-views.ts";
 import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
-import { foldersWith } from "../run/catalog-folders.ts";
-import { FileSummaries } from "../run/file-summaries.ts";
-import { labFile, labsFolder, readLab } from "../run/lab-catalog.ts";
+import { foldersWith } from "../catalog/catalog-folders.ts";
+import { FileSummaries } from "../catalog/file-summaries.ts";
+import { labFile, labsFolder, readLab } from "../catalog/lab-catalog.ts";
 import { buildClusterThumbnail } from "./cluster-thumbnail.ts";
 
 test.each(foldersWith(labsFolder(), labFile))("the thumbnail of %s has each node where its run draws it", (id) => {

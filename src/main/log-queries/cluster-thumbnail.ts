@@ -11,7 +11,7 @@ import { findUnusedNodes } from "../../application/drawing/topology/unused-nodes
 import { captionsByName } from "../../os/profiles.ts";
 import { required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { FileSummaries } from "../run/file-summaries.ts";
+import { FileSummaries } from "../catalog/file-summaries.ts";
 
 type ClusterThumbnail = CallReply<"labs.list">["labs"][number]["cluster"];
 

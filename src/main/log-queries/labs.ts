@@ -9,9 +9,8 @@ import { QuorateError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { mapLabModules, toReference } from "../../shared/program/module-references.ts";
-import { fileStampSync } from "../files/file-stamp.ts";
-import type { CatalogFolders } from "../run/catalog-folders.ts";
-import { FileSummaries } from "../run/file-summaries.ts";
+import type { CatalogFolders } from "../catalog/catalog-folders.ts";
+import { FileSummaries } from "../catalog/file-summaries.ts";
 import {
 	guideOfIdenticalLab,
 	labFile,
@@ -20,7 +19,8 @@ import {
 	readLabFile,
 	resolveLabName,
 	stripFileName,
-} from "../run/lab-catalog.ts";
+} from "../catalog/lab-catalog.ts";
+import { fileStampSync } from "../files/file-stamp.ts";
 import { buildClusterThumbnail } from "./cluster-thumbnail.ts";
 
 const listedLabsMax = 10_000;

@@ -5,8 +5,8 @@
 
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { FileSummaries } from "../catalog/file-summaries.ts";
 import { courseQueries } from "../course/course-queries.ts";
-import { FileSummaries } from "../run/file-summaries.ts";
 import { runCouplingBenchmark } from "../threads/coupling/coupling-benchmark.ts";
 import { createLabQueries } from "./lab-queries.ts";
 import { createLogQueries, type LogQueryDependencies } from "./log-queries.ts";

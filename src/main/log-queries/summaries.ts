@@ -6,7 +6,7 @@ import { type CheckResult, readStoredResult } from "../../shared/check/result.ts
 import { isEndless } from "../../shared/plan/free-play.ts";
 import { labIdentity } from "../../shared/plan/lab-identity.ts";
 import { mapLabModules, toReference } from "../../shared/program/module-references.ts";
-import type { FileSummaries } from "../run/file-summaries.ts";
+import type { FileSummaries } from "../catalog/file-summaries.ts";
 import type { Session } from "../session-store/reader.ts";
 import { buildThumbnail } from "./thumbnails.ts";
 

@@ -13,7 +13,7 @@ import { isImmediate } from "../../shared/command/command-rule.ts";
 import { isFromHiddenFault } from "../../shared/command/hidden-fault.ts";
 import { parseLoggedRule } from "../../shared/command/logged-command.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import type { FileSummaries } from "../run/file-summaries.ts";
+import type { FileSummaries } from "../catalog/file-summaries.ts";
 import { atUsOf } from "../session-store/log-location.ts";
 import type { Session } from "../session-store/reader.ts";
 import { buildClusterThumbnail } from "./cluster-thumbnail.ts";

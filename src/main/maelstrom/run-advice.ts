@@ -8,7 +8,7 @@ import { nullOnError } from "../../shared/errors.ts";
 import type { SandboxObstacle } from "../../shared/events/recorded-texts.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
 import { isPythonPath, isScriptPath, isTypeScriptPath, isWasmPath } from "../../shared/program/source-path.ts";
-import { readProgram } from "../run/program-files.ts";
+import { readProgram } from "../programs/program-files.ts";
 
 const missingGlobalPattern = /ReferenceError: '?(\w+)'? is not defined/;
 const readsStdinPattern = /\bstdin\b|Sync\(\s*0\b|\bBun\b/;

@@ -27,8 +27,8 @@ import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { htmlElement, section, text } from "../export/report/report-html.ts";
 import { reportStyle } from "../export/report/report-style.ts";
 import { serialiseFragment, XmlTree } from "../files/xml.ts";
+import { lessonIds, readListedLessonText } from "../lesson-catalog/lesson-catalog.ts";
 import { RichText, richTextStyle } from "../lesson-export/rich-text.ts";
-import { lessonIds, readListedLessonText } from "../run/lesson-catalog.ts";
 import { drawDesign, findTask, type TaskSource } from "./design-drawing.ts";
 
 interface PageOptions extends TableOptions {

@@ -20,7 +20,7 @@ import { GrammarError } from "../../shared/text/scanner.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { renameDurablySync } from "../files/durable-folder.ts";
 import { readTextFile } from "../files/text-file.ts";
-import { createPlanCache } from "../run/lesson-catalog.ts";
+import { createPlanCache } from "../lesson-catalog/lesson-catalog.ts";
 
 const bytesMax = 67_108_864;
 

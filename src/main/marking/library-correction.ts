@@ -5,7 +5,7 @@ import type { ReviewedLesson } from "../../application/contract/assignment-calls
 import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
 import { errorSentences, QuorateError } from "../../shared/errors.ts";
 import { findPart, firstCases, type PlannedCorrection, planCorrection } from "../assignment/correct-assignment.ts";
-import type { LessonText } from "../run/lesson-catalog.ts";
+import type { LessonText } from "../lesson-catalog/lesson-catalog.ts";
 import { MarkingFolder } from "./marking-folder.ts";
 import { WorkingCopies } from "./working-copies.ts";
 

@@ -19,11 +19,11 @@ import type { MarkingRecords, TotalChange } from "../../application/marking/reco
 import { z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { checkKey } from "../assignment/new-assignment.ts";
+import { listEntries } from "../catalog/catalog-folders.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { makeFolderSync, renameDurablySync } from "../files/durable-folder.ts";
 import { hashFile } from "../files/hash.ts";
 import { moveSync, removeSync } from "../files/held-file.ts";
-import { listEntries } from "../run/catalog-folders.ts";
 import { readCached } from "./cached-json.ts";
 import { ClassMarking, isEveryFileMarked, type MarkOptions } from "./class-marking.ts";
 import {

@@ -21,7 +21,7 @@ import {
 	lessonIds,
 	parseWithLabs,
 	readListedLessonText,
-} from "../run/lesson-catalog.ts";
+} from "../lesson-catalog/lesson-catalog.ts";
 import { readCached } from "./cached-json.ts";
 import { MarkingFolder } from "./marking-folder.ts";
 

@@ -1,12 +1,12 @@
 /** The host of the lab service in the one-file page. Runs on the worker that has the user's files. */
 
 import { pageLacks, replayLacks } from "../../application/contract/capabilities.ts";
+import { answersOffMarker } from "../catalog/answer-policy.ts";
 import { replayPositionFile } from "../export/replay.ts";
 import { type FileContents, pagePath } from "../files/page-html.ts";
 import { programVersion } from "../files/program-folder.ts";
 import { LabService } from "../lab-service/lab-service.ts";
 import type { HostCapabilities } from "../lab-service/transfers/host-capabilities.ts";
-import { answersOffMarker } from "../run/answer-policy.ts";
 import { disk } from "./memory-disk.ts";
 import { readFileSync, writeFileSync } from "./node/fs.ts";
 import { tmpdir } from "./node/os.ts";

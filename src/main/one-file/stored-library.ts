@@ -4,9 +4,9 @@
  * on in memory, and the next save includes its changes.
  */
 import { SerialQueue } from "../../shared/serial-queue.ts";
+import { installedCoursePath } from "../catalog/course-catalog.ts";
 import type { PageCourse } from "../files/page-html.ts";
 import { earlierProgressFolder, progressFileName } from "../progress/progress-database.ts";
-import { installedCoursePath } from "../run/course-catalog.ts";
 import {
 	type Changes,
 	listPaths,

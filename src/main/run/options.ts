@@ -26,6 +26,7 @@ import type { LabDescription } from "../../shared/lab/describe.ts";
 import { findProgramEntry, type Plan, toStoredPlan } from "../../shared/plan/plan.ts";
 import { programService } from "../../shared/program/program.ts";
 import { normaliseNumber, normaliseQuantity } from "../../shared/text/typed-text.ts";
+import { readLab } from "../catalog/lab-catalog.ts";
 import { separateModules } from "../session-store/modules.ts";
 import type { NewSession } from "../session-store/recording.ts";
 import {
@@ -39,7 +40,6 @@ import {
 } from "../simulation/cluster-protocol.ts";
 import { nodeHeapMbDefault } from "../threads/nodes/thread-memory.ts";
 import { processMemories } from "../threads/process-memories.ts";
-import { readLab } from "./lab-catalog.ts";
 import { collectServiceVersions } from "./parts.ts";
 
 export const seedDefault = 1;

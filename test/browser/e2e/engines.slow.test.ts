@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { pageFile } from "../../../scripts/build-state.mjs";
 import type { LessonBlock, LessonStep } from "../../../src/application/lesson/lesson.ts";
-import { readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { openWebLab, type WebLab } from "../../../src/main/server/web-lab.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { browserEngines } from "../../support/browser-engines.ts";

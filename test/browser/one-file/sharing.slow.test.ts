@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { unzipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { makeCoursePage } from "../../../src/main/course/course-page.ts";
-import { listLessons } from "../../../src/main/run/lesson-catalog.ts";
+import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { recogniseFile } from "../../../src/shared/text/file-kind.ts";
 import { record, runCli } from "../../support/command-line.ts";
 import { CourseAuthor, quizLesson } from "../../support/course.ts";

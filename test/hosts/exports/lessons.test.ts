@@ -10,8 +10,8 @@ import { HtmlValidate } from "html-validate";
 import { afterAll, describe, expect, test } from "vitest";
 import type { LessonFormat } from "../../../src/application/lesson/lesson-formats.ts";
 import { type ParsedLesson, parseLesson } from "../../../src/application/lesson/parse-lesson.ts";
+import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
-import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -5,7 +5,7 @@
 
 import { describe, expect, test } from "vitest";
 import { compileLabText } from "../../../src/engine/run/recover-overrides.ts";
-import { prepareLessonLab } from "../../../src/main/run/lesson-catalog.ts";
+import { prepareLessonLab } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { prepareLab } from "../../../src/main/run/options.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { type CompiledLab, compileLab } from "../../../src/shared/lab/compile.ts";

@@ -9,8 +9,8 @@ import { containerSchemas, headSchema, leafSchemas } from "../../../src/applicat
 import type { LessonStep } from "../../../src/application/lesson/lesson.ts";
 import { parseLesson } from "../../../src/application/lesson/parse-lesson.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
+import { createPlanCache, listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, listLessons } from "../../../src/main/run/lesson-catalog.ts";
 import { readCachedLesson } from "../../support/cached-lessons.ts";
 import { filledLesson } from "../../support/filled-lessons.ts";
 import { labIds, outageLabIds } from "../../support/lab-run.ts";

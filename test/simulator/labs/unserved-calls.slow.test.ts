@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { ServiceDefinition } from "../../../src/core/node-api.ts";
 import { compile } from "../../../src/engine/run/lab-text.ts";
-import { labsFolder, readLabFile } from "../../../src/main/run/lab-catalog.ts";
+import { labsFolder, readLabFile } from "../../../src/main/catalog/lab-catalog.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { parseLogEntry } from "../../../src/shared/events/recorded-texts.ts";
 import { type CompiledLab, compileLab } from "../../../src/shared/lab/compile.ts";

@@ -3,8 +3,8 @@ import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { findFailureInline } from "../../../src/engine/search/inline-search.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { findFailure } from "../../../src/main/batch/search.ts";
+import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { type SearchSpec, searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
 import { inlinePool } from "./search-lab.ts";
 

@@ -5,8 +5,8 @@ import { causeLines, failureHeadline } from "../../../src/application/batch/caus
 import { levelSpec } from "../../../src/application/lesson/level.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { findFailure } from "../../../src/main/batch/search.ts";
+import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { type SearchSpec, searchResult, searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
 import { inlinePool } from "./search-lab.ts";
 

@@ -3,8 +3,8 @@ import { prepareSearch, type SearchSetup } from "../../../src/engine/search/sear
 import { batchTasks } from "../../../src/main/batch/batch-tasks.ts";
 import { findFailure, type SearchOptions } from "../../../src/main/batch/search.ts";
 import { failureOverrides } from "../../../src/main/batch/search-session.ts";
+import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import type * as Rules from "../../../src/os/elections/restart-rules.ts";
 import { faultKinds } from "../../../src/shared/search/fault-kinds.ts";
 import {

@@ -13,9 +13,9 @@ import { testInline } from "../../../src/engine/program-test/inline-test.ts";
 import { labWithCode } from "../../../src/engine/program-test/lab-with-code.ts";
 import { type CodeToTest, testOverrides } from "../../../src/engine/program-test/program-tests.ts";
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
+import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { ProgramMarker } from "../../../src/main/marking/program-marks.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import { listMarkingRuns } from "./marking-runs.ts";
 

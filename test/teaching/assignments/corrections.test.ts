@@ -11,8 +11,8 @@ import { deriveClassResults } from "../../../src/application/marking/class-resul
 import { correctKey } from "../../../src/application/marking/key-correction.ts";
 import { type PlannedCorrection, planCorrection } from "../../../src/main/assignment/correct-assignment.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
+import { readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
-import { readLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import {
 	createHandIn,
 	goodAnswers,

@@ -7,9 +7,13 @@ import { programBlocksOf, starterCode } from "../../../src/application/lesson/ex
 import { openHandIn } from "../../../src/main/assignment/hand-in-file.ts";
 import { makeAssignment, questionsToAssign } from "../../../src/main/assignment/new-assignment.ts";
 import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
+import {
+	parseWithLabs,
+	readLessonText,
+	readListedLessonText,
+} from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { attachPickedPrograms } from "../../../src/main/lesson-catalog/lesson-lab-files.ts";
 import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
-import { parseWithLabs, readLessonText, readListedLessonText } from "../../../src/main/run/lesson-catalog.ts";
-import { attachPickedPrograms } from "../../../src/main/run/lesson-lab-files.ts";
 import { inlineTester, trustingTester, withoutSources } from "../../support/assignment.ts";
 import { runCli } from "../../support/command-line.ts";
 import { designs, taskLab, taskLesson } from "../../support/design-task.ts";

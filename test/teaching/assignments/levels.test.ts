@@ -10,9 +10,9 @@ import type { ProgramVerdict } from "../../../src/application/assignment/program
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { type CodeToTest, testCode } from "../../../src/engine/program-test/program-tests.ts";
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
+import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { ProgramMarker } from "../../../src/main/marking/program-marks.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
 import { counterCode } from "../../support/exercise.ts";
 
 const pathOf = (name: string): string => join(import.meta.dirname, "../../fixtures/assignments/format-5", name);

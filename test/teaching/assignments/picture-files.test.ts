@@ -11,9 +11,9 @@ import { base64Of, picturesSchema, textsIn, toDataUrl } from "../../../src/appli
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { updateLesson } from "../../../src/main/lab-service/editor/lesson-files.ts";
 import { loadAssignedLessons } from "../../../src/main/lab-service/marking/assignments.ts";
+import { parseWithLabs, readLesson, readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { readDocument } from "../../../src/main/lesson-catalog/lesson-documents.ts";
 import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
-import { parseWithLabs, readLesson, readListedLessonText } from "../../../src/main/run/lesson-catalog.ts";
-import { readDocument } from "../../../src/main/run/lesson-documents.ts";
 import { trustingTester } from "../../support/assignment.ts";
 import { CourseAuthor } from "../../support/course.ts";
 import { brokenSvgs, displayedSvgs } from "../../support/svg-samples.ts";

@@ -7,8 +7,8 @@ import { readAssignment, readKey } from "../../../src/application/assignment/ass
 import { assignCases } from "../../../src/application/assignment/student.ts";
 import { withDeadline } from "../../../src/application/marking/key-correction.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
+import { parseWithLabs, readLesson, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
-import { parseWithLabs, readLesson, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import { makeTestAssignment, pingLesson, trustingTester } from "../../support/assignment.ts";
 import { runCli } from "../../support/command-line.ts";
 import { Course } from "../marking/course.ts";

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { LabClient } from "../../../src/application/contract/client.ts";
 import { type Course, courseJson, readCourse } from "../../../src/application/course/course.ts";
 import { defaultPublication, type Publication } from "../../../src/application/course/publication.ts";
-import { installedCoursePath } from "../../../src/main/run/course-catalog.ts";
+import { installedCoursePath } from "../../../src/main/catalog/course-catalog.ts";
 import { LessonTests } from "../../../src/renderer/features/course/state/lesson-tests.ts";
 import { publish } from "../../../src/renderer/features/teacher/state/publish.ts";
 import type { TeachingHost } from "../../../src/renderer/features/teacher/state/teaching.ts";
@@ -19,7 +19,7 @@ let programFolder: TempFolder;
 let lab: TestLab;
 let client: LabClient;
 
-vi.mock("../../../src/main/run/answer-policy.ts", async (importOriginal) => ({
+vi.mock("../../../src/main/catalog/answer-policy.ts", async (importOriginal) => ({
 	...(await importOriginal<object>()),
 	teacherFolders: () => [programFolder.path],
 }));

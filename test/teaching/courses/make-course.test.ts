@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { courseJson, readCourse } from "../../../src/application/course/course.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
-import { readListedLessonText } from "../../../src/main/run/lesson-catalog.ts";
+import { readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
 import { makeTestAssignment, pingLesson, trustingTester } from "../../support/assignment.ts";
 import { runCli } from "../../support/command-line.ts";

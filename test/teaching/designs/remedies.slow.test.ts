@@ -3,7 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { labTextOf, programBlocksOf } from "../../../src/application/lesson/exercise.ts";
-import { readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { openDesign } from "../../../src/renderer/features/lab-editor/state/design-controller.ts";
 import { LessonController } from "../../../src/renderer/features/lessons/state/lesson-controller.ts";
 import { runCli } from "../../support/command-line.ts";

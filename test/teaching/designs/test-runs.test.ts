@@ -7,8 +7,8 @@ import { checkExercises } from "../../../src/engine/program-test/program-tests.t
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
 import { findFailureInline } from "../../../src/engine/search/inline-search.ts";
 import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
+import { parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import { composeDesign } from "../../../src/shared/design/task.ts";
 import { scheduledFaultLine } from "../../../src/shared/search/fault-kinds.ts";

@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import { expect, test } from "vitest";
 import { findNextSteps } from "../../../src/application/lab-editor/advice/next-steps.ts";
 import { findPathNeeds } from "../../../src/application/lab-editor/advice/path-needs.ts";
-import { checkEditedLab } from "../../../src/main/run/editor-check.ts";
+import { checkEditedLab } from "../../../src/main/programs/editor-check.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { labIds, labPlan, reducedParameters } from "../../support/lab-run.ts";
 import { catalogue, outlineOf } from "./editing.ts";

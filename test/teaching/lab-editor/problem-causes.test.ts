@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { editorCalls } from "../../../src/application/contract/editor-calls.ts";
 import { findNextSteps, isUnfinished } from "../../../src/application/lab-editor/advice/next-steps.ts";
 import { findOrphan } from "../../../src/application/lab-editor/advice/orphans.ts";
-import { checkEditedLab } from "../../../src/main/run/editor-check.ts";
+import { checkEditedLab } from "../../../src/main/programs/editor-check.ts";
 import { registry } from "../../../src/os/registry.ts";
 import {
 	isAboutModule,

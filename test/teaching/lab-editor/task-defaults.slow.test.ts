@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import { testInline } from "../../../src/engine/program-test/inline-test.ts";
+import { labIds, readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { type PreparedTask, prepareTask } from "../../../src/main/log-queries/prepare-task.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { labIds, readLab } from "../../../src/main/run/lab-catalog.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
 import { sample } from "../../support/depth.ts";
 import { variantDesigns } from "./variant-designs.ts";

@@ -6,8 +6,8 @@ import { fillTaskForm, ticked } from "../../../src/application/design-task/task-
 import { asList, asMap, isSameValue, type RawMap } from "../../../src/application/lab-editor/raw-data.ts";
 import { buildDesignLab } from "../../../src/engine/design-test/design-lab.ts";
 import type { LabText } from "../../../src/engine/run/lab-text.ts";
+import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { prepareTask } from "../../../src/main/log-queries/prepare-task.ts";
-import { readLab } from "../../../src/main/run/lab-catalog.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { formatLab, pick } from "../../../src/shared/design/task.ts";
 import { globMatches } from "../../../src/shared/plan/plan-index.ts";

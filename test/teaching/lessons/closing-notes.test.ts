@@ -1,9 +1,9 @@
 /** The lecture note and the experiment in a lesson's head, and on the teacher's page. */
 import { expect, test } from "vitest";
 import type { ParsedLesson } from "../../../src/application/lesson/parse-lesson.ts";
+import { createPlanCache, parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { fillLesson } from "../../../src/main/lesson-export/filled-lesson.ts";
 import { teacherDocument } from "../../../src/main/lesson-export/teacher-page.ts";
-import { createPlanCache, parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
 
 function parseWithHead(head: string): ParsedLesson {
 	const text = `---\ntitle: T\nsummary: S\nlab: front-door\nvariant: no-faults\n${head}\n---\n\n## One\n\nText.\n`;

@@ -10,7 +10,7 @@ import { blockTexts } from "../../../src/application/lesson/expressions.ts";
 import type { BlockOf, Lesson, LessonBlock } from "../../../src/application/lesson/lesson.ts";
 import { shuffledOptions } from "../../../src/application/lesson/shuffle.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
-import { listLessons } from "../../../src/main/run/lesson-catalog.ts";
+import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { shuffleSalt } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { Terms } from "../../../src/renderer/features/lessons/terms.ts";
 import { readCachedLesson } from "../../support/cached-lessons.ts";

@@ -7,7 +7,7 @@ import { continueHistory, findRewordedOptions } from "../../../src/application/l
 import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
 import { compactLog } from "../../../src/application/lesson/lesson-work.ts";
-import { readLessonWithHistory } from "../../../src/main/run/lesson-history.ts";
+import { readLessonWithHistory } from "../../../src/main/lesson-catalog/lesson-history.ts";
 import { listPendingSteps } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { isBlockVisible } from "../../../src/renderer/features/lessons/state/step-view.ts";
 import { makeTestAssignment, trustingTester } from "../../support/assignment.ts";

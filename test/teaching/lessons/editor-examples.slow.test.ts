@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { type ExampleKind, exampleKinds } from "../../../src/application/lesson-editor/examples.ts";
 import { type LessonDocument, mergeFiles } from "../../../src/application/lesson-editor/lesson-document.ts";
 import { lessonEditorTasks as tasks } from "../../../src/main/assignment/lesson-editor-tasks.ts";
-import { labIds, labsFolder } from "../../../src/main/run/lab-catalog.ts";
-import { lessonIds } from "../../../src/main/run/lesson-catalog.ts";
+import { labIds, labsFolder } from "../../../src/main/catalog/lab-catalog.ts";
+import { lessonIds } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { sample } from "../../support/depth.ts";
 
 /** Has neither a `labs` nor a `lessons` folder. */

@@ -13,7 +13,7 @@ import {
 } from "../../../src/application/lesson/exercise.ts";
 import { lessonLimits } from "../../../src/application/lesson/lesson.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
-import { readLessonText } from "../../../src/main/run/lesson-catalog.ts";
+import { readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { LessonPreview } from "../../../src/renderer/features/lesson-editor/state/lesson-preview.ts";
 import type { ExerciseSource } from "../../../src/renderer/features/lessons/state/exercise-source.ts";
 import { trustingTester } from "../../support/assignment.ts";

@@ -17,7 +17,7 @@ import { compactLog, foldLog } from "../../../src/application/lesson/lesson-work
 import { withDeadline } from "../../../src/application/marking/key-correction.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { loadAssignedLessons } from "../../../src/main/lab-service/marking/assignments.ts";
-import { type LessonText, parseWithLabs, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
+import { type LessonText, parseWithLabs, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { detachFiles } from "../../../src/shared/program/attached-files.ts";
 import type { ProgramLanguage } from "../../../src/shared/program/language.ts";
 import { trustingTester, withoutSources } from "../../support/assignment.ts";

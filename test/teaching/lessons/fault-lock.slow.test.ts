@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import type { LessonAction } from "../../../src/application/lesson/action-log.ts";
 import { hiddenFaultLabIds } from "../../../src/application/lesson/fault-questions.ts";
 import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
-import { readLesson } from "../../../src/main/run/lesson-catalog.ts";
+import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { findFaultLock } from "../../../src/renderer/app/fault-lock.ts";
 import { digestWork } from "../../../src/renderer/features/assignments/state/hand-in-status.ts";
 import { required } from "../../../src/shared/errors.ts";

@@ -10,8 +10,8 @@ import { deriveProgress } from "../../../src/application/lesson/engine.ts";
 import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
 import type { BlockProgress } from "../../../src/application/lesson/progress.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
+import { createPlanCache, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 
 const simulator = new LessonSimulator(engineContext, createPlanCache());
 const { lesson } = readLesson("commit");

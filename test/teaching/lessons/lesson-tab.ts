@@ -9,8 +9,8 @@ import { type BlockProgress, findOpenBlock, type LessonCase } from "../../../src
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
+import { createPlanCache, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { type HandInContent, loadHandIn } from "../../../src/renderer/features/assignments/state/hand-in-content.ts";
 import { Learners } from "../../../src/renderer/features/learners/state/learner.ts";
 import { LessonController } from "../../../src/renderer/features/lessons/state/lesson-controller.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { blockTexts } from "../../../src/application/lesson/expressions.ts";
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
-import { listLessons } from "../../../src/main/run/lesson-catalog.ts";
+import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { readCachedLesson } from "../../support/cached-lessons.ts";
 

@@ -10,9 +10,9 @@ import { expressionsInLesson } from "../../../src/application/lesson/expressions
 import { type LessonProgress, stepAt } from "../../../src/application/lesson/progress.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
+import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { readLessonWithHistory } from "../../../src/main/lesson-catalog/lesson-history.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
-import { readLessonWithHistory } from "../../../src/main/run/lesson-history.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { describePosition, describeStep } from "./progress-summary.ts";
 

@@ -3,8 +3,8 @@
 import { describe, expect, test } from "vitest";
 import { matchesNumber } from "../../../src/application/lesson/remarks.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
+import { createPlanCache, parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
 import { makeTestAssignment, withoutSources } from "../../support/assignment.ts";
 import { parseTestLesson, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";

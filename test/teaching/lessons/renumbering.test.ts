@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { assignCases } from "../../../src/application/assignment/student.ts";
 import { courseJson } from "../../../src/application/course/course.ts";
 import { layoutOf } from "../../../src/application/lesson/editions/layout.ts";
-import { listLessons } from "../../../src/main/run/lesson-catalog.ts";
+import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { shuffleSalt } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { lessonsInCourse } from "../../../src/renderer/features/start/state/course-path.ts";
 import { inlineTester, makeTestAssignment } from "../../support/assignment.ts";

@@ -5,8 +5,13 @@ import { findStrongestModel } from "../../../src/application/lesson/consistency/
 import { defaultLessonSeed, type RunPoint } from "../../../src/application/lesson/simulation.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
+import {
+	createPlanCache,
+	lessonsFolder,
+	parseWithLabs,
+	readLessonText,
+} from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, lessonsFolder, parseWithLabs, readLessonText } from "../../../src/main/run/lesson-catalog.ts";
 import { answerReceived, requestSent } from "../../../src/os/store/fact-names.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";

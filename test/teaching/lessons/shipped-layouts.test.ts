@@ -5,8 +5,8 @@ import type { Layout } from "../../../src/application/lesson/editions/history.ts
 import { digestTexts, stampStep } from "../../../src/application/lesson/editions/layout.ts";
 import { findOptions, findStep } from "../../../src/application/lesson/editions/resolve-work.ts";
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
-import { lessonIds, shippedLessons } from "../../../src/main/run/lesson-catalog.ts";
-import { type Rewordings, readRewordings, shippedHistory } from "../../../src/main/run/lesson-history.ts";
+import { lessonIds, shippedLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { type Rewordings, readRewordings, shippedHistory } from "../../../src/main/lesson-catalog/lesson-history.ts";
 import { required } from "../../../src/shared/errors.ts";
 
 const acceptedDigests = (texts: Readonly<Record<string, string | null>> = {}): readonly string[] =>

@@ -1,9 +1,9 @@
 /** The start page's entries and search, on the built-in material and on a teacher's library and course. */
 import { afterAll, expect, test } from "vitest";
+import { viewCourse } from "../../../src/main/catalog/course-catalog.ts";
+import { FileSummaries } from "../../../src/main/catalog/file-summaries.ts";
+import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { listLabs } from "../../../src/main/log-queries/labs.ts";
-import { viewCourse } from "../../../src/main/run/course-catalog.ts";
-import { FileSummaries } from "../../../src/main/run/file-summaries.ts";
-import { listLessons } from "../../../src/main/run/lesson-catalog.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { listEntries } from "../../../src/renderer/features/start/state/finder.ts";
 import { correctQuery, searchItems } from "../../../src/shared/text/keyword-search.ts";

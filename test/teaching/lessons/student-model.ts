@@ -22,7 +22,7 @@ import {
 	lessonsFolder,
 	parseWithLabs,
 	readLessonText,
-} from "../../../src/main/run/lesson-catalog.ts";
+} from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { chooseMainAction, isAtEnd } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { RunPlayer } from "../../../src/renderer/features/lessons/state/run-player.ts";
 import { parseDelayedCommand } from "../../../src/shared/command/delayed-command.ts";

@@ -12,8 +12,8 @@ import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts
 import { buildCommandActions } from "../../../src/application/lesson/student-actions.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { checkedExpressions, checkStep } from "../../../src/engine/lesson/lesson-walk.ts";
+import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
 import { readCachedLesson } from "../../support/cached-lessons.ts";
 
 const simulator = new LessonSimulator(engineContext, createPlanCache());

@@ -9,8 +9,13 @@ import { tryValue } from "../../../src/application/lesson/tasks.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { surveyTries } from "../../../src/engine/lesson/try-survey.ts";
 import { valuesToTry } from "../../../src/engine/lesson/try-values.ts";
+import {
+	createPlanCache,
+	lessonLabOf,
+	listLessons,
+	readLesson,
+} from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, lessonLabOf, listLessons, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { firstSeeds, sample } from "../../support/depth.ts";
 

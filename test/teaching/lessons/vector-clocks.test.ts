@@ -4,8 +4,8 @@ import { namedBlocks } from "../../../src/application/lesson/editions/layout.ts"
 import { defaultLessonSeed, type RunPoint } from "../../../src/application/lesson/simulation.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
+import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
 import { causalOrder } from "../../../src/os/logical-clocks/vector.ts";
 import { listStampedWrites, type StampedWrite } from "../../../src/renderer/views/clocks/timeline-notes.ts";
 import { required } from "../../../src/shared/errors.ts";

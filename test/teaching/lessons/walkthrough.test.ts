@@ -9,8 +9,8 @@ import { type ResolvedWalkthrough, resolveWalkthrough } from "../../../src/appli
 import { parseSelector } from "../../../src/application/lesson/walkthrough/selector.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
+import { createPlanCache, parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, parseWithLabs } from "../../../src/main/run/lesson-catalog.ts";
 import { isBlockVisible } from "../../../src/renderer/features/lessons/state/step-view.ts";
 import { describeMoment } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
 import { assert } from "../../../src/shared/errors.ts";

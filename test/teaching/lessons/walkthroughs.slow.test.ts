@@ -7,8 +7,8 @@ import { layOutWalkthrough } from "../../../src/application/drawing/topology/wal
 import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
 import { resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
+import { createPlanCache, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache, readLesson } from "../../../src/main/run/lesson-catalog.ts";
 import { captionsOfView } from "../../../src/os/profiles.ts";
 import {
 	describeMoment,

@@ -8,9 +8,9 @@ import { type Course, courseJson } from "../../../src/application/course/course.
 import { stampActions } from "../../../src/application/lesson/editions/layout.ts";
 import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
+import { findCourseLesson, installedCoursePath } from "../../../src/main/catalog/course-catalog.ts";
 import { scormPackage } from "../../../src/main/course/scorm-package.ts";
 import { replaceFileSync } from "../../../src/main/files/atomic-file.ts";
-import { findCourseLesson, installedCoursePath } from "../../../src/main/run/course-catalog.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { CourseAuthor } from "../../support/course.ts";
 import { firstSeeds } from "../../support/depth.ts";

@@ -12,10 +12,10 @@ import { readHandInBackup } from "../../../src/main/assignment/hand-in-backup.ts
 import { openHandIn } from "../../../src/main/assignment/hand-in-file.ts";
 import { readHandInLog } from "../../../src/main/assignment/hand-in-logs.ts";
 import { Recordings } from "../../../src/main/assignment/recordings.ts";
+import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { readKeyFile } from "../../../src/main/marking/key-file.ts";
 import type { HandInBackup } from "../../../src/main/progress/restore-hand-in.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { createPlanCache } from "../../../src/main/run/lesson-catalog.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { answer, Computer, draft } from "./fixtures.ts";
 

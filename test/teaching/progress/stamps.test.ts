@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
-import { readLessonWithHistory } from "../../../src/main/run/lesson-history.ts";
+import { readLessonWithHistory } from "../../../src/main/lesson-catalog/lesson-history.ts";
 import { Computer } from "./fixtures.ts";
 
 test("a file of format 6 opens with its step and answer, and is written as it was", () => {

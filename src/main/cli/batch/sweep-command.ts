@@ -24,9 +24,9 @@ import {
 	toSweepHeader,
 } from "../../batch/sweep-journals.ts";
 import { writeSweepCsv } from "../../batch/sweep-table.ts";
+import { readLab, resolveLabName, takenLabNameWarnings } from "../../catalog/lab-catalog.ts";
 import { requireFileType } from "../../files/file-type.ts";
 import { engineContext } from "../../run/engine-context.ts";
-import { readLab, resolveLabName, takenLabNameWarnings } from "../../run/lab-catalog.ts";
 import { seedDefault } from "../../run/options.ts";
 import type { WorkLimits } from "../../threads/task-pool.ts";
 import type { CommandContext } from "../command-context.ts";

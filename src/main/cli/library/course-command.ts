@@ -8,13 +8,13 @@ import { platformAdvice, platformSettings } from "../../../application/course/pl
 import { compile } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { areAnswersOff } from "../../catalog/answer-policy.ts";
+import { describeFileProblem } from "../../catalog/catalog-folders.ts";
+import { readCourseFile, viewCourse } from "../../catalog/course-catalog.ts";
 import { makeCourseDownload, reviewCoursePage } from "../../course/course-page.ts";
 import { isBuiltIn, review } from "../../course/make-course.ts";
 import { requireFileType } from "../../files/file-type.ts";
 import { writeOutputFile } from "../../files/output-file.ts";
-import { areAnswersOff } from "../../run/answer-policy.ts";
-import { describeFileProblem } from "../../run/catalog-folders.ts";
-import { readCourseFile, viewCourse } from "../../run/course-catalog.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { printable, printableJson } from "../format.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Command } from "commander";
 import { afterAll, expect, test } from "vitest";
 import { detachFiles } from "../../../shared/program/attached-files.ts";
-import { readLab } from "../../run/lab-catalog.ts";
+import { readLab } from "../../catalog/lab-catalog.ts";
 import { StandbyPool } from "../standby-pool.ts";
 import type { Terminal } from "../terminal.ts";
 import { addLabCommands } from "./lab-program.ts";

@@ -16,10 +16,10 @@ import { attachFiles, detachFiles } from "../../../shared/program/attached-files
 import { languageOf } from "../../../shared/program/language.ts";
 import { isPythonPath, isScriptPath } from "../../../shared/program/source-path.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
+import { labFile, readLab, resolveLabName } from "../../catalog/lab-catalog.ts";
 import { labIdFor } from "../../lab-service/editor/lab-files.ts";
-import { editorSupportFiles } from "../../run/editor-support.ts";
-import { labFile, readLab, resolveLabName } from "../../run/lab-catalog.ts";
-import { programFileBytes } from "../../run/wasm-files.ts";
+import { editorSupportFiles } from "../../programs/editor-support.ts";
+import { programFileBytes } from "../../programs/wasm-files.ts";
 import { citeManual } from "../errors.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { printable } from "../format.ts";
@@ -107,7 +107,7 @@ type FileProblem = Omit<LabProblem, "from" | "to"> & { readonly file?: string };
 
 async function checkPrograms({ text, fileName }: LabText, plan: Plan | undefined): Promise<readonly FileProblem[]> {
 	if (plan?.programs === undefined) return [];
-	const { findProgramWarnings } = await import("../../run/program-warnings.ts");
+	const { findProgramWarnings } = await import("../../programs/program-warnings.ts");
 	return findProgramWarnings(detachFiles(text).files, plan, dirname(fileName)).map(
 		({ path, line, column, message }) => ({
 			severity: "warning",

@@ -2,7 +2,7 @@
 
 import type { LabDescription } from "../../../shared/lab/describe.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
-import { type Catalogue, describeLabs } from "../../run/lab-catalog.ts";
+import { type Catalogue, describeLabs } from "../../catalog/lab-catalog.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { wrapText } from "../format.ts";

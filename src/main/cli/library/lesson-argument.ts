@@ -1,5 +1,5 @@
 /** Reads the lesson that a command names. */
-import { type LessonText, readNamedLessonText, takenLessonNameWarnings } from "../../run/lesson-catalog.ts";
+import { type LessonText, readNamedLessonText, takenLessonNameWarnings } from "../../lesson-catalog/lesson-catalog.ts";
 import { type LibraryFlag, libraryOf } from "../library-flag.ts";
 import type { Terminal } from "../terminal.ts";
 

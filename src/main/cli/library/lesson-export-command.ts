@@ -5,8 +5,8 @@ import { formatWarnings, type ParsedLesson } from "../../../application/lesson/p
 import { QuorateError } from "../../../shared/errors.ts";
 import { requireFileType } from "../../files/file-type.ts";
 import { writeOutputFile } from "../../files/output-file.ts";
+import { type LessonText, listLessons, parseWithLabs, readLesson } from "../../lesson-catalog/lesson-catalog.ts";
 import { exportLessons } from "../../lesson-export/export-lessons.ts";
-import { type LessonText, listLessons, parseWithLabs, readLesson } from "../../run/lesson-catalog.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import type { LibraryFlag } from "../library-flag.ts";
 import { rejectBinaryOnTerminal, requireNoOverwrite } from "../output-file.ts";

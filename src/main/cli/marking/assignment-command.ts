@@ -38,14 +38,14 @@ import { backUp, makeOutputFolder, writeJson } from "../../assignment/output-fil
 import { saveHandIn } from "../../assignment/save-hand-in.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
 import { applyAnswerSheet } from "../../assignment/work-through.ts";
+import { readAssignmentFile } from "../../catalog/assignment-file.ts";
 import { acquireFileLock } from "../../database/file-lock.ts";
 import { renameDurablySync } from "../../files/durable-folder.ts";
 import { requireFolderName } from "../../files/file-type.ts";
 import { removeSync } from "../../files/held-file.ts";
 import { programVersion } from "../../files/program-folder.ts";
-import { readAssignmentFile } from "../../run/assignment-file.ts";
+import { createPlanCache, lessonIds } from "../../lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../run/engine-context.ts";
-import { createPlanCache, lessonIds } from "../../run/lesson-catalog.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { type LanguageFlag, parseLanguage } from "../language-flag.ts";
 import { readLessonArgument } from "../library/lesson-argument.ts";

@@ -1,7 +1,7 @@
 /** Declares the arguments and options of `quorate assignment` and `quorate mark`. */
 
 import { gradebookNames } from "../../../application/marking/gradebooks.ts";
-import { requireAnswersOn } from "../../run/answer-policy.ts";
+import { requireAnswersOn } from "../../catalog/answer-policy.ts";
 import type { CommandContext } from "../command-context.ts";
 import { libraryOption } from "../library-flag.ts";
 import { addPoolOptions } from "../pool-flags.ts";

@@ -13,11 +13,11 @@ import { type PlannedCorrection, planCorrection } from "../../assignment/correct
 import { createSeedTester, listLessonWarnings } from "../../assignment/new-assignment.ts";
 import { backUp } from "../../assignment/output-files.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
+import { requireAnswersOn } from "../../catalog/answer-policy.ts";
 import { PlanFolder } from "../../course/plan-folder.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
+import { lessonIds } from "../../lesson-catalog/lesson-catalog.ts";
 import { findLaterKey, readKeyFile, readKeyToCorrect, saveKey } from "../../marking/key-file.ts";
-import { requireAnswersOn } from "../../run/answer-policy.ts";
-import { lessonIds } from "../../run/lesson-catalog.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { readLessonArgument } from "../library/lesson-argument.ts";
 import { type LibraryFlag, libraryOf } from "../library-flag.ts";

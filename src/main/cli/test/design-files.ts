@@ -10,8 +10,8 @@ import { readTask, startingDesign } from "../../../shared/design/task.ts";
 import { detachFiles, type SourceFiles } from "../../../shared/program/attached-files.ts";
 import type { SearchSpec } from "../../../shared/search/search-spec.ts";
 import { readTextFile } from "../../files/text-file.ts";
+import type { Exercise } from "../../lesson-catalog/lesson-exercise.ts";
 import { engineContext } from "../../run/engine-context.ts";
-import type { Exercise } from "../../run/lesson-exercise.ts";
 
 /** The starting lab with the programs that it runs, and the task as a README. */
 export function designFiles({ lab, file, title, description }: Exercise): SourceFiles {

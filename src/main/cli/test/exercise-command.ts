@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { isDesign } from "../../../application/lesson/exercise.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { requireFolderName } from "../../files/file-type.ts";
-import { listExercises, readExercise } from "../../run/lesson-exercise.ts";
+import { listExercises, readExercise } from "../../lesson-catalog/lesson-exercise.ts";
 import type { CommandContext } from "../command-context.ts";
 import { exitCodes } from "../exit-codes.ts";
 import { printable } from "../format.ts";

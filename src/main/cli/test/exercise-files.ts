@@ -19,10 +19,10 @@ import { languageOf } from "../../../shared/program/language.ts";
 import { folderOf, isWasmPath } from "../../../shared/program/source-path.ts";
 import type { SearchSpec } from "../../../shared/search/search-spec.ts";
 import { encodeSource } from "../../../shared/text/python-encoding.ts";
-import { editorSupportFiles } from "../../run/editor-support.ts";
+import type { Exercise } from "../../lesson-catalog/lesson-exercise.ts";
+import { editorSupportFiles } from "../../programs/editor-support.ts";
+import { readProgram } from "../../programs/program-files.ts";
 import { engineContext } from "../../run/engine-context.ts";
-import type { Exercise } from "../../run/lesson-exercise.ts";
-import { readProgram } from "../../run/program-files.ts";
 
 const isTypeScript = (path: string): boolean => /\.[cm]?ts$/.test(path);
 

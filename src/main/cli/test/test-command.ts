@@ -128,7 +128,7 @@ async function execute(test: Test, execution: Execution): Promise<TestOutcome> {
 
 async function noteProgramWarnings({ file, setup }: Test, { root }: TestFlags, terminal: Terminal): Promise<void> {
 	if (file === undefined || isWasmPath(file)) return;
-	const { findFileWarnings } = await import("../../run/program-warnings.ts");
+	const { findFileWarnings } = await import("../../programs/program-warnings.ts");
 	for (const { path, line, column, message } of findFileWarnings(file, root, setup.plan.nodes))
 		terminal.note(printable(`${path}:${line}:${column}: warning: ${message}`));
 }

@@ -4,7 +4,7 @@ import type { RunStatistics } from "../../../engine/search/run-summary.ts";
 import { isWasmPath } from "../../../shared/program/source-path.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import type { WorkloadOptions } from "../../maelstrom/workload-lab.ts";
-import { programFileBytes } from "../../run/wasm-files.ts";
+import { programFileBytes } from "../../programs/wasm-files.ts";
 import { ownCommand } from "../own-command.ts";
 import { clientCountMaxFor } from "./node-flags.ts";
 import { labArguments, nemesisArguments, type TestFlags } from "./test-flags.ts";

@@ -7,8 +7,8 @@ import { type Level, levelSpec } from "../../../application/lesson/level.ts";
 import { prepareSearch, type SearchSetup } from "../../../engine/search/search-setup.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { SearchResult } from "../../../shared/search/search-spec.ts";
+import type { Exercise } from "../../lesson-catalog/lesson-exercise.ts";
 import { engineContext } from "../../run/engine-context.ts";
-import type { Exercise } from "../../run/lesson-exercise.ts";
 import { printable } from "../format.ts";
 
 /** Part of the `--json` output. */

@@ -2,7 +2,7 @@
  * Extracts the author's name and the answers to the lab guide's questions from a student's notes. Both are notes with a
  * prefix (`Name: Ada`, `Question 2: because ...`), so they are stored in the session and covered by its seal.
  */
-import { guideOfIdenticalLab } from "../../run/lab-catalog.ts";
+import { guideOfIdenticalLab } from "../../catalog/lab-catalog.ts";
 import type { ExportSource } from "../source.ts";
 
 const nameCharsMax = 200;

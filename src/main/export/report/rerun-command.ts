@@ -10,7 +10,7 @@ import { nullOnError } from "../../../shared/errors.ts";
 import { isSameExceptPresentation } from "../../../shared/lab/presentation-text.ts";
 import { toStoredPlan } from "../../../shared/plan/plan.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
-import { labIds, readLab } from "../../run/lab-catalog.ts";
+import { labIds, readLab } from "../../catalog/lab-catalog.ts";
 import { runArguments } from "../../run/run-arguments.ts";
 import type { ExportSource } from "../source.ts";
 

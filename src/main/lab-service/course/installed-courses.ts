@@ -8,12 +8,12 @@ import type { LearnerView } from "../../../application/contract/progress-calls.t
 import { courseJson, type EditionRelation } from "../../../application/course/course.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { SerialQueue } from "../../../shared/serial-queue.ts";
+import { teacherFolders } from "../../catalog/answer-policy.ts";
+import { type InvalidFile, listEntries, mayBeFile } from "../../catalog/catalog-folders.ts";
+import { installedCoursePath } from "../../catalog/course-catalog.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
 import { removeSync } from "../../files/held-file.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
-import { teacherFolders } from "../../run/answer-policy.ts";
-import { type InvalidFile, listEntries, mayBeFile } from "../../run/catalog-folders.ts";
-import { installedCoursePath } from "../../run/course-catalog.ts";
 import { readStoredAssignment, removeStoredAssignment, storeAssignment } from "../progress/stored-assignments.ts";
 
 export interface InstalledCoursesDependencies {

@@ -4,7 +4,7 @@
  */
 import type { CallReply } from "../../../application/contract/calls.ts";
 import { ReaderClient } from "../../log-queries/reader-client.ts";
-import type { EditorCheck } from "../../run/editor-check.ts";
+import type { EditorCheck } from "../../programs/editor-check.ts";
 
 /** Longer than the start of a thread, which would otherwise be repeated for as long as the user types. */
 export const cancelGraceMs = 3_000;

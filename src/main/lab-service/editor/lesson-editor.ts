@@ -12,7 +12,7 @@ import {
 } from "../../../application/lesson-editor/lesson-document.ts";
 import { type Infer, list, text, z } from "../../../shared/encoding/schema.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
-import { requireAnswersOn } from "../../run/answer-policy.ts";
+import { requireAnswersOn } from "../../catalog/answer-policy.ts";
 import { cancelledError } from "../../threads/worker-protocol.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";

@@ -14,7 +14,7 @@ import { remove } from "../../files/held-file.ts";
 import { randomSuffix } from "../../files/random-suffix.ts";
 import { lstatIfExists } from "../../files/stat.ts";
 import { readBytesIfPresent } from "../../files/text-file.ts";
-import { lessonIds, libraryLessonsFolder } from "../../run/lesson-catalog.ts";
+import { lessonIds, libraryLessonsFolder } from "../../lesson-catalog/lesson-catalog.ts";
 import type { LabFilesDependencies } from "./lab-files.ts";
 
 type Library = LabFilesDependencies["library"];

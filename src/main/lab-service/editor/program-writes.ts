@@ -13,9 +13,9 @@ import { replaceFile } from "../../files/atomic-file.ts";
 import { makeFolder } from "../../files/durable-folder.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
 import { readBytesIfPresent } from "../../files/text-file.ts";
-import { sourceVersion } from "../../run/editor-check.ts";
-import { findOnDisk, sourceBytesMax } from "../../run/program-files.ts";
-import { programFileBytes } from "../../run/wasm-files.ts";
+import { sourceVersion } from "../../programs/editor-check.ts";
+import { findOnDisk, sourceBytesMax } from "../../programs/program-files.ts";
+import { programFileBytes } from "../../programs/wasm-files.ts";
 import { encodeLab } from "./lab-bytes.ts";
 
 const cannotSave = (path: string, reason: string): QuorateError =>

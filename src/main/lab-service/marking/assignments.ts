@@ -13,11 +13,11 @@ import {
 	type SeedTester,
 } from "../../assignment/new-assignment.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
+import { lessonIds, readListedLessonText, withLibraryLabs } from "../../lesson-catalog/lesson-catalog.ts";
+import { attachPickedPrograms, placePickedPictures } from "../../lesson-catalog/lesson-lab-files.ts";
 import type { MarkOptions } from "../../marking/class-marking.ts";
 import { MarkingFolder } from "../../marking/marking-folder.ts";
 import { WorkingCopies } from "../../marking/working-copies.ts";
-import { lessonIds, readListedLessonText, withLibraryLabs } from "../../run/lesson-catalog.ts";
-import { attachPickedPrograms, placePickedPictures } from "../../run/lesson-lab-files.ts";
 import type { ProgressListener } from "../../threads/worker-protocol.ts";
 import type { Connection } from "../connection/connection.ts";
 import type { Download, FileTransfers } from "../transfers/file-transfers.ts";

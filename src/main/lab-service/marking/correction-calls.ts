@@ -3,9 +3,9 @@ import { listUndecided, refuseCorrection } from "../../../application/assignment
 import type { CallRequest } from "../../../application/contract/calls.ts";
 import { contentIdOf } from "../../../application/lesson/editions/layout.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
+import { toOwnDocument } from "../../lesson-catalog/lesson-documents.ts";
 import { LibraryCorrection } from "../../marking/library-correction.ts";
 import { WorkingCopies } from "../../marking/working-copies.ts";
-import { toOwnDocument } from "../../run/lesson-documents.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import { loadAssignedLessons } from "./assignments.ts";
 import type { MarkingCallsDependencies } from "./marking-calls.ts";

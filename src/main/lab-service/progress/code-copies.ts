@@ -24,7 +24,7 @@ import { makeFolder } from "../../files/durable-folder.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
 import { remove } from "../../files/held-file.ts";
 import { readBytesIfPresent } from "../../files/text-file.ts";
-import { writeEditorSupport } from "../../run/editor-support.ts";
+import { writeEditorSupport } from "../../programs/editor-support.ts";
 import { WriteLock } from "../library/write-lock.ts";
 
 type SyncRequest = CallRequest<"progress.syncCode">;

@@ -8,11 +8,11 @@ import type { AssignmentSummary } from "../../../application/contract/progress-c
 import { hiddenFaultLabIds } from "../../../application/lesson/fault-questions.ts";
 import { runLabIds } from "../../../application/lesson/lab-ids.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { readAssignmentFile } from "../../catalog/assignment-file.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
 import { fileStamp } from "../../files/file-stamp.ts";
 import { removeSync } from "../../files/held-file.ts";
-import { readAssignmentFile } from "../../run/assignment-file.ts";
 
 const folderName = ".assignments";
 

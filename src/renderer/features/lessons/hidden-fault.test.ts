@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/lab-run.ts";
 import type { LessonProgress } from "../../../application/lesson/progress.ts";
-import { readLesson } from "../../../main/run/lesson-catalog.ts";
+import { readLesson } from "../../../main/lesson-catalog/lesson-catalog.ts";
 import { Store } from "../../state/store.ts";
 import { isFaultHidden, withoutHiddenFault } from "./hidden-fault.ts";
 import type { LessonRun } from "./state/lesson-run.ts";

@@ -6,7 +6,7 @@ import { collectAnswers } from "../../../../src/application/marking/similarity/c
 import { compareAnswers } from "../../../../src/application/marking/similarity/compare-answers.ts";
 import type { SimilarityReport } from "../../../../src/application/marking/similarity/report.ts";
 import { makeAssignment } from "../../../../src/main/assignment/new-assignment.ts";
-import { readListedLessonText } from "../../../../src/main/run/lesson-catalog.ts";
+import { readListedLessonText } from "../../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { shortExerciseNames } from "../../../programs/exercises/exercise-cases.ts";
 import { trustingTester } from "../../../support/assignment.ts";
 import { Choices } from "./choices.ts";

@@ -6,7 +6,7 @@ import { collectAnswers } from "../../../../src/application/marking/similarity/c
 import { compareAnswers } from "../../../../src/application/marking/similarity/compare-answers.ts";
 import { createProgramReader } from "../../../../src/application/marking/similarity/program-features.ts";
 import { makeAssignment } from "../../../../src/main/assignment/new-assignment.ts";
-import { readLessonText } from "../../../../src/main/run/lesson-catalog.ts";
+import { readLessonText } from "../../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { trustingTester } from "../../../support/assignment.ts";
 import { counterCode, twoLanguageFiles, writeExercise } from "../../../support/exercise.ts";
 import { TempFolder } from "../../../support/temp-folder.ts";

@@ -21,8 +21,8 @@ import { serviceTables } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { ProgramLanguage } from "../../shared/program/language.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
+import { findCourseLesson } from "../catalog/course-catalog.ts";
 import { lstatIfExists } from "../files/stat.ts";
-import { findCourseLesson } from "./course-catalog.ts";
 import { allLessonIds, listLessons, parseWithLabs, readNamedLessonText } from "./lesson-catalog.ts";
 
 const shippedPrefix = "exercise-";

@@ -9,7 +9,7 @@ import { type LessonHistory, layout, ownValue } from "../../application/lesson/e
 import { asTranslationOf, digestTexts } from "../../application/lesson/editions/layout.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
-import { describeFileProblem } from "./catalog-folders.ts";
+import { describeFileProblem } from "../catalog/catalog-folders.ts";
 import { lessonIds, lessonsFolder, readLesson } from "./lesson-catalog.ts";
 
 /** The present text for each earlier one; null if that is gone on purpose. */

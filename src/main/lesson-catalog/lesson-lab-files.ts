@@ -29,11 +29,11 @@ import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts
 import { programLanguages } from "../../shared/program/language.ts";
 import { isWasmPath } from "../../shared/program/source-path.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
+import { listEntries } from "../catalog/catalog-folders.ts";
 import { lstatIfExists } from "../files/stat.ts";
 import { readBytes, readTextFile } from "../files/text-file.ts";
-import { listEntries } from "./catalog-folders.ts";
-import { takePicturesSync } from "./picture-client.ts";
-import { attachProgramFiles, collectProgramFiles } from "./program-files.ts";
+import { takePicturesSync } from "../pictures/picture-client.ts";
+import { attachProgramFiles, collectProgramFiles } from "../programs/program-files.ts";
 
 export const lessonFileBytesMax = 4 * lessonLimits.fileChars;
 

@@ -24,10 +24,10 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";
 import { encodeSource } from "../../shared/text/python-encoding.ts";
 import { decodeText } from "../../shared/text/text-decoding.ts";
+import { labIds, readLab, resolveLabName } from "../catalog/lab-catalog.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { readBytes } from "../files/text-file.ts";
-import { engineContext } from "./engine-context.ts";
-import { labIds, readLab, resolveLabName } from "./lab-catalog.ts";
+import { engineContext } from "../run/engine-context.ts";
 import { type LessonText, libraryLessonsFolder, readListedLessonText } from "./lesson-catalog.ts";
 import { readSiblingFiles, readSiblingPictures } from "./lesson-lab-files.ts";
 

@@ -26,8 +26,6 @@ import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
-import { lstatIfExists } from "../files/stat.ts";
-import { readTextFile } from "../files/text-file.ts";
 import {
 	type CatalogFolders,
 	describeFileProblem,
@@ -37,11 +35,13 @@ import {
 	listEntries,
 	preferredLanguage,
 	takenNameProblem,
-} from "./catalog-folders.ts";
-import { FileSummaries } from "./file-summaries.ts";
-import { labFile, labsFolder, libraryLabIds, libraryLabsFolder, readLab } from "./lab-catalog.ts";
+} from "../catalog/catalog-folders.ts";
+import { FileSummaries } from "../catalog/file-summaries.ts";
+import { labFile, labsFolder, libraryLabIds, libraryLabsFolder, readLab } from "../catalog/lab-catalog.ts";
+import { lstatIfExists } from "../files/stat.ts";
+import { readTextFile } from "../files/text-file.ts";
+import type { PreparedLab } from "../run/options.ts";
 import { lessonFileBytesMax, readLessonLab, readSiblingFiles, readSiblingPictures } from "./lesson-lab-files.ts";
-import type { PreparedLab } from "./options.ts";
 
 const filePattern = /^lesson(?:\.([a-z]{2,3}(?:-[A-Za-z0-9]{2,8})*))?\.md$/;
 const idPattern = /^[a-z][a-z0-9-]{0,62}$/;

@@ -14,6 +14,7 @@ import { suggestionHint } from "../../shared/text/nearest.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
 import { statIfExists } from "../files/stat.ts";
 import { readTextFile } from "../files/text-file.ts";
+import { attachProgramFiles } from "../programs/program-files.ts";
 import {
 	type CatalogFolders,
 	folderNameProblem,
@@ -24,7 +25,6 @@ import {
 	takenNameProblem,
 } from "./catalog-folders.ts";
 import { courseLabs } from "./course-catalog.ts";
-import { attachProgramFiles } from "./program-files.ts";
 
 export const labFile = "lab.yaml";
 export const labBytesMax = 8_388_608;

@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { registry } from "../../os/registry.ts";
+import { listLessons } from "../lesson-catalog/lesson-catalog.ts";
 import { listLabs } from "../log-queries/labs.ts";
 import { FileSummaries, summariesFile } from "./file-summaries.ts";
 import { labsFolder } from "./lab-catalog.ts";
-import { listLessons } from "./lesson-catalog.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-summaries-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";
-import { readCatalogue, readLab } from "./lab-catalog.ts";
+import { readCatalogue, readLab } from "../catalog/lab-catalog.ts";
 import { readProgram } from "./program-files.ts";
 
 let root: string;
