@@ -2,10 +2,10 @@
 
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../test/support/tiny-plan.ts";
+import { TurningPointFold } from "../shared/account/turning-point-fold.ts";
 import type { PlainValue } from "../shared/codec.ts";
-import type { Narration } from "../shared/overview/narration.ts";
-import { TurningPointFold } from "../shared/overview/turning-point-fold.ts";
-import type { WorkDeclaration } from "../shared/overview/work.ts";
+import type { WorkDeclaration } from "../shared/health/work.ts";
+import type { Narration } from "../shared/narration/narration.ts";
 import { serviceProfiles as windowProfiles } from "./profiles.ts";
 import { descriptors, serviceProfiles, serviceTables } from "./registry.ts";
 

@@ -19,7 +19,9 @@ const sharedLevels: Levels = [
 	["check"],
 	["command"],
 	["lab", "projection"],
-	["design", "overview", "view"],
+	["design", "narration", "view"],
+	["health"],
+	["account", "failure-text"],
 	["story"],
 	["service"],
 ];

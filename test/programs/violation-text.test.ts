@@ -5,7 +5,7 @@ import { testInline } from "../../src/engine/program-test/inline-test.ts";
 import { compile } from "../../src/engine/run/lab-text.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { registry } from "../../src/os/registry.ts";
-import { valueText } from "../../src/shared/overview/body-text.ts";
+import { valueText } from "../../src/shared/failure-text/body-text.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { nameErrorSubject } from "../../src/shared/program/error-subject.ts";
 import { followedRun } from "../support/followed-run.ts";

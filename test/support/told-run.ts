@@ -9,7 +9,7 @@ import { tellStory } from "../../src/engine/story/tell-story.ts";
 import { registry, serviceTables } from "../../src/os/registry.ts";
 import { required } from "../../src/shared/errors.ts";
 import { readUs, recordAtWord, recordLengthWord } from "../../src/shared/events/event-record.ts";
-import { countUntil } from "../../src/shared/overview/count-until.ts";
+import { countUntil } from "../../src/shared/health/count-until.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
 import { reasonText, type Story } from "../../src/shared/story/story.ts";
 import type { ClusterState } from "../../src/shared/story/storyteller.ts";

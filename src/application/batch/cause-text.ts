@@ -1,7 +1,7 @@
 /** The words for the cause of a failure, shared by the command line, the window and feedback. Pure. */
 
 import { withLongTimes, withShortLists, withShortTime } from "../../shared/command/line-display.ts";
-import { listText } from "../../shared/overview/turning-point-text.ts";
+import { listText } from "../../shared/narration/turning-point-text.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { faultKindInfo } from "../../shared/search/fault-kinds.ts";
 import type { CauseFault, SearchFailure } from "../../shared/search/search-spec.ts";

@@ -1,7 +1,7 @@
 /** Tells a student the outcome of a design's test, and how many of its levels that earns. Pure. */
 import { programErrorsCheck } from "../../shared/check/check.ts";
 import { designLevels, levelsBefore } from "../../shared/design/levels.ts";
-import { failureSentence } from "../../shared/overview/failure-text.ts";
+import { failureSentence } from "../../shared/failure-text/failure-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import type { DesignSummary, SearchFailure, SearchResult } from "../../shared/search/search-spec.ts";
 import type { TestVerdict } from "./verdict.ts";

@@ -3,7 +3,7 @@
 import { programErrorsCheck } from "../../shared/check/check.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { required } from "../../shared/errors.ts";
-import { failureSentence } from "../../shared/overview/failure-text.ts";
+import { failureSentence } from "../../shared/failure-text/failure-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { splitExplanation } from "../../shared/program/judge-report.ts";
 import type { SearchFailure, SearchResult, SearchSpec } from "../../shared/search/search-spec.ts";

@@ -20,7 +20,7 @@ import {
 } from "../../shared/encoding/schema.ts";
 import { controlMarks } from "../../shared/events/control-mark.ts";
 import { kind } from "../../shared/events/event-kind.ts";
-import { restartsMax } from "../../shared/overview/restart-text.ts";
+import { restartsMax } from "../../shared/failure-text/restart-text.ts";
 import { coneMessageSides, coneSides } from "../../shared/projection/causal-cone.ts";
 import { queryEntriesMax } from "../../shared/projection/latest-facts.ts";
 import { story, storySubject } from "../../shared/story/story.ts";

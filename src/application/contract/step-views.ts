@@ -5,7 +5,7 @@
 
 import { count, type Infer, index, list, nodeIndex, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { dropReasons } from "../../shared/events/event-schema.ts";
-import { requestLimits } from "../../shared/overview/followed-request.ts";
+import { requestLimits } from "../../shared/failure-text/followed-request.ts";
 import { messageType, nodesMax } from "./views.ts";
 
 /** Length limit of a state or a message body, as JSON text. */

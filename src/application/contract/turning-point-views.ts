@@ -2,9 +2,9 @@
 
 import { commandOwners } from "../../shared/command/command-owners.ts";
 import { count, index, list, nodeIndex, text, timeUs, z } from "../../shared/encoding/schema.ts";
-import { effectsMax } from "../../shared/overview/fault-periods.ts";
-import { outageStates, stepsMax } from "../../shared/overview/health.ts";
-import { turningPointTones } from "../../shared/overview/turning-point.ts";
+import { effectsMax } from "../../shared/health/fault-periods.ts";
+import { outageStates, stepsMax } from "../../shared/health/health.ts";
+import { turningPointTones } from "../../shared/narration/turning-point.ts";
 import { nodesMax } from "./views.ts";
 
 export const turningPointsMax = 500;

@@ -7,7 +7,7 @@ import { serviceProfiles } from "../../os/profiles.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { checkSentence, valueTitle } from "../../shared/check/check-sentence.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
-import { findingText } from "../../shared/overview/finding-text.ts";
+import { findingText } from "../../shared/failure-text/finding-text.ts";
 import type { CheckVerdict } from "./check-fold.ts";
 import { createCheckFold } from "./check-set.ts";
 import { ValueFold } from "./value-fold.ts";

@@ -19,8 +19,8 @@ import {
 } from "../../shared/events/event-record.ts";
 import { crashReasons, logLevels } from "../../shared/events/event-schema.ts";
 import { parseLogEntry, type SandboxObstacle } from "../../shared/events/recorded-texts.ts";
-import { followRequests, requestLines } from "../../shared/overview/followed-request.ts";
-import { explainViolation } from "../../shared/overview/violation-text.ts";
+import { followRequests, requestLines } from "../../shared/failure-text/followed-request.ts";
+import { explainViolation } from "../../shared/failure-text/violation-text.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { nameErrorSubject } from "../../shared/program/error-subject.ts";
 import { ProgramTraffic } from "../../shared/projection/program-traffic.ts";

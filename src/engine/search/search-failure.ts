@@ -10,7 +10,7 @@ import { parseRule } from "../../shared/command/command-rule.ts";
 import { verticesOf } from "../../shared/command/command-targets.ts";
 import { isHiddenFault } from "../../shared/command/hidden-fault.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { failureText } from "../../shared/overview/failure-text.ts";
+import { failureText } from "../../shared/failure-text/failure-text.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import {
 	type FaultKind,

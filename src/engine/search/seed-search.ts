@@ -6,7 +6,7 @@ import type { Kernel } from "../../core/kernel.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { parseScheduled } from "../../shared/command/command-grammar.ts";
 import { required } from "../../shared/errors.ts";
-import { inProgramLanguage } from "../../shared/overview/violation-text.ts";
+import { inProgramLanguage } from "../../shared/failure-text/violation-text.ts";
 import type { ScheduledCommand } from "../../shared/plan/plan.ts";
 import { scheduledFaultLine, type WrittenFault } from "../../shared/search/fault-kinds.ts";
 import { isTest, type SeedResult } from "../../shared/search/search-spec.ts";

@@ -1,7 +1,7 @@
 /** Finds the faults that stop the arrows of a story. Pure. */
 import type { DecodedEvent } from "../../shared/events/event-record.ts";
-import type { FaultPeriod } from "../../shared/overview/health.ts";
-import { Reachability } from "../../shared/overview/reachability.ts";
+import type { FaultPeriod } from "../../shared/health/health.ts";
+import { Reachability } from "../../shared/narration/reachability.ts";
 import { type Story, type StoryArrow, storyLimits } from "../../shared/story/story.ts";
 import type { RunReading } from "./run-reading.ts";
 

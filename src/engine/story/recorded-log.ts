@@ -20,7 +20,7 @@ import {
 	readMessageBody,
 } from "../../shared/events/program-messages.ts";
 import { isMalformedFact, type ValidatedFactName } from "../../shared/fact.ts";
-import { type NetworkObstacle, type NodeStop, Reachability } from "../../shared/overview/reachability.ts";
+import { type NetworkObstacle, type NodeStop, Reachability } from "../../shared/narration/reachability.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type {
 	LoggedEvent,

@@ -1,13 +1,13 @@
 /** One pass over a log, which finds the work, the faults and the subjects of its stories. Pure. */
 import type { CheckFold, CheckVerdict } from "../../core/checks/check-fold.ts";
 import { createFoldForCheck } from "../../core/checks/check-set.ts";
+import { TurningPointFold } from "../../shared/account/turning-point-fold.ts";
 import { type Check, programErrorsCheck } from "../../shared/check/check.ts";
 import { faultEvents } from "../../shared/command/fault-events.ts";
 import { type DecodedEvent, decodeRecord, kindId, recordKindWord } from "../../shared/events/event-record.ts";
 import type { EventKind } from "../../shared/events/event-schema.ts";
-import { tryParseCheck } from "../../shared/overview/finding-text.ts";
-import type { HealthFold } from "../../shared/overview/health-fold.ts";
-import { TurningPointFold } from "../../shared/overview/turning-point-fold.ts";
+import { tryParseCheck } from "../../shared/failure-text/finding-text.ts";
+import type { HealthFold } from "../../shared/health/health-fold.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { MessageTypes } from "../../shared/projection/message-types.ts";
 import type { StorySubject } from "../../shared/story/story.ts";

@@ -2,9 +2,9 @@
 
 import type { ComparedWork, Price, WorkOutcomes } from "../../application/batch/explanation.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
-import { checkLabel } from "../../shared/overview/failure-text.ts";
-import type { WorkTotal } from "../../shared/overview/health.ts";
-import { theService } from "../../shared/overview/work.ts";
+import { checkLabel } from "../../shared/failure-text/failure-text.ts";
+import type { WorkTotal } from "../../shared/health/health.ts";
+import { theService } from "../../shared/health/work.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatThousands } from "../../shared/units.ts";
 import type { ObservedRun } from "./observed-run.ts";

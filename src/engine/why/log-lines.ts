@@ -12,8 +12,8 @@ import {
 	recordNodeWord,
 } from "../../shared/events/event-record.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
-import { countUntil } from "../../shared/overview/count-until.ts";
-import { quoted } from "../../shared/overview/turning-point-text.ts";
+import { countUntil } from "../../shared/health/count-until.ts";
+import { quoted } from "../../shared/narration/turning-point-text.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { programService } from "../../shared/program/program.ts";

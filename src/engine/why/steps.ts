@@ -9,7 +9,7 @@ import {
 	type Step,
 } from "../../application/batch/explanation.ts";
 import { givesCommand } from "../../shared/command/command-source.ts";
-import type { FaultPeriod } from "../../shared/overview/health.ts";
+import type { FaultPeriod } from "../../shared/health/health.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { formatAccountTime } from "../../shared/time-text.ts";
 import { trackOutages } from "./failures.ts";

@@ -1,8 +1,8 @@
 /** The turning points and violated invariants that a failing run has, and a run without the cause lacks. Pure. */
 import type { Step } from "../../application/batch/explanation.ts";
-import { isFaultOrRepair } from "../../shared/overview/phases.ts";
-import { importances, type Occurrence, type TurningPoint } from "../../shared/overview/turning-point.ts";
-import { mostImportant, turningPointsAt } from "../../shared/overview/turning-point-selection.ts";
+import { isFaultOrRepair } from "../../shared/account/phases.ts";
+import { mostImportant, turningPointsAt } from "../../shared/account/turning-point-selection.ts";
+import { importances, type Occurrence, type TurningPoint } from "../../shared/narration/turning-point.ts";
 import type { ObservedRun } from "./observed-run.ts";
 
 export interface ComparedRuns {

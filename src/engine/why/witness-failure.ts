@@ -1,7 +1,7 @@
 /** Whether another run has the failure that a witness stands for. No run has the very same request. Pure. */
 
 import type { Outcome } from "../../application/batch/explanation.ts";
-import type { BadWork, Witness } from "../../shared/overview/witnesses.ts";
+import type { BadWork, Witness } from "../../shared/health/witnesses.ts";
 import {
 	describeHarms,
 	filterHarms,

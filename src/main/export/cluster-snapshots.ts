@@ -9,10 +9,10 @@ import { describeScene, type TopologyScene } from "../../application/drawing/top
 import type { PictureSentence, TopologyMessage } from "../../application/drawing/topology/topology-svg.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import { roleResolver, serviceTables } from "../../os/registry.ts";
+import { TurningPointFold } from "../../shared/account/turning-point-fold.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
-import { isActiveAt } from "../../shared/overview/health.ts";
-import { outagePeriodText } from "../../shared/overview/outage-list.ts";
-import { TurningPointFold } from "../../shared/overview/turning-point-fold.ts";
+import { isActiveAt } from "../../shared/health/health.ts";
+import { outagePeriodText } from "../../shared/health/outage-list.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { type FlightList, FlightTracker } from "../../shared/projection/flight-tracker.ts";
 import type { NodeRoles } from "../../shared/projection/node-roles.ts";

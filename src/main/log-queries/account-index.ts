@@ -11,10 +11,10 @@ import {
 	turningPointsMax,
 } from "../../application/contract/turning-point-views.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
+import { mostImportant } from "../../shared/account/turning-point-selection.ts";
 import { oneLine } from "../../shared/events/preview.ts";
-import { type Health, unknownHealth } from "../../shared/overview/health.ts";
-import type { TurningPoint } from "../../shared/overview/turning-point.ts";
-import { mostImportant } from "../../shared/overview/turning-point-selection.ts";
+import { type Health, unknownHealth } from "../../shared/health/health.ts";
+import type { TurningPoint } from "../../shared/narration/turning-point.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { RunAccount } from "../run/run-account.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";

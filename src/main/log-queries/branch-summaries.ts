@@ -6,7 +6,7 @@ import type { ServiceRegistry } from "../../core/node-api.ts";
 import { readStoredResult } from "../../shared/check/result.ts";
 import { describeBranchChange } from "../../shared/command/command-differences.ts";
 import { oneLine } from "../../shared/events/preview.ts";
-import type { Health } from "../../shared/overview/health.ts";
+import type { Health } from "../../shared/health/health.ts";
 import type { ScheduledCommand } from "../../shared/plan/plan.ts";
 import { fingerprintOf, type LogLocation } from "../session-store/log-location.ts";
 import { AccountIndex } from "./account-index.ts";

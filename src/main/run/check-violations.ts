@@ -15,11 +15,11 @@ import { readStoredResult } from "../../shared/check/result.ts";
 import { nullOnError } from "../../shared/errors.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../shared/events/event-record.ts";
 import { oneLine } from "../../shared/events/preview.ts";
-import { checkLabel, failureOnsetText, failureText, readFailedResult } from "../../shared/overview/failure-text.ts";
-import type { CheckFailure } from "../../shared/overview/health.ts";
-import type { Telling } from "../../shared/overview/narration.ts";
-import { toOccurrence } from "../../shared/overview/occurrence-list.ts";
-import { longLabelCharsMax, type Occurrence } from "../../shared/overview/turning-point.ts";
+import { checkLabel, failureOnsetText, failureText, readFailedResult } from "../../shared/failure-text/failure-text.ts";
+import type { CheckFailure } from "../../shared/health/health.ts";
+import type { Telling } from "../../shared/narration/narration.ts";
+import { toOccurrence } from "../../shared/narration/occurrence-list.ts";
+import { longLabelCharsMax, type Occurrence } from "../../shared/narration/turning-point.ts";
 import type { CheckPlan, Plan } from "../../shared/plan/plan.ts";
 import { splitExplanation } from "../../shared/program/judge-report.ts";
 

@@ -5,7 +5,7 @@ import type {
 	StateTimelineData,
 	TimeSpan,
 } from "../../application/drawing/state-timeline/timeline-data.ts";
-import { countUntil } from "../../shared/overview/count-until.ts";
+import { countUntil } from "../../shared/health/count-until.ts";
 import { clientRoles } from "../../shared/plan/client-roles.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { programNodesOf, runsJudge } from "../../shared/projection/program-nodes.ts";

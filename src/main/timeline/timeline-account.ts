@@ -7,8 +7,8 @@ import type {
 	TimelinePoint,
 	TimeSpan,
 } from "../../application/drawing/state-timeline/timeline-data.ts";
-import { briefPointsAt } from "../../shared/overview/brief-points.ts";
-import { mostImportant } from "../../shared/overview/turning-point-selection.ts";
+import { briefPointsAt } from "../../shared/account/brief-points.ts";
+import { mostImportant } from "../../shared/account/turning-point-selection.ts";
 import type { RunAccount } from "../run/run-account.ts";
 import type { TimelineLog } from "./timeline-source.ts";
 import { workHistory } from "./work-history.ts";

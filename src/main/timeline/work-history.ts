@@ -1,7 +1,7 @@
 /** Counts the units of work of a range by step, and finds when late work was waiting. */
 import type { TimeSpan, WorkHistory } from "../../application/drawing/state-timeline/timeline-data.ts";
-import type { WorkKind } from "../../shared/overview/work.ts";
-import type { Unit } from "../../shared/overview/work-ledger.ts";
+import type { WorkKind } from "../../shared/health/work.ts";
+import type { Unit } from "../../shared/health/work-ledger.ts";
 
 const stepsMax = 160;
 /** A gap of less than this share of the range cannot be seen. Closing it bounds the number of periods. */

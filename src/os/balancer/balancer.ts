@@ -18,7 +18,7 @@ import { asMap } from "../../shared/encoding/plain-value.ts";
 import { required } from "../../shared/errors.ts";
 import { formatLogEntry, type LogEntry } from "../../shared/events/recorded-texts.ts";
 import { mixHash, textHash } from "../../shared/hashing/hash.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import {
 	type HttpRequest,
 	type HttpResponse,

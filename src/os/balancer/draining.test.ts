@@ -6,7 +6,7 @@ import { EventList } from "../../../test/support/event-list.ts";
 import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
-import { listActiveFaults } from "../../shared/overview/active-faults.ts";
+import { listActiveFaults } from "../../shared/health/active-faults.ts";
 import { Projection } from "../../shared/projection/projection.ts";
 import { requestMessage } from "../common/http/contract.ts";
 import { registry } from "../registry.ts";

@@ -4,8 +4,8 @@
  */
 
 import type { LogEntry } from "../../shared/events/recorded-texts.ts";
-import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narration, Narrator, Source } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";
 import { Period } from "../common/period-narration.ts";

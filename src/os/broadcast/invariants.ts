@@ -5,7 +5,7 @@
 
 import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { memberNamer, numberedAction } from "../common/group/member-names.ts";
 import { DeliveryHistory, type Frontier, idOf, type MessageId } from "./delivery-history.ts";

@@ -1,9 +1,9 @@
 /** Tells when messages are posted, held back, or delivered before a message that they follow. Pure. */
 
-import type { Narrator } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { who } from "../../shared/overview/turning-point.ts";
-import { quoted } from "../../shared/overview/turning-point-text.ts";
+import type { Narrator } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
+import { who } from "../../shared/narration/turning-point.ts";
+import { quoted } from "../../shared/narration/turning-point-text.ts";
 import { PendingWork } from "../common/period-narration.ts";
 import { heldBackMeasure } from "./broadcast.ts";
 import { messageDelivered, messagePosted } from "./fact-names.ts";

@@ -1,6 +1,6 @@
 /** The work of a broadcast group: the delivery of each message to each running node, by its sender. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { Deliveries, deliveryWording } from "../common/group/deliveries.ts";
 import { configOf } from "../common/work.ts";
 import { broadcastMessage } from "./broadcast.ts";

@@ -10,7 +10,7 @@
 
 import type { Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import type { FactValue } from "../../shared/fact.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import type { Inspected } from "../common/inspection.ts";
 import { Cache } from "../edge/cache.ts";
 import {

@@ -1,6 +1,6 @@
 /** Reports when a cache has lost its items. Pure. */
-import type { Narrator } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narrator } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { cacheUsed } from "./fact-names.ts";
 

@@ -1,7 +1,7 @@
 /** Tells when shoppers find items missing from their carts, and when all have finished. Pure. */
 
-import type { Narration, Narrator } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
+import type { Narration, Narrator } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { cartAnswered, cartShelf } from "./fact-names.ts";

@@ -1,7 +1,7 @@
 /** The work of shoppers: each request, by its cart. Whether the answer has all items is left to the checks. Pure. */
 
-import type { FinishedSpan } from "../../shared/overview/narration.ts";
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
+import type { FinishedSpan } from "../../shared/narration/narration.ts";
 import { declareSpans } from "../common/work.ts";
 import { addSpan, checkSpan } from "./shoppers.ts";
 

@@ -1,9 +1,9 @@
 /** Tells the outcomes of transactions, and when participants are in doubt or blocked. Pure. */
 
 import type { FactValue } from "../../shared/fact.ts";
-import type { Narration, Narrator, Source, Telling } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narration, Narrator, Source, Telling } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { PendingWork } from "../common/period-narration.ts";

@@ -1,8 +1,8 @@
 /** The work of atomic commit: each transaction, from the request for votes to its outcome. Pure. */
 
 import { required } from "../../shared/errors.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { configOf, declareDemand } from "../common/work.ts";
 import { readCommitConfig } from "./config.ts";
 import { transactionBegun, transactionDecided, transactionVoted } from "./fact-names.ts";

@@ -1,7 +1,7 @@
 /** Tells how a problem develops: its beginning, its peak and its end, or that it outlasted the run. Pure. */
-import type { Narration, Source, Telling } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { listText } from "../../shared/overview/turning-point-text.ts";
+import type { Narration, Source, Telling } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
+import { listText } from "../../shared/narration/turning-point-text.ts";
 import { formatAccountTime } from "../../shared/time-text.ts";
 
 export interface ClosingProblem extends Pick<Telling, "detail" | "nodes"> {

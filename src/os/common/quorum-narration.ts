@@ -1,5 +1,5 @@
 /** Building blocks for `Narration.watchQuorum`. Pure. */
-import type { RunEvents } from "../../shared/overview/narration.ts";
+import type { RunEvents } from "../../shared/narration/narration.ts";
 import { isRunning } from "./work.ts";
 
 export interface Vote {

@@ -1,14 +1,14 @@
-/** Building blocks for declarations of work; see shared/overview/work.ts. Pure. */
+/** Building blocks for declarations of work; see shared/health/work.ts. Pure. */
 import type { PlainValue } from "../../shared/codec.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { FinishedSpan, RunEvents, Source } from "../../shared/overview/narration.ts";
 import {
 	theService,
 	type UnitEnding,
 	type WorkBook,
 	type WorkKind,
 	type WorkOutcome,
-} from "../../shared/overview/work.ts";
+} from "../../shared/health/work.ts";
+import type { FinishedSpan, RunEvents, Source } from "../../shared/narration/narration.ts";
 import { usPerSecond } from "../../shared/units.ts";
 
 export const servesOthers = { noneBecause: "serves other services, whose work shows how it fares" };

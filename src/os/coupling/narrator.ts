@@ -1,7 +1,7 @@
 /** Tells when computations start again, miss a part or finish, and whether their result is right. Pure. */
 
-import type { Narrator } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narrator } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { PendingWork } from "../common/period-narration.ts";

@@ -1,6 +1,6 @@
 /** The work of both variants: each computation. The checks judge its result. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { bulk, declareOwnAsker } from "../common/work.ts";
 import { workBegun, workDone } from "./fact-names.ts";
 import { workNames } from "./works.ts";

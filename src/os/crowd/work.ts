@@ -1,6 +1,6 @@
 /** The work of a crowd: each visit, with all its tries. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { dependencyChanged } from "../common/fact-names.ts";
 import { declareSpans } from "../common/work.ts";

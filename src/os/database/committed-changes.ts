@@ -6,7 +6,7 @@
  */
 import type { Fact, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import type { Layout } from "./config.ts";
 import { entryAppended, includes, logChanged, roleChanged, writeAcknowledged } from "./fact-names.ts";
 import { HeldEntries, type KeyEntry } from "./held-entries.ts";

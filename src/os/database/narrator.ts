@@ -1,7 +1,7 @@
 /** Tells of failovers, the in-sync set, copies and moving keys, and why a shard cannot serve. Pure. */
 import type { FactValue } from "../../shared/fact.ts";
-import type { Narration, Narrator, Telling } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narration, Narrator, Telling } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { pluralise } from "../../shared/plural.ts";
 import type { Faults } from "../common/story.ts";
 import type { Layout } from "./config.ts";

@@ -1,6 +1,6 @@
 /** The work of the database's clients. Reads can be served while writes fail, and one shard while another is down. Pure. */
 import { KeyPlacement } from "../../shared/hashing/key-placement.ts";
-import type { WorkBook, WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkBook, WorkDeclaration } from "../../shared/health/work.ts";
 import { requestSent } from "../store/fact-names.ts";
 import { readSpan, writeSpan } from "./client.ts";
 import { mapStored } from "./fact-names.ts";

@@ -1,8 +1,8 @@
 /** Tells when a cycle of waiting nodes forms, and whether the node that reports one is in it. Pure. */
 
-import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
-import { listText } from "../../shared/overview/turning-point-text.ts";
+import type { Narration, Narrator, Source } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
+import { listText } from "../../shared/narration/turning-point-text.ts";
 import { narrateRecoveries } from "../common/group/recovery-narration.ts";
 import { PendingWork } from "../common/period-narration.ts";
 import { releaseMessage, serviceName } from "./deadlock.ts";

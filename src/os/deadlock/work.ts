@@ -1,6 +1,6 @@
 /** The work of nodes that lock resources: each task, with all its tries. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { declarePeerDemand, declareSpans } from "../common/work.ts";
 import { serviceName, workSpan } from "./deadlock.ts";

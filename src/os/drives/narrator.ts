@@ -1,8 +1,8 @@
 /** Tells when stripes are lost, found and repaired, as the coordinator sees it. Pure. */
 
 import { decodeOrNull } from "../../shared/events/preview.ts";
-import type { Narration, Narrator } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narration, Narrator } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { Period } from "../common/period-narration.ts";

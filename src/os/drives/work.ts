@@ -1,6 +1,6 @@
 /** Stands in for requests: each status report of the coordinator, which fails while stripes are lost. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { configOf } from "../common/work.ts";
 import { readCoordinatorConfig } from "./config.ts";
 import { stateSampled } from "./fact-names.ts";

@@ -1,6 +1,6 @@
 /** Tells when the viewers of an audience stall, continue or give up. An audience reports once a second. Pure. */
 import type { FactValue } from "../../shared/fact.ts";
-import type { Narration, Source } from "../../shared/overview/narration.ts";
+import type { Narration, Source } from "../../shared/narration/narration.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { Period, tellProblemAtEnd } from "../common/period-narration.ts";

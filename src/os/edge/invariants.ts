@@ -4,7 +4,7 @@
  */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { contentFor, contentSum } from "../common/content.ts";
 import { segmentPlayed } from "./fact-names.ts";

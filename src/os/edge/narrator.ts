@@ -1,10 +1,10 @@
 /** Tells what viewers see, which servers the name service offers, and when caches fill. Pure. */
 
 import type { FactValue } from "../../shared/fact.ts";
-import type { Narration, Narrator, Telling } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { who } from "../../shared/overview/turning-point.ts";
-import { quoted } from "../../shared/overview/turning-point-text.ts";
+import type { Narration, Narrator, Telling } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
+import { who } from "../../shared/narration/turning-point.ts";
+import { quoted } from "../../shared/narration/turning-point-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { formatThousands, usPerSecond } from "../../shared/units.ts";

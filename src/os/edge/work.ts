@@ -1,6 +1,6 @@
 /** The work of players and audiences: the start of each film, and the download of each further segment. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { bulk, declareSpans } from "../common/work.ts";
 import { playerStated } from "./fact-names.ts";
 import { playSpan, segmentSpan } from "./playback.ts";

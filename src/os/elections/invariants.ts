@@ -2,7 +2,7 @@
 
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { electionSettled, electionWon } from "./fact-names.ts";
 import { roundMost } from "./formulas.ts";

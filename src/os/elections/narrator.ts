@@ -1,8 +1,8 @@
 /** Tells who wins each election, and who accepts the winner. Pure. */
 
-import type { Narrator } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
-import { listText } from "../../shared/overview/turning-point-text.ts";
+import type { Narrator } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
+import { listText } from "../../shared/narration/turning-point-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { electionSettled, electionWon } from "./fact-names.ts";

@@ -1,6 +1,6 @@
 /** Stands in for requests: each running node follows a leader that it can reach. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { closeWhenPaused, declarePeerDemand, isRunning } from "../common/work.ts";
 import { leaderFollowed } from "./fact-names.ts";
 

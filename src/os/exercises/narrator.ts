@@ -1,7 +1,7 @@
 /** Tells what the judges of the exercises observe. Pure. */
 
-import type { Narration, Narrator } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narration, Narrator } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import {
 	eventStamped,
 	leadershipClaimed,

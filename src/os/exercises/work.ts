@@ -1,7 +1,7 @@
 /** The work that the judges of the exercises ask of a program. Their invariants judge the answers. Pure. */
 
-import type { Source } from "../../shared/overview/narration.ts";
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
+import type { Source } from "../../shared/narration/narration.ts";
 import { requestKind } from "../common/work.ts";
 import type { Payment } from "./fact-names.ts";
 import {

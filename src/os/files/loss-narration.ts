@@ -3,9 +3,9 @@
  * notices a loss late, or never if it is down too. Pure.
  */
 import type { FactValue } from "../../shared/fact.ts";
-import type { Narration, Source, Telling } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narration, Source, Telling } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { changeBegun, changeEnded, checkpointFolder, copiesFound, copyHarmed, copyHeld } from "./fact-names.ts";
 import { parsePart } from "./records.ts";
 

@@ -1,9 +1,9 @@
 /** Tells when files lack replicas, have them again or are lost, as the stewards see it, and which are unreadable. Pure. */
 
 import type { FactValue } from "../../shared/fact.ts";
-import type { Narration, Narrator, Telling } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narration, Narrator, Telling } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { blocksServiceName, stewardServiceName } from "./blocks/block-server.ts";
 import { blockStated, checkpointFolder } from "./fact-names.ts";

@@ -1,7 +1,7 @@
 /** The stories of the file system: why a file cannot be read, or is not as safe as it should be. Pure. */
 
 import { asMap } from "../../shared/encoding/plain-value.ts";
-import { listText } from "../../shared/overview/turning-point-text.ts";
+import { listText } from "../../shared/narration/turning-point-text.ts";
 import type { LoggedMessage, LoggedSpan } from "../../shared/story/story-log.ts";
 import type { Scene, Storyteller, Tale } from "../../shared/story/storyteller.ts";
 import {

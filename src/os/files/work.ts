@@ -1,6 +1,6 @@
 /** The work of file users: each request to save or open a file, by its path. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { bulk } from "../common/work.ts";
 import { isOrdinaryError } from "./client/refusal.ts";
 

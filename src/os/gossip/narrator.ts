@@ -1,7 +1,7 @@
 /** Tells how far a rumour has spread. Pure. */
 
-import type { Narration, Narrator } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narration, Narrator } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";

@@ -1,8 +1,8 @@
 /** Stands in for requests: each rumour reaches each running node within a number of rounds. Pure. */
 
 import { required } from "../../shared/errors.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import type { WorkDeclaration, WorkOutcome } from "../../shared/overview/work.ts";
+import type { WorkDeclaration, WorkOutcome } from "../../shared/health/work.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { Deliveries, deliveryWording } from "../common/group/deliveries.ts";
 import { configOf } from "../common/work.ts";
 import { readGossipConfig } from "./config.ts";

@@ -4,7 +4,7 @@
  */
 import type { Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { answerReceived, effectApplied } from "./fact-names.ts";
 import { answerOf, programs } from "./programs.ts";

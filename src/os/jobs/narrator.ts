@@ -1,9 +1,9 @@
 /** Tells where jobs run, who takes them over from which step, and how they end. Pure. */
 
 import type { FactValue } from "../../shared/fact.ts";
-import type { Narrator, Source, Telling } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { quoted } from "../../shared/overview/turning-point-text.ts";
+import type { Narrator, Source, Telling } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
+import { quoted } from "../../shared/narration/turning-point-text.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { PendingWork } from "../common/period-narration.ts";
 import { jobRecorded, jobTakenOver } from "./fact-names.ts";

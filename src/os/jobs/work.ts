@@ -1,8 +1,8 @@
 /** The work of a job service: the next step of each job that was submitted. Pure. */
 
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
-import { theService } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
+import { theService } from "../../shared/health/work.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { jobRecorded } from "./fact-names.ts";
 

@@ -1,8 +1,8 @@
 /** Tells who writes the note, and when a later write loses against an earlier one. Pure. */
-import type { Narrator } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { who } from "../../shared/overview/turning-point.ts";
-import { quoted } from "../../shared/overview/turning-point-text.ts";
+import type { Narrator } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
+import { who } from "../../shared/narration/turning-point.ts";
+import { quoted } from "../../shared/narration/turning-point-text.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { noteKept, noteWritten } from "./fact-names.ts";
 import { fromFutureMeasure } from "./logical-clocks.ts";

@@ -1,6 +1,6 @@
 /** The stories of the shared note: a fast clock makes an old write win, or a write never arrives. Pure. */
 import type { FactValue } from "../../shared/fact.ts";
-import { quoted } from "../../shared/overview/turning-point-text.ts";
+import { quoted } from "../../shared/narration/turning-point-text.ts";
 import type { LoggedFact, LoggedMessage } from "../../shared/story/story-log.ts";
 import type { MessageWords, Scene, Storyteller, Tale } from "../../shared/story/storyteller.ts";
 import { formatAccountDuration, formatClockReading } from "../../shared/time-text.ts";

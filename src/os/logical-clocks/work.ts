@@ -1,6 +1,6 @@
 /** Stands in for requests: each write of the note reaches each running node, by its writer. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { Deliveries, deliveryWording } from "../common/group/deliveries.ts";
 import { noteWritten } from "./fact-names.ts";
 import { noteMessage } from "./logical-clocks.ts";

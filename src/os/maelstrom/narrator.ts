@@ -1,6 +1,6 @@
 /** Tells of set-up requests that fail, which the work of a workload leaves out. Pure. */
-import type { Narrator } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narrator } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { requestSpan } from "./client.ts";
 
 export const maelstromNarrator: Narrator = {

@@ -1,7 +1,7 @@
 /** The work of a workload: each request, by its server. Like the result of a test, it leaves out the set-up. Pure. */
 
-import { quoted } from "../../shared/overview/turning-point-text.ts";
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
+import { quoted } from "../../shared/narration/turning-point-text.ts";
 import { requestKind } from "../common/work.ts";
 import { requestSpan } from "./client.ts";
 import { requestCompleted, requestInvoked } from "./fact-names.ts";

@@ -1,9 +1,9 @@
 /** Tells whom the members suspect, consider dead and consider alive again, and whether they are right. Pure. */
 
 import type { FactValue } from "../../shared/fact.ts";
-import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
-import { listText } from "../../shared/overview/turning-point-text.ts";
+import type { Narration, Narrator, Source } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
+import { listText } from "../../shared/narration/turning-point-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { opinionChanged } from "./fact-names.ts";

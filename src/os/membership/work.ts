@@ -1,6 +1,6 @@
 /** Stands in for requests: the opinion of each running member about each other one becomes right. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { closeWhenPaused, configOf, declarePeerDemand, isRunning } from "../common/work.ts";
 import type { MembershipConfig } from "./config.ts";
 import { readMembershipConfig } from "./config.ts";

@@ -1,8 +1,8 @@
 /** Tells who enters the critical section, what an entry costs, and when two nodes are inside. Pure. */
 
-import type { Narration, Narrator } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
-import { listText } from "../../shared/overview/turning-point-text.ts";
+import type { Narration, Narrator } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
+import { listText } from "../../shared/narration/turning-point-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { narrateRecoveries } from "../common/group/recovery-narration.ts";
 import { PendingWork } from "../common/period-narration.ts";

@@ -1,6 +1,6 @@
 /** The work of mutual exclusion: each wait for the critical section. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { declarePeerDemand, declareSpans } from "../common/work.ts";
 import { serviceName, waitSpan } from "./mutual-exclusion.ts";
 

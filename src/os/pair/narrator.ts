@@ -1,9 +1,9 @@
 /** Tells which server of a pair is active, and what a split brain does to the orders. Pure. */
 
 import type { FactValue } from "../../shared/fact.ts";
-import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
-import { listText } from "../../shared/overview/turning-point-text.ts";
+import type { Narration, Narrator, Source } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
+import { listText } from "../../shared/narration/turning-point-text.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { isQuorumLost, quorumText } from "../common/quorum-narration.ts";
 import { configOf } from "../common/work.ts";

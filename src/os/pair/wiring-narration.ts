@@ -1,5 +1,5 @@
 /** Tells what the lab of a pair lacks: a link or a BMC. No fault explains the silence that follows. Pure. */
-import type { Narration } from "../../shared/overview/narration.ts";
+import type { Narration } from "../../shared/narration/narration.ts";
 import {
 	bmcService,
 	cutPowerMessage,

@@ -1,6 +1,6 @@
 /** The work of the customers of a pair: each order, with all its tries. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { declareSpans } from "../common/work.ts";
 import { orderSpan } from "./customer.ts";
 

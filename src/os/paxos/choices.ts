@@ -1,5 +1,5 @@
 /** Which values are chosen, from what the acceptors have accepted. No node knows this much. Pure. */
-import { RecentMap } from "../../shared/overview/recent-map.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { majorityOf } from "./fact-names.ts";
 
 export interface Choice {

@@ -1,6 +1,6 @@
 /** Narrates when a value is chosen, when a proposer adopts another's value, and when ballots fail. Pure. */
-import type { Narration, Narrator } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narration, Narrator } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { isQuorumLost, quorumText } from "../common/quorum-narration.ts";
 import { Choices } from "./choices.ts";
 import { acceptorService, majorityOf, proposalAccepted, proposerService, proposerState } from "./fact-names.ts";

@@ -1,6 +1,6 @@
 /** The work of Paxos proposers: each proposal, with all its ballots, until a majority has accepted one. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { declareSpans } from "../common/work.ts";
 import { proposalSpan } from "./proposer.ts";
 

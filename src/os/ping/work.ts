@@ -1,6 +1,6 @@
 /** The work of `ping`: each ping, by its peer. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { declareSpans } from "../common/work.ts";
 import { pingSpan } from "./ping.ts";
 

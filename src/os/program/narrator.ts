@@ -2,9 +2,9 @@
  * Reports the errors that users' programs log, the leaders that they report, and the verdict of a judge. Their crashes
  * need no narrator. Pure.
  */
-import type { Narrator, Source } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
-import { quoted } from "../../shared/overview/turning-point-text.ts";
+import type { Narrator, Source } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
+import { quoted } from "../../shared/narration/turning-point-text.ts";
 import { splitExplanation } from "../../shared/program/judge-report.ts";
 import { programService } from "../../shared/program/program.ts";
 import { judgeFailedFact, judgePassedFact, leaderReported } from "./fact-names.ts";

@@ -1,7 +1,7 @@
 /** Whether each message of a queue takes effect at least once, and at most once. Pure. */
 import type { ClusterView, Fact, FaultState, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { Layout } from "../database/config.ts";
 import { serverService } from "../database/fact-names.ts";
 import { workerStepped } from "./fact-names.ts";

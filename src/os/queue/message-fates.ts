@@ -4,7 +4,7 @@
  */
 import type { Fact, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { type Change, CommittedChanges } from "../database/committed-changes.ts";
 import type { Layout } from "../database/config.ts";
 import { writeAcknowledged } from "../database/fact-names.ts";

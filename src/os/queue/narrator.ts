@@ -1,5 +1,5 @@
 /** Reports when a message is lost, goes to the dead-letter queue, or takes effect again. Pure. */
-import type { Narrator } from "../../shared/overview/narration.ts";
+import type { Narrator } from "../../shared/narration/narration.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { queueChanged } from "./fact-names.ts";
 import { watchFates } from "./work.ts";

@@ -1,8 +1,8 @@
 /** The work of a queue: each message, from its append until it takes effect. Pure. */
 import type { PlainValue } from "../../shared/codec.ts";
 import { asMap } from "../../shared/encoding/plain-value.ts";
-import type { RunEvents } from "../../shared/overview/narration.ts";
-import { theService, type WorkDeclaration } from "../../shared/overview/work.ts";
+import { theService, type WorkDeclaration } from "../../shared/health/work.ts";
+import type { RunEvents } from "../../shared/narration/narration.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { configOf } from "../common/work.ts";
 import { layoutOf } from "../database/obstacles.ts";

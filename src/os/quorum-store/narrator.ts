@@ -1,7 +1,7 @@
 /** Tells of concurrent versions, hints and dropped items. Pure. */
-import type { Narration, Narrator } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narration, Narrator } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { configOf, isRunning } from "../common/work.ts";
 import { readQuorumConfig } from "./config.ts";

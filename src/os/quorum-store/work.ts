@@ -2,7 +2,7 @@
  * The work of the clients of a quorum store. Reads and writes have different quorums, so they are two kinds. Pure.
  */
 
-import type { WorkBook, WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkBook, WorkDeclaration } from "../../shared/health/work.ts";
 import { declareSpans, requestKind } from "../common/work.ts";
 import { addSpan, readSpan } from "./client.ts";
 import { readSent } from "./fact-names.ts";

@@ -2,10 +2,9 @@
 
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { FactValue } from "../../shared/fact.ts";
-import type { Narration, Narrator, Source } from "../../shared/overview/narration.ts";
-import type { Clause } from "../../shared/overview/reason-list.ts";
-import { who } from "../../shared/overview/turning-point.ts";
-import { listText } from "../../shared/overview/turning-point-text.ts";
+import type { Clause, Narration, Narrator, Source } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
+import { listText } from "../../shared/narration/turning-point-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";

@@ -1,6 +1,6 @@
 /** Tells of slow queries, and of their share in the whole run. Pure. */
-import type { Narration, Narrator } from "../../shared/overview/narration.ts";
-import { listText } from "../../shared/overview/turning-point-text.ts";
+import type { Narration, Narrator } from "../../shared/narration/narration.ts";
+import { listText } from "../../shared/narration/turning-point-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { formatThousands } from "../../shared/units.ts";

@@ -1,6 +1,6 @@
 /** The story of a query that fails or is slow: it needs an answer for every part of the index. Pure. */
 import { groupBy } from "../../shared/group-by.ts";
-import { listText } from "../../shared/overview/turning-point-text.ts";
+import { listText } from "../../shared/narration/turning-point-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { ExcerptScene, Storyteller } from "../../shared/story/storyteller.ts";

@@ -1,6 +1,6 @@
 /** The work of a search front end: each query, which it asks by itself. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { configOf, declareOwnAsker, declareSpans } from "../common/work.ts";
 import { readSearchConfig } from "./config.ts";

@@ -1,9 +1,9 @@
 /** Tells the outcome of each line that a user types. Pure. */
 
 import type { CommandOwner } from "../../shared/command/command-owners.ts";
-import type { Narrator } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { quoted } from "../../shared/overview/turning-point-text.ts";
+import type { Narrator } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
+import { quoted } from "../../shared/narration/turning-point-text.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { PendingWork } from "../common/period-narration.ts";
 import { lineTyped } from "./fact-names.ts";

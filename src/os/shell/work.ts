@@ -1,8 +1,8 @@
 /** The work of a shell: each command that needs another node, by its file. Pure. */
 
-import type { RunEvents } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import type { WorkBook, WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkBook, WorkDeclaration } from "../../shared/health/work.ts";
+import type { RunEvents } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { plainWordsOf } from "../../shared/text/terminal-words.ts";
 import { bulk } from "../common/work.ts";
 import { isOrdinaryError } from "../files/client/refusal.ts";

@@ -1,8 +1,8 @@
 /** Tells when a snapshot starts, and what it has counted when it is complete. Pure. */
 
-import type { Narrator } from "../../shared/overview/narration.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narrator } from "../../shared/narration/narration.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { formatThousands } from "../../shared/units.ts";
 import { PendingWork } from "../common/period-narration.ts";
 import { partFinished, snapshotBegun } from "./fact-names.ts";

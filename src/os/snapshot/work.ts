@@ -1,7 +1,7 @@
 /** The work of a bank: each snapshot, until its first branch has all parts. The checks judge its total. Pure. */
 
 import { required } from "../../shared/errors.ts";
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { configOf, declareOwnAsker, declareSpans } from "../common/work.ts";
 import { readSnapshotConfig } from "./config.ts";
 import { snapshotBegun } from "./fact-names.ts";

@@ -1,6 +1,6 @@
 /** The work of the load generator. One leader serves all keys, so its requests have none. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { declareSpans, requestKind } from "../common/work.ts";
 import { requestSpan } from "./load-generator.ts";
 

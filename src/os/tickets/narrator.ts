@@ -1,6 +1,6 @@
 /** Tells where the server continues after a restart. Pure. */
-import type { Narrator } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narrator } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { ticketGiven } from "./fact-names.ts";
 
 export const ticketsNarrator: Narrator = {

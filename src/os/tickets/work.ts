@@ -1,6 +1,6 @@
 /** The work of ticket clients: each request for a ticket. Pure. */
 
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
 import { declareSpans } from "../common/work.ts";
 import { ticketSpan } from "./client.ts";
 

@@ -1,7 +1,7 @@
 /** The Overview lists a clock step only until synchronisation has corrected it. */
 import { expect, test } from "vitest";
 import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
-import { listActiveFaults } from "../../shared/overview/active-faults.ts";
+import { listActiveFaults } from "../../shared/health/active-faults.ts";
 import { Projection } from "../../shared/projection/projection.ts";
 
 const ahead = "fast has its clock set 1 s ahead";

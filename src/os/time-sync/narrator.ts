@@ -1,7 +1,7 @@
 /** Tells by how much the members correct their clocks. Pure. */
 
-import type { Narrator } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narrator } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { clockSet } from "./fact-names.ts";
 

@@ -1,7 +1,7 @@
 /** Stands in for requests: the next synchronisation of each running client, once a period. Pure. */
 
-import type { Source } from "../../shared/overview/narration.ts";
-import type { WorkDeclaration } from "../../shared/overview/work.ts";
+import type { WorkDeclaration } from "../../shared/health/work.ts";
+import type { Source } from "../../shared/narration/narration.ts";
 import { closeWhenPaused, configOf, declarePeerDemand, isRunning } from "../common/work.ts";
 import { readTimeConfig, timeSyncService } from "./config.ts";
 import { clockSet } from "./fact-names.ts";

@@ -1,7 +1,7 @@
 /** Reports when a circuit breaker opens and closes. A trial that fails is no news. Pure. */
 
-import type { Narrator } from "../../shared/overview/narration.ts";
-import { who } from "../../shared/overview/turning-point.ts";
+import type { Narrator } from "../../shared/narration/narration.ts";
+import { who } from "../../shared/narration/turning-point.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { dependencyChanged } from "../common/fact-names.ts";
 

@@ -28,7 +28,7 @@ import { asMap } from "../../shared/encoding/plain-value.ts";
 import { formatDrainAnswer } from "../../shared/events/recorded-texts.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { NamedNode } from "../../shared/lab/lab-context.ts";
-import { RecentMap } from "../../shared/overview/recent-map.ts";
+import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { listInstances } from "../../shared/plan/plan.ts";
 import { cacheClientNames, getMessage } from "../cache/client.ts";
 import { dependencyChanged } from "../common/fact-names.ts";

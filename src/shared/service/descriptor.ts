@@ -3,9 +3,9 @@
  * All fields of a service are required, so that the type checker reports an omission. Pure.
  */
 
+import type { WorkDeclaration } from "../health/work.ts";
 import type { ConfigMap } from "../lab/settings.ts";
-import type { Narrator } from "../overview/narration.ts";
-import type { WorkDeclaration } from "../overview/work.ts";
+import type { Narrator } from "../narration/narration.ts";
 import type { NodePlan, Plan } from "../plan/plan.ts";
 import type { RequestRules } from "../projection/traffic/request-rule.ts";
 import type { FaultKind } from "../search/fault-kinds.ts";

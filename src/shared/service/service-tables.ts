@@ -1,8 +1,8 @@
 /** The lookup tables that are derived from a list of descriptors. Pure. */
 
 import { required } from "../errors.ts";
-import type { Narrator } from "../overview/narration.ts";
-import type { AccountTables } from "../overview/work.ts";
+import type { AccountTables } from "../health/work.ts";
+import type { Narrator } from "../narration/narration.ts";
 import type { RequestRule } from "../projection/traffic/request-rule.ts";
 import type { Storyteller } from "../story/storyteller.ts";
 import type { FaultModel, ProtectiveSetting, ServiceDescriptor, UnsafeSetting } from "./descriptor.ts";

@@ -2,7 +2,7 @@
 import type { PlainValue } from "../codec.ts";
 import type { DropReason, EventKind } from "../events/event-schema.ts";
 import type { ValidatedFactName } from "../fact.ts";
-import type { NetworkObstacle, NodeStop } from "../overview/reachability.ts";
+import type { NetworkObstacle, NodeStop } from "../narration/reachability.ts";
 
 /** Both ends are included. */
 export interface TimeRange {

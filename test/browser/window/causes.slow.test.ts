@@ -5,7 +5,7 @@ import type { LabClient } from "../../../src/application/contract/client.ts";
 import { Database } from "../../../src/main/database/database.ts";
 import { AppController } from "../../../src/renderer/app/app-controller.ts";
 import type { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
-import { isActiveAt, type Outage } from "../../../src/shared/overview/health.ts";
+import { isActiveAt, type Outage } from "../../../src/shared/health/health.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../../support/lab-window.ts";
 import { shareLab } from "../../support/shared-lab.ts";
 import { untilState } from "../../support/store-state.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { OpenLogs } from "../../../src/main/log-queries/open-logs.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { turningPointText } from "../../../src/shared/overview/turning-point-text.ts";
+import { turningPointText } from "../../../src/shared/narration/turning-point-text.ts";
 import { formatAccountTime } from "../../../src/shared/time-text.ts";
 import { record, runCli } from "../../support/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

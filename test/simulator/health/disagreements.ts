@@ -3,7 +3,7 @@
  * rejects claims that no reasonable rule may make. `Limits` has all the room that is left to that rule.
  */
 
-import type { Outage } from "../../../src/shared/overview/health.ts";
+import type { Outage } from "../../../src/shared/health/health.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import type { Fault } from "./matrix-cases.ts";
 import type { Claim, ObservedCase } from "./observed-case.ts";

@@ -1,7 +1,7 @@
 /** Runs that once got a false account. */
 
 import { expect, test } from "vitest";
-import type { Outage } from "../../../src/shared/overview/health.ts";
+import type { Outage } from "../../../src/shared/health/health.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import { describeDisagreement, findDisagreements, Limits } from "./disagreements.ts";
 import { planOf } from "./matrix-cases.ts";

@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { registry } from "../../../src/os/registry.ts";
+import type { Health } from "../../../src/shared/health/health.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
-import type { Health } from "../../../src/shared/overview/health.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import { accountOf } from "../../support/account.ts";
 import { observeRun } from "../../support/lab-outcome.ts";

@@ -16,7 +16,7 @@ import { describeScene, describeStartingScene } from "../../../src/application/d
 import { layOutForExport } from "../../../src/application/drawing/topology/topology-svg.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { listActiveFaults } from "../../../src/shared/overview/active-faults.ts";
+import { listActiveFaults } from "../../../src/shared/health/active-faults.ts";
 import { Routes } from "../../../src/shared/projection/routes.ts";
 import { sample } from "../../support/depth.ts";
 import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/flow-picture.ts";

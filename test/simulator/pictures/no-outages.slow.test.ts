@@ -1,8 +1,8 @@
 /** The ordinary behaviour of a built-in lab is never told as an outage. */
 import { expect, test } from "vitest";
 import { serviceTables } from "../../../src/os/registry.ts";
-import { outagePeriodText } from "../../../src/shared/overview/outage-list.ts";
-import { TurningPointFold } from "../../../src/shared/overview/turning-point-fold.ts";
+import { TurningPointFold } from "../../../src/shared/account/turning-point-fold.ts";
+import { outagePeriodText } from "../../../src/shared/health/outage-list.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { labIds, labPlan, reducedParameters, runPlan, variantsOf } from "../../support/lab-run.ts";
 

@@ -12,7 +12,7 @@ import { captionsByName } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { assessSituation, type SituationInput } from "../../../src/renderer/features/run/status/situation.ts";
 import { describeSituation } from "../../../src/renderer/features/run/status/status-sentence.ts";
-import { isActiveAt } from "../../../src/shared/overview/health.ts";
+import { isActiveAt } from "../../../src/shared/health/health.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import type { Unit } from "../health/work-ledger.ts";
 import { observeWork } from "../health/work-truth.ts";

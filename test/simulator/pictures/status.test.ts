@@ -12,8 +12,8 @@ import { assessSituation, type SituationInput } from "../../../src/renderer/feat
 import { describeSituation } from "../../../src/renderer/features/run/status/status-sentence.ts";
 import { parseHiddenFault } from "../../../src/shared/command/hidden-fault.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { unknownHealth } from "../../../src/shared/overview/health.ts";
-import type { TurningPoint } from "../../../src/shared/overview/turning-point.ts";
+import { unknownHealth } from "../../../src/shared/health/health.ts";
+import type { TurningPoint } from "../../../src/shared/narration/turning-point.ts";
 import { labPlan, runPlan } from "../../support/lab-run.ts";
 import { type LabCase, observeLab } from "./lab-truth.ts";
 import { StatusOracle } from "./status-checks.ts";

@@ -1,10 +1,10 @@
 /** What the account says that users lost, and the outages that it counts. */
 import { describe, expect, test } from "vitest";
 import { serviceTables } from "../../../src/os/registry.ts";
+import { TurningPointFold } from "../../../src/shared/account/turning-point-fold.ts";
 import { type DecodedEvent, decodeRecord, kindId, recordKindWord } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
-import { who } from "../../../src/shared/overview/turning-point.ts";
-import { TurningPointFold } from "../../../src/shared/overview/turning-point-fold.ts";
+import { who } from "../../../src/shared/narration/turning-point.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { labPlan, runPlan } from "../../support/lab-run.ts";
 import { workloadPlan } from "../../support/workload-plans.ts";

@@ -5,6 +5,7 @@
 import { describe, expect, test } from "vitest";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
+import { TurningPointFold } from "../../../src/shared/account/turning-point-fold.ts";
 import {
 	type DecodedEvent,
 	decodeRecord,
@@ -13,8 +14,7 @@ import {
 	recordLengthWord,
 } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
-import { type Occurrence, who } from "../../../src/shared/overview/turning-point.ts";
-import { TurningPointFold } from "../../../src/shared/overview/turning-point-fold.ts";
+import { type Occurrence, who } from "../../../src/shared/narration/turning-point.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
 import type { ServiceUnderTest } from "../faults/cluster.ts";

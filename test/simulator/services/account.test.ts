@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { pingSpan } from "../../../src/os/ping/ping.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
+import { TurningPointFold } from "../../../src/shared/account/turning-point-fold.ts";
 import { type DecodedEvent, decodeRecord } from "../../../src/shared/events/event-record.ts";
-import { TurningPointFold } from "../../../src/shared/overview/turning-point-fold.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { accountOf } from "../../support/account.ts";
 import { labPlan, runPlan } from "../../support/lab-run.ts";

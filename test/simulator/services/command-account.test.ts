@@ -2,10 +2,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
-import { listActiveFaults } from "../../../src/shared/overview/active-faults.ts";
-import { TurningPointFold } from "../../../src/shared/overview/turning-point-fold.ts";
-import { turningPointsAt } from "../../../src/shared/overview/turning-point-selection.ts";
-import { turningPointText } from "../../../src/shared/overview/turning-point-text.ts";
+import { TurningPointFold } from "../../../src/shared/account/turning-point-fold.ts";
+import { turningPointsAt } from "../../../src/shared/account/turning-point-selection.ts";
+import { listActiveFaults } from "../../../src/shared/health/active-faults.ts";
+import { turningPointText } from "../../../src/shared/narration/turning-point-text.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
 import { accountOf } from "../../support/account.ts";

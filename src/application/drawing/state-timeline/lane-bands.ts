@@ -1,7 +1,7 @@
 /** Merges the segments of a lane into bands that have room for their names. Different looks never merge. Pure. */
 
 import { groupAdjacent } from "../../../shared/group-by.ts";
-import { countUntil } from "../../../shared/overview/count-until.ts";
+import { countUntil } from "../../../shared/health/count-until.ts";
 import { type Look, type Sheet, spanPx } from "./marks.ts";
 import { groupByLook, joinSegments, type Segment } from "./segments.ts";
 import { findSharedWords, shapeOf, type WeightedText } from "./shared-words.ts";

@@ -1,6 +1,6 @@
 /** The segments of a lane whose nodes differ, and are therefore counted: "3 of 50 down". Pure. */
 import { groupBy } from "../../../shared/group-by.ts";
-import { countUntil } from "../../../shared/overview/count-until.ts";
+import { countUntil } from "../../../shared/health/count-until.ts";
 import type { Look } from "./marks.ts";
 import type { Segment } from "./segments.ts";
 import { stateTimelineStrings as strings } from "./strings.ts";

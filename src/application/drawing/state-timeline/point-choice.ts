@@ -1,6 +1,6 @@
 /** Chooses the few turning points that a timeline numbers. Pure. */
 import { groupBy } from "../../../shared/group-by.ts";
-import { importances } from "../../../shared/overview/turning-point.ts";
+import { importances } from "../../../shared/narration/turning-point.ts";
 import type { StateTimelineData, TimelinePoint } from "./timeline-data.ts";
 
 /** These are added to a point's importance. */

@@ -1,7 +1,7 @@
 /** Combines a node's captions with its faults into one sequence of states. Pure. */
 import { groupAdjacent } from "../../../shared/group-by.ts";
-import { countUntil } from "../../../shared/overview/count-until.ts";
-import { importances } from "../../../shared/overview/turning-point.ts";
+import { countUntil } from "../../../shared/health/count-until.ts";
+import { importances } from "../../../shared/narration/turning-point.ts";
 import type { Band } from "../bands.ts";
 import { bandState } from "../timeline/band-labels.ts";
 import { type Look, shades, spanPx } from "./marks.ts";

@@ -1,6 +1,6 @@
 /** A state timeline as SVG for print, with a heading and a description. Pure. */
 
-import { importances } from "../../../shared/overview/turning-point.ts";
+import { importances } from "../../../shared/narration/turning-point.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { type Heading, svgDocument } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";

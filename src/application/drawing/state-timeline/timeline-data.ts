@@ -2,8 +2,8 @@
  * What a state timeline draws: the states of the nodes over a range of a run, the work, and a few messages. Readers of
  * a log fill it in, and the layout knows no service. Plain, bounded data.
  */
-import type { Period } from "../../../shared/overview/health.ts";
-import type { TurningPoint } from "../../../shared/overview/turning-point.ts";
+import type { Period } from "../../../shared/health/health.ts";
+import type { TurningPoint } from "../../../shared/narration/turning-point.ts";
 import type { Band } from "../bands.ts";
 
 export interface TimeSpan {

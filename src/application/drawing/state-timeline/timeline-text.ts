@@ -1,7 +1,7 @@
 /** A state timeline as text, for screen readers. Pure. */
 
 import { capitalise } from "../../../shared/check/check-sentence.ts";
-import { outagePeriodText } from "../../../shared/overview/outage-list.ts";
+import { outagePeriodText } from "../../../shared/health/outage-list.ts";
 import { formatTimeRange } from "../../../shared/time-text.ts";
 import type { PlacedLane } from "./marks.ts";
 import { stateTimelineStrings as strings } from "./strings.ts";

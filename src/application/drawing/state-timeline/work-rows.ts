@@ -2,7 +2,7 @@
 
 import { capitalise } from "../../../shared/check/check-sentence.ts";
 import { groupAdjacent } from "../../../shared/group-by.ts";
-import type { Period } from "../../../shared/overview/health.ts";
+import type { Period } from "../../../shared/health/health.ts";
 import type { DrawingColour } from "../palette.ts";
 import { crossStrokes } from "../surface.ts";
 import {

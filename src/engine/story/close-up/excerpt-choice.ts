@@ -1,7 +1,7 @@
 /** Chooses a few messages that stand for a whole run, if the states of its nodes tell nothing. Pure. */
 import type { StateTimelineData } from "../../../application/drawing/state-timeline/timeline-data.ts";
 import { groupBy } from "../../../shared/group-by.ts";
-import { importances } from "../../../shared/overview/turning-point.ts";
+import { importances } from "../../../shared/narration/turning-point.ts";
 import type { LoggedMessage } from "../../../shared/story/story-log.ts";
 import { tellersOfPlan } from "../message-words.ts";
 import { RecordedLog } from "../recorded-log.ts";

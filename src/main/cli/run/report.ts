@@ -6,7 +6,7 @@ import { serviceProfiles } from "../../../os/registry.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { type CheckStatus, checkStatusLabels, checkStatusOf } from "../../../shared/check/result.ts";
 import { countInTransit, type NodeStatusView } from "../../../shared/events/snapshot.ts";
-import { failureSentence, failureText } from "../../../shared/overview/failure-text.ts";
+import { failureSentence, failureText } from "../../../shared/failure-text/failure-text.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { formatShortDuration, formatTimestamp } from "../../../shared/time-text.ts";

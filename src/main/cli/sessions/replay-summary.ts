@@ -2,7 +2,7 @@
 
 import { checkStatusLabels } from "../../../shared/check/result.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { turningPointText } from "../../../shared/overview/turning-point-text.ts";
+import { turningPointText } from "../../../shared/narration/turning-point-text.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { readCheckResults } from "../../export/report/report-data.ts";
 import { faultLine, type RunOverview, readRunOverview, userLines } from "../../export/run-overview.ts";

@@ -4,7 +4,7 @@ import { type TestVerdict, testVerdict } from "../../../application/batch/test-v
 import type { SearchSetup } from "../../../engine/search/search-setup.ts";
 import { defaultConsistencyModel } from "../../../os/maelstrom/transactions/models.ts";
 import { passCaveat } from "../../../os/maelstrom/transactions/transaction-checker.ts";
-import { inProgramLanguage } from "../../../shared/overview/violation-text.ts";
+import { inProgramLanguage } from "../../../shared/failure-text/violation-text.ts";
 import { faultKindInfo, scheduledFaultLine } from "../../../shared/search/fault-kinds.ts";
 import type { SearchResult } from "../../../shared/search/search-spec.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";

@@ -9,7 +9,7 @@ import { parseLoggedCommand } from "../../../shared/command/logged-command.ts";
 import { joinWithAnd } from "../../../shared/command/wording.ts";
 import { nullOnError } from "../../../shared/errors.ts";
 import { oneLine } from "../../../shared/events/preview.ts";
-import { listText, quoted } from "../../../shared/overview/turning-point-text.ts";
+import { listText, quoted } from "../../../shared/narration/turning-point-text.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";

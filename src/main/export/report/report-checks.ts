@@ -3,7 +3,7 @@
 import type { RecordedCheckResult } from "../../../application/session/session.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { checkStatusLabels, readStoredFinding, readStoredResult } from "../../../shared/check/result.ts";
-import { findingText } from "../../../shared/overview/finding-text.ts";
+import { findingText } from "../../../shared/failure-text/finding-text.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { summariseCheck } from "../run-overview.ts";

@@ -8,7 +8,7 @@ import { checkDescription } from "../../../shared/check/check.ts";
 import { readStoredResult } from "../../../shared/check/result.ts";
 import { nullOnError } from "../../../shared/errors.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../../shared/events/event-record.ts";
-import { checkLabel, failureOnsetText, readFailedResult } from "../../../shared/overview/failure-text.ts";
+import { checkLabel, failureOnsetText, readFailedResult } from "../../../shared/failure-text/failure-text.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { eventText } from "../../../shared/projection/event-text.ts";
 import { NameResolver } from "../../../shared/projection/named-fields.ts";

@@ -1,8 +1,8 @@
 /** The same account as the window's Overview. */
 
 import { checkStatusLabels } from "../../../shared/check/result.ts";
-import type { TurningPoint } from "../../../shared/overview/turning-point.ts";
-import { turningPointText } from "../../../shared/overview/turning-point-text.ts";
+import type { TurningPoint } from "../../../shared/narration/turning-point.ts";
+import { turningPointText } from "../../../shared/narration/turning-point-text.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { faultLine, type RunOverview, userLines } from "../run-overview.ts";
 import { htmlElement, rowsMax, section, text } from "./report-html.ts";

@@ -1,8 +1,8 @@
 /** Answers queries about calls and requests from the program messages around them. */
 
 import type { Citations } from "../../../shared/check/violation.ts";
-import { type FollowedRequest, followRequests } from "../../../shared/overview/followed-request.ts";
-import { explainViolation } from "../../../shared/overview/violation-text.ts";
+import { type FollowedRequest, followRequests } from "../../../shared/failure-text/followed-request.ts";
+import { explainViolation } from "../../../shared/failure-text/violation-text.ts";
 import { type Message, type Place, ProgramTraffic } from "../../../shared/projection/program-traffic.ts";
 import { type ScanContext, scanInSlices } from "../sliced-scan.ts";
 

@@ -10,7 +10,7 @@ import {
 	findAbandonedCall,
 	findOverdueRequest,
 	type OverdueRequest,
-} from "../../../shared/overview/overdue-request.ts";
+} from "../../../shared/failure-text/overdue-request.ts";
 import { ProgramTraffic } from "../../../shared/projection/program-traffic.ts";
 import { canProbe, type FailedRun, runProbed } from "./probed-run.ts";
 import { describeRequest, describeUnread, type NodeWaits, peekWaits } from "./wait-notes.ts";

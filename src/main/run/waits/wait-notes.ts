@@ -6,8 +6,8 @@ import type { StartInfo } from "../../../os/program/protocol.ts";
 import { type WaitNote, waitCallersMax } from "../../../shared/check/wait-note.ts";
 import { z } from "../../../shared/encoding/schema.ts";
 import { oneLine } from "../../../shared/events/preview.ts";
+import type { OverdueRequest } from "../../../shared/failure-text/overdue-request.ts";
 import { groupBy } from "../../../shared/group-by.ts";
-import type { OverdueRequest } from "../../../shared/overview/overdue-request.ts";
 import type { Program } from "../../../shared/program/program.ts";
 import { formatNearestMs } from "../../../shared/time-text.ts";
 

@@ -1,8 +1,8 @@
 /** The work of a group in which every running member should get what one of them has begun. Pure. */
 
-import type { RunEvents } from "../../../shared/overview/narration.ts";
-import { RecentMap } from "../../../shared/overview/recent-map.ts";
-import type { WorkBook, WorkOutcome } from "../../../shared/overview/work.ts";
+import type { WorkBook, WorkOutcome } from "../../../shared/health/work.ts";
+import type { RunEvents } from "../../../shared/narration/narration.ts";
+import { RecentMap } from "../../../shared/narration/recent-map.ts";
 import { closeWhenPaused, declarePeerDemand, isRunning } from "../work.ts";
 
 export const deliveryWording = {

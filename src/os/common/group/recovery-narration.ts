@@ -1,5 +1,5 @@
 /** Tells when a group begins a new epoch (recovery.ts). Pure. */
-import type { Narration } from "../../../shared/overview/narration.ts";
+import type { Narration } from "../../../shared/narration/narration.ts";
 import { recoveryNames } from "./recovery.ts";
 
 export function narrateRecoveries(run: Narration, service: string): void {

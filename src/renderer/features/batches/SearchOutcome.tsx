@@ -3,7 +3,7 @@
 import type { ReactElement } from "react";
 import { causeLines, causeNotes, failsUnchanged, failureHeadline } from "../../../application/batch/cause-text.ts";
 import type { SearchView } from "../../../application/contract/batch-calls.ts";
-import { failureSentence } from "../../../shared/overview/failure-text.ts";
+import { failureSentence } from "../../../shared/failure-text/failure-text.ts";
 import { faultKindInfo } from "../../../shared/search/fault-kinds.ts";
 import type { SearchFailure, SearchResult } from "../../../shared/search/search-spec.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";

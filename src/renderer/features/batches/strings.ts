@@ -1,5 +1,5 @@
 /** UI strings for sweeps and searches. */
-import { checkLabel } from "../../../shared/overview/failure-text.ts";
+import { checkLabel } from "../../../shared/failure-text/failure-text.ts";
 import { pluralise } from "../../../shared/plural.ts";
 
 const number = (count: number): string => count.toLocaleString("en");

@@ -1,7 +1,7 @@
 /** The notice on the run that opens from the failure of a search. Pure. */
 
 import { causeLines, causeNotes, failsUnchanged } from "../../../../application/batch/cause-text.ts";
-import { failureSentence } from "../../../../shared/overview/failure-text.ts";
+import { failureSentence } from "../../../../shared/failure-text/failure-text.ts";
 import type { SearchFailure } from "../../../../shared/search/search-spec.ts";
 import { strings } from "../../../strings.ts";
 

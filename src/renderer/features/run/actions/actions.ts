@@ -4,7 +4,7 @@
  */
 import type { CommandKind } from "../../../../shared/command/command.ts";
 import { formatCommand } from "../../../../shared/command/command-grammar.ts";
-import type { FaultState } from "../../../../shared/overview/active-faults.ts";
+import type { FaultState } from "../../../../shared/health/active-faults.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { strings } from "../../../strings.ts";
 import type { RunState } from "../state/run-state.ts";

@@ -1,7 +1,7 @@
 /** Finds the faults of a target and the commands that end them, and no others. Pure. */
 import type { Command } from "../../../../shared/command/command.ts";
 import { formatCommand, parseCommand } from "../../../../shared/command/command-grammar.ts";
-import { type ActiveFault, listActiveFaults, type Repair } from "../../../../shared/overview/active-faults.ts";
+import { type ActiveFault, listActiveFaults, type Repair } from "../../../../shared/health/active-faults.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { strings } from "../../../strings.ts";
 import type { DrawnTarget } from "../state/tool.ts";

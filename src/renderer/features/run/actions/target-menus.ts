@@ -1,5 +1,5 @@
 /** The context menu of any target: its commands, with the items that depend on the rest of the cluster. Pure. */
-import type { Repair } from "../../../../shared/overview/active-faults.ts";
+import type { Repair } from "../../../../shared/health/active-faults.ts";
 import { strings } from "../../../strings.ts";
 import type { DrawnTarget } from "../state/tool.ts";
 import { type Action, type ClusterState, cutOffCommand } from "./actions.ts";

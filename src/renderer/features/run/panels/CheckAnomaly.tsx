@@ -7,7 +7,7 @@ import { paintAnomaly } from "../../../../application/drawing/anomaly-paint.ts";
 import { anomalyLegend, anomalyTitle, transactionText } from "../../../../application/drawing/anomaly-text.ts";
 import { pagePalette } from "../../../../application/drawing/palette.ts";
 import type { AnomalyExcerpt, TransactionExcerpt } from "../../../../shared/check/anomaly-excerpt.ts";
-import { inProgramLanguage } from "../../../../shared/overview/violation-text.ts";
+import { inProgramLanguage } from "../../../../shared/failure-text/violation-text.ts";
 import { Painted } from "../../../drawing/Painted.tsx";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { Dialog } from "../../../parts/Dialog.tsx";

@@ -2,7 +2,7 @@
 import type { ReactElement } from "react";
 import { serviceProfiles } from "../../../../os/profiles.ts";
 import { capitalise } from "../../../../shared/check/check-sentence.ts";
-import { failureText } from "../../../../shared/overview/failure-text.ts";
+import { failureText } from "../../../../shared/failure-text/failure-text.ts";
 import { useRun } from "../../../parts/context.ts";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 

@@ -2,7 +2,7 @@
 
 import type { ReactElement } from "react";
 import type { CheckStatus } from "../../../../shared/check/result.ts";
-import { findingText } from "../../../../shared/overview/finding-text.ts";
+import { findingText } from "../../../../shared/failure-text/finding-text.ts";
 import { useRun } from "../../../parts/context.ts";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";

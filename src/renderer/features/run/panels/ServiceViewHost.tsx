@@ -1,7 +1,7 @@
 /** Renders a service view with the facts at the displayed time, for the side panel, a comparison or a lesson. */
 
 import { type ReactElement, useEffect, useMemo, useState } from "react";
-import { isActiveAt } from "../../../../shared/overview/health.ts";
+import { isActiveAt } from "../../../../shared/health/health.ts";
 import { type FactEntry, queryEntriesMax } from "../../../../shared/projection/latest-facts.ts";
 import type { ViewProps } from "../../../../shared/view/view.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";

@@ -2,7 +2,7 @@
 
 import type { BranchSummary } from "../../../../application/contract/log-calls.ts";
 import { joinWithAnd } from "../../../../shared/command/wording.ts";
-import { isActiveAt, type Period } from "../../../../shared/overview/health.ts";
+import { isActiveAt, type Period } from "../../../../shared/health/health.ts";
 import { formatAccountDuration, formatAccountTime } from "../../../../shared/time-text.ts";
 import type { CompareView, RunView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";

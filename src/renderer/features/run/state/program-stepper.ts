@@ -3,7 +3,7 @@
 import type { CallRequest } from "../../../../application/contract/calls.ts";
 import type { EventPlace, StepReply } from "../../../../application/contract/step-views.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
-import type { FollowedRequest } from "../../../../shared/overview/followed-request.ts";
+import type { FollowedRequest } from "../../../../shared/failure-text/followed-request.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { strings } from "../../../strings.ts";
 import type { ProgramStepFeed, ProgramStepSource } from "./program-step-feed.ts";

@@ -12,7 +12,7 @@ import { isSkipLine } from "../../../../shared/command/descriptors/skip.ts";
 import { remainingStory, skippedBy } from "../../../../shared/command/skipped-commands.ts";
 import { canonicalJson } from "../../../../shared/encoding/canonical-json.ts";
 import { unlessInvalid } from "../../../../shared/errors.ts";
-import { findingText } from "../../../../shared/overview/finding-text.ts";
+import { findingText } from "../../../../shared/failure-text/finding-text.ts";
 import { isEndless } from "../../../../shared/plan/free-play.ts";
 import type { Plan, ScheduledCommand } from "../../../../shared/plan/plan.ts";
 import { formatShortDuration } from "../../../../shared/time-text.ts";

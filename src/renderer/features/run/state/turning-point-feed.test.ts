@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { LabClient } from "../../../../application/contract/client.ts";
-import { unknownHealth as health } from "../../../../shared/overview/health.ts";
-import type { TurningPoint } from "../../../../shared/overview/turning-point.ts";
+import { unknownHealth as health } from "../../../../shared/health/health.ts";
+import type { TurningPoint } from "../../../../shared/narration/turning-point.ts";
 import { Store } from "../../../state/store.ts";
 import type { RunState } from "./run-state.ts";
 import { isAccountBehind, TurningPointFeed } from "./turning-point-feed.ts";

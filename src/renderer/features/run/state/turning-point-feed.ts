@@ -3,8 +3,8 @@
  * while the run plays. After an error it waits for `retry`. No rendering.
  */
 import type { LabClient } from "../../../../application/contract/client.ts";
-import { type Health, unknownHealth } from "../../../../shared/overview/health.ts";
-import type { TurningPoint } from "../../../../shared/overview/turning-point.ts";
+import { type Health, unknownHealth } from "../../../../shared/health/health.ts";
+import type { TurningPoint } from "../../../../shared/narration/turning-point.ts";
 import { usPerSecond } from "../../../../shared/units.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";

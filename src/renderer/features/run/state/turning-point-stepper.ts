@@ -1,7 +1,7 @@
 /** Steps through the faults and other turning points of a run, and says what happened at each. No rendering. */
 
 import type { CallReply } from "../../../../application/contract/calls.ts";
-import type { TurningPoint } from "../../../../shared/overview/turning-point.ts";
+import type { TurningPoint } from "../../../../shared/narration/turning-point.ts";
 import { formatAccountTime } from "../../../../shared/time-text.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";

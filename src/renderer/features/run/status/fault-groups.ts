@@ -3,9 +3,9 @@ import { readableLine } from "../../../../application/batch/cause-text.ts";
 import type { FailureCauses } from "../../../../application/contract/cause-calls.ts";
 import { givesCommand } from "../../../../shared/command/command-source.ts";
 import { withDisplayWords } from "../../../../shared/command/command-verbs.ts";
-import { type ActiveFault, type FaultState, listActiveFaults } from "../../../../shared/overview/active-faults.ts";
-import type { FaultPeriod } from "../../../../shared/overview/health.ts";
-import { quoted } from "../../../../shared/overview/turning-point-text.ts";
+import { type ActiveFault, type FaultState, listActiveFaults } from "../../../../shared/health/active-faults.ts";
+import type { FaultPeriod } from "../../../../shared/health/health.ts";
+import { quoted } from "../../../../shared/narration/turning-point-text.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 
 /** What is left of one fault period. */

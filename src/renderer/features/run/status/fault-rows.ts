@@ -1,8 +1,8 @@
 /** The faults as the side column lists them and the status sentence counts them: a whole group is one. Pure. */
 import { capitalise } from "../../../../shared/check/check-sentence.ts";
-import type { ActiveFault, FaultState } from "../../../../shared/overview/active-faults.ts";
-import { cutOffSides, describeCutOff } from "../../../../shared/overview/fault-summary.ts";
-import type { FaultPeriod } from "../../../../shared/overview/health.ts";
+import type { ActiveFault, FaultState } from "../../../../shared/health/active-faults.ts";
+import { cutOffSides, describeCutOff } from "../../../../shared/health/fault-summary.ts";
+import type { FaultPeriod } from "../../../../shared/health/health.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { NodeGroup } from "../../../../shared/view/outline.ts";
 import { strings } from "../../../strings.ts";

@@ -3,9 +3,9 @@ import type { Symptoms } from "../../../../application/contract/cause-calls.ts";
 import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
 import { captionsByName, serviceProfiles } from "../../../../os/profiles.ts";
 import { checkDescription } from "../../../../shared/check/check.ts";
-import { checkLabel, failureText } from "../../../../shared/overview/failure-text.ts";
-import { summariseFaults } from "../../../../shared/overview/fault-summary.ts";
-import { tryParseCheck } from "../../../../shared/overview/finding-text.ts";
+import { checkLabel, failureText } from "../../../../shared/failure-text/failure-text.ts";
+import { tryParseCheck } from "../../../../shared/failure-text/finding-text.ts";
+import { summariseFaults } from "../../../../shared/health/fault-summary.ts";
 import {
 	type Health,
 	isActiveAt,
@@ -13,7 +13,7 @@ import {
 	type Noun,
 	type Outage,
 	type Reason,
-} from "../../../../shared/overview/health.ts";
+} from "../../../../shared/health/health.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { ServiceConclusion } from "../../../../shared/view/view.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";

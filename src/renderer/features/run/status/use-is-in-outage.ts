@@ -1,5 +1,5 @@
 /** Whether a run has an outage at the time that the status sentence describes. */
-import { isActiveAt } from "../../../../shared/overview/health.ts";
+import { isActiveAt } from "../../../../shared/health/health.ts";
 import { useStore } from "../../../state/store.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { listedUs } from "../state/run-state.ts";

@@ -1,6 +1,6 @@
 /** UI strings for the Overview panel. The sentences about faults and turning points come from src/shared. */
 import type { CommandOwner } from "../../../../shared/command/command-owners.ts";
-import type { TurningPointTone } from "../../../../shared/overview/turning-point.ts";
+import type { TurningPointTone } from "../../../../shared/narration/turning-point.ts";
 import { pluralise } from "../../../../shared/plural.ts";
 import { formatThousands } from "../../../../shared/units.ts";
 import { statusStrings } from "./status.ts";

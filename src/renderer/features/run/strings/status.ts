@@ -1,5 +1,5 @@
 /** UI strings for the status sentence. Its clauses about work and faults come from the account of the run. */
-import type { Noun } from "../../../../shared/overview/health.ts";
+import type { Noun } from "../../../../shared/health/health.ts";
 import { pluralise } from "../../../../shared/plural.ts";
 
 export const statusStrings = {

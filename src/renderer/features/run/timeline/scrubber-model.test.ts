@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { FaultPeriod, Outage, Reason } from "../../../../shared/overview/health.ts";
+import type { FaultPeriod, Outage, Reason } from "../../../../shared/health/health.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { RunState } from "../state/run-state.ts";
 import {

@@ -2,14 +2,14 @@
 
 import type { CommandOwner } from "../../../../shared/command/command-owners.ts";
 import { nodeSlot } from "../../../../shared/command/fault-slots.ts";
-import { commandKindsByEvent } from "../../../../shared/overview/fault-periods.ts";
+import { commandKindsByEvent } from "../../../../shared/health/fault-periods.ts";
 import {
 	type FaultPeriod,
 	type Health,
 	isActiveAt,
 	type Period,
 	type Reason,
-} from "../../../../shared/overview/health.ts";
+} from "../../../../shared/health/health.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { formatAccountTime, formatShortDuration } from "../../../../shared/time-text.ts";

@@ -4,7 +4,7 @@
  */
 
 import { computeTicks, xOf } from "../../../../application/drawing/time-scale.ts";
-import type { Period } from "../../../../shared/overview/health.ts";
+import type { Period } from "../../../../shared/health/health.ts";
 import { measureTextWidth, prepareCanvas, sansFont, scaledCanvasSize } from "../../../drawing/canvas.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";
 import { centredLayout, type LabelLayout, type LabelledMarks, labelAllMarks } from "../../../parts/fault-marks.ts";

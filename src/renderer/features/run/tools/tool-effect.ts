@@ -3,7 +3,7 @@
  * list of active faults. Pure.
  */
 import { isLost } from "../../../../application/drawing/flights.ts";
-import type { ActiveFault, FaultState } from "../../../../shared/overview/active-faults.ts";
+import type { ActiveFault, FaultState } from "../../../../shared/health/active-faults.ts";
 import { strings } from "../../../strings.ts";
 import {
 	type Action,

@@ -1,7 +1,7 @@
 /** UI strings for the labs and sessions screen and the new-run dialog. */
 
+import { checkLabel } from "../../../../shared/failure-text/failure-text.ts";
 import type { LabTopic } from "../../../../shared/lab/topics.ts";
-import { checkLabel } from "../../../../shared/overview/failure-text.ts";
 import { pluralise } from "../../../../shared/plural.ts";
 import { modifierNames } from "../../../strings/key-names.ts";
 

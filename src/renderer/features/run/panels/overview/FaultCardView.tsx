@@ -1,7 +1,7 @@
 /** One fault in the Overview: whose it is, what it did, and the ways to end it or to run without it. */
 import { ChevronDown, ChevronRight, CircleX, GitCompareArrows, Wrench } from "lucide-react";
 import { type MouseEvent, type ReactElement, useRef, useState } from "react";
-import type { ActiveFault } from "../../../../../shared/overview/active-faults.ts";
+import type { ActiveFault } from "../../../../../shared/health/active-faults.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useApp, useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";

@@ -1,7 +1,7 @@
 /** "So far": the turning points up to the displayed time and, in the past of a run, the later ones. */
 import { CircleCheck, Dot, type LucideIcon, TriangleAlert, Wrench, Zap } from "lucide-react";
 import { type ReactElement, useState } from "react";
-import type { TurningPoint, TurningPointTone } from "../../../../../shared/overview/turning-point.ts";
+import type { TurningPoint, TurningPointTone } from "../../../../../shared/narration/turning-point.ts";
 import { formatAccountTime, formatShortDuration } from "../../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";

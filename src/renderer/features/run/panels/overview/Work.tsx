@@ -1,6 +1,6 @@
 /** The measurement behind the status sentence: the work that was served, failed or waits, up to the displayed time. */
 import type { ReactElement } from "react";
-import { stepsMax, type WorkRow } from "../../../../../shared/overview/health.ts";
+import { stepsMax, type WorkRow } from "../../../../../shared/health/health.ts";
 import { formatThousands } from "../../../../../shared/units.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";

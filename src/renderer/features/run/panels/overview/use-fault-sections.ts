@@ -1,7 +1,7 @@
 /** The Overview's faults at the user's own time. A story moves the clock, but its faults and repairs stay there. */
 
 import type { FailureCauses } from "../../../../../application/contract/cause-calls.ts";
-import { isActiveAt } from "../../../../../shared/overview/health.ts";
+import { isActiveAt } from "../../../../../shared/health/health.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { useDerived, useStore } from "../../../../state/store.ts";
 import type { RunState } from "../../state/run-state.ts";

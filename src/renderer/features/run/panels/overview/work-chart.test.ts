@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { WorkRow } from "../../../../../shared/overview/health.ts";
+import type { WorkRow } from "../../../../../shared/health/health.ts";
 import { chartPaths, describeWork, stackedBars, totalWork } from "./work-chart.ts";
 
 const row: WorkRow = {

@@ -4,7 +4,7 @@
  */
 
 import { joinWithAnd } from "../../../../../shared/command/wording.ts";
-import type { WorkCounts, WorkRow } from "../../../../../shared/overview/health.ts";
+import type { WorkCounts, WorkRow } from "../../../../../shared/health/health.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { strings } from "../../../../strings.ts";
 

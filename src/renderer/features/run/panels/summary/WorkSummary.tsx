@@ -1,6 +1,6 @@
 /** The counts and the chart of all work up to the displayed time. */
 import type { ReactElement } from "react";
-import { stepsMax } from "../../../../../shared/overview/health.ts";
+import { stepsMax } from "../../../../../shared/health/health.ts";
 import { formatShortDuration } from "../../../../../shared/time-text.ts";
 import { formatThousands } from "../../../../../shared/units.ts";
 import { useRun } from "../../../../parts/context.ts";

@@ -8,12 +8,12 @@ import { settingsOf, slotsEndedBy } from "../command/fault-slots.ts";
 import { parseLinkProperty } from "../command/link-properties.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import { decodeOrNull } from "../events/preview.ts";
+import type { Source, Telling } from "../narration/narration.ts";
+import { who } from "../narration/turning-point.ts";
+import { listText } from "../narration/turning-point-text.ts";
 import { pluralise } from "../plural.ts";
 import { countUntil } from "./count-until.ts";
 import type { FaultPeriod } from "./health.ts";
-import type { Source, Telling } from "./narration.ts";
-import { who } from "./turning-point.ts";
-import { listText } from "./turning-point-text.ts";
 
 /** The command that caused a fault. */
 export interface FaultOrigin {

@@ -1,9 +1,9 @@
 /** Tells where traffic goes round a cut link, because such a cut separates nothing. Pure. */
 import type { Detour } from "../events/snapshot.ts";
+import type { Narration, Telling } from "../narration/narration.ts";
+import { listText } from "../narration/turning-point-text.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import { pluralise } from "../plural.ts";
-import type { Narration, Telling } from "./narration.ts";
-import { listText } from "./turning-point-text.ts";
 
 /** A search for detours visits all pairs of nodes. Beyond this many pairs in a run, detours are no longer told. */
 const searchedPairsMax = 4_000_000;

@@ -8,12 +8,12 @@ import { type LoggedCommand, loggedCommandOf, parseLoggedRule } from "../command
 import type { DecodedEvent } from "../events/event-record.ts";
 import { decodeOrNull, oneLine } from "../events/preview.ts";
 import { ignoredErrorRateText, parseRefusal } from "../events/recorded-texts.ts";
+import type { FaultOrigin } from "../health/fault-periods.ts";
+import type { Narration, Telling } from "../narration/narration.ts";
+import { RecentMap } from "../narration/recent-map.ts";
+import { who } from "../narration/turning-point.ts";
+import { quoted } from "../narration/turning-point-text.ts";
 import { pluralise } from "../plural.ts";
-import type { FaultOrigin } from "./fault-periods.ts";
-import type { Narration, Telling } from "./narration.ts";
-import { RecentMap } from "./recent-map.ts";
-import { who } from "./turning-point.ts";
-import { quoted } from "./turning-point-text.ts";
 
 const withoutEffect = {
 	topic: "commands without effect",

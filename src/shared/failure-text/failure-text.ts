@@ -7,10 +7,10 @@
 import { capitalise } from "../check/check-sentence.ts";
 import { readStoredFinding, type StoredResult } from "../check/result.ts";
 import type { Finding } from "../events/recorded-texts.ts";
+import { quoted } from "../narration/turning-point-text.ts";
 import type { CheckPlan, Plan } from "../plan/plan.ts";
 import { type FailureWords, failureClause, onsetClause } from "./failure-clauses.ts";
 import { tryParseCheck } from "./finding-text.ts";
-import { quoted } from "./turning-point-text.ts";
 
 /** The result of a failed check, in the kernel's form or the window's. It can come from a file. */
 export interface FailedResult {

@@ -4,7 +4,7 @@
  * these faults are counted together with their consequences. Pure.
  */
 import { groupBy } from "../group-by.ts";
-import type { Occurrence } from "./turning-point.ts";
+import type { Occurrence } from "../narration/turning-point.ts";
 
 /** With up to this many times of faults and repairs, each of them begins a phase. */
 export const listedChangeTimesMax = 30;

@@ -20,6 +20,12 @@ import { type EventKind, logLevels, spanStatuses } from "../events/event-schema.
 import { decodeOrNull } from "../events/preview.ts";
 import { parseLogEntry } from "../events/recorded-texts.ts";
 import { isMalformedFact } from "../fact.ts";
+import { HealthFold } from "../health/health-fold.ts";
+import type { AccountTables } from "../health/work.ts";
+import type { FinishedSpan, Narration, Source, Telling } from "../narration/narration.ts";
+import { OccurrenceList } from "../narration/occurrence-list.ts";
+import { Reachability } from "../narration/reachability.ts";
+import { type Occurrence, who } from "../narration/turning-point.ts";
 import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import { programService } from "../program/program.ts";
@@ -28,12 +34,6 @@ import { usPerSecond } from "../units.ts";
 import { CommandNarration } from "./command-narration.ts";
 import { narrateDetours } from "./detour-narration.ts";
 import { narrateFaults } from "./fault-narration.ts";
-import { HealthFold } from "./health-fold.ts";
-import type { FinishedSpan, Narration, Source, Telling } from "./narration.ts";
-import { OccurrenceList } from "./occurrence-list.ts";
-import { Reachability } from "./reachability.ts";
-import { type Occurrence, who } from "./turning-point.ts";
-import type { AccountTables } from "./work.ts";
 
 type Handler = (words: Int32Array, start: number, source: Source) => void;
 

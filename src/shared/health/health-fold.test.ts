@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import type { DecodedEvent } from "../events/event-record.ts";
+import type { Source } from "../narration/narration.ts";
 import { usPerSecond } from "../units.ts";
 import type { Health } from "./health.ts";
 import { HealthFold } from "./health-fold.ts";
-import type { Source } from "./narration.ts";
 import { outagePeriodText } from "./outage-list.ts";
 import type { UnitOwner, WorkBook, WorkKind, WorkOutcome } from "./work.ts";
 

@@ -2,8 +2,9 @@
  * How a service declares its useful work. A unit of work has an asker, a kind, a key and a beginning. It waits, or ends
  * as served, failed or void. A declaration reads units from the log and judges nothing; see work-rule.ts. Pure.
  */
+
+import type { Narrator, RunEvents } from "../narration/narration.ts";
 import type { Noun } from "./health.ts";
-import type { Narrator, RunEvents } from "./narration.ts";
 
 /** `void` proves nothing: an abort after a no vote, a user's mistake, a crashed asker. */
 export type WorkOutcome = "served" | "failed" | "void";

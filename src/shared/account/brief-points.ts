@@ -1,5 +1,5 @@
 /** The account of a run for a timeline, which has room for few lines and for no details. Pure. */
-import { type Occurrence, type TurningPoint, who } from "./turning-point.ts";
+import { type Occurrence, type TurningPoint, who } from "../narration/turning-point.ts";
 import { type Line, linesAt, toTurningPoint } from "./turning-point-selection.ts";
 
 interface BriefPoint extends TurningPoint {

@@ -6,9 +6,6 @@
 
 import { oneLine } from "../events/preview.ts";
 import { groupBy } from "../group-by.ts";
-import { formatAccountTime } from "../time-text.ts";
-import { formatThousands } from "../units.ts";
-import { splitIntoPhases } from "./phases.ts";
 import {
 	importances,
 	labelCharsMax,
@@ -16,8 +13,11 @@ import {
 	type Occurrence,
 	type TurningPoint,
 	who,
-} from "./turning-point.ts";
-import { listText } from "./turning-point-text.ts";
+} from "../narration/turning-point.ts";
+import { listText } from "../narration/turning-point-text.ts";
+import { formatAccountTime } from "../time-text.ts";
+import { formatThousands } from "../units.ts";
+import { splitIntoPhases } from "./phases.ts";
 
 /** A sentence is folded once it would be there this often. */
 const repetitionsFoldedMin = 4;

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import type { Telling } from "../narration/narration.ts";
+import { OccurrenceList, topicOccurrencesMax } from "../narration/occurrence-list.ts";
+import { type Occurrence, type TurningPoint, who } from "../narration/turning-point.ts";
 import { formatAccountTime } from "../time-text.ts";
-import type { Telling } from "./narration.ts";
-import { OccurrenceList, topicOccurrencesMax } from "./occurrence-list.ts";
 import { isFaultOrRepair, listedChangeTimesMax } from "./phases.ts";
-import { type Occurrence, type TurningPoint, who } from "./turning-point.ts";
 import { mostImportant, turningPointsAt } from "./turning-point-selection.ts";
 
 type Entry = readonly [seconds: number, node: number, telling?: Partial<Telling>];

@@ -1,8 +1,6 @@
 /** Finds the periods in which a service had too few nodes in reach to decide anything. Pure. */
-import type { LostQuorum, Period } from "./health.ts";
-
-/** A lost quorum as a narrator gives it. */
-export type QuorumNeed = Omit<LostQuorum, keyof Period>;
+import type { QuorumNeed } from "../narration/narration.ts";
+import type { LostQuorum } from "./health.ts";
 
 /** Bounds the memory, because a session file can claim any number. */
 const periodsMax = 100_000;

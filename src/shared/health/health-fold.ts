@@ -1,8 +1,9 @@
 /** Collects the work, the faults and the reasons of a run, and reads its health (health.ts) from them. Pure. */
+
+import type { Source } from "../narration/narration.ts";
 import { FaultPeriods } from "./fault-periods.ts";
 import { type Health, isActiveAt, type Outage, type Reason, type WorkTotal } from "./health.ts";
 import { LostQuorumList } from "./lost-quorum-list.ts";
-import type { Source } from "./narration.ts";
 import { describeCounts, describeReasons, describeSymptom, type RecordedOutage, withUnits } from "./outage-list.ts";
 import { ReasonList } from "./reason-list.ts";
 import { groupByNoun, totalOf } from "./work-counts.ts";

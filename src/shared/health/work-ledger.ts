@@ -1,12 +1,12 @@
 /** Keeps the units of work of a run, by stream, and sets the time at which each becomes late. Pure. */
 
+import type { Source } from "../narration/narration.ts";
+import { RecentMap } from "../narration/recent-map.ts";
 import { lateAfterUs } from "../projection/pending-waits.ts";
 import { usPerSecond } from "../units.ts";
 import { countUntil } from "./count-until.ts";
 import type { FaultPeriods } from "./fault-periods.ts";
 import { LullList } from "./lull-list.ts";
-import type { Source } from "./narration.ts";
-import { RecentMap } from "./recent-map.ts";
 import {
 	theService,
 	type UnitEnding,

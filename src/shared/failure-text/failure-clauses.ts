@@ -9,13 +9,13 @@ import {
 } from "../check/service-measures.ts";
 import { countedEvents } from "../command/fault-events.ts";
 import type { Finding } from "../events/recorded-texts.ts";
+import type { Noun } from "../health/health.ts";
 import type { Plan } from "../plan/plan.ts";
 import { pluralise } from "../plural.ts";
 import { formatDurationText } from "../time-text.ts";
 import { formatThousands } from "../units.ts";
 import { nodesPhrase, originPhrase, periodPhrase } from "./check-scope-text.ts";
 import { amountText, factText, measuredDurationText } from "./finding-text.ts";
-import type { Noun } from "./health.ts";
 
 /** A service's profile, with its name. */
 export interface FailureWords extends MeasuredService {

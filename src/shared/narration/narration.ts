@@ -10,9 +10,7 @@ import type { EventKind } from "../events/event-schema.ts";
 import type { LogEntry } from "../events/recorded-texts.ts";
 import type { ValidatedFactName } from "../fact.ts";
 import type { Plan } from "../plan/plan.ts";
-import type { QuorumNeed } from "./lost-quorum-list.ts";
 import type { Reachability } from "./reachability.ts";
-import type { Clause } from "./reason-list.ts";
 import type { Importance, TurningPointTone } from "./turning-point.ts";
 
 /** The event that is being handled. */
@@ -32,6 +30,23 @@ export interface FinishedSpan {
 	readonly startedUs: number;
 	/** Decodes the attributes, which are not validated. */
 	attributes(): { readonly [name: string]: PlainValue | undefined };
+}
+
+/** Why a service cannot serve, as a narrator gives it. */
+export interface Clause {
+	/** A clause: "there is no leader". */
+	readonly text: string;
+	readonly pastText: string;
+	/** It says why another reason cannot end without a repair, like a lost majority during a time without a leader. */
+	readonly isShortage?: boolean | undefined;
+}
+
+/** A lost quorum as a narrator gives it. */
+export interface QuorumNeed {
+	/** A clause: "a leader needs 3 of the 5 servers". */
+	readonly text: string;
+	/** False if the service may still serve some keys, or serve for a short time. */
+	readonly isTotal: boolean;
 }
 
 export interface SentMessage {

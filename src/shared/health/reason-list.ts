@@ -1,9 +1,7 @@
 /** Finds the periods in which a service had a reason not to serve. They begin and end no outage. Pure. */
+import type { Clause } from "../narration/narration.ts";
 import { usPerSecond } from "../units.ts";
 import type { Health, Reason } from "./health.ts";
-
-/** A reason as a narrator gives it. */
-export type Clause = Pick<Reason, "text" | "pastText" | "isShortage">;
 
 /** Bounds the memory, because a session file can claim any number. */
 const periodsMax = 100_000;

@@ -1,11 +1,12 @@
 /** Tells how requests fare, as the rule has judged them: the first answer, when errors begin and stop, a total. Pure. */
+
+import type { Source, Telling } from "../narration/narration.ts";
+import { toOccurrence, topicOccurrencesMax } from "../narration/occurrence-list.ts";
+import type { Occurrence } from "../narration/turning-point.ts";
+import { listText } from "../narration/turning-point-text.ts";
 import { pluralise } from "../plural.ts";
 import { formatAccountDuration, formatAccountTime } from "../time-text.ts";
 import { formatThousands, usPerSecond } from "../units.ts";
-import type { Source, Telling } from "./narration.ts";
-import { toOccurrence, topicOccurrencesMax } from "./occurrence-list.ts";
-import type { Occurrence } from "./turning-point.ts";
-import { listText } from "./turning-point-text.ts";
 import { countUnits, groupByNoun } from "./work-counts.ts";
 import type { Unit } from "./work-ledger.ts";
 import { type JoinedTroubles, joinTroubles, type Trouble } from "./work-rule.ts";

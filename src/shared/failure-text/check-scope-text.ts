@@ -6,10 +6,10 @@ import {
 	type NodeFilter,
 	type TimePoint,
 } from "../check/check.ts";
+import { listText } from "../narration/turning-point-text.ts";
 import type { Plan } from "../plan/plan.ts";
 import { formatDurationText } from "../time-text.ts";
 import { factText } from "./finding-text.ts";
-import { listText } from "./turning-point-text.ts";
 
 const anchorNouns: { readonly [word in AnchorKeyword]: string } = {
 	crash: "the crash",

@@ -10,13 +10,13 @@ import type { DecodedEvent } from "../events/event-record.ts";
 import type { EventKind } from "../events/event-schema.ts";
 import { PartitionChanges } from "../events/partition-changes.ts";
 import { decodeOrNull } from "../events/preview.ts";
+import type { FaultPeriods, FaultTelling } from "../health/fault-periods.ts";
+import type { Narration, Source } from "../narration/narration.ts";
+import { who } from "../narration/turning-point.ts";
+import { listText } from "../narration/turning-point-text.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import { formatAccountDuration } from "../time-text.ts";
 import type { CommandNarration } from "./command-narration.ts";
-import type { FaultPeriods, FaultTelling } from "./fault-periods.ts";
-import type { Narration, Source } from "./narration.ts";
-import { who } from "./turning-point.ts";
-import { listText } from "./turning-point-text.ts";
 
 function subjectOf(
 	run: Narration,

@@ -3,7 +3,9 @@
  * the time bar, `quorate why`, the summary and the report all read it. The periods cover the whole log. Counts, also
  * those in texts, are as of the time that was asked for. Plain data.
  */
+
 import type { CommandOwner } from "../command/command-owners.ts";
+import type { Clause, QuorumNeed } from "../narration/narration.ts";
 
 export interface Period {
 	readonly fromUs: number;
@@ -34,26 +36,16 @@ export interface Outage extends Period {
 export const outageStates = ["partlyWorking", "notWorking"] as const;
 
 /** Why a service cannot serve. It is shown beside the measurement, and begins and ends no outage. */
-export interface Reason extends Period {
+export interface Reason extends Period, Clause {
 	/** The same for the same reason in all runs of a lab. */
 	readonly id: string;
-	/** A clause: "there is no leader". */
-	readonly text: string;
-	readonly pastText: string;
-	/** It says why another reason cannot end without a repair, like a lost majority during a time without a leader. */
-	readonly isShortage?: boolean | undefined;
 }
 
 /**
  * A period in which a service has too few nodes in reach to decide anything. It follows from the faults, so it is known
  * before any work is late. Unlike a reason, it is not explained by `quorate why`, and not listed in reports.
  */
-export interface LostQuorum extends Period {
-	/** A clause: "a leader needs 3 of the 5 servers". */
-	readonly text: string;
-	/** False if the service may still serve some keys, or serve for a short time. */
-	readonly isTotal: boolean;
-}
+export interface LostQuorum extends Period, QuorumNeed {}
 
 /** The faults of one kind that one command gave, or a single one that no command gave. */
 export interface FaultPeriod {
