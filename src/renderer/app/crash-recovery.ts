@@ -2,7 +2,7 @@
  * Brings the desktop's window back to its screen and its unfinished notes after its page has crashed. The history's state
  * is lost with the page's process, but session storage is not.
  */
-import type { NoteDrafts } from "../features/run/state/note-drafts.ts";
+import type { NoteDrafts } from "../features/run/state/notes/note-drafts.ts";
 import type { NavigationDependencies } from "../shell/navigation.ts";
 import { readStored, writeStored } from "../state/session-storage.ts";
 

@@ -2,7 +2,7 @@
 
 import type { CallRequest } from "../../application/contract/calls.ts";
 import type { Learners } from "../features/learners/state/learner.ts";
-import type { ActionQueue } from "../features/run/state/action-queue.ts";
+import type { ActionQueue } from "../features/run/state/commands/action-queue.ts";
 import type { RunController } from "../features/run/state/run-controller.ts";
 import type { RunHost } from "../features/run/state/run-host.ts";
 import type { StoredRuns } from "../features/start/state/stored-runs.ts";

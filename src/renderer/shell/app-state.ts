@@ -11,7 +11,7 @@ import type { LessonPart } from "../../application/lesson/step-count.ts";
 import type { Platform } from "../../application/marking/records.ts";
 import type { RunOptions } from "../../shared/lab/run-flags.ts";
 import type { LessonController } from "../features/lessons/state/lesson-controller.ts";
-import type { RunComparison } from "../features/run/state/run-comparison.ts";
+import type { RunComparison } from "../features/run/state/comparison/run-comparison.ts";
 import type { RunController } from "../features/run/state/run-controller.ts";
 import type { Point, StageView } from "../features/run/state/run-state.ts";
 import type { JobView, LabSummary, RunView, SessionView } from "../state/contract-types.ts";

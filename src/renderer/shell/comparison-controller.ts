@@ -3,14 +3,14 @@
 import type { Fix } from "../../application/batch/explanation.ts";
 import type { FaultCommand } from "../../application/contract/cause-calls.ts";
 import { type ErrorCode, QuorateError } from "../../shared/errors.ts";
+import { canAdvance, canBeResumed, commandDestination } from "../features/run/state/commands/run-commands.ts";
+import { RunComparison } from "../features/run/state/comparison/run-comparison.ts";
+import { mapPair, type Pair } from "../features/run/state/comparison/run-differences.ts";
+import type { WhatIfSettings } from "../features/run/state/comparison/what-if.ts";
 import { attemptToContinue } from "../features/run/state/outdated-session.ts";
-import { canAdvance, canBeResumed, commandDestination } from "../features/run/state/run-commands.ts";
-import { RunComparison } from "../features/run/state/run-comparison.ts";
 import { RunController } from "../features/run/state/run-controller.ts";
-import { mapPair, type Pair } from "../features/run/state/run-differences.ts";
 import type { RunHost } from "../features/run/state/run-host.ts";
 import { isPlaying, shownUs } from "../features/run/state/run-state.ts";
-import type { WhatIfSettings } from "../features/run/state/what-if.ts";
 import type { Contrast } from "../features/start/state/contrasts.ts";
 import { defaultRunRequest, type StartableLab } from "../features/start/state/default-run.ts";
 import type { RunView } from "../state/contract-types.ts";

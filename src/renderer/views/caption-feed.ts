@@ -10,10 +10,10 @@ import { captionsByName } from "../../os/profiles.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { ServiceConclusion } from "../../shared/view/view.ts";
 import { ChangeDetector } from "../drawing/change-detector.ts";
-import { LatestFactsFeed } from "../features/run/state/latest-facts-feed.ts";
+import { LatestFactsFeed } from "../features/run/state/feeds/latest-facts-feed.ts";
+import { Throttle } from "../features/run/state/feeds/throttle.ts";
 import type { RunController } from "../features/run/state/run-controller.ts";
 import { isLoadKnown, isPlaying } from "../features/run/state/run-state.ts";
-import { Throttle } from "../features/run/state/throttle.ts";
 import { Store, useStore } from "../state/store.ts";
 
 /** While the run plays. Words that change faster cannot be read, and each change repaints the topology. */

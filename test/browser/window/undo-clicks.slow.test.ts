@@ -1,11 +1,11 @@
 /** Undo and Redo of clicks with several commands, with run controllers and a real lab service. */
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import type { LabClient } from "../../../src/application/contract/client.ts";
-import { ActionQueue } from "../../../src/renderer/features/run/state/action-queue.ts";
-import { ClickGroups } from "../../../src/renderer/features/run/state/click-groups.ts";
+import { ActionQueue } from "../../../src/renderer/features/run/state/commands/action-queue.ts";
+import { ClickGroups } from "../../../src/renderer/features/run/state/commands/click-groups.ts";
+import { WhatIf } from "../../../src/renderer/features/run/state/comparison/what-if.ts";
 import { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
 import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
-import { WhatIf } from "../../../src/renderer/features/run/state/what-if.ts";
 import { until } from "../../../src/renderer/state/store.ts";
 import { startRequest } from "../../support/lab-window.ts";
 import { shareLab } from "../../support/shared-lab.ts";

@@ -14,8 +14,8 @@ import { strings } from "../../strings.ts";
 import { commandDisabledReason } from "./actions/disabled-reason.ts";
 import { performLabAction } from "./actions/free-play-actions.ts";
 import { findWindowActions, isWindowActionAvailable, runWindowAction } from "./actions/window-actions.ts";
-import { findTimeProblem } from "./state/command-time.ts";
-import { commandDestination } from "./state/run-commands.ts";
+import { findTimeProblem } from "./state/commands/command-time.ts";
+import { commandDestination } from "./state/commands/run-commands.ts";
 import { shownUs } from "./state/run-state.ts";
 
 const labels = strings.palette;

@@ -11,7 +11,7 @@ import type { WaitFor } from "../../state/contract-types.ts";
 import { strings } from "../../strings.ts";
 import { RunClock } from "./frame/RunClock.tsx";
 import { WindowActionItem } from "./frame/WindowActionItem.tsx";
-import { canAdvance, canBeResumed } from "./state/run-commands.ts";
+import { canAdvance, canBeResumed } from "./state/commands/run-commands.ts";
 import { isPlaying, isRunningAhead, type RunState } from "./state/run-state.ts";
 import { Scrubber } from "./timeline/Scrubber.tsx";
 

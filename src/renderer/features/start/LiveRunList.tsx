@@ -6,7 +6,7 @@ import { useApp } from "../../parts/context.ts";
 import type { RunView } from "../../state/contract-types.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
-import { canAdvance } from "../run/state/run-commands.ts";
+import { canAdvance } from "../run/state/commands/run-commands.ts";
 
 const labels = strings.start;
 const pollIntervalMs = 2_000;

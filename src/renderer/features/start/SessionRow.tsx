@@ -9,7 +9,7 @@ import type { SessionView } from "../../state/contract-types.ts";
 import { useStore } from "../../state/store.ts";
 import { formatShortcut } from "../../strings/key-names.ts";
 import { strings } from "../../strings.ts";
-import { canAdvance } from "../run/state/run-commands.ts";
+import { canAdvance } from "../run/state/commands/run-commands.ts";
 import { Thumbnail } from "./Thumbnail.tsx";
 
 const labels = strings.start;

@@ -1,7 +1,7 @@
 /** Hook for the latest published facts at a run's displayed time. */
 import { useEffect, useState } from "react";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { LatestFactsFeed } from "../../features/run/state/latest-facts-feed.ts";
+import { LatestFactsFeed } from "../../features/run/state/feeds/latest-facts-feed.ts";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 
 const noFacts: readonly FactEntry[] = [];

@@ -9,7 +9,7 @@ import type { RunView } from "../../../state/contract-types.ts";
 import { ignoreEndedRun, reportUnless } from "../../../state/ignore-rejection.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import { canAdvance } from "../../run/state/run-commands.ts";
+import { canAdvance } from "../../run/state/commands/run-commands.ts";
 import type { EditorController, EditorHost } from "./editor-controller.ts";
 
 const labels = strings.editor;

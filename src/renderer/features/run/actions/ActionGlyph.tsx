@@ -27,7 +27,7 @@ import {
 	Wrench,
 } from "lucide-react";
 import type { ReactElement } from "react";
-import type { ActionIcon } from "../state/tool.ts";
+import type { ActionIcon } from "../state/commands/tool.ts";
 
 const actionIcons: { readonly [icon in ActionIcon]: LucideIcon } = {
 	power: Power,

@@ -7,8 +7,8 @@ import { formatCommand } from "../../../../shared/command/command-grammar.ts";
 import type { FaultState } from "../../../../shared/health/active-faults.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { strings } from "../../../strings.ts";
+import type { ActionIcon } from "../state/commands/tool.ts";
 import type { RunState } from "../state/run-state.ts";
-import type { ActionIcon } from "../state/tool.ts";
 import { cutOff } from "./partition-sides.ts";
 
 export interface Action {

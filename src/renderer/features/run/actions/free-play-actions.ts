@@ -4,7 +4,7 @@ import type { AppController } from "../../../app/app-controller.ts";
 import type { Notice } from "../../../state/notices.ts";
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
-import { canOmitFaults } from "../state/run-commands.ts";
+import { canOmitFaults } from "../state/commands/run-commands.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isAtEnd, type Point } from "../state/run-state.ts";
 import { resolveLabAction } from "./lab-actions.ts";

@@ -6,7 +6,7 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { formatShortDuration } from "../../../../shared/time-text.ts";
 import { strings } from "../../../strings.ts";
-import type { DrawnTarget } from "../state/tool.ts";
+import type { DrawnTarget } from "../state/commands/tool.ts";
 import { type Action, type ClusterState, separated } from "./actions.ts";
 import { groupsOf, type NodesTarget, nameInSentence, nodesOf, targetName } from "./targets.ts";
 

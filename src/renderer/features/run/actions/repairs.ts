@@ -4,7 +4,7 @@ import { formatCommand, parseCommand } from "../../../../shared/command/command-
 import { type ActiveFault, listActiveFaults, type Repair } from "../../../../shared/health/active-faults.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { strings } from "../../../strings.ts";
-import type { DrawnTarget } from "../state/tool.ts";
+import type { DrawnTarget } from "../state/commands/tool.ts";
 import type { ClusterState } from "./actions.ts";
 import { endsOf, isSwitch, verticesOf } from "./link-lists.ts";
 import { reconnect } from "./partition-sides.ts";

@@ -1,7 +1,7 @@
 /** The context menu of any target: its commands, with the items that depend on the rest of the cluster. Pure. */
 import type { Repair } from "../../../../shared/health/active-faults.ts";
 import { strings } from "../../../strings.ts";
-import type { DrawnTarget } from "../state/tool.ts";
+import type { DrawnTarget } from "../state/commands/tool.ts";
 import { type Action, type ClusterState, cutOffCommand } from "./actions.ts";
 import { listLinks } from "./link-lists.ts";
 import { groupActions, inspectAction, linkActions, messageActions, nodeActions, wallActions } from "./menus.ts";

@@ -7,8 +7,8 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import type { NodeGroup } from "../../../../shared/view/outline.ts";
 import { strings } from "../../../strings.ts";
+import type { DrawnTarget } from "../state/commands/tool.ts";
 import { isSameFlight } from "../state/run-state.ts";
-import type { DrawnTarget } from "../state/tool.ts";
 
 export type NodesTarget = Extract<DrawnTarget, { readonly kind: "node" | "group" }>;
 

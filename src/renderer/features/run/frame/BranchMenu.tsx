@@ -4,7 +4,7 @@ import { type ReactElement, useEffect } from "react";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { Menu, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
 import { strings } from "../../../strings.ts";
-import { nameBranch } from "../state/comparison-text.ts";
+import { nameBranch } from "../state/comparison/comparison-text.ts";
 import { WindowActionItem } from "./WindowActionItem.tsx";
 
 const labels = strings.run;

@@ -8,7 +8,7 @@ import { viewsForPlan } from "../../../views/registry.ts";
 import { ComparisonButtons } from "../panels/comparison/ComparisonButtons.tsx";
 import { ServiceViewHost } from "../panels/ServiceViewHost.tsx";
 import { SideBySide } from "../SideBySide.tsx";
-import type { RunComparison } from "../state/run-comparison.ts";
+import type { RunComparison } from "../state/comparison/run-comparison.ts";
 import { drawerViewOf, type StageView } from "../state/run-state.ts";
 import { Topology } from "../topology/Topology.tsx";
 import { DrawerContent } from "./DrawerContent.tsx";

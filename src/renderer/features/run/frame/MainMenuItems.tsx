@@ -6,7 +6,7 @@ import { TextSizeItems } from "../../../parts/TextSizeButton.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { canPlayFreely } from "../actions/free-play-actions.ts";
-import { canAdvance } from "../state/run-commands.ts";
+import { canAdvance } from "../state/commands/run-commands.ts";
 import { BranchActions } from "./BranchMenu.tsx";
 import { WindowActionItem } from "./WindowActionItem.tsx";
 

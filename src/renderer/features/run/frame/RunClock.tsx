@@ -5,7 +5,7 @@ import { isEndless } from "../../../../shared/plan/free-play.ts";
 import { formatShortDuration, formatStopwatch } from "../../../../shared/time-text.ts";
 import { useRunState } from "../../../parts/context.ts";
 import { strings } from "../../../strings.ts";
-import { canAdvance, canBeResumed } from "../state/run-commands.ts";
+import { canAdvance, canBeResumed } from "../state/commands/run-commands.ts";
 import { horizonUs, isPlaying, isRunningAhead, type RunState, shownUs } from "../state/run-state.ts";
 
 const labels = strings.run;

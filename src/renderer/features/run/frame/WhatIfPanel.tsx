@@ -9,8 +9,8 @@ import { Scroll } from "../../../parts/Scroll.tsx";
 import { strings } from "../../../strings.ts";
 import { ParameterField } from "../../start/ParameterField.tsx";
 import { changesToSend, type ParameterChanges, type ResolvedParameter } from "../../start/state/parameter-values.ts";
-import { canOmitFaults } from "../state/run-commands.ts";
-import type { WhatIfSettings } from "../state/what-if.ts";
+import { canOmitFaults } from "../state/commands/run-commands.ts";
+import type { WhatIfSettings } from "../state/comparison/what-if.ts";
 import "./what-if.css";
 
 const labels = strings.whatIf;

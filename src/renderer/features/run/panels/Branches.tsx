@@ -8,7 +8,7 @@ import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import type { BranchView } from "../../../state/contract-types.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import { nameBranch } from "../state/comparison-text.ts";
+import { nameBranch } from "../state/comparison/comparison-text.ts";
 import { layOutBranches } from "./branch-layout.ts";
 
 const labels = strings.branches;

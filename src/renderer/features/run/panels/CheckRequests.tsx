@@ -16,7 +16,7 @@ import { useRun } from "../../../parts/context.ts";
 import { Evidence } from "../../../parts/Evidence.tsx";
 import type { CheckResultView } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
-import { readWaits } from "../state/check-waits.ts";
+import { readWaits } from "../state/programs/check-waits.ts";
 import { useLatestCheck } from "./use-latest-check.ts";
 import "./check-history.css";
 import "./program/program.css";

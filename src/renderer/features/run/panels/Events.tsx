@@ -18,7 +18,7 @@ import { useRun, useRunState } from "../../../parts/context.ts";
 import { Scroll } from "../../../parts/Scroll.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import { EventFeed, type EventRow, type FeedTarget, lastAtOrBefore, lastUpTo } from "../state/event-feed.ts";
+import { EventFeed, type EventRow, type FeedTarget, lastAtOrBefore, lastUpTo } from "../state/feeds/event-feed.ts";
 import { isPlaying, shownUs } from "../state/run-state.ts";
 import { CrashError, crashErrorOf } from "./program/CrashError.tsx";
 

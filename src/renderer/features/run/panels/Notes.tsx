@@ -7,7 +7,7 @@ import { Scroll } from "../../../parts/Scroll.tsx";
 import type { NoteView } from "../../../state/contract-types.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import type { DraftSubject } from "../state/note-drafts.ts";
+import type { DraftSubject } from "../state/notes/note-drafts.ts";
 
 const labels = strings.notes;
 const editLabels = strings.noteChanges;

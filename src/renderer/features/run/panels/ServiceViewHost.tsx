@@ -13,11 +13,11 @@ import { MalformedFacts } from "../../../views/parts/MalformedFacts.tsx";
 import { OutageContext } from "../../../views/parts/outage-context.ts";
 import { viewStrings } from "../../../views/parts/strings.ts";
 import type { ServiceView } from "../../../views/service-view.ts";
-import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../state/latest-facts-feed.ts";
+import { isSameRequest, LatestFactsFeed, type LatestFactsRequest } from "../state/feeds/latest-facts-feed.ts";
+import { Throttle } from "../state/feeds/throttle.ts";
+import { accountFeedOf } from "../state/feeds/turning-point-feed.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, type RunState, shownUs } from "../state/run-state.ts";
-import { Throttle } from "../state/throttle.ts";
-import { accountFeedOf } from "../state/turning-point-feed.ts";
 import { useIsInOutage } from "../status/use-is-in-outage.ts";
 
 /** Faster updates would make numbers unreadable. */

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { tinyPlan } from "../../../../../test/support/tiny-plan.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import { Store } from "../../../state/store.ts";
+import { crashTool, partitionTool, selectTool } from "./commands/tool.ts";
 import { RunSelection } from "./run-selection.ts";
 import { initialRunState } from "./run-state.ts";
-import { crashTool, partitionTool, selectTool } from "./tool.ts";
 
 function setUp() {
 	const plan = tinyPlan({ nodes: { a: { services: [] }, b: { services: [] } } }, new Map());

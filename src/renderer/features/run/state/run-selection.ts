@@ -4,9 +4,9 @@
  */
 import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { Store } from "../../../state/store.ts";
-import { CausalityRefresh, type CausalityRefreshDependencies, type LoadedEvent } from "./causality-refresh.ts";
+import { partitionTool, selectTool, type Tool, type ToolState } from "./commands/tool.ts";
+import { CausalityRefresh, type CausalityRefreshDependencies, type LoadedEvent } from "./feeds/causality-refresh.ts";
 import { isSameFlight, type Selection, showsDetails } from "./run-state.ts";
-import { partitionTool, selectTool, type Tool, type ToolState } from "./tool.ts";
 
 export class RunSelection {
 	/** Apart from the run's store, so that moving the pointer wakes no drawing or panel. */

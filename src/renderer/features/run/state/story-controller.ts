@@ -10,11 +10,11 @@ import { LatestRequest } from "../../../state/latest-request.ts";
 import type { Notice } from "../../../state/notices.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import type { CauseFeed } from "./cause-feed.ts";
-import type { PanelController } from "./panel-controller.ts";
+import type { CauseFeed } from "./feeds/cause-feed.ts";
+import type { Account } from "./feeds/turning-point-feed.ts";
+import type { PanelController } from "./layout/panel-controller.ts";
 import type { RunSelection } from "./run-selection.ts";
 import { type RunState, type Selection, shownUs } from "./run-state.ts";
-import type { Account } from "./turning-point-feed.ts";
 
 /** Each refresh of a request that is still under way reads the log again. */
 const refreshMs = 700;

@@ -5,7 +5,7 @@ import type { TurningPoint } from "../../../../shared/narration/turning-point.ts
 import { formatAccountTime } from "../../../../shared/time-text.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import { ActionQueue } from "./action-queue.ts";
+import { ActionQueue } from "./commands/action-queue.ts";
 import { isPlaying, type RunState, shownUs } from "./run-state.ts";
 
 const labels = strings.overview.account;

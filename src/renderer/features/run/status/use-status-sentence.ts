@@ -1,8 +1,8 @@
 /** The status sentence at the displayed time, for the status line and for exported pictures. */
 import { useDerived, useStore } from "../../../state/store.ts";
 import { useServiceConclusion } from "../../../views/caption-feed.ts";
+import { accountFeedOf, accountStanding } from "../state/feeds/turning-point-feed.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { accountFeedOf, accountStanding } from "../state/turning-point-feed.ts";
 import { assessSituation, type Situation } from "./situation.ts";
 import { describeSituation, type StatusSentence } from "./status-sentence.ts";
 

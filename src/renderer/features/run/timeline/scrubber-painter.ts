@@ -12,9 +12,9 @@ import { type BarMark, endsFault } from "../../../parts/fault-wording.ts";
 import type { Store } from "../../../state/store.ts";
 import { type Palette, readPalette } from "../../../state/theme.ts";
 import { strings } from "../../../strings.ts";
-import { keepIfEqual } from "../state/marks-feed.ts";
+import { keepIfEqual } from "../state/feeds/marks-feed.ts";
+import type { Account } from "../state/feeds/turning-point-feed.ts";
 import { horizonUs, type RunState, shownUs } from "../state/run-state.ts";
-import type { Account } from "../state/turning-point-feed.ts";
 import {
 	type BarSpan,
 	describeMarks,

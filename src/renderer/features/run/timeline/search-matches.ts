@@ -3,7 +3,7 @@ import type { PagedEvent } from "../../../../application/contract/event-page.ts"
 import { isSearchError, matchesSearch, parseSearch } from "../../../../shared/events/search-query.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { eventText } from "../../../../shared/projection/event-text.ts";
-import { peerOf } from "../state/event-feed.ts";
+import { peerOf } from "../state/feeds/event-feed.ts";
 
 export class SearchMatches {
 	readonly #plan: Plan;

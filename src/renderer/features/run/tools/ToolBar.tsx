@@ -8,7 +8,7 @@ import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
 import { networkActions } from "../actions/menus.ts";
-import { barTools, selectTool } from "../state/tool.ts";
+import { barTools, selectTool } from "../state/commands/tool.ts";
 import { type MoreTools, moreTools } from "./more-tools.ts";
 import { useTool } from "./use-tool.ts";
 import "./tools.css";

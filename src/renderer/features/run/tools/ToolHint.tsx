@@ -10,8 +10,8 @@ import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
 import { clusterStateOf, cutOffCommand } from "../actions/actions.ts";
 import { rejectAtEnd } from "../actions/free-play-actions.ts";
+import { crashTool, cutTool, type Tool } from "../state/commands/tool.ts";
 import { isAtEnd } from "../state/run-state.ts";
-import { crashTool, cutTool, type Tool } from "../state/tool.ts";
 
 const labels = strings.faultTools;
 /** The hint fades when the pointer comes this close, because it may cover a target. */

@@ -7,10 +7,10 @@ import { type MenuAnchor, performAction } from "../actions/ActionMenu.tsx";
 import type { Action } from "../actions/actions.ts";
 import { rejectAtEnd } from "../actions/free-play-actions.ts";
 import { targetName } from "../actions/targets.ts";
+import type { DrawnTarget } from "../state/commands/tool.ts";
+import { selectTool } from "../state/commands/tool.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isAtEnd, type Point } from "../state/run-state.ts";
-import type { DrawnTarget } from "../state/tool.ts";
-import { selectTool } from "../state/tool.ts";
 import { effectOf, toolContextOf } from "./tool-effect.ts";
 
 export interface ToolHost {

@@ -16,7 +16,14 @@ import { type Action, unknownView } from "../actions/actions.ts";
 import { singleFaults } from "../actions/repairs.ts";
 import { menuOf } from "../actions/target-menus.ts";
 import { groupsOf } from "../actions/targets.ts";
-import { crashTool, cutTool, type DrawnTarget, type FaultTool, partitionTool, repairTool } from "../state/tool.ts";
+import {
+	crashTool,
+	cutTool,
+	type DrawnTarget,
+	type FaultTool,
+	partitionTool,
+	repairTool,
+} from "../state/commands/tool.ts";
 import { moreTools } from "./more-tools.ts";
 import { effectOf, type ToolContext } from "./tool-effect.ts";
 import { targetsOf } from "./tool-targets.ts";

@@ -3,7 +3,7 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import { strings } from "../../../strings.ts";
 import type { Action } from "../actions/actions.ts";
 import { linkActions, messageActions, nodeActions } from "../actions/menus.ts";
-import { type ActionTool, barTools } from "../state/tool.ts";
+import { type ActionTool, barTools } from "../state/commands/tool.ts";
 
 export type MoreTools = { readonly [section in "node" | "disk" | "link" | "message"]: readonly ActionTool[] };
 

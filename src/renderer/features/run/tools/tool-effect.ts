@@ -18,8 +18,15 @@ import { type LinkOwner, listLinks } from "../actions/link-lists.ts";
 import { faultsAt, repairLines, repairsAt, singleFaults } from "../actions/repairs.ts";
 import { commandsFor, menuOf } from "../actions/target-menus.ts";
 import { nameInSentence, nodesOf, targetName } from "../actions/targets.ts";
+import {
+	type ActionTool,
+	acceptsTarget,
+	crashTool,
+	cutTool,
+	type DrawnTarget,
+	type FaultTool,
+} from "../state/commands/tool.ts";
 import { isAtEnd, type RunState } from "../state/run-state.ts";
-import { type ActionTool, acceptsTarget, crashTool, cutTool, type DrawnTarget, type FaultTool } from "../state/tool.ts";
 import { diskMenuId } from "./more-tools.ts";
 
 export interface ToolContext extends ClusterState {

@@ -4,7 +4,7 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { FlightView } from "../../../state/contract-types.ts";
 import { repairsAt, singleFaults, targetOfFault } from "../actions/repairs.ts";
 import { groupsOf, isSameTarget } from "../actions/targets.ts";
-import type { DrawnTarget, Tool } from "../state/tool.ts";
+import type { DrawnTarget, Tool } from "../state/commands/tool.ts";
 import type { ToolContext } from "./tool-effect.ts";
 
 /** The links of one node follow each other, as far as possible. */

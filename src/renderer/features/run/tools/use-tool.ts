@@ -1,7 +1,7 @@
 /** The tool in use, which depends on both the armed tool and the picked nodes. */
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
-import type { Tool } from "../state/tool.ts";
+import type { Tool } from "../state/commands/tool.ts";
 
 export function useTool(): Tool {
 	const { selection } = useRun();

@@ -7,8 +7,8 @@ import { useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
 import { targetName } from "../actions/targets.ts";
-import type { DrawnTarget } from "../state/tool.ts";
-import { acceptsTarget, type FaultTool, type Tool } from "../state/tool.ts";
+import type { DrawnTarget } from "../state/commands/tool.ts";
+import { acceptsTarget, type FaultTool, type Tool } from "../state/commands/tool.ts";
 import { effectOf, toolContextOf } from "../tools/tool-effect.ts";
 import { boxesOfGroup, lineOf, stagePositionOf, type TopologyView } from "./topology-view.ts";
 

@@ -4,7 +4,7 @@
  */
 import { type ReactElement, useLayoutEffect, useState } from "react";
 import { distance, type Point } from "../../../../application/drawing/message-path.ts";
-import { partitionTool } from "../state/tool.ts";
+import { partitionTool } from "../state/commands/tool.ts";
 import { applyTool } from "../tools/apply-tool.ts";
 import { hitTest, isInPolygon } from "./hit-testing.ts";
 import { stagePositionOf, type TopologyView, targetOf, toggleGroupOf, toScreen } from "./topology-view.ts";

@@ -21,7 +21,7 @@ import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { captionFeedOf } from "../../../views/caption-feed.ts";
 import { ActionMenu, type MenuAnchor } from "../actions/ActionMenu.tsx";
-import { TimerFeed } from "../state/timer-feed.ts";
+import { TimerFeed } from "../state/feeds/timer-feed.ts";
 import { ToolBar } from "../tools/ToolBar.tsx";
 import { PartitionPrompt, ToolHint } from "../tools/ToolHint.tsx";
 import { useTool } from "../tools/use-tool.ts";

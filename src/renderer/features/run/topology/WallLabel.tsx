@@ -3,7 +3,7 @@ import type { MouseEvent, ReactElement } from "react";
 import type { Point } from "../../../../application/drawing/message-path.ts";
 import { strings } from "../../../strings.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
-import { acceptsTarget, type Tool } from "../state/tool.ts";
+import { acceptsTarget, type Tool } from "../state/commands/tool.ts";
 import { applyTool } from "../tools/apply-tool.ts";
 import { aimAt, type TopologyView } from "./topology-view.ts";
 

@@ -18,10 +18,10 @@ import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import { readPalette } from "../../../state/theme.ts";
 import { captionFeedOf } from "../../../views/caption-feed.ts";
-import { stateCaption } from "../state/program-state-text.ts";
+import type { NextTimer } from "../state/feeds/timer-feed.ts";
+import { stateCaption } from "../state/programs/program-state-text.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isLoadKnown, isStarting, shownUs } from "../state/run-state.ts";
-import type { NextTimer } from "../state/timer-feed.ts";
 import type { TopologyGraph } from "./graph.ts";
 import { timerTag } from "./timer-tag.ts";
 

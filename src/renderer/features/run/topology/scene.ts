@@ -10,9 +10,9 @@ import { legendOf, type TopologyLegend } from "../../../../application/drawing/t
 import type { NodeLook } from "../../../../application/drawing/topology/topology-scene.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";
+import type { NextTimer } from "../state/feeds/timer-feed.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying } from "../state/run-state.ts";
-import type { NextTimer } from "../state/timer-feed.ts";
 import { hasTimerRing } from "./annotation-painter.ts";
 import { ClusterLayer } from "./cluster-layer.ts";
 import type { TopologyGraph } from "./graph.ts";

@@ -1,8 +1,8 @@
 /** Turns a node's timer into a dial with a label. Pure. */
 import type { Tag } from "../../../../application/drawing/topology/walkthrough-layout.ts";
 import { strings } from "../../../strings.ts";
+import type { NextTimer } from "../state/feeds/timer-feed.ts";
 import { isPlaying, type RunState } from "../state/run-state.ts";
-import type { NextTimer } from "../state/timer-feed.ts";
 
 /** A timer that seems due may have been reset since it was fetched, so its dial never rings. */
 const timerRatioMin = 0.01;

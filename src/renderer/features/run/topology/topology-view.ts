@@ -7,8 +7,8 @@ import type { TopologyLayout } from "../../../../application/drawing/topology/to
 import { toggleExpanded } from "../../../../application/drawing/topology/topology-model.ts";
 import type { NodeGroup } from "../../../../shared/view/outline.ts";
 import { groupsOf, isSameTarget } from "../actions/targets.ts";
+import type { DrawnTarget } from "../state/commands/tool.ts";
 import { isSameFlight } from "../state/run-state.ts";
-import type { DrawnTarget } from "../state/tool.ts";
 import type { ToolHost } from "../tools/apply-tool.ts";
 import type { TopologyGraph } from "./graph.ts";
 import type { Hit } from "./hit-testing.ts";

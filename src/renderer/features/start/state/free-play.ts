@@ -4,9 +4,9 @@ import { timeScaleUs } from "../../../../shared/plan/free-play.ts";
 import type { LabSummary, RunView } from "../../../state/contract-types.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
 import { strings } from "../../../strings.ts";
+import { hasUserCommands } from "../../run/state/commands/user-commands.ts";
 import type { RunController } from "../../run/state/run-controller.ts";
 import type { RunHost } from "../../run/state/run-host.ts";
-import { hasUserCommands } from "../../run/state/user-commands.ts";
 import { defaultRunRequest } from "./default-run.ts";
 import { type ParameterChanges, withoutCardValues } from "./parameter-values.ts";
 

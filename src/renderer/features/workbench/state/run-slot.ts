@@ -9,7 +9,7 @@ import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { initialSpeed, type Speed } from "../../../maths/speed-scale.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import { readWaits } from "../../run/state/check-waits.ts";
+import { readWaits } from "../../run/state/programs/check-waits.ts";
 import type { RunHost } from "../../run/state/run-host.ts";
 import type { RunState } from "../../run/state/run-state.ts";
 import type { CodeSource } from "./code-source.ts";

@@ -9,13 +9,13 @@ import { useApp } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
-import { describeEvents, describeOutageTime, divergenceUs } from "../../state/comparison-text.ts";
-import { canAdvance, canBeResumed } from "../../state/run-commands.ts";
-import type { RunComparison } from "../../state/run-comparison.ts";
+import { canAdvance, canBeResumed } from "../../state/commands/run-commands.ts";
+import { describeEvents, describeOutageTime, divergenceUs } from "../../state/comparison/comparison-text.ts";
+import type { RunComparison } from "../../state/comparison/run-comparison.ts";
+import type { CheckOutcome, ComparedRun, RunDifferences } from "../../state/comparison/run-differences.ts";
+import { accountFeedOf } from "../../state/feeds/turning-point-feed.ts";
 import type { RunController } from "../../state/run-controller.ts";
-import type { CheckOutcome, ComparedRun, RunDifferences } from "../../state/run-differences.ts";
 import { listedUs } from "../../state/run-state.ts";
-import { accountFeedOf } from "../../state/turning-point-feed.ts";
 import { Charts } from "../charts/Charts.tsx";
 import { badgeStyles } from "../check-badge.ts";
 

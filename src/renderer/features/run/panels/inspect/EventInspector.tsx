@@ -10,7 +10,7 @@ import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import type { EventNeighbour } from "../../../../state/contract-types.ts";
 import { strings } from "../../../../strings.ts";
-import { causalEventsMax } from "../../state/event-detail.ts";
+import { causalEventsMax } from "../../state/feeds/event-detail.ts";
 import { CrashError, crashErrorOf } from "../program/CrashError.tsx";
 import { DataTree } from "./DataTree.tsx";
 import { eventTitle } from "./event-title.ts";

@@ -5,7 +5,7 @@ import type { ActiveFault } from "../../../../../shared/health/active-faults.ts"
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useApp, useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
-import { canOmitFaults } from "../../state/run-commands.ts";
+import { canOmitFaults } from "../../state/commands/run-commands.ts";
 import { shownUs } from "../../state/run-state.ts";
 import { mergeWholeGroups } from "../../status/fault-rows.ts";
 import type { Effect, FaultCard, FaultSection } from "./fault-sections.ts";

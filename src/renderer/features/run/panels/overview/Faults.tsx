@@ -6,7 +6,7 @@ import { useRun } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
-import { commandDestination } from "../../state/run-commands.ts";
+import { commandDestination } from "../../state/commands/run-commands.ts";
 import { CureView } from "./CureView.tsx";
 import { Effects, FaultCardView, FaultRows, rowsMax, useCanRepair } from "./FaultCardView.tsx";
 import type { FaultSection } from "./fault-sections.ts";

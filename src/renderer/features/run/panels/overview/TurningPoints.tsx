@@ -7,9 +7,14 @@ import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
-import { canAdvance } from "../../state/run-commands.ts";
+import { canAdvance } from "../../state/commands/run-commands.ts";
+import {
+	accountFeedOf,
+	hasFaults,
+	isAccountBehind,
+	type TurningPointFeed,
+} from "../../state/feeds/turning-point-feed.ts";
 import { isPlaying, shownUs } from "../../state/run-state.ts";
-import { accountFeedOf, hasFaults, isAccountBehind, type TurningPointFeed } from "../../state/turning-point-feed.ts";
 import { goTo } from "./go-to.ts";
 import { OwnerBadge } from "./OwnerBadge.tsx";
 import { Sentence } from "./Sentence.tsx";

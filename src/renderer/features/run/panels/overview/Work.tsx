@@ -6,7 +6,7 @@ import { useRun } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
-import { accountFeedOf } from "../../state/turning-point-feed.ts";
+import { accountFeedOf } from "../../state/feeds/turning-point-feed.ts";
 import { chartPaths, chartReach, describeWork, type WorkSeries, workSeries } from "./work-chart.ts";
 import "./work.css";
 

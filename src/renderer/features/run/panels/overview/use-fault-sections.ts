@@ -4,9 +4,9 @@ import type { FailureCauses } from "../../../../../application/contract/cause-ca
 import { isActiveAt } from "../../../../../shared/health/health.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { useDerived, useStore } from "../../../../state/store.ts";
+import { type Account, accountFeedOf } from "../../state/feeds/turning-point-feed.ts";
 import type { RunState } from "../../state/run-state.ts";
 import type { OpenStory } from "../../state/story-controller.ts";
-import { type Account, accountFeedOf } from "../../state/turning-point-feed.ts";
 import { activeFaultsOf } from "../../status/fault-groups.ts";
 import { type FaultSection, listFaultSections } from "./fault-sections.ts";
 

@@ -4,7 +4,7 @@ import type { ReactElement } from "react";
 import { spellingOf } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
-import { fieldTexts } from "../../state/program-state-text.ts";
+import { fieldTexts } from "../../state/programs/program-state-text.ts";
 
 export const fieldsMax = 40;
 /** Set by the runtime, and so of less interest than the program's own fields. */

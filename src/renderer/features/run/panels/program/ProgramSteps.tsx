@@ -8,7 +8,7 @@ import { useRun, useRunState } from "../../../../parts/context.ts";
 import { IconButton } from "../../../../parts/IconButton.tsx";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { strings } from "../../../../strings.ts";
-import { canAdvance } from "../../state/run-commands.ts";
+import { canAdvance } from "../../state/commands/run-commands.ts";
 import { CrashError, type OpenSource } from "./CrashError.tsx";
 import { StepFilters } from "./StepFilters.tsx";
 import { StepIn, StepOut, StepState } from "./StepParts.tsx";

@@ -7,7 +7,7 @@ import { dropText } from "../../../../../shared/projection/event-text.ts";
 import { spellingOf } from "../../../../../shared/projection/program-nodes.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
-import { compareStates, type FieldChange } from "../../state/program-state-text.ts";
+import { compareStates, type FieldChange } from "../../state/programs/program-state-text.ts";
 import { Fields, fieldsMax } from "./Fields.tsx";
 
 const labels = strings.programSteps;

@@ -6,9 +6,9 @@ import { formatThousands } from "../../../../../shared/units.ts";
 import { useRun } from "../../../../parts/context.ts";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
+import type { Pair } from "../../state/comparison/run-differences.ts";
+import { accountFeedOf } from "../../state/feeds/turning-point-feed.ts";
 import type { RunController } from "../../state/run-controller.ts";
-import type { Pair } from "../../state/run-differences.ts";
-import { accountFeedOf } from "../../state/turning-point-feed.ts";
 import { type ChartedWork, describeWork, highestStack, stackedBars, totalWork } from "../overview/work-chart.ts";
 
 const labels = strings.overview;

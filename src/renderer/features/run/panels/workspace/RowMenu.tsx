@@ -3,8 +3,8 @@ import { MoreHorizontal } from "lucide-react";
 import type { KeyboardEvent, MouseEvent, ReactElement } from "react";
 import { IconButton } from "../../../../parts/IconButton.tsx";
 import { strings } from "../../../../strings.ts";
+import type { DrawnTarget } from "../../state/commands/tool.ts";
 import type { Point } from "../../state/run-state.ts";
-import type { DrawnTarget } from "../../state/tool.ts";
 
 export type OpenMenu = (target: DrawnTarget, at: Point) => void;
 

@@ -1,0 +1,86 @@
+/** The tools of the topology: the five on the tool bar, and the type of those under "More". Pure. */
+
+import type { MenuIcon } from "../../../../../shared/command/descriptor.ts";
+import type { NodeGroup } from "../../../../../shared/view/outline.ts";
+import { strings } from "../../../../strings.ts";
+import type { Point, Target } from "../run-state.ts";
+
+/** One thing on the topology. The wall stands for the current partition. */
+export type DrawnTarget =
+	| Target
+	| { readonly kind: "wall" }
+	| { readonly kind: "group"; readonly group: NodeGroup }
+	/** A flow or line that stands for several links, or runs through hidden switches. */
+	| {
+			readonly kind: "links";
+			readonly links: readonly number[];
+			readonly name: string;
+			readonly points?: readonly Point[];
+	  };
+
+export const isSelectable = (target: DrawnTarget): target is Target =>
+	target.kind === "node" || target.kind === "link" || target.kind === "message";
+
+/** Tools and the actions of menus share their icons. */
+export type ActionIcon = MenuIcon | "inspect" | "events" | "pick" | "select" | "partition" | "repair";
+
+interface ToolLook {
+	readonly label: string;
+	readonly icon: ActionIcon;
+}
+
+/** Performs one action of its target's context menu. */
+export interface ActionTool extends ToolLook {
+	readonly kind: "action";
+	readonly target: Target["kind"];
+	readonly actionId: string;
+	/** The key that does the same to the selection. */
+	readonly key?: string | undefined;
+}
+
+/** A tool that changes the cluster. */
+export type FaultTool = ActionTool | (ToolLook & { readonly kind: "partition" | "repair" });
+
+export type Tool = FaultTool | (ToolLook & { readonly kind: "select" });
+
+export interface ToolState {
+	readonly armed: Tool;
+	/** The target under the pointer, or the one that the arrow keys have reached. */
+	readonly aim: DrawnTarget | null;
+}
+
+const labels = strings.faultTools;
+
+export const selectTool: Tool = { kind: "select", label: labels.select, icon: "select" };
+export const crashTool: FaultTool = {
+	kind: "action",
+	target: "node",
+	actionId: "crash",
+	label: labels.crash,
+	icon: "power",
+};
+export const cutTool: FaultTool = { kind: "action", target: "link", actionId: "cut", label: labels.cut, icon: "cut" };
+export const partitionTool: FaultTool = { kind: "partition", label: labels.partition, icon: "partition" };
+export const repairTool: FaultTool = { kind: "repair", label: labels.repair, icon: "repair" };
+
+export const barTools: readonly Tool[] = [selectTool, crashTool, cutTool, partitionTool, repairTool];
+
+/** A tool for links lists those of the other targets in a menu. */
+const acceptedKinds: { readonly [kind in Target["kind"]]: readonly DrawnTarget["kind"][] } = {
+	node: ["node", "group"],
+	link: ["link", "links", "node", "group"],
+	message: ["message"],
+};
+
+export function acceptsTarget(tool: Tool, { kind }: DrawnTarget): boolean {
+	switch (tool.kind) {
+		case "select":
+			return true;
+		case "partition":
+			return kind === "node" || kind === "group";
+		case "repair":
+			return kind !== "message";
+		case "action":
+			return acceptedKinds[tool.target].includes(kind);
+	}
+}

@@ -1,0 +1,55 @@
+/** Tells the lab service which branch and time the window shows, so that the session reopens there. No rendering. */
+import type { LabClient } from "../../../../../application/contract/client.ts";
+import { ignoreEndedRun } from "../../../../state/ignore-rejection.ts";
+import type { Store } from "../../../../state/store.ts";
+import { Throttle } from "../feeds/throttle.ts";
+import type { RunState } from "../run-state.ts";
+import type { StoryController } from "../story-controller.ts";
+
+const intervalMs = 500;
+
+interface ShownRun {
+	readonly client: LabClient;
+	readonly store: Store<RunState>;
+	readonly story: Pick<StoryController, "store">;
+}
+
+export class PositionKeeper {
+	readonly #client: LabClient;
+	readonly #store: Store<RunState>;
+	readonly #story: ShownRun["story"];
+	readonly #throttle = new Throttle({ action: () => this.flush(), intervalMs });
+	readonly #subscriptions: readonly (() => void)[];
+	#savedUs: number | null | undefined;
+
+	constructor({ client, store, story }: ShownRun) {
+		this.#story = story;
+		this.#client = client;
+		this.#store = store;
+		const onChange = (): void => {
+			if (this.#atUs !== this.#savedUs) this.#throttle.trigger();
+		};
+		this.#subscriptions = [store.subscribe(onChange), story.store.subscribe(onChange)];
+		this.flush();
+	}
+
+	/** A story only borrows the clock. */
+	get #atUs(): number | null {
+		const { cursorUs } = this.#story.store.get().origin?.state ?? this.#store.get();
+		return cursorUs === null ? null : Math.floor(cursorUs);
+	}
+
+	/** Saves a change at once. */
+	flush(): void {
+		const atUs = this.#atUs;
+		if (atUs === this.#savedUs) return;
+		this.#savedUs = atUs;
+		this.#client.call("sessions.writePosition", { runId: this.#store.get().run.id, atUs }).catch(ignoreEndedRun);
+	}
+
+	close(): void {
+		for (const unsubscribe of this.#subscriptions) unsubscribe();
+		this.#throttle.close();
+		this.flush();
+	}
+}
