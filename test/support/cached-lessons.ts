@@ -1,5 +1,5 @@
 /** Reads each built-in lesson once for all test files of a process, because validating it compiles its labs. */
-import type { ParsedLesson } from "../../src/application/lesson/parse-lesson.ts";
+import type { ParsedLesson } from "../../src/application/lesson/parsing/parse-lesson.ts";
 import { readLesson } from "../../src/main/lesson-catalog/lesson-catalog.ts";
 
 const lessonCache = new Map<string, ParsedLesson>();

@@ -5,16 +5,16 @@
 
 import { formatDurationText } from "../../shared/time-text.ts";
 import { formatDurationUs } from "../../shared/units.ts";
-import { type ActionLog, type AnswerInput, languageField } from "../lesson/action-log.ts";
 import { resolveWork } from "../lesson/editions/resolve-work.ts";
-import { deriveProgress } from "../lesson/engine.ts";
 import { answeredProgram, codeStatus, currentCode } from "../lesson/exercise.ts";
 import { type Lesson, lessonLimits } from "../lesson/lesson.ts";
-import { type BlockWork, emptyBlockWork, isEmptyInput } from "../lesson/lesson-work.ts";
-import { isRight } from "../lesson/marking.ts";
-import type { BlockProgress, LessonCase } from "../lesson/progress.ts";
+import { type ActionLog, type AnswerInput, languageField } from "../lesson/progress/action-log.ts";
+import { deriveProgress } from "../lesson/progress/engine.ts";
+import { type BlockWork, emptyBlockWork, isEmptyInput } from "../lesson/progress/lesson-work.ts";
+import { isRight } from "../lesson/progress/marking.ts";
+import type { BlockProgress, LessonCase } from "../lesson/progress/progress.ts";
+import { canContinueTo, fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/progress/simulation.ts";
 import { findKind, isQuestion, kindOf } from "../lesson/questions/question-kinds.ts";
-import { canContinueTo, fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/simulation.ts";
 import { type GradableBlock, questionsOf } from "./questions.ts";
 
 export interface LoggedLesson extends Pick<LessonCase, "lesson" | "seed"> {

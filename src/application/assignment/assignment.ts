@@ -14,7 +14,7 @@ import { fileKinds, recogniseFile, refuseOtherKind } from "../../shared/text/fil
 import { contentId, edition } from "../lesson/editions/history.ts";
 import { isDesign, programBlocksOf } from "../lesson/exercise.ts";
 import { lesson, lessonBlock, lessonLimits } from "../lesson/lesson.ts";
-import { picturesSchema } from "../lesson/pictures.ts";
+import { picturesSchema } from "../lesson/pictures/pictures.ts";
 import { formatsNeededBy } from "../lesson/questions/question-kinds.ts";
 import { deadlineSchema } from "./deadline.ts";
 

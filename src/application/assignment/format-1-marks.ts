@@ -2,8 +2,9 @@
  * Marking rules for hand-ins (students' submitted files) in the legacy file format 1, so that a newer version of
  * Quorate does not lower their marks. Pure.
  */
-import { isExpression } from "../lesson/expression-syntax.ts";
-import { type RunPoint, type Simulated, valuesAt } from "../lesson/simulation.ts";
+
+import { type RunPoint, type Simulated, valuesAt } from "../lesson/progress/simulation.ts";
+import { isExpression } from "../lesson/text/expression-syntax.ts";
 import type { QuestionMark } from "./points.ts";
 import type { GradableBlock } from "./questions.ts";
 

@@ -3,10 +3,10 @@
  * each lesson, the log of their actions. The legacy format 1 has a list of answers instead of logs. Pure.
  */
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
-import { type ActionLog, actionLog, namesLanguage } from "../lesson/action-log.ts";
 import { contentId, edition } from "../lesson/editions/history.ts";
 import { isStamped } from "../lesson/editions/layout.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
+import { type ActionLog, actionLog, namesLanguage } from "../lesson/progress/action-log.ts";
 import type { SessionFieldKey } from "../session/session.ts";
 import { type Assignment, assignmentId, assignmentLimits } from "./assignment.ts";
 

@@ -1,8 +1,8 @@
 /** Schema of the automatic marks of one hand-in (a student's submitted file), before the teacher adds any. Pure. */
 import { type Infer, list, text, z } from "../../shared/encoding/schema.ts";
-import { codeLanguage } from "../lesson/action-log.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
 import { levelFields, levelLimits } from "../lesson/level.ts";
+import { codeLanguage } from "../lesson/progress/action-log.ts";
 import { assignmentId } from "./assignment.ts";
 import { studentSchema } from "./hand-in.ts";
 import { markStates } from "./points.ts";

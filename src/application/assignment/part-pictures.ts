@@ -2,11 +2,12 @@
  * An assignment stores each picture once for all cases of a lesson. The students' file has the pictures that its texts
  * use, and the key adds those that only answers use. Pure.
  */
-import { blockTexts } from "../lesson/expressions.ts";
-import { hasFormula } from "../lesson/formula-syntax.ts";
+
 import type { Lesson } from "../lesson/lesson.ts";
-import { findBraces, isValueExpression } from "../lesson/lesson-text.ts";
-import { type Pictures, type PicturesField, picturesUsedBy, textsIn } from "../lesson/pictures.ts";
+import { type Pictures, type PicturesField, picturesUsedBy, textsIn } from "../lesson/pictures/pictures.ts";
+import { blockTexts } from "../lesson/text/expressions.ts";
+import { hasFormula } from "../lesson/text/formula-syntax.ts";
+import { findBraces, isValueExpression } from "../lesson/text/lesson-text.ts";
 
 export const withoutPictures = ({ pictures: _, ...lesson }: Lesson): Lesson => lesson;
 

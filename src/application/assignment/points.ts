@@ -5,14 +5,14 @@
  */
 
 import { required } from "../../shared/errors.ts";
-import type { AnswerInput } from "../lesson/action-log.ts";
 import { splitPoints } from "../lesson/criterion-points.ts";
 import { isDesign } from "../lesson/exercise.ts";
 import type { BlockOf } from "../lesson/lesson.ts";
 import type { Level } from "../lesson/level.ts";
-import { checkAnswer, type Verdict } from "../lesson/marking.ts";
+import type { AnswerInput } from "../lesson/progress/action-log.ts";
+import { checkAnswer, type Verdict } from "../lesson/progress/marking.ts";
+import { fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/progress/simulation.ts";
 import { isQuestion, kindOf } from "../lesson/questions/question-kinds.ts";
-import { fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/simulation.ts";
 import { renderQuestionAndAnswer, type StudentAnswer } from "./answers.ts";
 import { assignmentLimits } from "./assignment.ts";
 import { criterionIds, roundPoints, shareCriteriaPoints, sumPositive } from "./key-criteria.ts";

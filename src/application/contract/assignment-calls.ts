@@ -18,9 +18,9 @@ import { correctionChoices, correctionReview } from "../assignment/correction/co
 import { deadlineSchema } from "../assignment/deadline.ts";
 import { handInHeader } from "../assignment/hand-in.ts";
 import { drawingThemes } from "../drawing/palette.ts";
-import { actionLog } from "../lesson/action-log.ts";
 import { lesson, lessonLimits } from "../lesson/lesson.ts";
-import { pictureLimits, picturesSchema } from "../lesson/pictures.ts";
+import { pictureLimits, picturesSchema } from "../lesson/pictures/pictures.ts";
+import { actionLog } from "../lesson/progress/action-log.ts";
 import { lessonDocument } from "../lesson-editor/lesson-document.ts";
 import { correctableQuestion } from "../marking/correctable-questions.ts";
 import { gradebookNames } from "../marking/gradebooks.ts";

@@ -4,7 +4,7 @@ import { list, runId, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { lesson } from "../lesson/lesson.ts";
 import { lessonFormats } from "../lesson/lesson-formats.ts";
 import { lessonListing } from "../lesson/lesson-listing.ts";
-import { simulationRequest, simulationResult } from "../lesson/simulation.ts";
+import { simulationRequest, simulationResult } from "../lesson/progress/simulation.ts";
 
 const lessonId = z.string().regex(/^[a-z][a-z0-9-]{0,62}$/);
 const language = text(35);

@@ -14,8 +14,8 @@ import {
 import { assignmentId, assignmentLimits } from "../assignment/assignment.ts";
 import { deadlineSchema } from "../assignment/deadline.ts";
 import { studentSchema } from "../assignment/hand-in.ts";
-import { actionLog, codeSyncRequest, codeSyncResult } from "../lesson/action-log.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
+import { actionLog, codeSyncRequest, codeSyncResult } from "../lesson/progress/action-log.ts";
 import { bodyCharsMax, unreadableCopies } from "../platform/copy-text.ts";
 
 export const progressLimits = {

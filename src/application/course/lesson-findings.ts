@@ -1,11 +1,11 @@
 /** Reports the problems of a lesson's check as findings about its course. Pure. */
 import type { Assignment } from "../assignment/assignment.ts";
-import { blockTexts } from "../lesson/expressions.ts";
 import type { Lesson } from "../lesson/lesson.ts";
-import { checkMarkdown } from "../lesson/markdown-check.ts";
-import { describeProblem, findMissingPictures } from "../lesson/missing-pictures.ts";
-import type { ParsedLesson } from "../lesson/parse-lesson.ts";
-import { textsIn } from "../lesson/pictures.ts";
+import { checkMarkdown } from "../lesson/parsing/markdown-check.ts";
+import type { ParsedLesson } from "../lesson/parsing/parse-lesson.ts";
+import { describeProblem, findMissingPictures } from "../lesson/pictures/missing-pictures.ts";
+import { textsIn } from "../lesson/pictures/pictures.ts";
+import { blockTexts } from "../lesson/text/expressions.ts";
 import type { CourseFinding } from "./course-review.ts";
 
 /** For a lesson of the library. A missing picture prevents saving. */

@@ -3,7 +3,7 @@ import { designLevels } from "../../shared/design/levels.ts";
 import { formatLab } from "../../shared/design/task.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
-import { escapeMarkdown } from "../lesson/lesson-text.ts";
+import { escapeMarkdown } from "../lesson/text/lesson-text.ts";
 import type { DerivedTask } from "./derive-task.ts";
 
 /** Each line becomes a paragraph that begins no directive, list or code block. */

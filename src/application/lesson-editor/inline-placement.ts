@@ -1,7 +1,7 @@
 /** Chooses where a picture, formula or link goes, so that it is displayed and breaks nothing around it. Pure. */
 import { required } from "../../shared/errors.ts";
-import { type MarkdownNode, rangeOf, readLessonSource } from "../lesson/lesson-source.ts";
-import { lexInline } from "../lesson/markdown-tokens.ts";
+import { type MarkdownNode, rangeOf, readLessonSource } from "../lesson/parsing/lesson-source.ts";
+import { lexInline } from "../lesson/text/markdown-tokens.ts";
 import { lessonFileName } from "./lesson-document.ts";
 
 /** What precedes a line's text: the markers of quotations, lists, options, questions and a hint's language. */

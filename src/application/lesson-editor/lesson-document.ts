@@ -2,7 +2,7 @@
 import { bytes, count, type Infer, labId, list, text, z } from "../../shared/encoding/schema.ts";
 import { findPathProblem, isWasmPath } from "../../shared/program/source-path.ts";
 import { lesson } from "../lesson/lesson.ts";
-import { isPicturePath } from "../lesson/picture-paths.ts";
+import { isPicturePath } from "../lesson/pictures/picture-paths.ts";
 
 export const lessonFileName = "lesson.md";
 

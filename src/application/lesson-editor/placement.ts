@@ -2,11 +2,11 @@
 
 import { required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { expressionsInLesson } from "../lesson/expressions.ts";
 import type { BlockOf, LessonBlock } from "../lesson/lesson.ts";
-import type { ParsedLesson } from "../lesson/parse-lesson.ts";
-import { isRunBlock, isTaskBlock } from "../lesson/progress.ts";
+import type { ParsedLesson } from "../lesson/parsing/parse-lesson.ts";
+import { isRunBlock, isTaskBlock } from "../lesson/progress/progress.ts";
 import { replacesDrawing } from "../lesson/questions/question-kinds.ts";
+import { expressionsInLesson } from "../lesson/text/expressions.ts";
 import { type ExampleContext, type ExampleKind, exampleGroups, pauseTimeUs, writeExample } from "./examples.ts";
 import { type LessonOutline, locateLine } from "./lesson-document.ts";
 

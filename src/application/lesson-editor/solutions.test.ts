@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readLessonSource, toDirective } from "../lesson/lesson-source.ts";
+import { readLessonSource, toDirective } from "../lesson/parsing/lesson-source.ts";
 import { withSolution } from "./solutions.ts";
 
 const pieces = ["crash a", '"', "'", "{a b}", "&amp;", "$&", " solution=x", "]{", "; 2s heal"];

@@ -2,8 +2,8 @@
 import { formatDurationUs } from "../../shared/units.ts";
 import { codeOfFile, codeStatus, languageBlocks, starterCode } from "../lesson/exercise.ts";
 import type { Lesson } from "../lesson/lesson.ts";
-import type { LessonWork } from "../lesson/lesson-work.ts";
-import type { BlockProgress } from "../lesson/progress.ts";
+import type { LessonWork } from "../lesson/progress/lesson-work.ts";
+import type { BlockProgress } from "../lesson/progress/progress.ts";
 
 /** The directive up to its opening brace, its attributes, and the rest. */
 const directivePattern = /^(\s*:+\w+(?:\[.*?\])?\{)(.*)(\}\s*)$/;

@@ -7,9 +7,9 @@ import { composeDesign, designFileName, startingDesign } from "../../shared/desi
 import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts";
 import { languageOf, type ProgramLanguage } from "../../shared/program/language.ts";
 import { normaliseSource } from "../../shared/program/source-path.ts";
-import { storedLanguage } from "./action-log.ts";
 import type { BlockOf, Lesson, LessonStep } from "./lesson.ts";
-import type { BlockWork, LessonWork } from "./lesson-work.ts";
+import { storedLanguage } from "./progress/action-log.ts";
+import type { BlockWork, LessonWork } from "./progress/lesson-work.ts";
 
 export type ProgramBlock = BlockOf<"program">;
 

@@ -1,8 +1,8 @@
 /** A lesson's questions about a hidden fault. Pure. */
 import { runLabIds } from "./lab-ids.ts";
 import type { Lesson } from "./lesson.ts";
-import type { LessonProgress } from "./progress.ts";
-import { asksForHiddenFault } from "./selection.ts";
+import type { LessonProgress } from "./progress/progress.ts";
+import { asksForHiddenFault } from "./progress/selection.ts";
 
 /** A question that was not reached, or has only wrong answers, is open. */
 export function hasOpenFaultQuestion({ steps }: Lesson, progress: LessonProgress): boolean {

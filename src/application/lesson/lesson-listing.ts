@@ -2,8 +2,8 @@
 import { type Infer, list, text, z } from "../../shared/encoding/schema.ts";
 import { isDesign, programBlocksOf } from "./exercise.ts";
 import { type Lesson, lessonSummary } from "./lesson.ts";
-import { plainLine } from "./lesson-text.ts";
 import { requiredStepCount } from "./step-count.ts";
+import { plainLine } from "./text/lesson-text.ts";
 
 const phrasesMax = 60;
 const phraseCharsMax = 300;

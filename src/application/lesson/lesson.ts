@@ -14,7 +14,7 @@ import { historyBlock } from "./consistency/history-block.ts";
 import { layoutLimits, lessonHistory } from "./editions/history.ts";
 import { endsWithFullTest, level, levelLimits } from "./level.ts";
 import { option, optionLimits } from "./option.ts";
-import { picturesSchema } from "./pictures.ts";
+import { picturesSchema } from "./pictures/pictures.ts";
 import { walkthroughBlock } from "./walkthrough/walkthrough.ts";
 
 export const lessonLimits = {

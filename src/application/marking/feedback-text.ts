@@ -1,7 +1,7 @@
 /** Texts for students that all platforms share. They have no ids, and no remarks meant for the teacher. Pure. */
 
 import type { ProgramTest } from "../assignment/points.ts";
-import { stripMarkdown } from "../lesson/lesson-text.ts";
+import { stripMarkdown } from "../lesson/text/lesson-text.ts";
 import type { Attempt, Mark } from "./attempts.ts";
 import { formatCriterionPoints, lacksPoints } from "./criteria.ts";
 import { isWaiting } from "./uploads.ts";

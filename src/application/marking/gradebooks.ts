@@ -6,7 +6,7 @@
  */
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { isRefusedDesign } from "../assignment/points.ts";
-import { stripMarkdown } from "../lesson/lesson-text.ts";
+import { stripMarkdown } from "../lesson/text/lesson-text.ts";
 import type { Mark } from "./attempts.ts";
 import { type ClassResults, type StudentResult, studentLabel } from "./class-results.ts";
 import { judgeCriteria, questionTitle, withheldLine } from "./feedback-text.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { BlockOf } from "../../application/lesson/lesson.ts";
-import type { RunPoint, RunValue } from "../../application/lesson/simulation.ts";
+import type { RunPoint, RunValue } from "../../application/lesson/progress/simulation.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";

@@ -5,14 +5,13 @@
  */
 
 import { LRUCache } from "lru-cache";
-import { conditionParts } from "../../application/lesson/expression-syntax.ts";
-import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
+import type { PlanCompiler } from "../../application/lesson/parsing/lab-validator.ts";
 import {
 	formatSelected,
 	matchesEvent,
 	parseSelected,
 	parseSelectionCondition,
-} from "../../application/lesson/selection.ts";
+} from "../../application/lesson/progress/selection.ts";
 import {
 	canContinueTo,
 	type RunPoint,
@@ -21,7 +20,8 @@ import {
 	type SimulationQuery,
 	type SimulationRequest,
 	type SimulationResult,
-} from "../../application/lesson/simulation.ts";
+} from "../../application/lesson/progress/simulation.ts";
+import { conditionParts } from "../../application/lesson/text/expression-syntax.ts";
 import { OccurrenceCollector } from "../../application/lesson/walkthrough/occurrences.ts";
 import { findWalkthrough, parsePatterns } from "../../application/lesson/walkthrough/search.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { EventList } from "../../../test/support/event-list.ts";
 import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
-import { parseLesson } from "../../application/lesson/parse-lesson.ts";
+import { parseLesson } from "../../application/lesson/parsing/parse-lesson.ts";
+import { fillPlaceholdersAt, type RunPoint } from "../../application/lesson/progress/simulation.ts";
 import { expectedNumber } from "../../application/lesson/questions/number.ts";
-import { fillPlaceholdersAt, type RunPoint } from "../../application/lesson/simulation.ts";
 import { createPlanCache } from "../../main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../main/run/engine-context.ts";
 import { valueText } from "../../shared/check/value-text.ts";

@@ -3,20 +3,31 @@
  * and value.
  */
 
-import type { LessonAction } from "../../application/lesson/action-log.ts";
-import { deriveProgress } from "../../application/lesson/engine.ts";
-import { conditionParts, expressionsInTexts } from "../../application/lesson/expression-syntax.ts";
-import { blockTexts, expressionsInLesson } from "../../application/lesson/expressions.ts";
-import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
 import type { BlockOf } from "../../application/lesson/lesson.ts";
 import { type Remark, remarksOf } from "../../application/lesson/lesson.ts";
-import { foldLog } from "../../application/lesson/lesson-work.ts";
-import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
-import { type BlockProgress, isRunBlock, type StepProgress, stepAt } from "../../application/lesson/progress.ts";
+import type { PlanCompiler } from "../../application/lesson/parsing/lab-validator.ts";
+import type { ParsedLesson } from "../../application/lesson/parsing/parse-lesson.ts";
+import type { LessonAction } from "../../application/lesson/progress/action-log.ts";
+import { deriveProgress } from "../../application/lesson/progress/engine.ts";
+import { foldLog } from "../../application/lesson/progress/lesson-work.ts";
+import {
+	type BlockProgress,
+	isRunBlock,
+	type StepProgress,
+	stepAt,
+} from "../../application/lesson/progress/progress.ts";
+import { matchesNumber } from "../../application/lesson/progress/remarks.ts";
+import {
+	isMet,
+	type RunPoint,
+	type RunValue,
+	type Simulated,
+	valuesAt,
+} from "../../application/lesson/progress/simulation.ts";
 import { expectedNumber } from "../../application/lesson/questions/number.ts";
 import { findCorrectSelection } from "../../application/lesson/questions/select.ts";
-import { matchesNumber } from "../../application/lesson/remarks.ts";
-import { isMet, type RunPoint, type RunValue, type Simulated, valuesAt } from "../../application/lesson/simulation.ts";
+import { conditionParts, expressionsInTexts } from "../../application/lesson/text/expression-syntax.ts";
+import { blockTexts, expressionsInLesson } from "../../application/lesson/text/expressions.ts";
 import { pointAtMoment } from "../../application/lesson/walkthrough/resolve.ts";
 import { questionTexts } from "../../application/lesson/walkthrough/walkthrough.ts";
 import { formatDurationUs } from "../../shared/units.ts";

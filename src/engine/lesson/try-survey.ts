@@ -3,14 +3,14 @@
  * towards a solution. This takes many runs, so only the author's check does it.
  */
 
-import { expressionsInLesson } from "../../application/lesson/expressions.ts";
-import type { PlanCompiler, RunSetup } from "../../application/lesson/lab-validator.ts";
 import { type BlockOf, type Remark, remarksOf } from "../../application/lesson/lesson.ts";
-import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
-import { initialRunPoint, type Trial } from "../../application/lesson/progress.ts";
-import { responsesToTrial } from "../../application/lesson/remarks.ts";
-import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
-import { tryValue } from "../../application/lesson/tasks.ts";
+import type { PlanCompiler, RunSetup } from "../../application/lesson/parsing/lab-validator.ts";
+import type { ParsedLesson } from "../../application/lesson/parsing/parse-lesson.ts";
+import { initialRunPoint, type Trial } from "../../application/lesson/progress/progress.ts";
+import { responsesToTrial } from "../../application/lesson/progress/remarks.ts";
+import { defaultLessonSeed } from "../../application/lesson/progress/simulation.ts";
+import { tryValue } from "../../application/lesson/progress/tasks.ts";
+import { expressionsInLesson } from "../../application/lesson/text/expressions.ts";
 import { isUnloggedBug, QuorateError, required } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 import type { EngineContext } from "../context.ts";

@@ -1,7 +1,7 @@
 /** Chooses the values with which the lesson check tests a `try` block. Pure. */
 
 import { type BlockOf, remarksOf } from "../../application/lesson/lesson.ts";
-import { adjacentValues } from "../../application/lesson/parameter-value.ts";
+import { adjacentValues } from "../../application/lesson/progress/parameter-value.ts";
 import type { ParameterFile } from "../../shared/lab/schema.ts";
 import { tryParseDurationUs } from "../../shared/units.ts";
 

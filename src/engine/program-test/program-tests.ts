@@ -8,7 +8,7 @@ import type { TestVerdict } from "../../application/batch/test-verdict.ts";
 import { isDesign, languageBlocks, type ProgramBlock, starterCode } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import type { Level } from "../../application/lesson/level.ts";
-import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
+import type { ParsedLesson } from "../../application/lesson/parsing/parse-lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { languageOf, type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
 import type { SearchSpec } from "../../shared/search/search-spec.ts";

@@ -16,7 +16,7 @@ import { nextEdition, reviseKey } from "../../application/assignment/lineage.ts"
 import { forAnswerKey, questionsOf } from "../../application/assignment/questions.ts";
 import { isDesign, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
-import { requirePictures } from "../../application/lesson/missing-pictures.ts";
+import { requirePictures } from "../../application/lesson/pictures/missing-pictures.ts";
 import { listCorrectableQuestions } from "../../application/marking/correctable-questions.ts";
 import { withDeadline } from "../../application/marking/key-correction.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";

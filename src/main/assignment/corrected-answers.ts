@@ -6,10 +6,10 @@
 
 import type { StudentAnswer } from "../../application/assignment/answers.ts";
 import { needsOnlyLab } from "../../application/assignment/questions.ts";
-import { conditionParts, isExpression } from "../../application/lesson/expression-syntax.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
-import type { RunPoint } from "../../application/lesson/simulation.ts";
-import { tryInput } from "../../application/lesson/tasks.ts";
+import type { RunPoint } from "../../application/lesson/progress/simulation.ts";
+import { tryInput } from "../../application/lesson/progress/tasks.ts";
+import { conditionParts, isExpression } from "../../application/lesson/text/expression-syntax.ts";
 import { InvariantMonitor } from "../../core/invariants.ts";
 import type { Invariant } from "../../core/node-api.ts";
 import { LessonRun } from "../../engine/lesson/lesson-run.ts";

@@ -5,7 +5,7 @@
  */
 
 import type { Flag } from "../../application/assignment/marked-hand-in.ts";
-import type { RunPoint } from "../../application/lesson/simulation.ts";
+import type { RunPoint } from "../../application/lesson/progress/simulation.ts";
 import { DigestChain, toHex } from "../../core/digest.ts";
 import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
 import { registry } from "../../os/registry.ts";

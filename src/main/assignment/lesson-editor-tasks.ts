@@ -2,14 +2,14 @@
 
 import type { CallReply, CallRequest } from "../../application/contract/calls.ts";
 import { freeName } from "../../application/lab-editor/edits/free-name.ts";
-import { headSchema } from "../../application/lesson/directives.ts";
-import type { LessonSource } from "../../application/lesson/lesson-source.ts";
-import { LessonProblemsError, rangeOf, readLessonSource } from "../../application/lesson/lesson-source.ts";
-import { readNumberRows, substituteNumbers } from "../../application/lesson/numbers.ts";
-import { parametersWithValue } from "../../application/lesson/parameter-value.ts";
-import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
-import { isPicturePath } from "../../application/lesson/picture-paths.ts";
-import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
+import { headSchema } from "../../application/lesson/parsing/directives.ts";
+import type { LessonSource } from "../../application/lesson/parsing/lesson-source.ts";
+import { LessonProblemsError, rangeOf, readLessonSource } from "../../application/lesson/parsing/lesson-source.ts";
+import { readNumberRows, substituteNumbers } from "../../application/lesson/parsing/numbers.ts";
+import type { ParsedLesson } from "../../application/lesson/parsing/parse-lesson.ts";
+import { isPicturePath } from "../../application/lesson/pictures/picture-paths.ts";
+import { parametersWithValue } from "../../application/lesson/progress/parameter-value.ts";
+import { defaultLessonSeed } from "../../application/lesson/progress/simulation.ts";
 import {
 	type LessonDocument,
 	type LessonOutline,

@@ -26,9 +26,9 @@ import {
 } from "../../application/assignment/questions.ts";
 import { type AssignedCase, assignCases } from "../../application/assignment/student.ts";
 import { resolveWork } from "../../application/lesson/editions/resolve-work.ts";
-import { expressionsInLesson } from "../../application/lesson/expressions.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
-import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
+import { defaultLessonSeed } from "../../application/lesson/progress/simulation.ts";
+import { expressionsInLesson } from "../../application/lesson/text/expressions.ts";
 import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
 import { predatesCorrections } from "../../engine/services/corrections.ts";
 import { QuorateError, required } from "../../shared/errors.ts";

@@ -14,9 +14,9 @@ import {
 	renderQuestionAndAnswer,
 } from "../../application/assignment/answers.ts";
 import { type HandIn, type HandInHeader, handInField, handInVersionFor } from "../../application/assignment/hand-in.ts";
-import { expressionsInLesson } from "../../application/lesson/expressions.ts";
-import { compactLog } from "../../application/lesson/lesson-work.ts";
-import { canContinueTo, type RunPoint } from "../../application/lesson/simulation.ts";
+import { compactLog } from "../../application/lesson/progress/lesson-work.ts";
+import { canContinueTo, type RunPoint } from "../../application/lesson/progress/simulation.ts";
+import { expressionsInLesson } from "../../application/lesson/text/expressions.ts";
 import { personField, sessionLimits } from "../../application/session/session.ts";
 import { LessonRun } from "../../engine/lesson/lesson-run.ts";
 import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";

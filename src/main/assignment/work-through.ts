@@ -8,9 +8,7 @@ import type { LoggedLesson } from "../../application/assignment/answers.ts";
 import { describeLevels } from "../../application/assignment/program-verdict.ts";
 import { isGradable, qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
-import { type ActionLog, type LessonAction, languageField, logLimits } from "../../application/lesson/action-log.ts";
 import { optionTexts, stampActions } from "../../application/lesson/editions/layout.ts";
-import { deriveProgress } from "../../application/lesson/engine.ts";
 import {
 	isDesign,
 	labTextOf,
@@ -18,17 +16,24 @@ import {
 	type ProgramBlock,
 	starterCode,
 } from "../../application/lesson/exercise.ts";
-import { expressionsInLesson } from "../../application/lesson/expressions.ts";
-import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
 import { type Lesson, type LessonBlock, lessonLimits } from "../../application/lesson/lesson.ts";
-import { foldLog } from "../../application/lesson/lesson-work.ts";
-import { isRight } from "../../application/lesson/marking.ts";
-import { type BlockProgress, type StepProgress, stepAt } from "../../application/lesson/progress.ts";
+import type { PlanCompiler } from "../../application/lesson/parsing/lab-validator.ts";
+import {
+	type ActionLog,
+	type LessonAction,
+	languageField,
+	logLimits,
+} from "../../application/lesson/progress/action-log.ts";
+import { deriveProgress } from "../../application/lesson/progress/engine.ts";
+import { foldLog } from "../../application/lesson/progress/lesson-work.ts";
+import { isRight } from "../../application/lesson/progress/marking.ts";
+import { type BlockProgress, type StepProgress, stepAt } from "../../application/lesson/progress/progress.ts";
+import { parseSelected } from "../../application/lesson/progress/selection.ts";
+import { fillPlaceholdersAt, type Simulated } from "../../application/lesson/progress/simulation.ts";
+import { scriptToMoves } from "../../application/lesson/progress/tasks.ts";
 import { findKind, isQuestion, kindOf } from "../../application/lesson/questions/question-kinds.ts";
-import { parseSelected } from "../../application/lesson/selection.ts";
-import { fillPlaceholdersAt, type Simulated } from "../../application/lesson/simulation.ts";
-import { scriptToMoves } from "../../application/lesson/tasks.ts";
-import { formatNumberWithUnit, readTypedNumber } from "../../application/lesson/typed-number.ts";
+import { expressionsInLesson } from "../../application/lesson/text/expressions.ts";
+import { formatNumberWithUnit, readTypedNumber } from "../../application/lesson/text/typed-number.ts";
 import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
 import { describeVerdict, testCode } from "../../engine/program-test/program-tests.ts";
 import { parseRule } from "../../shared/command/command-rule.ts";

@@ -5,8 +5,8 @@
 
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
-import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
-import type { SimulationRequest, SimulationResult } from "../../application/lesson/simulation.ts";
+import type { ParsedLesson } from "../../application/lesson/parsing/parse-lesson.ts";
+import type { SimulationRequest, SimulationResult } from "../../application/lesson/progress/simulation.ts";
 import { compareAnswers } from "../../application/marking/similarity/compare-answers.ts";
 import { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
 import { type Finding, walkLesson } from "../../engine/lesson/lesson-walk.ts";

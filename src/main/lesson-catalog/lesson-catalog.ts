@@ -7,17 +7,17 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { LRUCache } from "lru-cache";
 import type { CallReply } from "../../application/contract/calls.ts";
-import type { PlanCompiler, RunSetup } from "../../application/lesson/lab-validator.ts";
 import type { EarlierQuestion, Lesson } from "../../application/lesson/lesson.ts";
 import { toListing } from "../../application/lesson/lesson-listing.ts";
 import { readingOrder } from "../../application/lesson/lesson-order.ts";
+import type { PlanCompiler, RunSetup } from "../../application/lesson/parsing/lab-validator.ts";
 import {
 	type EarlierQuestionLookup,
 	type LessonFile,
 	type ParsedLesson,
 	parseLesson,
-} from "../../application/lesson/parse-lesson.ts";
-import { picturesUsedBy } from "../../application/lesson/pictures.ts";
+} from "../../application/lesson/parsing/parse-lesson.ts";
+import { picturesUsedBy } from "../../application/lesson/pictures/pictures.ts";
 import { isAboutRun, isQuestion, kindOf } from "../../application/lesson/questions/question-kinds.ts";
 import { requireValidTask } from "../../engine/design-test/design-lab.ts";
 import { compile, embeddedLab, type LabText } from "../../engine/run/lab-text.ts";

@@ -2,10 +2,10 @@
 
 import { basename, dirname, join } from "node:path";
 import { stringify } from "yaml";
-import type { LabFiles } from "../../application/lesson/lab-validator.ts";
-import { readLessonSource } from "../../application/lesson/lesson-source.ts";
-import { isPicturePath } from "../../application/lesson/picture-paths.ts";
-import { defaultLessonSeed } from "../../application/lesson/simulation.ts";
+import type { LabFiles } from "../../application/lesson/parsing/lab-validator.ts";
+import { readLessonSource } from "../../application/lesson/parsing/lesson-source.ts";
+import { isPicturePath } from "../../application/lesson/pictures/picture-paths.ts";
+import { defaultLessonSeed } from "../../application/lesson/progress/simulation.ts";
 import { pauseTimeUs, writeExample } from "../../application/lesson-editor/examples.ts";
 import {
 	documentLimits,

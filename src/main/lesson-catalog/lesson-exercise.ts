@@ -12,8 +12,8 @@ import {
 	starterCode,
 } from "../../application/lesson/exercise.ts";
 import type { Lesson, LessonStep } from "../../application/lesson/lesson.ts";
-import { fillPlaceholders } from "../../application/lesson/lesson-text.ts";
-import { stagesOf } from "../../application/lesson/stages.ts";
+import { stagesOf } from "../../application/lesson/progress/stages.ts";
+import { fillPlaceholders } from "../../application/lesson/text/lesson-text.ts";
 import { labWithCode } from "../../engine/program-test/lab-with-code.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import { embeddedLab } from "../../engine/run/lab-text.ts";

@@ -4,10 +4,10 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { earlierQuestionKey } from "../../application/lesson/earlier-question.ts";
 import { type LessonHistory, layout, ownValue } from "../../application/lesson/editions/history.ts";
 import { asTranslationOf, digestTexts } from "../../application/lesson/editions/layout.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
+import { earlierQuestionKey } from "../../application/lesson/progress/earlier-question.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { describeFileProblem } from "../catalog/catalog-folders.ts";
 import { lessonIds, lessonsFolder, readLesson } from "./lesson-catalog.ts";

@@ -4,10 +4,10 @@
  */
 
 import { dirname, join } from "node:path";
-import { alternativeLabName, pathInLanguage, renameProgram } from "../../application/lesson/alternative-lab.ts";
-import { modelNamePattern, solutionNamePattern } from "../../application/lesson/directives.ts";
-import type { LabFiles } from "../../application/lesson/lab-validator.ts";
 import { lessonLimits } from "../../application/lesson/lesson.ts";
+import { alternativeLabName, pathInLanguage, renameProgram } from "../../application/lesson/parsing/alternative-lab.ts";
+import { modelNamePattern, solutionNamePattern } from "../../application/lesson/parsing/directives.ts";
+import type { LabFiles } from "../../application/lesson/parsing/lab-validator.ts";
 import {
 	baseNameOf,
 	describeNamesakes,
@@ -15,14 +15,14 @@ import {
 	isPicturePath,
 	isSameName,
 	pathsOfPicked,
-} from "../../application/lesson/picture-paths.ts";
+} from "../../application/lesson/pictures/picture-paths.ts";
 import {
 	findPicturePaths,
 	type PictureFiles,
 	pictureLimits,
 	sourceLimits,
 	type TakenPictures,
-} from "../../application/lesson/pictures.ts";
+} from "../../application/lesson/pictures/pictures.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { findProgramEntries } from "../../shared/lab/program-references.ts";
 import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts";

@@ -2,7 +2,7 @@
 
 import { isDesign, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { LessonFormat } from "../../application/lesson/lesson-formats.ts";
-import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
+import type { ParsedLesson } from "../../application/lesson/parsing/parse-lesson.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { createPlanCache } from "../lesson-catalog/lesson-catalog.ts";
 import { exportableQuestions, type FilledLesson, fillLesson } from "./filled-lesson.ts";

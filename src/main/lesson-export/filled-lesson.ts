@@ -3,19 +3,24 @@
  * Simulates on the calling thread.
  */
 
-import { isExpression } from "../../application/lesson/expression-syntax.ts";
-import { createFormulaTest } from "../../application/lesson/formula-syntax.ts";
-import type { PlanCompiler } from "../../application/lesson/lab-validator.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../../application/lesson/lesson.ts";
-import { fillPlaceholders, findPlaceholders } from "../../application/lesson/lesson-text.ts";
-import type { ParsedLesson } from "../../application/lesson/parse-lesson.ts";
-import type { BlockProgress } from "../../application/lesson/progress.ts";
+import type { PlanCompiler } from "../../application/lesson/parsing/lab-validator.ts";
+import type { ParsedLesson } from "../../application/lesson/parsing/parse-lesson.ts";
+import type { TeacherNotes } from "../../application/lesson/parsing/teacher-notes.ts";
+import type { BlockProgress } from "../../application/lesson/progress/progress.ts";
+import { asksForHiddenFault } from "../../application/lesson/progress/selection.ts";
+import {
+	defaultLessonSeed,
+	type RunPoint,
+	type Simulated,
+	valuesAt,
+} from "../../application/lesson/progress/simulation.ts";
 import { expectedNumber } from "../../application/lesson/questions/number.ts";
 import { findCorrectSelection } from "../../application/lesson/questions/select.ts";
-import { asksForHiddenFault } from "../../application/lesson/selection.ts";
-import { defaultLessonSeed, type RunPoint, type Simulated, valuesAt } from "../../application/lesson/simulation.ts";
-import type { TeacherNotes } from "../../application/lesson/teacher-notes.ts";
-import { formatNumberWithUnit } from "../../application/lesson/typed-number.ts";
+import { isExpression } from "../../application/lesson/text/expression-syntax.ts";
+import { createFormulaTest } from "../../application/lesson/text/formula-syntax.ts";
+import { fillPlaceholders, findPlaceholders } from "../../application/lesson/text/lesson-text.ts";
+import { formatNumberWithUnit } from "../../application/lesson/text/typed-number.ts";
 import { walkLesson } from "../../engine/lesson/lesson-walk.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { engineContext } from "../run/engine-context.ts";

@@ -7,7 +7,7 @@
 
 import type { Element } from "@xmldom/xmldom";
 import type { BlockOf } from "../../application/lesson/lesson.ts";
-import type { Pictures } from "../../application/lesson/pictures.ts";
+import type { Pictures } from "../../application/lesson/pictures/pictures.ts";
 import { refersToOtherOptions } from "../../application/lesson/shuffle.ts";
 import { type Child, serialiseDocument, serialiseFragment, XmlTree } from "../files/xml.ts";
 import { exportableQuestions, type FilledLesson, plainNumber, type Question } from "./filled-lesson.ts";

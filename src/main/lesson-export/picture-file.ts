@@ -1,6 +1,6 @@
 /** Turns a lesson's picture into a file for a learning management system. */
 import { imageMeta } from "image-meta";
-import { base64Of } from "../../application/lesson/pictures.ts";
+import { base64Of } from "../../application/lesson/pictures/pictures.ts";
 import { hashJson } from "../batch/identity.ts";
 import { serialiseDocument, XmlTree } from "../files/xml.ts";
 

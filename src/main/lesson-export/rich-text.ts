@@ -1,10 +1,10 @@
 /** Converts lesson Markdown to the elements common to HTML and QTI. Raw HTML is escaped. */
 import type { Element, Node } from "@xmldom/xmldom";
 import type { Token, Tokens } from "marked";
-import { type MathElement, toMathMl } from "../../application/lesson/formula.ts";
-import { isExternalAddress, lexMarkdown, type TextToken } from "../../application/lesson/markdown-tokens.ts";
-import { pictureNameOf } from "../../application/lesson/picture-paths.ts";
-import type { PicturesField } from "../../application/lesson/pictures.ts";
+import { pictureNameOf } from "../../application/lesson/pictures/picture-paths.ts";
+import type { PicturesField } from "../../application/lesson/pictures/pictures.ts";
+import { type MathElement, toMathMl } from "../../application/lesson/text/formula.ts";
+import { isExternalAddress, lexMarkdown, type TextToken } from "../../application/lesson/text/markdown-tokens.ts";
 import type { Child, XmlTree } from "../files/xml.ts";
 
 const mathNamespace = "http://www.w3.org/1998/Math/MathML";

@@ -9,9 +9,9 @@ import { type AssignmentKey, editionOf, readKey } from "../../application/assign
 import { withWritten } from "../../application/assignment/correction/stored-part.ts";
 import { reviseKey } from "../../application/assignment/lineage.ts";
 import { findQuestion, isGradable, qualifiedQuestionId } from "../../application/assignment/questions.ts";
-import { isExpression } from "../../application/lesson/expression-syntax.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
-import { parseSelectionCondition } from "../../application/lesson/selection.ts";
+import { parseSelectionCondition } from "../../application/lesson/progress/selection.ts";
+import { isExpression } from "../../application/lesson/text/expression-syntax.ts";
 import { type Correction, correctKey, withDeadline } from "../../application/marking/key-correction.ts";
 import { parseValue } from "../../shared/check/check-grammar.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";

@@ -7,8 +7,8 @@ import { picturesByLesson } from "../../application/assignment/part-pictures.ts"
 import { questionsOf } from "../../application/assignment/questions.ts";
 import { contentIdOf } from "../../application/lesson/editions/layout.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
-import { storedNameOf } from "../../application/lesson/picture-paths.ts";
-import { base64Of, findPicturePaths } from "../../application/lesson/pictures.ts";
+import { storedNameOf } from "../../application/lesson/pictures/picture-paths.ts";
+import { base64Of, findPicturePaths } from "../../application/lesson/pictures/pictures.ts";
 import { lessonFileName } from "../../application/lesson-editor/lesson-document.ts";
 import { z } from "../../shared/encoding/schema.ts";
 import { required, unlessInvalid } from "../../shared/errors.ts";

@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { workerData } from "node:worker_threads";
 import type { CanvasKit } from "canvaskit-wasm";
-import { type Drawing, takePictures } from "../../application/lesson/picture-intake.ts";
+import { type Drawing, takePictures } from "../../application/lesson/pictures/picture-intake.ts";
 import { required } from "../../shared/errors.ts";
 import { builtFile } from "../threads/thread-entry.ts";
 import type { PictureJob } from "./picture-client.ts";

@@ -3,7 +3,7 @@
  * can have too.
  */
 import { join } from "node:path";
-import type { RecoveredRun } from "../../application/lesson/action-log.ts";
+import type { RecoveredRun } from "../../application/lesson/progress/action-log.ts";
 import { sessionId } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { recoverRun } from "../run/recovered-run.ts";

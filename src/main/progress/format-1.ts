@@ -3,8 +3,8 @@
 import { assignmentId } from "../../application/assignment/assignment.ts";
 import { studentSchema } from "../../application/assignment/hand-in.ts";
 import { hexId, lessonKey, people } from "../../application/contract/progress-calls.ts";
-import { type RecoveredRun, votes } from "../../application/lesson/action-log.ts";
 import { lessonLimits } from "../../application/lesson/lesson.ts";
+import { type RecoveredRun, votes } from "../../application/lesson/progress/action-log.ts";
 import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { sha256Hex } from "../files/hash.ts";
 import type { LearnerRecord, LessonLogs } from "./learner-record.ts";

@@ -11,9 +11,9 @@ import {
 	learnerView,
 	progressLimits,
 } from "../../application/contract/progress-calls.ts";
-import { logLimits } from "../../application/lesson/action-log.ts";
 import { hasFailingWork } from "../../application/lesson/exercise.ts";
-import { foldLog } from "../../application/lesson/lesson-work.ts";
+import { logLimits } from "../../application/lesson/progress/action-log.ts";
+import { foldLog } from "../../application/lesson/progress/lesson-work.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Database, Row } from "../database/database.ts";
 import { savedWorkIsSafe } from "../database/transactional-database.ts";

@@ -3,14 +3,14 @@
  * Pure.
  */
 import { hexId } from "../../application/contract/progress-calls.ts";
+import { codeDigest } from "../../application/lesson/exercise.ts";
 import {
 	type ActionLog,
 	isProgramAction,
 	lessonAction,
 	logLimits,
 	programActionGroup,
-} from "../../application/lesson/action-log.ts";
-import { codeDigest } from "../../application/lesson/exercise.ts";
+} from "../../application/lesson/progress/action-log.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 
 /** The range of `Date`. */

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { identityOf } from "../../application/assignment/student.ts";
 import type { LearnerView } from "../../application/contract/progress-calls.ts";
-import { isProgramAction } from "../../application/lesson/action-log.ts";
+import { isProgramAction } from "../../application/lesson/progress/action-log.ts";
 import type { Database } from "../database/database.ts";
 import { allLogs, type LearnerRecord, type LessonLogs } from "./learner-record.ts";
 import {

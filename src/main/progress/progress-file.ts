@@ -1,7 +1,12 @@
 /** Reads and writes the file that moves a learner to another computer. See docs/reference/progress-format.md. */
 import { progressLimits } from "../../application/contract/progress-calls.ts";
-import { type ActionLog, isProgramAction, logLimits, namesLanguage } from "../../application/lesson/action-log.ts";
 import { isStamped } from "../../application/lesson/editions/layout.ts";
+import {
+	type ActionLog,
+	isProgramAction,
+	logLimits,
+	namesLanguage,
+} from "../../application/lesson/progress/action-log.ts";
 import { exceededJsonLimit } from "../../shared/encoding/json-limits.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";

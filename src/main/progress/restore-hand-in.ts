@@ -6,8 +6,8 @@
 import type { HandInHeader } from "../../application/assignment/hand-in.ts";
 import { identityOf } from "../../application/assignment/student.ts";
 import { type LearnerView, normaliseNames } from "../../application/contract/progress-calls.ts";
-import type { ActionLog, LessonAction } from "../../application/lesson/action-log.ts";
-import { compactLog, isEmptyInput } from "../../application/lesson/lesson-work.ts";
+import type { ActionLog, LessonAction } from "../../application/lesson/progress/action-log.ts";
+import { compactLog, isEmptyInput } from "../../application/lesson/progress/lesson-work.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import type { Database } from "../database/database.ts";
 import { shortHash } from "./format-1.ts";

@@ -1,7 +1,7 @@
 /** The picture intake for files that are picked or dropped, with the browser's canvas as its codec. */
-import { type PictureCodec, takePictures } from "../../application/lesson/picture-intake.ts";
-import { isPicturePath } from "../../application/lesson/picture-paths.ts";
-import { isHeicName, type PictureFiles, sourceLimits } from "../../application/lesson/pictures.ts";
+import { type PictureCodec, takePictures } from "../../application/lesson/pictures/picture-intake.ts";
+import { isPicturePath } from "../../application/lesson/pictures/picture-paths.ts";
+import { isHeicName, type PictureFiles, sourceLimits } from "../../application/lesson/pictures/pictures.ts";
 import { QuorateError, required } from "../../shared/errors.ts";
 
 const canvasCodec: PictureCodec = async (bytes, { width, height, matrix, quality }) => {

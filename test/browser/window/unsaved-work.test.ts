@@ -2,7 +2,7 @@
 
 import { afterAll, beforeEach, expect, test } from "vitest";
 import { type ProgramBlock, programBlocksOf } from "../../../src/application/lesson/exercise.ts";
-import type { BlockProgress } from "../../../src/application/lesson/progress.ts";
+import type { BlockProgress } from "../../../src/application/lesson/progress/progress.ts";
 import type { EditorController } from "../../../src/renderer/features/lab-editor/state/editor-controller.ts";
 import { openEditor } from "../../../src/renderer/features/lab-editor/state/open-editor.ts";
 import type { LabSource } from "../../../src/renderer/shell/editor-route.ts";

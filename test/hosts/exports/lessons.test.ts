@@ -9,7 +9,7 @@ import { strFromU8, unzipSync } from "fflate";
 import { HtmlValidate } from "html-validate";
 import { afterAll, describe, expect, test } from "vitest";
 import type { LessonFormat } from "../../../src/application/lesson/lesson-formats.ts";
-import { type ParsedLesson, parseLesson } from "../../../src/application/lesson/parse-lesson.ts";
+import { type ParsedLesson, parseLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
 import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
 import { TempFolder } from "../../support/temp-folder.ts";

@@ -3,7 +3,7 @@
  * replayed.
  */
 import { afterAll, expect, test } from "vitest";
-import { parseSelectionCondition } from "../../../src/application/lesson/selection.ts";
+import { parseSelectionCondition } from "../../../src/application/lesson/progress/selection.ts";
 import { ValueFold } from "../../../src/core/checks/value-fold.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";

@@ -5,9 +5,9 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { containerSchemas, headSchema, leafSchemas } from "../../../src/application/lesson/directives.ts";
 import type { LessonStep } from "../../../src/application/lesson/lesson.ts";
-import { parseLesson } from "../../../src/application/lesson/parse-lesson.ts";
+import { containerSchemas, headSchema, leafSchemas } from "../../../src/application/lesson/parsing/directives.ts";
+import { parseLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { createPlanCache, listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from "vitest";
 import { readCaptions } from "../../../src/application/drawing/run-captions.ts";
-import { matchesEvent, parseSelectionCondition } from "../../../src/application/lesson/selection.ts";
-import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
+import { matchesEvent, parseSelectionCondition } from "../../../src/application/lesson/progress/selection.ts";
+import type { RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { captionWiped } from "../../../src/os/files/view/lesson.ts";

@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { courseJson } from "../../../src/application/course/course.ts";
-import { base64Of, pictureLimits } from "../../../src/application/lesson/pictures.ts";
+import { base64Of, pictureLimits } from "../../../src/application/lesson/pictures/pictures.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { updateLesson } from "../../../src/main/lab-service/editor/lesson-files.ts";
 import { readLesson, readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { type Assignment, readAssignment } from "../../../src/application/assignment/assignment.ts";
-import type { LessonAction } from "../../../src/application/lesson/action-log.ts";
+import type { LessonAction } from "../../../src/application/lesson/progress/action-log.ts";
 import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
 import { listAssignments } from "../../../src/renderer/features/assignments/state/assignment-list.ts";
 import { findSolverLock } from "../../../src/renderer/features/assignments/state/assignment-locks.ts";

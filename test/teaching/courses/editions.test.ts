@@ -10,10 +10,10 @@ import {
 	courseVersionFor,
 	readCourse,
 } from "../../../src/application/course/course.ts";
-import type { ActionLog } from "../../../src/application/lesson/action-log.ts";
 import { namedBlocks, optionTexts, stampActions } from "../../../src/application/lesson/editions/layout.ts";
 import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
+import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
 import { findCourseLesson, installedCoursePath } from "../../../src/main/catalog/course-catalog.ts";
 import { scormPackage } from "../../../src/main/course/scorm-package.ts";
 import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";

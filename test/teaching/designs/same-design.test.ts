@@ -1,9 +1,9 @@
 /** An edit that cannot change a run keeps the design's test. */
 
 import { expect, test } from "vitest";
-import type { ActionLog } from "../../../src/application/lesson/action-log.ts";
 import { codeStatus, isTestCurrent, programBlocksOf, testDigest } from "../../../src/application/lesson/exercise.ts";
-import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
+import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
+import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
 import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { listVersions } from "../../../src/renderer/features/lessons/state/exercise-source.ts";
 import { isSameDesign } from "../../../src/shared/design/same-design.ts";

@@ -1,6 +1,6 @@
 /** The lecture note and the experiment in a lesson's head, and on the teacher's page. */
 import { expect, test } from "vitest";
-import type { ParsedLesson } from "../../../src/application/lesson/parse-lesson.ts";
+import type { ParsedLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
 import { createPlanCache, parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { fillLesson } from "../../../src/main/lesson-export/filled-lesson.ts";
 import { teacherDocument } from "../../../src/main/lesson-export/teacher-page.ts";

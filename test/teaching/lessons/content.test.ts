@@ -6,10 +6,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { questionsOf } from "../../../src/application/assignment/questions.ts";
-import { blockTexts } from "../../../src/application/lesson/expressions.ts";
 import type { BlockOf, Lesson, LessonBlock } from "../../../src/application/lesson/lesson.ts";
+import { defaultLessonSeed } from "../../../src/application/lesson/progress/simulation.ts";
 import { shuffledOptions } from "../../../src/application/lesson/shuffle.ts";
-import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
+import { blockTexts } from "../../../src/application/lesson/text/expressions.ts";
 import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { shuffleSalt } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { Terms } from "../../../src/renderer/features/lessons/terms.ts";

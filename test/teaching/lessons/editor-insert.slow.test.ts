@@ -1,8 +1,8 @@
 /** Wherever the cursor is, Insert adds something that is displayed, and leaves the rest of the lesson as it was. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { allTokensOf } from "../../../src/application/lesson/markdown-tokens.ts";
-import { textsIn } from "../../../src/application/lesson/pictures.ts";
+import { textsIn } from "../../../src/application/lesson/pictures/pictures.ts";
+import { allTokensOf } from "../../../src/application/lesson/text/markdown-tokens.ts";
 import { exampleKinds } from "../../../src/application/lesson-editor/examples.ts";
 import type { LessonDocument } from "../../../src/application/lesson-editor/lesson-document.ts";
 import { lessonEditorTasks as tasks } from "../../../src/main/assignment/lesson-editor-tasks.ts";

@@ -1,7 +1,7 @@
 /** Tests reading and exporting a lesson with a `program` block. */
 import { afterAll, expect, test } from "vitest";
 import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
-import { fillPlaceholders } from "../../../src/application/lesson/lesson-text.ts";
+import { fillPlaceholders } from "../../../src/application/lesson/text/lesson-text.ts";
 import { loadAssignedLessons } from "../../../src/main/lab-service/marking/assignments.ts";
 import { listLessons, parseWithLabs, readNamedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { readExercise } from "../../../src/main/lesson-catalog/lesson-exercise.ts";

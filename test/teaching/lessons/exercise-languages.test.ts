@@ -1,6 +1,5 @@
 /** Exercises in JavaScript and Python: the lesson's syntax, the student's choice, and the assignment. Runs no program. */
 import { afterAll, describe, expect, test } from "vitest";
-import { type ActionLog, actionLog, type LessonAction } from "../../../src/application/lesson/action-log.ts";
 import {
 	answeredProgram,
 	chosenLanguage,
@@ -13,7 +12,8 @@ import {
 	starterCode,
 	testDigest,
 } from "../../../src/application/lesson/exercise.ts";
-import { compactLog, foldLog } from "../../../src/application/lesson/lesson-work.ts";
+import { type ActionLog, actionLog, type LessonAction } from "../../../src/application/lesson/progress/action-log.ts";
+import { compactLog, foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
 import { withDeadline } from "../../../src/application/marking/key-correction.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { loadAssignedLessons } from "../../../src/main/lab-service/marking/assignments.ts";

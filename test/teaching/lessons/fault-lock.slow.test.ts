@@ -1,7 +1,7 @@
 /** When a run with a hidden fault may be opened or exported, with the window's controllers and a real lab service. */
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { LessonAction } from "../../../src/application/lesson/action-log.ts";
 import { hiddenFaultLabIds } from "../../../src/application/lesson/fault-questions.ts";
+import type { LessonAction } from "../../../src/application/lesson/progress/action-log.ts";
 import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
 import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { findFaultLock } from "../../../src/renderer/app/fault-lock.ts";

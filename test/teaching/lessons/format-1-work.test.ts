@@ -5,10 +5,10 @@
 
 import { expect, test } from "vitest";
 import { withoutAnswers } from "../../../src/application/assignment/questions.ts";
-import type { ActionLog, ActionOf } from "../../../src/application/lesson/action-log.ts";
-import { deriveProgress } from "../../../src/application/lesson/engine.ts";
-import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
-import type { BlockProgress } from "../../../src/application/lesson/progress.ts";
+import type { ActionLog, ActionOf } from "../../../src/application/lesson/progress/action-log.ts";
+import { deriveProgress } from "../../../src/application/lesson/progress/engine.ts";
+import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
+import type { BlockProgress } from "../../../src/application/lesson/progress/progress.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { createPlanCache, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";

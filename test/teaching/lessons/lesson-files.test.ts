@@ -1,7 +1,7 @@
 /** Tests reading lesson files as teachers write them: with typos, with trailing spaces, or with a custom lab file. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { parseLesson } from "../../../src/application/lesson/parse-lesson.ts";
+import { parseLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";

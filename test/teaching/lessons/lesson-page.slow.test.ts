@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
 import { handInField } from "../../../src/application/assignment/hand-in.ts";
-import { waitsMax } from "../../../src/application/lesson/tasks.ts";
+import { waitsMax } from "../../../src/application/lesson/progress/tasks.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { findFaultLock } from "../../../src/renderer/app/fault-lock.ts";
 import { canIssueCommands, isPlaybackLocked } from "../../../src/renderer/features/lessons/state/lesson-state.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import type { ActionLog } from "../../../src/application/lesson/action-log.ts";
+import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
 import { flushJournals } from "../../../src/renderer/features/lessons/state/action-journal.ts";
 import { LessonController } from "../../../src/renderer/features/lessons/state/lesson-controller.ts";
 import {

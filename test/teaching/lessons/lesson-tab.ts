@@ -3,10 +3,14 @@
 import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
 import type { MarkedHandIn } from "../../../src/application/assignment/marked-hand-in.ts";
 import { assignCases } from "../../../src/application/assignment/student.ts";
-import type { AnswerInput } from "../../../src/application/lesson/action-log.ts";
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
-import { type BlockProgress, findOpenBlock, type LessonCase } from "../../../src/application/lesson/progress.ts";
-import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
+import type { AnswerInput } from "../../../src/application/lesson/progress/action-log.ts";
+import {
+	type BlockProgress,
+	findOpenBlock,
+	type LessonCase,
+} from "../../../src/application/lesson/progress/progress.ts";
+import { defaultLessonSeed } from "../../../src/application/lesson/progress/simulation.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
 import { createPlanCache, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";

@@ -3,7 +3,7 @@
 import { afterAll, expect, test } from "vitest";
 import { programBlocksOf } from "../../../src/application/lesson/exercise.ts";
 import type { Level } from "../../../src/application/lesson/level.ts";
-import type { ParsedLesson } from "../../../src/application/lesson/parse-lesson.ts";
+import type { ParsedLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
 import { checkExercises } from "../../../src/engine/program-test/program-tests.ts";
 import { parseWithLabs, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";

@@ -1,8 +1,8 @@
 /** The built-in lessons, exercises and design tasks are in one order, in which nothing is needed before it is taught. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { blockTexts } from "../../../src/application/lesson/expressions.ts";
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
+import { blockTexts } from "../../../src/application/lesson/text/expressions.ts";
 import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { readCachedLesson } from "../../support/cached-lessons.ts";

@@ -2,13 +2,13 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { actionLog } from "../../../src/application/lesson/action-log.ts";
 import { blockKeys } from "../../../src/application/lesson/editions/layout.ts";
 import { resolveWork } from "../../../src/application/lesson/editions/resolve-work.ts";
-import { deriveProgress } from "../../../src/application/lesson/engine.ts";
-import { expressionsInLesson } from "../../../src/application/lesson/expressions.ts";
-import { type LessonProgress, stepAt } from "../../../src/application/lesson/progress.ts";
-import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
+import { actionLog } from "../../../src/application/lesson/progress/action-log.ts";
+import { deriveProgress } from "../../../src/application/lesson/progress/engine.ts";
+import { type LessonProgress, stepAt } from "../../../src/application/lesson/progress/progress.ts";
+import { defaultLessonSeed } from "../../../src/application/lesson/progress/simulation.ts";
+import { expressionsInLesson } from "../../../src/application/lesson/text/expressions.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { readLessonWithHistory } from "../../../src/main/lesson-catalog/lesson-history.ts";

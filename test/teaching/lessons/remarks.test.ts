@@ -1,7 +1,7 @@
 /** Remarks and hints that depend on the student's attempt: on the page, in the check of a lesson, and in assignments. */
 
 import { describe, expect, test } from "vitest";
-import { matchesNumber } from "../../../src/application/lesson/remarks.ts";
+import { matchesNumber } from "../../../src/application/lesson/progress/remarks.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { createPlanCache, parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Operation } from "../../../src/application/lesson/consistency/history-block.ts";
 import { findStrongestModel } from "../../../src/application/lesson/consistency/orders.ts";
-import { defaultLessonSeed, type RunPoint } from "../../../src/application/lesson/simulation.ts";
+import { defaultLessonSeed, type RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import {

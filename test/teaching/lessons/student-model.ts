@@ -8,13 +8,13 @@ import fc from "fast-check";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
 import { questionsOf } from "../../../src/application/assignment/questions.ts";
-import type { AnswerInput } from "../../../src/application/lesson/action-log.ts";
 import { findValidOrder, orderedOperations } from "../../../src/application/lesson/consistency/orders.ts";
 import type { Lesson, LessonBlock } from "../../../src/application/lesson/lesson.ts";
-import { isRight } from "../../../src/application/lesson/marking.ts";
-import { type BlockProgress, isRunBlock, isTaskBlock } from "../../../src/application/lesson/progress.ts";
+import type { AnswerInput } from "../../../src/application/lesson/progress/action-log.ts";
+import { isRight } from "../../../src/application/lesson/progress/marking.ts";
+import { type BlockProgress, isRunBlock, isTaskBlock } from "../../../src/application/lesson/progress/progress.ts";
+import { defaultLessonSeed, isSameState } from "../../../src/application/lesson/progress/simulation.ts";
 import { stableHash } from "../../../src/application/lesson/shuffle.ts";
-import { defaultLessonSeed, isSameState } from "../../../src/application/lesson/simulation.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import {
 	createPlanCache,

@@ -3,13 +3,13 @@
  * buttons produce.
  */
 
-import type { LessonAction } from "../../../src/application/lesson/action-log.ts";
-import { deriveProgress } from "../../../src/application/lesson/engine.ts";
-import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
-import type { ParsedLesson } from "../../../src/application/lesson/parse-lesson.ts";
-import { type BlockProgress, type StepProgress, stepAt } from "../../../src/application/lesson/progress.ts";
-import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
-import { buildCommandActions } from "../../../src/application/lesson/student-actions.ts";
+import type { ParsedLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
+import type { LessonAction } from "../../../src/application/lesson/progress/action-log.ts";
+import { deriveProgress } from "../../../src/application/lesson/progress/engine.ts";
+import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
+import { type BlockProgress, type StepProgress, stepAt } from "../../../src/application/lesson/progress/progress.ts";
+import { defaultLessonSeed } from "../../../src/application/lesson/progress/simulation.ts";
+import { buildCommandActions } from "../../../src/application/lesson/progress/student-actions.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { checkedExpressions, checkStep } from "../../../src/engine/lesson/lesson-walk.ts";
 import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";

@@ -3,11 +3,11 @@
  * reached, so it is independent of the rules that report dead ends.
  */
 
-import { conditionParts } from "../../../src/application/lesson/expression-syntax.ts";
 import type { BlockOf } from "../../../src/application/lesson/lesson.ts";
-import type { Move } from "../../../src/application/lesson/lesson-work.ts";
-import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
-import { replayTask, scriptToMoves, type TaskAttempt } from "../../../src/application/lesson/tasks.ts";
+import type { Move } from "../../../src/application/lesson/progress/lesson-work.ts";
+import type { RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
+import { replayTask, scriptToMoves, type TaskAttempt } from "../../../src/application/lesson/progress/tasks.ts";
+import { conditionParts } from "../../../src/application/lesson/text/expression-syntax.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";

@@ -1,11 +1,11 @@
 /** The lesson check tests each `try` block across its range, and the built-in lessons' advice agrees with the results. */
 
 import { expect, test } from "vitest";
-import { expressionsInLesson } from "../../../src/application/lesson/expressions.ts";
 import type { BlockOf, Lesson } from "../../../src/application/lesson/lesson.ts";
-import type { ParsedLesson } from "../../../src/application/lesson/parse-lesson.ts";
-import { responsesToTrial } from "../../../src/application/lesson/remarks.ts";
-import { tryValue } from "../../../src/application/lesson/tasks.ts";
+import type { ParsedLesson } from "../../../src/application/lesson/parsing/parse-lesson.ts";
+import { responsesToTrial } from "../../../src/application/lesson/progress/remarks.ts";
+import { tryValue } from "../../../src/application/lesson/progress/tasks.ts";
+import { expressionsInLesson } from "../../../src/application/lesson/text/expressions.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { surveyTries } from "../../../src/engine/lesson/try-survey.ts";
 import { valuesToTry } from "../../../src/engine/lesson/try-values.ts";

@@ -1,7 +1,7 @@
 /** The timestamps and the answers about vector clocks, against happened-before as the raw messages define it. */
 import { describe, expect, test } from "vitest";
 import { namedBlocks } from "../../../src/application/lesson/editions/layout.ts";
-import { defaultLessonSeed, type RunPoint } from "../../../src/application/lesson/simulation.ts";
+import { defaultLessonSeed, type RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";

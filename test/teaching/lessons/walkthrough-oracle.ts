@@ -1,7 +1,7 @@
 /** Compares the moments of a walkthrough with the raw event log of its run, without the code that found them. */
 
 import { expect } from "vitest";
-import type { RunPoint } from "../../../src/application/lesson/simulation.ts";
+import type { RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
 import type {
 	FoundWalkthrough,
 	Mark,

@@ -2,9 +2,9 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { deriveProgress } from "../../../src/application/lesson/engine.ts";
-import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
-import type { BlockProgress } from "../../../src/application/lesson/progress.ts";
+import { deriveProgress } from "../../../src/application/lesson/progress/engine.ts";
+import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
+import type { BlockProgress } from "../../../src/application/lesson/progress/progress.ts";
 import { type ResolvedWalkthrough, resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
 import { parseSelector } from "../../../src/application/lesson/walkthrough/selector.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";

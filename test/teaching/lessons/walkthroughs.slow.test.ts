@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { type Box, boxAround, overlapArea } from "../../../src/application/drawing/boxes.ts";
 import { placedShelves } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
 import { layOutWalkthrough } from "../../../src/application/drawing/topology/walkthrough-layout.ts";
-import { defaultLessonSeed } from "../../../src/application/lesson/simulation.ts";
+import { defaultLessonSeed } from "../../../src/application/lesson/progress/simulation.ts";
 import { resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { createPlanCache, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";

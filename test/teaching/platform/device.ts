@@ -1,7 +1,7 @@
 /** A student's browser on a learning platform: the window's controllers on a real progress database, without threads. */
 import { type CallName, calls } from "../../../src/application/contract/calls.ts";
 import type { LabClient } from "../../../src/application/contract/client.ts";
-import type { ActionLog } from "../../../src/application/lesson/action-log.ts";
+import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
 import { launch, type ScormApi } from "../../../src/application/platform/scorm.ts";
 import { Learners } from "../../../src/renderer/features/learners/state/learner.ts";
 import { type PlatformState, PlatformSync } from "../../../src/renderer/features/platform/state/platform-sync.ts";

@@ -1,8 +1,8 @@
 /** Tests how the code of programs is compacted in a log, and carried by a progress file. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type LessonAction, logLimits } from "../../../src/application/lesson/action-log.ts";
 import { codeDigest } from "../../../src/application/lesson/exercise.ts";
+import { type LessonAction, logLimits } from "../../../src/application/lesson/progress/action-log.ts";
 import { appendActions, type LogEntry, mergeEntries } from "../../../src/main/progress/log-entries.ts";
 import { listVersions } from "../../../src/renderer/features/lessons/state/exercise-source.ts";
 import { Computer, computerWithAda } from "./fixtures.ts";

@@ -1,8 +1,8 @@
 /** A finished exercise is not listed as done while its code fails the test. */
 import { expect, test } from "vitest";
-import type { ActionLog } from "../../../src/application/lesson/action-log.ts";
 import { codeDigest } from "../../../src/application/lesson/exercise.ts";
-import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
+import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
+import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
 import { computerWithAda } from "./fixtures.ts";
 
 const block = "counter";

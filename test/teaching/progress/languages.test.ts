@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect, test } from "vitest";
-import type { ActionLog } from "../../../src/application/lesson/action-log.ts";
-import { foldLog } from "../../../src/application/lesson/lesson-work.ts";
+import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
+import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
 import { CodeCopies } from "../../../src/main/lab-service/progress/code-copies.ts";
 import { Computer, computerWithAda, newWriter } from "./fixtures.ts";
 

@@ -1,8 +1,8 @@
 /** Decides for each answer of a hand-in which version of its question marks it. Pure. */
 import { required } from "../../../shared/errors.ts";
-import type { ActionLog } from "../../lesson/action-log.ts";
 import type { Lesson } from "../../lesson/lesson.ts";
-import { isEmptyInput } from "../../lesson/lesson-work.ts";
+import type { ActionLog } from "../../lesson/progress/action-log.ts";
+import { isEmptyInput } from "../../lesson/progress/lesson-work.ts";
 import { type AnswerDecision, answerDecisions } from "../assignment.ts";
 import type { QuestionMark } from "../points.ts";
 import { mapQuestions } from "../questions.ts";

@@ -4,7 +4,7 @@ import { required } from "../../../shared/errors.ts";
 import { ownValue } from "../../lesson/editions/history.ts";
 import { findRewordedOptions } from "../../lesson/editions/next-edition.ts";
 import type { Lesson } from "../../lesson/lesson.ts";
-import { plainLine } from "../../lesson/lesson-text.ts";
+import { plainLine } from "../../lesson/text/lesson-text.ts";
 import { type AssignmentChange, type AssignmentKey, editionOf, type KeyPart } from "../assignment.ts";
 import { shuffleOptions } from "../option-order.ts";
 import { picturesOfCases, withoutPictures } from "../part-pictures.ts";

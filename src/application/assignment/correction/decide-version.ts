@@ -1,7 +1,7 @@
 /** Records in a key the teacher's decision about a version of a question. Pure. */
 import { required } from "../../../shared/errors.ts";
 import { ownValue } from "../../lesson/editions/history.ts";
-import { plainLine } from "../../lesson/lesson-text.ts";
+import { plainLine } from "../../lesson/text/lesson-text.ts";
 import { type AnswerDecision, type AssignmentKey, editionOf, type KeyPart } from "../assignment.ts";
 import { nextEdition } from "../lineage.ts";
 import { findQuestion } from "../questions.ts";

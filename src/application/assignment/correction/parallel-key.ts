@@ -6,7 +6,7 @@
 import { pluralise } from "../../../shared/plural.ts";
 import { contentIdOf } from "../../lesson/editions/layout.ts";
 import type { Lesson } from "../../lesson/lesson.ts";
-import { plainLine } from "../../lesson/lesson-text.ts";
+import { plainLine } from "../../lesson/text/lesson-text.ts";
 import { type AssignmentKey, editionOf, type KeyPart } from "../assignment.ts";
 import { formatDeadline } from "../deadline.ts";
 import { editionIdIn, lastSharedEdition, reviseKey } from "../lineage.ts";

@@ -4,7 +4,7 @@ import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { optionTexts } from "../../lesson/editions/layout.ts";
 import { compareOptions, type Rewording } from "../../lesson/editions/next-edition.ts";
 import type { Lesson } from "../../lesson/lesson.ts";
-import { picturesUsedBy } from "../../lesson/pictures.ts";
+import { picturesUsedBy } from "../../lesson/pictures/pictures.ts";
 import { quote } from "../../lesson/questions/key-text.ts";
 import { findKind, isAboutRun, isQuestion, keyAnswerOf } from "../../lesson/questions/question-kinds.ts";
 import type { AssignmentChange } from "../assignment.ts";

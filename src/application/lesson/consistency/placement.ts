@@ -4,7 +4,7 @@
  * that word, so an answer sheet needs no moments. Pure.
  */
 import { required } from "../../../shared/errors.ts";
-import type { AnswerInput } from "../action-log.ts";
+import type { AnswerInput } from "../progress/action-log.ts";
 import { describeOperation, formatOperation, type HistoryProblem, historyLimits } from "./history-block.ts";
 import { findMistake, findValidOrder, isCompleteOrder, type Order, operationAt, orderedOperations } from "./orders.ts";
 

@@ -1,11 +1,11 @@
 /** Computes the layout of a lesson, and stamps actions with the digests of what their positions refer to. Pure. */
 
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
-import type { ActionLog, LessonAction } from "../action-log.ts";
-import { earlierQuestionKey } from "../earlier-question.ts";
 import { codeDigest } from "../exercise.ts";
 import type { Lesson, LessonBlock } from "../lesson.ts";
-import type { LessonCase } from "../progress.ts";
+import type { ActionLog, LessonAction } from "../progress/action-log.ts";
+import { earlierQuestionKey } from "../progress/earlier-question.ts";
+import type { LessonCase } from "../progress/progress.ts";
 import { isQuestion, kindOf } from "../questions/question-kinds.ts";
 import { type Layout, type LessonHistory, ownValue, type StepStamp } from "./history.ts";
 

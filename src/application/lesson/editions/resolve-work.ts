@@ -3,10 +3,11 @@
  * lesson engine knows nothing of editions. The log itself never changes, and the result does not depend on which
  * editions the student has opened. Pure.
  */
-import type { ActionLog, ActionOf, AnswerInput, LessonAction } from "../action-log.ts";
-import { earlierStepIndex } from "../earlier-question.ts";
+
 import type { Lesson } from "../lesson.ts";
-import { foldLog, isEmptyInput, type LessonWork } from "../lesson-work.ts";
+import type { ActionLog, ActionOf, AnswerInput, LessonAction } from "../progress/action-log.ts";
+import { earlierStepIndex } from "../progress/earlier-question.ts";
+import { foldLog, isEmptyInput, type LessonWork } from "../progress/lesson-work.ts";
 import { format1Order } from "../shuffle.ts";
 import { requiredStepCount } from "../step-count.ts";
 import { type Layout, type LessonHistory, ownValue, type PlaceStamp, type StepStamp } from "./history.ts";

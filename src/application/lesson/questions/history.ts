@@ -1,7 +1,5 @@
 /** A question about a history of reads and writes, which the student orders as a consistency model allows. Pure. */
 
-import type { ContainerParts } from "../blocks/container-parts.ts";
-import type { DirectiveReader } from "../blocks/directive-reader.ts";
 import {
 	clientsOf,
 	findOperationProblem,
@@ -20,6 +18,8 @@ import {
 	noOrderWord,
 } from "../consistency/placement.ts";
 import type { BlockOf } from "../lesson.ts";
+import type { ContainerParts } from "../parsing/blocks/container-parts.ts";
+import type { DirectiveReader } from "../parsing/blocks/directive-reader.ts";
 import type { QuestionKind } from "./question-kind.ts";
 
 const syntaxProblem =

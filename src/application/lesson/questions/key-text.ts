@@ -1,6 +1,6 @@
 /** Reads and writes the right answers of a key as the teacher sees them. Pure. */
 import { QuorateError } from "../../../shared/errors.ts";
-import { plainLine } from "../lesson-text.ts";
+import { plainLine } from "../text/lesson-text.ts";
 
 export const quote = (markdown: string): string => `“${plainLine(markdown, 100)}”`;
 

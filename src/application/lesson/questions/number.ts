@@ -1,17 +1,18 @@
 /** A question whose answer is a number: a constant, or the value of an expression in the student's run. Pure. */
-import type { AnswerInput } from "../action-log.ts";
-import { isExpression } from "../expression-syntax.ts";
+
 import type { BlockOf } from "../lesson.ts";
-import type { Verdict } from "../marking.ts";
-import { asksForHiddenFault } from "../selection.ts";
-import { type RunPoint, type Simulated, valuesAt } from "../simulation.ts";
+import type { AnswerInput } from "../progress/action-log.ts";
+import type { Verdict } from "../progress/marking.ts";
+import { asksForHiddenFault } from "../progress/selection.ts";
+import { type RunPoint, type Simulated, valuesAt } from "../progress/simulation.ts";
+import { isExpression } from "../text/expression-syntax.ts";
 import {
 	ambiguityProblem,
 	formatNumberWithUnit,
 	noAnswerProblem,
 	readPrintedNumber,
 	readTypedNumber,
-} from "../typed-number.ts";
+} from "../text/typed-number.ts";
 import { mergeField, normaliseDecimalComma } from "./key-text.ts";
 import type { QuestionKind } from "./question-kind.ts";
 

@@ -3,10 +3,11 @@
  * answer and key read as text. Its component is in the window's `question-views.ts`. Tasks and programs are no
  * questions in this sense, because their runs judge them. See docs/development/add-a-question-kind.md. Pure.
  */
-import type { AnswerInput } from "../action-log.ts";
-import type { DirectiveReader } from "../blocks/directive-reader.ts";
-import type { Verdict } from "../marking.ts";
-import type { RunPoint, Simulated } from "../simulation.ts";
+
+import type { DirectiveReader } from "../parsing/blocks/directive-reader.ts";
+import type { AnswerInput } from "../progress/action-log.ts";
+import type { Verdict } from "../progress/marking.ts";
+import type { RunPoint, Simulated } from "../progress/simulation.ts";
 
 /** Records a condition that the run must satisfy at this offset of the file. `quorate lessons` verifies it. */
 export type ClaimSink = (condition: string, at: number) => void;

@@ -1,8 +1,8 @@
 /** A question that the student answers by selecting a node, a link or an event in the drawing. Pure. */
 import type { BlockOf } from "../lesson.ts";
-import { asksForHiddenFault } from "../selection.ts";
-import type { RunPoint, Simulated } from "../simulation.ts";
-import { noAnswerProblem } from "../typed-number.ts";
+import { asksForHiddenFault } from "../progress/selection.ts";
+import type { RunPoint, Simulated } from "../progress/simulation.ts";
+import { noAnswerProblem } from "../text/typed-number.ts";
 import type { QuestionKind } from "./question-kind.ts";
 
 /**

@@ -1,7 +1,8 @@
 /** Asks the simulator for the moments of a walkthrough, and completes its sentences. Pure. */
-import { createCodeTest, escapeMarkdown } from "../lesson-text.ts";
-import type { BlockProgress } from "../progress.ts";
-import { fillPlaceholdersAt, type RunPoint, type Simulated } from "../simulation.ts";
+
+import type { BlockProgress } from "../progress/progress.ts";
+import { fillPlaceholdersAt, type RunPoint, type Simulated } from "../progress/simulation.ts";
+import { createCodeTest, escapeMarkdown } from "../text/lesson-text.ts";
 import { type FoundWalkthrough, namePattern, type WalkthroughQuestion } from "./walkthrough.ts";
 
 export interface ResolvedWalkthrough extends FoundWalkthrough {

@@ -5,9 +5,9 @@
 import { languageOf } from "../../../shared/program/language.ts";
 import type { AssignmentKey } from "../../assignment/assignment.ts";
 import { qualifiedQuestionId, questionsOf } from "../../assignment/questions.ts";
-import { storedLanguage } from "../../lesson/action-log.ts";
 import { isDesign, languageBlocks, starterCode } from "../../lesson/exercise.ts";
 import type { BlockOf, Lesson } from "../../lesson/lesson.ts";
+import { storedLanguage } from "../../lesson/progress/action-log.ts";
 import type { Attempt, Mark } from "../attempts.ts";
 import { type ClassResults, studentLabel } from "../class-results.ts";
 import type { ComparedAnswer, ComparedQuestion } from "./compare-answers.ts";

@@ -1,7 +1,7 @@
 /** `quorate lessons --format`: exports teacher pages or LMS question banks to a file or standard output. */
 
 import { lessonFormatInfo, lessonFormats } from "../../../application/lesson/lesson-formats.ts";
-import { formatWarnings, type ParsedLesson } from "../../../application/lesson/parse-lesson.ts";
+import { formatWarnings, type ParsedLesson } from "../../../application/lesson/parsing/parse-lesson.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { requireFileType } from "../../files/file-type.ts";
 import { writeOutputFile } from "../../files/output-file.ts";

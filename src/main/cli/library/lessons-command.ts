@@ -2,8 +2,8 @@
 
 import { isDesign, languageBlocks, programBlocksOf } from "../../../application/lesson/exercise.ts";
 import { lessonFormatInfo, lessonFormats } from "../../../application/lesson/lesson-formats.ts";
-import { formatWarnings } from "../../../application/lesson/parse-lesson.ts";
-import { defaultLessonSeed } from "../../../application/lesson/simulation.ts";
+import { formatWarnings } from "../../../application/lesson/parsing/parse-lesson.ts";
+import { defaultLessonSeed } from "../../../application/lesson/progress/simulation.ts";
 import { requiredStepCount } from "../../../application/lesson/step-count.ts";
 import { type Finding, walkLesson } from "../../../engine/lesson/lesson-walk.ts";
 import { surveyTries } from "../../../engine/lesson/try-survey.ts";

@@ -1,6 +1,6 @@
 /** Call handlers for creating, handing in and marking assignments. */
 import type { CallName, CallReply, CallRequest } from "../../../application/contract/calls.ts";
-import { foldLog } from "../../../application/lesson/lesson-work.ts";
+import { foldLog } from "../../../application/lesson/progress/lesson-work.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { WorkPool } from "../../assignment/work-pool.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";

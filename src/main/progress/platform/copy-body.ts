@@ -2,7 +2,7 @@
 import { constants, zstdCompressSync, zstdDecompressSync } from "node:zlib";
 import type { CallReply } from "../../../application/contract/calls.ts";
 import { progressLimits } from "../../../application/contract/progress-calls.ts";
-import { isProgramAction, type LessonAction } from "../../../application/lesson/action-log.ts";
+import { isProgramAction, type LessonAction } from "../../../application/lesson/progress/action-log.ts";
 import { bodyCharsMax, type UnreadableCopy } from "../../../application/platform/copy-text.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { shortHash } from "../format-1.ts";

@@ -6,7 +6,7 @@ import {
 	languagesOf,
 	type ProgramBlock,
 } from "../../../application/lesson/exercise.ts";
-import { editorLanguage, isTouched } from "../../../application/lesson/stages.ts";
+import { editorLanguage, isTouched } from "../../../application/lesson/progress/stages.ts";
 import { languageOf, type ProgramLanguage } from "../../../shared/program/language.ts";
 import { useCapability } from "../../parts/capabilities.ts";
 import { strings } from "../../strings.ts";

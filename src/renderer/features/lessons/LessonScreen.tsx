@@ -5,7 +5,7 @@ import { Ellipsis, Presentation, Wrench } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useState } from "react";
 import glossary from "../../../../docs/reference/glossary.md?raw";
 import { positionOnPath } from "../../../application/lesson/lesson-order.ts";
-import type { BlockProgress } from "../../../application/lesson/progress.ts";
+import type { BlockProgress } from "../../../application/lesson/progress/progress.ts";
 import { isQuestion } from "../../../application/lesson/questions/question-kinds.ts";
 import { errorSentences, QuorateError } from "../../../shared/errors.ts";
 import { useApp } from "../../parts/context.ts";

@@ -1,10 +1,10 @@
 /** Renders lesson Markdown with run values, clickable glossary terms, and links to times in the run. */
 
 import { createContext, type KeyboardEvent, type ReactElement, type ReactNode, useContext } from "react";
-import { earlierStepIndex } from "../../../application/lesson/earlier-question.ts";
 import { programBlocksOf } from "../../../application/lesson/exercise.ts";
-import { parseTimeLink } from "../../../application/lesson/lesson-text.ts";
-import type { StepProgress } from "../../../application/lesson/progress.ts";
+import { earlierStepIndex } from "../../../application/lesson/progress/earlier-question.ts";
+import type { StepProgress } from "../../../application/lesson/progress/progress.ts";
+import { parseTimeLink } from "../../../application/lesson/text/lesson-text.ts";
 import { CodeText } from "../../parts/CodeText.tsx";
 import { PicturesContext } from "../../parts/LessonPicture.tsx";
 import { Markdown } from "../../parts/Markdown.tsx";

@@ -2,8 +2,8 @@
 import { CirclePause, CirclePlay } from "lucide-react";
 import { type MouseEvent, type ReactElement, type ReactNode, useMemo, useRef, useState } from "react";
 import type { BlockOf } from "../../../application/lesson/lesson.ts";
-import { findOpenBlock, type StepProgress } from "../../../application/lesson/progress.ts";
-import { isSameState, type RunPoint } from "../../../application/lesson/simulation.ts";
+import { findOpenBlock, type StepProgress } from "../../../application/lesson/progress/progress.ts";
+import { isSameState, type RunPoint } from "../../../application/lesson/progress/simulation.ts";
 import { formatCoarseTime } from "../../../shared/time-text.ts";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";

@@ -3,7 +3,7 @@
 import { ArrowLeft, X } from "lucide-react";
 import { lazy, type ReactElement, Suspense, useContext, useEffect, useRef } from "react";
 import { isDesign, labTextOf, type ProgramBlock, programBlocksOf } from "../../../application/lesson/exercise.ts";
-import { type BlockProgress, isRunBlock } from "../../../application/lesson/progress.ts";
+import { type BlockProgress, isRunBlock } from "../../../application/lesson/progress/progress.ts";
 import { isQuestion } from "../../../application/lesson/questions/question-kinds.ts";
 import { requiredStepCount } from "../../../application/lesson/step-count.ts";
 import { FoldButton } from "../../parts/FoldButton.tsx";

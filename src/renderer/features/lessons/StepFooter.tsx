@@ -14,9 +14,9 @@ import {
 import type { ReactElement } from "react";
 import { isDesign } from "../../../application/lesson/exercise.ts";
 import type { LessonBlock } from "../../../application/lesson/lesson.ts";
-import { findOpenBlock, isTaskBlock } from "../../../application/lesson/progress.ts";
+import { findOpenBlock, isTaskBlock } from "../../../application/lesson/progress/progress.ts";
+import { buildNextStepActions } from "../../../application/lesson/progress/student-actions.ts";
 import { isQuestion } from "../../../application/lesson/questions/question-kinds.ts";
-import { buildNextStepActions } from "../../../application/lesson/student-actions.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import { viewOf } from "./blocks/question-views.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/lab-run.ts";
-import type { LessonProgress } from "../../../application/lesson/progress.ts";
+import type { LessonProgress } from "../../../application/lesson/progress/progress.ts";
 import { readLesson } from "../../../main/lesson-catalog/lesson-catalog.ts";
 import { Store } from "../../state/store.ts";
 import { isFaultHidden, withoutHiddenFault } from "./hidden-fault.ts";

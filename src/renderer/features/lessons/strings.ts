@@ -1,6 +1,6 @@
 /** UI strings for the lesson page. */
 
-import type { Selected } from "../../../application/lesson/selection.ts";
+import type { Selected } from "../../../application/lesson/progress/selection.ts";
 import { pluralise } from "../../../shared/plural.ts";
 
 export const lessonStrings = {

@@ -1,7 +1,7 @@
 /** Dialog that corrects one question of the answer key, or an earlier version of it, and marks the hand-ins again. */
 
 import { type ReactElement, useState } from "react";
-import { plainLine } from "../../../application/lesson/lesson-text.ts";
+import { plainLine } from "../../../application/lesson/text/lesson-text.ts";
 import {
 	type CorrectableQuestion,
 	describeVersion,

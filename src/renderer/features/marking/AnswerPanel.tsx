@@ -3,8 +3,8 @@
 import { ArrowRight } from "lucide-react";
 import { Fragment, type KeyboardEvent, type ReactElement, useEffect, useId, useRef, useState } from "react";
 import { editionNote } from "../../../application/assignment/correction/change-text.ts";
-import { storedLanguage } from "../../../application/lesson/action-log.ts";
 import { languageNames } from "../../../application/lesson/exercise.ts";
+import { storedLanguage } from "../../../application/lesson/progress/action-log.ts";
 import { findKind } from "../../../application/lesson/questions/question-kinds.ts";
 import type { Mark, MarkFields } from "../../../application/marking/attempts.ts";
 import { studentLabel } from "../../../application/marking/class-results.ts";

@@ -4,7 +4,7 @@ import { type ReactElement, useState } from "react";
 import { assignmentLimits } from "../../../application/assignment/assignment.ts";
 import type { CorrectionChoices, CorrectionReview } from "../../../application/assignment/correction/correction.ts";
 import type { ReviewedLesson } from "../../../application/contract/assignment-calls.ts";
-import { plainLine } from "../../../application/lesson/lesson-text.ts";
+import { plainLine } from "../../../application/lesson/text/lesson-text.ts";
 import { useApp } from "../../parts/context.ts";
 import { DeadlineField } from "../../parts/DeadlineField.tsx";
 import { Dialog } from "../../parts/Dialog.tsx";

@@ -5,7 +5,7 @@ import { assignmentLimits } from "../../../application/assignment/assignment.ts"
 import { roundPoints, sumPositive } from "../../../application/assignment/key-criteria.ts";
 import { qualifiedQuestionId } from "../../../application/assignment/questions.ts";
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
-import { plainLine } from "../../../application/lesson/lesson-text.ts";
+import { plainLine } from "../../../application/lesson/text/lesson-text.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 import type { Points } from "./state/assignment-maker.ts";

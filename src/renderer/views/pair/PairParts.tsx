@@ -1,7 +1,7 @@
 /** Elements that the parts of the failover pair lesson drawing share. */
 import type { ReactElement, ReactNode } from "react";
 import type { NodeState } from "../../../application/drawing/node-state.ts";
-import type { Selected } from "../../../application/lesson/selection.ts";
+import type { Selected } from "../../../application/lesson/progress/selection.ts";
 import { useStore } from "../../state/store.ts";
 import { NodeIcon } from "../drawing/NodeIcon.tsx";
 import type { DrawingProps } from "../service-view.ts";

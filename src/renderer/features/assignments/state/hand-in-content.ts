@@ -13,7 +13,6 @@ import { qualifiedQuestionId } from "../../../../application/assignment/question
 import { assignCases } from "../../../../application/assignment/student.ts";
 import type { CallRequest } from "../../../../application/contract/calls.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
-import type { LessonLogStore } from "../../../../application/lesson/action-log.ts";
 import { type ResolvedWork, resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
 import {
 	answeredProgram,
@@ -25,11 +24,12 @@ import {
 	starterCode,
 } from "../../../../application/lesson/exercise.ts";
 import type { Lesson } from "../../../../application/lesson/lesson.ts";
-import { isRight } from "../../../../application/lesson/marking.ts";
-import type { PicturesField } from "../../../../application/lesson/pictures.ts";
+import type { PicturesField } from "../../../../application/lesson/pictures/pictures.ts";
+import type { LessonLogStore } from "../../../../application/lesson/progress/action-log.ts";
+import { isRight } from "../../../../application/lesson/progress/marking.ts";
+import { inheritedCode, isTouched } from "../../../../application/lesson/progress/stages.ts";
 import { findKind } from "../../../../application/lesson/questions/question-kinds.ts";
-import { inheritedCode, isTouched } from "../../../../application/lesson/stages.ts";
-import { readTypedNumber } from "../../../../application/lesson/typed-number.ts";
+import { readTypedNumber } from "../../../../application/lesson/text/typed-number.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { AssignedWork, Learners } from "../../learners/state/learner.ts";
 import { flushJournals } from "../../lessons/state/action-journal.ts";

@@ -1,9 +1,9 @@
 /** Finds out whether the hand-in that a student saved last still has all their work. No rendering. */
 import type { Student } from "../../../../application/assignment/student.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
-import type { ActionLog } from "../../../../application/lesson/action-log.ts";
 import { codeDigest } from "../../../../application/lesson/exercise.ts";
-import { compactLog, foldLog } from "../../../../application/lesson/lesson-work.ts";
+import type { ActionLog } from "../../../../application/lesson/progress/action-log.ts";
+import { compactLog, foldLog } from "../../../../application/lesson/progress/lesson-work.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { isDesktop } from "../../../connection/transport.ts";
 import { strings } from "../../../strings.ts";

@@ -14,7 +14,7 @@ import type {
 } from "../../../../application/contract/progress-calls.ts";
 import { normaliseNames } from "../../../../application/contract/progress-calls.ts";
 import { knownNames } from "../../../../application/learner/learner-names.ts";
-import type { ActionLog, LessonLogStore } from "../../../../application/lesson/action-log.ts";
+import type { ActionLog, LessonLogStore } from "../../../../application/lesson/progress/action-log.ts";
 import { assert, required } from "../../../../shared/errors.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { randomHex } from "../../../state/random-hex.ts";

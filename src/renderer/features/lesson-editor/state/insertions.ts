@@ -1,7 +1,7 @@
 /** Adds examples, files and recorded solutions to the edited lesson. Each change of the text is one undo step. */
 
 import { freeName } from "../../../../application/lab-editor/edits/free-name.ts";
-import { pathInLanguage } from "../../../../application/lesson/alternative-lab.ts";
+import { pathInLanguage } from "../../../../application/lesson/parsing/alternative-lab.ts";
 import {
 	describeNamesakes,
 	findName,
@@ -9,8 +9,8 @@ import {
 	isSameName,
 	pathsOfPicked,
 	storedNamePattern,
-} from "../../../../application/lesson/picture-paths.ts";
-import { findPicturePaths, isHeicName, pictureLimits } from "../../../../application/lesson/pictures.ts";
+} from "../../../../application/lesson/pictures/picture-paths.ts";
+import { findPicturePaths, isHeicName, pictureLimits } from "../../../../application/lesson/pictures/pictures.ts";
 import type { ExampleKind } from "../../../../application/lesson-editor/examples.ts";
 import { placeInline } from "../../../../application/lesson-editor/inline-placement.ts";
 import {

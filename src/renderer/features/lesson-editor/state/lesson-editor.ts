@@ -2,7 +2,7 @@
 
 import { EditorState, type Transaction } from "@codemirror/state";
 import type { CallReply } from "../../../../application/contract/calls.ts";
-import { isPicturePath } from "../../../../application/lesson/picture-paths.ts";
+import { isPicturePath } from "../../../../application/lesson/pictures/picture-paths.ts";
 import {
 	documentLimits,
 	type LessonDocument,

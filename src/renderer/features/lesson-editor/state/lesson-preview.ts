@@ -1,8 +1,13 @@
 /** Plays the edited lesson with the students' controller, on an action log that exists only in memory. */
-import { type ActionLog, isProgramAction, type LessonAction } from "../../../../application/lesson/action-log.ts";
+
 import { programBlocksOf } from "../../../../application/lesson/exercise.ts";
 import type { Lesson } from "../../../../application/lesson/lesson.ts";
-import { defaultLessonSeed } from "../../../../application/lesson/simulation.ts";
+import {
+	type ActionLog,
+	isProgramAction,
+	type LessonAction,
+} from "../../../../application/lesson/progress/action-log.ts";
+import { defaultLessonSeed } from "../../../../application/lesson/progress/simulation.ts";
 import { type LessonOutline, locateLine } from "../../../../application/lesson-editor/lesson-document.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";

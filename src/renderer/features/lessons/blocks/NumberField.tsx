@@ -1,7 +1,7 @@
 /** A number input that shows the parsed value, or the parse error. */
 import { type ReactElement, useId } from "react";
-import { inflectNoun } from "../../../../application/lesson/noun-after-number.ts";
-import { formatNumberWithUnit, readTypedNumber } from "../../../../application/lesson/typed-number.ts";
+import { inflectNoun } from "../../../../application/lesson/text/noun-after-number.ts";
+import { formatNumberWithUnit, readTypedNumber } from "../../../../application/lesson/text/typed-number.ts";
 import { strings } from "../../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

@@ -1,8 +1,8 @@
 /** A question with a numeric answer. The expected answer may be computed from the run. */
 import type { ReactElement } from "react";
-import { isRight } from "../../../../application/lesson/marking.ts";
-import { inflectNoun } from "../../../../application/lesson/noun-after-number.ts";
-import { formatNumberWithUnit, readTypedNumber } from "../../../../application/lesson/typed-number.ts";
+import { isRight } from "../../../../application/lesson/progress/marking.ts";
+import { inflectNoun } from "../../../../application/lesson/text/noun-after-number.ts";
+import { formatNumberWithUnit, readTypedNumber } from "../../../../application/lesson/text/typed-number.ts";
 import { strings } from "../../../strings.ts";
 import { useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

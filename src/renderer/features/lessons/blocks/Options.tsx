@@ -3,8 +3,8 @@
 import { CircleCheck, CircleX, MessagesSquare, Minus, Plus } from "lucide-react";
 import { type ReactElement, useId } from "react";
 import type { BlockOf } from "../../../../application/lesson/lesson.ts";
-import { stripMarkdown } from "../../../../application/lesson/lesson-text.ts";
 import { shuffledOptions } from "../../../../application/lesson/shuffle.ts";
+import { stripMarkdown } from "../../../../application/lesson/text/lesson-text.ts";
 import { strings } from "../../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

@@ -2,8 +2,8 @@
 
 import { ArrowDown, ArrowUp } from "lucide-react";
 import type { ReactElement } from "react";
-import { stripMarkdown } from "../../../../application/lesson/lesson-text.ts";
-import { isRight } from "../../../../application/lesson/marking.ts";
+import { isRight } from "../../../../application/lesson/progress/marking.ts";
+import { stripMarkdown } from "../../../../application/lesson/text/lesson-text.ts";
 import { strings } from "../../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";

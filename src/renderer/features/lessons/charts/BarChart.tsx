@@ -3,7 +3,7 @@
 import { type ReactElement, useMemo, useRef } from "react";
 import { createPortal } from "react-dom";
 import type { BlockOf } from "../../../../application/lesson/lesson.ts";
-import { stripMarkdown } from "../../../../application/lesson/lesson-text.ts";
+import { stripMarkdown } from "../../../../application/lesson/text/lesson-text.ts";
 import { formatAxisTime, formatCoarseTime } from "../../../../shared/time-text.ts";
 import { formatThousands } from "../../../../shared/units.ts";
 import { measureTextWidth, sansFont } from "../../../drawing/canvas.ts";

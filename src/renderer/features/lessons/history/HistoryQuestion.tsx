@@ -2,7 +2,7 @@
 import { type ReactElement, useMemo } from "react";
 import { allowedOrders, orderedOperations } from "../../../../application/lesson/consistency/orders.ts";
 import { describeOrderRule, writePlacement } from "../../../../application/lesson/consistency/placement.ts";
-import { isRight } from "../../../../application/lesson/marking.ts";
+import { isRight } from "../../../../application/lesson/progress/marking.ts";
 import { strings } from "../../../strings.ts";
 import type { BlockProps } from "../blocks/block-props.ts";
 import { Feedback } from "../blocks/Feedback.tsx";

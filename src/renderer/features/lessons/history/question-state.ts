@@ -8,7 +8,7 @@ import {
 	operationAt,
 } from "../../../../application/lesson/consistency/orders.ts";
 import { type Placement, placeInOrder, readPlacement } from "../../../../application/lesson/consistency/placement.ts";
-import type { BlockProgress } from "../../../../application/lesson/progress.ts";
+import type { BlockProgress } from "../../../../application/lesson/progress/progress.ts";
 import { currentInput, isRejected, type LessonState } from "../state/lesson-state.ts";
 import { historyQuestionStrings as labels } from "./strings.ts";
 

@@ -3,14 +3,14 @@
  * stored actions followed by those not written yet, and retries failed writes.
  */
 
+import { stampActions } from "../../../../application/lesson/editions/layout.ts";
 import {
 	type ActionLog,
 	type ActionOf,
 	type LessonAction,
 	type LessonLogStore,
 	namesLanguage,
-} from "../../../../application/lesson/action-log.ts";
-import { stampActions } from "../../../../application/lesson/editions/layout.ts";
+} from "../../../../application/lesson/progress/action-log.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { type UnsavedItem, unsavedWriters } from "../../../state/unsaved-work.ts";

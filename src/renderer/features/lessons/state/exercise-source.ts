@@ -2,7 +2,7 @@
  * Stores the workbench's code for one language of a `program` block in the student's action log, and polls its copy for
  * other editors.
  */
-import { type ActionLog, type LessonLogStore, languageField } from "../../../../application/lesson/action-log.ts";
+
 import {
 	codeDigest,
 	currentCode,
@@ -14,9 +14,14 @@ import {
 	testDigest,
 } from "../../../../application/lesson/exercise.ts";
 import { lessonLimits } from "../../../../application/lesson/lesson.ts";
-import { foldLog } from "../../../../application/lesson/lesson-work.ts";
-import type { LessonCase } from "../../../../application/lesson/progress.ts";
-import { inheritedCode } from "../../../../application/lesson/stages.ts";
+import {
+	type ActionLog,
+	type LessonLogStore,
+	languageField,
+} from "../../../../application/lesson/progress/action-log.ts";
+import { foldLog } from "../../../../application/lesson/progress/lesson-work.ts";
+import type { LessonCase } from "../../../../application/lesson/progress/progress.ts";
+import { inheritedCode } from "../../../../application/lesson/progress/stages.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import { languageOf } from "../../../../shared/program/language.ts";
 import { Store } from "../../../state/store.ts";

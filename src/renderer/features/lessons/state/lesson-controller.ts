@@ -8,16 +8,16 @@
  * lesson is graded later and gives no feedback; any other is a practice lesson.
  */
 
+import { buildPinActions } from "../../../../application/lesson/editions/layout.ts";
+import { resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
+import { codeStatus, inLanguage, type ProgramBlock, programBlocksOf } from "../../../../application/lesson/exercise.ts";
 import {
 	type ActionLog,
 	type AnswerInput,
 	isProgramAction,
 	type LessonLogStore,
-} from "../../../../application/lesson/action-log.ts";
-import { buildPinActions } from "../../../../application/lesson/editions/layout.ts";
-import { resolveWork } from "../../../../application/lesson/editions/resolve-work.ts";
-import { deriveProgress } from "../../../../application/lesson/engine.ts";
-import { codeStatus, inLanguage, type ProgramBlock, programBlocksOf } from "../../../../application/lesson/exercise.ts";
+} from "../../../../application/lesson/progress/action-log.ts";
+import { deriveProgress } from "../../../../application/lesson/progress/engine.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -26,15 +26,15 @@ import {
 	type LessonProgress,
 	type StepProgress,
 	stepAt,
-} from "../../../../application/lesson/progress.ts";
-import { findCorrectSelection } from "../../../../application/lesson/questions/select.ts";
-import { parseSelected } from "../../../../application/lesson/selection.ts";
-import { editorLanguage } from "../../../../application/lesson/stages.ts";
+} from "../../../../application/lesson/progress/progress.ts";
+import { parseSelected } from "../../../../application/lesson/progress/selection.ts";
+import { editorLanguage } from "../../../../application/lesson/progress/stages.ts";
 import {
 	buildCommandActions,
 	buildPassedExerciseActions,
 	buildRestartActions,
-} from "../../../../application/lesson/student-actions.ts";
+} from "../../../../application/lesson/progress/student-actions.ts";
+import { findCorrectSelection } from "../../../../application/lesson/questions/select.ts";
 import { resolveWalkthrough } from "../../../../application/lesson/walkthrough/resolve.ts";
 import type { ProgramLanguage } from "../../../../shared/program/language.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";

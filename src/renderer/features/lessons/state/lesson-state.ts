@@ -6,8 +6,8 @@
  * before seeing the run.
  */
 
-import type { AnswerInput } from "../../../../application/lesson/action-log.ts";
 import type { ResolvedWork } from "../../../../application/lesson/editions/resolve-work.ts";
+import type { AnswerInput } from "../../../../application/lesson/progress/action-log.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -15,10 +15,10 @@ import {
 	type LessonCase,
 	type LessonProgress,
 	type StepProgress,
-} from "../../../../application/lesson/progress.ts";
+} from "../../../../application/lesson/progress/progress.ts";
+import type { Selected } from "../../../../application/lesson/progress/selection.ts";
 import { isQuestion, kindOf } from "../../../../application/lesson/questions/question-kinds.ts";
-import type { Selected } from "../../../../application/lesson/selection.ts";
-import { readTypedNumber } from "../../../../application/lesson/typed-number.ts";
+import { readTypedNumber } from "../../../../application/lesson/text/typed-number.ts";
 import type { LessonRun } from "./lesson-run.ts";
 import { openBlockIndex, type StepValues } from "./step-view.ts";
 import type { Walk } from "./walk.ts";

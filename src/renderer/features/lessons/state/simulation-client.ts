@@ -4,9 +4,9 @@
  */
 import { LRUCache } from "lru-cache";
 import type { LabClient } from "../../../../application/contract/client.ts";
-import { expressionsInLesson } from "../../../../application/lesson/expressions.ts";
 import type { Lesson } from "../../../../application/lesson/lesson.ts";
-import type { Simulated, SimulationResult } from "../../../../application/lesson/simulation.ts";
+import type { Simulated, SimulationResult } from "../../../../application/lesson/progress/simulation.ts";
+import { expressionsInLesson } from "../../../../application/lesson/text/expressions.ts";
 
 export class SimulationClient {
 	readonly #client: LabClient;

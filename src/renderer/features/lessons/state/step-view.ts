@@ -5,9 +5,7 @@
  */
 
 import { isDesign, type ProgramBlock } from "../../../../application/lesson/exercise.ts";
-import { expressionsInLesson } from "../../../../application/lesson/expressions.ts";
 import type { Lesson, Remark } from "../../../../application/lesson/lesson.ts";
-import { fillPlaceholders } from "../../../../application/lesson/lesson-text.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -17,18 +15,20 @@ import {
 	type LessonCase,
 	type LessonProgress,
 	type StepProgress,
-} from "../../../../application/lesson/progress.ts";
-import { expectedNumber } from "../../../../application/lesson/questions/number.ts";
-import { replacesDrawing } from "../../../../application/lesson/questions/question-kinds.ts";
-import { findRemarks } from "../../../../application/lesson/remarks.ts";
+} from "../../../../application/lesson/progress/progress.ts";
+import { findRemarks } from "../../../../application/lesson/progress/remarks.ts";
 import {
 	isSameState,
 	type RunPoint,
 	type RunValues,
 	type Simulated,
 	valuesAt,
-} from "../../../../application/lesson/simulation.ts";
-import type { TypedNumber } from "../../../../application/lesson/typed-number.ts";
+} from "../../../../application/lesson/progress/simulation.ts";
+import { expectedNumber } from "../../../../application/lesson/questions/number.ts";
+import { replacesDrawing } from "../../../../application/lesson/questions/question-kinds.ts";
+import { expressionsInLesson } from "../../../../application/lesson/text/expressions.ts";
+import { fillPlaceholders } from "../../../../application/lesson/text/lesson-text.ts";
+import type { TypedNumber } from "../../../../application/lesson/text/typed-number.ts";
 
 export interface StepValues {
 	/** The values of the lesson's expressions before each visible block, and after the last. */

@@ -1,6 +1,6 @@
 /** The open question of a walkthrough, and the response to its answer. */
 import { type ReactElement, useEffect, useId, useRef } from "react";
-import { findReferences } from "../../../../application/lesson/pictures.ts";
+import { findReferences } from "../../../../application/lesson/pictures/pictures.ts";
 import { shuffledOptions } from "../../../../application/lesson/shuffle.ts";
 import { Feedback } from "../blocks/Feedback.tsx";
 import { useLesson } from "../context.ts";

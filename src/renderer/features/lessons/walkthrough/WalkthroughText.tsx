@@ -2,7 +2,7 @@
 
 import { ArrowLeft, Footprints, X } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
-import type { BlockProgress } from "../../../../application/lesson/progress.ts";
+import type { BlockProgress } from "../../../../application/lesson/progress/progress.ts";
 import { formatEventTime } from "../../../../shared/time-text.ts";
 import { scrollIntoView } from "../../../parts/scroll-into-view.ts";
 import { useLesson } from "../context.ts";

@@ -4,9 +4,9 @@
  */
 
 import type { CallRequest } from "../../../../application/contract/calls.ts";
-import type { LabFiles } from "../../../../application/lesson/lab-validator.ts";
 import { lessonIdFor } from "../../../../application/lesson/lesson-id.ts";
-import type { PictureFiles } from "../../../../application/lesson/pictures.ts";
+import type { LabFiles } from "../../../../application/lesson/parsing/lab-validator.ts";
+import type { PictureFiles } from "../../../../application/lesson/pictures/pictures.ts";
 
 export interface PickedFile {
 	readonly fileName: string;

@@ -1,6 +1,6 @@
 /** Formats and compares the JSON that programs show and send. Pure. */
 
-import { inflectNoun } from "../../../../../application/lesson/noun-after-number.ts";
+import { inflectNoun } from "../../../../../application/lesson/text/noun-after-number.ts";
 import type { PlainValue } from "../../../../../shared/codec.ts";
 import { oneLine, preview, type Spelling } from "../../../../../shared/events/preview.ts";
 import { hasFields, type JsonFields } from "../../../../../shared/events/program-messages.ts";

@@ -1,0 +1,158 @@
+/**
+ * The lesson engine's rules for the exercises that advance a simulation run. Simulation time passes only by logged
+ * actions, never by the wall clock. Pure.
+ *
+ * - In a `wait` or `task` block, the student makes moves (issues a command, or advances time) until a goal condition is
+ *   true.
+ * - In a `try` block, the student tests values for a lab parameter, each in a new run.
+ * - A run point (`RunPoint`) is a run's inputs plus a simulation time.
+ */
+
+import { parseDelayedCommand } from "../../../shared/command/delayed-command.ts";
+import type { BlockOf } from "../lesson.ts";
+import { type NumberProblem, readTypedNumber } from "../text/typed-number.ts";
+import { type AnswerInput, logLimits } from "./action-log.ts";
+import type { Move } from "./lesson-work.ts";
+import { adjacentValues, parametersWithValue } from "./parameter-value.ts";
+import { initialRunPoint, type LessonCase, type TaskClock, type Trial } from "./progress.ts";
+import { type RunPoint, type Simulated, withCommand } from "./simulation.ts";
+
+/**
+ * Limits the simulation time of one task attempt to this multiple of `TaskClock.waitUs`, which bounds the size of its
+ * recording.
+ */
+export const waitsMax = 60;
+/** Half of a run's command limit; the rest is left for the commands that the lesson itself issues. */
+const commandsMax = logLimits.commands / 2;
+
+/** Advances a run point to `untilUs`, or to the `waitFor` event if that comes first. */
+export function* runUntil(
+	point: RunPoint,
+	{ untilUs, waitFor }: Pick<BlockOf<"run">, "untilUs" | "waitFor">,
+): Simulated<RunPoint> {
+	if (untilUs <= point.atUs) return point;
+	return { ...point, atUs: waitFor === null ? untilUs : (yield { kind: "event", point, waitFor, untilUs }).atUs };
+}
+
+/**
+ * Converts a script (commands with optional delays, such as `3s resume server-1`) to moves that issue the commands and
+ * then let the run reach the goal. Solutions and answer sheets are scripts.
+ */
+export function scriptToMoves(
+	blockKey: string,
+	commandLines: readonly string[],
+	{ scriptUs }: TaskClock,
+): readonly Move[] {
+	const commands = commandLines
+		.map(parseDelayedCommand)
+		.map(({ delayUs, command }) => ({ kind: "command" as const, block: blockKey, line: command, offsetUs: delayUs }));
+	return [
+		...commands,
+		{
+			kind: "advance",
+			block: blockKey,
+			durationUs: scriptUs + Math.max(0, ...commands.map(({ offsetUs }) => offsetUs)),
+		},
+	];
+}
+
+export interface TaskAttempt {
+	/** The state of the run after the last effective move. */
+	readonly point: RunPoint;
+	/** Whether the task's goal was reached. */
+	readonly isReached: boolean;
+	readonly clock: TaskClock;
+	/** The start, and the state of the run after each time advance. */
+	readonly turnEnds: readonly RunPoint[];
+}
+
+/**
+ * Replays moves until the goal is reached or the attempt's limit is used up. Later moves, such as those of a stale tab,
+ * have no effect.
+ */
+export function* replayTask(
+	{ condition, turnUs }: BlockOf<"wait" | "task">,
+	start: RunPoint,
+	moves: readonly Move[],
+): Simulated<TaskAttempt> {
+	const { setup } = start;
+	const { atUs: labDurationUs } = yield { kind: "validate", setup, line: null };
+	const defaultTurnUs = Math.ceil(labDurationUs / 10);
+	const waitUs = Math.max(turnUs ?? 0, defaultTurnUs);
+	const limitUs = start.atUs + waitsMax * waitUs;
+	let point = start;
+	const turnEnds = [start];
+	let { ok: isReached } = yield { kind: "goal", point, condition, untilUs: point.atUs };
+	const isExhausted = (): boolean => point.atUs >= limitUs || point.commands.length >= commandsMax;
+	for (const move of moves) {
+		if (isReached || isExhausted()) break;
+		if (move.kind === "advance") {
+			const { ok, atUs } = yield {
+				kind: "goal",
+				point,
+				condition,
+				untilUs: Math.min(limitUs, point.atUs + move.durationUs),
+			};
+			point = { ...point, atUs };
+			turnEnds.push(point);
+			isReached = ok;
+		} else point = yield* withCommand(point, move.line, Math.min(limitUs, start.atUs + move.offsetUs));
+	}
+	const clock: TaskClock = {
+		elapsedUs: point.atUs - start.atUs,
+		// At least 1, because a run point includes only the events strictly before its time.
+		turnUs: Math.max(1, turnUs ?? defaultTurnUs),
+		waitUs,
+		// The rest of the lab's duration, or all of it if the task starts near or after the lab's end.
+		scriptUs: start.atUs + waitUs < labDurationUs ? labDurationUs - start.atUs : labDurationUs,
+		isExhausted: isExhausted(),
+	};
+	return { point, isReached, clock, turnEnds };
+}
+
+/**
+ * Runs the lab with the parameter set to `value`, and checks the goal at the end. Returns a problem if the lab rejects
+ * the value.
+ */
+function* runWithValue(
+	lessonCase: LessonCase,
+	block: BlockOf<"try">,
+	value: number,
+): Simulated<Pick<TaskAttempt, "point" | "isReached"> | NumberProblem> {
+	const start = initialRunPoint(lessonCase, { ...block, parameters: parametersWithValue(block, value) });
+	const { ok, text, range } = yield { kind: "validate", setup: start.setup, line: null };
+	// The lab's own message is written for the command line.
+	if (!ok) return { problem: range === undefined ? text : `Type ${range}.` };
+	const point = yield* runUntil(start, block);
+	return { point, isReached: (yield { kind: "goal", point, condition: block.condition, untilUs: point.atUs }).ok };
+}
+
+/**
+ * Evaluates one value for a `try` block. If `block.step` is set, the student must find the limit: the goal must be met
+ * with the value, and missed with a value `block.step` above or below it.
+ */
+export function* tryValue(
+	lessonCase: LessonCase,
+	block: BlockOf<"try">,
+	value: number,
+): Simulated<Trial | NumberProblem> {
+	const run = yield* runWithValue(lessonCase, block, value);
+	if ("problem" in run) return run;
+	const { point, isReached } = run;
+	if (!isReached || block.step === null) return { value, point, outcome: isReached ? "solved" : "failed" };
+	for (const adjacentValue of adjacentValues(value, block.step)) {
+		const adjacentRun = yield* runWithValue(lessonCase, block, adjacentValue);
+		if (!("problem" in adjacentRun) && !adjacentRun.isReached) return { value, point, outcome: "solved" };
+	}
+	return { value, point, outcome: "notLimit" };
+}
+
+/** Parses the number that the student typed, and evaluates it with `tryValue`. */
+export function* tryInput(
+	lessonCase: LessonCase,
+	block: BlockOf<"try">,
+	{ text }: AnswerInput,
+): Simulated<Trial | NumberProblem> {
+	const parsed = readTypedNumber(text, block.unit);
+	return "problem" in parsed ? parsed : yield* tryValue(lessonCase, block, parsed.value);
+}
