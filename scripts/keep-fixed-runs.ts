@@ -6,7 +6,8 @@
  */
 import "./sandbox/install-from-source.ts";
 import { parseArgs } from "node:util";
-import { fixedPlans } from "../test/support/fixed-plans.ts";
+import { sandboxAdvice, storeSandbox } from "../test/support/programs/sandbox-fingerprint.ts";
+import { fixedPlans } from "../test/support/runs/fixed-plans.ts";
 import {
 	type Change,
 	detectChange,
@@ -16,8 +17,7 @@ import {
 	storedRuns,
 	storeRun,
 	versions,
-} from "../test/support/fixed-runs.ts";
-import { sandboxAdvice, storeSandbox } from "../test/support/sandbox-fingerprint.ts";
+} from "../test/support/runs/fixed-runs.ts";
 
 const { values } = parseArgs({ options: { part: { type: "string" }, release: { type: "boolean" } } });
 const print = (line: string): void => void process.stdout.write(`${line}\n`);

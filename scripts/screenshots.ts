@@ -11,10 +11,10 @@ import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { openWeb } from "../test/browser/e2e/targets.ts";
 import { WindowDriver } from "../test/browser/e2e/window-driver.ts";
-import { openBrowser } from "../test/support/browser.ts";
-import { quorate } from "../test/support/cli-process.ts";
+import { openBrowser } from "../test/support/browser/browser.ts";
 import { Computer } from "../test/support/desktop/computer.ts";
 import { waitUntil } from "../test/support/desktop/wait-until.ts";
+import { quorate } from "../test/support/hosts/cli-process.ts";
 import { ensureBuilt } from "./ensure-built.mjs";
 import {
 	type ColourScheme,

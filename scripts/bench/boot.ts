@@ -8,7 +8,7 @@ import { ThreadsExecutor } from "../../src/main/threads/nodes/threads-executor.t
 import { registry } from "../../src/os/registry.ts";
 import { compileLab } from "../../src/shared/lab/compile.ts";
 import type { NodePlan, Plan } from "../../src/shared/plan/plan.ts";
-import { builtThreads } from "../../test/support/built-threads.ts";
+import { builtThreads } from "../../test/support/threads/built-threads.ts";
 import { heartbeatText } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
 

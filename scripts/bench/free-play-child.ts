@@ -1,6 +1,6 @@
 /** Plays one lab freely in a lab service of its own, with a window's calls, and prints a `FreePlayCost`. */
 import { setTimeout } from "node:timers/promises";
-import { nextPush, startRequest, testLab } from "../../test/support/lab-window.ts";
+import { nextPush, startRequest, testLab } from "../../test/support/hosts/lab-window.ts";
 import { median } from "./result.ts";
 
 export interface FreePlayCost {

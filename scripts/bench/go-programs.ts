@@ -1,6 +1,6 @@
 /** The Go example as a WebAssembly module: a warm seed beside the same test with `--bin`, and the memory of a node. */
 import { join } from "node:path";
-import { buildGoProgram, goSkipReason } from "../../test/support/go.ts";
+import { buildGoProgram, goSkipReason } from "../../test/support/programs/go.ts";
 import { cliOf, thisCheckout } from "./baseline.ts";
 import { runProgram, withTempFolder } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";

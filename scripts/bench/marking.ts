@@ -11,7 +11,7 @@ import { assignCases } from "../../src/application/assignment/student.ts";
 import { stableHash } from "../../src/application/lesson/shuffle.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
-import { createHandIn, makeTestAssignment } from "../../test/support/assignment.ts";
+import { createHandIn, makeTestAssignment } from "../../test/support/teaching/assignment.ts";
 import { runProgram } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";
 

@@ -1,7 +1,7 @@
 /** The cost of a lab that plays in the window with one thread per node, and whether small labs keep their threads. */
 import type { Page } from "playwright-core";
 import { describeLabs } from "../../src/main/catalog/lab-catalog.ts";
-import { labPlan } from "../../test/support/lab-run.ts";
+import { labPlan } from "../../test/support/runs/lab-run.ts";
 import { type BenchOptions, compareWithBaseline, type Measurements } from "./baseline.ts";
 import { withTempFolder } from "./lab-child.ts";
 import { chooseAndStart, endRun } from "./lab-start.ts";

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { mistakeOf, starterOf } from "../../test/programs/exercises/exercise-cases.ts";
-import { buildGoProgram } from "../../test/support/go.ts";
+import { buildGoProgram } from "../../test/support/programs/go.ts";
 import { type BenchOptions, compareWithBaseline, type Measurements } from "./baseline.ts";
 import { timeCommand } from "./command-line.ts";
 import { withGo } from "./go-programs.ts";

@@ -9,7 +9,7 @@ import type { Span } from "../../src/core/node-api.ts";
 import { registry } from "../../src/os/registry.ts";
 import { compileLab } from "../../src/shared/lab/compile.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
-import { labText } from "../../test/support/lab-run.ts";
+import { labText } from "../../test/support/runs/lab-run.ts";
 import { type BenchResult, rounded } from "./result.ts";
 
 const overheadMax = 0.15;

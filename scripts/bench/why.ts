@@ -1,6 +1,6 @@
 /** How long `quorate why` takes for each built-in variant that breaks a check, and which kind of answer it gives. */
 import { join } from "node:path";
-import { labIds, variantsOf } from "../../test/support/lab-run.ts";
+import { labIds, variantsOf } from "../../test/support/runs/lab-run.ts";
 import { type BenchOptions, thisCheckout } from "./baseline.ts";
 import { timeCommand } from "./command-line.ts";
 import { withTempFolder } from "./lab-child.ts";

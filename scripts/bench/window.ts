@@ -8,7 +8,7 @@ import { loadavg } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { WindowDriver } from "../../test/browser/e2e/window-driver.ts";
-import { openBrowser } from "../../test/support/browser.ts";
+import { openBrowser } from "../../test/support/browser/browser.ts";
 import { cliOf, thisCheckout } from "./baseline.ts";
 import { runLab, withTempFolder } from "./lab-child.ts";
 import { type BenchResult, rounded } from "./result.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { randomLab } from "../../test/support/random-lab.ts";
+import { randomLab } from "../../test/support/kernel/random-lab.ts";
 import { chatter } from "../os/chatter/chatter.ts";
 import { ClockHistory } from "./clock-history.ts";
 import { InlineExecutor } from "./inline-executor.ts";

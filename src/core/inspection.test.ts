@@ -1,6 +1,6 @@
 /** Tests the inspector's view of a node's pending timers and queued messages. */
 import { describe, expect, test } from "vitest";
-import { registryOf, service, tinyPlan } from "../../test/support/tiny-plan.ts";
+import { registryOf, service, tinyPlan } from "../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "./inline-executor.ts";
 import { Kernel } from "./kernel.ts";
 import type { NodeContext, Service } from "./node-api.ts";

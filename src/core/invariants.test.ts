@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { registryOf, tinyPlan } from "../../test/support/tiny-plan.ts";
+import { registryOf, tinyPlan } from "../../test/support/kernel/tiny-plan.ts";
 import { CheckSet } from "./checks/check-set.ts";
 import { InlineExecutor } from "./inline-executor.ts";
 import { Kernel } from "./kernel.ts";

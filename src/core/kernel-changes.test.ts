@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { registryOf, tinyPlan } from "../../test/support/tiny-plan.ts";
+import { registryOf, tinyPlan } from "../../test/support/kernel/tiny-plan.ts";
 import { engineVersion } from "./event-log.ts";
 import { kernelChanges, kernelDiffers } from "./kernel-changes.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../test/support/event-list.ts";
-import { registryOf, service, type TinyPlan, tinyPlan } from "../../test/support/tiny-plan.ts";
+import { EventList } from "../../test/support/kernel/event-list.ts";
+import { registryOf, service, type TinyPlan, tinyPlan } from "../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "./inline-executor.ts";
 import { Kernel, type RecordedCommand } from "./kernel.ts";
 import type { Message, NodeContext } from "./node-api.ts";

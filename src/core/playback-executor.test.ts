@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { registryOf, service, tinyPlan } from "../../test/support/tiny-plan.ts";
+import { registryOf, service, tinyPlan } from "../../test/support/kernel/tiny-plan.ts";
 import {
 	kindId,
 	offsetOf,

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { writeFrame } from "../../test/support/ring-frames.ts";
+import { writeFrame } from "../../test/support/threads/ring-frames.ts";
 import { RingWriter, ringFootprintBytes } from "./ring-buffer.ts";
 import { RingReceiver, RingSender } from "./ring-channel.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { registryOf, service, tinyPlan } from "../../test/support/tiny-plan.ts";
+import { registryOf, service, tinyPlan } from "../../test/support/kernel/tiny-plan.ts";
 import { readUs, recordAtWord, recordLengthWord } from "../shared/events/event-record.ts";
 import type { Plan } from "../shared/plan/plan.ts";
 import { InlineExecutor } from "./inline-executor.ts";

@@ -1,7 +1,7 @@
 /** The parts of a descriptor that the type checker cannot compare with the service's definition. */
 
 import { describe, expect, test } from "vitest";
-import { tinyPlan } from "../../test/support/tiny-plan.ts";
+import { tinyPlan } from "../../test/support/kernel/tiny-plan.ts";
 import { TurningPointFold } from "../shared/account/turning-point-fold.ts";
 import type { PlainValue } from "../shared/codec.ts";
 import type { WorkDeclaration } from "../shared/health/work.ts";

@@ -3,10 +3,16 @@
  * events, its version must say so. `node scripts/keep-fixed-runs.ts` keeps the new events.
  */
 import { expect, test } from "vitest";
-import { fixedPlans } from "../../test/support/fixed-plans.ts";
-import { detectChange, formatAdvice, readRun, readRunServices, storedRuns } from "../../test/support/fixed-runs.ts";
-import { MalformedFactFinder } from "../../test/support/malformed-facts.ts";
-import { changedSandboxVersions, sandboxAdvice } from "../../test/support/sandbox-fingerprint.ts";
+import { changedSandboxVersions, sandboxAdvice } from "../../test/support/programs/sandbox-fingerprint.ts";
+import { fixedPlans } from "../../test/support/runs/fixed-plans.ts";
+import {
+	detectChange,
+	formatAdvice,
+	readRun,
+	readRunServices,
+	storedRuns,
+} from "../../test/support/runs/fixed-runs.ts";
+import { MalformedFactFinder } from "../../test/support/runs/malformed-facts.ts";
 import { registry } from "./registry.ts";
 
 test("every service is in a fixed run", () => {

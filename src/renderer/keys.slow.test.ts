@@ -1,7 +1,7 @@
 /** Presses every key and checks that the keys with an effect are exactly the listed shortcuts. */
 
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { tinyPlan } from "../../test/support/tiny-plan.ts";
+import { tinyPlan } from "../../test/support/kernel/tiny-plan.ts";
 import { listKeys, windowActions } from "../application/contract/window-actions.ts";
 import { Projection } from "../shared/projection/projection.ts";
 

@@ -3,7 +3,7 @@ import { join, posix } from "node:path";
 import { describe, expect, test } from "vitest";
 import { type PartsManifest, programText } from "../../src/main/threads/nodes/node-program.ts";
 import { registry } from "../../src/os/registry.ts";
-import { builtThreads } from "../support/built-threads.ts";
+import { builtThreads } from "../support/threads/built-threads.ts";
 import { rootDirectory } from "./files.ts";
 import { parseImports } from "./imports.ts";
 

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { readBuilderConfig } from "../support/packaging.ts";
+import { readBuilderConfig } from "../support/hosts/packaging.ts";
 import { rootDirectory } from "./files.ts";
 
 const config = readBuilderConfig();

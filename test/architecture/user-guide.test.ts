@@ -18,7 +18,7 @@ import { strings } from "../../src/renderer/strings.ts";
 import { noNodeFaults } from "../../src/shared/events/node-faults.ts";
 import { type LinkView, type NodeView, unchangedHardware } from "../../src/shared/events/snapshot.ts";
 import { listActiveFaults } from "../../src/shared/health/active-faults.ts";
-import { tinyPlan } from "../support/tiny-plan.ts";
+import { tinyPlan } from "../support/kernel/tiny-plan.ts";
 import { catalogue } from "../teaching/lab-editor/editing.ts";
 import { isTestFile, readTree, rootDirectory } from "./files.ts";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { portableSystems } from "../../scripts/portable/contents.ts";
-import { readBuilderConfig } from "../support/packaging.ts";
+import { readBuilderConfig } from "../support/hosts/packaging.ts";
 import { rootDirectory } from "./files.ts";
 
 interface Job<Entry> {

@@ -11,10 +11,10 @@ import { required } from "../../src/shared/errors.ts";
 import { chooseExport, exportAs } from "../browser/e2e/export-dialog.ts";
 import { performAndWait } from "../browser/e2e/notices.ts";
 import type { WindowDriver } from "../browser/e2e/window-driver.ts";
-import { runCli } from "../support/command-line.ts";
 import { isDeep } from "../support/depth.ts";
 import { Computer } from "../support/desktop/computer.ts";
 import type { DesktopApp } from "../support/desktop/desktop-app.ts";
+import { runCli } from "../support/hosts/command-line.ts";
 
 type FormatCheck = (bytes: Buffer) => unknown;
 

@@ -4,9 +4,9 @@ import { copyFileSync, mkdirSync, readFileSync, renameSync, statSync, writeFileS
 import { expect, test } from "vitest";
 import { EditorDriver } from "../browser/e2e/editor-driver.ts";
 import { Desk, fixturePath, notesIn } from "../hosts/documents/desk.ts";
-import { record } from "../support/command-line.ts";
 import { Computer } from "../support/desktop/computer.ts";
 import type { DesktopApp } from "../support/desktop/desktop-app.ts";
+import { record } from "../support/hosts/command-line.ts";
 
 async function expectTitle(app: DesktopApp, title: string): Promise<void> {
 	await expect

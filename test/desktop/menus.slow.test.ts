@@ -5,9 +5,9 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { menuActions } from "../../src/application/contract/window-actions.ts";
 import { resetWindow } from "../browser/e2e/suite-window-fixture.ts";
-import { record } from "../support/command-line.ts";
 import { Computer } from "../support/desktop/computer.ts";
 import type { DesktopApp } from "../support/desktop/desktop-app.ts";
+import { record } from "../support/hosts/command-line.ts";
 
 let computer: Computer;
 let desktop: DesktopApp;

@@ -3,9 +3,9 @@ import { cpSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { record } from "../support/command-line.ts";
 import { Computer } from "../support/desktop/computer.ts";
 import type { DesktopApp } from "../support/desktop/desktop-app.ts";
+import { record } from "../support/hosts/command-line.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -6,10 +6,10 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { required } from "../../src/shared/errors.ts";
 import { rootDirectory } from "../architecture/files.ts";
 import { WindowDriver } from "../browser/e2e/window-driver.ts";
-import { record } from "../support/command-line.ts";
 import { Computer } from "../support/desktop/computer.ts";
 import type { ElectronProcess } from "../support/desktop/electron-process.ts";
 import { type AsarFile, buildTarball, listAsar, unpack } from "../support/desktop/linux-package.ts";
+import { record } from "../support/hosts/command-line.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();

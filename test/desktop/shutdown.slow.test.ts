@@ -4,9 +4,9 @@ import { join } from "node:path";
 import type { Locator } from "playwright-core";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { required } from "../../src/shared/errors.ts";
-import { runCli } from "../support/command-line.ts";
 import { Computer } from "../support/desktop/computer.ts";
 import type { DesktopApp } from "../support/desktop/desktop-app.ts";
+import { runCli } from "../support/hosts/command-line.ts";
 
 /** Copied from src/main/desktop/quit-handlers.ts, which only Electron can load. */
 const quitFlag = "--end-quorate";

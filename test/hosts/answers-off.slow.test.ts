@@ -5,8 +5,8 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { noChoices } from "../../src/application/assignment/correction/correction.ts";
 import { lessonFormats } from "../../src/application/lesson/lesson-formats.ts";
-import { runCli } from "../support/command-line.ts";
-import { type TestLab, testLab } from "../support/lab-window.ts";
+import { runCli } from "../support/hosts/command-line.ts";
+import { type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 const lesson = "split-brain";
 let lab: TestLab;

@@ -7,9 +7,9 @@ import type { CallRequest } from "../../src/application/contract/calls.ts";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { searchSpecDefault } from "../../src/shared/search/search-spec.ts";
-import { quorate } from "../support/cli-process.ts";
-import { labPlan, runPlan } from "../support/lab-run.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { quorate } from "../support/hosts/cli-process.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
+import { labPlan, runPlan } from "../support/runs/lab-run.ts";
 
 const baseSpec: SweepSpec = {
 	variant: "",

@@ -20,9 +20,9 @@ import { engineContext } from "../../src/main/run/engine-context.ts";
 import { changedParts } from "../../src/main/run/parts.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";
-import { record, runCli } from "../support/command-line.ts";
-import { testLab } from "../support/lab-window.ts";
-import { setUpFilesOf } from "../support/release-archive.ts";
+import { record, runCli } from "../support/hosts/command-line.ts";
+import { testLab } from "../support/hosts/lab-window.ts";
+import { setUpFilesOf } from "../support/hosts/release-archive.ts";
 
 setUpFilesOf("7043e85d-corrected");
 

@@ -3,7 +3,7 @@
  * cancellation.
  */
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { nextPush, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 let lab: TestLab;
 beforeEach(() => {

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
-import { nextPush, startRequest } from "../support/lab-window.ts";
-import { killHosts, startHost } from "../support/web-host-process.ts";
+import { nextPush, startRequest } from "../support/hosts/lab-window.ts";
+import { killHosts, startHost } from "../support/hosts/web-host-process.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-full-"));
 

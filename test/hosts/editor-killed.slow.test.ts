@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { afterEach, expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { type LabDocument, newLabDocument } from "../../src/application/contract/editor-calls.ts";
+import { killHosts, startHost } from "../support/hosts/web-host-process.ts";
 import { TempFolder } from "../support/temp-folder.ts";
-import { killHosts, startHost } from "../support/web-host-process.ts";
 
 const folders: TempFolder[] = [];
 const newLibrary = (): TempFolder => folders[folders.push(new TempFolder()) - 1] as TempFolder;

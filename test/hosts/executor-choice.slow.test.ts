@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from "vitest";
-import { startRequest, testLab } from "../support/lab-window.ts";
+import { startRequest, testLab } from "../support/hosts/lab-window.ts";
 
 const lab = testLab(undefined, {}, {});
 afterAll(() => lab.close());

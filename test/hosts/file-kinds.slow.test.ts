@@ -7,9 +7,9 @@ import { describeOtherFile } from "../../src/main/marking/other-files.ts";
 import { readFileText } from "../../src/renderer/state/file-text.ts";
 import { uploadFile, uploadParts } from "../../src/renderer/state/upload.ts";
 import { type FileKind, fileKinds } from "../../src/shared/text/file-kind.ts";
-import { enterFolder, runCli } from "../support/command-line.ts";
-import { readFixture, writeSamples } from "../support/file-kinds.ts";
-import { testLab } from "../support/lab-window.ts";
+import { enterFolder, runCli } from "../support/hosts/command-line.ts";
+import { readFixture, writeSamples } from "../support/hosts/file-kinds.ts";
+import { testLab } from "../support/hosts/lab-window.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -17,10 +17,10 @@ import { openWebLab } from "../../src/main/server/web-lab.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { errorCodes } from "../../src/shared/errors.ts";
 import { isDeep } from "../support/depth.ts";
-import { type HostileFrame, hostileFrames } from "../support/hostile-frames.ts";
-import { startRequest, testLab } from "../support/lab-window.ts";
-import { ScriptedDialogs } from "../support/scripted-dialogs.ts";
-import { connectClient } from "../support/web-host-process.ts";
+import { type HostileFrame, hostileFrames } from "../support/hosts/hostile-frames.ts";
+import { startRequest, testLab } from "../support/hosts/lab-window.ts";
+import { ScriptedDialogs } from "../support/hosts/scripted-dialogs.ts";
+import { connectClient } from "../support/hosts/web-host-process.ts";
 
 const electron = vi.hoisted(() => ({ ipcMain: null as EventEmitter | null }));
 vi.mock("electron", async () => {

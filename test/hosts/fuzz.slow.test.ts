@@ -11,8 +11,8 @@ import { downloadsMax } from "../../src/main/lab-service/transfers/file-transfer
 import { decode, encode, type PlainValue } from "../../src/shared/codec.ts";
 import { errorCodes } from "../../src/shared/errors.ts";
 import { isDeep } from "../support/depth.ts";
-import { countRetained, openFilesUnder } from "../support/garbage-collection.ts";
-import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { countRetained, openFilesUnder } from "../support/hosts/garbage-collection.ts";
+import { startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 let lab: TestLab;
 

@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { CallReply } from "../../src/application/contract/calls.ts";
 import { firstSeeds } from "../support/depth.ts";
-import { nextPush, startRequest } from "../support/lab-window.ts";
-import { killHosts, startHost } from "../support/web-host-process.ts";
+import { nextPush, startRequest } from "../support/hosts/lab-window.ts";
+import { killHosts, startHost } from "../support/hosts/web-host-process.ts";
 
 let folder = "";
 

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { type LabDocument, type LabOrigin, newLabDocument } from "../../src/application/contract/editor-calls.ts";
 import { labIds, labsFolder, readLab } from "../../src/main/catalog/lab-catalog.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 const ping = readLab("ping").text;
 let lab: TestLab;

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
-import { nextPush, startRequest, type TestLab } from "../support/lab-window.ts";
-import { type RunView, readAllEvents, runToEnd } from "../support/run-to-end.ts";
-import { shareLab } from "../support/shared-lab.ts";
+import { nextPush, startRequest, type TestLab } from "../support/hosts/lab-window.ts";
+import { type RunView, readAllEvents, runToEnd } from "../support/hosts/run-to-end.ts";
+import { shareLab } from "../support/hosts/shared-lab.ts";
 
 let lab: TestLab;
 let client: LabClient;

@@ -6,9 +6,9 @@ import { unzipSync } from "fflate/browser";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { lessonsFolder } from "../../src/main/lesson-catalog/lesson-catalog.ts";
-import { type TestLab, testLab } from "../support/lab-window.ts";
-import { ScriptedDialogs } from "../support/scripted-dialogs.ts";
-import { shareLab } from "../support/shared-lab.ts";
+import { type TestLab, testLab } from "../support/hosts/lab-window.ts";
+import { ScriptedDialogs } from "../support/hosts/scripted-dialogs.ts";
+import { shareLab } from "../support/hosts/shared-lab.ts";
 
 let client: LabClient;
 let library: string;

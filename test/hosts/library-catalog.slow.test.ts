@@ -7,9 +7,9 @@ import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { labIds, readLab } from "../../src/main/catalog/lab-catalog.ts";
 import { lessonIds } from "../../src/main/lesson-catalog/lesson-catalog.ts";
 import { MarkingFolder } from "../../src/main/marking/marking-folder.ts";
-import { createHandIn, pingLesson } from "../support/assignment.ts";
-import { parseLastJson, runCli } from "../support/command-line.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { parseLastJson, runCli } from "../support/hosts/command-line.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
+import { createHandIn, pingLesson } from "../support/teaching/assignment.ts";
 
 const fastPings = readLab("ping")
 	.text.replace("title: Ping", "title: Fast pings")

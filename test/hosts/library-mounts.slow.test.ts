@@ -8,8 +8,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
-import { nextPush, startRequest } from "../support/lab-window.ts";
-import { killHosts, startHost } from "../support/web-host-process.ts";
+import { nextPush, startRequest } from "../support/hosts/lab-window.ts";
+import { killHosts, startHost } from "../support/hosts/web-host-process.ts";
 
 const unshareCommand = ["unshare", "--user", "--map-root-user", "--mount"];
 const canMount =

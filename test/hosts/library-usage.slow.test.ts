@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { testLab } from "../support/lab-window.ts";
+import { testLab } from "../support/hosts/lab-window.ts";
 
 test("emptying the trash frees its bytes and deletes nothing else", async () => {
 	const lab = testLab();

@@ -5,7 +5,7 @@ import { uploadPartBytesMax } from "../../src/application/contract/calls.ts";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { openSession, type Session } from "../../src/main/session-store/reader.ts";
 import { recordLengthWord } from "../../src/shared/events/event-record.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;

@@ -5,7 +5,7 @@ import type { CallRequest } from "../../src/application/contract/calls.ts";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { readEventPage } from "../../src/application/contract/event-page.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;

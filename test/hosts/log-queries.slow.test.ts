@@ -4,8 +4,8 @@ import type { LabClient } from "../../src/application/contract/client.ts";
 import { readEventPage } from "../../src/application/contract/event-page.ts";
 import type { Push } from "../../src/application/contract/pushes.ts";
 import { decodeOrNull } from "../../src/shared/events/preview.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
-import { readAllEvents, runToEnd } from "../support/run-to-end.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
+import { readAllEvents, runToEnd } from "../support/hosts/run-to-end.ts";
 
 let lab: TestLab;
 let client: LabClient;

@@ -10,8 +10,8 @@ import { checkExercises } from "../../src/engine/program-test/program-tests.ts";
 import { readLesson } from "../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { assert, required } from "../../src/shared/errors.ts";
-import { designs, designWith } from "../support/design-task.ts";
-import { testLab } from "../support/lab-window.ts";
+import { testLab } from "../support/hosts/lab-window.ts";
+import { designs, designWith } from "../support/teaching/design-task.ts";
 
 const webService = required(
 	labTemplates.find(({ id }) => id === "web-service"),

@@ -17,8 +17,8 @@ import { openSession } from "../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../src/main/session-store/writer.ts";
 import { z } from "../../src/shared/encoding/schema.ts";
 import { detachFiles } from "../../src/shared/program/attached-files.ts";
-import { edit } from "../support/forged-hand-in.ts";
-import { labPlan, labText } from "../support/lab-run.ts";
+import { labPlan, labText } from "../support/runs/lab-run.ts";
+import { edit } from "../support/teaching/forged-hand-in.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 function write(path: string, content: string | Uint8Array): string {

@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import { nextPush, startRequest, type TestLab } from "../support/lab-window.ts";
-import { shareLab } from "../support/shared-lab.ts";
+import { nextPush, startRequest, type TestLab } from "../support/hosts/lab-window.ts";
+import { shareLab } from "../support/hosts/shared-lab.ts";
 
 let lab: TestLab;
 let client: LabClient;

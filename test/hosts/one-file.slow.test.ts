@@ -6,11 +6,11 @@ import { copyFileSync, readdirSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import { CliProcess } from "../support/cli-process.ts";
-import { runCli } from "../support/command-line.ts";
-import { nextPush, startRequest } from "../support/lab-window.ts";
+import { CliProcess } from "../support/hosts/cli-process.ts";
+import { runCli } from "../support/hosts/command-line.ts";
+import { nextPush, startRequest } from "../support/hosts/lab-window.ts";
+import { connectClient } from "../support/hosts/web-host-process.ts";
 import { TempFolder } from "../support/temp-folder.ts";
-import { connectClient } from "../support/web-host-process.ts";
 
 const watchedUs = 200_000;
 /** Longer than any test, so that a run ends only when the test ends it. */

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { readLab } from "../../src/main/catalog/lab-catalog.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 const validText = readLab("ping").text.replace(/^title: .*$/m, "title: My own pings");
 const invalidText = validText.replace(/^duration: .*$/m, "duration: long");

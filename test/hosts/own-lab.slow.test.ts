@@ -7,9 +7,9 @@ import { Kernel } from "../../src/core/kernel.ts";
 import { readLab } from "../../src/main/catalog/lab-catalog.ts";
 import { newSession } from "../../src/main/run/options.ts";
 import { registry } from "../../src/os/registry.ts";
-import { DirectRecorder } from "../support/direct-recorder.ts";
-import { labPlan } from "../support/lab-run.ts";
-import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
+import { labPlan } from "../support/runs/lab-run.ts";
+import { DirectRecorder } from "../support/sessions/direct-recorder.ts";
 
 const customLabText = readLab("ping")
 	.text.replace(/^title: .*$/m, "title: My own pings")

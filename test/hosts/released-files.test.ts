@@ -18,10 +18,10 @@ import { WriteLock } from "../../src/main/lab-service/library/write-lock.ts";
 import { ResultCache } from "../../src/main/marking/result-cache.ts";
 import { ProgressStore } from "../../src/main/progress/progress-store.ts";
 import { uploadParts } from "../../src/renderer/state/upload.ts";
-import { runCli } from "../support/command-line.ts";
-import { testLab } from "../support/lab-window.ts";
-import { summarizeLibrary } from "../support/library-summary.ts";
-import { expectReleasedMarks, setUpFilesOf } from "../support/release-archive.ts";
+import { runCli } from "../support/hosts/command-line.ts";
+import { testLab } from "../support/hosts/lab-window.ts";
+import { summarizeLibrary } from "../support/hosts/library-summary.ts";
+import { expectReleasedMarks, setUpFilesOf } from "../support/hosts/release-archive.ts";
 import { Computer } from "../teaching/progress/fixtures.ts";
 
 const read = (path: string): string => readFileSync(path, "utf8");

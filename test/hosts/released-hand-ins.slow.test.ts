@@ -1,6 +1,6 @@
 /** Complements released-files.test.ts with the hand-ins that take seconds to mark. */
 import { describe, test } from "vitest";
-import { expectReleasedMarks, setUpFilesOf } from "../support/release-archive.ts";
+import { expectReleasedMarks, setUpFilesOf } from "../support/hosts/release-archive.ts";
 
 const timeoutMs = 120_000;
 

@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import { unzipSync } from "fflate/browser";
 import { beforeEach, expect, test, vi } from "vitest";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import { enterFolder, parseLastJson, runCli } from "../support/command-line.ts";
+import { enterFolder, parseLastJson, runCli } from "../support/hosts/command-line.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 const files = unzipSync(readFileSync(new URL("../fixtures/releases/005b8fab-workloads.zip", import.meta.url)));

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { ReaderClient } from "../../src/main/log-queries/reader-client.ts";
-import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;

@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;

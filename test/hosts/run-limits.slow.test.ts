@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { readEventPage } from "../../src/application/contract/event-page.ts";
 import { liveRunsMax, runsMax } from "../../src/main/lab-service/runs/run-limit.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;

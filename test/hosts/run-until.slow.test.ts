@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { roleResolver } from "../../src/os/profiles.ts";
-import { nextPush, startRequest } from "../support/lab-window.ts";
-import { shareLab } from "../support/shared-lab.ts";
+import { nextPush, startRequest } from "../support/hosts/lab-window.ts";
+import { shareLab } from "../support/hosts/shared-lab.ts";
 
 let client: LabClient;
 

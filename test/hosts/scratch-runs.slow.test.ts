@@ -6,7 +6,7 @@ import type { CallRequest } from "../../src/application/contract/calls.ts";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import type { RunView } from "../../src/main/lab-service/runs/run-entry.ts";
 import { liveRunsMax } from "../../src/main/lab-service/runs/run-limit.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
 
 let lab: TestLab;
 let client: LabClient;

@@ -2,8 +2,8 @@
 import { readdirSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { afterEach, expect, test } from "vitest";
-import { startRequest, type TestLab, testLab } from "../support/lab-window.ts";
-import { killHosts, startHost } from "../support/web-host-process.ts";
+import { startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
+import { killHosts, startHost } from "../support/hosts/web-host-process.ts";
 
 let lab: TestLab;
 

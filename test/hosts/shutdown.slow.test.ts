@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { rootDirectory } from "../architecture/files.ts";
-import { quorate } from "../support/cli-process.ts";
-import { nextPush, startRequest } from "../support/lab-window.ts";
-import { type HostProcess, killHosts, startHost } from "../support/web-host-process.ts";
+import { quorate } from "../support/hosts/cli-process.ts";
+import { nextPush, startRequest } from "../support/hosts/lab-window.ts";
+import { type HostProcess, killHosts, startHost } from "../support/hosts/web-host-process.ts";
 
 let folder = "";
 
@@ -39,7 +39,7 @@ test("after repeated signals the host closes its recordings and exits cleanly", 
 });
 
 test("on an uncaught error the host logs the stack, closes its recordings and exits with code 70", async () => {
-	const preloadScript = join(rootDirectory, "test/support/throw-on-signal.mjs");
+	const preloadScript = join(rootDirectory, "test/support/hosts/throw-on-signal.mjs");
 	const { child, ended } = await startRecording(`export NODE_OPTIONS="--import=${preloadScript}"`);
 	child.kill("SIGUSR2");
 	expect(await ended).toBe(70);

@@ -9,7 +9,7 @@ import { engineContext } from "../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../src/os/registry.ts";
 import { required } from "../../src/shared/errors.ts";
 import { firstSeeds, isDeep } from "../support/depth.ts";
-import { testLab } from "../support/lab-window.ts";
+import { testLab } from "../support/hosts/lab-window.ts";
 
 const { text } = readLab("leaderless");
 /** Ends before the scenario, so that the task has only the standard faults. */

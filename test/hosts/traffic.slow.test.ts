@@ -4,10 +4,10 @@ import type { LabClient } from "../../src/application/contract/client.ts";
 import type { Traffic } from "../../src/shared/events/traffic.ts";
 import type { Plan } from "../../src/shared/plan/plan.ts";
 import { countTraffic, listRequests, watchGivingUp } from "../simulator/pictures/traffic-truth.ts";
-import { EventList } from "../support/event-list.ts";
-import { runPlan } from "../support/lab-run.ts";
-import { nextPush, startRequest } from "../support/lab-window.ts";
-import { shareLab } from "../support/shared-lab.ts";
+import { nextPush, startRequest } from "../support/hosts/lab-window.ts";
+import { shareLab } from "../support/hosts/shared-lab.ts";
+import { EventList } from "../support/kernel/event-list.ts";
+import { runPlan } from "../support/runs/lab-run.ts";
 
 let client: LabClient;
 shareLab((given) => {

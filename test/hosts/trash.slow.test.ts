@@ -5,8 +5,8 @@ import { basename, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../support/lab-window.ts";
-import { killHosts, startHost } from "../support/web-host-process.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../support/hosts/lab-window.ts";
+import { killHosts, startHost } from "../support/hosts/web-host-process.ts";
 
 let folder = "";
 let library = "";

@@ -1,7 +1,7 @@
 /** The engine's "not a function" is shown with the call that failed, as Node shows it. */
 import { expect, test } from "vitest";
 import { nameErrorSubject } from "../../src/shared/program/error-subject.ts";
-import { programApi } from "../support/program-warnings.ts";
+import { programApi } from "../support/programs/program-warnings.ts";
 import { runApi, runProgram } from "./program-run.ts";
 
 function subjectOf({ crashes, plan }: ReturnType<typeof runApi>): string | undefined {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
-import { labPlan, runPlan } from "../support/lab-run.ts";
+import { labPlan, runPlan } from "../support/runs/lab-run.ts";
 import { runProgram, withNode } from "./program-run.ts";
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");

@@ -11,7 +11,7 @@ import { testInline } from "../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { faultText } from "../../src/renderer/features/workbench/state/fault-text.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
-import { labPlan } from "../support/lab-run.ts";
+import { labPlan } from "../support/runs/lab-run.ts";
 import { templateText } from "../teaching/lab-editor/editing.ts";
 
 const page = readFileSync(new URL("../../docs/students/first-program.md", import.meta.url), "utf8").replaceAll(

@@ -15,7 +15,7 @@ import { engineContext } from "../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../src/os/registry.ts";
 import { describeLab } from "../../src/shared/lab/compile.ts";
 import type { SearchSpec } from "../../src/shared/search/search-spec.ts";
-import { programs } from "../support/maelstrom-programs.ts";
+import { programs } from "../support/programs/maelstrom-programs.ts";
 import { exerciseLab, solutionOf } from "./exercises/exercise-cases.ts";
 
 function workloadTest(source: string, given: Omit<TestFlags, "at">): SearchSetup {

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { rootDirectory } from "../architecture/files.ts";
-import { CliProcess } from "../support/cli-process.ts";
-import { buildGoProgram, goExampleFolder, goSkipReason } from "../support/go.ts";
+import { CliProcess } from "../support/hosts/cli-process.ts";
+import { buildGoProgram, goExampleFolder, goSkipReason } from "../support/programs/go.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -6,9 +6,9 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { packModule } from "../../src/main/sandbox/packed-module.ts";
 import { ThreadsExecutor } from "../../src/main/threads/nodes/threads-executor.ts";
 import { toWasmText } from "../../src/shared/program/wasm-text.ts";
-import { builtThreads } from "../support/built-threads.ts";
-import { buildGoProgram, goSkipReason } from "../support/go.ts";
-import { runPlan } from "../support/lab-run.ts";
+import { buildGoProgram, goSkipReason } from "../support/programs/go.ts";
+import { runPlan } from "../support/runs/lab-run.ts";
+import { builtThreads } from "../support/threads/built-threads.ts";
 import { type ProgramRunOptions, runProgram, withNode } from "./program-run.ts";
 
 const main = `package main

@@ -2,8 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { afterAll, beforeEach, expect, test, vi } from "vitest";
 import type { TestReport } from "../../src/main/cli/test/test-report.ts";
-import { parseLastJson, runCli } from "../support/command-line.ts";
-import { kafkaPrograms } from "../support/kafka-programs.ts";
+import { parseLastJson, runCli } from "../support/hosts/command-line.ts";
+import { kafkaPrograms } from "../support/programs/kafka-programs.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 type ProgramName = keyof typeof kafkaPrograms;

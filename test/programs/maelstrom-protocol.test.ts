@@ -3,8 +3,8 @@ import { Command } from "commander";
 import { describe, expect, test } from "vitest";
 import { addTestOptions, parseWorkloadOptions, type TestFlags } from "../../src/main/cli/test/test-flags.ts";
 import { workloadLab } from "../../src/main/maelstrom/workload-lab.ts";
-import { EventList } from "../support/event-list.ts";
-import { labPlan, runPlan } from "../support/lab-run.ts";
+import { EventList } from "../support/kernel/event-list.ts";
+import { labPlan, runPlan } from "../support/runs/lab-run.ts";
 import { runProgram } from "./program-run.ts";
 
 /** `handler` sees `line`, `src`, `dest` and `body`, and can `send` a body or its JSON. */

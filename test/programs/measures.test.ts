@@ -6,10 +6,10 @@ import { serviceProfiles } from "../../src/os/profiles.ts";
 import { registry } from "../../src/os/registry.ts";
 import { formatCheckForm } from "../../src/shared/check/check-form.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
-import { EventList } from "../support/event-list.ts";
-import { labPlan, runPlan } from "../support/lab-run.ts";
-import { withModule } from "../support/module-lab.ts";
-import { buildModule } from "../support/wasm-builder.ts";
+import { EventList } from "../support/kernel/event-list.ts";
+import { withModule } from "../support/programs/module-lab.ts";
+import { buildModule } from "../support/programs/wasm-builder.ts";
+import { labPlan, runPlan } from "../support/runs/lab-run.ts";
 import { runApi, runProgram, withNode } from "./program-run.ts";
 
 const measured = (list: EventList): readonly string[] =>

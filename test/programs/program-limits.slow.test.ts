@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { packModule } from "../../src/main/sandbox/packed-module.ts";
 import { parseLogEntry } from "../../src/shared/events/recorded-texts.ts";
 import { toWasmText } from "../../src/shared/program/wasm-text.ts";
-import { callImport } from "../support/module-steps.ts";
-import { echoModule } from "../support/wasm-echo.ts";
+import { callImport } from "../support/programs/module-steps.ts";
+import { echoModule } from "../support/programs/wasm-echo.ts";
 import { type ProgramRunOptions, runApi, runProgram, withNode } from "./program-run.ts";
 
 type Options = Omit<ProgramRunOptions, "files">;

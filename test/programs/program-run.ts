@@ -6,8 +6,8 @@ import { judgeInvariant } from "../../src/os/program/judge.ts";
 import { registry } from "../../src/os/registry.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { type ProgramError, parseProgramError } from "../../src/shared/program/program-error.ts";
-import { EventList } from "../support/event-list.ts";
-import { labPlan } from "../support/lab-run.ts";
+import { EventList } from "../support/kernel/event-list.ts";
+import { labPlan } from "../support/runs/lab-run.ts";
 
 export interface ProgramRunOptions {
 	/** The first file runs on n1, n2 and so on. `client.js` runs on c1, as a judge. */

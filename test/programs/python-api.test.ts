@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
-import { labPlan, runPlan } from "../support/lab-run.ts";
+import { labPlan, runPlan } from "../support/runs/lab-run.ts";
 import { runApi, runProgram } from "./program-run.ts";
 import { PythonBodies, python, runPython } from "./python-run.ts";
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { testInline } from "../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { attachFiles, detachFiles } from "../../src/shared/program/attached-files.ts";
-import { labPlan, runPlan } from "../support/lab-run.ts";
+import { labPlan, runPlan } from "../support/runs/lab-run.ts";
 import { withNode } from "./program-run.ts";
 import { runPython } from "./python-run.ts";
 

@@ -1,9 +1,9 @@
 /** The printed report says why a test has failed or is not decided, and what a pass did not test. */
 import { writeFileSync } from "node:fs";
 import { afterAll, beforeEach, expect, test, vi } from "vitest";
-import { runCli } from "../support/command-line.ts";
-import { buildGoProgram, goSkipReason } from "../support/go.ts";
-import { kafkaPrograms } from "../support/kafka-programs.ts";
+import { runCli } from "../support/hosts/command-line.ts";
+import { buildGoProgram, goSkipReason } from "../support/programs/go.ts";
+import { kafkaPrograms } from "../support/programs/kafka-programs.ts";
 import { TempFolder } from "../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -8,8 +8,8 @@ import { registry } from "../../src/os/registry.ts";
 import { valueText } from "../../src/shared/failure-text/body-text.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { nameErrorSubject } from "../../src/shared/program/error-subject.ts";
-import { followedRun } from "../support/followed-run.ts";
-import { labPlan } from "../support/lab-run.ts";
+import { followedRun } from "../support/runs/followed-run.ts";
+import { labPlan } from "../support/runs/lab-run.ts";
 import { type ExerciseName, exerciseLab } from "./exercises/exercise-cases.ts";
 
 const script = (body: string): string => `export default (node) => { ${body} };`;

@@ -4,9 +4,9 @@ import { WasiEngine } from "../../src/main/sandbox/module-engine.ts";
 import { packModule } from "../../src/main/sandbox/packed-module.ts";
 import { hostLimits } from "../../src/main/sandbox/wasi/host-limits.ts";
 import { toWasmText } from "../../src/shared/program/wasm-text.ts";
-import { callImport, sleepCode, startInput } from "../support/module-steps.ts";
-import { buildModule } from "../support/wasm-builder.ts";
-import { echoModule } from "../support/wasm-echo.ts";
+import { callImport, sleepCode, startInput } from "../support/programs/module-steps.ts";
+import { buildModule } from "../support/programs/wasm-builder.ts";
+import { echoModule } from "../support/programs/wasm-echo.ts";
 import { type ProgramRunOptions, runProgram, withNode } from "./program-run.ts";
 
 const client = withNode(`for (;;) {

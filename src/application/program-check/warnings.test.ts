@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { programApi as api } from "../../../test/support/program-warnings.ts";
+import { programApi as api } from "../../../test/support/programs/program-warnings.ts";
 import { foreignNames } from "./member-slips.ts";
 import { findWarnings, type ProgramWarnings } from "./warnings.ts";
 

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { seedCount } from "../../../test/support/depth.ts";
-import { frontPlan } from "../../../test/support/plans.ts";
-import { LogBuilder } from "../../../test/support/records.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
+import { LogBuilder } from "../../../test/support/kernel/records.ts";
 import { kindId } from "../../shared/events/event-record.ts";
 import type { CheckVerdict } from "./check-fold.ts";
 import { CheckSet, createCheckFold } from "./check-set.ts";

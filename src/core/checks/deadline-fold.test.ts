@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { frontPlan } from "../../../test/support/plans.ts";
-import { LogBuilder } from "../../../test/support/records.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
+import { LogBuilder } from "../../../test/support/kernel/records.ts";
 import { type DecodedEvent, decodeRecord } from "../../shared/events/event-record.ts";
 import { createCheckFold } from "./check-set.ts";
 

@@ -1,7 +1,7 @@
 /** Tests checks and lesson values over published facts, using synthetic logs. */
 import { describe, expect, test } from "vitest";
-import { frontPlan } from "../../../test/support/plans.ts";
-import { LogBuilder } from "../../../test/support/records.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
+import { LogBuilder } from "../../../test/support/kernel/records.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import type { PlainValue } from "../../shared/codec.ts";
 import type { CheckVerdict } from "./check-fold.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { frontPlan } from "../../../test/support/plans.ts";
-import { LogBuilder } from "../../../test/support/records.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
+import { LogBuilder } from "../../../test/support/kernel/records.ts";
 import { operators } from "../../shared/check/check.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import type { CheckVerdict } from "./check-fold.ts";

@@ -1,8 +1,8 @@
 /** Tests the verdicts of `time of` on a synthetic log. Its values in real runs: test/simulator/kernel/event-times. */
 
 import { expect, test } from "vitest";
-import { frontPlan } from "../../../test/support/plans.ts";
-import { LogBuilder } from "../../../test/support/records.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
+import { LogBuilder } from "../../../test/support/kernel/records.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
 import { parseCheck } from "../../shared/check/check-grammar.ts";
 import { checkSentence, valueTitle } from "../../shared/check/check-sentence.ts";

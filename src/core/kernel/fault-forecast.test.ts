@@ -1,8 +1,8 @@
 /** Compares the forecast with the events that the kernel then logs. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { registryOf, service, type TinyPlan, tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { registryOf, service, type TinyPlan, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { faultEvents } from "../../shared/command/fault-events.ts";
 import { InlineExecutor } from "../inline-executor.ts";
 import { Kernel } from "../kernel.ts";

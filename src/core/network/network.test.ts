@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { graph, NetworkHarness } from "../../../test/support/network-harness.ts";
-import { linkPlan, physics } from "../../../test/support/plans.ts";
+import { graph, NetworkHarness } from "../../../test/support/kernel/network-harness.ts";
+import { linkPlan, physics } from "../../../test/support/kernel/plans.ts";
 import { messageBytesMax } from "../../shared/plan/plan.ts";
 
 /** n0 and n1 on one link. */

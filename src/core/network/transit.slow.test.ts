@@ -1,8 +1,8 @@
 /** Properties of a link under random models and schedules. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { graph, NetworkHarness } from "../../../test/support/network-harness.ts";
-import { linkPlan } from "../../../test/support/plans.ts";
+import { graph, NetworkHarness } from "../../../test/support/kernel/network-harness.ts";
+import { linkPlan } from "../../../test/support/kernel/plans.ts";
 import type { LinkModel } from "../../shared/plan/plan.ts";
 import { heldMessagesMax } from "./transit.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { graph, NetworkHarness } from "../../../test/support/network-harness.ts";
-import { linkPlan, physics } from "../../../test/support/plans.ts";
+import { graph, NetworkHarness } from "../../../test/support/kernel/network-harness.ts";
+import { linkPlan, physics } from "../../../test/support/kernel/plans.ts";
 import type { LinkModel } from "../../shared/plan/plan.ts";
 
 const twoNodeGraph = (overrides: Partial<LinkModel> = {}) => graph([linkPlan(0, 1, overrides)]);

@@ -1,7 +1,7 @@
 /** Tests the cancellation of calls through `NodeContext`. */
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { registryOf, service, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "../inline-executor.ts";
 import { Kernel } from "../kernel.ts";
 import type { Message, NodeContext, Service } from "../node-api.ts";

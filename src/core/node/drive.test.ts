@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { plainDisk, registryOf, service, type TinyPlan, tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { plainDisk, registryOf, service, type TinyPlan, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import type { DiskPlan } from "../../shared/plan/plan.ts";
 import { InlineExecutor } from "../inline-executor.ts";
 import { Kernel } from "../kernel.ts";

@@ -1,7 +1,7 @@
 /** Tests output commit as observed by a service and its peers. */
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { plainDisk, registryOf, service, type TinyPlan, tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { plainDisk, registryOf, service, type TinyPlan, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "../inline-executor.ts";
 import { Kernel } from "../kernel.ts";
 import type { Drive, Message, NodeContext, Service } from "../node-api.ts";

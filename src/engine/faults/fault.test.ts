@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { registryOf, tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { registryOf, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import type { FaultKind } from "../../shared/search/fault-kinds.ts";
 import { type Fault, parseFault, toWrittenFault } from "./fault.ts";
 import type { FaultSpace } from "./fault-space.ts";

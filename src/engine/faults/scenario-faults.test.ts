@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../test/support/lab-run.ts";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
 import { registry } from "../../os/registry.ts";
 import { parseScheduled } from "../../shared/command/command-grammar.ts";
 import { findInterruption, scenarioFaults, storyWith } from "./scenario-faults.ts";

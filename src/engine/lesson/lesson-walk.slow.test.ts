@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
 import { parseLesson } from "../../application/lesson/parsing/parse-lesson.ts";
 import { fillPlaceholdersAt, type RunPoint } from "../../application/lesson/progress/simulation.ts";
 import { expectedNumber } from "../../application/lesson/questions/number.ts";

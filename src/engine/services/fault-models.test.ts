@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../test/support/lab-run.ts";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
 import { serviceTables } from "../../os/registry.ts";
 import { type FaultKind, faultKinds } from "../../shared/search/fault-kinds.ts";
 import { canTolerate, isInsideModel } from "./fault-models.ts";

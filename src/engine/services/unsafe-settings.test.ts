@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { databasePlan, nodeWith } from "../../../test/support/database-run.ts";
+import { databasePlan, nodeWith } from "../../../test/support/services/database-run.ts";
 import { serviceTables } from "../../os/registry.ts";
 import type { ConfigMap } from "../../shared/lab/settings.ts";
 import { configWithDefaults } from "./unsafe-settings.ts";

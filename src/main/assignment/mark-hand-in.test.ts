@@ -1,7 +1,7 @@
 import { truncateSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { createHandIn, goodAnswers, makeTestAssignment } from "../../../test/support/assignment.ts";
-import { edit, forge } from "../../../test/support/forged-hand-in.ts";
+import { createHandIn, goodAnswers, makeTestAssignment } from "../../../test/support/teaching/assignment.ts";
+import { edit, forge } from "../../../test/support/teaching/forged-hand-in.ts";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import { computeTotal } from "../../application/assignment/marked-hand-in.ts";

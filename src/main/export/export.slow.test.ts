@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { anyCharacter } from "../../../test/support/any-text.ts";
-import { MemorySource } from "../../../test/support/memory-source.ts";
-import { checkShivizLog } from "../../../test/support/shiviz-validator.ts";
-import { parseCsv, splitLikeSpreadsheet } from "../../../test/support/strict-csv.ts";
-import { logEvent, playSyntheticRun, syntheticPlan } from "../../../test/support/synthetic-run.ts";
-import { checkTrace } from "../../../test/support/trace-validator.ts";
+import { MemorySource } from "../../../test/support/exports/memory-source.ts";
+import { checkShivizLog } from "../../../test/support/exports/shiviz-validator.ts";
+import { parseCsv, splitLikeSpreadsheet } from "../../../test/support/exports/strict-csv.ts";
+import { checkTrace } from "../../../test/support/exports/trace-validator.ts";
+import { logEvent, playSyntheticRun, syntheticPlan } from "../../../test/support/sessions/synthetic-run.ts";
 import { storedKinds } from "../../application/session/session.ts";
 import { type EventKind, eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
 import type { StoredEvent } from "../session-store/reader.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { MemoryLog } from "../../../test/support/memory-log.ts";
+import { MemoryLog } from "../../../test/support/runs/memory-log.ts";
 import { kindId } from "../../shared/events/event-record.ts";
 import { TraceFold } from "../log-queries/traces.ts";
 import { computeSeries } from "./series.ts";

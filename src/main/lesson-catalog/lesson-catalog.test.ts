@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { readLessonFile } from "../../../test/support/read-lesson-file.ts";
+import { readLessonFile } from "../../../test/support/teaching/read-lesson-file.ts";
 import { listLessons, readLesson } from "./lesson-catalog.ts";
 
 let folder: string;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { MemoryLog } from "../../../test/support/memory-log.ts";
+import { MemoryLog } from "../../../test/support/runs/memory-log.ts";
 import { registry } from "../../os/registry.ts";
 import { AccountIndex } from "./account-index.ts";
 import type { ScanContext } from "./sliced-scan.ts";

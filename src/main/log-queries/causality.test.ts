@@ -5,7 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { MemoryLog } from "../../../test/support/memory-log.ts";
+import { MemoryLog } from "../../../test/support/runs/memory-log.ts";
 import { decodeRecord } from "../../shared/events/event-record.ts";
 import { messageKey } from "../../shared/events/message-pairing.ts";
 import { planIndexOf } from "../../shared/plan/plan-index.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { flowCanvases, layOutRun } from "../../../test/support/flow-picture.ts";
+import { flowCanvases, layOutRun } from "../../../test/support/drawing/flow-picture.ts";
 import { labSummary } from "../../application/contract/library-views.ts";
 import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { MemoryLog } from "../../../test/support/memory-log.ts";
+import { MemoryLog } from "../../../test/support/runs/memory-log.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
 import { kindOf } from "../session-store/log-location.ts";

@@ -2,7 +2,7 @@ import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
+import { DirectRecorder } from "../../../test/support/sessions/direct-recorder.ts";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
 import { readEventPage } from "../../application/contract/event-page.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";

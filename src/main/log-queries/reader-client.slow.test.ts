@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeEach, expect, it } from "vitest";
-import { record } from "../../../test/support/recorded-run.ts";
+import { record } from "../../../test/support/sessions/recorded-run.ts";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
 import { ReaderClient } from "./reader-client.ts";
 

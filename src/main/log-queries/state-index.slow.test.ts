@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { MemoryLog } from "../../../test/support/memory-log.ts";
+import { MemoryLog } from "../../../test/support/runs/memory-log.ts";
 import { storedKinds } from "../../application/session/session.ts";
 import { registry } from "../../os/registry.ts";
 import { recordKindWord } from "../../shared/events/event-record.ts";

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { record } from "../../../test/support/recorded-run.ts";
+import { record } from "../../../test/support/sessions/recorded-run.ts";
 import { thumbnailBuckets, thumbnailMarksMax, thumbnailView } from "../../application/contract/library-views.ts";
 import { openSession } from "../session-store/reader.ts";
 import { buildThumbnail } from "./thumbnails.ts";

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { labPlan } from "../../../test/support/lab-run.ts";
-import { TimelineRun } from "../../../test/support/timeline-run.ts";
+import { TimelineRun } from "../../../test/support/drawing/timeline-run.ts";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
 import { Projection } from "../../shared/projection/projection.ts";
 
 afterEach(() => void vi.restoreAllMocks());

@@ -1,7 +1,7 @@
 /** Runs on a real thread that depend on the wall clock. */
 
 import { afterAll, describe, expect, test } from "vitest";
-import { RunObserver, referenceDigest } from "../../../test/support/run-observer.ts";
+import { RunObserver, referenceDigest } from "../../../test/support/kernel/run-observer.ts";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
 import { registry } from "../../os/registry.ts";
 import { openSession } from "../session-store/reader.ts";

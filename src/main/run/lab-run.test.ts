@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import { RunObserver, referenceDigest } from "../../../test/support/run-observer.ts";
+import { RunObserver, referenceDigest } from "../../../test/support/kernel/run-observer.ts";
 import { registry } from "../../os/registry.ts";
 import type { RunTask } from "../simulation/cluster-protocol.ts";
 import { defaultTask, type PreparedLab, prepareLab } from "./options.ts";

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { labPlan } from "../../../test/support/lab-run.ts";
-import { ProgramRecording } from "../../../test/support/program-session.ts";
+import { registryOf, service, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
+import { ProgramRecording } from "../../../test/support/programs/program-session.ts";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
-import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
 import type { NodeInspection } from "../../core/executor.ts";
 import type { ServiceDefinition, ServiceRegistry } from "../../core/node-api.ts";
 import { registry, serviceProfiles } from "../../os/registry.ts";

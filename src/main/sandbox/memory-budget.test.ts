@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { instrumentedQuickJs } from "../../../scripts/sandbox/instrument.ts";
-import { countRetained, runFinalizers } from "../../../test/support/garbage-collection.ts";
+import { countRetained, runFinalizers } from "../../../test/support/hosts/garbage-collection.ts";
 import { latestSandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { InstancePool } from "./instance-pool.ts";
 import { sandboxLimits } from "./limits.ts";

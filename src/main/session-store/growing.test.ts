@@ -3,7 +3,7 @@ import { mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { catchQuorateError, read } from "../../../test/support/recorded-run.ts";
+import { catchQuorateError, read } from "../../../test/support/sessions/recorded-run.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { registry } from "../../os/registry.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { zstdCompressSync } from "node:zlib";
 import fc from "fast-check";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { syntheticSession } from "../../../test/support/synthetic-run.ts";
+import { syntheticSession } from "../../../test/support/sessions/synthetic-run.ts";
 import { sessionDetails } from "../../application/session/session.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { layoutOf } from "../../shared/events/event-record.ts";

@@ -20,7 +20,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
+import { sqliteError } from "../../../test/support/hosts/sqlite-error.ts";
+import { DirectRecorder } from "../../../test/support/sessions/direct-recorder.ts";
 import {
 	catchQuorateError,
 	expectSameEvents,
@@ -28,10 +29,9 @@ import {
 	readAll,
 	record,
 	withIndices,
-} from "../../../test/support/recorded-run.ts";
-import { sqliteError } from "../../../test/support/sqlite-error.ts";
-import { syntheticSession } from "../../../test/support/synthetic-run.ts";
-import { interruptCommit, leaveUnclosed } from "../../../test/support/unclosed-session.ts";
+} from "../../../test/support/sessions/recorded-run.ts";
+import { syntheticSession } from "../../../test/support/sessions/synthetic-run.ts";
+import { interruptCommit, leaveUnclosed } from "../../../test/support/sessions/unclosed-session.ts";
 import { Database } from "../database/database.ts";
 import { copySession } from "./copy.ts";
 import { openSession } from "./reader.ts";

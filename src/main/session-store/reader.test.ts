@@ -2,8 +2,14 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { catchQuorateError, expectSameEvents, read, record, withIndices } from "../../../test/support/recorded-run.ts";
-import { syntheticSession } from "../../../test/support/synthetic-run.ts";
+import {
+	catchQuorateError,
+	expectSameEvents,
+	read,
+	record,
+	withIndices,
+} from "../../../test/support/sessions/recorded-run.ts";
+import { syntheticSession } from "../../../test/support/sessions/synthetic-run.ts";
 import { Database } from "../database/database.ts";
 import { openSession } from "./reader.ts";
 import { SessionWriter } from "./writer.ts";

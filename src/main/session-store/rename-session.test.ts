@@ -3,9 +3,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync,
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
-import { catchQuorateError } from "../../../test/support/recorded-run.ts";
-import { playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/synthetic-run.ts";
+import { DirectRecorder } from "../../../test/support/sessions/direct-recorder.ts";
+import { catchQuorateError } from "../../../test/support/sessions/recorded-run.ts";
+import { playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/sessions/synthetic-run.ts";
 import { openSession } from "./reader.ts";
 import { RecorderClient } from "./recorder-client.ts";
 import type { SessionRecorder } from "./recording.ts";

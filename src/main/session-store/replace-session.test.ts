@@ -2,8 +2,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { catchQuorateError, record } from "../../../test/support/recorded-run.ts";
-import { syntheticSession } from "../../../test/support/synthetic-run.ts";
+import { catchQuorateError, record } from "../../../test/support/sessions/recorded-run.ts";
+import { syntheticSession } from "../../../test/support/sessions/synthetic-run.ts";
 import { acquireFileLock } from "../database/file-lock.ts";
 import { openSession } from "./reader.ts";
 import { SessionWriter } from "./writer.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { syntheticPlan, syntheticSession } from "../../../test/support/synthetic-run.ts";
+import { syntheticPlan, syntheticSession } from "../../../test/support/sessions/synthetic-run.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";

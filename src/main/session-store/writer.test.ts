@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { DirectRecorder } from "../../../test/support/direct-recorder.ts";
+import { DirectRecorder } from "../../../test/support/sessions/direct-recorder.ts";
 import {
 	catchQuorateError,
 	expectSameEvents,
@@ -14,8 +14,13 @@ import {
 	recordText,
 	verdicts,
 	withIndices,
-} from "../../../test/support/recorded-run.ts";
-import { logEvent, playSyntheticRun, syntheticLog, syntheticSession } from "../../../test/support/synthetic-run.ts";
+} from "../../../test/support/sessions/recorded-run.ts";
+import {
+	logEvent,
+	playSyntheticRun,
+	syntheticLog,
+	syntheticSession,
+} from "../../../test/support/sessions/synthetic-run.ts";
 import { sessionDetails, storedKinds } from "../../application/session/session.ts";
 import { Database } from "../database/database.ts";
 import { openSession } from "./reader.ts";

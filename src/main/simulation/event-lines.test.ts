@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { registryOf, service, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { EventLines } from "./event-lines.ts";

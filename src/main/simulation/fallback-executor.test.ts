@@ -7,7 +7,7 @@ import {
 	driverTask,
 	referenceDigest,
 	runDriver,
-} from "../../../test/support/driver-harness.ts";
+} from "../../../test/support/kernel/driver-harness.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { defaultTask } from "../run/options.ts";
 import type { ToCluster } from "./cluster-protocol.ts";

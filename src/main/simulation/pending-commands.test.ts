@@ -8,7 +8,7 @@ import {
 	runDriver,
 	script,
 	send,
-} from "../../../test/support/driver-harness.ts";
+} from "../../../test/support/kernel/driver-harness.ts";
 import type { RunTask, ToCluster } from "./cluster-protocol.ts";
 
 describe("commands", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { frontPlan } from "../../../test/support/plans.ts";
-import { LogBuilder } from "../../../test/support/records.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
+import { LogBuilder } from "../../../test/support/kernel/records.ts";
 import type { InFlightSummary } from "../../core/network/network.ts";
 import { RecentLosses } from "./recent-losses.ts";
 

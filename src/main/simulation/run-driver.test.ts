@@ -9,7 +9,7 @@ import {
 	runDriver,
 	script,
 	send,
-} from "../../../test/support/driver-harness.ts";
+} from "../../../test/support/kernel/driver-harness.ts";
 import type { BootInput } from "../../core/executor.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import type { RecordedCommand } from "../../core/kernel.ts";

@@ -10,7 +10,7 @@ import {
 	runDriver,
 	script,
 	send,
-} from "../../../test/support/driver-harness.ts";
+} from "../../../test/support/kernel/driver-harness.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
 import { QuorateError } from "../../shared/errors.ts";

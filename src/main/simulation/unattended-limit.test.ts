@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { driverPlan, driverTask } from "../../../test/support/driver-harness.ts";
+import { driverPlan, driverTask } from "../../../test/support/kernel/driver-harness.ts";
 import { endlessUs, freePlayLimits } from "../../shared/plan/free-play.ts";
 import { UnattendedLimit } from "./unattended-limit.ts";
 

@@ -1,9 +1,12 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import type { TestTasks } from "../../../test/support/task-thread.ts";
+import type { TestTasks } from "../../../test/support/threads/task-thread.ts";
 import { TaskPool, type WorkLimits } from "./task-pool.ts";
 
 function createPool(limits: WorkLimits): TaskPool<TestTasks> {
-	const pool = new TaskPool<TestTasks>(new URL("../../../test/support/task-thread.ts", import.meta.url), limits);
+	const pool = new TaskPool<TestTasks>(
+		new URL("../../../test/support/threads/task-thread.ts", import.meta.url),
+		limits,
+	);
 	onTestFinished(() => pool.close());
 	return pool;
 }

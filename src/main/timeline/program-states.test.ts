@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { drain, TimelineRun } from "../../../test/support/timeline-run.ts";
+import { drain, TimelineRun } from "../../../test/support/drawing/timeline-run.ts";
 import type { StateTimelineData } from "../../application/drawing/state-timeline/timeline-data.ts";
 import { compileLabText } from "../../engine/run/recover-overrides.ts";
 import { serviceTables } from "../../os/registry.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../test/support/lab-run.ts";
-import { TimelineRun } from "../../../test/support/timeline-run.ts";
+import { TimelineRun } from "../../../test/support/drawing/timeline-run.ts";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
 import { decodeEvent } from "../export/source.ts";
 
 test("a summary has its faults, but claims nothing about states or work", () => {

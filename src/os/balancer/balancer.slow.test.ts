@@ -4,7 +4,7 @@ import {
 	type FrontDoorRun,
 	runFrontDoor,
 	serverNames,
-} from "../../../test/support/front-door.ts";
+} from "../../../test/support/services/front-door.ts";
 import type { PlainValue } from "../../core/node-api.ts";
 import { algorithms } from "./strategies/index.ts";
 

@@ -1,9 +1,9 @@
 /** Draining a web server, in the example of docs/reference/os/balancer.md and variations of it. */
 import { expect, test } from "vitest";
-import { accountOf } from "../../../test/support/account.ts";
-import { exampleLab } from "../../../test/support/doc-example.ts";
-import { EventList } from "../../../test/support/event-list.ts";
-import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { accountOf } from "../../../test/support/runs/account.ts";
+import { exampleLab } from "../../../test/support/runs/doc-example.ts";
+import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { listActiveFaults } from "../../shared/health/active-faults.ts";

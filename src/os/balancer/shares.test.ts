@@ -1,6 +1,6 @@
 /** Slow start, weights and the panic threshold, with every algorithm. */
 import { expect, test } from "vitest";
-import { type FrontDoorOptions, FrontDoorRun } from "../../../test/support/front-door.ts";
+import { type FrontDoorOptions, FrontDoorRun } from "../../../test/support/services/front-door.ts";
 import { algorithms } from "./strategies/index.ts";
 
 const second = 1_000_000;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { accountOf } from "../../../test/support/account.ts";
-import { EventList } from "../../../test/support/event-list.ts";
-import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { accountOf } from "../../../test/support/runs/account.ts";
+import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
 import { compileLab } from "../../shared/lab/compile.ts";
 import { registry } from "../registry.ts";
 import { balancerDefinition } from "./balancer.ts";

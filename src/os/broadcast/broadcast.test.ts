@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
+import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
 import { broadcastDefinition } from "./broadcast.ts";
 import { readBroadcastConfig } from "./config.ts";
 import { type Broadcast, type DeliveryOrder, DeliveryQueue } from "./delivery.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { type Config, DatabaseRun, nodeWith } from "../../../test/support/database-run.ts";
-import type { TinyNode } from "../../../test/support/tiny-plan.ts";
+import type { TinyNode } from "../../../test/support/kernel/tiny-plan.ts";
+import { type Config, DatabaseRun, nodeWith } from "../../../test/support/services/database-run.ts";
 import { readMessage } from "../database/protocol.ts";
 import { cacheUsed, itemWritten } from "./fact-names.ts";
 

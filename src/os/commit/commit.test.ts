@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { firstSeeds } from "../../../test/support/depth.ts";
-import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
-import { plainDisk } from "../../../test/support/tiny-plan.ts";
+import { plainDisk } from "../../../test/support/kernel/tiny-plan.ts";
+import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
 import { Acceptor, decodeAccepted, proposalFor } from "./acceptor.ts";
 import { commitDefinition } from "./commit.ts";
 import { readCommitConfig } from "./config.ts";

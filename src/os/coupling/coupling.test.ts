@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { runWithInvariants } from "../../../test/support/checked-run.ts";
-import { EventList } from "../../../test/support/event-list.ts";
-import { registryOf, type TinyNode, tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { registryOf, type TinyNode, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
+import { runWithInvariants } from "../../../test/support/runs/checked-run.ts";
 import type { InvariantResult } from "../../core/invariants.ts";
 import type { PlainValue } from "../../core/node-api.ts";
 import type { FactName, FactValue } from "../../shared/fact.ts";

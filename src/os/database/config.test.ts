@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Config } from "../../../test/support/database-run.ts";
+import type { Config } from "../../../test/support/services/database-run.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import { readMonitorConfig, readServerConfig } from "./config.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { DatabaseRun, type DatabaseSetup, safeSettings } from "../../../test/support/database-run.ts";
-import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
+import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
+import { DatabaseRun, type DatabaseSetup, safeSettings } from "../../../test/support/services/database-run.ts";
 import { CheckSet } from "../../core/checks/check-set.ts";
 import { registry } from "../registry.ts";
 

@@ -1,7 +1,12 @@
 /** One shard: acknowledgements, failover, catching up, and what reads see. */
 
 import { describe, expect, test } from "vitest";
-import { type Config, DatabaseRun, type DatabaseSetup, safeSettings } from "../../../test/support/database-run.ts";
+import {
+	type Config,
+	DatabaseRun,
+	type DatabaseSetup,
+	safeSettings,
+} from "../../../test/support/services/database-run.ts";
 import type { NodeContext, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { storeClientNames } from "../store/client-names.ts";
 import { entriesDropped, fullCopy, logChanged, viewStored, writeAcknowledged } from "./fact-names.ts";

@@ -1,6 +1,6 @@
 /** The figures of docs/reference/os/database.md. Losses are counted by reading every acknowledged key back. */
 import { describe, expect, test } from "vitest";
-import { type Config, DatabaseRun, safeSettings } from "../../../test/support/database-run.ts";
+import { type Config, DatabaseRun, safeSettings } from "../../../test/support/services/database-run.ts";
 import { hashCount, KeyPlacement } from "../../shared/hashing/key-placement.ts";
 import { keyArrived, keysHeld, writeAcknowledged } from "./fact-names.ts";
 

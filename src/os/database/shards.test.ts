@@ -1,8 +1,8 @@
 /** Several shards: moving keys, and what a crash or a wipe costs. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { DatabaseRun, type DatabaseSetup, safeSettings } from "../../../test/support/database-run.ts";
 import { seedCount } from "../../../test/support/depth.ts";
+import { DatabaseRun, type DatabaseSetup, safeSettings } from "../../../test/support/services/database-run.ts";
 import { KeyPlacement } from "../../shared/hashing/key-placement.ts";
 import { entryAppended, keyArrived, keyMissing, keysHeld, layoutDefaults, mapStored } from "./fact-names.ts";
 

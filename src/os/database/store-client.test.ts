@@ -1,8 +1,8 @@
 /** The client library with real servers: it finds the leader, works despite faults, and makes no change twice. */
 
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { registryOf, service, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
+import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
 import { readDeadlockConfig } from "./config.ts";
 import { deadlockDefinition } from "./deadlock.ts";
 import { EdgeChaser, type Probe, type Waiting } from "./edge-chasing.ts";

@@ -5,8 +5,8 @@ import {
 	lossProbability,
 	lossTogether,
 	meanYearsToLossOfTwo,
-} from "../../../test/support/drive-formulas.ts";
-import { DriveRun, dayUs } from "../../../test/support/drive-run.ts";
+} from "../../../test/support/services/drive-formulas.ts";
+import { DriveRun, dayUs } from "../../../test/support/services/drive-run.ts";
 import { type CodeName, codes } from "./redundancy.ts";
 
 const yearUs = 365 * dayUs;

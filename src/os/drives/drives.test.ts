@@ -5,7 +5,7 @@
 
 import { describe, expect, test } from "vitest";
 import { sample } from "../../../test/support/depth.ts";
-import { DriveRun, type DriveRunOptions, dayUs } from "../../../test/support/drive-run.ts";
+import { DriveRun, type DriveRunOptions, dayUs } from "../../../test/support/services/drive-run.ts";
 import type { PlainValue } from "../../core/node-api.ts";
 import { encode } from "../../shared/codec.ts";
 import { readCoordinatorConfig, readDriveNodeConfig } from "./config.ts";

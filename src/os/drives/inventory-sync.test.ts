@@ -1,6 +1,6 @@
 /** Reports that arrive in parts, late or twice must neither corrupt the coordinator's map nor delete a needed unit. */
 import { expect, test } from "vitest";
-import { DriveRun, dayUs } from "../../../test/support/drive-run.ts";
+import { DriveRun, dayUs } from "../../../test/support/services/drive-run.ts";
 import type { NodeContext, PlainValue } from "../../core/node-api.ts";
 import { readCoordinatorConfig } from "./config.ts";
 import { createState } from "./coordinator-state.ts";

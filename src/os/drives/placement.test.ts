@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { lossTogether } from "../../../test/support/drive-formulas.ts";
+import { lossTogether } from "../../../test/support/services/drive-formulas.ts";
 import { Philox, wordToIntBelow } from "../../core/random.ts";
 import type { Spread } from "./config.ts";
 import { type Chooser, DriveInventory, type Member } from "./drive-inventory.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { type Config, runCluster } from "../../../test/support/cluster-run.ts";
-import { EventList } from "../../../test/support/event-list.ts";
-import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { type Config, runCluster } from "../../../test/support/runs/cluster-run.ts";
+import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
 import type { ServiceDefinition, Task } from "../../core/node-api.ts";
 import { type HttpResponse, requestMessage } from "../common/http/contract.ts";
 import { type FilmContent, segmentPath } from "./contract.ts";

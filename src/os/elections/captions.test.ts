@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../test/support/drawing/fact-table.ts";
 import type { Captions } from "../../shared/view/view.ts";
 import { captions, readForLesson } from "./captions.ts";
 import { electionWon, leaderFollowed } from "./fact-names.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
-import { plainDisk } from "../../../test/support/tiny-plan.ts";
+import { plainDisk } from "../../../test/support/kernel/tiny-plan.ts";
+import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
 import { Philox, purposes, wordToIntBelow } from "../../core/random.ts";
 import { BullyElection } from "./bully.ts";
 import { readElectionConfig } from "./config.ts";

@@ -1,8 +1,8 @@
 /** The client library for other services: with concurrent clients and crashes of nodes. */
 import { expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { type FilesLab, runFiles, violationsOf } from "../../../test/support/files-run.ts";
-import { service } from "../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { service } from "../../../test/support/kernel/tiny-plan.ts";
+import { type FilesLab, runFiles, violationsOf } from "../../../test/support/services/files-run.ts";
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import { FilesClient, filesClientNames } from "./client.ts";
 import type { FilesResult } from "./contract.ts";

@@ -1,7 +1,13 @@
 /** Violates each guarantee on purpose and checks that it is detected, and that correct behaviour is not reported. */
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { type FilesLab, filesPlan, runFiles, type Scenario, violationsOf } from "../../../test/support/files-run.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import {
+	type FilesLab,
+	filesPlan,
+	runFiles,
+	type Scenario,
+	violationsOf,
+} from "../../../test/support/services/files-run.ts";
 import type { ClusterView, PlainValue } from "../../core/node-api.ts";
 import {
 	blockStated,

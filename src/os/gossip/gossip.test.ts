@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
+import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
 import { Philox, purposes, wordToIntBelow } from "../../core/random.ts";
 import { readGossipConfig } from "./config.ts";
 import { expectedSpread, lnOf, pushRounds } from "./formulas.ts";

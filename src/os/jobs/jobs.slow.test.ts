@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type JobsLab, runJobs } from "../../../test/support/jobs-run.ts";
+import { type JobsLab, runJobs } from "../../../test/support/services/jobs-run.ts";
 import { checkpointPath, isStale } from "./checkpoints.ts";
 import { effectApplied, jobRecorded, jobTakenOver } from "./fact-names.ts";
 import { answerOf, countPrimes, programs } from "./programs.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { runCluster, type Scenario } from "../../../test/support/cluster-run.ts";
-import { service } from "../../../test/support/tiny-plan.ts";
+import { service } from "../../../test/support/kernel/tiny-plan.ts";
+import { runCluster, type Scenario } from "../../../test/support/runs/cluster-run.ts";
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import { registry } from "../registry.ts";

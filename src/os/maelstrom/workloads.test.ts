@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { type FakeNode, type Handler, runWorkload } from "../../../test/support/maelstrom-run.ts";
-import { logServer, transactionServer } from "../../../test/support/maelstrom-servers.ts";
+import { type FakeNode, type Handler, runWorkload } from "../../../test/support/programs/maelstrom-run.ts";
+import { logServer, transactionServer } from "../../../test/support/programs/maelstrom-servers.ts";
 import type { MaelstromBody } from "../../shared/program/message.ts";
 import { readClientConfig, type WorkloadName, workloadNames } from "./config.ts";
 

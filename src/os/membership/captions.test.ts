@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../test/support/drawing/fact-table.ts";
 import { readForLesson } from "./captions.ts";
 
 const names = ["node-1", "node-2", "node-3"] as const;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
+import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
 import { normalQuantile } from "../../core/distributions/normal-quantile.ts";
 import { sampleNormal } from "../../core/distributions/samplers.ts";
 import { Philox, purposes, wordToIntBelow } from "../../core/random.ts";

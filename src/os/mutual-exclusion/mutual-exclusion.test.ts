@@ -1,6 +1,6 @@
 /** Members on the real kernel: who enters, number of messages, published facts, and why each rule is needed. */
 import { describe, expect, test } from "vitest";
-import { runService, type ServiceRun } from "../../../test/support/service-run.ts";
+import { runService, type ServiceRun } from "../../../test/support/services/service-run.ts";
 import type { PlainValue } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import type { LinkModel } from "../../shared/plan/plan.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { runCluster } from "../../../test/support/cluster-run.ts";
-import { labPlan, labText } from "../../../test/support/lab-run.ts";
-import { pairCluster, pairRegistry, runPair } from "../../../test/support/pair-run.ts";
+import { runCluster } from "../../../test/support/runs/cluster-run.ts";
+import { labPlan, labText } from "../../../test/support/runs/lab-run.ts";
+import { pairCluster, pairRegistry, runPair } from "../../../test/support/services/pair-run.ts";
 
 /** The servers that lose power when both start without the link between them. */
 function switchedOff(seed: number, fenceDelay: string): string {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { firstSeeds } from "../../../test/support/depth.ts";
-import { type PairLab, type PairRun, runPair } from "../../../test/support/pair-run.ts";
+import { type PairLab, type PairRun, runPair } from "../../../test/support/services/pair-run.ts";
 import { readPairConfig } from "./config.ts";
 import { recordWritten, roleChanged } from "./fact-names.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
+import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
 import { describeRecord } from "../../core/checks/evidence-text.ts";
 import type { EventObserver } from "../../core/log-sink.ts";
 import { kindId } from "../../shared/events/event-record.ts";

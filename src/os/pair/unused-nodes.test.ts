@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { start } from "../../../test/browser/window/view-run.ts";
-import { labPlan } from "../../../test/support/lab-run.ts";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
 import { findUnusedNodes } from "../../application/drawing/topology/unused-nodes.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { captions } from "./captions.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { labPlan } from "../../../test/support/lab-run.ts";
-import { tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import type { PlainMap } from "../../shared/encoding/plain-value.ts";

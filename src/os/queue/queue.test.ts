@@ -5,7 +5,7 @@ import {
 	type DatabaseSetup,
 	nodeWith,
 	safeSettings,
-} from "../../../test/support/database-run.ts";
+} from "../../../test/support/services/database-run.ts";
 import { entryAppended } from "../database/fact-names.ts";
 import { queueChanged, workerStepped } from "./fact-names.ts";
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type QuorumLab, type QuorumRun, quorumStores, runQuorum } from "../../../test/support/quorum-run.ts";
+import { type QuorumLab, type QuorumRun, quorumStores, runQuorum } from "../../../test/support/services/quorum-run.ts";
 import { HashRing } from "../../shared/hashing/hash-ring.ts";
 import { readQuorumConfig } from "./config.ts";
 import { hintStored, itemsDropped, type Vector, type Version, versionsStored } from "./fact-names.ts";

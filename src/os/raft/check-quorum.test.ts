@@ -1,9 +1,9 @@
 /** A leader that does not step down, in the example of docs/reference/os/raft.md. */
 import { expect, test } from "vitest";
-import { exampleLab } from "../../../test/support/doc-example.ts";
-import { EventList } from "../../../test/support/event-list.ts";
-import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
-import { RaftCluster } from "../../../test/support/raft-cluster.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { exampleLab } from "../../../test/support/runs/doc-example.ts";
+import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
+import { RaftCluster } from "../../../test/support/services/raft-cluster.ts";
 import { serverState } from "./fact-names.ts";
 
 const example = exampleLab({ page: "raft", id: "stale-leader" });

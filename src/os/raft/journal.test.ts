@@ -1,7 +1,7 @@
 /** What the journal stores across crashes, on the kernel's own disks. */
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { plainDisk, registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { plainDisk, registryOf, service, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import type { Drive, NodeContext, Task } from "../../core/node-api.ts";

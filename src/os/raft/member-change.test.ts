@@ -1,6 +1,6 @@
 /** Changes of members: a test for each rule of the thesis. Longer sequences are in test/simulator/scenarios/raft. */
 import { describe, expect, test } from "vitest";
-import { RaftCluster } from "../../../test/support/raft-cluster.ts";
+import { RaftCluster } from "../../../test/support/services/raft-cluster.ts";
 import type { MemberChange } from "./membership.ts";
 
 const three = ["a", "b", "c"];

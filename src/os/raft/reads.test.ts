@@ -1,6 +1,6 @@
 /** Reads without a log entry: a test for each rule of the thesis. */
 import { describe, expect, test } from "vitest";
-import { RaftCluster } from "../../../test/support/raft-cluster.ts";
+import { RaftCluster } from "../../../test/support/services/raft-cluster.ts";
 import type { ReadPermit } from "./types.ts";
 
 const three = ["a", "b", "c"];

@@ -1,7 +1,7 @@
 /** Servers on nodes: members that are added and removed with commands, a wiped disk, a compacted log. */
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { runStore, type StoreLab, storePlan, violationsOf } from "../../../test/support/store-run.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { runStore, type StoreLab, storePlan, violationsOf } from "../../../test/support/services/store-run.ts";
 import type { RaftMessage } from "./types.ts";
 
 function run(lab: StoreLab) {

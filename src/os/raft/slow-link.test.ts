@@ -1,7 +1,7 @@
 /** A follower catches up over a slow link in about the time that the link needs for the data. */
 import { expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
 import { entriesAppended, snapshotInstalled } from "./fact-names.ts";
 
 const restartUs = 4_000_000;

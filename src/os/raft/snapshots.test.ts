@@ -1,6 +1,6 @@
 /** Compaction: a test for each rule of the thesis. A longer sequence is test/simulator/scenarios/raft/snapshot.txt. */
 import { describe, expect, test } from "vitest";
-import { RaftCluster } from "../../../test/support/raft-cluster.ts";
+import { RaftCluster } from "../../../test/support/services/raft-cluster.ts";
 import type { MessageOf } from "./types.ts";
 
 const three = ["a", "b", "c"];

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../test/support/lab-run.ts";
-import { runService, type ServiceRunOptions } from "../../../test/support/service-run.ts";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
+import { runService, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
 import { storeDefinition } from "../store/store.ts";
 import { leaderElected } from "./fact-names.ts";
 

@@ -1,6 +1,6 @@
 /** Transfer of leadership: a test for each rule of the thesis. */
 import { expect, test } from "vitest";
-import { RaftCluster } from "../../../test/support/raft-cluster.ts";
+import { RaftCluster } from "../../../test/support/services/raft-cluster.ts";
 
 const three = ["a", "b", "c"];
 const isTold = (cluster: RaftCluster): boolean => cluster.inFlight.some(({ message }) => message.kind === "timeoutNow");

@@ -2,7 +2,7 @@
  * Compares runs of the search lab with the published figures: Dean and Barroso, The Tail at Scale (CACM 56:2, 2013).
  */
 import { describe, expect, test } from "vitest";
-import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
+import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import { registry } from "../registry.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
+import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
 import { ChandyLamport, type SnapshotPart } from "./chandy-lamport.ts";
 import { readSnapshotConfig } from "./config.ts";
 import { partFinished } from "./fact-names.ts";

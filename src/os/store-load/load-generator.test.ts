@@ -1,7 +1,7 @@
 /** What the clients of the load publish, in a run with real servers. */
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { runStore, type StoreLab, storePlan } from "../../../test/support/store-run.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { runStore, type StoreLab, storePlan } from "../../../test/support/services/store-run.ts";
 import { answerReceived, requestSent } from "../store/fact-names.ts";
 
 const lab: StoreLab = { loads: 2, load: { clients: 2, keys: 3, lasts: "2s" } };

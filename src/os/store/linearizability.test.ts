@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { generateHistory, type HistoryOptions } from "../../../test/support/register-histories.ts";
+import { generateHistory, type HistoryOptions } from "../../../test/support/services/register-histories.ts";
 import { explain } from "./linearizability.ts";
 import { type Call, effectsOf, type RegisterOperation } from "./linearizability-model.ts";
 import { search } from "./linearizability-search.ts";

@@ -1,6 +1,6 @@
 /** The Overview lists a clock step only until synchronisation has corrected it. */
 import { expect, test } from "vitest";
-import { labPlan, runPlan } from "../../../test/support/lab-run.ts";
+import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
 import { listActiveFaults } from "../../shared/health/active-faults.ts";
 import { Projection } from "../../shared/projection/projection.ts";
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/service-run.ts";
+import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { ClockModel } from "../../shared/plan/plan.ts";
 import { readTimeConfig } from "./config.ts";

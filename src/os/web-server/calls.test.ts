@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { type Config, DatabaseRun, nodeWith } from "../../../test/support/database-run.ts";
-import type { TinyNode } from "../../../test/support/tiny-plan.ts";
+import type { TinyNode } from "../../../test/support/kernel/tiny-plan.ts";
+import { type Config, DatabaseRun, nodeWith } from "../../../test/support/services/database-run.ts";
 import { dependencyChanged } from "../common/fact-names.ts";
 import { requestMessage } from "../common/http/contract.ts";
 import { readWebServerConfig } from "./config.ts";

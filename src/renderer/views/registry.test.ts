@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { labIds, labPlan } from "../../../test/support/lab-run.ts";
+import { labIds, labPlan } from "../../../test/support/runs/lab-run.ts";
 import { captionsForPlan } from "../../application/drawing/run-captions.ts";
 import { lessonViewsOf } from "../../application/lesson/views.ts";
 import { captionsByName, serviceProfiles } from "../../os/profiles.ts";

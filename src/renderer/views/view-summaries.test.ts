@@ -3,7 +3,7 @@ import { createElement, type ReactElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test, vi } from "vitest";
 import { type Props, separate, start } from "../../../test/browser/window/view-run.ts";
-import { labPlan } from "../../../test/support/lab-run.ts";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
 import { readCaptions } from "../../application/drawing/run-captions.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import { required } from "../../shared/errors.ts";

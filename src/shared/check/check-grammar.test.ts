@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { frontPlan } from "../../../test/support/plans.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
 import { GrammarError } from "../text/scanner.ts";
 import type { Check } from "./check.ts";
 import { checkSubjects, parseCheck } from "./check-grammar.ts";

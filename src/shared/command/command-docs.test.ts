@@ -1,7 +1,7 @@
 /** Users copy the examples in docs/reference/faults.md, so they must work. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { frontPlan } from "../../../test/support/plans.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
 import { parseScheduled } from "./command-grammar.ts";
 import { parseRule } from "./command-rule.ts";
 import { linkProperties } from "./link-properties.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { anyCharacter } from "../../../test/support/any-text.ts";
-import { frontPlan } from "../../../test/support/plans.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
 import { GrammarError } from "../text/scanner.ts";
 import type { Command } from "./command.ts";
 import { completeCommand } from "./command-completion.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../test/support/lab-run.ts";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
 import { commandNotice, watchdogNotice } from "./command-notices.ts";
 
 const plan = labPlan("fifty-servers");

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { frontPlan, nodePlan } from "../../../test/support/plans.ts";
+import { frontPlan, nodePlan } from "../../../test/support/kernel/plans.ts";
 import type { Plan } from "../plan/plan.ts";
 import { completeCommand } from "./command-completion.ts";
 import { canonicalLine, formatCommand, parseLiveLine, parseScheduled, scenarioLine } from "./command-grammar.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../test/support/lab-run.ts";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
 import { encode } from "../codec.ts";
 import { ControlMarkFold } from "./control-marks.ts";
 

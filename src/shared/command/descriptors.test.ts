@@ -1,7 +1,7 @@
 /** Claims about every descriptor. test/simulator/kernel/inverses.test.ts tests the inverses in the kernel. */
 import { describe, expect, test } from "vitest";
-import { commandExamples, exampleNodes } from "../../../test/support/command-examples.ts";
-import { tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { commandExamples, exampleNodes } from "../../../test/support/kernel/command-examples.ts";
+import { tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { type EventKind, eventSchema, type FieldType } from "../events/event-schema.ts";
 import { faultChangeOf } from "../events/node-faults.ts";
 import { eventText } from "../projection/event-text.ts";

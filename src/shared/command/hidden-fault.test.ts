@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { frontPlan } from "../../../test/support/plans.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
 import { GrammarError } from "../text/scanner.ts";
 import {
 	candidateNodes,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { registryOf, tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { registryOf, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { parseLoggedCommand } from "./logged-command.ts";
 
 const plan = tinyPlan({ nodes: { a: { services: [] } } }, registryOf());

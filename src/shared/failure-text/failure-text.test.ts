@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../test/support/lab-run.ts";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
 import { serviceProfiles } from "../../os/profiles.ts";
 import { registry } from "../../os/registry.ts";
 import type { Finding } from "../events/recorded-texts.ts";

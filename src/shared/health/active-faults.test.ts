@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { commandExamples } from "../../../test/support/command-examples.ts";
-import { type ProbedRun, probeRegistry, startProbedRun } from "../../../test/support/fault-probe.ts";
+import { commandExamples } from "../../../test/support/kernel/command-examples.ts";
+import { type ProbedRun, probeRegistry, startProbedRun } from "../../../test/support/kernel/fault-probe.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { descriptors } from "../command/command.ts";

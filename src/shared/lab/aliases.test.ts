@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { basicLab, compile, compileError } from "../../../test/support/lab-text.ts";
+import { basicLab, compile, compileError } from "../../../test/support/runs/lab-text.ts";
 import { completeCommand } from "../command/command-completion.ts";
 
 const variant = "variants:\n  - id: other\n    title: Other\n";

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files use this syntax for parameters
 import { describe, expect, test } from "vitest";
-import { basicLab, compile, compileError, labHeader, labWithParameters } from "../../../test/support/lab-text.ts";
+import { basicLab, compile, compileError, labHeader, labWithParameters } from "../../../test/support/runs/lab-text.ts";
 import { QuorateError } from "../errors.ts";
 import type { Plan } from "../plan/plan.ts";
 import { describeLab } from "./compile.ts";

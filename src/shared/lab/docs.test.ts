@@ -1,7 +1,7 @@
 /** Users copy the examples in docs/reference/lab-format.md, so they must work. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { frontPlan } from "../../../test/support/plans.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
 import { parseCheck } from "../check/check-grammar.ts";
 import { compileLab } from "./compile.ts";
 import { labJsonSchema } from "./json-schema.ts";

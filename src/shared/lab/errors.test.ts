@@ -8,7 +8,7 @@ import {
 	labHeader,
 	labWithParameters,
 	problems,
-} from "../../../test/support/lab-text.ts";
+} from "../../../test/support/runs/lab-text.ts";
 import { QuorateError } from "../errors.ts";
 
 describe("problems are reported with line and column", () => {

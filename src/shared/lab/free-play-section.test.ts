@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { basicLab, compile, compileError, labWithParameters } from "../../../test/support/lab-text.ts";
+import { basicLab, compile, compileError, labWithParameters } from "../../../test/support/runs/lab-text.ts";
 import { endlessUs } from "../plan/free-play.ts";
 
 const freePlay = true;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { frontPlan } from "../../../test/support/plans.ts";
-import { LogBuilder } from "../../../test/support/records.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
+import { LogBuilder } from "../../../test/support/kernel/records.ts";
 import { encode, type PlainValue } from "../codec.ts";
 import { type DecodedEvent, decodeRecord } from "../events/event-record.ts";
 import { type EventKind, eventKinds, eventSchema, type FieldType } from "../events/event-schema.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { LogBuilder } from "../../../test/support/records.ts";
+import { LogBuilder } from "../../../test/support/kernel/records.ts";
 import type { PlainValue } from "../codec.ts";
 import {
 	type FactEntry,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { roleResolver } from "../../os/profiles.ts";
 import type { NodeView } from "../events/snapshot.ts";
 import type { FactEntry } from "./latest-facts.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../../test/support/event-list.ts";
-import { frontPlan } from "../../../test/support/plans.ts";
-import { LogBuilder } from "../../../test/support/records.ts";
-import { registryOf, service, tinyPlan } from "../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../test/support/kernel/event-list.ts";
+import { frontPlan } from "../../../test/support/kernel/plans.ts";
+import { LogBuilder } from "../../../test/support/kernel/records.ts";
+import { registryOf, service, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import type { Message, NodeContext } from "../../core/node-api.ts";

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { readFixture, samples } from "../../../test/support/file-kinds.ts";
+import { readFixture, samples } from "../../../test/support/hosts/file-kinds.ts";
 import { recogniseFile } from "./file-kind.ts";
 import { decodeText } from "./text-decoding.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../test/support/drawing/fact-table.ts";
 import { is } from "../encoding/value-schema.ts";
 import { factName } from "../fact.ts";
 import { selectFacts } from "./members.ts";

@@ -13,7 +13,7 @@ import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts"
 import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
 import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { pingLesson } from "../../support/assignment.ts";
+import { pingLesson } from "../../support/teaching/assignment.ts";
 import { teacherList } from "./teacher-list.ts";
 import { setUpWindow } from "./window-fixture.ts";
 

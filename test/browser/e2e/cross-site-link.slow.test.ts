@@ -7,7 +7,7 @@ import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openWebLab, type WebLab } from "../../../src/main/server/web-lab.ts";
-import { openBrowser } from "../../support/browser.ts";
+import { openBrowser } from "../../support/browser/browser.ts";
 
 let browser: Browser;
 let folder: string;

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { openBrowser } from "../../support/browser.ts";
-import { CliProcess } from "../../support/cli-process.ts";
+import { openBrowser } from "../../support/browser/browser.ts";
+import { CliProcess } from "../../support/hosts/cli-process.ts";
 import { WindowDriver } from "./window-driver.ts";
 
 const labYaml = readFileSync(new URL("../../../resources/labs/ping/lab.yaml", import.meta.url), "utf8").replace(

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { taskFiles } from "../../support/design-task.ts";
+import { taskFiles } from "../../support/teaching/design-task.ts";
 import { EditorDriver } from "./editor-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
-import { runAxe } from "../../support/axe.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { runAxe } from "../../support/browser/axe.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 import { CountingUser, EditorDriver } from "./editor-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { required } from "../../../src/shared/errors.ts";
-import { findClipped } from "../../support/clipping.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { findClipped } from "../../support/browser/clipping.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { CountingUser, EditorDriver } from "./editor-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 

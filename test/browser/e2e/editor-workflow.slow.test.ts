@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { startRequest, testLab } from "../../support/lab-window.ts";
+import { startRequest, testLab } from "../../support/hosts/lab-window.ts";
 import { EditorDriver } from "./editor-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 

@@ -1,6 +1,6 @@
 /** Waits for elements and clicks them in any browser engine. */
 import { expect, vi } from "vitest";
-import type { BrowserSession } from "../../support/browser-session.ts";
+import type { BrowserSession } from "../../support/browser/browser-session.ts";
 import { eventually } from "./window-driver.ts";
 
 /** Page script that collects uncaught errors, unhandled rejections and CSP violations in `window.testErrors`. */

@@ -9,9 +9,9 @@ import type { LessonBlock, LessonStep } from "../../../src/application/lesson/le
 import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { openWebLab, type WebLab } from "../../../src/main/server/web-lab.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
-import { browserEngines } from "../../support/browser-engines.ts";
+import { browserEngines } from "../../support/browser/browser-engines.ts";
 import { isDeep } from "../../support/depth.ts";
-import { labText } from "../../support/lab-run.ts";
+import { labText } from "../../support/runs/lab-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { buildPageFirst } from "../one-file/page-fixture.ts";
 import { EngineDriver } from "./engine-driver.ts";

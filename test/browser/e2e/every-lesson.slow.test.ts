@@ -5,10 +5,15 @@
  */
 import { beforeAll, expect, test } from "vitest";
 import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import type { AxeFinding } from "../../support/axe.ts";
-import { findClipped } from "../../support/clipping.ts";
+import type { AxeFinding } from "../../support/browser/axe.ts";
+import { findClipped } from "../../support/browser/clipping.ts";
 import { isDeep, sample } from "../../support/depth.ts";
-import { lessonsWithEveryDrawing, lessonsWithNewExtras, longLessons, pathLessonIds } from "../../support/lesson-ids.ts";
+import {
+	lessonsWithEveryDrawing,
+	lessonsWithNewExtras,
+	longLessons,
+	pathLessonIds,
+} from "../../support/teaching/lesson-ids.ts";
 import { watchArrangement } from "./arrangement-watch.ts";
 import { findHiddenInput } from "./open-question.ts";
 import { Student } from "./student.ts";

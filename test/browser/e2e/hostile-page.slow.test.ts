@@ -7,8 +7,8 @@ import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { windowFrameBytesMax } from "../../../src/application/contract/limits.ts";
-import { openBrowser } from "../../support/browser.ts";
-import { CliProcess } from "../../support/cli-process.ts";
+import { openBrowser } from "../../support/browser/browser.ts";
+import { CliProcess } from "../../support/hosts/cli-process.ts";
 import { WindowDriver } from "./window-driver.ts";
 
 /** Attacker-controlled host names that resolve to loopback (DNS rebinding). */

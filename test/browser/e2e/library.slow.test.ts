@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
 import { startRoute } from "../../../src/renderer/shell/route.ts";
-import { record } from "../../support/command-line.ts";
+import { record } from "../../support/hosts/command-line.ts";
 import { reloadAt } from "./reload-at.ts";
 import { setUpSuiteWindow } from "./suite-window-fixture.ts";
 

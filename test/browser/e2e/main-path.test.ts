@@ -1,7 +1,7 @@
 /** The fast tier's only browser test: the main job from end to end. The `*.slow.test.ts` files cover the details. */
 
 import { test } from "vitest";
-import { browserSkipReason } from "../../support/browser.ts";
+import { browserSkipReason } from "../../support/browser/browser.ts";
 import { walkMainPath } from "./main-path.ts";
 import { setUpSuiteWindow } from "./suite-window-fixture.ts";
 

@@ -2,8 +2,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { moduleLab, moduleVersion } from "../../support/module-lab.ts";
-import { echoModule } from "../../support/wasm-echo.ts";
+import { moduleLab, moduleVersion } from "../../support/programs/module-lab.ts";
+import { echoModule } from "../../support/programs/wasm-echo.ts";
 import { setUpWindow } from "./window-fixture.ts";
 import { WorkbenchDriver } from "./workbench-driver.ts";
 

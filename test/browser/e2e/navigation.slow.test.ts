@@ -2,7 +2,7 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { makeTestAssignment } from "../../support/assignment.ts";
+import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { teacherList } from "./teacher-list.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";

@@ -2,9 +2,9 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { pingLesson } from "../../support/assignment.ts";
-import { withChangedEchoService } from "../../support/other-version.ts";
-import { recordPing } from "../../support/ping-session.ts";
+import { withChangedEchoService } from "../../support/kernel/other-version.ts";
+import { recordPing } from "../../support/sessions/ping-session.ts";
+import { pingLesson } from "../../support/teaching/assignment.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const fixture = setUpWindow({

@@ -1,6 +1,6 @@
 /** The wiring of the Steps view, and the names of program messages in the window. */
 import { expect, test } from "vitest";
-import { writeSteppedLab } from "../../support/stepped-lab.ts";
+import { writeSteppedLab } from "../../support/programs/stepped-lab.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const { driver, openRun } = setUpWindow({ prepare: ({ library }) => writeSteppedLab(library) });

@@ -3,7 +3,7 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { record } from "../../support/command-line.ts";
+import { record } from "../../support/hosts/command-line.ts";
 import { selectExport } from "./export-dialog.ts";
 import { WindowDriver } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";

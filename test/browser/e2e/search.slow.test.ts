@@ -1,6 +1,6 @@
 /** "Find a failure" in the window. */
 import { expect, test } from "vitest";
-import { findClipped } from "../../support/clipping.ts";
+import { findClipped } from "../../support/browser/clipping.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const fixture = setUpWindow();

@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import type { LabClient } from "../../../src/application/contract/client.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
-import { connectWithCookie } from "../../support/web-host-process.ts";
+import { connectWithCookie } from "../../support/hosts/web-host-process.ts";
 import { eventually } from "./window-driver.ts";
 
 /** Entries of a library that the host reads again for each call, so that deleting them makes it forget them. */

@@ -17,9 +17,9 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeEach, describe, expect, test } from "vitest";
 import { rootDirectory } from "../../architecture/files.ts";
-import { quorate } from "../../support/cli-process.ts";
-import { nextPush } from "../../support/lab-window.ts";
-import { connectClient } from "../../support/web-host-process.ts";
+import { quorate } from "../../support/hosts/cli-process.ts";
+import { nextPush } from "../../support/hosts/lab-window.ts";
+import { connectClient } from "../../support/hosts/web-host-process.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-start-"));
 const processGroups: number[] = [];

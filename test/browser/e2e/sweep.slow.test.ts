@@ -5,8 +5,8 @@ import { expect, test } from "vitest";
 import { valueTitle } from "../../../src/shared/check/check-sentence.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { withNode } from "../../programs/program-run.ts";
-import { findClipped } from "../../support/clipping.ts";
-import { labText } from "../../support/lab-run.ts";
+import { findClipped } from "../../support/browser/clipping.ts";
+import { labText } from "../../support/runs/lab-run.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const fixture = setUpWindow();

@@ -2,7 +2,7 @@
 import { mkdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { CliProcess } from "../../support/cli-process.ts";
+import { CliProcess } from "../../support/hosts/cli-process.ts";
 import { performAndWait } from "./notices.ts";
 
 export interface OpenOptions {

@@ -8,10 +8,10 @@ import { lessonIds, listLessons } from "../../../src/main/lesson-catalog/lesson-
 import { moodleXml } from "../../../src/main/lesson-export/moodle-xml.ts";
 import { teacherDocument } from "../../../src/main/lesson-export/teacher-page.ts";
 import { rootDirectory } from "../../architecture/files.ts";
-import { openBrowser } from "../../support/browser.ts";
+import { openBrowser } from "../../support/browser/browser.ts";
 import { sample } from "../../support/depth.ts";
-import { filledLesson } from "../../support/filled-lessons.ts";
-import { exerciseIds, lessonsWithEveryBlock } from "../../support/lesson-ids.ts";
+import { filledLesson } from "../../support/teaching/filled-lessons.ts";
+import { exerciseIds, lessonsWithEveryBlock } from "../../support/teaching/lesson-ids.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { setUpWindow } from "./window-fixture.ts";
 

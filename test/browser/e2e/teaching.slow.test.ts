@@ -7,7 +7,7 @@ import { type AssignmentKey, readKey } from "../../../src/application/assignment
 import { correctKey } from "../../../src/application/marking/key-correction.ts";
 import { PlanFolder } from "../../../src/main/course/plan-folder.ts";
 import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
-import { Pupil } from "../../support/corrections.ts";
+import { Pupil } from "../../support/teaching/corrections.ts";
 import { teacherList } from "./teacher-list.ts";
 import { setUpWindow } from "./window-fixture.ts";
 

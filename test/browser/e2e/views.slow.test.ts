@@ -9,9 +9,9 @@ import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { rootDirectory } from "../../architecture/files.ts";
-import { record } from "../../support/command-line.ts";
 import { isDeep, sample } from "../../support/depth.ts";
-import { type ViewCase, viewCases } from "../../support/view-cases.ts";
+import { type ViewCase, viewCases } from "../../support/drawing/view-cases.ts";
+import { record } from "../../support/hosts/command-line.ts";
 import { showSession } from "./declared-run.ts";
 import { setUpSuiteWindow } from "./suite-window-fixture.ts";
 

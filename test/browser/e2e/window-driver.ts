@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import type { ConsoleMessage, Locator, Page } from "playwright-core";
-import { type AxeFinding, runAxe } from "../../support/axe.ts";
+import { type AxeFinding, runAxe } from "../../support/browser/axe.ts";
 
 /** Timeout for every wait. Long enough for a busy computer; a shorter one makes a broken test fail sooner. */
 const waitMsMax = Number(process.env.QUORATE_WAIT_MS ?? 90_000);

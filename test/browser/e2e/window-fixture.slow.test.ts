@@ -2,7 +2,7 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { record } from "../../support/command-line.ts";
+import { record } from "../../support/hosts/command-line.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const fixture = setUpWindow({ prepare: ({ library }) => record(join(library, "prepared.quorate"), ["ping"]) });

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
-import { quorate } from "../../support/cli-process.ts";
+import { quorate } from "../../support/hosts/cli-process.ts";
 import { WindowDriver } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { greetingLab, greetingPrograms } from "../../support/greeting-lab.ts";
+import { greetingLab, greetingPrograms } from "../../support/programs/greeting-lab.ts";
 import { setUpWindow } from "./window-fixture.ts";
 import { WorkbenchDriver } from "./workbench-driver.ts";
 

@@ -1,7 +1,7 @@
 /** The browser and the window that all test files of one Vitest worker share. They close when the worker exits. */
 import type { Browser } from "playwright-core";
 import { test } from "vitest";
-import { openBrowser } from "../../support/browser.ts";
+import { openBrowser } from "../../support/browser/browser.ts";
 import { SharedWindow } from "./shared-window.ts";
 
 export interface WorkerResources {

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { expect, test } from "vitest";
-import { record, runCli } from "../../support/command-line.ts";
+import { record, runCli } from "../../support/hosts/command-line.ts";
 import { chooseExport, exportDialog, exportPreview, selectExport } from "../e2e/export-dialog.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

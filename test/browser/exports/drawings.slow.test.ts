@@ -9,16 +9,16 @@ import { messagePaths } from "../../../src/application/drawing/topology/small-sy
 import type { ExportOptions, ExportSource } from "../../../src/main/export/export.ts";
 import { eventKinds } from "../../../src/shared/events/event-schema.ts";
 import { rootDirectory } from "../../architecture/files.ts";
-import { openBrowser } from "../../support/browser.ts";
+import { openBrowser } from "../../support/browser/browser.ts";
 import {
 	exportEvents,
 	exportText,
 	type JsonlEvent,
 	recordFaultySession,
 	withSession,
-} from "../../support/export-helpers.ts";
-import { MemorySource } from "../../support/memory-source.ts";
-import { logEvent, playSyntheticRun, syntheticPlan } from "../../support/synthetic-run.ts";
+} from "../../support/exports/export-helpers.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
+import { logEvent, playSyntheticRun, syntheticPlan } from "../../support/sessions/synthetic-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -2,8 +2,8 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
-import { openBrowser } from "../../support/browser.ts";
-import { record, runCli } from "../../support/command-line.ts";
+import { openBrowser } from "../../support/browser/browser.ts";
+import { record, runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

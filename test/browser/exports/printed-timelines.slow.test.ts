@@ -2,10 +2,10 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Box, overlapArea } from "../../../src/application/drawing/boxes.ts";
-import { openBrowser } from "../../support/browser.ts";
-import { completedRunCodes, runCli } from "../../support/command-line.ts";
-import { exportText, withSession } from "../../support/export-helpers.ts";
-import { labIds, reducedParameters } from "../../support/lab-run.ts";
+import { openBrowser } from "../../support/browser/browser.ts";
+import { exportText, withSession } from "../../support/exports/export-helpers.ts";
+import { completedRunCodes, runCli } from "../../support/hosts/command-line.ts";
+import { labIds, reducedParameters } from "../../support/runs/lab-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const pxPerMm = 96 / 25.4;

@@ -13,11 +13,11 @@ import { readGuideQuestions } from "../../../src/main/export/report/report-answe
 import { rerunCommand } from "../../../src/main/export/report/rerun-command.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
 import { withoutPresentation } from "../../../src/shared/lab/presentation-text.ts";
-import { openBrowser } from "../../support/browser.ts";
-import { quorate } from "../../support/cli-process.ts";
-import { exportText, recordFaultySession, withSession } from "../../support/export-helpers.ts";
-import { MemorySource } from "../../support/memory-source.ts";
-import { logEvent, playSyntheticRun, syntheticPlan } from "../../support/synthetic-run.ts";
+import { openBrowser } from "../../support/browser/browser.ts";
+import { exportText, recordFaultySession, withSession } from "../../support/exports/export-helpers.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
+import { quorate } from "../../support/hosts/cli-process.ts";
+import { logEvent, playSyntheticRun, syntheticPlan } from "../../support/sessions/synthetic-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");

@@ -9,8 +9,8 @@ import { decode } from "fast-png";
 import { beforeEach, expect, test } from "vitest";
 import { palettes } from "../../../src/application/drawing/palette.ts";
 import { toHex } from "../../../src/core/digest.ts";
-import { record } from "../../support/command-line.ts";
-import { withSession } from "../../support/export-helpers.ts";
+import { withSession } from "../../support/exports/export-helpers.ts";
+import { record } from "../../support/hosts/command-line.ts";
 import { chooseExport, exportAs, exportPreview } from "../e2e/export-dialog.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { WebSocket } from "ws";
 import { sourceFingerprint, stampPathOf } from "../../../scripts/build-state.mjs";
 import { rootDirectory } from "../../architecture/files.ts";
-import { openBrowser } from "../../support/browser.ts";
+import { openBrowser } from "../../support/browser/browser.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { WindowDriver } from "../e2e/window-driver.ts";
 

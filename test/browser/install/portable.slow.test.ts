@@ -22,7 +22,7 @@ import { portableContents, portableSystems } from "../../../scripts/portable/con
 import { rootDirectory } from "../../architecture/files.ts";
 import { writeLinuxNodeArchive } from "../../hosts/install/fake-node.ts";
 import { runAsUser, serveAsUser } from "../../hosts/install/user-environment.ts";
-import { openBrowser } from "../../support/browser.ts";
+import { openBrowser } from "../../support/browser/browser.ts";
 import { isDeep } from "../../support/depth.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-portable-"));

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { findClipped } from "../../support/clipping.ts";
+import { findClipped } from "../../support/browser/clipping.ts";
 import { buildHandIn, key } from "../../teaching/marking/course.ts";
 import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
-import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../../support/assignment.ts";
-import { findClipped } from "../../support/clipping.ts";
+import { findClipped } from "../../support/browser/clipping.ts";
+import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../../support/teaching/assignment.ts";
 import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

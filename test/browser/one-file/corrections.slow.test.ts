@@ -2,8 +2,8 @@
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readKey } from "../../../src/application/assignment/assignment.ts";
-import { makeTestAssignment } from "../../support/assignment.ts";
-import { mark, Pupil } from "../../support/corrections.ts";
+import { makeTestAssignment } from "../../support/teaching/assignment.ts";
+import { mark, Pupil } from "../../support/teaching/corrections.ts";
 import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpPage } from "./page-fixture.ts";
 

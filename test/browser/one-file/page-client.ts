@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import { LabClient } from "../../../src/application/contract/client.ts";
 import type { Push } from "../../../src/application/contract/pushes.ts";
 import { readBarePage } from "../../../src/main/files/page-file.ts";
-import type { BrowserSession } from "../../support/browser-session.ts";
+import type { BrowserSession } from "../../support/browser/browser-session.ts";
 
 /** Keeps the bridge, and gives the window one that never answers. It precedes the content security policy. */
 const relayScript = `<script>{

@@ -6,7 +6,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { addPagePayload, readBarePage } from "../../../src/main/files/page-file.ts";
-import { record, runCli } from "../../support/command-line.ts";
+import { record, runCli } from "../../support/hosts/command-line.ts";
 import { walkMainPath } from "../e2e/main-path.ts";
 import { WorkbenchDriver } from "../e2e/workbench-driver.ts";
 import { setUpPage } from "./page-fixture.ts";

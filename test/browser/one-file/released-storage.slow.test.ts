@@ -1,7 +1,7 @@
 /** The work that a released page kept in the browser opens in today's page. If this fails, change the product. */
 import { expect, test } from "vitest";
-import { summarizeLibrary } from "../../support/library-summary.ts";
-import { readReleaseArchive } from "../../support/release-archive.ts";
+import { summarizeLibrary } from "../../support/hosts/library-summary.ts";
+import { readReleaseArchive } from "../../support/hosts/release-archive.ts";
 import { connectToPage, runJob } from "./page-client.ts";
 import { setUpPage } from "./page-fixture.ts";
 import { dumpStorage, restoreStorage } from "./storage-dump.ts";

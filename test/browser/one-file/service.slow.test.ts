@@ -5,7 +5,7 @@ import { beforeEach, expect, onTestFinished, test } from "vitest";
 import type { LabClient } from "../../../src/application/contract/client.ts";
 import { exportFormats } from "../../../src/application/session/export-formats.ts";
 import { searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
-import { nextPush, startRequest, testLab } from "../../support/lab-window.ts";
+import { nextPush, startRequest, testLab } from "../../support/hosts/lab-window.ts";
 import { connectToPage, runJob, uploadSession } from "./page-client.ts";
 import { setUpPage } from "./page-fixture.ts";
 

@@ -4,7 +4,7 @@ import type { Frame, Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { readBarePage } from "../../../src/main/files/page-file.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { findClipped } from "../../support/clipping.ts";
+import { findClipped } from "../../support/browser/clipping.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpPage } from "./page-fixture.ts";
 

@@ -2,8 +2,8 @@
 
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { makeTestAssignment } from "../../support/assignment.ts";
-import { runCli } from "../../support/command-line.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { exportAs } from "../e2e/export-dialog.ts";
 import type { LabWindow } from "../e2e/targets.ts";
 import { setUpPage } from "./page-fixture.ts";

@@ -2,9 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { findClipped } from "../../support/clipping.ts";
-import { runCli } from "../../support/command-line.ts";
-import { transactionPrograms } from "../../support/transaction-programs.ts";
+import { findClipped } from "../../support/browser/clipping.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { transactionPrograms } from "../../support/programs/transaction-programs.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

@@ -2,9 +2,9 @@
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { AppController } from "../../../src/renderer/app/app-controller.ts";
 import { addPickedFiles, noPickedLessons } from "../../../src/renderer/features/teacher/state/picked-lessons.ts";
-import { pingLesson } from "../../support/assignment.ts";
-import { testLab } from "../../support/lab-window.ts";
-import { untilState } from "../../support/store-state.ts";
+import { untilState } from "../../support/browser/store-state.ts";
+import { testLab } from "../../support/hosts/lab-window.ts";
+import { pingLesson } from "../../support/teaching/assignment.ts";
 
 vi.mock("../../../src/renderer/state/theme.ts", () => ({ savedTheme: () => "light", applyTheme() {} }));
 

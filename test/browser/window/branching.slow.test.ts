@@ -1,7 +1,7 @@
 /** Branching from a saved session, Undo and Redo, and "What if?". */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { record } from "../../support/command-line.ts";
+import { record } from "../../support/hosts/command-line.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import { nodeIcons } from "../../../src/application/drawing/node-icons.ts";
 import { palettes } from "../../../src/application/drawing/palette.ts";
-import { type CanvasFrame, lastCanvasFrame } from "../../support/canvas-recorder.ts";
+import { type CanvasFrame, lastCanvasFrame } from "../../support/browser/canvas-recorder.ts";
 import type { DeclaredRun } from "../e2e/declared-run.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";

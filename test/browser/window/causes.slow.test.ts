@@ -6,9 +6,9 @@ import { Database } from "../../../src/main/database/database.ts";
 import { AppController } from "../../../src/renderer/app/app-controller.ts";
 import type { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
 import { isActiveAt, type Outage } from "../../../src/shared/health/health.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../../support/lab-window.ts";
-import { shareLab } from "../../support/shared-lab.ts";
-import { untilState } from "../../support/store-state.ts";
+import { untilState } from "../../support/browser/store-state.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
+import { shareLab } from "../../support/hosts/shared-lab.ts";
 
 vi.mock("../../../src/renderer/state/theme.ts", () => ({ savedTheme: () => "light", applyTheme() {} }));
 

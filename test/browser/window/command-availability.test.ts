@@ -9,8 +9,8 @@ import { commandDisabledReason } from "../../../src/renderer/features/run/action
 import { strings } from "../../../src/renderer/strings.ts";
 import { parseCommand } from "../../../src/shared/command/command-grammar.ts";
 import { type NodeStatusView, type NodeView, nodeStatuses } from "../../../src/shared/events/snapshot.ts";
-import { EventList } from "../../support/event-list.ts";
-import { tinyPlan } from "../../support/tiny-plan.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { tinyPlan } from "../../support/kernel/tiny-plan.ts";
 
 /** Commands that put node `a` into each status before the tested command. */
 const setupCommands: { readonly [status in NodeStatusView]: readonly (readonly [atUs: number, line: string])[] } = {

@@ -11,7 +11,7 @@ import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
 import type { CaptionProps } from "../../../src/shared/view/view.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 
 function start(plan: Plan) {
 	const kernel = new Kernel({ plan, seed: 42, executor: new InlineExecutor(registry) });

@@ -1,7 +1,7 @@
 /** The event list scrolls with the viewed time and the selection. */
 import { join } from "node:path";
 import { test } from "vitest";
-import { record } from "../../support/command-line.ts";
+import { record } from "../../support/hosts/command-line.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver, openSession } = setUpWindow({

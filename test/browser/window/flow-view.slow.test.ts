@@ -2,8 +2,8 @@
 import type { Core } from "cytoscape";
 import { expect, test } from "vitest";
 import type { Point } from "../../../src/application/drawing/message-path.ts";
-import { lastCanvasFrame } from "../../support/canvas-recorder.ts";
-import { flowCanvases } from "../../support/flow-picture.ts";
+import { lastCanvasFrame } from "../../support/browser/canvas-recorder.ts";
+import { flowCanvases } from "../../support/drawing/flow-picture.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

@@ -2,8 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { lastCanvasFrame, type PaintedText } from "../../support/canvas-recorder.ts";
-import { record } from "../../support/command-line.ts";
+import { lastCanvasFrame, type PaintedText } from "../../support/browser/canvas-recorder.ts";
+import { record } from "../../support/hosts/command-line.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

@@ -1,7 +1,7 @@
 /** Line charts follow the run, the theme and their container's width, without a new canvas for each change of data. */
 import type { Locator } from "playwright-core";
 import { beforeEach, expect, test } from "vitest";
-import { lastCanvasFrame } from "../../support/canvas-recorder.ts";
+import { lastCanvasFrame } from "../../support/browser/canvas-recorder.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
 import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
-import { nextPush, startRequest, testLab } from "../../support/lab-window.ts";
-import type { RunView } from "../../support/run-to-end.ts";
+import { nextPush, startRequest, testLab } from "../../support/hosts/lab-window.ts";
+import type { RunView } from "../../support/hosts/run-to-end.ts";
 
 const lab = testLab();
 const client = lab.connectClient();

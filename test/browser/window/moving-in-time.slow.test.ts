@@ -5,9 +5,9 @@ import { beforeAll, expect, test, vi } from "vitest";
 import type { LabClient } from "../../../src/application/contract/client.ts";
 import { AppController } from "../../../src/renderer/app/app-controller.ts";
 import type { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
-import { startRequest, type TestLab } from "../../support/lab-window.ts";
-import { shareLab } from "../../support/shared-lab.ts";
-import { untilState } from "../../support/store-state.ts";
+import { untilState } from "../../support/browser/store-state.ts";
+import { startRequest, type TestLab } from "../../support/hosts/lab-window.ts";
+import { shareLab } from "../../support/hosts/shared-lab.ts";
 
 vi.mock("../../../src/renderer/state/theme.ts", () => ({ savedTheme: () => "light", applyTheme() {} }));
 

@@ -1,7 +1,7 @@
 /** Phones and tablets: the drawing is above one panel, nothing is clipped, and taps are enough. */
 import { expect, test } from "vitest";
 import { required } from "../../../src/shared/errors.ts";
-import { findClipped } from "../../support/clipping.ts";
+import { findClipped } from "../../support/browser/clipping.ts";
 import { WindowDriver } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

@@ -1,7 +1,7 @@
 /** Notices fit into the narrow side panel, and the banner of a lab file appears only where it is of use. */
 import type { Locator } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { labText } from "../../support/lab-run.ts";
+import { labText } from "../../support/runs/lab-run.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver, openRun } = setUpWindow();

@@ -1,7 +1,7 @@
 /** The library, the scrubber and the timeline show how many items they omit when there are too many. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { record } from "../../support/command-line.ts";
+import { record } from "../../support/hosts/command-line.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 /** One fault per millisecond: more than the timeline draws and, with their effects, more than the scrubber marks. */

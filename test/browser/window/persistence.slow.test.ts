@@ -5,8 +5,8 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { CliProcess } from "../../support/cli-process.ts";
-import { record } from "../../support/command-line.ts";
+import { CliProcess } from "../../support/hosts/cli-process.ts";
+import { record } from "../../support/hosts/command-line.ts";
 import { eventually, WindowDriver } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

@@ -7,9 +7,9 @@ import type { StepReply } from "../../../src/application/contract/step-views.ts"
 import { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
 import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
 import { shownUs } from "../../../src/renderer/features/run/state/run-state.ts";
-import { nextPush, startRequest, testLab } from "../../support/lab-window.ts";
-import { type RunView, runToEnd } from "../../support/run-to-end.ts";
-import { writeSteppedLab } from "../../support/stepped-lab.ts";
+import { nextPush, startRequest, testLab } from "../../support/hosts/lab-window.ts";
+import { type RunView, runToEnd } from "../../support/hosts/run-to-end.ts";
+import { writeSteppedLab } from "../../support/programs/stepped-lab.ts";
 
 const lab = testLab();
 const client = lab.connectClient();

@@ -7,10 +7,10 @@ import { nameBranch } from "../../../src/renderer/features/run/state/comparison/
 import type { RunComparison } from "../../../src/renderer/features/run/state/comparison/run-comparison.ts";
 import type { CheckComparison } from "../../../src/renderer/features/run/state/comparison/run-differences.ts";
 import type { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
+import { untilState } from "../../support/browser/store-state.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { nextPush, startRequest } from "../../support/lab-window.ts";
-import { shareLab } from "../../support/shared-lab.ts";
-import { untilState } from "../../support/store-state.ts";
+import { nextPush, startRequest } from "../../support/hosts/lab-window.ts";
+import { shareLab } from "../../support/hosts/shared-lab.ts";
 
 vi.mock("../../../src/renderer/state/theme.ts", () => ({ savedTheme: () => "light", applyTheme() {} }));
 

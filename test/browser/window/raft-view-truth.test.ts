@@ -4,7 +4,7 @@ import { explainLeadership } from "../../../src/os/raft/view/leadership.ts";
 import { findLeader, readServerRows } from "../../../src/os/raft/view/model.ts";
 import { explainVacancy } from "../../../src/os/raft/view/no-leader.ts";
 import { buildLogModel } from "../../../src/renderer/views/raft/drawing-model.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 import { type Props, type Run, restart, runUntil, separate, start } from "./view-run.ts";
 
 const leaderOf = (props: Props): string | undefined => findLeader(readServerRows(props))?.name;

@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { type WindowActionEntry, windowActions } from "../../../src/application/contract/window-actions.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { findClipped } from "../../support/clipping.ts";
+import { findClipped } from "../../support/browser/clipping.ts";
 import { sample } from "../../support/depth.ts";
-import { labIds } from "../../support/lab-run.ts";
+import { labIds } from "../../support/runs/lab-run.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

@@ -5,8 +5,8 @@ import type { StepOutcome } from "../../../src/application/contract/self-test.ts
 import type { HostCapabilities } from "../../../src/main/lab-service/transfers/host-capabilities.ts";
 import { AppController } from "../../../src/renderer/app/app-controller.ts";
 import { performSelfTestStep } from "../../../src/renderer/app/self-test.ts";
-import { testLab } from "../../support/lab-window.ts";
-import { untilState } from "../../support/store-state.ts";
+import { untilState } from "../../support/browser/store-state.ts";
+import { testLab } from "../../support/hosts/lab-window.ts";
 
 vi.mock("../../../src/renderer/state/theme.ts", () => ({ savedTheme: () => "light", applyTheme() {} }));
 

@@ -18,7 +18,7 @@ import { readPair } from "../../../src/os/pair/view/model.ts";
 import { readQuorum } from "../../../src/os/quorum-store/view/model.ts";
 import { readBank } from "../../../src/os/snapshot/view/model.ts";
 import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
-import { labPlan, reducedParameters } from "../../support/lab-run.ts";
+import { labPlan, reducedParameters } from "../../support/runs/lab-run.ts";
 import { type Props, restart, runUntil, separate, start } from "./view-run.ts";
 
 test("a member that has restarted is neither in the critical section nor waiting for it", () => {

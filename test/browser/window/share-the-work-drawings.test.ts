@@ -18,8 +18,8 @@ import { required } from "../../../src/shared/errors.ts";
 import { recordLengthWord } from "../../../src/shared/events/event-record.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import { MemorySource } from "../../support/memory-source.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 
 function start(plan: Plan) {
 	const kernel = new Kernel({ plan, seed: 42, executor: new InlineExecutor(registry) });

@@ -1,6 +1,6 @@
 /** The nodes' state labels follow the displayed time. The picture oracle checks that they are true. */
 import { expect, test } from "vitest";
-import { lastCanvasFrame } from "../../support/canvas-recorder.ts";
+import { lastCanvasFrame } from "../../support/browser/canvas-recorder.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

@@ -13,7 +13,7 @@ import { buildBankModel } from "../../../src/renderer/views/snapshot/drawing-mod
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { type FactEntry, LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 
 function start(plan: Plan) {
 	const kernel = new Kernel({ plan, seed: 42, executor: new InlineExecutor(registry) });

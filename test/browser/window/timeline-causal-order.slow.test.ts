@@ -4,8 +4,8 @@
  */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type CanvasFrame, lastCanvasFrame } from "../../support/canvas-recorder.ts";
-import { record } from "../../support/command-line.ts";
+import { type CanvasFrame, lastCanvasFrame } from "../../support/browser/canvas-recorder.ts";
+import { record } from "../../support/hosts/command-line.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { palettes } from "../../../src/application/drawing/palette.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { lastCanvasFrame, type PaintedText } from "../../support/canvas-recorder.ts";
+import { lastCanvasFrame, type PaintedText } from "../../support/browser/canvas-recorder.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

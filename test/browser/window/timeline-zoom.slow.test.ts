@@ -8,8 +8,8 @@ import {
 } from "../../../src/renderer/features/run/timeline/readable-span.ts";
 import { sampleTraffic } from "../../../src/renderer/features/run/timeline/traffic-sample.ts";
 import { sample } from "../../support/depth.ts";
-import { labIds } from "../../support/lab-run.ts";
-import { nextPush, startRequest, testLab } from "../../support/lab-window.ts";
+import { nextPush, startRequest, testLab } from "../../support/hosts/lab-window.ts";
+import { labIds } from "../../support/runs/lab-run.ts";
 
 const lab = testLab();
 const client = lab.connectClient();

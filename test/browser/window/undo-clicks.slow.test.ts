@@ -7,8 +7,8 @@ import { WhatIf } from "../../../src/renderer/features/run/state/comparison/what
 import { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
 import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
 import { until } from "../../../src/renderer/state/store.ts";
-import { startRequest } from "../../support/lab-window.ts";
-import { shareLab } from "../../support/shared-lab.ts";
+import { startRequest } from "../../support/hosts/lab-window.ts";
+import { shareLab } from "../../support/hosts/shared-lab.ts";
 
 let client: LabClient;
 shareLab((given) => {

@@ -7,10 +7,10 @@ import type { EditorController } from "../../../src/renderer/features/lab-editor
 import { openEditor } from "../../../src/renderer/features/lab-editor/state/open-editor.ts";
 import type { LabSource } from "../../../src/renderer/shell/editor-route.ts";
 import { listUnsavedWrites, unsavedWriters } from "../../../src/renderer/state/unsaved-work.ts";
-import { exerciseFiles, writeExercise } from "../../support/exercise.ts";
-import { testLab } from "../../support/lab-window.ts";
-import { readLessonFile } from "../../support/read-lesson-file.ts";
-import { untilState } from "../../support/store-state.ts";
+import { untilState } from "../../support/browser/store-state.ts";
+import { testLab } from "../../support/hosts/lab-window.ts";
+import { exerciseFiles, writeExercise } from "../../support/teaching/exercise.ts";
+import { readLessonFile } from "../../support/teaching/read-lesson-file.ts";
 import { LessonTab } from "../../teaching/lessons/lesson-tab.ts";
 
 const lab = testLab();

@@ -8,8 +8,8 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { isMalformedFact } from "../../../src/shared/fact.ts";
 import { rootDirectory } from "../../architecture/files.ts";
-import { viewCases } from "../../support/view-cases.ts";
-import { causality, createViewHost, loadViewFixture, type ViewFixture } from "../../support/view-element.ts";
+import { viewCases } from "../../support/drawing/view-cases.ts";
+import { causality, createViewHost, loadViewFixture, type ViewFixture } from "../../support/drawing/view-element.ts";
 
 const viewsFolder = join(rootDirectory, "src/renderer/views");
 const viewFileNames = globSync("*/*.view.tsx", { cwd: viewsFolder }).map((path) => basename(path));

@@ -2,8 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { createHandIn, makeTestAssignment } from "../../support/assignment.ts";
-import { findClipped } from "../../support/clipping.ts";
+import { findClipped } from "../../support/browser/clipping.ts";
+import { createHandIn, makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { teacherList } from "../e2e/teacher-list.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 

@@ -8,10 +8,10 @@ import { type FinishedTest, reportOf } from "../../../src/renderer/features/work
 import { WorkbenchController } from "../../../src/renderer/features/workbench/state/workbench-controller.ts";
 import { unattendedEventsMax } from "../../../src/renderer/features/workbench/state/workbench-run.ts";
 import { searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
-import { greetingLab, greetingPrograms } from "../../support/greeting-lab.ts";
-import { startRequest, type TestLab, testLab } from "../../support/lab-window.ts";
-import { MemoryCodeSource } from "../../support/memory-code-source.ts";
-import { programApi } from "../../support/program-warnings.ts";
+import { MemoryCodeSource } from "../../support/browser/memory-code-source.ts";
+import { startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
+import { greetingLab, greetingPrograms } from "../../support/programs/greeting-lab.ts";
+import { programApi } from "../../support/programs/program-warnings.ts";
 
 const { judge, once, retrying, throwing } = greetingPrograms;
 let lab: TestLab;

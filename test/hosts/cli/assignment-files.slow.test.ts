@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { openHandIn } from "../../../src/main/assignment/hand-in-file.ts";
-import { pingLesson } from "../../support/assignment.ts";
-import { enterFolder, runCli } from "../../support/command-line.ts";
+import { enterFolder, runCli } from "../../support/hosts/command-line.ts";
+import { pingLesson } from "../../support/teaching/assignment.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 let folder: TempFolder;

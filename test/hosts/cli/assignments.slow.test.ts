@@ -3,11 +3,15 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type AssignmentKey, readKey } from "../../../src/application/assignment/assignment.ts";
 import { assignCases } from "../../../src/application/assignment/student.ts";
-import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../../support/assignment.ts";
-import { type CliOutput, runCli } from "../../support/command-line.ts";
-import { edit, forge } from "../../support/forged-hand-in.ts";
-import { gradescopeSchema, readCanvasGradebook, readMoodleWorksheet } from "../../support/gradebook-readers.ts";
-import { parseCsv } from "../../support/strict-csv.ts";
+import { parseCsv } from "../../support/exports/strict-csv.ts";
+import { type CliOutput, runCli } from "../../support/hosts/command-line.ts";
+import { createHandIn, goodAnswers, makeTestAssignment, pingLesson } from "../../support/teaching/assignment.ts";
+import { edit, forge } from "../../support/teaching/forged-hand-in.ts";
+import {
+	gradescopeSchema,
+	readCanvasGradebook,
+	readMoodleWorksheet,
+} from "../../support/teaching/gradebook-readers.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

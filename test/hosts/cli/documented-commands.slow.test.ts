@@ -5,12 +5,12 @@
 import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { CliProcess } from "../../support/cli-process.ts";
-import { enterFolder, runCli } from "../../support/command-line.ts";
-import { outageLabIds } from "../../support/lab-run.ts";
-import { recordPing } from "../../support/ping-session.ts";
+import { CliProcess } from "../../support/hosts/cli-process.ts";
+import { enterFolder, runCli } from "../../support/hosts/command-line.ts";
+import { outageLabIds } from "../../support/runs/lab-run.ts";
+import { recordPing } from "../../support/sessions/ping-session.ts";
+import { tutorialLab } from "../../support/teaching/tutorial-lab.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
-import { tutorialLab } from "../../support/tutorial-lab.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const folder = new TempFolder();

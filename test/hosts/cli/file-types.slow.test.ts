@@ -1,7 +1,7 @@
 /** Every command that writes a file refuses the extension of another format, and leaves nothing behind. */
 import { readdirSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { enterFolder, runCli } from "../../support/command-line.ts";
+import { enterFolder, runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { labTopics } from "../../../src/shared/lab/topics.ts";
-import { parseLastJson, runCli } from "../../support/command-line.ts";
+import { parseLastJson, runCli } from "../../support/hosts/command-line.ts";
 
 interface LabsJson {
 	readonly labs: readonly {

@@ -2,13 +2,13 @@
 import { writeFileSync } from "node:fs";
 import { afterAll, beforeEach, expect, test } from "vitest";
 import type { TestReport } from "../../../src/main/cli/test/test-report.ts";
-import { enterFolder, parseLastJson, runCli } from "../../support/command-line.ts";
-import { kafkaPrograms } from "../../support/kafka-programs.ts";
-import { challengeOptions } from "../../support/maelstrom-commands.ts";
-import { programs } from "../../support/maelstrom-programs.ts";
+import { enterFolder, parseLastJson, runCli } from "../../support/hosts/command-line.ts";
+import { kafkaPrograms } from "../../support/programs/kafka-programs.ts";
+import { challengeOptions } from "../../support/programs/maelstrom-commands.ts";
+import { programs } from "../../support/programs/maelstrom-programs.ts";
+import { transactionPrograms } from "../../support/programs/transaction-programs.ts";
+import { echoModule } from "../../support/programs/wasm-echo.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
-import { transactionPrograms } from "../../support/transaction-programs.ts";
-import { echoModule } from "../../support/wasm-echo.ts";
 
 const counter = `export default function (node) {
 	const sums = { [node.id]: 0 };

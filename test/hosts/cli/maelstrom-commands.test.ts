@@ -8,9 +8,9 @@ import { addTestOptions, type TestFlags } from "../../../src/main/cli/test/test-
 import { prepareTest, resolveRequest, type Test } from "../../../src/main/cli/test/test-subject.ts";
 import { sha256Hex } from "../../../src/main/files/hash.ts";
 import { clientService, readClientConfig } from "../../../src/os/maelstrom/config.ts";
-import { challengeOptions, documentedOptions } from "../../support/maelstrom-commands.ts";
+import { challengeOptions, documentedOptions } from "../../support/programs/maelstrom-commands.ts";
+import { echoModule } from "../../support/programs/wasm-echo.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
-import { echoModule } from "../../support/wasm-echo.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

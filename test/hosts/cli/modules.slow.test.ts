@@ -1,8 +1,8 @@
 /** The commands that take a WebAssembly module in a lab or for an exercise. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { runCli } from "../../support/command-line.ts";
-import { moduleLab, moduleVersion } from "../../support/module-lab.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { moduleLab, moduleVersion } from "../../support/programs/module-lab.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -1,8 +1,8 @@
 /** The built command line as a process of its own. Other tests of the fast tier run it in theirs. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { CliProcess, quorate } from "../../support/cli-process.ts";
-import { record } from "../../support/command-line.ts";
+import { CliProcess, quorate } from "../../support/hosts/cli-process.ts";
+import { record } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -3,8 +3,8 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } fro
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { acquireFileLock } from "../../../src/main/database/file-lock.ts";
-import { runCli } from "../../support/command-line.ts";
-import { setUpFilesOf } from "../../support/release-archive.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { setUpFilesOf } from "../../support/hosts/release-archive.ts";
 
 const sampleSession = new URL("../../fixtures/sessions/6c8c6553/program.quorate", import.meta.url);
 const saveRun = "run ping --executor inline --until 10ms --force --save";

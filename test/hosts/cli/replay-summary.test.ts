@@ -6,7 +6,7 @@ import { OpenLogs } from "../../../src/main/log-queries/open-logs.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { turningPointText } from "../../../src/shared/narration/turning-point-text.ts";
 import { formatAccountTime } from "../../../src/shared/time-text.ts";
-import { record, runCli } from "../../support/command-line.ts";
+import { record, runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

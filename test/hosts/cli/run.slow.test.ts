@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { quorate } from "../../support/cli-process.ts";
-import { parseLastJson, type RunJson, runCli } from "../../support/command-line.ts";
+import { quorate } from "../../support/hosts/cli-process.ts";
+import { parseLastJson, type RunJson, runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 async function run(...args: string[]): Promise<RunJson & { readonly code: number | null }> {

@@ -3,9 +3,9 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { type CliResult, quorate } from "../../support/cli-process.ts";
-import { parseLastJson, type RunJson } from "../../support/command-line.ts";
-import { labText } from "../../support/lab-run.ts";
+import { type CliResult, quorate } from "../../support/hosts/cli-process.ts";
+import { parseLastJson, type RunJson } from "../../support/hosts/command-line.ts";
+import { labText } from "../../support/runs/lab-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 interface SearchJson {

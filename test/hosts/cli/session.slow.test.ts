@@ -5,9 +5,9 @@ import { Kernel } from "../../../src/core/kernel.ts";
 import { newSession, prepareLab } from "../../../src/main/run/options.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { CliProcess } from "../../support/cli-process.ts";
-import { parseLastJson, type RunJson, runCli } from "../../support/command-line.ts";
-import { DirectRecorder } from "../../support/direct-recorder.ts";
+import { CliProcess } from "../../support/hosts/cli-process.ts";
+import { parseLastJson, type RunJson, runCli } from "../../support/hosts/command-line.ts";
+import { DirectRecorder } from "../../support/sessions/direct-recorder.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

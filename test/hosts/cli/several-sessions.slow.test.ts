@@ -7,9 +7,9 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { personField } from "../../../src/application/session/session.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
-import { runCli } from "../../support/command-line.ts";
-import { withChangedEchoService } from "../../support/other-version.ts";
-import { recordPing } from "../../support/ping-session.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { withChangedEchoService } from "../../support/kernel/other-version.ts";
+import { recordPing } from "../../support/sessions/ping-session.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -7,7 +7,7 @@ import { beforeEach, expect, test } from "vitest";
 import { simulatorVersions } from "../../../src/main/batch/identity.ts";
 import { readJournalHeader } from "../../../src/main/batch/journal.ts";
 import { servicesChangedSince } from "../../../src/main/batch/released-simulators.ts";
-import { enterFolder, runCli } from "../../support/command-line.ts";
+import { enterFolder, runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 beforeEach(() => {

@@ -4,8 +4,8 @@ import { existsSync, readdirSync, readFileSync, watch, writeFileSync } from "nod
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { CliProcess, type CliResult, quorate } from "../../support/cli-process.ts";
-import { parseLastJson, type RunJson } from "../../support/command-line.ts";
+import { CliProcess, type CliResult, quorate } from "../../support/hosts/cli-process.ts";
+import { parseLastJson, type RunJson } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 let folder: TempFolder;

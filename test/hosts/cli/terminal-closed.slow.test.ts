@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { openSession } from "../../../src/main/session-store/reader.ts";
-import { CliProcess } from "../../support/cli-process.ts";
+import { CliProcess } from "../../support/hosts/cli-process.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -8,9 +8,9 @@ import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from
 import { Terminal } from "../../../src/main/cli/terminal.ts";
 import type { TestReport } from "../../../src/main/cli/test/test-report.ts";
 import { Pace } from "../../../src/main/processes/pace.ts";
-import { type CliOutput, enterFolder, parseLastJson, type RunJson, runCli } from "../../support/command-line.ts";
-import { counterCode, levelsLesson, writeExercise } from "../../support/exercise.ts";
-import { programs } from "../../support/maelstrom-programs.ts";
+import { type CliOutput, enterFolder, parseLastJson, type RunJson, runCli } from "../../support/hosts/command-line.ts";
+import { programs } from "../../support/programs/maelstrom-programs.ts";
+import { counterCode, levelsLesson, writeExercise } from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

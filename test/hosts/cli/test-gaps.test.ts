@@ -5,7 +5,7 @@ import { afterAll, expect, test } from "vitest";
 import type { RunStatistics } from "../../../src/engine/search/run-summary.ts";
 import { addTestOptions, type TestFlags } from "../../../src/main/cli/test/test-flags.ts";
 import { prepareTest, resolveRequest, type Test } from "../../../src/main/cli/test/test-subject.ts";
-import { moduleVersion } from "../../support/module-lab.ts";
+import { moduleVersion } from "../../support/programs/module-lab.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -2,10 +2,10 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { processAdvice, seemsToFitSandbox } from "../../../src/main/maelstrom/run-advice.ts";
-import { parseLastJson, runCli } from "../../support/command-line.ts";
-import { buildGoProgram, goSkipReason } from "../../support/go.ts";
+import { parseLastJson, runCli } from "../../support/hosts/command-line.ts";
+import { buildGoProgram, goSkipReason } from "../../support/programs/go.ts";
+import { echoModule } from "../../support/programs/wasm-echo.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
-import { echoModule } from "../../support/wasm-echo.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

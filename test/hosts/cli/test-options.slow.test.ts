@@ -2,11 +2,11 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeEach, describe, expect, test, vi } from "vitest";
 import type { TestReport } from "../../../src/main/cli/test/test-report.ts";
-import { type CliOutput, enterFolder, parseLastJson, runCli } from "../../support/command-line.ts";
-import { programs } from "../../support/maelstrom-programs.ts";
+import { type CliOutput, enterFolder, parseLastJson, runCli } from "../../support/hosts/command-line.ts";
+import { programs } from "../../support/programs/maelstrom-programs.ts";
+import { transactionPrograms } from "../../support/programs/transaction-programs.ts";
+import { echoModule } from "../../support/programs/wasm-echo.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
-import { transactionPrograms } from "../../support/transaction-programs.ts";
-import { echoModule } from "../../support/wasm-echo.ts";
 
 /** Logs the type of each request, followed by control characters. */
 const loggingEcho = `require("readline").createInterface({ input: process.stdin }).on("line", (line) => {

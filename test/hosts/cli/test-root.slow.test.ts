@@ -2,8 +2,8 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import type { TestReport } from "../../../src/main/cli/test/test-report.ts";
-import { type CliResult, quorate } from "../../support/cli-process.ts";
-import { parseLastJson } from "../../support/command-line.ts";
+import { type CliResult, quorate } from "../../support/hosts/cli-process.ts";
+import { parseLastJson } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -8,9 +8,9 @@ import type { TestReport } from "../../../src/main/cli/test/test-report.ts";
 import { parseDurationUs } from "../../../src/shared/units.ts";
 import { readAnomalyPicture, rowAt, type SeenBox } from "../../simulator/pictures/anomaly-picture.ts";
 import { descendants, parseMarkup, textOf } from "../../simulator/pictures/markup.ts";
-import { enterFolder, parseLastJson, runCli } from "../../support/command-line.ts";
+import { enterFolder, parseLastJson, runCli } from "../../support/hosts/command-line.ts";
+import { transactionPrograms } from "../../support/programs/transaction-programs.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
-import { transactionPrograms } from "../../support/transaction-programs.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

@@ -4,8 +4,8 @@ import { escapeXml } from "../../../src/application/drawing/svg.ts";
 import { lessonTitleFile } from "../../../src/application/session/session.ts";
 import { explainSession } from "../../../src/main/batch/why/explain-session.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { parseLastJson, record, runCli } from "../../support/command-line.ts";
-import { withSession } from "../../support/export-helpers.ts";
+import { withSession } from "../../support/exports/export-helpers.ts";
+import { parseLastJson, record, runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

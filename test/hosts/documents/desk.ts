@@ -6,8 +6,8 @@ import type { CallReply } from "../../../src/application/contract/calls.ts";
 import { Database } from "../../../src/main/database/database.ts";
 import { uploadFile } from "../../../src/renderer/state/upload.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { nextPush, startRequest, testLab } from "../../support/lab-window.ts";
-import { ScriptedDialogs } from "../../support/scripted-dialogs.ts";
+import { nextPush, startRequest, testLab } from "../../support/hosts/lab-window.ts";
+import { ScriptedDialogs } from "../../support/hosts/scripted-dialogs.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 export const fixturePath = (name: string): string => join(import.meta.dirname, "../../fixtures", name);

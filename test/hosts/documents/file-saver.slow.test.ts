@@ -14,8 +14,8 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { Database } from "../../../src/main/database/database.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
-import { runCli } from "../../support/command-line.ts";
-import { openKey } from "../../support/lab-window.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { openKey } from "../../support/hosts/lab-window.ts";
 import { Desk, fixturePath, readTables } from "./desk.ts";
 
 const modeOf = (path: string): number => statSync(path).mode & 0o777;

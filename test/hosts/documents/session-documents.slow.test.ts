@@ -17,7 +17,7 @@ import {
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Database } from "../../../src/main/database/database.ts";
-import { runCli } from "../../support/command-line.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
 import { Desk, fixturePath, notesIn, readTables } from "./desk.ts";
 
 const otherSession = "sessions/892db54/commit.quorate";

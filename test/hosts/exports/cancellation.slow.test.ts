@@ -10,9 +10,9 @@ import { exportFormats, exportSession } from "../../../src/main/export/export.ts
 import { progressSource } from "../../../src/main/export/progress-source.ts";
 import { writeOutputFile } from "../../../src/main/files/output-file.ts";
 import type { EventQuery, Session } from "../../../src/main/session-store/reader.ts";
-import { exportText } from "../../support/export-helpers.ts";
-import { MemorySource } from "../../support/memory-source.ts";
-import { playSyntheticRun } from "../../support/synthetic-run.ts";
+import { exportText } from "../../support/exports/export-helpers.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
+import { playSyntheticRun } from "../../support/sessions/synthetic-run.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-called-off-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

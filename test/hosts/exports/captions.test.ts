@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { record, runCli } from "../../support/command-line.ts";
+import { record, runCli } from "../../support/hosts/command-line.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-captions-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -2,8 +2,8 @@
 import { afterAll, expect, test } from "vitest";
 import { snapshotAt } from "../../../src/main/export/cluster-snapshots.ts";
 import { kindId } from "../../../src/shared/events/event-record.ts";
-import { runCli } from "../../support/command-line.ts";
-import { withSession } from "../../support/export-helpers.ts";
+import { withSession } from "../../support/exports/export-helpers.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

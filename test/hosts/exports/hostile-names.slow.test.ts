@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { exportBytes, exportText } from "../../support/export-helpers.ts";
+import { exportBytes, exportText } from "../../support/exports/export-helpers.ts";
 import { hasProgram } from "../../support/other-programs.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { buildSource, hostileSamples } from "./hostile-run.ts";

@@ -1,7 +1,7 @@
 /** A run whose names and texts are hostile to export formats. */
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { MemorySource } from "../../support/memory-source.ts";
-import { logEvent, syntheticPlan } from "../../support/synthetic-run.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
+import { logEvent, syntheticPlan } from "../../support/sessions/synthetic-run.ts";
 
 export const hostileSamples = [
 	"<script>alert(1)</script>",

@@ -10,11 +10,11 @@ import { HtmlValidate } from "html-validate";
 import { describe, expect, test } from "vitest";
 import { closeBidiControls } from "../../../src/main/export/well-formed.ts";
 import { decode, encode } from "../../../src/shared/codec.ts";
-import { exportBytes, exportText, type JsonlEvent } from "../../support/export-helpers.ts";
-import type { MemorySource } from "../../support/memory-source.ts";
-import { parsePcapng } from "../../support/pcapng-parser.ts";
-import { checkShivizLog, shivizLabel } from "../../support/shiviz-validator.ts";
-import { checkTrace } from "../../support/trace-validator.ts";
+import { exportBytes, exportText, type JsonlEvent } from "../../support/exports/export-helpers.ts";
+import type { MemorySource } from "../../support/exports/memory-source.ts";
+import { parsePcapng } from "../../support/exports/pcapng-parser.ts";
+import { checkShivizLog, shivizLabel } from "../../support/exports/shiviz-validator.ts";
+import { checkTrace } from "../../support/exports/trace-validator.ts";
 import { buildSource, type HostileRun, hostileSamples } from "./hostile-run.ts";
 
 const hostileString = fc.oneof(

@@ -4,10 +4,10 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ExportFilter } from "../../../src/main/export/export.ts";
 import { type EventKind, eventKinds, eventSchema } from "../../../src/shared/events/event-schema.ts";
-import { exportBytes, exportText } from "../../support/export-helpers.ts";
-import { MemorySource } from "../../support/memory-source.ts";
-import { parsePcapng } from "../../support/pcapng-parser.ts";
-import { logEvent, playSyntheticRun } from "../../support/synthetic-run.ts";
+import { exportBytes, exportText } from "../../support/exports/export-helpers.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
+import { parsePcapng } from "../../support/exports/pcapng-parser.ts";
+import { logEvent, playSyntheticRun } from "../../support/sessions/synthetic-run.ts";
 
 const filters: fc.Arbitrary<ExportFilter> = fc
 	.record({

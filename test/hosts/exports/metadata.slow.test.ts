@@ -14,11 +14,11 @@ import {
 	exportFormats,
 } from "../../../src/main/export/export.ts";
 import { parseSearch, type SearchQuery } from "../../../src/shared/events/search-query.ts";
-import { exportBytes, exportText, recordFaultySession, withSession } from "../../support/export-helpers.ts";
-import { MemorySource } from "../../support/memory-source.ts";
-import { parsePcapng } from "../../support/pcapng-parser.ts";
-import { shivizLabel } from "../../support/shiviz-validator.ts";
-import { playSyntheticRun, syntheticPlan } from "../../support/synthetic-run.ts";
+import { exportBytes, exportText, recordFaultySession, withSession } from "../../support/exports/export-helpers.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
+import { parsePcapng } from "../../support/exports/pcapng-parser.ts";
+import { shivizLabel } from "../../support/exports/shiviz-validator.ts";
+import { playSyntheticRun, syntheticPlan } from "../../support/sessions/synthetic-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

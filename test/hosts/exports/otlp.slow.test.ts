@@ -8,9 +8,9 @@ import {
 	type JsonlEvent,
 	recordFaultySession,
 	withSession,
-} from "../../support/export-helpers.ts";
-import { MemorySource } from "../../support/memory-source.ts";
-import { logEvent, syntheticPlan } from "../../support/synthetic-run.ts";
+} from "../../support/exports/export-helpers.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
+import { logEvent, syntheticPlan } from "../../support/sessions/synthetic-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 interface Attribute {

@@ -8,11 +8,11 @@ import { writeFully, writeOutputFile } from "../../../src/main/files/output-file
 import { Jobs } from "../../../src/main/lab-service/jobs/jobs.ts";
 import { FileTransfers } from "../../../src/main/lab-service/transfers/file-transfers.ts";
 import { QuorateError, serialiseError } from "../../../src/shared/errors.ts";
-import { CliProcess, quorate } from "../../support/cli-process.ts";
-import { runCli } from "../../support/command-line.ts";
-import { exportBytes, exportEvents, recordFaultySession, withSession } from "../../support/export-helpers.ts";
-import { MemorySource } from "../../support/memory-source.ts";
-import { playSyntheticRun } from "../../support/synthetic-run.ts";
+import { exportBytes, exportEvents, recordFaultySession, withSession } from "../../support/exports/export-helpers.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
+import { CliProcess, quorate } from "../../support/hosts/cli-process.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { playSyntheticRun } from "../../support/sessions/synthetic-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

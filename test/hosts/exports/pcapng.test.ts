@@ -7,10 +7,10 @@ import {
 	type JsonlEvent,
 	recordFaultySession,
 	withSession,
-} from "../../support/export-helpers.ts";
-import { MemorySource } from "../../support/memory-source.ts";
-import { parsePcapng } from "../../support/pcapng-parser.ts";
-import { logEvent, syntheticPlan } from "../../support/synthetic-run.ts";
+} from "../../support/exports/export-helpers.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
+import { parsePcapng } from "../../support/exports/pcapng-parser.ts";
+import { logEvent, syntheticPlan } from "../../support/sessions/synthetic-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -1,7 +1,7 @@
 /** Timelines and reports of a part of a run. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { runCli } from "../../support/command-line.ts";
-import { exportText, withSession } from "../../support/export-helpers.ts";
+import { exportText, withSession } from "../../support/exports/export-helpers.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

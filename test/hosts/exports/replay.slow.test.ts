@@ -17,10 +17,10 @@ import { openSession } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { buildPageFirst } from "../../browser/one-file/page-fixture.ts";
-import { makeTestAssignment } from "../../support/assignment.ts";
-import { record, runCli } from "../../support/command-line.ts";
-import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
-import { withSession } from "../../support/export-helpers.ts";
+import { withSession } from "../../support/exports/export-helpers.ts";
+import { record, runCli } from "../../support/hosts/command-line.ts";
+import { makeTestAssignment } from "../../support/teaching/assignment.ts";
+import { CourseAuthor, courseFixture, quizLesson } from "../../support/teaching/course.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -1,8 +1,8 @@
 /** Cluster snapshots at several times from one pass over the log. */
 import { describe, expect, test } from "vitest";
 import { type ClusterSnapshot, snapshotAt, snapshotsAt } from "../../../src/main/export/cluster-snapshots.ts";
-import { MemorySource } from "../../support/memory-source.ts";
-import { logEvent, playSyntheticRun } from "../../support/synthetic-run.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
+import { logEvent, playSyntheticRun } from "../../support/sessions/synthetic-run.ts";
 
 function runToEnd<Result>(generator: Generator<"", Result>): Result {
 	for (let step = generator.next(); ; step = generator.next()) if (step.done === true) return step.value;

@@ -13,8 +13,8 @@ import { findStory } from "../../../src/main/cli/sessions/export-story.ts";
 import { openSession, type Session } from "../../../src/main/session-store/reader.ts";
 import { reasonText, type Story } from "../../../src/shared/story/story.ts";
 import { descendants, parseMarkup, textOf } from "../../simulator/pictures/markup.ts";
-import { record, runCli } from "../../support/command-line.ts";
-import { exportText, withSession } from "../../support/export-helpers.ts";
+import { exportText, withSession } from "../../support/exports/export-helpers.ts";
+import { record, runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -7,10 +7,10 @@ import {
 	type JsonlEvent,
 	recordFaultySession,
 	withSession,
-} from "../../support/export-helpers.ts";
-import { asPasted, checkShivizLog, happenedBefore } from "../../support/shiviz-validator.ts";
+} from "../../support/exports/export-helpers.ts";
+import { asPasted, checkShivizLog, happenedBefore } from "../../support/exports/shiviz-validator.ts";
+import { checkTrace } from "../../support/exports/trace-validator.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
-import { checkTrace } from "../../support/trace-validator.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

@@ -8,7 +8,7 @@ import {
 	type JsonlEvent,
 	recordFaultySession,
 	withSession,
-} from "../../support/export-helpers.ts";
+} from "../../support/exports/export-helpers.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

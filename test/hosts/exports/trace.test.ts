@@ -6,11 +6,11 @@ import {
 	type JsonlEvent,
 	recordFaultySession,
 	withSession,
-} from "../../support/export-helpers.ts";
-import { MemorySource } from "../../support/memory-source.ts";
-import { logEvent } from "../../support/synthetic-run.ts";
+} from "../../support/exports/export-helpers.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
+import { checkTrace, type TraceEvent } from "../../support/exports/trace-validator.ts";
+import { logEvent } from "../../support/sessions/synthetic-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
-import { checkTrace, type TraceEvent } from "../../support/trace-validator.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());

@@ -7,7 +7,7 @@ import type { AddressInfo } from "node:net";
 import { basename, delimiter, dirname, join } from "node:path";
 import { onTestFinished } from "vitest";
 import { pinnedArchivePath } from "../../../scripts/portable/node-binary.ts";
-import { createTarball } from "../../support/tarball.ts";
+import { createTarball } from "../../support/hosts/tarball.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 /** A program that claims a version, and otherwise is the tests' own Node. */

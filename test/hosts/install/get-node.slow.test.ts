@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { NodeUnavailableError } from "../../../scripts/get-node/errors.mjs";
 import { getNode } from "../../../scripts/get-node/get-node.mjs";
-import { createTarball } from "../../support/tarball.ts";
+import { createTarball } from "../../support/hosts/tarball.ts";
 import { FakeComputer, fakeNodeScript } from "./fake-node.ts";
 
 describe.skipIf(process.platform === "win32")("getNode", () => {

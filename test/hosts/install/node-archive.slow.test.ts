@@ -8,7 +8,7 @@ import { readTarball } from "../../../scripts/get-node/tar.mjs";
 import { portableSystems } from "../../../scripts/portable/contents.ts";
 import { identifyArchive, pinnedArchivePath, readNodeFromArchive } from "../../../scripts/portable/node-binary.ts";
 import { rootDirectory } from "../../architecture/files.ts";
-import { createTarball } from "../../support/tarball.ts";
+import { createTarball } from "../../support/hosts/tarball.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { writeLinuxNodeArchive, writeNodeArchive } from "./fake-node.ts";
 

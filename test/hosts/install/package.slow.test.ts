@@ -11,7 +11,7 @@ import { rootDirectory } from "../../architecture/files.ts";
 import { bundledPackages } from "../../architecture/import-rules.ts";
 import { buildPageFirst } from "../../browser/one-file/page-fixture.ts";
 import { sample } from "../../support/depth.ts";
-import { buildGoProgram, goSkipReason } from "../../support/go.ts";
+import { buildGoProgram, goSkipReason } from "../../support/programs/go.ts";
 import { runAsUser, serveAsUser, userEnvironment } from "./user-environment.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-package-"));

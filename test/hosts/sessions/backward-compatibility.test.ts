@@ -11,8 +11,8 @@ import { changedParts } from "../../../src/main/run/parts.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { runCli } from "../../support/command-line.ts";
-import { summarizeSessionFile } from "../../support/session-summary.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { summarizeSessionFile } from "../../support/sessions/session-summary.ts";
 
 const sampleSets = [
 	// The sample `killed` has its last events in a WAL.

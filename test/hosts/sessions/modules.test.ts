@@ -10,8 +10,8 @@ import { sha256Hex } from "../../../src/main/files/hash.ts";
 import { unpackModule } from "../../../src/main/sandbox/packed-module.ts";
 import { openSession, type Session } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
-import { record, runCli } from "../../support/command-line.ts";
-import { moduleLab, moduleVersion } from "../../support/module-lab.ts";
+import { record, runCli } from "../../support/hosts/command-line.ts";
+import { moduleLab, moduleVersion } from "../../support/programs/module-lab.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 /** Incompressible, and beyond the limits of a lab's text and source files. */

@@ -6,10 +6,10 @@ import { prepareFork } from "../../../src/main/run/session-fork.ts";
 import { type BranchVerification, verifyBranch } from "../../../src/main/run/verify-session.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { parseLastJson, type RunJson, runCli } from "../../support/command-line.ts";
-import { nextPush, testLab } from "../../support/lab-window.ts";
-import { withChangedEchoService } from "../../support/other-version.ts";
-import { type PingSessionOptions, recordPing } from "../../support/ping-session.ts";
+import { parseLastJson, type RunJson, runCli } from "../../support/hosts/command-line.ts";
+import { nextPush, testLab } from "../../support/hosts/lab-window.ts";
+import { withChangedEchoService } from "../../support/kernel/other-version.ts";
+import { type PingSessionOptions, recordPing } from "../../support/sessions/ping-session.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -13,9 +13,14 @@ import { LiveState } from "../../../src/main/simulation/live-state.ts";
 import { parseCheck } from "../../../src/shared/check/check-grammar.ts";
 import { parseSearch, type SearchQuery } from "../../../src/shared/events/search-query.ts";
 import { eventText } from "../../../src/shared/projection/event-text.ts";
-import { exportBytes, exportEvents, exportText, withSession } from "../../support/export-helpers.ts";
-import { frontPlan } from "../../support/plans.ts";
-import { ProgramRecording, programError, programPlan, programRegistry } from "../../support/program-session.ts";
+import { exportBytes, exportEvents, exportText, withSession } from "../../support/exports/export-helpers.ts";
+import { frontPlan } from "../../support/kernel/plans.ts";
+import {
+	ProgramRecording,
+	programError,
+	programPlan,
+	programRegistry,
+} from "../../support/programs/program-session.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const counts = {

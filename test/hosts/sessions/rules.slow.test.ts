@@ -2,7 +2,7 @@
 import { afterAll, expect, test } from "vitest";
 import { readEventPage } from "../../../src/application/contract/event-page.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
-import { nextPush, startRequest, testLab } from "../../support/lab-window.ts";
+import { nextPush, startRequest, testLab } from "../../support/hosts/lab-window.ts";
 
 const lab = testLab();
 afterAll(() => lab.close());

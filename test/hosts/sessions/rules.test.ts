@@ -3,8 +3,8 @@
 import { afterAll, expect, test } from "vitest";
 import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
 import { lateCommandWarnings } from "../../../src/shared/lab/compile.ts";
-import { createHandIn, makeTestAssignment, pingLesson } from "../../support/assignment.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
+import { createHandIn, makeTestAssignment, pingLesson } from "../../support/teaching/assignment.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

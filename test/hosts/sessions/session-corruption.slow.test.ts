@@ -9,9 +9,9 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Philox } from "../../../src/core/random.ts";
 import { type OpenOptions, openSession } from "../../../src/main/session-store/reader.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
-import { DirectRecorder } from "../../support/direct-recorder.ts";
-import { playSyntheticRun, syntheticLog, syntheticSession } from "../../support/synthetic-run.ts";
-import { leaveUnclosed } from "../../support/unclosed-session.ts";
+import { DirectRecorder } from "../../support/sessions/direct-recorder.ts";
+import { playSyntheticRun, syntheticLog, syntheticSession } from "../../support/sessions/synthetic-run.ts";
+import { leaveUnclosed } from "../../support/sessions/unclosed-session.ts";
 
 const eventCount = 2_500;
 const corruptionSeed = 20_260_101;

@@ -58,7 +58,7 @@ function summarise(session: Session): object {
 	};
 }
 
-/** The content that test/support/write-format-session.ts wrote. Must never change. */
+/** The content that test/support/sessions/write-format-session.ts wrote. Must never change. */
 const format1 = {
 	branches: [
 		{

@@ -8,8 +8,8 @@ import type { RecordedCommand } from "../../../src/application/session/session.t
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
 import { recordLengthWord } from "../../../src/shared/events/event-record.ts";
-import { DirectRecorder } from "../../support/direct-recorder.ts";
-import { playSyntheticRun, syntheticLog, syntheticSession } from "../../support/synthetic-run.ts";
+import { DirectRecorder } from "../../support/sessions/direct-recorder.ts";
+import { playSyntheticRun, syntheticLog, syntheticSession } from "../../support/sessions/synthetic-run.ts";
 
 let folder = "";
 beforeEach(() => {
@@ -25,7 +25,7 @@ function recordAndKill(path: string, kind: "direct" | "thread", committedMin: nu
 	return new Promise((resolve, reject) => {
 		const child = spawn(
 			process.execPath,
-			[join(import.meta.dirname, "../../support/record-until-killed.ts"), path, kind],
+			[join(import.meta.dirname, "../../support/sessions/record-until-killed.ts"), path, kind],
 			{
 				stdio: ["ignore", "pipe", "inherit"],
 			},
@@ -48,7 +48,7 @@ function startRecording(path: string): Promise<ChildProcess> {
 	return new Promise((resolve, reject) => {
 		const child = spawn(
 			process.execPath,
-			[join(import.meta.dirname, "../../support/record-until-killed.ts"), path, "direct"],
+			[join(import.meta.dirname, "../../support/sessions/record-until-killed.ts"), path, "direct"],
 			{
 				stdio: ["ignore", "pipe", "inherit"],
 			},

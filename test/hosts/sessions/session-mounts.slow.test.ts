@@ -7,8 +7,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { record } from "../../support/recorded-run.ts";
-import { leaveUnclosed } from "../../support/unclosed-session.ts";
+import { record } from "../../support/sessions/recorded-run.ts";
+import { leaveUnclosed } from "../../support/sessions/unclosed-session.ts";
 
 let folder = "";
 beforeAll(() => {

@@ -10,7 +10,7 @@ import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceNamesOf } from "../../../src/shared/projection/program-nodes.ts";
 import { searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
-import { programApi as api } from "../../support/program-warnings.ts";
+import { programApi as api } from "../../support/programs/program-warnings.ts";
 import {
 	type ExerciseName,
 	exerciseLab,

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { portableContents } from "../../../scripts/portable/contents.ts";
 import { programLanguages } from "../../../src/shared/program/language.ts";
 import { rootDirectory } from "../../architecture/files.ts";
-import { readBuilderConfig } from "../../support/packaging.ts";
+import { readBuilderConfig } from "../../support/hosts/packaging.ts";
 import { exerciseNames, solutionOf, starterOf } from "./exercise-cases.ts";
 
 const squeeze = (text: string): string => text.replaceAll(/\s/g, "");

@@ -14,7 +14,7 @@ import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { type Message, ProgramTraffic } from "../../../src/shared/projection/program-traffic.ts";
 import { sample, seedCount } from "../../support/depth.ts";
-import { runPlan } from "../../support/lab-run.ts";
+import { runPlan } from "../../support/runs/lab-run.ts";
 import { exerciseLab, mistakeOf, solutionOf, sourceOf } from "./exercise-cases.ts";
 import type { ProgramText } from "./exercise-programs.ts";
 import { readKnownFailures } from "./known-failures.ts";

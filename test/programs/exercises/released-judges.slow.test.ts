@@ -4,8 +4,8 @@
  */
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { readRun, storedRuns } from "../../support/fixed-runs.ts";
-import { runPlan } from "../../support/lab-run.ts";
+import { readRun, storedRuns } from "../../support/runs/fixed-runs.ts";
+import { runPlan } from "../../support/runs/lab-run.ts";
 
 const seedCount = 24;
 

@@ -14,7 +14,7 @@ import { registry } from "../../../src/os/registry.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
 import { sample } from "../../support/depth.ts";
-import { runPlan } from "../../support/lab-run.ts";
+import { runPlan } from "../../support/runs/lab-run.ts";
 import { type ExerciseName, exerciseLab, mistakeOf } from "./exercise-cases.ts";
 import { readKnownFailures } from "./known-failures.ts";
 

@@ -4,8 +4,8 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { EventList } from "../../support/event-list.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 export const fakeNodePath = join(import.meta.dirname, "fake-node.mjs");
 

@@ -7,9 +7,9 @@ import { type RecordOptions, recordProcesses } from "../../../src/main/processes
 import { LabRun } from "../../../src/main/run/lab-run.ts";
 import { defaultTask, newSession } from "../../../src/main/run/options.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { CliProcess, quorate } from "../../support/cli-process.ts";
-import { parseLastJson, type RunJson } from "../../support/command-line.ts";
-import { testLab } from "../../support/lab-window.ts";
+import { CliProcess, quorate } from "../../support/hosts/cli-process.ts";
+import { parseLastJson, type RunJson } from "../../support/hosts/command-line.ts";
+import { testLab } from "../../support/hosts/lab-window.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { fakeNodePath, playBack, processLab, readPids, survivors } from "./process-lab.ts";
 

@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { type CliResult, quorate } from "../../support/cli-process.ts";
+import { type CliResult, quorate } from "../../support/hosts/cli-process.ts";
+import { echoModule } from "../../support/programs/wasm-echo.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
-import { echoModule } from "../../support/wasm-echo.ts";
 
 const slotCount = 8;
 const kibibytesPerSlot = 10 * 1_048_576;

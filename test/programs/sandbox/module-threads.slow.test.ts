@@ -12,9 +12,9 @@ import { WatchedExecutor } from "../../../src/main/threads/watched-executor.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
 import { toWasmText } from "../../../src/shared/program/wasm-text.ts";
-import { builtThreads } from "../../support/built-threads.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
-import { echoModule } from "../../support/wasm-echo.ts";
+import { echoModule } from "../../support/programs/wasm-echo.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
+import { builtThreads } from "../../support/threads/built-threads.ts";
 
 const entry = new URL("../../../src/main/sandbox/module-thread.ts", import.meta.url);
 const install = (options: Partial<WasiEngineOptions> = {}): void =>

@@ -5,8 +5,8 @@ import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { outDirectory, rootDirectory } from "../../../scripts/build-state.mjs";
-import { quorate } from "../../support/cli-process.ts";
-import { parseLastJson, type RunJson } from "../../support/command-line.ts";
+import { quorate } from "../../support/hosts/cli-process.ts";
+import { parseLastJson, type RunJson } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

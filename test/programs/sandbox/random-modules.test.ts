@@ -6,10 +6,10 @@ import { instrumentModule } from "../../../src/main/sandbox/wasm/instrument-modu
 import { ModuleRefusal } from "../../../src/main/sandbox/wasm/module-problem.ts";
 import { readSections, writeModule } from "../../../src/main/sandbox/wasm/wasm-binary.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { type DrawBelow, drawsOf, randomModule } from "../../support/random-modules.ts";
-import { buildModule } from "../../support/wasm-builder.ts";
-import { echoModule } from "../../support/wasm-echo.ts";
-import { runMetered, runOriginal } from "../../support/wasm-runs.ts";
+import { type DrawBelow, drawsOf, randomModule } from "../../support/programs/random-modules.ts";
+import { buildModule } from "../../support/programs/wasm-builder.ts";
+import { echoModule } from "../../support/programs/wasm-echo.ts";
+import { runMetered, runOriginal } from "../../support/programs/wasm-runs.ts";
 
 const timeout = 30_000 * Number(process.env.QUORATE_SEEDS ?? 1);
 

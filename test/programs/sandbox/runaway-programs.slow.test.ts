@@ -3,8 +3,8 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { quorate } from "../../support/cli-process.ts";
-import { parseLastJson, type RunJson } from "../../support/command-line.ts";
+import { quorate } from "../../support/hosts/cli-process.ts";
+import { parseLastJson, type RunJson } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

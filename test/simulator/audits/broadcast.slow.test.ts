@@ -1,9 +1,9 @@
 import { test } from "vitest";
 import { broadcastDefinition } from "../../../src/os/broadcast/broadcast.ts";
 import { type Broadcast, DeliveryQueue, deliveryOrders, numberOf } from "../../../src/os/broadcast/delivery.ts";
-import type { Config, Scenario } from "../../support/cluster-run.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { registryOf, tinyPlan } from "../../support/tiny-plan.ts";
+import { registryOf, tinyPlan } from "../../support/kernel/tiny-plan.ts";
+import type { Config, Scenario } from "../../support/runs/cluster-run.ts";
 import { type Audit, AuditedRun, afterEachCall, expectAgreement } from "./audit.ts";
 import { aimsAt, harmlessToDisks, randomFaults } from "./random-faults.ts";
 

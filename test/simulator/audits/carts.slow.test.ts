@@ -2,10 +2,10 @@ import { test } from "vitest";
 import type { CartContent, CartRequest } from "../../../src/os/carts/contract.ts";
 import { requestMessage } from "../../../src/os/common/http/contract.ts";
 import { registry } from "../../../src/os/registry.ts";
-import type { Config, Scenario } from "../../support/cluster-run.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { fastFilesConfig } from "../../support/files-run.ts";
-import { tinyPlan } from "../../support/tiny-plan.ts";
+import { tinyPlan } from "../../support/kernel/tiny-plan.ts";
+import type { Config, Scenario } from "../../support/runs/cluster-run.ts";
+import { fastFilesConfig } from "../../support/services/files-run.ts";
 import { type Audit, AuditedRun, expectAgreement } from "./audit.ts";
 import { aimsAt, randomFaults } from "./random-faults.ts";
 

@@ -1,8 +1,14 @@
 /** Every kind of client with every kind of store, under lasting faults that leave the store able to serve. */
 import { expect, test } from "vitest";
-import { type Config, DatabaseRun, type DatabaseSetup, nodeWith, safeSettings } from "../../support/database-run.ts";
 import { firstSeeds, sample } from "../../support/depth.ts";
-import type { TinyNode } from "../../support/tiny-plan.ts";
+import type { TinyNode } from "../../support/kernel/tiny-plan.ts";
+import {
+	type Config,
+	DatabaseRun,
+	type DatabaseSetup,
+	nodeWith,
+	safeSettings,
+} from "../../support/services/database-run.ts";
 
 const faultSeconds = 3;
 /** The time that docs/reference/os/database.md states. */

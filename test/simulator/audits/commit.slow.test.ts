@@ -3,8 +3,8 @@ import { CommitLog } from "../../../src/os/commit/log.ts";
 import { commitProtocols, type ParticipantState } from "../../../src/os/commit/protocol.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { EventList } from "../../support/event-list.ts";
-import { plainDisk, tinyPlan } from "../../support/tiny-plan.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { plainDisk, tinyPlan } from "../../support/kernel/tiny-plan.ts";
 import { AuditedRun, afterEachCall, expectAgreement } from "./audit.ts";
 import { aimsAt, randomFaults } from "./random-faults.ts";
 

@@ -4,12 +4,12 @@ import { ClusterTracker } from "../../../src/core/cluster-tracker.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { partFinished, snapshotBegun } from "../../../src/os/snapshot/fact-names.ts";
 import { snapshotInvariants } from "../../../src/os/snapshot/invariants.ts";
-import type { Config, Scenario } from "../../support/cluster-run.ts";
-import { filesPlan } from "../../support/files-run.ts";
-import { pairCluster } from "../../support/pair-run.ts";
-import { quorumCluster, quorumStores } from "../../support/quorum-run.ts";
-import { storePlan } from "../../support/store-run.ts";
-import { type TinyPlan, tinyPlan } from "../../support/tiny-plan.ts";
+import { type TinyPlan, tinyPlan } from "../../support/kernel/tiny-plan.ts";
+import type { Config, Scenario } from "../../support/runs/cluster-run.ts";
+import { filesPlan } from "../../support/services/files-run.ts";
+import { pairCluster } from "../../support/services/pair-run.ts";
+import { quorumCluster, quorumStores } from "../../support/services/quorum-run.ts";
+import { storePlan } from "../../support/services/store-run.ts";
 import { AuditedRun } from "./audit.ts";
 
 const planOf = (tiny: TinyPlan) => tinyPlan(tiny, registry);

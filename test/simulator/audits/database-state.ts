@@ -9,7 +9,7 @@ import { ShardLog } from "../../../src/os/database/shard-log.ts";
 import type { ShardState } from "../../../src/os/database/shard-state.ts";
 import { registry } from "../../../src/os/registry.ts";
 import type { PlainValue } from "../../../src/shared/codec.ts";
-import { type DatabaseSetup, databasePlan } from "../../support/database-run.ts";
+import { type DatabaseSetup, databasePlan } from "../../support/services/database-run.ts";
 import { AuditedRun, afterEachCall } from "./audit.ts";
 import { aimsAt, allKinds, type Dice, type FaultTargets, randomFaults } from "./random-faults.ts";
 

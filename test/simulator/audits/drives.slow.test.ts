@@ -2,7 +2,7 @@ import { test } from "vitest";
 import { codeNames } from "../../../src/os/drives/redundancy.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { DriveRun, dayUs } from "../../support/drive-run.ts";
+import { DriveRun, dayUs } from "../../support/services/drive-run.ts";
 import { expectAgreement } from "./audit.ts";
 import { aimsAt, allKinds, randomFaults } from "./random-faults.ts";
 

@@ -3,11 +3,11 @@ import type { NodeContext, Task } from "../../../src/core/node-api.ts";
 import { BlockDrive } from "../../../src/os/files/blocks/block-drive.ts";
 import { FilesClient, filesClientNames } from "../../../src/os/files/client.ts";
 import { sameBytes } from "../../../src/shared/encoding/bytes.ts";
-import type { Scenario } from "../../support/cluster-run.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { EventList } from "../../support/event-list.ts";
-import { type FilesLab, filesPlan } from "../../support/files-run.ts";
-import { service } from "../../support/tiny-plan.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { service } from "../../support/kernel/tiny-plan.ts";
+import type { Scenario } from "../../support/runs/cluster-run.ts";
+import { type FilesLab, filesPlan } from "../../support/services/files-run.ts";
 import { type Audit, AuditedRun, afterEachCall, expectAgreement, withMembers } from "./audit.ts";
 import { aimsAt, type Dice, type FaultKind, randomFault, randomFaults } from "./random-faults.ts";
 

@@ -5,7 +5,7 @@ import { JobTable } from "../../../src/os/jobs/table.ts";
 import { KeyValue } from "../../../src/os/store/key-value.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { type JobsFaultLab, jobsPlan, jobsRegistry, workerNodes } from "../../support/jobs-faults.ts";
+import { type JobsFaultLab, jobsPlan, jobsRegistry, workerNodes } from "../../support/services/jobs-faults.ts";
 import { type Audit, AuditedRun, afterEachCall, expectAgreement } from "./audit.ts";
 import { aimsAt, randomFaults } from "./random-faults.ts";
 

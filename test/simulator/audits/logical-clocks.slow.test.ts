@@ -3,7 +3,7 @@ import type { Message, Service, ServiceDefinition } from "../../../src/core/node
 import { logicalClocksDefinition, noteMessage } from "../../../src/os/logical-clocks/logical-clocks.ts";
 import { readWrite, stampKinds } from "../../../src/os/logical-clocks/stamp.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { registryOf, tinyPlan } from "../../support/tiny-plan.ts";
+import { registryOf, tinyPlan } from "../../support/kernel/tiny-plan.ts";
 import { AuditedRun, expectAgreement } from "./audit.ts";
 import { aimsAt, harmlessToDisks, randomFaults } from "./random-faults.ts";
 

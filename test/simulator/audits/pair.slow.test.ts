@@ -1,8 +1,8 @@
 import { test } from "vitest";
 import { type OrderAnswer, orderMessage } from "../../../src/os/pair/contract.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { type PairLab, pairCluster, pairRegistry } from "../../support/pair-run.ts";
-import { tinyPlan } from "../../support/tiny-plan.ts";
+import { tinyPlan } from "../../support/kernel/tiny-plan.ts";
+import { type PairLab, pairCluster, pairRegistry } from "../../support/services/pair-run.ts";
 import { type Audit, AuditedRun, expectAgreement } from "./audit.ts";
 import { aimsAt, randomFaults } from "./random-faults.ts";
 

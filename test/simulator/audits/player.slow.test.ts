@@ -8,7 +8,7 @@ import { Playback } from "../../../src/os/edge/playback.ts";
 import { playerDefinition } from "../../../src/os/edge/player.ts";
 import { encode } from "../../../src/shared/codec.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { registryOf, service, tinyPlan } from "../../support/tiny-plan.ts";
+import { registryOf, service, tinyPlan } from "../../support/kernel/tiny-plan.ts";
 import { AuditedRun, afterEachCall, expectAgreement } from "./audit.ts";
 import { aimsAt, randomFaults } from "./random-faults.ts";
 

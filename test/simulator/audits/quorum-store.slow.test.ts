@@ -4,8 +4,8 @@ import { placesDefault, type Version } from "../../../src/os/quorum-store/fact-n
 import { itemsOf, nameOf } from "../../../src/os/quorum-store/versions.ts";
 import { HashRing } from "../../../src/shared/hashing/hash-ring.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { type QuorumLab, quorumCluster, quorumRegistry, quorumStores } from "../../support/quorum-run.ts";
-import { tinyPlan } from "../../support/tiny-plan.ts";
+import { tinyPlan } from "../../support/kernel/tiny-plan.ts";
+import { type QuorumLab, quorumCluster, quorumRegistry, quorumStores } from "../../support/services/quorum-run.ts";
 import { type Audit, AuditedRun, type Exchange, expectAgreement } from "./audit.ts";
 import { aimsAt, randomFaults } from "./random-faults.ts";
 

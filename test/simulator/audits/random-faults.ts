@@ -1,6 +1,6 @@
 /** Seeded fault schedules for the audits. */
 import { Philox, wordToIntBelow } from "../../../src/core/random.ts";
-import type { Scenario } from "../../support/cluster-run.ts";
+import type { Scenario } from "../../support/runs/cluster-run.ts";
 
 export class Dice {
 	readonly #philox: Philox;

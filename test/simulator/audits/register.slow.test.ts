@@ -3,7 +3,7 @@ import { type GetAnswer, getMessage, type PutRequest, putMessage } from "../../.
 import { reconcile } from "../../../src/os/quorum-store/versions.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { tinyPlan } from "../../support/tiny-plan.ts";
+import { tinyPlan } from "../../support/kernel/tiny-plan.ts";
 import { AuditedRun, expectAgreement } from "./audit.ts";
 import { aimsAt, randomFaults } from "./random-faults.ts";
 

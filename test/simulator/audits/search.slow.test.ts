@@ -3,7 +3,7 @@ import { registry } from "../../../src/os/registry.ts";
 import { OpenQuery } from "../../../src/os/search/open-query.ts";
 import { type PartRequest, partMessage } from "../../../src/os/search/protocol.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { tinyPlan } from "../../support/tiny-plan.ts";
+import { tinyPlan } from "../../support/kernel/tiny-plan.ts";
 import { AuditedRun, afterEachCall, expectAgreement } from "./audit.ts";
 import { aimsAt, randomFaults } from "./random-faults.ts";
 

@@ -3,8 +3,8 @@ import { type HttpRequest, type HttpResponse, requestMessage } from "../../../sr
 import { type WriteReply, type WriteRequest, writeMessage } from "../../../src/os/database/protocol.ts";
 import { Cache } from "../../../src/os/edge/cache.ts";
 import { asMap } from "../../../src/shared/encoding/plain-value.ts";
-import { nodeWith } from "../../support/database-run.ts";
 import { firstSeeds } from "../../support/depth.ts";
+import { nodeWith } from "../../support/services/database-run.ts";
 import { type AuditedRun, afterEachCall, expectAgreement } from "./audit.ts";
 import { auditDatabase, type Data } from "./database-state.ts";
 

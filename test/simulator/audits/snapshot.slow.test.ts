@@ -3,7 +3,7 @@ import type { NodeContext, ServiceDefinition } from "../../../src/core/node-api.
 import { ChandyLamport } from "../../../src/os/snapshot/chandy-lamport.ts";
 import { reportMessage, snapshotDefinition } from "../../../src/os/snapshot/snapshot.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { registryOf, tinyPlan } from "../../support/tiny-plan.ts";
+import { registryOf, tinyPlan } from "../../support/kernel/tiny-plan.ts";
 import { AuditedRun, afterEachCall, expectAgreement, withMembers } from "./audit.ts";
 import { aimsAt, randomFaults } from "./random-faults.ts";
 

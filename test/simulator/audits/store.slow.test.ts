@@ -10,9 +10,9 @@ import {
 	type Versioned,
 } from "../../../src/os/store/contract.ts";
 import { KeyValue } from "../../../src/os/store/key-value.ts";
-import type { Config } from "../../support/cluster-run.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { type StoreLab, serverNames, storePlan, storeRegistry } from "../../support/store-run.ts";
+import type { Config } from "../../support/runs/cluster-run.ts";
+import { type StoreLab, serverNames, storePlan, storeRegistry } from "../../support/services/store-run.ts";
 import { type Audit, AuditedRun, afterEachCall, expectAgreement } from "./audit.ts";
 import { aimsAt, allKinds, randomFaults } from "./random-faults.ts";
 

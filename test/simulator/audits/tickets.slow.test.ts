@@ -1,7 +1,7 @@
 import { test } from "vitest";
 import { registry } from "../../../src/os/registry.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { tinyPlan } from "../../support/tiny-plan.ts";
+import { tinyPlan } from "../../support/kernel/tiny-plan.ts";
 import { AuditedRun, expectAgreement } from "./audit.ts";
 import { aimsAt, randomFaults } from "./random-faults.ts";
 

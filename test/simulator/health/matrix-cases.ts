@@ -4,8 +4,8 @@ import { required } from "../../../src/shared/errors.ts";
 import { hasLeaders } from "../../../src/shared/plan/leader-facts.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
-import { EventList } from "../../support/event-list.ts";
-import { labPlan, reducedParameters, runPlan } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { labPlan, reducedParameters, runPlan } from "../../support/runs/lab-run.ts";
 
 export interface Fault {
 	/** A command without a time or duration. */

@@ -5,7 +5,7 @@
 
 import { expect, test } from "vitest";
 import { firstSeeds, isDeep } from "../../support/depth.ts";
-import { labIds } from "../../support/lab-run.ts";
+import { labIds } from "../../support/runs/lab-run.ts";
 import { reportAccountsAndStories } from "../story/story-cases.ts";
 import { reportDisagreements } from "./check-lab.ts";
 import { casesOf, faultlessCase } from "./matrix-cases.ts";

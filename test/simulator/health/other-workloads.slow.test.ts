@@ -5,8 +5,8 @@
 
 import { describe, expect, test } from "vitest";
 import type { NodePlan, Plan } from "../../../src/shared/plan/plan.ts";
-import { readRun, storedRuns } from "../../support/fixed-runs.ts";
-import { labIds } from "../../support/lab-run.ts";
+import { readRun, storedRuns } from "../../support/runs/fixed-runs.ts";
+import { labIds } from "../../support/runs/lab-run.ts";
 import { describeDisagreement, findDisagreements, Limits } from "./disagreements.ts";
 import { type Fault, planOf } from "./matrix-cases.ts";
 import { observeCase } from "./observed-case.ts";

@@ -10,7 +10,7 @@ import { readSent } from "../../../src/os/quorum-store/fact-names.ts";
 import { lineTyped } from "../../../src/os/shell/fact-names.ts";
 import { requestSent } from "../../../src/os/store/fact-names.ts";
 import { asMap } from "../../../src/shared/encoding/plain-value.ts";
-import type { ListedEvent } from "../../support/event-list.ts";
+import type { ListedEvent } from "../../support/kernel/event-list.ts";
 import type { Counter, Outcome, Unit } from "./work-ledger.ts";
 
 const attributeOf = ({ body }: ListedEvent, name: string): string =>

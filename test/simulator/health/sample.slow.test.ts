@@ -1,7 +1,7 @@
 /** The part of matrix.slow.test.ts that every change must pass: each kind of fault once in every lab. */
 
 import { expect, test } from "vitest";
-import { labIds } from "../../support/lab-run.ts";
+import { labIds } from "../../support/runs/lab-run.ts";
 import { reportAccountsAndStories } from "../story/story-cases.ts";
 import { casesOf } from "./matrix-cases.ts";
 

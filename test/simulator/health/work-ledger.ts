@@ -4,7 +4,7 @@ import type { Kernel } from "../../../src/core/kernel.ts";
 import { decodeRecord, kindId, recordKindWord } from "../../../src/shared/events/event-record.ts";
 import type { EventKind } from "../../../src/shared/events/event-schema.ts";
 import type { FactValue } from "../../../src/shared/fact.ts";
-import { type ListedEvent, type ListedFact, toListedEvent } from "../../support/event-list.ts";
+import { type ListedEvent, type ListedFact, toListedEvent } from "../../support/kernel/event-list.ts";
 
 /** `void` proves nothing about the service: a user's mistake, an abort after a no vote, a crashed asker. */
 export type Outcome = "served" | "failed" | "void";

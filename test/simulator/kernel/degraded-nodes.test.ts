@@ -13,10 +13,10 @@ import { toDiskPlan } from "../../../src/shared/lab/hardware-settings.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { eventText } from "../../../src/shared/projection/event-text.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
-import { EventList } from "../../support/event-list.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
-import { runService } from "../../support/service-run.ts";
-import { service } from "../../support/tiny-plan.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { service } from "../../support/kernel/tiny-plan.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
+import { runService } from "../../support/services/service-run.ts";
 
 function runLab(lab: string, lines: readonly string[], overrides: LabOverrides & { readonly untilUs: number }) {
 	const base = labPlan(lab, overrides);

@@ -7,8 +7,8 @@ import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../src/core/kernel.ts";
 import { chatter } from "../../../src/os/chatter/chatter.ts";
-import type { RandomLab } from "../../support/random-lab.ts";
-import { randomLabWithRules, randomRule } from "../../support/random-rules.ts";
+import type { RandomLab } from "../../support/kernel/random-lab.ts";
+import { randomLabWithRules, randomRule } from "../../support/kernel/random-rules.ts";
 
 const caseCount = Number(process.env.QUORATE_CASES ?? 30);
 const registry = new Map([[chatter.name, chatter]]);

@@ -8,9 +8,9 @@ import { registry } from "../../../src/os/registry.ts";
 import { parseValueExpression } from "../../../src/shared/check/value-expression.ts";
 import { bodyOf, type DecodedEvent, decodeRecord } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
-import { builtThreads } from "../../support/built-threads.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
+import { builtThreads } from "../../support/threads/built-threads.ts";
 
 const story = ["600ms crash leader of server-*", "1400ms crash leader of server-*"];
 const plan = labPlan("leader-election", { variant: "no-faults", story, untilUs: 2_500_000 });

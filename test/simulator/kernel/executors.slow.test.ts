@@ -9,10 +9,10 @@ import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import { ThreadsExecutor } from "../../../src/main/threads/nodes/threads-executor.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { builtThreads } from "../../support/built-threads.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import type { RandomLab } from "../../support/random-lab.ts";
-import { randomLabWithRules } from "../../support/random-rules.ts";
+import type { RandomLab } from "../../support/kernel/random-lab.ts";
+import { randomLabWithRules } from "../../support/kernel/random-rules.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
+import { builtThreads } from "../../support/threads/built-threads.ts";
 
 const caseCount = Number(process.env.QUORATE_CASES ?? 15);
 const timeoutMs = 300_000 + caseCount * 3_000;

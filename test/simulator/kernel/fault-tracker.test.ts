@@ -6,8 +6,8 @@ import { Kernel } from "../../../src/core/kernel.ts";
 import type { FaultState } from "../../../src/core/node-api.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import { tinyPlan } from "../../support/tiny-plan.ts";
+import { tinyPlan } from "../../support/kernel/tiny-plan.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 
 const idle = { services: [] };
 const trio = tinyPlan({ nodes: { a: idle, b: idle, c: idle }, untilUs: 10_000_000 }, registry);

@@ -3,8 +3,8 @@ import { BandFold } from "../../../src/application/drawing/bands.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import { decodeRecord } from "../../../src/shared/events/event-record.ts";
-import { EventList } from "../../support/event-list.ts";
-import { registryOf, service, tinyPlan } from "../../support/tiny-plan.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { registryOf, service, tinyPlan } from "../../support/kernel/tiny-plan.ts";
 
 const sender = service("sender", ["word", "sender.next"], (ctx) => ({
 	boot: () => void ctx.every(1_000, "sender.next", () => ctx.send("b", "word", null)),

@@ -12,8 +12,8 @@ import { buildThumbnail } from "../../../src/main/log-queries/thumbnails.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { parseValueExpression } from "../../../src/shared/check/value-expression.ts";
-import { runCli } from "../../support/command-line.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -1,8 +1,8 @@
 /** For every command with an inverse: services notice the fault, and no longer do after its duration. */
 import { expect, test } from "vitest";
 import { descriptors } from "../../../src/shared/command/command.ts";
-import { commandExamples } from "../../support/command-examples.ts";
-import { startProbedRun } from "../../support/fault-probe.ts";
+import { commandExamples } from "../../support/kernel/command-examples.ts";
+import { startProbedRun } from "../../support/kernel/fault-probe.ts";
 
 const observe = (...lines: readonly string[]): readonly unknown[] => startProbedRun(...lines).observe();
 

@@ -12,7 +12,7 @@ import { checkSentence } from "../../../src/shared/check/check-sentence.ts";
 import { parseValueExpression } from "../../../src/shared/check/value-expression.ts";
 import { parseRule } from "../../../src/shared/command/command-rule.ts";
 import { type DecodedEvent, decodeRecord } from "../../../src/shared/events/event-record.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 const faultUs = 1_500_000;
 const planWith = (verb: string): ReturnType<typeof labPlan> =>

@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import type { Message, NodeContext, PlainValue } from "../../../src/core/node-api.ts";
 import { canonicalLine } from "../../../src/shared/command/command-grammar.ts";
-import { runService } from "../../support/service-run.ts";
-import { service } from "../../support/tiny-plan.ts";
+import { service } from "../../support/kernel/tiny-plan.ts";
+import { runService } from "../../support/services/service-run.ts";
 
 const matching: readonly PlainValue[] = [4711, 147110, '{"all":[4711]}', { a: [{ b: 4711 }] }, { 4711: true }];
 const others: readonly PlainValue[] = [4712, [47, 11], null, "ping"];

@@ -8,8 +8,8 @@ import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../src/core/kernel.ts";
 import { chatter } from "../../../src/os/chatter/chatter.ts";
-import { EventList } from "../../support/event-list.ts";
-import { type RandomLab, randomLab } from "../../support/random-lab.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { type RandomLab, randomLab } from "../../support/kernel/random-lab.ts";
 
 const caseCount = Number(process.env.QUORATE_CASES ?? 24);
 const registry = new Map([[chatter.name, chatter]]);

@@ -4,7 +4,7 @@
 import { expect, test } from "vitest";
 import { canonicalJson } from "../../../src/shared/encoding/canonical-json.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { labIds, labPlan, reducedParameters, runPlan } from "../../support/lab-run.ts";
+import { labIds, labPlan, reducedParameters, runPlan } from "../../support/runs/lab-run.ts";
 
 /** Its programs hang and exhaust memory. */
 const excludedLab = "misbehaving";

@@ -10,7 +10,7 @@ import type { EventObserver } from "../../../src/core/log-sink.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { kindId, offsetOf, readUs, recordAtWord, recordKindWord } from "../../../src/shared/events/event-record.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { type TinyNode, tinyPlan } from "../../support/tiny-plan.ts";
+import { type TinyNode, tinyPlan } from "../../support/kernel/tiny-plan.ts";
 
 const second = 1_000_000;
 const linkUs = 500;

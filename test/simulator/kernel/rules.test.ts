@@ -17,9 +17,9 @@ import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import { leaderRoleByFact } from "../../../src/shared/plan/leader-facts.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { formatDurationUs } from "../../../src/shared/units.ts";
-import { EventList } from "../../support/event-list.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
-import { tinyPlan } from "../../support/tiny-plan.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { tinyPlan } from "../../support/kernel/tiny-plan.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 const idle = { services: [] };
 const trio = tinyPlan(

@@ -16,9 +16,9 @@ import {
 import type { LinkModel, Plan } from "../../../src/shared/plan/plan.ts";
 import { FlightTracker } from "../../../src/shared/projection/flight-tracker.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
-import { MemoryLog } from "../../support/memory-log.ts";
-import { physics } from "../../support/plans.ts";
-import { registryOf, service, tinyPlan } from "../../support/tiny-plan.ts";
+import { physics } from "../../support/kernel/plans.ts";
+import { registryOf, service, tinyPlan } from "../../support/kernel/tiny-plan.ts";
+import { MemoryLog } from "../../support/runs/memory-log.ts";
 
 const nodeNames = ["a", "b", "c", "d"];
 const vertexNames = [...nodeNames, "east", "west", "north"];

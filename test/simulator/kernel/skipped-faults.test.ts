@@ -7,9 +7,9 @@ import { omitFault, skipOfPlannedFaults } from "../../../src/engine/faults/omitt
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import { parseHiddenFault } from "../../../src/shared/command/hidden-fault.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { EventList } from "../../support/event-list.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import { registryOf, service, tinyPlan } from "../../support/tiny-plan.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { registryOf, service, tinyPlan } from "../../support/kernel/tiny-plan.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 
 const registry = registryOf({ ...service("idle", [], () => ({})), faultRequests: [{ word: "rot" }] });
 const idle = { services: ["idle"] };

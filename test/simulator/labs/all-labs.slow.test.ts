@@ -4,7 +4,7 @@
  */
 import { describe, test } from "vitest";
 import { isDeep, sample, seedCount } from "../../support/depth.ts";
-import { labPlan, type reducedParameters, runPlan } from "../../support/lab-run.ts";
+import { labPlan, type reducedParameters, runPlan } from "../../support/runs/lab-run.ts";
 import { buildLabCases, expectOutcome, inProcessLabs, longestLabs, longLabs } from "./lab-cases.ts";
 import { expectReleasedDigest } from "./released-digests.ts";
 import { expectSameWithThreads } from "./same-with-threads.ts";

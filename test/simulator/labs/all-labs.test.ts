@@ -5,8 +5,15 @@
  */
 import { describe, expect, test } from "vitest";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { type LabOutcome, labIds, labPlan, reducedParameters, runPlan, variantsOf } from "../../support/lab-run.ts";
-import { MalformedFactFinder } from "../../support/malformed-facts.ts";
+import {
+	type LabOutcome,
+	labIds,
+	labPlan,
+	reducedParameters,
+	runPlan,
+	variantsOf,
+} from "../../support/runs/lab-run.ts";
+import { MalformedFactFinder } from "../../support/runs/malformed-facts.ts";
 import { buildLabCases, expectOutcome, inProcessLabs, longestLabs, longLabs } from "./lab-cases.ts";
 import { expectReleasedDigest } from "./released-digests.ts";
 import { expectSameWithThreads } from "./same-with-threads.ts";

@@ -9,7 +9,7 @@ import { withoutCardValues } from "../../../src/renderer/features/start/state/pa
 import { describeLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { withoutPresentation } from "../../../src/shared/lab/presentation-text.ts";
 import { toStoredPlan } from "../../../src/shared/plan/plan.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 
 const plainLab = `id: cards
 title: Cards

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { contrasts } from "../../../src/renderer/features/start/state/contrasts.ts";
 import { defaultSeed } from "../../../src/renderer/features/start/state/default-run.ts";
-import { labPlan, runPlan, variantsOf } from "../../support/lab-run.ts";
+import { labPlan, runPlan, variantsOf } from "../../support/runs/lab-run.ts";
 
 test.each([...contrasts])("%s fails its check only in the variant on its card", (lab, { variant, check }) => {
 	const defaultPlan = labPlan(lab);

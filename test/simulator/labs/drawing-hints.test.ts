@@ -13,8 +13,8 @@ import { registry } from "../../../src/os/registry.ts";
 import { compileLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { withoutPresentation } from "../../../src/shared/lab/presentation-text.ts";
 import { toStoredPlan } from "../../../src/shared/plan/plan.ts";
-import { readCachedLesson } from "../../support/cached-lessons.ts";
-import { labIds, labText } from "../../support/lab-run.ts";
+import { labIds, labText } from "../../support/runs/lab-run.ts";
+import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 
 const plainLab = `id: hints
 title: Hints

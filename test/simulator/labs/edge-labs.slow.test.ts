@@ -15,8 +15,8 @@ import { registry } from "../../../src/os/registry.ts";
 import type { FactValue } from "../../../src/shared/fact.ts";
 import { compileLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { EdgeFaults, regions } from "../../support/edge-faults.ts";
-import { EventList } from "../../support/event-list.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { EdgeFaults, regions } from "../../support/services/edge-faults.ts";
 
 const seeds = firstSeeds(1, 3).slice(0, 3);
 

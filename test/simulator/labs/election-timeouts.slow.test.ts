@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { expect, onTestFinished, test } from "vitest";
 import { valueText } from "../../../src/shared/check/value-text.ts";
-import { runCli } from "../../support/command-line.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const root = join(import.meta.dirname, "../../..");

@@ -8,7 +8,7 @@ import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { mergeMeasures } from "../../../src/shared/check/service-measures.ts";
 import { failureText } from "../../../src/shared/failure-text/failure-text.ts";
-import { labPlan, runPlan, variantsOf } from "../../support/lab-run.ts";
+import { labPlan, runPlan, variantsOf } from "../../support/runs/lab-run.ts";
 
 function failuresOf(lab: string, variant: string): readonly string[] {
 	const plan = labPlan(lab, { variant });

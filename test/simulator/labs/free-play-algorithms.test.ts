@@ -4,8 +4,8 @@ import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { registry } from "../../../src/os/registry.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
-import { EventList } from "../../support/event-list.ts";
-import { labPlan, runPlan, variantsOf } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { labPlan, runPlan, variantsOf } from "../../support/runs/lab-run.ts";
 
 const second = 1_000_000;
 

@@ -5,9 +5,9 @@ import { registry } from "../../../src/os/registry.ts";
 import type { Health } from "../../../src/shared/health/health.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
-import { accountOf } from "../../support/account.ts";
-import { observeRun } from "../../support/lab-outcome.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { accountOf } from "../../support/runs/account.ts";
+import { observeRun } from "../../support/runs/lab-outcome.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 function freePlan(lab: string, seconds: number, overrides: LabOverrides = {}): ReturnType<typeof labPlan> {
 	return labPlan(lab, { ...overrides, freePlay: true, untilUs: seconds * usPerSecond });

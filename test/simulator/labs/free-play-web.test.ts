@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { dependencyChanged } from "../../../src/os/common/fact-names.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
-import { EventList } from "../../support/event-list.ts";
-import { labPlan, runPlan, variantsOf } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { labPlan, runPlan, variantsOf } from "../../support/runs/lab-run.ts";
 
 const second = 1_000_000;
 

@@ -6,8 +6,8 @@ import { registry } from "../../../src/os/registry.ts";
 import { kindId, readUs, recordAtWord, recordKindWord } from "../../../src/shared/events/event-record.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { firstSeeds, isDeep } from "../../support/depth.ts";
-import { labIds, labPlan, labText, runPlan } from "../../support/lab-run.ts";
-import { MalformedFactFinder } from "../../support/malformed-facts.ts";
+import { labIds, labPlan, labText, runPlan } from "../../support/runs/lab-run.ts";
+import { MalformedFactFinder } from "../../support/runs/malformed-facts.ts";
 import { expectSameWithThreads } from "./same-with-threads.ts";
 
 const minuteUs = 60_000_000;

@@ -4,7 +4,7 @@
  */
 import { expect } from "vitest";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
-import { type LabOutcome, labIds, reducedParameters, variantsOf } from "../../support/lab-run.ts";
+import { type LabOutcome, labIds, reducedParameters, variantsOf } from "../../support/runs/lab-run.ts";
 
 /** The programs of `misbehaving` hang and exhaust memory, so it has its own test file. */
 export const inProcessLabs: readonly string[] = labIds.filter((id) => id !== "misbehaving");

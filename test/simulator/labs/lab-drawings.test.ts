@@ -24,14 +24,14 @@ import { layOutLesson, withoutContents } from "../../../src/renderer/views/drawi
 import { hasManyServers } from "../../../src/renderer/views/drawing/server-loads.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { sample, seedCount } from "../../support/depth.ts";
-import { labIds, labPlan, labText } from "../../support/lab-run.ts";
 import {
 	centresOf,
 	layoutProblems,
 	runsThrough,
 	wallProblems,
 	withoutHiddenEdges,
-} from "../../support/topology-geometry.ts";
+} from "../../support/drawing/topology-geometry.ts";
+import { labIds, labPlan, labText } from "../../support/runs/lab-run.ts";
 
 /** Above the controls in its corners. `zoomMin` allows the fullest labs to be drawn smaller than the smallest style. */
 const canvases: readonly (Size & { readonly name: string; readonly zoomMin: number })[] = [

@@ -10,7 +10,7 @@ import { prepareLab } from "../../../src/main/run/options.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { type CompiledLab, compileLab } from "../../../src/shared/lab/compile.ts";
 import { type LabProblem, LabProblemsError } from "../../../src/shared/lab/problems.ts";
-import { labHeader } from "../../support/lab-text.ts";
+import { labHeader } from "../../support/runs/lab-text.ts";
 
 const labWith = (service: string, config: string, rest = ""): string => `${labHeader}nodes:
   - name: a-{n}

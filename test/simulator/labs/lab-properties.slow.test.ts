@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { RecordBuffer, recordLengthWord } from "../../../src/shared/events/event-record.ts";
-import { EventList } from "../../support/event-list.ts";
-import { labPlan, labText, reducedParameters, runAndListFailures, runPlan } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { labPlan, labText, reducedParameters, runAndListFailures, runPlan } from "../../support/runs/lab-run.ts";
 
 test("front-door: overload is shed, which affects users but not servers", () => {
 	expect(runAndListFailures("front-door", 1, { parameters: { ratePerSecond: "1000" } })).toEqual(["users-unaffected"]);

@@ -8,7 +8,7 @@ import { parseCheck } from "../../../src/shared/check/check-grammar.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
 import { compileLab, describeLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { repairLabText } from "../../../src/shared/lab/text-repair.ts";
-import { labIds, labPlan, labText, runPlan } from "../../support/lab-run.ts";
+import { labIds, labPlan, labText, runPlan } from "../../support/runs/lab-run.ts";
 
 const cleanLab = `format: 1
 id: shop

@@ -8,7 +8,7 @@ import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { createPlanCache, lessonIds, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { firstSeeds, sample } from "../../support/depth.ts";
-import { lessonsWithEveryBlock, longLessons } from "../../support/lesson-ids.ts";
+import { lessonsWithEveryBlock, longLessons } from "../../support/teaching/lesson-ids.ts";
 
 const lessons = sample(
 	lessonIds().filter((id) => !longLessons.includes(id)),

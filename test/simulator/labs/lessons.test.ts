@@ -11,9 +11,9 @@ import { parseLesson } from "../../../src/application/lesson/parsing/parse-lesso
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { createPlanCache, listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { readCachedLesson } from "../../support/cached-lessons.ts";
-import { filledLesson } from "../../support/filled-lessons.ts";
-import { labIds, outageLabIds } from "../../support/lab-run.ts";
+import { labIds, outageLabIds } from "../../support/runs/lab-run.ts";
+import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
+import { filledLesson } from "../../support/teaching/filled-lessons.ts";
 import {
 	exerciseIds,
 	lessonsWithEveryBlock,
@@ -21,7 +21,7 @@ import {
 	lessonsWithNewExtras,
 	pathLessonIds,
 	slowLessons,
-} from "../../support/lesson-ids.ts";
+} from "../../support/teaching/lesson-ids.ts";
 
 const listed = listLessons("en");
 const parsedLessons = new Map(pathLessonIds().map((id) => [id, readCachedLesson(id)]));

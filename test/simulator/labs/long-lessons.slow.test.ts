@@ -1,7 +1,7 @@
 /** Complements lessons.test.ts with the lessons that take too long for the fast tier. */
 import { expect, test } from "vitest";
-import { filledLesson } from "../../support/filled-lessons.ts";
-import { slowLessons } from "../../support/lesson-ids.ts";
+import { filledLesson } from "../../support/teaching/filled-lessons.ts";
+import { slowLessons } from "../../support/teaching/lesson-ids.ts";
 
 test.each(slowLessons)("%s has only claims that hold in its runs", (id) => {
 	expect(() => filledLesson(id)).not.toThrow();

@@ -3,8 +3,8 @@
  * timeout: on a busy computer, a short one also halts healthy nodes.
  */
 import { afterAll, expect, test } from "vitest";
-import { quorate } from "../../support/cli-process.ts";
-import { parseLastJson, type RunJson, runCli } from "../../support/command-line.ts";
+import { quorate } from "../../support/hosts/cli-process.ts";
+import { parseLastJson, type RunJson, runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { buildLabCases, expectOutcome } from "./lab-cases.ts";
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { sample } from "../../support/depth.ts";
-import { labPlan, runAndListFailures, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runAndListFailures, runPlan } from "../../support/runs/lab-run.ts";
 
 test.each([
 	["front-door", { algorithm: "weighted" }],

@@ -7,8 +7,8 @@ import type { PlainValue } from "../../../src/shared/codec.ts";
 import { asMap } from "../../../src/shared/encoding/plain-value.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { firstSeeds, isDeep } from "../../support/depth.ts";
-import { labPlan, labText, outageLabIds, runAndListFailures, variantsOf } from "../../support/lab-run.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { labPlan, labText, outageLabIds, runAndListFailures, variantsOf } from "../../support/runs/lab-run.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
 import { RunTruth, type TrueMessage } from "../story/run-truth.ts";
 import { briefly, explain } from "../why/explain-inline.ts";
 

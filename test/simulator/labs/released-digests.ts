@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { kernelPart } from "../../../src/main/run/parts.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { type Versions, versions } from "../../support/fixed-runs.ts";
-import type { LabOutcome } from "../../support/lab-run.ts";
+import { type Versions, versions } from "../../support/runs/fixed-runs.ts";
+import type { LabOutcome } from "../../support/runs/lab-run.ts";
 
 interface ReleasedLab {
 	readonly fingerprint: string;

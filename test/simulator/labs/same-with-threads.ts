@@ -5,8 +5,8 @@ import { Kernel } from "../../../src/core/kernel.ts";
 import { ThreadsExecutor } from "../../../src/main/threads/nodes/threads-executor.ts";
 import { registry } from "../../../src/os/registry.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { builtThreads } from "../../support/built-threads.ts";
-import { runPlan } from "../../support/lab-run.ts";
+import { runPlan } from "../../support/runs/lab-run.ts";
+import { builtThreads } from "../../support/threads/built-threads.ts";
 
 /** The time by which the run has about this many events, or its end. */
 function findTimeAtEventCount(plan: Plan, eventCount: number): number {

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readRunFlags } from "../../../src/shared/lab/run-flags.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { labIds, labPlan, runPlan } from "../../support/lab-run.ts";
+import { labIds, labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 const docs = new URL("../../../docs/reference/os/", import.meta.url);
 

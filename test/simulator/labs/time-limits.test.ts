@@ -6,7 +6,7 @@ import { registry } from "../../../src/os/registry.ts";
 import { parseCheck } from "../../../src/shared/check/check-grammar.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { findingText } from "../../../src/shared/failure-text/finding-text.ts";
-import { labIds, labPlan, runPlan } from "../../support/lab-run.ts";
+import { labIds, labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 /** The check `soon` and the account of an unfinished run of the Raft lab. */
 function runRaft(story: readonly string[], untilUs: number) {

@@ -11,8 +11,8 @@ import { type CompiledLab, compileLab } from "../../../src/shared/lab/compile.ts
 import { LabProblemsError } from "../../../src/shared/lab/problems.ts";
 import { findCalls, namesNodes } from "../../../src/shared/lab/service-calls.ts";
 import { isOfferedService } from "../../../src/shared/program/program.ts";
-import { EventList } from "../../support/event-list.ts";
-import { runPlan } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { runPlan } from "../../support/runs/lab-run.ts";
 
 const catalogue = [...registry.values()];
 /** `misbehaving` hangs its node, and the message that it sends is too large to be delivered. */

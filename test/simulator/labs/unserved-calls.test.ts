@@ -7,8 +7,8 @@ import { describeSituation } from "../../../src/renderer/features/run/status/sta
 import { compileLab } from "../../../src/shared/lab/compile.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
 import { runApi } from "../../programs/program-run.ts";
-import { accountOf } from "../../support/account.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { accountOf } from "../../support/runs/account.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 const lab = `id: wrong
 title: Wrong

@@ -3,7 +3,7 @@
  * Commit. all-labs.test.ts covers the labs' own checks.
  */
 import { describe, expect, test } from "vitest";
-import { runAndListFailures } from "../../support/lab-run.ts";
+import { runAndListFailures } from "../../support/runs/lab-run.ts";
 
 const seeds = [1, 2, 3];
 

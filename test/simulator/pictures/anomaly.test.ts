@@ -9,7 +9,7 @@ import { palettes } from "../../../src/application/drawing/palette.ts";
 import { SvgSurface } from "../../../src/application/drawing/svg-surface.ts";
 import type { Anomaly } from "../../../src/shared/check/anomaly.ts";
 import { excerptOf } from "../../../src/shared/check/anomaly-excerpt.ts";
-import { randomAnomaly, randomCycle } from "../../support/random-anomaly.ts";
+import { randomAnomaly, randomCycle } from "../../support/programs/random-anomaly.ts";
 import { type Bounds, boundsOf, readAnomalyPicture, rowAt, type SeenArrow } from "./anomaly-picture.ts";
 import { descendants, labelsOf, parseMarkup } from "./markup.ts";
 

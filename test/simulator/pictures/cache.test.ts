@@ -6,8 +6,8 @@ import { readCaches } from "../../../src/os/cache/view/model.ts";
 import type { WriteReply } from "../../../src/os/database/protocol.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { start } from "../../browser/window/view-run.ts";
-import { type Config, databasePlan, nodeWith } from "../../support/database-run.ts";
-import { EventList, type ListedEvent } from "../../support/event-list.ts";
+import { EventList, type ListedEvent } from "../../support/kernel/event-list.ts";
+import { type Config, databasePlan, nodeWith } from "../../support/services/database-run.ts";
 
 const ttlUs = 900_000;
 const stepUs = 37_003;

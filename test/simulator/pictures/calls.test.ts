@@ -7,9 +7,9 @@ import { captions } from "../../../src/os/web-server/captions.ts";
 import { readServers } from "../../../src/os/web-server/view/model.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { type Props, start } from "../../browser/window/view-run.ts";
-import { type Config, databasePlan, nodeWith } from "../../support/database-run.ts";
-import { EventList, type ListedEvent } from "../../support/event-list.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { EventList, type ListedEvent } from "../../support/kernel/event-list.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
+import { type Config, databasePlan, nodeWith } from "../../support/services/database-run.ts";
 
 const second = 1_000_000;
 const timeoutUs = 300_000;

@@ -13,7 +13,7 @@ import { linearAxis } from "../../../src/application/drawing/state-timeline/time
 import type { StateTimelineData } from "../../../src/application/drawing/state-timeline/timeline-data.ts";
 import type { CloseUpSource, FramedCloseUp } from "../../../src/engine/story/close-up/read-close-up.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
-import type { ToldRun } from "../../support/told-run.ts";
+import type { ToldRun } from "../../support/runs/told-run.ts";
 import { arrivalUs, type RunTruth, type TrueMessage } from "../story/run-truth.ts";
 
 const edges = { leftPx: 112, rightPx: 692 };

@@ -9,8 +9,8 @@ import {
 	readRequestCloseUp,
 } from "../../../src/engine/story/close-up/read-close-up.ts";
 import { noteWritten } from "../../../src/os/logical-clocks/fact-names.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
 import { arrivalUs, RunTruth } from "../story/run-truth.ts";
 import { dataOf, expectTrueCloseUp, sourceOf } from "./close-up-checks.ts";
 import { randomLabFaults } from "./random-lab-faults.ts";

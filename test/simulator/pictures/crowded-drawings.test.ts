@@ -11,8 +11,8 @@ import { layOutLesson, withoutContents } from "../../../src/renderer/views/drawi
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
-import { layOutRun, paintScene, snapshotsOf } from "../../support/flow-picture.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { layOutRun, paintScene, snapshotsOf } from "../../support/drawing/flow-picture.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 
 const lessonRoom = { width: 644, height: 560 };
 const sceneAt = (plan: Plan, seconds: number, commands: readonly string[] = []): TopologyScene =>

@@ -20,7 +20,7 @@ import { LatestFacts, latestFactsMax } from "../../../src/shared/projection/late
 import { Projection } from "../../../src/shared/projection/projection.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import type { CaptionSource } from "../../../src/shared/view/view.ts";
-import { labPlan, reducedParameters } from "../../support/lab-run.ts";
+import { labPlan, reducedParameters } from "../../support/runs/lab-run.ts";
 
 interface Scenario {
 	readonly lab: string;

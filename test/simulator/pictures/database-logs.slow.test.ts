@@ -18,9 +18,9 @@ import type { Command } from "../../../src/shared/command/command.ts";
 import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
 import type { CaptionProps } from "../../../src/shared/view/view.ts";
-import { type DatabaseSetup, databasePlan } from "../../support/database-run.ts";
 import { seedCount } from "../../support/depth.ts";
-import { EventList } from "../../support/event-list.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { type DatabaseSetup, databasePlan } from "../../support/services/database-run.ts";
 import { advance } from "./kernel-truth.ts";
 import { probeRoundTrip } from "./link-probe.ts";
 

@@ -3,8 +3,8 @@ import type { TopologyScene } from "../../../src/application/drawing/topology/to
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { parseDurationUs } from "../../../src/shared/units.ts";
-import { snapshotsOfRun } from "../../support/flow-picture.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { snapshotsOfRun } from "../../support/drawing/flow-picture.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
 import type { FirstExperiment } from "./first-experiments.ts";
 
 /** Before each click, in real time. */

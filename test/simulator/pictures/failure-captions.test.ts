@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { readCaptions } from "../../../src/application/drawing/run-captions.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { type Props, start } from "../../browser/window/view-run.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 
 const stepUs = 200_000;
 

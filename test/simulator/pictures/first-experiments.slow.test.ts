@@ -1,7 +1,7 @@
 /** Each lab's Try this does what it promises, and changes the drawing, however long the user hesitates. */
 import { expect, test } from "vitest";
 import { firstSeeds } from "../../support/depth.ts";
-import { labIds, runPlan } from "../../support/lab-run.ts";
+import { labIds, runPlan } from "../../support/runs/lab-run.ts";
 import { tryExperiment } from "./experiment-trial.ts";
 import { cardPlan, cardValuesOf, firstExperiments } from "./first-experiments.ts";
 

@@ -3,7 +3,7 @@ import { serviceProfiles } from "../../../src/os/registry.ts";
 import type { CardValues } from "../../../src/shared/lab/card-section.ts";
 import { describeLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { labPlan, labText } from "../../support/lab-run.ts";
+import { labPlan, labText } from "../../support/runs/lab-run.ts";
 
 export interface FirstExperiment {
 	/** As in a scenario, for the default seed. Commands with the same time are given while the run is paused. */

@@ -19,11 +19,11 @@ import { hitTest } from "../../../src/renderer/features/run/topology/hit-testing
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/flow-picture.ts";
-import { labIds, labPlan } from "../../support/lab-run.ts";
-import { programPlan } from "../../support/program-plan.ts";
-import { runsThrough, wallProblems } from "../../support/topology-geometry.ts";
-import { kafkaPlan } from "../../support/workload-plans.ts";
+import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/drawing/flow-picture.ts";
+import { runsThrough, wallProblems } from "../../support/drawing/topology-geometry.ts";
+import { labIds, labPlan } from "../../support/runs/lab-run.ts";
+import { programPlan } from "../../support/runs/program-plan.ts";
+import { kafkaPlan } from "../../support/runs/workload-plans.ts";
 import { randomCluster, randomFaults, withRandomWork } from "./random-drawings.ts";
 
 const canvases = Object.values(flowCanvases);

@@ -19,10 +19,10 @@ import { required } from "../../../src/shared/errors.ts";
 import { listActiveFaults } from "../../../src/shared/health/active-faults.ts";
 import { Routes } from "../../../src/shared/projection/routes.ts";
 import { sample } from "../../support/depth.ts";
-import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/flow-picture.ts";
-import { labIds, labPlan } from "../../support/lab-run.ts";
-import { drawStory } from "../../support/story-picture.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/drawing/flow-picture.ts";
+import { drawStory } from "../../support/drawing/story-picture.ts";
+import { labIds, labPlan } from "../../support/runs/lab-run.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
 import { linkFaults, nodeFaults } from "./random-drawings.ts";
 
 const size = flowCanvases["1280x720"];

@@ -12,8 +12,8 @@ import { recordKindWord } from "../../../src/shared/events/event-record.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
 import { nodeFaults } from "./random-drawings.ts";
 
 const seed = 42;

@@ -7,8 +7,8 @@ import { registry } from "../../../src/os/registry.ts";
 import { readHistory } from "../../../src/renderer/views/history/drawing-model.ts";
 import type { HistoryCall } from "../../../src/shared/check/call-history.ts";
 import { compileLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
-import { EventList } from "../../support/event-list.ts";
-import { runPlan } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { runPlan } from "../../support/runs/lab-run.ts";
 
 const text = readFileSync("resources/lessons/consistency/three-replicas.yaml", "utf8");
 const untilUs = 8_000_000;

@@ -20,7 +20,7 @@ import { required } from "../../../src/shared/errors.ts";
 import { type DecodedEvent, decodeRecord, recordLengthWord } from "../../../src/shared/events/event-record.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
-import { MemorySource } from "../../support/memory-source.ts";
+import { MemorySource } from "../../support/exports/memory-source.ts";
 import { type LinksTruth, probeLinks } from "./link-probe.ts";
 import type { PictureCase } from "./random-cases.ts";
 

@@ -13,7 +13,7 @@ import { Projection } from "../../../src/shared/projection/projection.ts";
 import { selectFacts } from "../../../src/shared/view/members.ts";
 import type { CaptionProps } from "../../../src/shared/view/view.ts";
 import { seedCount } from "../../support/depth.ts";
-import { labPlan, labText } from "../../support/lab-run.ts";
+import { labPlan, labText } from "../../support/runs/lab-run.ts";
 
 const second = 1_000_000;
 const keyCount = 20;

@@ -14,7 +14,7 @@ import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
-import { labPlan, reducedParameters } from "../../support/lab-run.ts";
+import { labPlan, reducedParameters } from "../../support/runs/lab-run.ts";
 import { advance } from "./kernel-truth.ts";
 import { probeRoundTrip } from "./link-probe.ts";
 

@@ -3,9 +3,9 @@ import { expect, test } from "vitest";
 import type { Size } from "../../../src/application/drawing/boxes.ts";
 import { layOutLesson } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import { layOutSteadily, roomInTask } from "../../../src/renderer/views/drawing/steady-layout.ts";
-import { findTurnedPairs } from "../../support/arrangement.ts";
 import { sample } from "../../support/depth.ts";
-import { labIds, labPlan } from "../../support/lab-run.ts";
+import { findTurnedPairs } from "../../support/drawing/arrangement.ts";
+import { labIds, labPlan } from "../../support/runs/lab-run.ts";
 
 /** Above a terminal at 1280x720, and below a summary at 1024x768. */
 const rooms = [

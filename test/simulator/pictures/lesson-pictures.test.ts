@@ -25,7 +25,7 @@ import { decodeOrNull } from "../../../src/shared/events/preview.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { type FactEntry, LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 import { labelsOf, parseMarkup } from "./markup.ts";
 
 const dayUs = 86_400_000_000;

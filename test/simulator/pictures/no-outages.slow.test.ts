@@ -4,7 +4,7 @@ import { serviceTables } from "../../../src/os/registry.ts";
 import { TurningPointFold } from "../../../src/shared/account/turning-point-fold.ts";
 import { outagePeriodText } from "../../../src/shared/health/outage-list.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { labIds, labPlan, reducedParameters, runPlan, variantsOf } from "../../support/lab-run.ts";
+import { labIds, labPlan, reducedParameters, runPlan, variantsOf } from "../../support/runs/lab-run.ts";
 
 const runs = labIds.flatMap((lab) => firstSeeds(2, 5).map((seed) => [lab, seed] as const));
 

@@ -9,7 +9,7 @@ import { required } from "../../../src/shared/errors.ts";
 import { isActiveAt, type Outage } from "../../../src/shared/health/health.ts";
 import { outagePeriodText } from "../../../src/shared/health/outage-list.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
-import { runCli } from "../../support/command-line.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { type LabCase, observeLab } from "./lab-truth.ts";
 import { parseMarkup, textOf } from "./markup.ts";

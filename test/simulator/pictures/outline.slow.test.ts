@@ -8,7 +8,7 @@ import type { PlainValue } from "../../../src/shared/codec.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { type Plan, toStoredPlan } from "../../../src/shared/plan/plan.ts";
 import { start } from "../../browser/window/view-run.ts";
-import { labIds, labPlan, reducedParameters } from "../../support/lab-run.ts";
+import { labIds, labPlan, reducedParameters } from "../../support/runs/lab-run.ts";
 
 /** These pass data among themselves, but stand side by side instead of in a ring. */
 const replicatingServices = ["db-server", "files-blocks", "drives"];

@@ -12,9 +12,9 @@ import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
 import type { Shelf } from "../../../src/shared/view/shelves.ts";
 import type { CaptionProps } from "../../../src/shared/view/view.ts";
-import { type Config, type DatabaseSetup, databasePlan, nodeWith } from "../../support/database-run.ts";
 import { seedCount } from "../../support/depth.ts";
-import { EventList, type ListedEvent } from "../../support/event-list.ts";
+import { EventList, type ListedEvent } from "../../support/kernel/event-list.ts";
+import { type Config, type DatabaseSetup, databasePlan, nodeWith } from "../../support/services/database-run.ts";
 
 const visibilityUs = 500_000;
 const stepUs = 37_001;

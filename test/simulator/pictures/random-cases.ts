@@ -1,8 +1,8 @@
 /** Random labs, faults and times at which their pictures are compared with the kernel. */
 import fc from "fast-check";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import type { RandomLab } from "../../support/random-lab.ts";
-import { randomLabWithRules } from "../../support/random-rules.ts";
+import type { RandomLab } from "../../support/kernel/random-lab.ts";
+import { randomLabWithRules } from "../../support/kernel/random-rules.ts";
 
 export interface PictureCase extends RandomLab {
 	/** Ascending, and before the end of the run. */

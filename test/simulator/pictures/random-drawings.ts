@@ -6,7 +6,7 @@ import type { Choices } from "../../../src/engine/faults/choices.ts";
 import type { LinkPlan, NodePlan, Plan } from "../../../src/shared/plan/plan.ts";
 import type { GaugePlace, LabOutline } from "../../../src/shared/view/outline.ts";
 import type { ShelfPlace, Token } from "../../../src/shared/view/shelves.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 
 const template = labPlan("ping");
 const prefixes = ["a", "web", "db", "worker", "WWW", "payment-gateway", "a-very-long-name-for-one-machine"];

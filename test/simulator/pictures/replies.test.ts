@@ -5,8 +5,8 @@ import { queueChanged } from "../../../src/os/web-server/fact-names.ts";
 import { countExecutions, readReplyTable } from "../../../src/renderer/views/web/drawing-model.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { start } from "../../browser/window/view-run.ts";
-import { type Config, databasePlan, nodeWith } from "../../support/database-run.ts";
-import { EventList, type ListedEvent } from "../../support/event-list.ts";
+import { EventList, type ListedEvent } from "../../support/kernel/event-list.ts";
+import { type Config, databasePlan, nodeWith } from "../../support/services/database-run.ts";
 
 /** Replies get lost, retries overlap executions, and the server crashes with and without a queue. */
 const faults = [

@@ -9,8 +9,8 @@ import { drawnShelves, drawnTokens } from "../../../src/application/drawing/topo
 import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { ShelfPlace, Token } from "../../../src/shared/view/shelves.ts";
-import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/flow-picture.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/drawing/flow-picture.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 
 const plan = labPlan("ping");
 const healthy = describeStartingScene(plan, "up");

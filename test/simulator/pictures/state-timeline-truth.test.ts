@@ -15,8 +15,8 @@ import { asMap } from "../../../src/shared/encoding/plain-value.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import { TimelineRun } from "../../support/timeline-run.ts";
+import { TimelineRun } from "../../support/drawing/timeline-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 import { randomLabFaults } from "./random-lab-faults.ts";
 
 const untilSeconds = 8;

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { labIds, labPlan, reducedParameters } from "../../support/lab-run.ts";
+import { labIds, labPlan, reducedParameters } from "../../support/runs/lab-run.ts";
 import { observeLab } from "./lab-truth.ts";
 import { randomLabFaults } from "./random-lab-faults.ts";
 import { StatusOracle } from "./status-checks.ts";

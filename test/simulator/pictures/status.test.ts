@@ -14,7 +14,7 @@ import { parseHiddenFault } from "../../../src/shared/command/hidden-fault.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { unknownHealth } from "../../../src/shared/health/health.ts";
 import type { TurningPoint } from "../../../src/shared/narration/turning-point.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { type LabCase, observeLab } from "./lab-truth.ts";
 import { StatusOracle } from "./status-checks.ts";
 

@@ -8,9 +8,9 @@ import { edgeLines } from "../../../src/application/drawing/topology/link-lines.
 import { quietScene, symbolBoxOf } from "../../../src/application/drawing/topology/story-scene.ts";
 import { nearestIn } from "../../../src/application/drawing/topology/walkthrough-layout.ts";
 import type { Story } from "../../../src/shared/story/story.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import { drawStory } from "../../support/story-picture.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { drawStory } from "../../support/drawing/story-picture.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
 
 const wide = { width: 800, height: 480 };
 const narrow = { width: 600, height: 540 };

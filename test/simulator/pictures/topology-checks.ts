@@ -9,7 +9,7 @@ import { layOutForExport } from "../../../src/application/drawing/topology/topol
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { wallProblems } from "../../support/topology-geometry.ts";
+import { wallProblems } from "../../support/drawing/topology-geometry.ts";
 import type { Moment, RunTruth } from "./kernel-truth.ts";
 import { messageKey } from "./kernel-truth.ts";
 import { descendants, distancePx, labelsOf, type Outline, outlinesOf, textOf } from "./markup.ts";

@@ -19,7 +19,7 @@ import { required } from "../../../src/shared/errors.ts";
 import { LatestFacts, queryEntriesMax } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
 import { parseDurationUs } from "../../../src/shared/units.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 import { descendants, labelsOf, parseMarkup } from "./markup.ts";
 
 const palette = palettes.light;

@@ -8,7 +8,7 @@ import { PendingCalls } from "../../../src/core/node/pending-calls.ts";
 import { asMap } from "../../../src/shared/encoding/plain-value.ts";
 import type { Backlog, Flow, FlowFailure, Traffic } from "../../../src/shared/events/traffic.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import type { EventList, ListedEvent } from "../../support/event-list.ts";
+import type { EventList, ListedEvent } from "../../support/kernel/event-list.ts";
 
 const secondUs = 1_000_000;
 const never = Number.POSITIVE_INFINITY;

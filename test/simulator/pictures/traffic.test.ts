@@ -6,8 +6,8 @@ import { createTrafficFold } from "../../../src/main/simulation/traffic-folds.ts
 import { registry } from "../../../src/os/registry.ts";
 import type { Traffic } from "../../../src/shared/events/traffic.ts";
 import { sample } from "../../support/depth.ts";
-import { EventList } from "../../support/event-list.ts";
-import { labIds } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { labIds } from "../../support/runs/lab-run.ts";
 import { planOf } from "../health/matrix-cases.ts";
 import { countTraffic, listRequests, watchGivingUp } from "./traffic-truth.ts";
 

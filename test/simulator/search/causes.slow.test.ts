@@ -25,7 +25,7 @@ import {
 	searchSpecDefault,
 } from "../../../src/shared/search/search-spec.ts";
 import { exerciseLab, mistakeOf } from "../../programs/exercises/exercise-cases.ts";
-import { labPlan, labText, runPlan } from "../../support/lab-run.ts";
+import { labPlan, labText, runPlan } from "../../support/runs/lab-run.ts";
 import { inlinePool, labOf, meshLab } from "./search-lab.ts";
 
 async function search(lab: LabText, options: Partial<SearchSpec>): Promise<SearchResult> {

@@ -6,8 +6,8 @@ import { type DecodedEvent, decodeRecord, kindId, recordKindWord } from "../../.
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
 import { who } from "../../../src/shared/narration/turning-point.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
-import { workloadPlan } from "../../support/workload-plans.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
+import { workloadPlan } from "../../support/runs/workload-plans.ts";
 
 interface NarratedRun {
 	/** One line for each occurrence and total: "SECONDS TONE SENTENCE". */

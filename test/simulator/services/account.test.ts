@@ -5,10 +5,10 @@ import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { TurningPointFold } from "../../../src/shared/account/turning-point-fold.ts";
 import { type DecodedEvent, decodeRecord } from "../../../src/shared/events/event-record.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { accountOf } from "../../support/account.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
-import { LogBuilder } from "../../support/records.ts";
-import { tinyPlan } from "../../support/tiny-plan.ts";
+import { LogBuilder } from "../../support/kernel/records.ts";
+import { tinyPlan } from "../../support/kernel/tiny-plan.ts";
+import { accountOf } from "../../support/runs/account.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 const idle = { services: [] };
 const idlePlan = (lines: readonly string[]): Plan =>

@@ -5,10 +5,10 @@ import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import type { ServiceDefinition } from "../../../src/core/node-api.ts";
 import { registry } from "../../../src/os/registry.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { runCluster } from "../../support/cluster-run.ts";
-import { EventList } from "../../support/event-list.ts";
-import { fixedPlans } from "../../support/fixed-plans.ts";
-import { labPlan, reducedParameters, runPlan } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { runCluster } from "../../support/runs/cluster-run.ts";
+import { fixedPlans } from "../../support/runs/fixed-plans.ts";
+import { labPlan, reducedParameters, runPlan } from "../../support/runs/lab-run.ts";
 
 const folder = new URL("../../../docs/reference/os/", import.meta.url);
 

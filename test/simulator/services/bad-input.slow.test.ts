@@ -3,8 +3,8 @@
  * unchanged.
  */
 import { describe, expect, test } from "vitest";
-import type { Scenario } from "../../support/files-run.ts";
-import { type LaptopOptions, typeAtLaptops } from "../../support/two-laptops.ts";
+import type { Scenario } from "../../support/services/files-run.ts";
+import { type LaptopOptions, typeAtLaptops } from "../../support/services/two-laptops.ts";
 
 const second = 1_000_000;
 const runLines = (lines: Scenario, options: LaptopOptions = {}): readonly string[] =>

@@ -8,10 +8,10 @@ import { listActiveFaults } from "../../../src/shared/health/active-faults.ts";
 import { turningPointText } from "../../../src/shared/narration/turning-point-text.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
-import { accountOf } from "../../support/account.ts";
-import { startProbedRun } from "../../support/fault-probe.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
-import { tinyPlan } from "../../support/tiny-plan.ts";
+import { startProbedRun } from "../../support/kernel/fault-probe.ts";
+import { tinyPlan } from "../../support/kernel/tiny-plan.ts";
+import { accountOf } from "../../support/runs/account.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 const idle = { services: [] };
 

@@ -1,8 +1,8 @@
 /** The turning points of the database with a primary, and its reasons for not serving. */
 import { expect, test } from "vitest";
 import { parseDurationUs } from "../../../src/shared/units.ts";
-import { accountOf } from "../../support/account.ts";
-import { labPlan, labText } from "../../support/lab-run.ts";
+import { accountOf } from "../../support/runs/account.ts";
+import { labPlan, labText } from "../../support/runs/lab-run.ts";
 import { observeCase } from "../health/observed-case.ts";
 
 const accountIn = (lab: string, variant: string, until: string): readonly string[] =>

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { observeRun } from "../../support/lab-outcome.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { observeRun } from "../../support/runs/lab-outcome.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 
 const lab = (dataNodes: number): string => `
 id: drain

@@ -2,8 +2,8 @@ import { afterEach, expect, test, vi } from "vitest";
 import { electionsDefinition } from "../../../src/os/elections/elections.ts";
 import { electionWon } from "../../../src/os/elections/fact-names.ts";
 import type * as Rules from "../../../src/os/elections/restart-rules.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
-import { runService } from "../../support/service-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
+import { runService } from "../../support/services/service-run.ts";
 
 const mutation = vi.hoisted(() => ({ joinsAtOnce: false }));
 

@@ -15,7 +15,7 @@ import {
 	searchResult,
 	searchSpecDefault,
 } from "../../../src/shared/search/search-spec.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 const mutation = vi.hoisted(() => ({ joinsAtOnce: false }));
 

@@ -1,8 +1,8 @@
 /** Checks documented claims about the file system against the event log. */
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../support/event-list.ts";
-import { type FilesLab, runFiles, type Scenario, violationsOf } from "../../support/files-run.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
+import { type FilesLab, runFiles, type Scenario, violationsOf } from "../../support/services/files-run.ts";
 
 const second = 1_000_000;
 

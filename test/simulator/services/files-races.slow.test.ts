@@ -5,10 +5,10 @@
  */
 import { expect, test } from "vitest";
 import { keys } from "../../../src/os/files/records.ts";
-import { findInconsistencies } from "../../support/files-consistency.ts";
-import type { Scenario } from "../../support/files-run.ts";
-import { entriesWithPrefix } from "../../support/probe.ts";
-import { type LaptopOptions, type LaptopRun, typeAtLaptops } from "../../support/two-laptops.ts";
+import { findInconsistencies } from "../../support/services/files-consistency.ts";
+import type { Scenario } from "../../support/services/files-run.ts";
+import { entriesWithPrefix } from "../../support/services/probe.ts";
+import { type LaptopOptions, type LaptopRun, typeAtLaptops } from "../../support/services/two-laptops.ts";
 
 const second = 1_000_000;
 /** Block replicas of the canary file that every run saves: two blocks with three copies each. */

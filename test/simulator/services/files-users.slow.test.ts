@@ -1,7 +1,7 @@
 /** The file system as users see it: saving, opening, listing, deleting and replacing files, and errors. */
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../support/event-list.ts";
-import { type FilesLab, runFiles, type Scenario, violationsOf } from "../../support/files-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { type FilesLab, runFiles, type Scenario, violationsOf } from "../../support/services/files-run.ts";
 
 const second = 1_000_000;
 

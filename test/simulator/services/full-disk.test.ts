@@ -4,10 +4,10 @@ import { Forgotten } from "../../../src/os/common/journal/forgotten.ts";
 import { stripesPlaced } from "../../../src/os/drives/fact-names.ts";
 import { versionsStored } from "../../../src/os/quorum-store/fact-names.ts";
 import { HashRing } from "../../../src/shared/hashing/hash-ring.ts";
-import { runCluster } from "../../support/cluster-run.ts";
-import { DriveRun, dayUs } from "../../support/drive-run.ts";
-import { quorumStores, runQuorum } from "../../support/quorum-run.ts";
-import { service } from "../../support/tiny-plan.ts";
+import { service } from "../../support/kernel/tiny-plan.ts";
+import { runCluster } from "../../support/runs/cluster-run.ts";
+import { DriveRun, dayUs } from "../../support/services/drive-run.ts";
+import { quorumStores, runQuorum } from "../../support/services/quorum-run.ts";
 
 const second = 1_000_000;
 

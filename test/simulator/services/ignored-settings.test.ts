@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { compileLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
-import { labText } from "../../support/lab-run.ts";
+import { labText } from "../../support/runs/lab-run.ts";
 
 function warningsOf(text: string, overrides: LabOverrides = {}): readonly string[] {
 	const { warnings } = compileLab({ text, fileName: "lab.yaml", services: registry.values(), overrides });

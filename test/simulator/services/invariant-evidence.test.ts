@@ -8,11 +8,11 @@ import { entryWanted, sectionEntered } from "../../../src/os/mutual-exclusion/fa
 import { registry } from "../../../src/os/registry.ts";
 import { HashRing } from "../../../src/shared/hashing/hash-ring.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { DriveRun, dayUs } from "../../support/drive-run.ts";
-import { fixedPlans } from "../../support/fixed-plans.ts";
-import { observeRun } from "../../support/lab-outcome.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
-import { quorumStores, runQuorum } from "../../support/quorum-run.ts";
+import { fixedPlans } from "../../support/runs/fixed-plans.ts";
+import { observeRun } from "../../support/runs/lab-outcome.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
+import { DriveRun, dayUs } from "../../support/services/drive-run.ts";
+import { quorumStores, runQuorum } from "../../support/services/quorum-run.ts";
 
 const second = 1_000_000;
 

@@ -3,8 +3,8 @@
  * faults.test.ts.
  */
 import { describe, expect, test } from "vitest";
-import type { Scenario } from "../../support/files-run.ts";
-import { type JobsFaultRun, runJobsFaults, workerNodes, wrongAnswers } from "../../support/jobs-faults.ts";
+import type { Scenario } from "../../support/services/files-run.ts";
+import { type JobsFaultRun, runJobsFaults, workerNodes, wrongAnswers } from "../../support/services/jobs-faults.ts";
 
 const listProblems = ({ problems, exchanges }: JobsFaultRun): readonly string[] => [
 	...problems,

@@ -10,8 +10,8 @@ import { readCachedVersions, readShards } from "../../../src/renderer/views/web/
 import { compileLab, type LabOverrides } from "../../../src/shared/lab/compile.ts";
 import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import type { CaptionProps } from "../../../src/shared/view/view.ts";
-import { EventList } from "../../support/event-list.ts";
-import { runPlan } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { runPlan } from "../../support/runs/lab-run.ts";
 
 const second = 1_000_000;
 

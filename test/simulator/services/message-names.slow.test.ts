@@ -12,7 +12,7 @@ import type { PlainValue } from "../../../src/shared/codec.ts";
 import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
 import { type BodyShape, labelBody } from "../../../src/shared/plan/body-shape.ts";
-import { labIds, labPlan, reducedParameters, runPlan, variantsOf } from "../../support/lab-run.ts";
+import { labIds, labPlan, reducedParameters, runPlan, variantsOf } from "../../support/runs/lab-run.ts";
 
 /** The programs of `misbehaving` hang or run out of memory. */
 const safeLabs = labIds.filter((id) => id !== "misbehaving");

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { registry } from "../../../src/os/registry.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 function choicesOf(service: string, key: string): readonly string[] {
 	const type = registry.get(service)?.settings?.find((setting) => setting.key === key)?.type;

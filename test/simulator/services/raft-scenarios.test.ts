@@ -5,7 +5,7 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { playScript } from "../../support/raft-scenario.ts";
+import { playScript } from "../../support/services/raft-scenario.ts";
 
 const folder = new URL("../scenarios/raft/", import.meta.url);
 const scripts = readdirSync(folder).filter((name) => name.endsWith(".txt"));

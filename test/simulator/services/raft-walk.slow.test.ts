@@ -5,7 +5,7 @@
  */
 import { expect, test } from "vitest";
 import { seedCount } from "../../support/depth.ts";
-import { walk } from "../../support/raft-walk.ts";
+import { walk } from "../../support/services/raft-walk.ts";
 
 const seeds = seedCount(300, 2_000);
 

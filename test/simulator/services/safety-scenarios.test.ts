@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
-import { runAndListFailures } from "../../support/lab-run.ts";
+import { runAndListFailures } from "../../support/runs/lab-run.ts";
 
 interface Scenario {
 	readonly lab: string;

@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { accountOf } from "../../support/account.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { accountOf } from "../../support/runs/account.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 const linesOf = (story: readonly string[], seconds: number, pattern: RegExp, parameters = {}): readonly string[] => {
 	const plan = labPlan("web-shop", { variant: "no-faults", story, parameters: { ratePerSecond: "10", ...parameters } });

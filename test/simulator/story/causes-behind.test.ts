@@ -1,8 +1,8 @@
 /** A story goes on from the node that refuses a request to the cause behind it. */
 import { expect, test } from "vitest";
 import { reasonText } from "../../../src/shared/story/story.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
 import { trueStoryOf } from "./check-story.ts";
 
 const labWith = (nodes: string): string => `

@@ -2,7 +2,7 @@
 import type { CheckVerdict } from "../../../src/core/checks/check-fold.ts";
 import type { Story, StorySubject } from "../../../src/shared/story/story.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
-import { storyLines, type ToldRun } from "../../support/told-run.ts";
+import { storyLines, type ToldRun } from "../../support/runs/told-run.ts";
 import { checkStory } from "./check-story.ts";
 import { type Claims, falseClaims } from "./oracles/oracle.ts";
 import { RunTruth } from "./run-truth.ts";

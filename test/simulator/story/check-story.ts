@@ -7,7 +7,7 @@ import {
 	story as schema,
 	storyLimits,
 } from "../../../src/shared/story/story.ts";
-import { storyLines, type ToldRun } from "../../support/told-run.ts";
+import { storyLines, type ToldRun } from "../../support/runs/told-run.ts";
 import { checkArrows } from "./arrow-checks.ts";
 import { oracles } from "./oracles/all-oracles.ts";
 import { consult, falseClaims, type Told } from "./oracles/oracle.ts";

@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import { storyLines, ToldRun } from "../../support/told-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
+import { storyLines, ToldRun } from "../../support/runs/told-run.ts";
 import { trueStoryOf } from "./check-story.ts";
 
 interface Case {

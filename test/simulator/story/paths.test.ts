@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { RecordedLog } from "../../../src/engine/story/recorded-log.ts";
 import { kindId } from "../../../src/shared/events/event-record.ts";
 import { reasonText, type StorySubject } from "../../../src/shared/story/story.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import { storyLines, ToldRun } from "../../support/told-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
+import { storyLines, ToldRun } from "../../support/runs/told-run.ts";
 
 const pingLab = (latency = "5ms"): string => `
 id: pings

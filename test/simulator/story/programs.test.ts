@@ -4,8 +4,8 @@ import { compile } from "../../../src/engine/run/lab-text.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { type ExerciseName, exerciseLab, mistakeOf } from "../../programs/exercises/exercise-cases.ts";
 import { readKnownFailures } from "../../programs/exercises/known-failures.ts";
-import "../../support/lab-run.ts";
-import { storyLines, ToldRun } from "../../support/told-run.ts";
+import "../../support/runs/lab-run.ts";
+import { storyLines, ToldRun } from "../../support/runs/told-run.ts";
 
 function runMistake(name: ExerciseName, title: string): ToldRun {
 	const { seed, commands } = readKnownFailures(name)[title]!;

@@ -1,8 +1,8 @@
 /** A short run of a lab whose story gives one reason. */
 import { reasonText } from "../../../src/shared/story/story.ts";
 import { parseDurationUs } from "../../../src/shared/units.ts";
-import { labPlan, reducedParameters } from "../../support/lab-run.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { labPlan, reducedParameters } from "../../support/runs/lab-run.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
 import { trueStoryOf } from "./check-story.ts";
 
 export interface ReasonCase {

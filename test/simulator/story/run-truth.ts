@@ -5,8 +5,8 @@ import { decodeRecord, kindId, recordKindWord } from "../../../src/shared/events
 import type { EventKind } from "../../../src/shared/events/event-schema.ts";
 import type { FactValue } from "../../../src/shared/fact.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { type ListedEvent, toListedEvent } from "../../support/event-list.ts";
-import type { ToldRun } from "../../support/told-run.ts";
+import { type ListedEvent, toListedEvent } from "../../support/kernel/event-list.ts";
+import type { ToldRun } from "../../support/runs/told-run.ts";
 
 export interface TrueEvent extends ListedEvent {
 	readonly index: number;

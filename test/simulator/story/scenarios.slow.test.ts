@@ -1,7 +1,7 @@
 /** The stories of the failures in every lab's scenario and variants are true. */
 import { describe, expect, test } from "vitest";
 import { isDeep } from "../../support/depth.ts";
-import { labIds } from "../../support/lab-run.ts";
+import { labIds } from "../../support/runs/lab-run.ts";
 import { reportFalseStories, scenarioCases } from "./story-cases.ts";
 
 const seed = 42;

@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
 import { trueStoryOf } from "./check-story.ts";
 
 /** By name, a service and its settings. */

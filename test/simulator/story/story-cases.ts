@@ -1,8 +1,8 @@
 /** The runs whose stories are checked, and the report of the false ones. */
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { labPlan, reducedParameters, variantsOf } from "../../support/lab-run.ts";
-import { ToldRun, type ToldRunOptions } from "../../support/told-run.ts";
+import { labPlan, reducedParameters, variantsOf } from "../../support/runs/lab-run.ts";
+import { ToldRun, type ToldRunOptions } from "../../support/runs/told-run.ts";
 import { reportDisagreements } from "../health/check-lab.ts";
 import { commandLineOf, commandOf, type MatrixCase, titleOf } from "../health/matrix-cases.ts";
 import { type ObservedCase, observeKernel } from "../health/observed-case.ts";

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { answerOf } from "../../../src/application/batch/explanation.ts";
 import { explanationHeading } from "../../../src/engine/why/explanation-text.ts";
 import { sample } from "../../support/depth.ts";
-import { labText } from "../../support/lab-run.ts";
+import { labText } from "../../support/runs/lab-run.ts";
 import { briefly, explain, explainSaved, incident, saveRun, wordsOf } from "./explain-inline.ts";
 
 /** `spare` takes no part in the pings. */

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { explanationBlocks } from "../../../src/engine/why/explanation-text.ts";
 import type { ObservedRun } from "../../../src/engine/why/observed-run.ts";
-import { labText } from "../../support/lab-run.ts";
+import { labText } from "../../support/runs/lab-run.ts";
 import { briefly, explain, explainSaved, incident, saveRun, wordsOf } from "./explain-inline.ts";
 
 test("a fault that only postpones a failure is not needed", () => {

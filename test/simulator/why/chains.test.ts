@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import type { ExplainedFailure, Step } from "../../../src/application/batch/explanation.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
-import { labPlan, labText } from "../../support/lab-run.ts";
-import { storyLines, ToldRun } from "../../support/told-run.ts";
+import { labPlan, labText } from "../../support/runs/lab-run.ts";
+import { storyLines, ToldRun } from "../../support/runs/told-run.ts";
 import { trueStoryOf } from "../story/check-story.ts";
 import { briefly, explain, incident } from "./explain-inline.ts";
 

@@ -11,7 +11,7 @@ import {
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { planIndexOf } from "../../../src/shared/plan/plan-index.ts";
 import { reasonText, type Story } from "../../../src/shared/story/story.ts";
-import { labText, reducedParameters } from "../../support/lab-run.ts";
+import { labText, reducedParameters } from "../../support/runs/lab-run.ts";
 import { explainSaved, saveRun, toldRunOf, withStories } from "./explain-inline.ts";
 
 const untilUs = 14_000_000;

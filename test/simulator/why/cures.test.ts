@@ -6,8 +6,8 @@ import { toCausesView } from "../../../src/main/batch/why/shown-failures.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
-import { labPlan, labText, runPlan } from "../../support/lab-run.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { labPlan, labText, runPlan } from "../../support/runs/lab-run.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
 import { briefly, explain, explainSaved, incident, saveRun, wordsOf } from "./explain-inline.ts";
 
 const triesOtherValues = true;

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { findUnsafeSettings } from "../../../src/engine/services/unsafe-settings.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
-import { labPlan, labText } from "../../support/lab-run.ts";
+import { labPlan, labText } from "../../support/runs/lab-run.ts";
 import { briefly, explain } from "./explain-inline.ts";
 
 function curesOf(lab: string, check: string, overrides: Parameters<typeof explain>[1]): readonly string[] | undefined {

@@ -14,8 +14,8 @@ import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
-import { labPlan } from "../../support/lab-run.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
 
 export const incident = (name: string): string =>
 	readFileSync(new URL(`../../fixtures/incidents/${name}.yaml`, import.meta.url), "utf8");

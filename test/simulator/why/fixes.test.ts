@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { toCausesView } from "../../../src/main/batch/why/shown-failures.ts";
-import { labPlan, labText } from "../../support/lab-run.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { labPlan, labText } from "../../support/runs/lab-run.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
 import { briefly, explain, explainSaved, saveRun, toldRunOf } from "./explain-inline.ts";
 
 const triesOtherValues = true;

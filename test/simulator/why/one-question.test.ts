@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import type { ExplainedFailure } from "../../../src/application/batch/explanation.ts";
 import { explanationBlocks } from "../../../src/engine/why/explanation-text.ts";
-import { labText } from "../../support/lab-run.ts";
-import { storyLines } from "../../support/told-run.ts";
+import { labText } from "../../support/runs/lab-run.ts";
+import { storyLines } from "../../support/runs/told-run.ts";
 import { briefly, explainSaved, saveRun, toldRunOf, withStories, wordsOf } from "./explain-inline.ts";
 
 const noCures = { seeksCures: false };

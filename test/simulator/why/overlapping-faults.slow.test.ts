@@ -1,7 +1,7 @@
 /** Under two or three overlapping faults, a story and its blame agree. The deep tier has every lab with requests. */
 import { expect, test } from "vitest";
 import { firstSeeds, sample } from "../../support/depth.ts";
-import { labIds, labPlan, reducedParameters } from "../../support/lab-run.ts";
+import { labIds, labPlan, reducedParameters } from "../../support/runs/lab-run.ts";
 import { compareStoriesWithBlame } from "./contradictions.ts";
 
 const contradictionRatioMax = 0.1;

@@ -7,7 +7,7 @@ import { registry } from "../../../src/os/registry.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { seedCount } from "../../support/depth.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { explain } from "./explain-inline.ts";
 
 const durationUs = 8_000_000;

@@ -3,9 +3,9 @@ import { expect, test } from "vitest";
 import { findUnsafeSettings, findUnusedProtections } from "../../../src/engine/services/unsafe-settings.ts";
 import { labChanges } from "../../../src/engine/why/lab-changes.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
-import { type Config, databasePlan, nodeWith, safeSettings } from "../../support/database-run.ts";
-import { labPlan, labText } from "../../support/lab-run.ts";
-import { ToldRun } from "../../support/told-run.ts";
+import { labPlan, labText } from "../../support/runs/lab-run.ts";
+import { ToldRun } from "../../support/runs/told-run.ts";
+import { type Config, databasePlan, nodeWith, safeSettings } from "../../support/services/database-run.ts";
 import { briefly, explain } from "./explain-inline.ts";
 
 const seed = 42;

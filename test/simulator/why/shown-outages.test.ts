@@ -6,7 +6,7 @@ import { observedRun } from "../../../src/engine/why/observed-run.ts";
 import { runInputOf, savedTrial } from "../../../src/engine/why/saved-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
-import { labText } from "../../support/lab-run.ts";
+import { labText } from "../../support/runs/lab-run.ts";
 import { briefly, explainSaved, saveRun } from "./explain-inline.ts";
 
 const untilUs = 9_000_000;

@@ -1,6 +1,6 @@
 /** Vitest runs this before it loads each test file. Adds the file's CPU time to its metadata, for the report. */
 import { afterAll } from "vitest";
-import { readProcessTreeCpuSeconds } from "../process-tree-cpu.ts";
+import { readProcessTreeCpuSeconds } from "../hosts/process-tree-cpu.ts";
 
 const startSeconds = readProcessTreeCpuSeconds();
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { questionsOf } from "../../../src/application/assignment/questions.ts";
 import { listLessonWarnings, makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { parseWithLabs, readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { pingLesson, trustingTester } from "../../support/assignment.ts";
+import { pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
 
 const text = { ...readListedLessonText("quorum"), id: "copy" };
 const copy = { text, isOpen: false, questions: [] };

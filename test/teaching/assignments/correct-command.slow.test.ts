@@ -6,8 +6,8 @@ import type { QuestionMark } from "../../../src/application/assignment/points.ts
 import { findQuestion } from "../../../src/application/assignment/questions.ts";
 import { optionTexts } from "../../../src/application/lesson/editions/layout.ts";
 import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
-import { type CliOutput, enterFolder, runCli } from "../../support/command-line.ts";
-import { mark, Pupil } from "../../support/corrections.ts";
+import { type CliOutput, enterFolder, runCli } from "../../support/hosts/command-line.ts";
+import { mark, Pupil } from "../../support/teaching/corrections.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const lesson = `---

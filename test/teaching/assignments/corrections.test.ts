@@ -20,9 +20,9 @@ import {
 	makeTestAssignment,
 	pingLesson,
 	trustingTester,
-} from "../../support/assignment.ts";
-import { mark, Pupil, plan } from "../../support/corrections.ts";
-import { exerciseFiles, twoLanguageFiles } from "../../support/exercise.ts";
+} from "../../support/teaching/assignment.ts";
+import { mark, Pupil, plan } from "../../support/teaching/corrections.ts";
+import { exerciseFiles, twoLanguageFiles } from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -14,10 +14,10 @@ import {
 } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { attachPickedPrograms } from "../../../src/main/lesson-catalog/lesson-lab-files.ts";
 import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
-import { inlineTester, trustingTester, withoutSources } from "../../support/assignment.ts";
-import { runCli } from "../../support/command-line.ts";
-import { designs, taskLab, taskLesson } from "../../support/design-task.ts";
-import { twoLanguageFiles, writeExercise } from "../../support/exercise.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { inlineTester, trustingTester, withoutSources } from "../../support/teaching/assignment.ts";
+import { designs, taskLab, taskLesson } from "../../support/teaching/design-task.ts";
+import { twoLanguageFiles, writeExercise } from "../../support/teaching/exercise.ts";
 import { Course, pool } from "../marking/course.ts";
 
 const pathOf = (name: string): string => join(import.meta.dirname, "../../fixtures/assignments/format-8", name);

@@ -13,7 +13,7 @@ import { markHandIn } from "../../../src/main/assignment/mark-hand-in.ts";
 import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { ProgramMarker } from "../../../src/main/marking/program-marks.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { counterCode } from "../../support/exercise.ts";
+import { counterCode } from "../../support/teaching/exercise.ts";
 
 const pathOf = (name: string): string => join(import.meta.dirname, "../../fixtures/assignments/format-5", name);
 const keyText = readFileSync(pathOf("rising-numbers.key.json"), "utf8");

@@ -4,8 +4,8 @@ import type { AssignmentKey } from "../../../src/application/assignment/assignme
 import { questionsOf } from "../../../src/application/assignment/questions.ts";
 import { optionTexts } from "../../../src/application/lesson/editions/layout.ts";
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
-import { makeTestAssignment, trustingTester } from "../../support/assignment.ts";
-import { plan } from "../../support/corrections.ts";
+import { makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
+import { plan } from "../../support/teaching/corrections.ts";
 
 const questionCount = 40;
 const questions = Array.from(

@@ -14,9 +14,9 @@ import { loadAssignedLessons } from "../../../src/main/lab-service/marking/assig
 import { parseWithLabs, readLesson, readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { readDocument } from "../../../src/main/lesson-catalog/lesson-documents.ts";
 import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
-import { trustingTester } from "../../support/assignment.ts";
-import { CourseAuthor } from "../../support/course.ts";
-import { brokenSvgs, displayedSvgs } from "../../support/svg-samples.ts";
+import { trustingTester } from "../../support/teaching/assignment.ts";
+import { CourseAuthor } from "../../support/teaching/course.ts";
+import { brokenSvgs, displayedSvgs } from "../../support/teaching/svg-samples.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 let folder: TempFolder;

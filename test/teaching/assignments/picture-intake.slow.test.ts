@@ -7,9 +7,9 @@ import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { updateLesson } from "../../../src/main/lab-service/editor/lesson-files.ts";
 import { readLesson, readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { readDocument } from "../../../src/main/lesson-catalog/lesson-documents.ts";
-import { trustingTester } from "../../support/assignment.ts";
-import { runCli } from "../../support/command-line.ts";
-import { CourseAuthor } from "../../support/course.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { trustingTester } from "../../support/teaching/assignment.ts";
+import { CourseAuthor } from "../../support/teaching/course.ts";
 import {
 	describePicture,
 	jpegSegment,
@@ -18,7 +18,7 @@ import {
 	quarters,
 	uprightQuarters,
 	withMetadata,
-} from "../../support/pictures.ts";
+} from "../../support/teaching/pictures.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 let folder: TempFolder;

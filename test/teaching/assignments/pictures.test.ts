@@ -9,8 +9,8 @@ import { withDeadline } from "../../../src/application/marking/key-correction.ts
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { parseWithLabs, readLesson, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
-import { makeTestAssignment, pingLesson, trustingTester } from "../../support/assignment.ts";
-import { runCli } from "../../support/command-line.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
 import { Course } from "../marking/course.ts";
 
 const pathOf = (name: string): string =>

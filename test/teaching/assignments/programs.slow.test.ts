@@ -20,9 +20,9 @@ import { ClassMarking, type MarkOptions } from "../../../src/main/marking/class-
 import { ProgramMarker, saveFailingRun } from "../../../src/main/marking/program-marks.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
-import { inlineTester, makeTestAssignment, withoutSources } from "../../support/assignment.ts";
-import { CliProcess, type CliResult } from "../../support/cli-process.ts";
-import { counterCode, writeExercise } from "../../support/exercise.ts";
+import { CliProcess, type CliResult } from "../../support/hosts/cli-process.ts";
+import { inlineTester, makeTestAssignment, withoutSources } from "../../support/teaching/assignment.ts";
+import { counterCode, writeExercise } from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -15,8 +15,8 @@ import { createPlanCache, parseWithLabs, readLessonText } from "../../../src/mai
 import { ClassMarking } from "../../../src/main/marking/class-marking.ts";
 import { saveFailingRun } from "../../../src/main/marking/program-marks.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { CliProcess, type CliResult } from "../../support/cli-process.ts";
-import { pythonCounterCode, twoLanguageFiles, writeExercise } from "../../support/exercise.ts";
+import { CliProcess, type CliResult } from "../../support/hosts/cli-process.ts";
+import { pythonCounterCode, twoLanguageFiles, writeExercise } from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

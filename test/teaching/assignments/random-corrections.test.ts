@@ -2,10 +2,10 @@
 import { afterAll, expect, test } from "vitest";
 import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { makeTestAssignment, trustingTester } from "../../support/assignment.ts";
-import { mark, Pupil, plan } from "../../support/corrections.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { type DrawBelow, drawsOf } from "../../support/random-modules.ts";
+import { type DrawBelow, drawsOf } from "../../support/programs/random-modules.ts";
+import { makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
+import { mark, Pupil, plan } from "../../support/teaching/corrections.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -9,8 +9,8 @@ import { listAssignments } from "../../../src/renderer/features/assignments/stat
 import { findSolverLock } from "../../../src/renderer/features/assignments/state/assignment-locks.ts";
 import { digestWork, loadHandInStatuses } from "../../../src/renderer/features/assignments/state/hand-in-status.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { makeTestAssignment } from "../../support/assignment.ts";
-import { startRequest, type TestLab, testLab } from "../../support/lab-window.ts";
+import { startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
+import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { LessonTab } from "../lessons/lesson-tab.ts";
 
 const fixture = new URL("../../fixtures/assignments/format-9-solvers/one-link.assignment.json", import.meta.url);

@@ -7,9 +7,9 @@ import { compareAssignments, compareKeys } from "../../../src/application/assign
 import { listCorrectableQuestions } from "../../../src/application/marking/correctable-questions.ts";
 import { correctKey, type KeyCorrection } from "../../../src/application/marking/key-correction.ts";
 import { Dice } from "../../simulator/audits/random-faults.ts";
-import { makeTestAssignment, trustingTester } from "../../support/assignment.ts";
-import { mark, Pupil, plan } from "../../support/corrections.ts";
 import { firstSeeds } from "../../support/depth.ts";
+import { makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
+import { mark, Pupil, plan } from "../../support/teaching/corrections.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

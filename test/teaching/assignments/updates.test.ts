@@ -16,8 +16,8 @@ import { applyAnswerSheet } from "../../../src/main/assignment/work-through.ts";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { createPlanCache, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { trustingTester } from "../../support/assignment.ts";
-import { countEchoStarts, withChangedEchoService } from "../../support/other-version.ts";
+import { countEchoStarts, withChangedEchoService } from "../../support/kernel/other-version.ts";
+import { trustingTester } from "../../support/teaching/assignment.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const samplePath = (name: string): string => join(import.meta.dirname, "../../fixtures/assignments/format-1", name);

@@ -18,9 +18,9 @@ import { findCourseLesson, installedCoursePath } from "../../../src/main/catalog
 import { scormPackage } from "../../../src/main/course/scorm-package.ts";
 import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
 import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
-import { makeTestAssignment } from "../../support/assignment.ts";
-import { runCli } from "../../support/command-line.ts";
-import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { makeTestAssignment } from "../../support/teaching/assignment.ts";
+import { CourseAuthor, courseFixture, quizLesson } from "../../support/teaching/course.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const key = await makeTestAssignment({ seeds: 1 });

@@ -8,9 +8,9 @@ import { LessonTests } from "../../../src/renderer/features/course/state/lesson-
 import { publish } from "../../../src/renderer/features/teacher/state/publish.ts";
 import type { TeachingHost } from "../../../src/renderer/features/teacher/state/teaching.ts";
 import { uploadParts } from "../../../src/renderer/state/upload.ts";
-import { pingLesson } from "../../support/assignment.ts";
-import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
-import { type TestLab, testLab } from "../../support/lab-window.ts";
+import { type TestLab, testLab } from "../../support/hosts/lab-window.ts";
+import { pingLesson } from "../../support/teaching/assignment.ts";
+import { CourseAuthor, courseFixture, quizLesson } from "../../support/teaching/course.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const first = readCourse(readFileSync(courseFixture, "utf8"), "course");

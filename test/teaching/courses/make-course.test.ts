@@ -5,10 +5,10 @@ import { courseJson, readCourse } from "../../../src/application/course/course.t
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
-import { makeTestAssignment, pingLesson, trustingTester } from "../../support/assignment.ts";
-import { runCli } from "../../support/command-line.ts";
-import { CourseAuthor, courseFixture, quizLesson } from "../../support/course.ts";
-import { exerciseFiles, twoLanguageFiles } from "../../support/exercise.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
+import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
+import { CourseAuthor, courseFixture, quizLesson } from "../../support/teaching/course.ts";
+import { exerciseFiles, twoLanguageFiles } from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const key = await makeTestAssignment({ seeds: 1 });

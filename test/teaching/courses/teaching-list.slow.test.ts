@@ -7,8 +7,8 @@ import type { LabClient } from "../../../src/application/contract/client.ts";
 import { defaultPublication } from "../../../src/application/course/publication.ts";
 import { shiftDate } from "../../../src/main/assignment/local-dates.ts";
 import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
-import { CourseAuthor, quizLesson } from "../../support/course.ts";
-import { openKey, type TestLab, testLab } from "../../support/lab-window.ts";
+import { openKey, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
+import { CourseAuthor, quizLesson } from "../../support/teaching/course.ts";
 
 const picture = '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="40"><circle r="20"/></svg>';
 const lesson = quizLesson.replace("That was all.", "That was all.\n\n![A ring](<figures/ring #1.svg>)");

@@ -10,7 +10,7 @@ import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { designLevels, levelsBefore } from "../../../src/shared/design/levels.ts";
 import { explain, wordsOf } from "../../simulator/why/explain-inline.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { edit } from "../lab-editor/editing.ts";
 import { type DesignCase, designCases, designLab, designTasks, type TaskId } from "./built-in-designs.ts";
 

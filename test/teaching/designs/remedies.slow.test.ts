@@ -6,7 +6,7 @@ import { labTextOf, programBlocksOf } from "../../../src/application/lesson/exer
 import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { openDesign } from "../../../src/renderer/features/lab-editor/state/design-controller.ts";
 import { LessonController } from "../../../src/renderer/features/lessons/state/lesson-controller.ts";
-import { runCli } from "../../support/command-line.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { setUpTab } from "../lessons/lesson-page.ts";
 import type { LessonTab } from "../lessons/lesson-tab.ts";

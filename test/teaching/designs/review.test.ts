@@ -8,7 +8,7 @@ import { readTask, startingDesign } from "../../../src/shared/design/task.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { seedCount } from "../../support/depth.ts";
-import { designs, designWith, taskLab } from "../../support/design-task.ts";
+import { designs, designWith, taskLab } from "../../support/teaching/design-task.ts";
 
 const labOf = (text: string): LabText => ({ text, fileName: "lab.yaml", guide: "" });
 const planOf = (design: string, task = taskLab): Plan =>

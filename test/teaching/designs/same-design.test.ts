@@ -7,7 +7,7 @@ import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts
 import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { listVersions } from "../../../src/renderer/features/lessons/state/exercise-source.ts";
 import { isSameDesign } from "../../../src/shared/design/same-design.ts";
-import { designs } from "../../support/design-task.ts";
+import { designs } from "../../support/teaching/design-task.ts";
 
 const tested = designs.right;
 const moved = tested.replace("name: web-1,", "name: web-1, position: [0.2, 0.3],");

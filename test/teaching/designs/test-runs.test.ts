@@ -12,9 +12,9 @@ import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import { composeDesign } from "../../../src/shared/design/task.ts";
 import { scheduledFaultLine } from "../../../src/shared/search/fault-kinds.ts";
-import { parseLastJson, runCli } from "../../support/command-line.ts";
-import { designs, designWith, taskFiles, taskLab, taskLesson } from "../../support/design-task.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { parseLastJson, runCli } from "../../support/hosts/command-line.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
+import { designs, designWith, taskFiles, taskLab, taskLesson } from "../../support/teaching/design-task.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const labOf = (design: string, text = taskLab): LabText =>

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
 import type { LabEdit, PartKind } from "../../../src/application/lab-editor/model.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { EventList } from "../../support/event-list.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { edit, outlineOf, templateText } from "./editing.ts";
 
 const parts: readonly PartKind[] = ["client", "balancer", "balancer", "balancer", "server", "server", "server"];

@@ -14,7 +14,7 @@ import { followSentences } from "../../../src/renderer/features/lab-editor/state
 import { formatCheckForm, readCheckForm } from "../../../src/shared/check/check-form.ts";
 import { parseCheck } from "../../../src/shared/check/check-grammar.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { labIds, labPlan } from "../../support/lab-run.ts";
+import { labIds, labPlan } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, outlineOf } from "./editing.ts";
 
 const labWith = (expression: string, shows: string): string => `id: pings

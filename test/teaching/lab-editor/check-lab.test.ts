@@ -3,7 +3,7 @@ import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.t
 import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { edit, templateText } from "./editing.ts";
 
 const site = templateText("web-service");

@@ -5,7 +5,7 @@ import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
 import { rawAt } from "../../../src/application/lab-editor/raw-data.ts";
 import { editsFor } from "../../../src/application/lab-editor/scenario/track-edits.ts";
 import { rowLabel } from "../../../src/renderer/features/lab-editor/scenario/row-wording.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, outlineOf } from "./editing.ts";
 import { trackOf } from "./track-truth.ts";
 

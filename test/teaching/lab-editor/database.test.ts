@@ -9,7 +9,7 @@ import { rawAt } from "../../../src/application/lab-editor/raw-data.ts";
 import { readServerConfig } from "../../../src/os/database/config.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { formatCheckForm } from "../../../src/shared/check/check-form.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, linksOf, outlineOf, templateText } from "./editing.ts";
 import { trackOf } from "./track-truth.ts";
 

@@ -6,7 +6,7 @@ import { fieldGroups } from "../../../src/application/lab-editor/forms/fields.ts
 import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
 import { rawAt } from "../../../src/application/lab-editor/raw-data.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, outlineOf, templateText } from "./editing.ts";
 
 const tier = edit(templateText("empty"), { kind: "addReadyPart", part: "web-tier" });

@@ -12,7 +12,7 @@ import { DesignEditing } from "../../../src/renderer/features/lab-editor/state/d
 import { strings } from "../../../src/renderer/strings.ts";
 import { readTask, startingDesign } from "../../../src/shared/design/task.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { designs, taskLab } from "../../support/design-task.ts";
+import { designs, taskLab } from "../../support/teaching/design-task.ts";
 import { catalogue, outlineOf } from "./editing.ts";
 
 const task = taskLab

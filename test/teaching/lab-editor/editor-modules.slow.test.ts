@@ -12,9 +12,9 @@ import type {
 } from "../../../src/renderer/features/lab-editor/state/editor-controller.ts";
 import { openEditor } from "../../../src/renderer/features/lab-editor/state/open-editor.ts";
 import type { LabSource } from "../../../src/renderer/shell/editor-route.ts";
-import { nextPush, startRequest, type TestLab, testLab } from "../../support/lab-window.ts";
-import { moduleLab, moduleVersion } from "../../support/module-lab.ts";
-import { untilState } from "../../support/store-state.ts";
+import { untilState } from "../../support/browser/store-state.ts";
+import { nextPush, startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
+import { moduleLab, moduleVersion } from "../../support/programs/module-lab.ts";
 
 /** It does not fit into a frame from the window, even compressed. */
 const largeModule = moduleVersion(1, createHash("shake256", { outputLength: windowFrameBytesMax }).digest());

@@ -19,8 +19,8 @@ import type { LabCodeSource } from "../../../src/renderer/features/lab-editor/st
 import { openEditor } from "../../../src/renderer/features/lab-editor/state/open-editor.ts";
 import type { EditorRoute, LabSource } from "../../../src/renderer/shell/editor-route.ts";
 import { detachFiles } from "../../../src/shared/program/attached-files.ts";
-import { nextPush, type TestLab, testLab } from "../../support/lab-window.ts";
-import { untilState } from "../../support/store-state.ts";
+import { untilState } from "../../support/browser/store-state.ts";
+import { nextPush, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 
 let lab: TestLab;
 let host: EditorHost;

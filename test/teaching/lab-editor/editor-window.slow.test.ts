@@ -13,8 +13,8 @@ import type {
 import { Editors, type EditorsHost } from "../../../src/renderer/features/lab-editor/state/editors.ts";
 import { openEditor } from "../../../src/renderer/features/lab-editor/state/open-editor.ts";
 import type { LabSource } from "../../../src/renderer/shell/editor-route.ts";
-import { startRequest, type TestLab, testLab } from "../../support/lab-window.ts";
-import { untilState } from "../../support/store-state.ts";
+import { untilState } from "../../support/browser/store-state.ts";
+import { startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 
 let lab: TestLab;
 let host: EditorHost;

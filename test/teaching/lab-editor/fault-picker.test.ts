@@ -17,7 +17,7 @@ import { labFileWordOf } from "../../../src/shared/command/link-properties.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { planIndexOf } from "../../../src/shared/plan/plan-index.ts";
 import { seedCount } from "../../support/depth.ts";
-import { labPlan, labText } from "../../support/lab-run.ts";
+import { labPlan, labText } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, outlineOf } from "./editing.ts";
 import { trackLab } from "./track-lab.ts";
 import { controlEvents, trackOf } from "./track-truth.ts";

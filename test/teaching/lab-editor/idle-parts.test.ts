@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 
 const node = (name: string, service: string, config: object = {}): object => ({
 	name,

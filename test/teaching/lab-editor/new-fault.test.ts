@@ -18,7 +18,7 @@ const added = { slowSync, slowReads: { ...withKeyword("reads"), menu: null } };
 vi.mock("../../../src/shared/command/descriptors/service.ts", () => ({ serviceCommands: added }));
 const { faultOffers, flattenOffers } = await import("../../../src/application/lab-editor/scenario/fault-offers.ts");
 const { valueFieldOf } = await import("../../../src/application/lab-editor/scenario/value-field.ts");
-const { labPlan } = await import("../../support/lab-run.ts");
+const { labPlan } = await import("../../support/runs/lab-run.ts");
 const { perform, trackLab } = await import("./track-lab.ts");
 const { trackOf } = await import("./track-truth.ts");
 

@@ -4,7 +4,7 @@ import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.t
 import { findEmptyRegion, findNextSteps, isUnfinished } from "../../../src/application/lab-editor/advice/next-steps.ts";
 import type { LabEdit, LabProblem, PartKind } from "../../../src/application/lab-editor/model.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, linksOf, outlineOf, templateText } from "./editing.ts";
 import { observeTraffic } from "./traffic.ts";
 

@@ -5,7 +5,7 @@ import { starterPath, starterSource } from "../../../src/application/lab-editor/
 import { labTemplates } from "../../../src/application/lab-editor/palette/templates.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import { attachFiles } from "../../../src/shared/program/attached-files.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { edit, linksOf, templateText } from "./editing.ts";
 
 const empty = templateText("empty");

@@ -6,7 +6,7 @@ import { findNextSteps } from "../../../src/application/lab-editor/advice/next-s
 import { findPathNeeds } from "../../../src/application/lab-editor/advice/path-needs.ts";
 import { checkEditedLab } from "../../../src/main/programs/editor-check.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { labIds, labPlan, reducedParameters } from "../../support/lab-run.ts";
+import { labIds, labPlan, reducedParameters } from "../../support/runs/lab-run.ts";
 import { catalogue, outlineOf } from "./editing.ts";
 import { observeTraffic, pairOf } from "./traffic.ts";
 

@@ -35,7 +35,7 @@ import { checkSentence } from "../../../src/shared/check/check-sentence.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { joinQuantity } from "../../../src/shared/text/quantity-input.ts";
-import { labIds, labPlan, labText, runPlan } from "../../support/lab-run.ts";
+import { labIds, labPlan, labText, runPlan } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, outlineOf, readyParts, templateText } from "./editing.ts";
 
 const numRuns = Number(process.env.QUORATE_SEEDS ?? 1);

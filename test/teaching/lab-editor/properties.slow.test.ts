@@ -14,7 +14,7 @@ import { toEditorText, toFileText } from "../../../src/application/lab-editor/te
 import { registry } from "../../../src/os/registry.ts";
 import type { Path } from "../../../src/shared/lab/problems.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { labIds, labPlan, labText } from "../../support/lab-run.ts";
+import { labIds, labPlan, labText } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, linksOf, outlineOf } from "./editing.ts";
 
 const numRuns = Number(process.env.QUORATE_SEEDS ?? 1);

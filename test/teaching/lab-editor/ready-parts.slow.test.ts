@@ -5,7 +5,7 @@ import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.
 import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
 import { paletteEntries } from "../../../src/application/lab-editor/palette/palette-entries.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, outlineOf, readyParts, templateText } from "./editing.ts";
 
 const empty = templateText("empty");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { fieldGroups } from "../../../src/application/lab-editor/forms/fields.ts";
 import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
-import { labPlan, labText } from "../../support/lab-run.ts";
+import { labPlan, labText } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, linksOf, outlineOf, templateText } from "./editing.ts";
 
 const lab = `id: lab

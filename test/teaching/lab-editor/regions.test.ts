@@ -8,7 +8,7 @@ import { outlinePlan } from "../../../src/application/lab-editor/outline-plan.ts
 import { registry } from "../../../src/os/registry.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { seedCount } from "../../support/depth.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 import { edit, linksOf, outlineOf, templateText } from "./editing.ts";
 
 const cluster = `id: a

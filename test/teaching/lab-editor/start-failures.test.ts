@@ -4,7 +4,7 @@ import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.t
 import type { ServiceDefinition } from "../../../src/core/node-api.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { namesNodes } from "../../../src/shared/lab/service-calls.ts";
-import { runPlan } from "../../support/lab-run.ts";
+import { runPlan } from "../../support/runs/lab-run.ts";
 
 interface Setup {
 	readonly drives?: number;

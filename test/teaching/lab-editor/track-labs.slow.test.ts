@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { mapsAt } from "../../../src/application/lab-editor/raw-data.ts";
 import { longLabs } from "../../simulator/labs/lab-cases.ts";
 import { sample } from "../../support/depth.ts";
-import { labIds, labPlan, labText, reducedParameters, variantsOf } from "../../support/lab-run.ts";
+import { labIds, labPlan, labText, reducedParameters, variantsOf } from "../../support/runs/lab-run.ts";
 import { edit, outlineOf } from "./editing.ts";
 import { findMismatches, trackOf } from "./track-truth.ts";
 

@@ -14,7 +14,7 @@ import { kindId } from "../../../src/shared/events/event-record.ts";
 import { type EventKind, eventSchema } from "../../../src/shared/events/event-schema.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { planIndexOf } from "../../../src/shared/plan/plan-index.ts";
-import { EventList, type ListedEvent } from "../../support/event-list.ts";
+import { EventList, type ListedEvent } from "../../support/kernel/event-list.ts";
 import { catalogue, outlineOf } from "./editing.ts";
 
 /** A property of a node, a link direction or the network, such as `web-1 speed`, and its faulty value. */

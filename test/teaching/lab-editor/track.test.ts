@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import type { TrackRow } from "../../../src/application/lab-editor/scenario/track.ts";
 import type { TrackAction } from "../../../src/application/lab-editor/scenario/track-edits.ts";
 import { seedCount } from "../../support/depth.ts";
-import { labPlan, labText } from "../../support/lab-run.ts";
+import { labPlan, labText } from "../../support/runs/lab-run.ts";
 import { perform, randomScenario, trackLab } from "./track-lab.ts";
 import { findMismatches, trackOf } from "./track-truth.ts";
 

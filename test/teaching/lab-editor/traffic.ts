@@ -1,7 +1,7 @@
 /** Observes the messages of a run, as an independent source of truth for what the editor says about paths. */
 import { type DecodedEvent, decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
-import { runPlan } from "../../support/lab-run.ts";
+import { runPlan } from "../../support/runs/lab-run.ts";
 
 export interface Traffic {
 	/** The pairs of nodes that sent each other a message, as `a b` with sorted names. */

@@ -1,7 +1,7 @@
 /** Follows docs/teachers/own-lab.md. The test of documented commands checks its lesson. */
 import { expect, test } from "vitest";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
-import { tutorialLab } from "../../support/tutorial-lab.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
+import { tutorialLab } from "../../support/teaching/tutorial-lab.ts";
 
 test.each([
 	[3, 1],

@@ -6,7 +6,7 @@ import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.t
 import { registry } from "../../../src/os/registry.ts";
 import { noEffectCodes } from "../../../src/shared/lab/problem-cause.ts";
 import { seedCount } from "../../support/depth.ts";
-import { labPlan } from "../../support/lab-run.ts";
+import { labPlan } from "../../support/runs/lab-run.ts";
 import { randomScenario, trackLab } from "./track-lab.ts";
 import { faultHistory } from "./track-truth.ts";
 

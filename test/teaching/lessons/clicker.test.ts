@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { stepBackwards, stepForwards } from "../../../src/renderer/features/lessons/clicker.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { pingLesson } from "../../support/assignment.ts";
+import { pingLesson } from "../../support/teaching/assignment.ts";
 import { parseTestLesson, setUpTab, taskLesson } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
 

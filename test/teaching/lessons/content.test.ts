@@ -13,7 +13,7 @@ import { blockTexts } from "../../../src/application/lesson/text/expressions.ts"
 import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { shuffleSalt } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { Terms } from "../../../src/renderer/features/lessons/terms.ts";
-import { readCachedLesson } from "../../support/cached-lessons.ts";
+import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 
 /**
  * The structure of each lesson as it was released. Saved work refers to step indices, question ids and option indices,

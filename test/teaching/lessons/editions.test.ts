@@ -10,8 +10,8 @@ import { compactLog } from "../../../src/application/lesson/progress/lesson-work
 import { readLessonWithHistory } from "../../../src/main/lesson-catalog/lesson-history.ts";
 import { listPendingSteps } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { isBlockVisible } from "../../../src/renderer/features/lessons/state/step-view.ts";
-import { makeTestAssignment, trustingTester } from "../../support/assignment.ts";
-import { plan } from "../../support/corrections.ts";
+import { makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
+import { plan } from "../../support/teaching/corrections.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { parseTestLesson, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";

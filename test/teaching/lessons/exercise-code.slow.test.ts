@@ -16,10 +16,10 @@ import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { LessonPreview } from "../../../src/renderer/features/lesson-editor/state/lesson-preview.ts";
 import type { ExerciseSource } from "../../../src/renderer/features/lessons/state/exercise-source.ts";
-import { trustingTester } from "../../support/assignment.ts";
-import { counterCode, exerciseFiles, writeExercise } from "../../support/exercise.ts";
-import { testLab } from "../../support/lab-window.ts";
-import { readLessonFile } from "../../support/read-lesson-file.ts";
+import { testLab } from "../../support/hosts/lab-window.ts";
+import { trustingTester } from "../../support/teaching/assignment.ts";
+import { counterCode, exerciseFiles, writeExercise } from "../../support/teaching/exercise.ts";
+import { readLessonFile } from "../../support/teaching/read-lesson-file.ts";
 import { LessonTab } from "./lesson-tab.ts";
 
 const lab = testLab();

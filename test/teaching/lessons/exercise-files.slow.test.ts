@@ -7,8 +7,8 @@ import { listLessons, parseWithLabs, readNamedLessonText } from "../../../src/ma
 import { readExercise } from "../../../src/main/lesson-catalog/lesson-exercise.ts";
 import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
 import { detachFiles } from "../../../src/shared/program/attached-files.ts";
-import { counterCode, exerciseFiles, writeExercise } from "../../support/exercise.ts";
-import { readLessonFile } from "../../support/read-lesson-file.ts";
+import { counterCode, exerciseFiles, writeExercise } from "../../support/teaching/exercise.ts";
+import { readLessonFile } from "../../support/teaching/read-lesson-file.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const library = new TempFolder();

@@ -20,14 +20,14 @@ import { loadAssignedLessons } from "../../../src/main/lab-service/marking/assig
 import { type LessonText, parseWithLabs, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { detachFiles } from "../../../src/shared/program/attached-files.ts";
 import type { ProgramLanguage } from "../../../src/shared/program/language.ts";
-import { trustingTester, withoutSources } from "../../support/assignment.ts";
+import { trustingTester, withoutSources } from "../../support/teaching/assignment.ts";
 import {
 	counterCode,
 	exerciseFiles,
 	pythonCounterCode,
 	twoLanguageFiles,
 	writeExercise,
-} from "../../support/exercise.ts";
+} from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

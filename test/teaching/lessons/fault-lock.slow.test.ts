@@ -7,8 +7,8 @@ import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { findFaultLock } from "../../../src/renderer/app/fault-lock.ts";
 import { digestWork } from "../../../src/renderer/features/assignments/state/hand-in-status.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { makeTestAssignment } from "../../support/assignment.ts";
-import { type TestLab, testLab } from "../../support/lab-window.ts";
+import { type TestLab, testLab } from "../../support/hosts/lab-window.ts";
+import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { LessonTab } from "./lesson-tab.ts";
 
 const review = readLesson("review").lesson;

@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { drawnPoint, isDescribed, shownBlocks } from "../../../src/renderer/features/lessons/shown-blocks.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { makeTestAssignment } from "../../support/assignment.ts";
-import { untilState } from "../../support/store-state.ts";
+import { untilState } from "../../support/browser/store-state.ts";
+import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { crashedNodesOf, parseTestLesson, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
 

@@ -9,9 +9,9 @@ import { teacherDocument } from "../../../src/main/lesson-export/teacher-page.ts
 import { describeMistake, readQuestionState } from "../../../src/renderer/features/lessons/history/question-state.ts";
 import { canShowVerdicts, chooseMainAction } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { assert } from "../../../src/shared/errors.ts";
-import { createHandIn, makeTestAssignment, trustingTester } from "../../support/assignment.ts";
-import { mark, plan } from "../../support/corrections.ts";
-import { filledLesson } from "../../support/filled-lessons.ts";
+import { createHandIn, makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
+import { mark, plan } from "../../support/teaching/corrections.ts";
+import { filledLesson } from "../../support/teaching/filled-lessons.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { parseTestLesson, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";

@@ -6,8 +6,8 @@ import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
 import { readLab } from "../../../src/main/catalog/lab-catalog.ts";
 import { lessonIds, lessonsFolder, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { createHandIn, inlineTester, pingLesson } from "../../support/assignment.ts";
-import { readLessonFile } from "../../support/read-lesson-file.ts";
+import { createHandIn, inlineTester, pingLesson } from "../../support/teaching/assignment.ts";
+import { readLessonFile } from "../../support/teaching/read-lesson-file.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -8,8 +8,8 @@ import { openSession } from "../../../src/main/session-store/reader.ts";
 import { findFaultLock } from "../../../src/renderer/app/fault-lock.ts";
 import { canIssueCommands, isPlaybackLocked } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { StoredRuns } from "../../../src/renderer/features/start/state/stored-runs.ts";
-import { makeTestAssignment } from "../../support/assignment.ts";
-import { startRequest, type TestLab, testLab } from "../../support/lab-window.ts";
+import { startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
+import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { crashedNodesOf, parseTestLesson, runStateOf, setUpTab, taskLesson } from "./lesson-page.ts";
 import { LessonTab } from "./lesson-tab.ts";
 

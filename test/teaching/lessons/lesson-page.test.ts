@@ -10,7 +10,7 @@ import {
 import { taskFeedback } from "../../../src/renderer/features/lessons/task-feedback.ts";
 import type { Selection } from "../../../src/renderer/features/run/state/run-state.ts";
 import { listUnsavedWrites } from "../../../src/renderer/state/unsaved-work.ts";
-import { pingLesson } from "../../support/assignment.ts";
+import { pingLesson } from "../../support/teaching/assignment.ts";
 import { parseTestLesson, setUpTab, taskLesson } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
 

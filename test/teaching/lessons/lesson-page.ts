@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from "vitest";
 import type { Lesson } from "../../../src/application/lesson/lesson.ts";
 import { parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { type TestLab, testLab } from "../../support/lab-window.ts";
+import { type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { LessonTab } from "./lesson-tab.ts";
 
 export const taskLesson = `---

@@ -21,7 +21,7 @@ import { LessonController } from "../../../src/renderer/features/lessons/state/l
 import { interpolateValues } from "../../../src/renderer/features/lessons/state/step-view.ts";
 import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
 import { assert } from "../../../src/shared/errors.ts";
-import type { TestLab } from "../../support/lab-window.ts";
+import type { TestLab } from "../../support/hosts/lab-window.ts";
 
 const getPlan = createPlanCache();
 const student = { name: "Student A", number: "" };

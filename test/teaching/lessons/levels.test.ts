@@ -7,7 +7,7 @@ import type { ParsedLesson } from "../../../src/application/lesson/parsing/parse
 import { checkExercises } from "../../../src/engine/program-test/program-tests.ts";
 import { parseWithLabs, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { counterCode, exerciseFiles, writeExercise } from "../../support/exercise.ts";
+import { counterCode, exerciseFiles, writeExercise } from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

@@ -5,7 +5,7 @@ import type { Lesson } from "../../../src/application/lesson/lesson.ts";
 import { blockTexts } from "../../../src/application/lesson/text/expressions.ts";
 import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { readCachedLesson } from "../../support/cached-lessons.ts";
+import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 
 /** The lessons whose ideas each item uses without teaching them again. Indirect prerequisites are left out. */
 const prerequisites: { readonly [id: string]: readonly string[] } = {

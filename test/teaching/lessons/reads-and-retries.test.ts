@@ -1,8 +1,8 @@
 /** Lessons that describe the same mechanism must agree with the run, and with each other. */
 import { expect, test } from "vitest";
-import { readCachedLesson } from "../../support/cached-lessons.ts";
-import { EventList } from "../../support/event-list.ts";
-import { labPlan, runPlan } from "../../support/lab-run.ts";
+import { EventList } from "../../support/kernel/event-list.ts";
+import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
+import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 
 const blocksOf = (id: string) => readCachedLesson(id).lesson.steps.flatMap(({ blocks }) => blocks);
 

@@ -5,7 +5,7 @@ import { matchesNumber } from "../../../src/application/lesson/progress/remarks.
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { createPlanCache, parseWithLabs } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { makeTestAssignment, withoutSources } from "../../support/assignment.ts";
+import { makeTestAssignment, withoutSources } from "../../support/teaching/assignment.ts";
 import { parseTestLesson, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
 

@@ -6,11 +6,11 @@ import { layoutOf } from "../../../src/application/lesson/editions/layout.ts";
 import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { shuffleSalt } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
 import { lessonsInCourse } from "../../../src/renderer/features/start/state/course-path.ts";
-import { inlineTester, makeTestAssignment } from "../../support/assignment.ts";
-import { readCachedLesson } from "../../support/cached-lessons.ts";
-import { mark, Pupil, plan } from "../../support/corrections.ts";
-import { CourseAuthor, quizLesson } from "../../support/course.ts";
-import { pathLessonIds } from "../../support/lesson-ids.ts";
+import { inlineTester, makeTestAssignment } from "../../support/teaching/assignment.ts";
+import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
+import { mark, Pupil, plan } from "../../support/teaching/corrections.ts";
+import { CourseAuthor, quizLesson } from "../../support/teaching/course.ts";
+import { pathLessonIds } from "../../support/teaching/lesson-ids.ts";
 import { temporaryFolder } from "../progress/fixtures.ts";
 
 const quizAt = (number: number): string =>

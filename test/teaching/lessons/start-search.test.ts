@@ -7,7 +7,7 @@ import { listLabs } from "../../../src/main/log-queries/labs.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { listEntries } from "../../../src/renderer/features/start/state/finder.ts";
 import { correctQuery, searchItems } from "../../../src/shared/text/keyword-search.ts";
-import { CourseAuthor, quizLesson } from "../../support/course.ts";
+import { CourseAuthor, quizLesson } from "../../support/teaching/course.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();

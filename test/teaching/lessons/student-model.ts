@@ -27,8 +27,8 @@ import { chooseMainAction, isAtEnd } from "../../../src/renderer/features/lesson
 import { RunPlayer } from "../../../src/renderer/features/lessons/state/run-player.ts";
 import { parseDelayedCommand } from "../../../src/shared/command/delayed-command.ts";
 import { assert } from "../../../src/shared/errors.ts";
-import { trustingTester } from "../../support/assignment.ts";
-import { type TestLab, testLab } from "../../support/lab-window.ts";
+import { type TestLab, testLab } from "../../support/hosts/lab-window.ts";
+import { trustingTester } from "../../support/teaching/assignment.ts";
 import { LessonTab } from "./lesson-tab.ts";
 import { attemptTask } from "./task-driver.ts";
 import { findRecovery } from "./task-recovery.ts";

@@ -14,7 +14,7 @@ import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts"
 import { checkedExpressions, checkStep } from "../../../src/engine/lesson/lesson-walk.ts";
 import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { readCachedLesson } from "../../support/cached-lessons.ts";
+import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 
 const simulator = new LessonSimulator(engineContext, createPlanCache());
 

@@ -1,8 +1,8 @@
 /** Defines the tests for one lesson's entries in `taskCases`. */
 import { describe, expect, test } from "vitest";
-import { readCachedLesson } from "../../support/cached-lessons.ts";
 import { isDeep } from "../../support/depth.ts";
-import { longLessons } from "../../support/lesson-ids.ts";
+import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
+import { longLessons } from "../../support/teaching/lesson-ids.ts";
 import { waits } from "./task-cases/task-case.ts";
 import { taskCases } from "./task-cases.ts";
 import { attemptTask } from "./task-driver.ts";

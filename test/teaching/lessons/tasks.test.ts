@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { createPlanCache, lessonIds } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
-import { readCachedLesson } from "../../support/cached-lessons.ts";
+import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 import { laptopCommand, waits } from "./task-cases/task-case.ts";
 import { taskCases } from "./task-cases.ts";
 import { attemptTask, listTasks } from "./task-driver.ts";

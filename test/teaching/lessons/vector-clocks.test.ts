@@ -12,7 +12,7 @@ import { required } from "../../../src/shared/errors.ts";
 import { type DecodedEvent, decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
 import type { FactEntry } from "../../../src/shared/projection/latest-facts.ts";
-import { readCachedLesson } from "../../support/cached-lessons.ts";
+import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 import { attemptTask } from "./task-driver.ts";
 
 const planOf = createPlanCache();

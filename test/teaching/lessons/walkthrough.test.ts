@@ -15,9 +15,9 @@ import { isBlockVisible } from "../../../src/renderer/features/lessons/state/ste
 import { describeMoment } from "../../../src/renderer/features/lessons/walkthrough/scene.ts";
 import { assert } from "../../../src/shared/errors.ts";
 import { GrammarError } from "../../../src/shared/text/scanner.ts";
-import { makeTestAssignment, withoutSources } from "../../support/assignment.ts";
-import { readCachedLesson } from "../../support/cached-lessons.ts";
 import { firstSeeds } from "../../support/depth.ts";
+import { makeTestAssignment, withoutSources } from "../../support/teaching/assignment.ts";
+import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 import { parseTestLesson, runStateOf, setUpTab } from "./lesson-page.ts";
 import type { LessonTab } from "./lesson-tab.ts";
 import { expectTrueWalkthrough } from "./walkthrough-oracle.ts";

@@ -18,7 +18,7 @@ import {
 import { layOutLesson, withoutContents } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import { assert } from "../../../src/shared/errors.ts";
 import { firstSeeds } from "../../support/depth.ts";
-import { pathLessonIds } from "../../support/lesson-ids.ts";
+import { pathLessonIds } from "../../support/teaching/lesson-ids.ts";
 import { expectTrueWalkthrough, type WalkedRun } from "./walkthrough-oracle.ts";
 
 /** The drawing's size in windows of 1024x768 and 1280x720. */

@@ -5,8 +5,8 @@ import type { MarkFlags } from "../../../src/main/cli/marking/mark-command.ts";
 import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
-import { edit } from "../../support/forged-hand-in.ts";
-import { leaveUnclosed } from "../../support/unclosed-session.ts";
+import { leaveUnclosed } from "../../support/sessions/unclosed-session.ts";
+import { edit } from "../../support/teaching/forged-hand-in.ts";
 import { buildHandIn, Course, key, moodlePath, pool } from "./course.ts";
 
 const signedAnswer = "The reply takes time. Regards, Ana Ruiz (770101)";

@@ -11,7 +11,7 @@ import { shortDigest } from "../../../src/application/marking/uploads.ts";
 import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
 import { type MarkFlags, markCommand, type PoolFactory } from "../../../src/main/cli/marking/mark-command.ts";
 import { Terminal } from "../../../src/main/cli/terminal.ts";
-import { createHandIn, goodAnswers, makeTestAssignment } from "../../support/assignment.ts";
+import { createHandIn, goodAnswers, makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
 export const key = await makeTestAssignment({ seeds: 1, groupSize: 2 });

@@ -10,8 +10,8 @@ import { decideCriterionText } from "../../../src/application/marking/criteria.t
 import { withDeadline } from "../../../src/application/marking/key-correction.ts";
 import { ClassMarking } from "../../../src/main/marking/class-marking.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { makeTestAssignment, pingLesson, trustingTester } from "../../support/assignment.ts";
-import { Pupil, plan } from "../../support/corrections.ts";
+import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
+import { Pupil, plan } from "../../support/teaching/corrections.ts";
 import { Course } from "./course.ts";
 import { criteriaHandIns, criteriaKey, withCriteria } from "./criteria-course.ts";
 

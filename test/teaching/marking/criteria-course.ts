@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
 import type { Lesson, LessonBlock } from "../../../src/application/lesson/lesson.ts";
-import { createHandIn, makeTestAssignment, pingLesson } from "../../support/assignment.ts";
+import { createHandIn, makeTestAssignment, pingLesson } from "../../support/teaching/assignment.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { moodlePath } from "./course.ts";
 

@@ -7,8 +7,8 @@ import { answerDigest } from "../../../src/application/marking/uploads.ts";
 import { hashJson, simulatorVersions } from "../../../src/main/batch/identity.ts";
 import { assignmentStrings } from "../../../src/renderer/features/assignments/strings.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
-import { createHandIn, makeTestAssignment } from "../../support/assignment.ts";
-import { gradescopeSchema } from "../../support/gradebook-readers.ts";
+import { createHandIn, makeTestAssignment } from "../../support/teaching/assignment.ts";
+import { gradescopeSchema } from "../../support/teaching/gradebook-readers.ts";
 import { buildHandIn, Course, moodlePath, pool, worksheetHeader } from "./course.ts";
 
 const lesson = `---

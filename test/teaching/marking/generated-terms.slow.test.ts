@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { zipSync } from "fflate/browser";
 import { afterAll, expect, test } from "vitest";
 import { seedCount } from "../../support/depth.ts";
-import { testLab } from "../../support/lab-window.ts";
+import { testLab } from "../../support/hosts/lab-window.ts";
 import { moodlePath } from "./course.ts";
 import { buildTermHandIn, CommandLineTeacher, type Teacher, WindowTeacher, type Work } from "./term.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { gradescopeSchema, readCanvasGradebook } from "../../support/gradebook-readers.ts";
+import { gradescopeSchema, readCanvasGradebook } from "../../support/teaching/gradebook-readers.ts";
 import { buildHandIn, Course, moodlePath } from "./course.ts";
 
 const handIn = buildHandIn("Student 1");

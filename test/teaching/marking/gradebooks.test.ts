@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { readCanvasGradebook, readMoodleWorksheet } from "../../support/gradebook-readers.ts";
+import { readCanvasGradebook, readMoodleWorksheet } from "../../support/teaching/gradebook-readers.ts";
 import { buildHandIn, Course, moodlePath, worksheetHeader } from "./course.ts";
 
 const soloHandIn = buildHandIn("Student 1");

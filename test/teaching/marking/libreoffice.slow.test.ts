@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { formatWorkbook } from "../../../src/main/marking/workbook.ts";
-import { runCli } from "../../support/command-line.ts";
+import { runCli } from "../../support/hosts/command-line.ts";
 import { hasProgram } from "../../support/other-programs.ts";
 import { buildHandIn, Course } from "./course.ts";
 import { awkwardTexts } from "./workbooks.ts";

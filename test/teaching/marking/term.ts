@@ -17,9 +17,9 @@ import { workerTasks } from "../../../src/main/assignment/worker-tasks.ts";
 import type { MarkFlags } from "../../../src/main/cli/marking/mark-command.ts";
 import { readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { correctKeyFile } from "../../../src/main/marking/key-file.ts";
-import { createHandIn, goodAnswers, pingLesson, trustingTester } from "../../support/assignment.ts";
-import { counterCode, levelsLesson, writeExercise } from "../../support/exercise.ts";
-import { openKey, type TestLab } from "../../support/lab-window.ts";
+import { openKey, type TestLab } from "../../support/hosts/lab-window.ts";
+import { createHandIn, goodAnswers, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
+import { counterCode, levelsLesson, writeExercise } from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { Course, pool } from "./course.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { quorate } from "../../support/cli-process.ts";
+import { quorate } from "../../support/hosts/cli-process.ts";
 import { buildHandIn, Course, moodlePath } from "./course.ts";
 
 test("processes that set marks concurrently do not overwrite each other's marks", async () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { QuorateError } from "../../../src/shared/errors.ts";
-import { createHandIn, goodAnswers } from "../../support/assignment.ts";
+import { createHandIn, goodAnswers } from "../../support/teaching/assignment.ts";
 import { buildHandIn, Course, key, moodlePath, pool, worksheetHeader } from "./course.ts";
 
 const busyPool = { ...pool, run: () => Promise.reject(new QuorateError("too-busy", "Too slow")) };

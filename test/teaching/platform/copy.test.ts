@@ -13,7 +13,7 @@ import { toGivenNameFirst } from "../../../src/application/platform/scorm.ts";
 import { shortHash } from "../../../src/main/progress/format-1.ts";
 import { decodeCopyBody } from "../../../src/main/progress/platform/copy-body.ts";
 import { isCourseCompleted } from "../../../src/renderer/features/platform/state/completion.ts";
-import { readCachedLesson } from "../../support/cached-lessons.ts";
+import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 import { answer } from "../progress/fixtures.ts";
 import { Device } from "./device.ts";
 import { FakePlatform } from "./fake-platform.ts";

@@ -12,8 +12,8 @@ import { findCourseLesson, installedCoursePath } from "../../../src/main/catalog
 import { scormPackage } from "../../../src/main/course/scorm-package.ts";
 import { replaceFileSync } from "../../../src/main/files/atomic-file.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { CourseAuthor } from "../../support/course.ts";
 import { firstSeeds } from "../../support/depth.ts";
+import { CourseAuthor } from "../../support/teaching/course.ts";
 import { answer, temporaryFolder } from "../progress/fixtures.ts";
 import { Device } from "./device.ts";
 import { FakePlatform } from "./fake-platform.ts";

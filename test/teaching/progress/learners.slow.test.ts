@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { findKnownStudents, hasWork, searchLearners } from "../../../src/application/learner/learner-names.ts";
 import { continueWithFile } from "../../../src/renderer/app/continue-with-file.ts";
 import { Learners } from "../../../src/renderer/features/learners/state/learner.ts";
-import { type TestLab, testLab } from "../../support/lab-window.ts";
+import { type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { answer, copySampleLibrary } from "./fixtures.ts";
 
 const assignment = "0123456789abcdef";

@@ -3,7 +3,7 @@ import { watch } from "node:fs";
 import { afterEach, describe, expect, test } from "vitest";
 import type { ActionLog } from "../../../src/application/lesson/progress/action-log.ts";
 import { Database } from "../../../src/main/database/database.ts";
-import { type HostProcess, killHosts, startHost } from "../../support/web-host-process.ts";
+import { type HostProcess, killHosts, startHost } from "../../support/hosts/web-host-process.ts";
 import { answer, computerWithAda, copySampleLibrary, newWriter, temporaryFolder } from "./fixtures.ts";
 
 afterEach(killHosts);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { runsThrough } from "../../../../test/support/topology-geometry.ts";
+import { runsThrough } from "../../../../test/support/drawing/topology-geometry.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { boxAround } from "../boxes.ts";
 import { type FlightInfo, InFlightPositions } from "../flights.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { layoutProblems, runsThrough } from "../../../../test/support/topology-geometry.ts";
+import { layoutProblems, runsThrough } from "../../../../test/support/drawing/topology-geometry.ts";
 import { boxAround } from "../boxes.ts";
 import { distance, type Point } from "../message-path.ts";
 import {

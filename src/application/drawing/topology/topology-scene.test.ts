@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { syntheticPlan } from "../../../../test/support/synthetic-run.ts";
+import { syntheticPlan } from "../../../../test/support/sessions/synthetic-run.ts";
 import { noNodeRoles } from "../../../shared/projection/node-roles.ts";
 import { Projection } from "../../../shared/projection/projection.ts";
 import { describeScene, describeStartingScene } from "./topology-scene.ts";

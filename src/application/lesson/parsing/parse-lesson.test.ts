@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { labIds, labPlan } from "../../../../test/support/lab-run.ts";
+import { labIds, labPlan } from "../../../../test/support/runs/lab-run.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { lesson as lessonSchema } from "../lesson.ts";
 import type { PlanCompiler } from "./lab-validator.ts";

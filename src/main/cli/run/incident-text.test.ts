@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labText } from "../../../../test/support/lab-run.ts";
+import { labText } from "../../../../test/support/runs/lab-run.ts";
 import { describeLab } from "../../../shared/lab/compile.ts";
 import { incidentLines } from "./incident-text.ts";
 

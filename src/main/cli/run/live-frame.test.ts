@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from "node:util";
 import { describe, expect, test } from "vitest";
-import { frontPlan, nodePlan } from "../../../../test/support/plans.ts";
-import { LogBuilder } from "../../../../test/support/records.ts";
+import { frontPlan, nodePlan } from "../../../../test/support/kernel/plans.ts";
+import { LogBuilder } from "../../../../test/support/kernel/records.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { Projection } from "../../../shared/projection/projection.ts";

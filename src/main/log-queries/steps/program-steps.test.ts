@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { moduleLab, moduleVersion, withModule } from "../../../../test/support/module-lab.ts";
+import { registryOf, service, tinyPlan } from "../../../../test/support/kernel/tiny-plan.ts";
+import { moduleLab, moduleVersion, withModule } from "../../../../test/support/programs/module-lab.ts";
 import {
 	ProgramRecording,
 	programError,
 	programPlan,
 	programRegistry,
-} from "../../../../test/support/program-session.ts";
+} from "../../../../test/support/programs/program-session.ts";
 import { TempFolder } from "../../../../test/support/temp-folder.ts";
-import { registryOf, service, tinyPlan } from "../../../../test/support/tiny-plan.ts";
 import type { CallReply } from "../../../application/contract/calls.ts";
 import {
 	type StepReply,

@@ -1,7 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { callImport, runModuleSteps, type StepOptions, sleepCode } from "../../../../test/support/module-steps.ts";
-import { buildModule, type ModuleSource } from "../../../../test/support/wasm-builder.ts";
+import {
+	callImport,
+	runModuleSteps,
+	type StepOptions,
+	sleepCode,
+} from "../../../../test/support/programs/module-steps.ts";
+import { buildModule, type ModuleSource } from "../../../../test/support/programs/wasm-builder.ts";
 import type { GuestInput } from "../../../os/program/protocol.ts";
 import { wasiSignatures } from "../wasm/wasi-signatures.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { runModuleSteps } from "../../../../test/support/module-steps.ts";
-import { buildModule } from "../../../../test/support/wasm-builder.ts";
+import { runModuleSteps } from "../../../../test/support/programs/module-steps.ts";
+import { buildModule } from "../../../../test/support/programs/wasm-builder.ts";
 
 function messageOfLoop({ caller, callee }: { caller: string; callee: string }): string | undefined {
 	const functions = { _start: `call $${caller}`, [caller]: `call $${callee}`, [callee]: "loop br 0 end" };

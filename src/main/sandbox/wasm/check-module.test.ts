@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { buildModule, type ModuleSource } from "../../../../test/support/wasm-builder.ts";
-import { echoModule } from "../../../../test/support/wasm-echo.ts";
+import { buildModule, type ModuleSource } from "../../../../test/support/programs/wasm-builder.ts";
+import { echoModule } from "../../../../test/support/programs/wasm-echo.ts";
 import { checkModule, findModuleProblem } from "./check-module.ts";
 import { shapeOf } from "./instructions.ts";
 import { type ModuleLimits, moduleLimits } from "./module-limits.ts";

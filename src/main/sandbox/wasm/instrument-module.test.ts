@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { buildModule, type FunctionSource, type ModuleSource } from "../../../../test/support/wasm-builder.ts";
-import { runMetered, runOriginal } from "../../../../test/support/wasm-runs.ts";
+import { buildModule, type FunctionSource, type ModuleSource } from "../../../../test/support/programs/wasm-builder.ts";
+import { runMetered, runOriginal } from "../../../../test/support/programs/wasm-runs.ts";
 import { instrumentModule } from "./instrument-module.ts";
 import { MeteredInstance } from "./metered-instance.ts";
 import { webAssembly } from "./web-assembly.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { registryOf, tinyPlan } from "../../../../test/support/tiny-plan.ts";
+import { registryOf, tinyPlan } from "../../../../test/support/kernel/tiny-plan.ts";
 import type { BootInput } from "../../../core/executor.ts";
 import { RingSender } from "../../../core/ring-channel.ts";
 import { kindId, layoutOf, RecordBuffer, recordLamportWord } from "../../../shared/events/event-record.ts";

@@ -13,7 +13,7 @@ test.each([
 	"$messages messages of up to $lengthMax words reach another thread in order through a ring of $dataBytes bytes",
 	async ({ dataBytes, messages, lengthMax }) => {
 		const memory = new SharedArrayBuffer(ringFootprintBytes(dataBytes));
-		const consumer = new Worker(new URL("../../../../test/support/ring-consumer.ts", import.meta.url), {
+		const consumer = new Worker(new URL("../../../../test/support/threads/ring-consumer.ts", import.meta.url), {
 			workerData: { memory, dataBytes, messages },
 		});
 		const consumerHash = once(consumer, "message");

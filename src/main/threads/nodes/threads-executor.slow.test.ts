@@ -2,11 +2,11 @@ import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { threadFilesFor } from "../../../../test/support/built-threads.ts";
-import { type BundledThread, bundleThread } from "../../../../test/support/bundle-thread.ts";
-import { EventList } from "../../../../test/support/event-list.ts";
-import { faultyRegistry } from "../../../../test/support/faulty-services.ts";
-import { type TinyPlan, tinyPlan } from "../../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../../test/support/kernel/event-list.ts";
+import { type TinyPlan, tinyPlan } from "../../../../test/support/kernel/tiny-plan.ts";
+import { threadFilesFor } from "../../../../test/support/threads/built-threads.ts";
+import { type BundledThread, bundleThread } from "../../../../test/support/threads/bundle-thread.ts";
+import { faultyRegistry } from "../../../../test/support/threads/faulty-services.ts";
 import { InlineExecutor } from "../../../core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../core/kernel.ts";
 import type { ThreadUsage } from "../../../shared/thread-usage.ts";
@@ -14,7 +14,7 @@ import { ThreadsExecutor, type ThreadsExecutorOptions } from "./threads-executor
 
 let bundle: BundledThread;
 beforeAll(async () => {
-	bundle = await bundleThread(new URL("../../../../test/support/hard-thread.ts", import.meta.url));
+	bundle = await bundleThread(new URL("../../../../test/support/threads/hard-thread.ts", import.meta.url));
 });
 afterAll(() => rmSync(bundle.folder, { recursive: true, force: true }));
 
@@ -251,7 +251,7 @@ describe("a handler that never returns", () => {
 
 describe("the executor", () => {
 	test("leaves no thread running after close, so the process exits", () => {
-		const script = fileURLToPath(new URL("../../../../test/support/run-and-close.ts", import.meta.url));
+		const script = fileURLToPath(new URL("../../../../test/support/threads/run-and-close.ts", import.meta.url));
 		const { status, stdout, stderr } = spawnSync(process.execPath, [script, bundle.entry.href], {
 			encoding: "utf8",
 			timeout: 60_000,

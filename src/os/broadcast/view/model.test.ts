@@ -1,6 +1,6 @@
 /** Tests the broadcast view model. */
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { messageDelivered, messagePosted } from "../fact-names.ts";
 import { readBroadcast } from "./model.ts";
 

@@ -1,6 +1,6 @@
 /** Tests the carts view model. */
 import { expect, test } from "vitest";
-import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
+import { tinyPlan } from "../../../../test/support/kernel/tiny-plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { cartAnswered, cartKept, cartShelf } from "../fact-names.ts";
 import { cartFacts, readCarts } from "./model.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import type { Captions } from "../../../shared/view/view.ts";
 import { transactionBegun, transactionDecided, transactionVoted } from "../fact-names.ts";
 import { readForLesson } from "./lesson-captions.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labIds, labPlan } from "../../../../test/support/lab-run.ts";
+import { labIds, labPlan } from "../../../../test/support/runs/lab-run.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { ServiceInfo } from "../../../shared/lab/services.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";

@@ -1,8 +1,8 @@
 /** The recovery of a group, through the services that use it. */
 import { expect, test } from "vitest";
 import { firstSeeds } from "../../../../test/support/depth.ts";
-import { EventList } from "../../../../test/support/event-list.ts";
-import { labPlan, runPlan } from "../../../../test/support/lab-run.ts";
+import { EventList } from "../../../../test/support/kernel/event-list.ts";
+import { labPlan, runPlan } from "../../../../test/support/runs/lab-run.ts";
 import { mixHash } from "../../../shared/hashing/hash.ts";
 
 /** Short faults that overlap each other and the recoveries from earlier ones, during the first 10 seconds. */

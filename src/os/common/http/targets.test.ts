@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { EventList } from "../../../../test/support/event-list.ts";
-import { labPlan, runPlan } from "../../../../test/support/lab-run.ts";
+import { EventList } from "../../../../test/support/kernel/event-list.ts";
+import { labPlan, runPlan } from "../../../../test/support/runs/lab-run.ts";
 
 const clients = {
 	crowd: { visitors: 60, ratePerSecond: 10, shape: "uniform", timeout: "1s", retries: 1 },

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { runCluster } from "../../../../test/support/cluster-run.ts";
-import { plainDisk, service } from "../../../../test/support/tiny-plan.ts";
+import { plainDisk, service } from "../../../../test/support/kernel/tiny-plan.ts";
+import { runCluster } from "../../../../test/support/runs/cluster-run.ts";
 import type { NodeContext, PlainValue, Service, Task } from "../../../core/node-api.ts";
 import { Journal } from "./journal.ts";
 

@@ -1,6 +1,6 @@
 /** Tests the deadlock view model. */
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { deadlockFound, resourceHeld, resourceWanted } from "../fact-names.ts";
 import { findCycles, readDeadlockMembers, readDetectedCycles } from "./model.ts";
 

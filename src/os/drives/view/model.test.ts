@@ -1,6 +1,6 @@
 /** Tests the drives view model. */
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { stateSampled, stripesLost, stripesPlaced } from "../fact-names.ts";
 import { readDriveYear } from "./model.ts";
 

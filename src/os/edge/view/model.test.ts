@@ -1,6 +1,6 @@
 /** Tests the streaming view model. */
 import { expect, test } from "vitest";
-import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
+import { tinyPlan } from "../../../../test/support/kernel/tiny-plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { cacheStated, filmStalled, playerStated, segmentLoaded, serverChecked } from "../fact-names.ts";
 import { readDetails } from "./details.ts";

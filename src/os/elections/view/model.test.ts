@@ -1,6 +1,6 @@
 /** Tests the elections view model. */
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { electionSettled, electionWon, leaderFollowed } from "../fact-names.ts";
 import { countFollowers, readElectionMembers, readRounds } from "./model.ts";
 

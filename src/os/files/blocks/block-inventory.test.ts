@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { EventList } from "../../../../test/support/event-list.ts";
-import { registryOf, tinyPlan } from "../../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../../test/support/kernel/event-list.ts";
+import { registryOf, tinyPlan } from "../../../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "../../../core/inline-executor.ts";
 import { Kernel } from "../../../core/kernel.ts";
 import type { FactValue } from "../../../shared/fact.ts";

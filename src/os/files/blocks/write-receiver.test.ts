@@ -1,7 +1,7 @@
 /** Receiving parts: in the wrong order, twice, corrupted, cancelled; and what remains after a crash. */
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../../../test/support/event-list.ts";
-import { registryOf, service, tinyPlan } from "../../../../test/support/tiny-plan.ts";
+import { EventList } from "../../../../test/support/kernel/event-list.ts";
+import { registryOf, service, tinyPlan } from "../../../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "../../../core/inline-executor.ts";
 import { Kernel } from "../../../core/kernel.ts";
 import type { NodeContext, Task } from "../../../core/node-api.ts";

@@ -1,6 +1,6 @@
 /** Tests the gossip view model. */
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { rumourKnown, rumourLearned, spreadExpected } from "../fact-names.ts";
 import { readRumour, readRumours } from "./model.ts";
 

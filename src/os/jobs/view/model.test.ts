@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { answerReceived, jobRecorded, jobTakenOver } from "../fact-names.ts";
 import { readJobs } from "./model.ts";
 

@@ -1,6 +1,6 @@
 /** Tests the clocks view model. */
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { formatTimeOfDay } from "../../../shared/time-text.ts";
 import { noteKept, noteWritten } from "../fact-names.ts";
 import {

@@ -1,7 +1,7 @@
 /** The clients of the workload `kafka` against servers that are plain functions. */
 import { expect, test } from "vitest";
-import { type Handler, runWorkload } from "../../../../test/support/maelstrom-run.ts";
-import { type LogStyle, logServer } from "../../../../test/support/maelstrom-servers.ts";
+import { type Handler, runWorkload } from "../../../../test/support/programs/maelstrom-run.ts";
+import { type LogStyle, logServer } from "../../../../test/support/programs/maelstrom-servers.ts";
 import type { Operation } from "../history.ts";
 import { listedOffsets, polledLogs } from "./replies.ts";
 

@@ -1,6 +1,6 @@
 /** Tests the membership view model. */
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { readMembers, summariseMembership } from "./model.ts";
 
 const propsFor = factTableBuilder({ a: ["membership"], b: ["membership"], c: ["membership"] });

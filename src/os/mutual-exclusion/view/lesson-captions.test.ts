@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { consentChanged, entryWanted, sectionEntered } from "../fact-names.ts";
 import { captionContenders, captionPrinter } from "./lesson-captions.ts";
 import { readContenders } from "./model.ts";

@@ -1,7 +1,7 @@
 /** Tests the mutual exclusion view model. */
 
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { shortName } from "../../../shared/view/node-shelves.ts";
 import { computeMessageCost, readContenders, waitingQueue } from "./model.ts";
 

@@ -1,6 +1,6 @@
 /** Tests the failover pair view model. */
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { readPair } from "./model.ts";
 
 const propsFor = factTableBuilder({ a: ["pair"], b: ["pair"], c: ["pair"] });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
-import { labPlan, runPlan } from "../../../../test/support/lab-run.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
+import { labPlan, runPlan } from "../../../../test/support/runs/lab-run.ts";
 import { type FactEntry, LatestFacts } from "../../../shared/projection/latest-facts.ts";
 import { captionCart, cartFacts } from "./lesson-captions.ts";
 

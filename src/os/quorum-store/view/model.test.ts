@@ -1,6 +1,6 @@
 /** Tests the quorum store view model. */
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { readQuorum } from "./model.ts";
 
 const propsFor = factTableBuilder({ a: ["quorum-store"], b: ["quorum-store"], c: ["quorum-store"] });

@@ -1,6 +1,6 @@
 /** Tests the Raft view model. */
 import { expect, test } from "vitest";
-import { tinyPlan } from "../../../../test/support/tiny-plan.ts";
+import { tinyPlan } from "../../../../test/support/kernel/tiny-plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { findLeader, raftFacts, readServerRows } from "./model.ts";
 

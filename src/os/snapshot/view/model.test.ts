@@ -1,6 +1,6 @@
 /** Tests the snapshot view model. */
 import { describe, expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { checkSnapshot, readBank, readSnapshots } from "./model.ts";
 
 describe("the bank", () => {

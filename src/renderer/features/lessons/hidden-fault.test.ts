@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../../test/support/lab-run.ts";
+import { labPlan } from "../../../../test/support/runs/lab-run.ts";
 import type { LessonProgress } from "../../../application/lesson/progress/progress.ts";
 import { readLesson } from "../../../main/lesson-catalog/lesson-catalog.ts";
 import { Store } from "../../state/store.ts";

@@ -1,5 +1,5 @@
 import { assert, expect, test } from "vitest";
-import { labPlan } from "../../../../test/support/lab-run.ts";
+import { labPlan } from "../../../../test/support/runs/lab-run.ts";
 import { contains } from "../../../application/drawing/boxes.ts";
 import { distance, type Point } from "../../../application/drawing/message-path.ts";
 import { placedShelves } from "../../../application/drawing/topology/flow-painter/shelf-scene.ts";

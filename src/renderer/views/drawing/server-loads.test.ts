@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../../test/support/lab-run.ts";
+import { labPlan } from "../../../../test/support/runs/lab-run.ts";
 import { computeServerLoads, hasManyServers } from "./server-loads.ts";
 
 test("shows each web server's load and excludes crashed ones from the mean", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { labPlan, labText } from "../../../../test/support/lab-run.ts";
+import { labPlan, labText } from "../../../../test/support/runs/lab-run.ts";
 import { CheckSet } from "../../../core/checks/check-set.ts";
 import { InlineExecutor } from "../../../core/inline-executor.ts";
 import { Kernel } from "../../../core/kernel.ts";

@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { ticketReceived } from "../../../os/tickets/fact-names.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import { MalformedFacts } from "./MalformedFacts.tsx";

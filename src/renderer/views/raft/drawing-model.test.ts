@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { factTableBuilder } from "../../../../test/support/fact-table.ts";
+import { factTableBuilder } from "../../../../test/support/drawing/fact-table.ts";
 import { buildLogModel, type LogRow } from "./drawing-model.ts";
 
 const propsFor = factTableBuilder({ a: ["store"], b: ["store"], c: ["store"] });

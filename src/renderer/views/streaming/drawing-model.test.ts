@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../../test/support/lab-run.ts";
+import { labPlan } from "../../../../test/support/runs/lab-run.ts";
 import type { LoadedSegment, PlayerState } from "../../../os/edge/view/model.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import { buildFilmModel } from "./drawing-model.ts";

@@ -1,7 +1,7 @@
 /** Two-phase commit, three-phase commit and Paxos Commit. */
 import { commitDefinition } from "../../../../src/os/commit/commit.ts";
-import type { Config } from "../../../support/cluster-run.ts";
-import { plainDisk, registryOf, tinyPlan } from "../../../support/tiny-plan.ts";
+import { plainDisk, registryOf, tinyPlan } from "../../../support/kernel/tiny-plan.ts";
+import type { Config } from "../../../support/runs/cluster-run.ts";
 import { type ClusterUnderTest, type FaultKind, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { disturbedLinks, withSlowDisk } from "./parts.ts";
 

@@ -2,7 +2,7 @@
 import { mapStored, writeAcknowledged } from "../../../../src/os/database/fact-names.ts";
 import { registry } from "../../../../src/os/registry.ts";
 import type { PlainValue } from "../../../../src/shared/codec.ts";
-import { plainDisk, type TinyNode, tinyPlan } from "../../../support/tiny-plan.ts";
+import { plainDisk, type TinyNode, tinyPlan } from "../../../support/kernel/tiny-plan.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { disturbedLinks } from "./parts.ts";
 

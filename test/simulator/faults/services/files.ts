@@ -3,10 +3,10 @@
  * every block must be fully replicated, no replica orphaned, and every file readable.
  */
 
-import type { Config } from "../../../support/cluster-run.ts";
-import { findInconsistencies, metadataPrefixes } from "../../../support/files-consistency.ts";
-import { filesPlan } from "../../../support/files-run.ts";
-import { parseProbeAnswer } from "../../../support/probe.ts";
+import type { Config } from "../../../support/runs/cluster-run.ts";
+import { findInconsistencies, metadataPrefixes } from "../../../support/services/files-consistency.ts";
+import { filesPlan } from "../../../support/services/files-run.ts";
+import { parseProbeAnswer } from "../../../support/services/probe.ts";
 import { type ClusterUnderTest, type EndedRun, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 
 const healUs = 1_500_000;

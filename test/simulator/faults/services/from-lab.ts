@@ -1,7 +1,7 @@
 /** Builds a cluster from a lab, without the lab's checks and scenario. */
 import { registry } from "../../../../src/os/registry.ts";
 import type { Plan } from "../../../../src/shared/plan/plan.ts";
-import { labPlan } from "../../../support/lab-run.ts";
+import { labPlan } from "../../../support/runs/lab-run.ts";
 import type { ClusterUnderTest } from "../cluster.ts";
 
 export interface LabCluster {

@@ -1,6 +1,6 @@
 /** Algorithms for groups of peers. */
 import { registry } from "../../../../src/os/registry.ts";
-import { plainDisk, tinyPlan } from "../../../support/tiny-plan.ts";
+import { plainDisk, tinyPlan } from "../../../support/kernel/tiny-plan.ts";
 import { type AdminCommands, type FaultKind, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { fromLab, nodesWithRole } from "./from-lab.ts";
 

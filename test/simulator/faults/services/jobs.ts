@@ -10,7 +10,7 @@ import {
 	jobsRegistry,
 	workerNodes,
 	wrongAnswers,
-} from "../../../support/jobs-faults.ts";
+} from "../../../support/services/jobs-faults.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 
 const healUs = 1_900_000;

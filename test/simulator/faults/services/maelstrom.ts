@@ -1,6 +1,6 @@
 /** Three clients of the workload `lin-kv` use the service `lin-kv` as their server. */
 import { registry } from "../../../../src/os/registry.ts";
-import { plainDisk, tinyPlan } from "../../../support/tiny-plan.ts";
+import { plainDisk, tinyPlan } from "../../../support/kernel/tiny-plan.ts";
 import { faultKinds, type ServiceUnderTest } from "../cluster.ts";
 
 const clients = ["c1", "c2", "c3"];

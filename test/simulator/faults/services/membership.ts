@@ -1,7 +1,7 @@
 /** Failure detectors based on pings or heartbeats. */
 import { opinionChanged } from "../../../../src/os/membership/fact-names.ts";
 import { membershipDefinition } from "../../../../src/os/membership/membership.ts";
-import { registryOf, tinyPlan } from "../../../support/tiny-plan.ts";
+import { registryOf, tinyPlan } from "../../../support/kernel/tiny-plan.ts";
 import { type ClusterUnderTest, type EndedRun, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { disturbedLinks } from "./parts.ts";
 

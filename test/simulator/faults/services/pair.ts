@@ -1,6 +1,7 @@
 /** A primary and a standby, with each protection against split brain: a witness, a lease or STONITH. */
-import { pairCluster, pairRegistry } from "../../../support/pair-run.ts";
-import { tinyPlan } from "../../../support/tiny-plan.ts";
+
+import { tinyPlan } from "../../../support/kernel/tiny-plan.ts";
+import { pairCluster, pairRegistry } from "../../../support/services/pair-run.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { disturbedLinks, withSlowDisk } from "./parts.ts";
 

@@ -1,6 +1,6 @@
 /** Building blocks shared by the clusters under test. */
 import type { LinkModel } from "../../../../src/shared/plan/plan.ts";
-import { plainDisk, type TinyNode } from "../../../support/tiny-plan.ts";
+import { plainDisk, type TinyNode } from "../../../support/kernel/tiny-plan.ts";
 
 /** Links that lose, duplicate and reorder messages, at rates that depend on the seed. */
 export function disturbedLinks(seed: number): Partial<LinkModel> {

@@ -3,7 +3,7 @@
 import { valueLearned } from "../../../../src/os/paxos/fact-names.ts";
 import { registry } from "../../../../src/os/registry.ts";
 import type { PlainMap } from "../../../../src/shared/encoding/plain-value.ts";
-import { plainDisk, tinyPlan } from "../../../support/tiny-plan.ts";
+import { plainDisk, tinyPlan } from "../../../support/kernel/tiny-plan.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { disturbedLinks } from "./parts.ts";
 

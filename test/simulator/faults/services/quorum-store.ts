@@ -1,8 +1,8 @@
 /** Shopping carts on five leaderless nodes, with strict or sloppy quorums. */
 import { itemAdded } from "../../../../src/os/quorum-store/fact-names.ts";
-import type { Config } from "../../../support/cluster-run.ts";
-import { quorumCluster, quorumRegistry, quorumStores } from "../../../support/quorum-run.ts";
-import { tinyPlan } from "../../../support/tiny-plan.ts";
+import { tinyPlan } from "../../../support/kernel/tiny-plan.ts";
+import type { Config } from "../../../support/runs/cluster-run.ts";
+import { quorumCluster, quorumRegistry, quorumStores } from "../../../support/services/quorum-run.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { disturbedLinks } from "./parts.ts";
 

@@ -1,6 +1,6 @@
 /** The Raft store. Half of the runs include membership changes and may wipe one disk. */
 import { answerReceived, requestSent } from "../../../../src/os/store/fact-names.ts";
-import { type StoreLab, serverNames, storePlan, storeRegistry } from "../../../support/store-run.ts";
+import { type StoreLab, serverNames, storePlan, storeRegistry } from "../../../support/services/store-run.ts";
 import { type ClusterUnderTest, type EndedRun, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import type { PublishedFact } from "../fact-list.ts";
 

@@ -1,7 +1,7 @@
 /** A search engine with four servers and hedged requests. */
 import { registry } from "../../../../src/os/registry.ts";
 import { queryAnswered } from "../../../../src/os/search/fact-names.ts";
-import { tinyPlan } from "../../../support/tiny-plan.ts";
+import { tinyPlan } from "../../../support/kernel/tiny-plan.ts";
 import { faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { disturbedLinks } from "./parts.ts";
 

@@ -1,8 +1,8 @@
 /** Web servers with a cache or a queue, before a database with its safe settings. */
 import { cacheUsed } from "../../../../src/os/cache/fact-names.ts";
 import { registry } from "../../../../src/os/registry.ts";
-import { type Config, nodeWith } from "../../../support/database-run.ts";
-import { type TinyNode, tinyPlan } from "../../../support/tiny-plan.ts";
+import { type TinyNode, tinyPlan } from "../../../support/kernel/tiny-plan.ts";
+import { type Config, nodeWith } from "../../../support/services/database-run.ts";
 import { type ClusterUnderTest, faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { disturbedLinks } from "./parts.ts";
 

@@ -1,7 +1,7 @@
 /** A server gives numbered tickets to three clients. */
 import { registry } from "../../../../src/os/registry.ts";
 import { ticketReceived } from "../../../../src/os/tickets/fact-names.ts";
-import { plainDisk, tinyPlan } from "../../../support/tiny-plan.ts";
+import { plainDisk, tinyPlan } from "../../../support/kernel/tiny-plan.ts";
 import { faultKinds, type ServiceUnderTest } from "../cluster.ts";
 import { disturbedLinks } from "./parts.ts";
 

@@ -1,7 +1,7 @@
 /** Adds the raw event log to the moments of `observeShelves`. */
 import { required } from "../../../../src/shared/errors.ts";
 import type { Token } from "../../../../src/shared/view/shelves.ts";
-import { EventList, type ListedEvent } from "../../../support/event-list.ts";
+import { EventList, type ListedEvent } from "../../../support/kernel/event-list.ts";
 import { observeShelves, type ShelfMoment } from "./observe-shelves.ts";
 
 export interface LoggedMoment extends ShelfMoment {

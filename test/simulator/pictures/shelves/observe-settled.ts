@@ -1,6 +1,6 @@
 /** Adds the raw events to the observed shelves, and skips the moments at which a fact may still wait for a disk. */
 import { required } from "../../../../src/shared/errors.ts";
-import { EventList } from "../../../support/event-list.ts";
+import { EventList } from "../../../support/kernel/event-list.ts";
 import { observeShelves, type ShelfMoment } from "./observe-shelves.ts";
 
 export interface SettledMoment extends ShelfMoment {

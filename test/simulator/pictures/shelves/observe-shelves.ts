@@ -6,7 +6,7 @@ import { captionsByName } from "../../../../src/os/profiles.ts";
 import { required } from "../../../../src/shared/errors.ts";
 import type { Shelf, ShelfPlace } from "../../../../src/shared/view/shelves.ts";
 import { firstSeeds } from "../../../support/depth.ts";
-import { labPlan, reducedParameters } from "../../../support/lab-run.ts";
+import { labPlan, reducedParameters } from "../../../support/runs/lab-run.ts";
 import { type LabCase, type LabMoment, observeLab } from "../lab-truth.ts";
 import { randomLabFaults } from "../random-lab-faults.ts";
 

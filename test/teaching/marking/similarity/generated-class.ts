@@ -8,7 +8,7 @@ import type { SimilarityReport } from "../../../../src/application/marking/simil
 import { makeAssignment } from "../../../../src/main/assignment/new-assignment.ts";
 import { readListedLessonText } from "../../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { shortExerciseNames } from "../../../programs/exercises/exercise-cases.ts";
-import { trustingTester } from "../../../support/assignment.ts";
+import { trustingTester } from "../../../support/teaching/assignment.ts";
 import { Choices } from "./choices.ts";
 import { disguiseProgram, rewordText } from "./disguises.ts";
 import { withHabits } from "./habits.ts";

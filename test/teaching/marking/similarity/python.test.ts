@@ -7,8 +7,8 @@ import { compareAnswers } from "../../../../src/application/marking/similarity/c
 import { createProgramReader } from "../../../../src/application/marking/similarity/program-features.ts";
 import { makeAssignment } from "../../../../src/main/assignment/new-assignment.ts";
 import { readLessonText } from "../../../../src/main/lesson-catalog/lesson-catalog.ts";
-import { trustingTester } from "../../../support/assignment.ts";
-import { counterCode, twoLanguageFiles, writeExercise } from "../../../support/exercise.ts";
+import { trustingTester } from "../../../support/teaching/assignment.ts";
+import { counterCode, twoLanguageFiles, writeExercise } from "../../../support/teaching/exercise.ts";
 import { TempFolder } from "../../../support/temp-folder.ts";
 
 const starter = `from quorate import Node

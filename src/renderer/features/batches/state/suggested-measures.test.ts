@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../../../test/support/lab-run.ts";
+import { labPlan } from "../../../../../test/support/runs/lab-run.ts";
 import { suggestMeasures } from "./sweep-form.ts";
 
 test("a sweep suggests the values that a lab's checks compare, with their intervals, before those of its services", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { tinyPlan } from "../../../../../test/support/tiny-plan.ts";
+import { tinyPlan } from "../../../../../test/support/kernel/tiny-plan.ts";
 import { commandKinds, descriptors } from "../../../../shared/command/command.ts";
 import { commandVerbs, parseCommand } from "../../../../shared/command/command-grammar.ts";
 import { linkProperties } from "../../../../shared/command/link-properties.ts";

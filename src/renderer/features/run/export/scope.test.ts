@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { syntheticPlan } from "../../../../../test/support/synthetic-run.ts";
+import { syntheticPlan } from "../../../../../test/support/sessions/synthetic-run.ts";
 import { ViewRegistry } from "../../../drawing/view-registry.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
 import { type ScopedRun, visibleScope } from "./scope.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { registryOf, tinyPlan } from "../../../../../test/support/tiny-plan.ts";
+import { registryOf, tinyPlan } from "../../../../../test/support/kernel/tiny-plan.ts";
 import { withDisplayWords } from "../../../../shared/command/command-verbs.ts";
 import type { LinkView, ProjectionSnapshot } from "../../../../shared/events/snapshot.ts";
 import type { LinkPlan } from "../../../../shared/plan/plan.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tinyPlan } from "../../../../../test/support/tiny-plan.ts";
+import { tinyPlan } from "../../../../../test/support/kernel/tiny-plan.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import { Store } from "../../../state/store.ts";
 import { crashTool, partitionTool, selectTool } from "./commands/tool.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan } from "../../../../../test/support/lab-run.ts";
+import { labPlan } from "../../../../../test/support/runs/lab-run.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import { horizonUs } from "./run-state.ts";
 

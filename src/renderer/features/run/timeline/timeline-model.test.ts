@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { syntheticPlan } from "../../../../../test/support/synthetic-run.ts";
+import { syntheticPlan } from "../../../../../test/support/sessions/synthetic-run.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import { TimelineModel } from "./timeline-model.ts";

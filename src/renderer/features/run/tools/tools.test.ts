@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { commandExamples } from "../../../../../test/support/command-examples.ts";
-import { startProbedRun } from "../../../../../test/support/fault-probe.ts";
+import { commandExamples } from "../../../../../test/support/kernel/command-examples.ts";
+import { startProbedRun } from "../../../../../test/support/kernel/fault-probe.ts";
 import { commandKinds, descriptors, repairKindOf } from "../../../../shared/command/command.ts";
 import { Projection } from "../../../../shared/projection/projection.ts";
 import type { FlightView } from "../../../state/contract-types.ts";

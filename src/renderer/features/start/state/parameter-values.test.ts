@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labPlan, labText } from "../../../../../test/support/lab-run.ts";
+import { labPlan, labText } from "../../../../../test/support/runs/lab-run.ts";
 import { describeLab } from "../../../../shared/lab/compile.ts";
 import { changesToSend, resolveParameters, withFreePlayDefaults } from "./parameter-values.ts";
 

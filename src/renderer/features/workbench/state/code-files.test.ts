@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { MemoryCodeSource } from "../../../../../test/support/memory-code-source.ts";
+import { MemoryCodeSource } from "../../../../../test/support/browser/memory-code-source.ts";
 import { CodeFiles } from "./code-files.ts";
 
 function open(text = "start") {

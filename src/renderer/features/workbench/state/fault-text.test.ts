@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tinyPlan } from "../../../../../test/support/tiny-plan.ts";
+import { tinyPlan } from "../../../../../test/support/kernel/tiny-plan.ts";
 import { asSentence, faultText, isRestart } from "./fault-text.ts";
 
 const idle = { services: [] };

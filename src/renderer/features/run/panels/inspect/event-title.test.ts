@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tinyPlan } from "../../../../../../test/support/tiny-plan.ts";
+import { tinyPlan } from "../../../../../../test/support/kernel/tiny-plan.ts";
 import { encode } from "../../../../../shared/codec.ts";
 import type { DecodedEvent } from "../../../../../shared/events/event-record.ts";
 import { eventTitle } from "./event-title.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { frontPlan } from "../../../../../../test/support/plans.ts";
+import { frontPlan } from "../../../../../../test/support/kernel/plans.ts";
 import { parseLiveLine } from "../../../../../shared/command/command-grammar.ts";
 import { findTimeProblem } from "./command-time.ts";
 

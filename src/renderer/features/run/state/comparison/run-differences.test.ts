@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { labPlan } from "../../../../../../test/support/lab-run.ts";
+import { labPlan } from "../../../../../../test/support/runs/lab-run.ts";
 import { canonicalJson } from "../../../../../shared/encoding/canonical-json.ts";
 import type { CheckResultView } from "../../../../state/contract-types.ts";
 import { comparisonHeadline, describeEvents, nameRuns } from "./comparison-text.ts";

@@ -1,7 +1,7 @@
 /** Tests which range of the log the event list loads for a given time or event. */
 import { expect, test } from "vitest";
-import { LogBuilder } from "../../../../../../test/support/records.ts";
-import { tinyPlan } from "../../../../../../test/support/tiny-plan.ts";
+import { LogBuilder } from "../../../../../../test/support/kernel/records.ts";
+import { tinyPlan } from "../../../../../../test/support/kernel/tiny-plan.ts";
 import { recordLengthWord } from "../../../../../shared/events/event-record.ts";
 import { parseSearch, type SearchQuery } from "../../../../../shared/events/search-query.ts";
 import { EventFeed, type FeedRun, lastAtOrBefore } from "./event-feed.ts";

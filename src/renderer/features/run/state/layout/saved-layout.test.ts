@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { tinyPlan } from "../../../../../../test/support/tiny-plan.ts";
+import { tinyPlan } from "../../../../../../test/support/kernel/tiny-plan.ts";
 import { readLayout, writeLayout } from "./saved-layout.ts";
 
 const emptyNode = { services: [] };
