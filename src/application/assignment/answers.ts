@@ -11,10 +11,10 @@ import { type Lesson, lessonLimits } from "../lesson/lesson.ts";
 import { type ActionLog, type AnswerInput, languageField } from "../lesson/progress/action-log.ts";
 import { deriveProgress } from "../lesson/progress/engine.ts";
 import { type BlockWork, emptyBlockWork, isEmptyInput } from "../lesson/progress/lesson-work.ts";
-import { isRight } from "../lesson/progress/marking.ts";
 import type { BlockProgress, LessonCase } from "../lesson/progress/progress.ts";
 import { canContinueTo, fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/progress/simulation.ts";
 import { findKind, isQuestion, kindOf } from "../lesson/questions/question-kinds.ts";
+import { isRight } from "../lesson/questions/verdict.ts";
 import { type GradableBlock, questionsOf } from "./questions.ts";
 
 export interface LoggedLesson extends Pick<LessonCase, "lesson" | "seed"> {

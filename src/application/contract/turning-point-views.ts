@@ -1,4 +1,4 @@
-/** The schema of the account of a run; see overview/turning-point.ts and overview/health.ts. Pure. */
+/** The schema of the account of a run; see narration/turning-point.ts and health/health.ts. Pure. */
 
 import { commandOwners } from "../../shared/command/command-owners.ts";
 import { count, index, list, nodeIndex, text, timeUs, z } from "../../shared/encoding/schema.ts";

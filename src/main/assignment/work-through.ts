@@ -26,12 +26,12 @@ import {
 } from "../../application/lesson/progress/action-log.ts";
 import { deriveProgress } from "../../application/lesson/progress/engine.ts";
 import { foldLog } from "../../application/lesson/progress/lesson-work.ts";
-import { isRight } from "../../application/lesson/progress/marking.ts";
 import { type BlockProgress, type StepProgress, stepAt } from "../../application/lesson/progress/progress.ts";
 import { parseSelected } from "../../application/lesson/progress/selection.ts";
 import { fillPlaceholdersAt, type Simulated } from "../../application/lesson/progress/simulation.ts";
 import { scriptToMoves } from "../../application/lesson/progress/tasks.ts";
 import { findKind, isQuestion, kindOf } from "../../application/lesson/questions/question-kinds.ts";
+import { isRight } from "../../application/lesson/questions/verdict.ts";
 import { expressionsInLesson } from "../../application/lesson/text/expressions.ts";
 import { formatNumberWithUnit, readTypedNumber } from "../../application/lesson/text/typed-number.ts";
 import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";

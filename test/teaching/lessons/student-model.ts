@@ -11,9 +11,9 @@ import { questionsOf } from "../../../src/application/assignment/questions.ts";
 import { findValidOrder, orderedOperations } from "../../../src/application/lesson/consistency/orders.ts";
 import type { Lesson, LessonBlock } from "../../../src/application/lesson/lesson.ts";
 import type { AnswerInput } from "../../../src/application/lesson/progress/action-log.ts";
-import { isRight } from "../../../src/application/lesson/progress/marking.ts";
 import { type BlockProgress, isRunBlock, isTaskBlock } from "../../../src/application/lesson/progress/progress.ts";
 import { defaultLessonSeed, isSameState } from "../../../src/application/lesson/progress/simulation.ts";
+import { isRight } from "../../../src/application/lesson/questions/verdict.ts";
 import { stableHash } from "../../../src/application/lesson/shuffle.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import {

@@ -1,11 +1,10 @@
-/** Validates what is specific to a `:::program` directive: its files, and its place in a step. Pure. */
+/** Validates the files of a `:::program` directive. Pure. */
 
 import { startingDesign } from "../../../shared/design/task.ts";
 import { detachFiles } from "../../../shared/program/attached-files.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { isDesign, type ProgramBlock } from "../exercise.ts";
-import { type LessonBlock, lessonLimits } from "../lesson.ts";
-import { replacesDrawing } from "../questions/question-kinds.ts";
+import { lessonLimits } from "../lesson.ts";
 
 export interface ExerciseFiles {
 	/** Undefined for a lab of Quorate. */
@@ -46,29 +45,4 @@ export function findFileProblem(
 	if (solution.text === undefined)
 		return { attribute: "solution", message: `expected the file ${solution.name} beside the lesson` };
 	return solution.text.length > lessonLimits.codeChars ? { attribute: "solution", message: tooLong } : undefined;
-}
-
-/** The editor takes the place of the lesson's drawing, which these blocks need. */
-const kindsWithDrawing: readonly LessonBlock["kind"][] = [
-	"run",
-	"continue",
-	"compare",
-	"show",
-	"select",
-	"wait",
-	"task",
-	"try",
-	"program",
-];
-
-/** Programs and some questions take the drawing's place, so their step can have no other block that needs it. */
-export function findDrawingConflict(blocks: readonly LessonBlock[], added: LessonBlock): string | undefined {
-	const conflicting = [...blocks, added].filter(
-		(block) => kindsWithDrawing.includes(block.kind) || replacesDrawing(block),
-	);
-	if (!conflicting.includes(added) || conflicting.length === 1) return undefined;
-	if (conflicting.some(({ kind }) => kind === "program"))
-		return "a step with :::program or :::design has no other program, run, drawing or task";
-	const kind = conflicting.find(replacesDrawing)?.kind;
-	return kind && `a step with :::${kind} has no other ${kind}, run, drawing or task`;
 }

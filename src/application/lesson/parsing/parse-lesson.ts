@@ -19,7 +19,7 @@ import { countRequiredWords } from "../text/required-words.ts";
 import type { ViewedService } from "../views.ts";
 import { BlockReader } from "./blocks/block-reader.ts";
 import { containerNames, headSchema, type LessonHead, leafNames } from "./directives.ts";
-import { findDrawingConflict } from "./exercise-validation.ts";
+import { findDrawingConflict } from "./drawing-conflict.ts";
 import { type LabFiles, LabValidator, type PlanCompiler } from "./lab-validator.ts";
 import {
 	findMalformedDirective,

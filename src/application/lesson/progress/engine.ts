@@ -16,13 +16,14 @@ import { blockKeys } from "../editions/layout.ts";
 import type { ResolvedWork } from "../editions/resolve-work.ts";
 import { codeStatus } from "../exercise.ts";
 import type { BlockOf, Lesson, LessonBlock, LessonStep, Question } from "../lesson.ts";
+import { checkAnswer } from "../questions/check-answer.ts";
 import { isAboutRun, isMarkedByTeacher, isQuestion } from "../questions/question-kinds.ts";
+import { isRight, type Verdict } from "../questions/verdict.ts";
 import { format1Order } from "../shuffle.ts";
 import type { AnswerInput, RecoveredRun } from "./action-log.ts";
 import { findDeadEnd } from "./dead-end.ts";
 import { earlierQuestionKey, earlierStepIndex } from "./earlier-question.ts";
 import { type BlockWork, emptyBlockWork, type LessonWork } from "./lesson-work.ts";
-import { checkAnswer, isRight, type Verdict } from "./marking.ts";
 import {
 	type BlockProgress,
 	initialRunPoint,

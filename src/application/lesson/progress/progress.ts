@@ -8,8 +8,8 @@
  */
 
 import type { BlockOf, Lesson, LessonBlock, LessonStep } from "../lesson.ts";
+import type { Verdict } from "../questions/verdict.ts";
 import type { AnswerInput } from "./action-log.ts";
-import type { Verdict } from "./marking.ts";
 import type { RunPoint } from "./simulation.ts";
 
 /** A lesson as one student gets it: the engine's fixed inputs. */

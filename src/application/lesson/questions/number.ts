@@ -2,19 +2,13 @@
 
 import type { BlockOf } from "../lesson.ts";
 import type { AnswerInput } from "../progress/action-log.ts";
-import type { Verdict } from "../progress/marking.ts";
 import { asksForHiddenFault } from "../progress/selection.ts";
 import { type RunPoint, type Simulated, valuesAt } from "../progress/simulation.ts";
 import { isExpression } from "../text/expression-syntax.ts";
-import {
-	ambiguityProblem,
-	formatNumberWithUnit,
-	noAnswerProblem,
-	readPrintedNumber,
-	readTypedNumber,
-} from "../text/typed-number.ts";
+import { ambiguityProblem, formatNumberWithUnit, readPrintedNumber, readTypedNumber } from "../text/typed-number.ts";
 import { mergeField, normaliseDecimalComma } from "./key-text.ts";
 import type { QuestionKind } from "./question-kind.ts";
+import { noAnswerProblem, type Verdict } from "./verdict.ts";
 
 /**
  * The correct answer to a number question, rounded as the UI displays it, because students answer with the displayed

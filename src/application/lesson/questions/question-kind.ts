@@ -6,8 +6,8 @@
 
 import type { DirectiveReader } from "../parsing/blocks/directive-reader.ts";
 import type { AnswerInput } from "../progress/action-log.ts";
-import type { Verdict } from "../progress/marking.ts";
 import type { RunPoint, Simulated } from "../progress/simulation.ts";
+import type { Verdict } from "./verdict.ts";
 
 /** Records a condition that the run must satisfy at this offset of the file. `quorate lessons` verifies it. */
 export type ClaimSink = (condition: string, at: number) => void;

@@ -1,9 +1,10 @@
 /** A question that the student answers by selecting a node, a link or an event in the drawing. Pure. */
+
 import type { BlockOf } from "../lesson.ts";
 import { asksForHiddenFault } from "../progress/selection.ts";
 import type { RunPoint, Simulated } from "../progress/simulation.ts";
-import { noAnswerProblem } from "../text/typed-number.ts";
 import type { QuestionKind } from "./question-kind.ts";
+import { noAnswerProblem } from "./verdict.ts";
 
 /**
  * Finds the first node, link or event that correctly answers a `select` question, as text such as `node web-3`. Empty

@@ -173,5 +173,3 @@ export function readPrintedNumber(printed: string, unit: string): Omit<TypedNumb
 export function formatNumberWithUnit({ value, unit }: Omit<TypedNumber, "alternative">): string {
 	return `${Number(value.toPrecision(12))}${unit === "" || unit === "%" ? "" : " "}${unit}`;
 }
-
-export const noAnswerProblem: NumberProblem = { problem: "This run has no answer to the question." };

@@ -26,9 +26,9 @@ import {
 import type { Lesson } from "../../../../application/lesson/lesson.ts";
 import type { PicturesField } from "../../../../application/lesson/pictures/pictures.ts";
 import type { LessonLogStore } from "../../../../application/lesson/progress/action-log.ts";
-import { isRight } from "../../../../application/lesson/progress/marking.ts";
 import { inheritedCode, isTouched } from "../../../../application/lesson/progress/stages.ts";
 import { findKind } from "../../../../application/lesson/questions/question-kinds.ts";
+import { isRight } from "../../../../application/lesson/questions/verdict.ts";
 import { readTypedNumber } from "../../../../application/lesson/text/typed-number.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { AssignedWork, Learners } from "../../learners/state/learner.ts";

@@ -1,6 +1,7 @@
 /** A question with a numeric answer. The expected answer may be computed from the run. */
+
 import type { ReactElement } from "react";
-import { isRight } from "../../../../application/lesson/progress/marking.ts";
+import { isRight } from "../../../../application/lesson/questions/verdict.ts";
 import { inflectNoun } from "../../../../application/lesson/text/noun-after-number.ts";
 import { formatNumberWithUnit, readTypedNumber } from "../../../../application/lesson/text/typed-number.ts";
 import { strings } from "../../../strings.ts";

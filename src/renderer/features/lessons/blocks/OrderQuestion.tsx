@@ -2,7 +2,7 @@
 
 import { ArrowDown, ArrowUp } from "lucide-react";
 import type { ReactElement } from "react";
-import { isRight } from "../../../../application/lesson/progress/marking.ts";
+import { isRight } from "../../../../application/lesson/questions/verdict.ts";
 import { stripMarkdown } from "../../../../application/lesson/text/lesson-text.ts";
 import { strings } from "../../../strings.ts";
 import { useLesson, useLessonState } from "../context.ts";

@@ -5,19 +5,10 @@
  */
 
 import type { Question } from "../lesson.ts";
-import { kindOf } from "../questions/question-kinds.ts";
-import type { NumberProblem } from "../text/typed-number.ts";
-import type { AnswerInput } from "./action-log.ts";
-import type { RunPoint, Simulated } from "./simulation.ts";
-
-/**
- * The result of checking an answer. A `NumberProblem` means that the input could not be evaluated, so it is neither
- * right nor wrong.
- */
-export type Verdict = { readonly isRight: boolean } | NumberProblem;
-
-export const isRight = (verdict: Verdict | null): boolean =>
-	verdict !== null && "isRight" in verdict && verdict.isRight;
+import type { AnswerInput } from "../progress/action-log.ts";
+import type { RunPoint, Simulated } from "../progress/simulation.ts";
+import { kindOf } from "./question-kinds.ts";
+import type { Verdict } from "./verdict.ts";
 
 /**
  * @param point the run and simulation time that the question refers to
