@@ -20,8 +20,8 @@ process.env.NODE_COMPILE_CACHE ??= join(root, "node_modules", ".cache", "compile
 const tier = process.env.QUORATE_TIER;
 const suffix = tier === "slow" ? "slow.test.{ts,tsx}" : "test.{ts,tsx}";
 const shards = process.env.QUORATE_SHARDS?.split(",").filter((name) => name !== "") ?? [];
-const isOnlyFastShard = shards.length === 1 && shards[0] === "fast";
-const hasSlowTests = tier !== "fast" && tier !== "unit" && !isOnlyFastShard;
+const hasOnlyFastShards = shards.length > 0 && shards.every((name) => name === "fast" || name === "gate-fast");
+const hasSlowTests = tier !== "fast" && tier !== "unit" && !hasOnlyFastShards;
 
 /** The files outside the chosen shards, and in the deep tier those that do not depend on depth. */
 function listUnselectedFiles(): readonly string[] {

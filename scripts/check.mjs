@@ -24,8 +24,8 @@ const unbuiltProjects = ["pure", "web", "web-isolated"];
 /** @type {{ readonly [name: string]: { tier: string, hasStaticChecks: boolean, shards?: readonly string[] } }} */
 const modes = {
 	unit: { tier: "unit", hasStaticChecks: true },
-	fast: { tier: "fast", hasStaticChecks: true },
-	gate: { tier: "slow", hasStaticChecks: false, shards: ["gate-browser", "gate-node", "gate-desktop"] },
+	fast: { tier: "fast", hasStaticChecks: true, shards: ["fast"] },
+	gate: { tier: "all", hasStaticChecks: false, shards: ["gate-fast", "gate-browser", "gate-node", "gate-desktop"] },
 	slow: { tier: "slow", hasStaticChecks: false },
 	full: { tier: "all", hasStaticChecks: true },
 	deep: { tier: "deep", hasStaticChecks: false },
@@ -137,7 +137,10 @@ async function main() {
 		throw new Error(`unknown mode ${modeName}; expected one of: ${Object.keys(modes).join(", ")}`);
 	// Not a static import, which an old Node would try to load before it starts the pinned one.
 	const { shardNames } = await import("../test/tiers/shards.ts");
-	const shards = chosenShards.length > 0 ? chosenShards : (mode.shards ?? []);
+	// `npm test -- PATH` finds any file of the fast tier.
+	const isFiltered = modeName === "fast" && vitestArguments.length > 0;
+	const defaultShards = isFiltered ? [] : (mode.shards ?? []);
+	const shards = chosenShards.length > 0 ? chosenShards : defaultShards;
 	const unknownShard = shards.find((name) => !shardNames.includes(name));
 	if (unknownShard !== undefined) {
 		process.stderr.write(`There is no shard "${unknownShard}". The shards are: ${shardNames.join(", ")}.\n`);

@@ -51,6 +51,7 @@ jobs:
       matrix:
         shard:
           - fast
+          - gate-fast
           - gate-browser
           - gate-node
           - gate-desktop

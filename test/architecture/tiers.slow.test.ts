@@ -23,7 +23,7 @@ function listWithVitest(tier: string, shards: readonly string[]): readonly strin
 test.each<[tier: string, shards: readonly string[], expected: readonly string[]]>([
 	["all", [], files.map(({ path }) => path)],
 	["all", ["hosts"], selectFiles(files, { isDeep: false, shards: ["hosts"] })],
-	["fast", [], selectFiles(files, { isDeep: false, shards: ["fast"] })],
+	["fast", [], selectFiles(files, { isDeep: false, shards: ["fast", "gate-fast"] })],
 	["slow", ["gate-browser", "gate-node"], gateFiles],
 	["deep", [], selectFiles(files, { isDeep: true, shards: [] })],
 ])("the tier %s with the shards %j runs each of its files once", (tier, shards, expected) => {

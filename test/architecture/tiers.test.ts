@@ -20,6 +20,15 @@ describe("the gate", () => {
 		expect(filesOf("gate-browser", "gate-node").toSorted()).toEqual(gateFiles.toSorted());
 	});
 
+	test("runs every fast test that `npm test` leaves out", () => {
+		expect(filesOf("fast", "gate-fast")).toEqual(paths.filter((path) => !isSlow(path)));
+		expect(filesOf("fast").filter((path) => !/^(src|test\/architecture)\//.test(path))).toEqual([
+			"test/browser/e2e/main-path.test.ts",
+			"test/hosts/released-files.test.ts",
+			"test/simulator/labs/all-labs.test.ts",
+		]);
+	});
+
 	test("has every test that starts Electron, and none of them is in the fast tier", () => {
 		const starters = files.filter(({ loads }) => loads.has("test/support/desktop/computer.ts"));
 		expect(starters.map(({ path }) => path)).toEqual(filesOf("gate-desktop"));

@@ -1,5 +1,5 @@
 /**
- * The slow files that `.ci/run` runs after the fast tier. They need no program but Chromium. Add a file if it guards
+ * The slow files that `.ci/run` runs besides the fast tier. They need no program but Chromium. Add a file if it guards
  * marks, formats or saved work; any other runs in `npm run test:full`. The gate also has all of test/desktop.
  */
 

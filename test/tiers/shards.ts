@@ -1,6 +1,6 @@
 /**
  * Divides the test files into shards of at most about ten minutes on two cores, and selects the files of a run.
- * `.ci/run` runs `fast` and the gate's shards, so the remaining shards complete a full run.
+ * `npm test` runs `fast`. `.ci/run` adds the gate's shards, so the remaining shards complete a full run.
  */
 import { gateFiles } from "./gate.ts";
 import { isSlow, type TestFile } from "./test-files.ts";
@@ -16,9 +16,18 @@ function matching(...patterns: readonly RegExp[]): Filter {
 	return ({ path }) => patterns.some((pattern) => pattern.test(path));
 }
 
+/** The unit tests, the rules of the architecture, every lab, released files, and the main path in a browser. */
+const isInFirstTest = matching(
+	/^(src|test\/architecture)\//,
+	/^test\/simulator\/labs\/all-labs\./,
+	/^test\/hosts\/released-files\./,
+	/^test\/browser\/e2e\/main-path\./,
+);
+
 /** A file belongs to the first shard that accepts it. */
 const shards: { readonly [name: string]: Filter } = {
-	fast: ({ path }) => !isSlow(path),
+	fast: (file) => !isSlow(file.path) && isInFirstTest(file),
+	"gate-fast": ({ path }) => !isSlow(path),
 	"gate-browser": ({ path }) => isInGate(path) && path.startsWith("test/browser/"),
 	"gate-node": ({ path }) => isInGate(path),
 	"gate-desktop": matching(/^test\/desktop\//),
