@@ -13,11 +13,11 @@ test("files are renamed and deleted through held-file.ts, unless a failure is ex
 		"lab-service/library/scratch-files.ts",
 		"run/error-log.ts",
 		"self-test/self-test.ts",
+		"server/browser.ts",
 		"session-store/leave-wal.ts",
-		"web/browser.ts",
 	]);
 });
 
 test("only stat.ts asks for the status of a file that may be missing", () => {
-	expect(findUsers(/throwIfNoEntry/)).toEqual(["browser/node/fs.ts", "files/stat.ts"]);
+	expect(findUsers(/throwIfNoEntry/)).toEqual(["files/stat.ts", "one-file/node/fs.ts"]);
 });

@@ -81,8 +81,15 @@ const layers: readonly Layer[] = [
 		packages: [],
 	},
 	{
-		name: "src/os/*/view",
+		name: "src/os/raft/electorate.ts",
 		mayImport: ["src/shared", "src/os/*/fact-names.ts"],
+		reason: "a view imports this file, so it must not load service code",
+		forbidsNodeBuiltins: true,
+		packages: [],
+	},
+	{
+		name: "src/os/*/view",
+		mayImport: ["src/shared", "src/os/*/fact-names.ts", "src/os/raft/electorate.ts"],
 		reason: "the renderer imports these files and must not load service code",
 		forbidsNodeBuiltins: true,
 		packages: [],
@@ -169,7 +176,7 @@ const restrictedImports: readonly RestrictedImport[] = [
 	{
 		name: "electron",
 		kind: "package",
-		allowedIn: /^src\/(main\/electron\.ts|main\/window\/|preload\/)/,
+		allowedIn: /^src\/(main\/electron\.ts|main\/desktop\/|preload\/)/,
 		reason: "Quorate also runs without Electron, as a web host and as a CLI",
 	},
 ];

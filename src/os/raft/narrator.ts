@@ -8,9 +8,9 @@ import { listText } from "../../shared/narration/turning-point-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
+import { countVotesInReach, readVotingRules } from "./electorate.ts";
 import { leaderElected, serverState, storeServiceName } from "./fact-names.ts";
 import { majorityOf } from "./safety.ts";
-import { countVotesInReach, readVotingRules } from "./view/electorate.ts";
 
 type ServerState = FactValue<typeof serverState>;
 

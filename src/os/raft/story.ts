@@ -23,7 +23,7 @@ import {
 	serversText,
 	silenceClause,
 } from "../common/story.ts";
-import { countVotesInReach } from "./view/electorate.ts";
+import { countVotesInReach } from "./electorate.ts";
 
 const serverSchema = {
 	role: is.string,

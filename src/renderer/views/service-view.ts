@@ -7,7 +7,7 @@
  * for lessons as `view`. Without those either, it needs no folder: the profile's name for it selects the shared drawing.
  *
  * Use `raft.view.tsx` as a template:
- * - A pure, tested `model.ts` in the service's folder `view` (src/os/store/view) derives the view model from the facts,
+ * - A pure, tested `model.ts` in the service's folder `view` (src/os/raft/view) derives the view model from the facts,
  *   which `selectFacts` (src/shared/view/members.ts) validates against their schemas. State that a crash destroys is
  *   read with `selectMemoryFacts` instead. The strings are beside the model.
  * - Styles are beside the components, shared pieces in parts/ and views.css.

@@ -8,6 +8,6 @@ const tables = globSync("src/{renderer/views/*,os/*/view,shared/view}/*strings.t
 test("no view tells the student to play, step or start the run", () => {
 	const advice = /["`][^"`\n]*\b(?:(?:play|step|start|continue) (?:the|a) run|(?:press|select) (?:play|step))\b.*/gi;
 	expect(tables).toContain(join("src/renderer/views/parts/strings.ts"));
-	expect(tables).toContain(join("src/os/store/view/strings.ts"));
+	expect(tables).toContain(join("src/os/raft/view/strings.ts"));
 	expect(tables.flatMap((path) => readFileSync(path, "utf8").match(advice) ?? [])).toEqual([]);
 });

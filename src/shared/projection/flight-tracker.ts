@@ -85,7 +85,7 @@ function identify(record: LogRecord): Pick<Crossing, "from" | "sequence" | "copy
 }
 
 /** The copy that a duplicate was made from. Each hop adds a higher bit to the copy number. */
-export const parentCopyOf = (copy: number): number => copy ^ (1 << (31 - Math.clz32(copy)));
+const parentCopyOf = (copy: number): number => copy ^ (1 << (31 - Math.clz32(copy)));
 
 export class FlightTracker {
 	readonly #plan: Plan;

@@ -15,7 +15,7 @@ export const samples: { readonly [Kind in Exclude<FileKind, "progressDatabase">]
 	assignment: readFixture("assignments/format-4/a-dead-end.assignment.json"),
 	key: readFixture("assignments/format-4/a-dead-end.key.json"),
 	course: readFixture("courses/format-1.course.json"),
-	lab: readFixture("../../../resources/labs/ping/lab.yaml"),
+	lab: readFixture("../../resources/labs/ping/lab.yaml"),
 	lesson: readFixture("assignments/format-4/stuck/lesson.md"),
 	page: Buffer.from(renderPage({ policy: "", style: "", check: "", loader: "", archive: "" })),
 	scormPackage: Buffer.from(scormPackage({ id: "0123456789abcdef", title: "Networks" }, Buffer.from("<p>"))),

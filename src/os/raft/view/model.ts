@@ -11,6 +11,7 @@ import {
 } from "../../../shared/view/members.ts";
 import { findSeparations } from "../../../shared/view/reachability.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
+import { countVotesInReach, type Electorate } from "../electorate.ts";
 import {
 	entriesAppended,
 	entriesCommitted,
@@ -21,7 +22,6 @@ import {
 	serverState,
 	snapshotInstalled,
 } from "../fact-names.ts";
-import { countVotesInReach, type Electorate } from "./electorate.ts";
 import { findNoVoteReason, isDegraded, type NoVoteReason } from "./voters.ts";
 
 export const raftFacts = [

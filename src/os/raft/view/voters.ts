@@ -8,7 +8,7 @@ import { type LinkOverrides, linkDirections } from "../../../shared/events/snaps
 import type { LinkModel } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
-import { readVotingRules } from "./electorate.ts";
+import { readVotingRules } from "../electorate.ts";
 
 type ClusterProps = Pick<ViewProps, "plan" | "cluster">;
 

@@ -1,8 +1,8 @@
 /** Who can reach a quorum. The narrator, the storyteller and the drawing share it. Pure. */
-import { getFieldByPath } from "../../../shared/check/fact-fields.ts";
-import type { Plan } from "../../../shared/plan/plan.ts";
-import { planIndexOf } from "../../../shared/plan/plan-index.ts";
-import { storeServiceName } from "../fact-names.ts";
+import { getFieldByPath } from "../../shared/check/fact-fields.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import { planIndexOf } from "../../shared/plan/plan-index.ts";
+import { storeServiceName } from "./fact-names.ts";
 
 export interface Electorate<Server> {
 	/** Those that have a vote at this time. */
