@@ -8,13 +8,14 @@ import { createRoot } from "react-dom/client";
 import { App } from "./App.tsx";
 import { AppController } from "./app/app-controller.ts";
 import { requestPersistentStorage } from "./app/browser-storage.ts";
-import { keepNoteDrafts } from "./app/crash-recovery.ts";
+import { forgetRecoveryOnUnload } from "./app/crash-recovery.ts";
 import { watchPlatform } from "./app/platform.ts";
 import { performSelfTestStep } from "./app/self-test.ts";
 import { isDesktop } from "./connection/transport.ts";
 import { connectDesktopMenus } from "./desktop-menus.ts";
 import { loadFonts } from "./drawing/load-fonts.ts";
 import { guardUnsavedWork } from "./features/connection-lost/unsaved-work.ts";
+import { keepNoteDrafts } from "./features/run/state/notes/note-drafts.ts";
 import { UnexpectedError } from "./parts/UnexpectedError.tsx";
 import { submitFormsByScript } from "./shell/form-submission.ts";
 import { removeStaleNotices } from "./shell/stale-notices.ts";
@@ -54,9 +55,10 @@ window.addEventListener("unhandledrejection", ({ reason }) => (app.state.current
 app.client.on("selfTest", ({ step }) => void performSelfTestStep(app, step));
 app.client.on("openFile", (opened) => void showOpenedFile(app, opened));
 guardUnsavedWork(app);
+keepNoteDrafts(app.noteDrafts);
 if (isDesktop()) {
 	connectDesktopMenus(app);
-	keepNoteDrafts(app.noteDrafts);
+	forgetRecoveryOnUnload();
 }
 watchPlatform(app);
 removeStaleNotices(app.store, window);

@@ -2,14 +2,14 @@
  * Brings the desktop's window back to its screen and its unfinished notes after its page has crashed. The history's state
  * is lost with the page's process, but session storage is not.
  */
-import type { NoteDrafts } from "../features/run/state/notes/note-drafts.ts";
+import { noteDraftsKey } from "../features/run/state/notes/note-drafts.ts";
 import type { NavigationDependencies } from "../shell/navigation.ts";
 import { readStored, writeStored } from "../state/session-storage.ts";
 
 const storageKeys = {
 	route: "quorate.route",
 	recoveredMs: "quorate.recoveredMs",
-	drafts: "quorate.noteDrafts",
+	drafts: noteDraftsKey,
 } as const;
 /** After a second crash within this time, the screen itself may be the cause, so the start page opens. */
 const crashLoopMs = 60_000;
@@ -43,12 +43,8 @@ export function createRecoverableHistory(): NavigationDependencies["history"] {
 	};
 }
 
-export function keepNoteDrafts(noteDrafts: NoteDrafts): void {
-	const { store } = noteDrafts;
-	const drafts = JSON.parse(readStored(storageKeys.drafts) ?? "[]") as ReturnType<typeof store.get>["drafts"];
-	for (const { session, subject, text } of drafts) noteDrafts.set(session, subject, text);
-	store.subscribe(() => writeStored(storageKeys.drafts, JSON.stringify(store.get().drafts)));
-	// A page that unloads normally has asked before it discards anything.
+/** Before the desktop's page unloads normally, the user has chosen to discard its unsaved work. */
+export function forgetRecoveryOnUnload(): void {
 	window.addEventListener("pagehide", () => {
 		for (const key of Object.values(storageKeys)) writeStored(key, null);
 	});

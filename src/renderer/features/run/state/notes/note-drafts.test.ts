@@ -1,6 +1,6 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { listUnsavedWrites } from "../../../../state/unsaved-work.ts";
-import { NoteDrafts } from "./note-drafts.ts";
+import { keepNoteDrafts, NoteDrafts } from "./note-drafts.ts";
 
 test("a draft is unsaved work that follows its session until it is deleted", () => {
 	const drafts = new NoteDrafts();
@@ -23,4 +23,25 @@ test("an edit survives the new id of its note, and is unsaved only if it differs
 	expect(drafts.hasUnsaved("monday")).toBe(true);
 	drafts.set("monday", stored, null);
 	expect(drafts.hasUnsaved("monday")).toBe(false);
+});
+
+test("a draft survives a reload until it is added or discarded", () => {
+	const stored = new Map<string, string>();
+	vi.stubGlobal("sessionStorage", {
+		getItem: (key: string) => stored.get(key) ?? null,
+		setItem: (key: string, text: string) => stored.set(key, text),
+		removeItem: (key: string) => stored.delete(key),
+	});
+	onTestFinished(() => void vi.unstubAllGlobals());
+	const loadPage = (): NoteDrafts => {
+		const drafts = new NoteDrafts();
+		keepNoteDrafts(drafts);
+		onTestFinished(() => drafts.moveSession("monday", null));
+		return drafts;
+	};
+	loadPage().set("monday", null, "Half a thought");
+	const reloaded = loadPage();
+	expect(reloaded.get("monday", null)).toBe("Half a thought");
+	reloaded.set("monday", null, null);
+	expect(loadPage().get("monday", null)).toBeNull();
 });

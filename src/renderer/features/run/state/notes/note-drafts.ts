@@ -3,6 +3,7 @@
  * They count as unsaved work until they are saved or discarded. No rendering.
  */
 import type { NoteView } from "../../../../state/contract-types.ts";
+import { readStored, writeStored } from "../../../../state/session-storage.ts";
 import { Store } from "../../../../state/store.ts";
 import { type UnsavedInput, type UnsavedItem, unsavedWriters } from "../../../../state/unsaved-work.ts";
 import { strings } from "../../../../strings.ts";
@@ -15,6 +16,8 @@ interface Draft {
 	readonly subject: DraftSubject;
 	readonly text: string;
 }
+
+export const noteDraftsKey = "quorate.noteDrafts";
 
 /** Not by id, which changes when the note of a live run reaches the file. */
 const isSameSubject = (a: DraftSubject, b: DraftSubject): boolean =>
@@ -61,4 +64,12 @@ export class NoteDrafts implements UnsavedInput {
 		if (drafts.length > 0) unsavedWriters.add(this);
 		else unsavedWriters.delete(this);
 	}
+}
+
+/** Restores the drafts that the tab had before a reload or a crash, and stores every later change. */
+export function keepNoteDrafts(noteDrafts: NoteDrafts): void {
+	const { store } = noteDrafts;
+	const drafts = JSON.parse(readStored(noteDraftsKey) ?? "[]") as readonly Draft[];
+	for (const { session, subject, text } of drafts) noteDrafts.set(session, subject, text);
+	store.subscribe(() => writeStored(noteDraftsKey, JSON.stringify(store.get().drafts)));
 }
