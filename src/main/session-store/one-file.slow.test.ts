@@ -215,7 +215,7 @@ describe("a session that an earlier version did not close", () => {
 		rmSync(`${path}-wal`);
 		recorder.close();
 		writeFileSync(path, "My holidays");
-		writeFileSync(`${path}-wal`, "something");
+		writeFileSync(`${path}-wal`, "");
 		expect(catchQuorateError(() => recoverSession(path)).code).toBe("session-unsupported");
 		expect(readFileSync(path, "utf8")).toBe("My holidays");
 	});

@@ -10,17 +10,19 @@ import { leaveWal } from "./leave-wal.ts";
 import { withDatabase, withLock } from "./open-for-writing.ts";
 import { applicationId } from "./schema.ts";
 import { checkedPath } from "./session-path.ts";
-import { isUnclosed } from "./sidecar-files.ts";
+import { isUnclosed, requireOwnSidecars } from "./sidecar-files.ts";
 
 /**
  * Leaves a file that is not a session untouched.
  * @throws QuorateError `session-locked` (it is being written, or an earlier version is reading it),
- * `session-not-found`, `session-damaged` or `disk-full`; no data is lost
+ * `session-not-found`, `session-damaged`, `disk-full` or `usage` (a user's file has the name of a sidecar); no data is
+ * lost
  */
 export function recoverSession(givenPath: string): void {
 	const path = checkedPath(givenPath);
 	if (!existsSync(path) || !isUnclosed(path)) return;
 	withLock(path, (lock) => {
+		requireOwnSidecars(path);
 		withDatabase(path, "write", (database) => {
 			const isSession = (): boolean => database.pragma("application_id") === applicationId;
 			leaveWal(database, isSession);

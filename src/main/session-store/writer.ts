@@ -44,6 +44,7 @@ import {
 } from "./seal.ts";
 import { translateError } from "./session-errors.ts";
 import { checkedPath } from "./session-path.ts";
+import { requireOwnSidecars } from "./sidecar-files.ts";
 import { formatOf, requireFormat, upgradeFormat } from "./upgrade.ts";
 import { WritableFile } from "./writable-file.ts";
 
@@ -254,6 +255,7 @@ export class SessionWriter {
 		if (!existsSync(path)) throw new QuorateError("session-not-found", `File not found: ${path}`);
 		return withLock(path, (lock) => {
 			requireWritable(path);
+			requireOwnSidecars(path);
 			const session = openSession(path); // rejects a damaged file before anything is written
 			const { header, root, roots } = session;
 			session.close();

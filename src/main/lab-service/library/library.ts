@@ -71,13 +71,14 @@ async function copyWithWal(path: string, targetPath: string): Promise<void> {
 /**
  * Takes the write lock of a session.
  * @returns null when there is no lock file and none can be created: a full disk must not prevent deleting sessions
- * @throws QuorateError `session-locked`
+ * @throws QuorateError `session-locked`, or `usage` if a user's file has the name of the lock file
  */
 export function lockForMove(path: string): FileLock | null {
 	const hadLockFile = existsSync(`${path}-lock`);
 	try {
 		return acquireFileLock(path);
 	} catch (error) {
+		if (error instanceof QuorateError && error.code === "usage") throw error;
 		if (!hadLockFile && !(error instanceof QuorateError && error.code === "session-locked")) return null;
 		throw new QuorateError("session-locked", "This session is in use by another Quorate", {
 			kept: "It was not changed.",
