@@ -24,12 +24,19 @@ export class Jobs {
 		this.#store = store;
 		this.#client = client;
 		this.#messages = messages;
-		client.on("job", ({ job }) => this.#onJob(job));
+		client.on("job", ({ job }) => {
+			// Every window gets every job. A verdict does not name its session, so only the window that asked shows it.
+			if (job.kind !== "verify" || store.get().jobs.some(({ id }) => id === job.id)) this.#onJob(job);
+		});
 	}
 
 	async verify(session: string): Promise<void> {
+		// A push can overtake the reply, which has the job's id.
+		const pushed = new Map<string, JobView>();
+		const unsubscribe = this.#client.on("job", ({ job }) => void pushed.set(job.id, job));
 		const started = await this.#messages.attempt(this.#client.call("jobs.verify", { session, branch: null }));
-		if (started !== undefined) this.#onJob(started.job);
+		unsubscribe();
+		if (started !== undefined) this.#onJob(pushed.get(started.job.id) ?? started.job);
 	}
 
 	/** Starts the benchmark of tight against loose coupling on this computer. */
