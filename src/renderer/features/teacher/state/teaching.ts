@@ -120,8 +120,8 @@ export class Teaching {
 	async saveBackup(assignment: string): Promise<void> {
 		const { client } = this.#host;
 		const { file } = await client.call("marking.download", { assignment, kind: "key" });
-		const outcome = await this.#host.save(file.ticket);
-		if (outcome === undefined || outcome === "cancelled") return;
+		// A download may be cancelled unnoticed, so the reminder stays until the key is opened from its file.
+		if ((await this.#host.save(file.ticket)) !== "saved") return;
 		await client.call("teaching.recordBackup", { id: assignment });
 		await this.refresh();
 	}
