@@ -3,6 +3,7 @@ import { type ReactElement, useCallback, useState } from "react";
 import type { CallReply } from "../../../application/contract/calls.ts";
 import type { TeachingItem } from "../../../application/contract/teaching-calls.ts";
 import { type Publication, publicationForms } from "../../../application/course/publication.ts";
+import { isDesktop } from "../../connection/transport.ts";
 import { ChangeDecisions, type Decisions } from "../../parts/ChangeDecisions.tsx";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
@@ -61,7 +62,9 @@ export function PublishDialog({ item }: { readonly item: TeachingItem }): ReactE
 		if (!isSaved) return;
 		const needsSetup = publication.form === "platform" && (!item.isPublished || item.publication.form !== "platform");
 		if (isOpen()) app.openDialog(needsSetup ? { kind: "platformSetup" } : null);
-		app.notify("note", labels.published[publication.form](item.title));
+		app.notify("note", labels.published[publication.form](item.title), {
+			advice: isDesktop() ? "" : labels.checkDownload,
+		});
 	};
 	return (
 		<Dialog title={labels.title(item.title || strings.coursePlan.untitled)} onClose={() => app.openDialog(null)}>

@@ -191,6 +191,7 @@ export const teacherStrings = {
 			page: (title: string) => `Now give the page of “${title}” to your students.`,
 			platform: (title: string) => `Now upload the package of “${title}” to your learning platform.`,
 		},
+		checkDownload: "Check that it is in your downloads. If it is missing, press Publish again.",
 		setup: {
 			open: "Settings for the learning platform",
 			title: "Set up the learning platform",
