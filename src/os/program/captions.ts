@@ -20,7 +20,7 @@ export { profiles } from "./profile.ts";
 
 function describeLeader({ value }: Victory, { winners }: Leadership): Caption {
 	const tone = winners.length > 1 ? bad : good;
-	return summarised(tone(labels.leaderOf(value.term)), leaderLabels.leader);
+	return summarised(tone(labels.electedIn(value.term)), labels.elected);
 }
 
 function conclude({ plan }: CaptionProps, { winners, leaders }: Leadership, logs: AppliedLogs): ServiceConclusion {
@@ -31,7 +31,7 @@ function conclude({ plan }: CaptionProps, { winners, leaders }: Leadership, logs
 	if (winner === undefined) return { text: leaderLabels.firstElection };
 	if (rival !== undefined) return { text: labels.sharedTerm(rival.value.term), isProblem: true };
 	if (leader === undefined) return { text: leaderLabels.noLeader, isProblem: true };
-	return { text: leaderLabels.leads(plan.nodes[leader.node]?.name ?? "") };
+	return { text: labels.latestElection(plan.nodes[leader.node]?.name ?? "", leader.value.term) };
 }
 
 export const captions: CaptionSource = {

@@ -5,7 +5,10 @@ import type { entryReported } from "../fact-names.ts";
 type Entry = FactValue<typeof entryReported>;
 
 export const reportStrings = {
-	leaderOf: (term: number) => `leader, term ${term}`,
+	// No report says that a leader has stepped down, so these name only its election.
+	elected: "elected",
+	electedIn: (term: number) => `elected in term ${term}`,
+	latestElection: (name: string, term: number) => `${name} was elected in term ${term}`,
 	led: (term: number) => `led term ${term}`,
 	sharedTerm: (term: number) => `term ${term} has more than one leader`,
 	logsDiffer: (index: number) => `the logs differ at index ${index}`,
