@@ -46,6 +46,16 @@ test("the latest election winner is the leader", () => {
 	expect([...roleResolver.resolve(plan, entries, nodesWithDown(0)).leaders]).toEqual([]);
 });
 
+test("an election winner does not lead again after a restart", () => {
+	const won = fact(0, "election.won", { term: 1 });
+	const leadersAfterRestart = (restartedUs: number): readonly number[] => {
+		const nodes = nodesWithDown().map((node) => ({ ...node, restartedUs }));
+		return [...roleResolver.resolve(plan, [won], nodes).leaders];
+	};
+	expect(leadersAfterRestart(won.atUs - 1)).toEqual([0]);
+	expect(leadersAfterRestart(won.atUs + 1)).toEqual([]);
+});
+
 test("suspicions are counted from running nodes only", () => {
 	const entries = [
 		fact(0, "membership.state", { key: "c", state: "suspected" }, "c"),

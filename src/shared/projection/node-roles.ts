@@ -98,6 +98,7 @@ export class NodeRoleResolver {
 			...findLeaders(
 				plan,
 				{ roles: entriesNamed(this.#roleNames), elected: entriesNamed(this.#electedNames) },
+				nodes,
 				isRunning,
 			),
 			suspicionCounts: new Map([...suspicions].map(([node, { by }]) => [node, by.length])),
@@ -131,6 +132,7 @@ function leadingRole(name: string, value: FactEntry["value"]): string | null {
 function findLeaders(
 	plan: Plan,
 	{ roles, elected }: { readonly roles: readonly FactEntry[]; readonly elected: readonly FactEntry[] },
+	nodes: ProjectionSnapshot["nodes"],
 	isRunning: IsRunning,
 ): Pick<NodeRoles, "leaders" | "leaderTitles"> {
 	if (roles.length > 0) {
@@ -146,7 +148,9 @@ function findLeaders(
 	// A candidate can learn of its victory after a later term has had its election.
 	const termOf = ({ value }: FactEntry): number => Number(readField(value, "term")) || 0;
 	const latest = elected.toSorted((a, b) => termOf(b) - termOf(a) || b.index - a.index)[0];
-	return { leaders: new Set(latest !== undefined && isRunning(latest.node) ? [latest.node] : []) };
+	if (latest === undefined) return { leaders: new Set() };
+	const hasRestarted = latest.atUs < (nodes[latest.node]?.restartedUs ?? 0);
+	return { leaders: new Set(isRunning(latest.node) && !hasRestarted ? [latest.node] : []) };
 }
 
 /** Finds the running nodes that suspect each node or consider it dead. */
