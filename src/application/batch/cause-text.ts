@@ -77,7 +77,7 @@ const longListLength = 4;
 
 /** What a reader must know besides the faults. Each note is one or two sentences. */
 export function causeNotes({ cause, outsideModel, hasNoModel }: SearchFailure): readonly string[] {
-	const { faults, isUntested = false, hasHiddenFault } = cause;
+	const { faults, isUntested = false, hasHiddenFault, hasNeedlessFaults = false } = cause;
 	const faultNouns = outsideModel.map((kind) => faultKindInfo[kind].noun[1]);
 	return [
 		outsideModel.length > 0 &&
@@ -86,6 +86,8 @@ export function causeNotes({ cause, outsideModel, hasNoModel }: SearchFailure): 
 			"This check is a goal of the lab, not an invariant. No service promises it under added faults.",
 		isUntested && faults.length > 0 && "The failure may not need all of the listed faults.",
 		faults.length >= longListLength && "Look at the last faults first. The early ones often only prepare the failure.",
+		hasNeedlessFaults &&
+			"This run also has faults from the scenario that the failure does not need. They are not counted or listed.",
 		hasHiddenFault && "The run also has a hidden fault, which is not listed.",
 	].filter((note) => note !== false);
 }

@@ -94,7 +94,11 @@ class CauseFinder {
 		const { faults } = this.#best;
 		const cause = needed && [...faults.map((added) => ({ added })), ...needed.kept.map((scenario) => ({ scenario }))];
 		const reported = { ...this.#found, faults, run, ...(needed && (yield* this.#rerunWithOnly(needed))) };
-		return describeFailure(this.#services, this.#setup, reported, { drawnFaults: this.#found.faults.length, cause });
+		return describeFailure(this.#services, this.#setup, reported, {
+			drawnFaults: this.#found.faults.length,
+			cause,
+			hasNeedlessFaults: this.#setup.keepsScenario === true && needed?.experiment !== undefined,
+		});
 	}
 
 	/** The evidence of a test must not show faults that its report calls needless. @returns null to report the whole run */

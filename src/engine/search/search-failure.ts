@@ -175,7 +175,12 @@ export function describeFailure(
 	{
 		drawnFaults = found.faults.length,
 		cause,
-	}: { readonly drawnFaults?: number; readonly cause?: readonly NeededFault[] | undefined } = {},
+		hasNeedlessFaults = false,
+	}: {
+		readonly drawnFaults?: number;
+		readonly cause?: readonly NeededFault[] | undefined;
+		readonly hasNeedlessFaults?: boolean;
+	} = {},
 ): Finding {
 	const { plan, spec, design } = setup;
 	const { seed, faults, story, run } = found;
@@ -219,6 +224,7 @@ export function describeFailure(
 			...(cause === undefined && { isUntested: true }),
 			unaffectedSeed: null,
 			hasHiddenFault: plan.hiddenFaults !== undefined,
+			...(hasNeedlessFaults && { hasNeedlessFaults: true }),
 		},
 		outsideModel: kindsOutsideModel(services, listed, check, plan),
 		hasNoModel: check.isGoal && faults.length > 0 && !isTest(spec),

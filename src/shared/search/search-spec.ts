@@ -153,6 +153,8 @@ const failureCause = z.strictObject({
 	unaffectedSeed: count.nullable(),
 	/** Hidden faults stay in every run, and are never listed. */
 	hasHiddenFault: z.boolean(),
+	/** Only in marking, which saves no such result: the reported run keeps scenario faults that are not in `faults`. */
+	hasNeedlessFaults: z.literal(true).optional(),
 });
 
 export const searchFailure = z.strictObject({

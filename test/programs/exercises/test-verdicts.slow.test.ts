@@ -31,8 +31,9 @@ async function verdictOf(lab: LabText, overrides: Partial<SearchSpec> = {}): Pro
 	// The pool describes a run with only the needed faults, so its values and times can differ.
 	const { explanation: _, ...found } = verdict;
 	const isReduced = result.failure?.reducedScenario !== undefined;
+	const cause = { ...found.cause, notes: [...(found.cause?.notes ?? []), expect.stringContaining("does not need")] };
 	expect(testInline(engineContext, lab, overrides)).toEqual(
-		isReduced ? { ...found, explanation: expect.any(String) } : verdict,
+		isReduced ? { ...found, explanation: expect.any(String), cause } : verdict,
 	);
 	return verdict;
 }
