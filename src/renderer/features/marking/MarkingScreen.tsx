@@ -53,7 +53,7 @@ export function MarkingScreen(): ReactElement {
 					{state?.progress != null && (
 						<p className="marking-progress" role="status">
 							<LoaderCircle className="turning" aria-hidden="true" />{" "}
-							{labels[state.progress.kind === "reading" ? "reading" : "progress"](
+							{labels[state.progress.kind === "marking" ? "progress" : state.progress.kind](
 								state.progress.done,
 								state.progress.total,
 							)}

@@ -9,7 +9,10 @@ export const markingStrings = {
 		openFiles: "Open files…",
 		openHandInsHint: "Open the folder with the hand-ins, or the archive of your learning platform.",
 		progress: (done: number, total: number) =>
-			total === 0 ? "Preparing the hand-ins…" : `${done} of ${total} hand-ins marked`,
+			total === 0
+				? "Preparing the hand-ins…"
+				: `${done} of ${pluralise(total, "hand-in")} marked. A hand-in with a program can take several minutes.`,
+		waiting: () => "Waiting until another assignment is marked…",
 		reading: (done: number, total: number) => `${done} of ${total} files read`,
 		counts: (students: number, remaining: number, hasWaitingFiles: boolean) => {
 			const count = `${pluralise(students, "student")}.`;

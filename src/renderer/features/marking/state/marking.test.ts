@@ -127,3 +127,33 @@ test("input that failed to save is listed with its student and question", async 
 	await marking.save();
 	expect(marking.listUnsaved()).toEqual([]);
 });
+
+test("marking that is under way shows its progress when the screen is opened again", async () => {
+	const records = { files: [], results: [], roster: null, marks: [], decisions: [] };
+	const viewOf = (assignment: string) => ({ assignment, records, warnings: [], isComplete: false });
+	const run = Promise.withResolvers<void>();
+	let report = (_progress: { readonly done: number; readonly total: number }): void => {};
+	const client = {
+		async call(name: string, { assignment }: { readonly assignment: string }) {
+			if (name === "marking.run") await run.promise;
+			return viewOf(assignment);
+		},
+		on(_push: string, listener: typeof report) {
+			report = listener;
+		},
+	};
+	const marking = new Marking({ client: client as unknown as MarkingDependencies["client"], fail: () => {} });
+	const progress = () => marking.store.get().opened?.progress;
+	await marking.open("a");
+	await vi.runAllTimersAsync();
+	marking.close();
+	await marking.open("b");
+	report({ done: 1, total: 3 });
+	expect(progress()?.kind).toBe("waiting");
+	marking.close();
+	await marking.open("a");
+	expect(progress()).toEqual({ kind: "marking", done: 1, total: 3 });
+	run.resolve();
+	await vi.runAllTimersAsync();
+	expect(progress()).toBeNull();
+});

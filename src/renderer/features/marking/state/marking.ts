@@ -20,12 +20,19 @@ import { describeUnsavedMarks } from "./unsaved-marks.ts";
 
 type MarkingView = CallReply<"marking.continue">;
 
+interface MarkingProgress {
+	/** `waiting`: for the work on another assignment. */
+	readonly kind: "waiting" | "reading" | "marking";
+	readonly done: number;
+	readonly total: number;
+}
+
 export interface MarkingState extends MarkingView {
 	/** Derived from `records` and the unsaved input. */
 	readonly results: ClassResults;
 	readonly isSaved: boolean;
 	readonly open: OpenAnswer | null;
-	readonly progress: { readonly kind: "reading" | "marking"; readonly done: number; readonly total: number } | null;
+	readonly progress: MarkingProgress | null;
 }
 
 interface UnsavedChange {
@@ -60,13 +67,15 @@ export class Marking {
 	#saving: Promise<unknown> = Promise.resolve();
 	/** Serialises uploads and marking runs. */
 	readonly #workQueue = new SerialQueue();
+	/** By assignment, because the work continues while its assignment is closed. */
+	readonly #progress = new Map<string, MarkingProgress | null>();
 
 	constructor({ client, fail }: MarkingDependencies) {
 		this.#client = client;
 		this.#fail = fail;
 		client.on("assignmentProgress", ({ done, total }) => {
-			if (this.#state?.progress?.kind === "marking")
-				this.#set(this.#assignment, { progress: { kind: "marking", done, total } });
+			for (const [assignment, progress] of this.#progress)
+				if (progress?.kind === "marking") this.#setProgress(assignment, { kind: "marking", done, total });
 		});
 	}
 
@@ -81,6 +90,11 @@ export class Marking {
 	/** Ignores replies for an assignment that is no longer open. */
 	#set(assignment: string, changes: Partial<MarkingState>): void {
 		if (this.#state?.assignment === assignment) this.store.set({ opened: { ...this.#state, ...changes } });
+	}
+
+	#setProgress(assignment: string, progress: MarkingProgress | null): void {
+		this.#progress.set(assignment, progress);
+		this.#set(assignment, { progress });
 	}
 
 	#derive(view: MarkingView, open: OpenAnswer | null): Omit<MarkingState, "progress"> {
@@ -108,7 +122,7 @@ export class Marking {
 	async open(assignment: string): Promise<void> {
 		await this.save();
 		const view = await this.#client.call("marking.continue", { assignment });
-		this.store.set({ opened: { ...this.#derive(view, null), progress: null } });
+		this.store.set({ opened: { ...this.#derive(view, null), progress: this.#progress.get(assignment) ?? null } });
 		if (!view.isComplete) this.#markAfter(() => this.save()).catch(this.#fail);
 	}
 
@@ -131,7 +145,7 @@ export class Marking {
 		const before = this.#state;
 		await this.#markAfter(async (assignment) => {
 			for (const [done, file] of files.entries()) {
-				this.#set(assignment, { progress: { kind: "reading", done, total: files.length } });
+				this.#setProgress(assignment, { kind: "reading", done, total: files.length });
 				try {
 					await this.#client.call("marking.add", {
 						assignment,
@@ -178,13 +192,15 @@ export class Marking {
 
 	#markAfter(prepare: (assignment: string) => Promise<unknown>): Promise<void> {
 		const assignment = this.#assignment;
+		if (this.#workQueue.length > 0 && this.#state?.progress === null)
+			this.#setProgress(assignment, { kind: "waiting", done: 0, total: 0 });
 		return this.#workQueue.add(async () => {
 			try {
 				await prepare(assignment);
-				this.#set(assignment, { progress: { kind: "marking", done: 0, total: 0 } });
+				this.#setProgress(assignment, { kind: "marking", done: 0, total: 0 });
 				this.#update(await this.#client.call("marking.run", { assignment }));
 			} finally {
-				this.#set(assignment, { progress: null });
+				this.#setProgress(assignment, null);
 			}
 		});
 	}
