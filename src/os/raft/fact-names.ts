@@ -1,6 +1,10 @@
 /** What a Raft server publishes. Raft's invariants, its view and the drawing of a replicated log read it. */
+
 import { is, type SchemaType } from "../../shared/encoding/value-schema.ts";
 import { factName } from "../../shared/fact.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
+import type { NodeGroup } from "../../shared/view/outline.ts";
+import { runsAny } from "../../shared/view/plan-nodes.ts";
 
 /**
  * One entry of a log: its term and chain value. If two logs have the same chain value at an index, they are equal up to
@@ -55,3 +59,11 @@ export const leaderSilent = factName("raft.waiting", is.union({ inUs: is.number 
 
 /** The one service that runs a Raft server. */
 export const storeServiceName = "store";
+
+/** What the drawing and the status call a store that keeps the records of another service. */
+export function storeWordsOf(plan: Plan): Pick<NodeGroup, "title" | "name"> {
+	const hasOnlyFileNames = runsAny(plan, "files-blocks") && !runsAny(plan, "jobs", "cart-server");
+	return hasOnlyFileNames
+		? { title: "Name servers", name: "the name service" }
+		: { title: "Database", name: "the database" };
+}

@@ -9,7 +9,7 @@ import { pluralise } from "../../shared/plural.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { countVotesInReach, readVotingRules } from "./electorate.ts";
-import { leaderElected, serverState, storeServiceName } from "./fact-names.ts";
+import { leaderElected, serverState, storeServiceName, storeWordsOf } from "./fact-names.ts";
 import { majorityOf } from "./safety.ts";
 
 type ServerState = FactValue<typeof serverState>;
@@ -37,24 +37,24 @@ class RaftNarration {
 			this.#leaders.length > 0 ? null : { text: "no running server was the leader", label: "no leader" },
 		);
 		// Only the load generator uses the store directly.
-		const isDatabase = run.nodesOf("store-load").length === 0;
+		const storeName = run.nodesOf("store-load").length === 0 ? storeWordsOf(run.plan).name : null;
 		run.watchReason(() => {
 			const leaders = this.#leaders;
 			if (leaders.some(([node, { quorum }]) => this.#reachOf(node) >= quorum)) return null;
 			const lack = leaders[0] === undefined ? "no leader" : `no leader with a ${this.#quorumWord(leaders[0][0])}`;
-			return isDatabase
-				? { text: `the database has ${lack}`, pastText: `the database had ${lack}` }
+			return storeName !== null
+				? { text: `${storeName} has ${lack}`, pastText: `${storeName} had ${lack}` }
 				: { text: `there is ${lack}`, pastText: `there was ${lack}` };
 		});
-		run.watchReason(() => this.#describeShortage(isDatabase));
+		run.watchReason(() => this.#describeShortage(storeName));
 		run.watchQuorum(() => {
-			const shortage = this.#describeShortage(isDatabase);
+			const shortage = this.#describeShortage(storeName);
 			return shortage && { text: shortage.text, isTotal: true };
 		});
 	}
 
 	/** Null while some server has enough voters in reach to win an election. */
-	#describeShortage(isDatabase: boolean): Clause | null {
+	#describeShortage(storeName: string | null): Clause | null {
 		const [first] = this.#servers;
 		if (first === undefined || this.#mayHaveNewVoters) return null;
 		const voters = this.#votersOf(first);
@@ -62,8 +62,8 @@ class RaftNarration {
 		const canWin = (server: number): boolean =>
 			!this.#isSilent(server, { observer: server }) && this.#reachOf(server) >= quorum;
 		if (quorum > voters.length || this.#servers.some(canWin)) return null;
-		const subject = isDatabase ? "the database" : "a leader";
-		const article = isDatabase ? "its" : "the";
+		const subject = storeName ?? "a leader";
+		const article = storeName === null ? "the" : "its";
 		const share = `${quorum} of ${article} ${pluralise(voters.length, "server")}`;
 		const needed = voters.length === 1 && quorum === 1 ? `${article} only server` : share;
 		return { text: `${subject} needs ${needed}`, pastText: `${subject} needed ${needed}`, isShortage: true };

@@ -104,11 +104,6 @@ export const raftCaptionStrings = {
 	noQuorum: "the leader has no quorum",
 } as const;
 
-export const storeOutlineStrings = {
-	database: { title: "Database", name: "the database" },
-	nameServers: { title: "Name servers", name: "the name service" },
-} as const;
-
 export const raftShelfStrings = {
 	latestChange: "The event below is the latest change to this log. It may be about another entry.",
 	noun: ["log entry", "log entries"],
