@@ -100,6 +100,28 @@ function describeAlike(findings: readonly Finding[], state: FaultState, lab: Lab
  */
 export function summariseFaults(state: FaultState, lab: Lab): readonly string[] {
 	const findings = findConditions(state, lab.plan).filter(({ kind }) => kind !== "restart");
+	return summarise(findings, state, lab);
+}
+
+const unavailable: Predicate = { one: "is unavailable", many: "are unavailable" };
+
+/**
+ * Like `summariseFaults`, with the nodes that are starting again. The last clauses count them with those that are down.
+ * @returns none if no node is starting again
+ */
+export function summariseWithRestarts(state: FaultState, lab: Lab): readonly string[] {
+	const findings = findConditions(state, lab.plan);
+	if (!findings.some(({ kind }) => kind === "restart")) return [];
+	const merged = findings.map(
+		(finding): Finding =>
+			finding.kind === "crash" || finding.kind === "restart"
+				? { ...finding, kind: "crash", condition: { ...finding.condition, ...unavailable } }
+				: finding,
+	);
+	return [...summarise(findings, state, lab), ...summarise(merged, state, lab)];
+}
+
+function summarise(findings: readonly Finding[], state: FaultState, lab: Lab): readonly string[] {
 	if (findings.length === 0) return [];
 	const kinds = groupBy(findings, ({ kind, condition }) => `${kind} ${condition.many}`);
 	if (kinds.length > clausesMax) return [];

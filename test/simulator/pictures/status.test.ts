@@ -471,3 +471,16 @@ test("a failed check is named before the active faults, which it need not depend
 	expect(headline).toBe("Check failed");
 	expect(text).toMatch(/^[^.]+\. client-1 is paused\.$/);
 });
+
+test("the status calls the store of file names as the drawing does", () => {
+	const input = freePlayAt("three-copies", 4, [3, "crash names-texas names-tokyo names-sydney"]);
+	expect(sentenceOf(input)).toContain("The name service needs 3 of its 5 servers.");
+});
+
+test.each([
+	["restart server-3", "3 servers are unavailable"],
+	["restart server-1 server-2 server-3", "3 servers are starting again"],
+])("after %s, servers that are starting again still count against the quorum", (repair, faults) => {
+	const input = freePlayAt("leader-election", 3, [2, "crash server-1 server-2 server-3"], [2.94, repair]);
+	expect(sentenceOf(input)).toBe(`Not working: ${faults}. A leader needs 3 of the 5 servers.`);
+});

@@ -5,7 +5,7 @@ import { captionsByName, serviceProfiles } from "../../../../os/profiles.ts";
 import { checkDescription } from "../../../../shared/check/check.ts";
 import { checkLabel, failureText } from "../../../../shared/failure-text/failure-text.ts";
 import { tryParseCheck } from "../../../../shared/failure-text/finding-text.ts";
-import { summariseFaults } from "../../../../shared/health/fault-summary.ts";
+import { summariseFaults, summariseWithRestarts } from "../../../../shared/health/fault-summary.ts";
 import {
 	type Health,
 	isActiveAt,
@@ -57,6 +57,8 @@ export interface Situation {
 	readonly verdict: Verdict;
 	/** One clause for all active faults, in several wordings, the most detailed first. Empty if none covers them. */
 	readonly faults: readonly string[];
+	/** Like `faults`, with the nodes that are starting again. Empty if no node is. */
+	readonly faultsWithRestarts: readonly string[];
 	/** As the side column lists them. */
 	readonly faultCount: number;
 	/** A clause: "a leader needs 3 of the 5 servers". */
@@ -175,11 +177,21 @@ export function assessSituation(input: SituationInput): Situation {
 	const symptoms = symptomsOf(input, failedChecks, isHindered ? reason : undefined);
 	const measured = { verdict, failedChecks, ending: endingOf(input), symptoms };
 	if (isSecret || snapshot === null)
-		return { ...measured, faults: [], faultCount: 0, lostQuorum: null, concerns: [], conclusion: null };
+		return {
+			...measured,
+			faults: [],
+			faultsWithRestarts: [],
+			faultCount: 0,
+			lostQuorum: null,
+			concerns: [],
+			conclusion: null,
+		};
 	const problem = conclusion?.isProblem ? conclusion.text : undefined;
+	const lab = { plan, groups: outlineLab(plan, captionsByName).groups };
 	return {
 		...measured,
-		faults: summariseFaults(snapshot.view, { plan, groups: outlineLab(plan, captionsByName).groups }),
+		faults: summariseFaults(snapshot.view, lab),
+		faultsWithRestarts: summariseWithRestarts(snapshot.view, lab),
 		faultCount: listFaultRows(snapshot.view, health.faults, plan).filter(({ kind }) => kind !== "restart").length,
 		lostQuorum: lostQuorum?.text ?? null,
 		concerns: [problem, reason?.text, health.unhandled].filter((clause) => clause !== undefined),

@@ -86,6 +86,12 @@ function otherFindings({ verdict, conclusion, concerns, ending, faultCount }: Si
 const faultWordings = ({ faults, faultCount }: Situation): readonly string[] =>
 	faultCount === 0 ? [] : [...faults, labels.faultCount(faultCount)];
 
+/** A node that is starting again is still missing from a quorum, so the numbers add up only if it is counted too. */
+function restartDrafts({ verdict, lostQuorum, faultsWithRestarts }: Situation): readonly Draft[] {
+	if (lostQuorum === null || (verdict.kind !== "blocked" && verdict.kind !== "outage")) return [];
+	return faultsWithRestarts.map((fault) => [fault, lostQuorum]);
+}
+
 /** In order of preference. */
 function draftsOf(situation: Situation): readonly Draft[] {
 	const faults: readonly Draft[] = [...faultWordings(situation).map((wording) => [wording]), []];
@@ -95,6 +101,7 @@ function draftsOf(situation: Situation): readonly Draft[] {
 	const withFaults = (finding: string): readonly Draft[] =>
 		faults.map((fault) => (isFindingFirst ? [finding, ...fault] : [...fault, finding]));
 	return [
+		...restartDrafts(situation),
 		...urgentFindings(situation).flatMap(withFaults),
 		...faults.flatMap((fault) => [...others.map((finding) => [...fault, finding]), fault]),
 	].filter((draft) => draft.length > 0);
