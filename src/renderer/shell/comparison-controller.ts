@@ -100,9 +100,9 @@ export class ComparisonController {
 			else {
 				this.#closeView();
 				if (canAdvance(kept)) await app.client.call("runs.setSpeed", { runId: kept.id, speed }).catch(ignoreEndedRun);
-				// The lab's suggestion describes what happens without the fix.
-				if (beside.whatIf?.settings.fix !== undefined) current.panels.setExperimentDismissed(true);
 				await app.openRun(kept, cursorUs ?? (canAdvance(kept) ? undefined : kept.virtualUs));
+				// The lab's suggestion describes what happens without the fix.
+				if (beside.whatIf?.settings.fix !== undefined) app.state.current?.panels.setExperimentDismissed(true);
 				await app.attempt(app.client.call("runs.stop", { runId: dropped.id }));
 			}
 			app.notify("note", strings.whatIf.otherSaved);

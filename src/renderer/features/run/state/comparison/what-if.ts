@@ -59,6 +59,8 @@ export class WhatIf {
 		this.#plans = { from: runs[0].plan, to: runs[1].plan };
 		this.#refusals = mapPair(runs, () => ({ found: [], nextIndex: 0 }));
 		runs[0].commands.onSend = (sent, isPlanned) => this.#repeatCommand(sent, isPlanned);
+		// The new run can be reopened from the library, and the lab's suggestion describes a run without the fix.
+		if (settings.fix !== undefined) runs[1].panels.setExperimentDismissed(true);
 	}
 
 	close(): void {

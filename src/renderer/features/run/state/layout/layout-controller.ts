@@ -1,8 +1,8 @@
-/** Controls node positions and lane order, and saves them with the session (debounced). No rendering. */
+/** Controls node positions and lane order. Saves them and the dismissal of Try this with the session. No rendering. */
 import type { LabClient } from "../../../../../application/contract/client.ts";
 import { initialOrder, moveLane, placeLane, toggleLane } from "../../../../../application/drawing/timeline/lanes.ts";
 import type { Plan } from "../../../../../shared/plan/plan.ts";
-import { reportRejection } from "../../../../state/ignore-rejection.ts";
+import { ignoreRejection, reportRejection } from "../../../../state/ignore-rejection.ts";
 import type { Store } from "../../../../state/store.ts";
 import type { Point, RunState } from "../run-state.ts";
 import { readLayout, writeLayout } from "./saved-layout.ts";
@@ -14,11 +14,19 @@ export class LayoutController {
 	readonly #plan: Plan;
 	readonly #store: Store<RunState>;
 	#timer: ReturnType<typeof setTimeout> | undefined;
+	#isDismissalSaved = false;
 
 	constructor(client: LabClient, plan: Plan, store: Store<RunState>) {
 		this.#client = client;
 		this.#plan = plan;
 		this.#store = store;
+		store.subscribe(() => {
+			const { isExperimentDismissed } = store.get();
+			if (isExperimentDismissed === this.#isDismissalSaved) return;
+			this.#isDismissalSaved = isExperimentDismissed;
+			// A run also inherits the dismissal, so a library that cannot save it must not raise an error.
+			this.#save().catch(ignoreRejection);
+		});
 	}
 
 	/** Loads the saved layout, if any. */
@@ -26,7 +34,9 @@ export class LayoutController {
 		const { session } = this.#store.get().run;
 		const saved = await this.#client.call("sessions.readLayout", { session }).catch(reportRejection);
 		const layout = saved?.text == null ? undefined : readLayout(saved.text, this.#plan);
-		if (layout !== undefined) this.#store.set(layout);
+		if (layout === undefined) return;
+		this.#isDismissalSaved ||= layout.isExperimentDismissed === true;
+		this.#store.set(layout);
 	}
 
 	setPositions(positions: ReadonlyMap<number, Point>): void {
@@ -62,10 +72,12 @@ export class LayoutController {
 
 	#scheduleSave(): void {
 		clearTimeout(this.#timer);
-		this.#timer = setTimeout(() => {
-			const { run, positions, lanes } = this.#store.get();
-			const text = writeLayout({ positions, lanes }, this.#plan);
-			this.#client.call("sessions.writeLayout", { session: run.session, text }).catch(reportRejection);
-		}, saveDelayMs);
+		this.#timer = setTimeout(() => void this.#save().catch(reportRejection), saveDelayMs);
+	}
+
+	async #save(): Promise<void> {
+		const { run, positions, lanes, isExperimentDismissed } = this.#store.get();
+		const text = writeLayout({ positions, lanes, isExperimentDismissed }, this.#plan);
+		await this.#client.call("sessions.writeLayout", { session: run.session, text });
 	}
 }

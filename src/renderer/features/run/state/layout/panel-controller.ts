@@ -78,7 +78,9 @@ export class PanelController {
 	/** Keeps the arrangement of the screen when another run replaces the displayed one. */
 	adopt(previous: RunState): void {
 		const { stage, below, isDrawerFull, drawerRatio, isSideWide, serviceView, timeBase, side } = previous;
-		const { hasDetails, lessonExperiment, isExperimentDismissed, isEveryEventChosen } = previous;
+		const { hasDetails, lessonExperiment, isEveryEventChosen } = previous;
+		// A reopened session has restored its own dismissal.
+		const isExperimentDismissed = previous.isExperimentDismissed || this.#store.get().isExperimentDismissed;
 		if (previous.plan.labId === this.#store.get().plan.labId)
 			this.#store.set({ stage, below, isDrawerFull, lessonExperiment, isExperimentDismissed });
 		this.#store.set({ hasDetails, drawerRatio, isSideWide, serviceView, timeBase, isEveryEventChosen });

@@ -1,6 +1,6 @@
 /**
- * Serialises a session's layout (node positions and lane order) to JSON. Nodes are keyed by name, so the layout
- * survives edits of the lab. Invalid entries are ignored.
+ * Serialises a session's layout (node positions, lane order, and whether Try this is dismissed) to JSON. Nodes are keyed
+ * by name, so the layout survives edits of the lab. Invalid entries are ignored.
  */
 
 import { initialOrder, type LaneOrder } from "../../../../../application/drawing/timeline/lanes.ts";
@@ -11,12 +11,13 @@ import type { Point } from "../run-state.ts";
 export interface SavedLayout {
 	readonly positions: ReadonlyMap<number, Point>;
 	readonly lanes: LaneOrder;
+	readonly isExperimentDismissed?: boolean;
 }
 
 const layoutVersion = 1;
 const coordinateMax = 100_000;
 
-export function writeLayout({ positions, lanes }: SavedLayout, plan: Plan): string {
+export function writeLayout({ positions, lanes, isExperimentDismissed }: SavedLayout, plan: Plan): string {
 	const names = planIndexOf(plan).vertexNames;
 	const nameOf = (vertex: number): string => names[vertex] ?? "";
 	return JSON.stringify({
@@ -26,6 +27,7 @@ export function writeLayout({ positions, lanes }: SavedLayout, plan: Plan): stri
 		),
 		order: lanes.order.map(nameOf),
 		hidden: [...lanes.hidden].map(nameOf),
+		isExperimentDismissed,
 	});
 }
 
@@ -63,5 +65,9 @@ export function readLayout(text: string, plan: Plan): SavedLayout | undefined {
 	}
 	const order = [...new Set([...resolveNodes(value.order), ...initialOrder(plan.nodes.length).order])];
 	const hidden = new Set(resolveNodes(value.hidden));
-	return { positions, lanes: { order, hidden: hidden.size < plan.nodes.length ? hidden : new Set() } };
+	return {
+		positions,
+		lanes: { order, hidden: hidden.size < plan.nodes.length ? hidden : new Set() },
+		...(value.isExperimentDismissed === true && { isExperimentDismissed: true }),
+	};
 }
