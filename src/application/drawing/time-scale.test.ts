@@ -122,3 +122,10 @@ test("ranges of one and thirty years get a few ticks labelled in days", () => {
 		for (const { label } of ticks.slice(1)) expect(label).toMatch(/^\d+ d$/);
 	}
 });
+
+test("zooming in beyond the end of the data keeps that end in view", () => {
+	const whole = { fromUs: 0, toUs: 10_000, widthPx: 1_000 };
+	const zoomed = zoomAt(whole, { factor: 10, anchorPx: 800, headUs: 3_000 }, { startUs: 0, endUs: 10_000 });
+	expect(zoomed.fromUs).toBeCloseTo(2_700);
+	expect(zoomed.toUs).toBeCloseTo(3_700);
+});

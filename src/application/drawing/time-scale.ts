@@ -49,12 +49,21 @@ export function clampScale(scale: TimeScale, { startUs, endUs }: TimeBounds): Ti
 	return { fromUs, toUs: fromUs + spanUs, widthPx: scale.widthPx };
 }
 
-/** Zooms around `anchorPx`, whose time stays fixed. @param factor above 1 zooms in */
+interface Zoom {
+	/** Above 1 zooms in. */
+	readonly factor: number;
+	readonly anchorPx: number;
+	/** The end of the data. Zooming in at a later time keeps this one in place instead. */
+	readonly headUs?: number;
+}
+
+/** Zooms around `anchorPx`, whose time stays fixed. */
 export function zoomAt(
 	scale: TimeScale,
-	{ factor, anchorPx }: { readonly factor: number; readonly anchorPx: number },
+	{ factor, anchorPx: wantedPx, headUs = Number.POSITIVE_INFINITY }: Zoom,
 	bounds: TimeBounds,
 ): TimeScale {
+	const anchorPx = factor > 1 ? Math.min(wantedPx, xOf(scale, headUs)) : wantedPx;
 	const anchorUs = usAt(scale, anchorPx);
 	const spanUs = Math.min(Math.max((scale.toUs - scale.fromUs) / factor, spanUsMin), spanUsMax);
 	const fromUs = anchorUs - (anchorPx / Math.max(1, scale.widthPx)) * spanUs;

@@ -243,7 +243,8 @@ export class Diagram implements Drawing, PictureHost {
 			return;
 		}
 		this.#setZoomMode("manual");
-		this.moveTo(zoomAt(this.#plotScale, { factor, anchorPx: x - this.picture.edges.leftPx }, this.bounds));
+		const { endUs: headUs } = this.#axisBounds({ startUs: 0, endUs: this.#run.state.run.virtualUs });
+		this.moveTo(zoomAt(this.#plotScale, { factor, anchorPx: x - this.picture.edges.leftPx, headUs }, this.bounds));
 	}
 
 	/** Zooms into the drawn subset of events, rather than into the whole visible range. */
