@@ -15,7 +15,7 @@ import { offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/eve
 import { dropReasons, eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
 import { RunAccount } from "../run/run-account.ts";
 import { readOutcomes, readPoints } from "../timeline/timeline-account.ts";
-import { SentMessages } from "./sent-messages.ts";
+import { type SentMessage, SentMessages } from "./sent-messages.ts";
 import {
 	decodeEvent,
 	type ExportFilter,
@@ -72,6 +72,12 @@ export function* readTimelineData(
 	const account = new RunAccount(source.plan, registry);
 	const shownNodes = new Set(nodes);
 	const visibleSends = new Set<string>();
+	// A filter of events selects messages by their ends, and a message that spans the range has neither in it.
+	const showsSpanning = filter.kinds === undefined && filter.search?.isEmpty !== false;
+	/** For a message whose end is not visible. `endUs` is infinite if it has none. */
+	const isDrawn = ({ from, sequence, sentUs }: SentMessage, endUs: number): boolean =>
+		visibleSends.has(messageKey(from, sequence)) ||
+		(showsSpanning && sentUs < fromUs && endUs > toUs && shownNodes.has(from));
 	let isOverLimit = false;
 	let scannedCount = 0;
 	const { fromUs: _, toUs: __, ...queryFromStart } = toEventQuery(filter); // includes faults and sends before the range
@@ -104,14 +110,15 @@ export function* readTimelineData(
 			events.push({ index: event.index, atUs, node, kind, lamport: event.lamport, fields: event.fields });
 		if (isMessage) {
 			if (kind === "messageSent" && isVisible) visibleSends.add(messageKey(node, event.fields.sequence));
-			if (atUs <= toUs || kind !== "messageSent")
-				applyMessageEvent(event, { inFlight, visibleSends, isVisible, arrows });
+			const ended = atUs <= toUs || kind !== "messageSent" ? inFlight.apply(event) : undefined;
+			if (ended !== undefined && (isVisible || isDrawn(ended.message, atUs)))
+				arrows.push(toArrow(ended.message, ended.copy, event));
 		}
 		if (events.length > eventsMax) isOverLimit = true;
 	}
 	if (!isOverLimit)
 		for (const { message, copies } of inFlight.remaining)
-			if (visibleSends.has(messageKey(message.from, message.sequence)))
+			if (isDrawn(message, Number.POSITIVE_INFINITY))
 				for (const copy of copies) arrows.push(toArrow(message, copy, undefined));
 	const { bands, omitted: bandsOmitted } = bandFold.within(fromUs, toUs, bandsMax);
 	const isOpenEnded = filter.toUs === undefined;
@@ -132,22 +139,6 @@ export function* readTimelineData(
 }
 
 const messageKey = (node: number, sequence: unknown): string => `${node}:${Number(sequence)}`;
-
-interface ArrowContext {
-	readonly inFlight: SentMessages;
-	/** Keys of messages whose send event is visible. */
-	readonly visibleSends: Set<string>;
-	readonly isVisible: boolean;
-	readonly arrows: DiagramArrow[];
-}
-
-/** A message is drawn if its send event or its end is visible. */
-function applyMessageEvent(event: IndexedEvent, { inFlight, visibleSends, isVisible, arrows }: ArrowContext): void {
-	const ended = inFlight.apply(event);
-	if (ended === undefined) return;
-	if (isVisible || visibleSends.has(messageKey(ended.message.from, ended.message.sequence)))
-		arrows.push(toArrow(ended.message, ended.copy, event));
-}
 
 function toArrow(
 	{
