@@ -112,6 +112,13 @@ describe("the report", () => {
 		expect(html.match(/(?<=<h2>)\w+ story/g)).toEqual(["Late story"]);
 	});
 
+	test("of a range tells no story from after that range on its first page", async () => {
+		const explanation = explanationOf(outageOf(0, null, { ...story, title: "Late story" }));
+		const html = await exportText(session, "html", { explanation, filter: { toUs: story.atUs - 1 } });
+		expect(html).toContain("<h2>Cause");
+		expect(html).not.toContain("<h2>Late story");
+	});
+
 	test("draws six of many stories, each at its own time, and tells the others without numbers", async () => {
 		const failures = [1, 2, 3, 4, 5, 6, 7].map((second) =>
 			outageOf(second * 1_000_000, second * 1_000_000 + 1, { ...story, atUs: second === 2 ? 0 : story.atUs }),

@@ -44,8 +44,11 @@ export function selectFailure(explanation: Explanation, { filter, atUs }: Report
 	};
 	const incident = incidentsOf(explanation).find((failures) => failures.some(isInRange)) ?? [];
 	const candidates = incident.filter(isInRange);
-	const failure = candidates.find(({ story }) => story) ?? candidates[0];
-	return failure && { incident, check: failure.check, story: failure.story ?? null };
+	// An earlier story explains the range, but a later one tells what has not happened yet.
+	const storyOf = ({ story = null }: ExplainedFailure): Story | null =>
+		story !== null && story.atUs <= toUs ? story : null;
+	const failure = candidates.find(storyOf) ?? candidates[0];
+	return failure && { incident, check: failure.check, story: storyOf(failure) };
 }
 
 /** Draws the first stories. Yields periodically to allow cancellation. */
