@@ -89,5 +89,5 @@ export function causeNotes({ cause, outsideModel, hasNoModel }: SearchFailure): 
 		hasNeedlessFaults &&
 			"This run also has faults from the scenario that the failure does not need. They are not counted or listed.",
 		hasHiddenFault && "The run also has a hidden fault, which is not listed.",
-	].filter((note) => note !== false);
+	].filter((note) => typeof note === "string");
 }

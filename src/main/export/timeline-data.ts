@@ -13,6 +13,7 @@ import { registry } from "../../os/registry.ts";
 import { ControlMarkFold } from "../../shared/command/control-marks.ts";
 import { offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
 import { dropReasons, eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
+import { messageKey } from "../../shared/events/message-pairing.ts";
 import { RunAccount } from "../run/run-account.ts";
 import { readOutcomes, readPoints } from "../timeline/timeline-account.ts";
 import { type SentMessage, SentMessages } from "./sent-messages.ts";
@@ -109,7 +110,7 @@ export function* readTimelineData(
 		if (isVisible && isLaneEvent(event))
 			events.push({ index: event.index, atUs, node, kind, lamport: event.lamport, fields: event.fields });
 		if (isMessage) {
-			if (kind === "messageSent" && isVisible) visibleSends.add(messageKey(node, event.fields.sequence));
+			if (kind === "messageSent" && isVisible) visibleSends.add(messageKey(node, Number(event.fields.sequence)));
 			const ended = atUs <= toUs || kind !== "messageSent" ? inFlight.apply(event) : undefined;
 			if (ended !== undefined && (isVisible || isDrawn(ended.message, atUs)))
 				arrows.push(toArrow(ended.message, ended.copy, event));
@@ -137,8 +138,6 @@ export function* readTimelineData(
 	if (isOverLimit) return { ...common, events: [], arrows: [], density: densityMap.density };
 	return { ...common, events, arrows: arrows.sort((a, b) => a.sentIndex - b.sentIndex), density: null };
 }
-
-const messageKey = (node: number, sequence: unknown): string => `${node}:${Number(sequence)}`;
 
 function toArrow(
 	{
