@@ -1,4 +1,4 @@
-/** Captions for Raft: each server's role or, without a working leader, the votes that it can get. Pure. */
+/** Captions for Raft: each server's role or, without a working leader, the votes in its reach. Pure. */
 
 import { bad, captionEach, good, plain, summarised, warning } from "../../shared/view/captions.ts";
 import { selectFacts } from "../../shared/view/members.ts";

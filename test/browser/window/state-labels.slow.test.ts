@@ -18,10 +18,10 @@ test("Raft's servers show their roles, then the votes in reach, and no votes aft
 	await expect.poll(() => countLabels("follower"), eventually).toBe(4);
 	await driver.command("crash server-1 server-2 server-3");
 	await driver.runUntil("3s");
-	await expect.poll(() => countLabels("can get 2 votes"), eventually).toBe(2);
+	await expect.poll(() => countLabels("2 votes in reach"), eventually).toBe(2);
 	expect(await countLabels("3 requests wait")).toBe(2);
 	await driver.keyboard.press("Home");
-	await expect.poll(() => countLabels("can get 2 votes"), eventually).toBe(0);
+	await expect.poll(() => countLabels("2 votes in reach"), eventually).toBe(0);
 	expect(await countLabels("3 requests wait")).toBe(0);
 });
 

@@ -39,7 +39,7 @@ const raftTruth: Truth = (own, all, moment) => {
 	if (all.every(({ state }) => state.lastIndex === 0 && state.role !== "leader")) return exactly(role);
 	if (own === leader) return exactly(`leader of term ${own.state.term}`);
 	if (own.state.role === "leader") return /^(outdated leader|leader, no quorum)$/;
-	if (leader === undefined) return exactly(`can get ${countReach(own, all, moment)} votes?`);
+	if (leader === undefined) return exactly(`${countReach(own, all, moment)} votes? in reach`);
 	if (!moment.canTalk(own.node, leader.node)) return /^cut off from leader$/;
 	return exactly(role);
 };

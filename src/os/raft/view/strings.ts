@@ -99,7 +99,8 @@ export const raftCaptionStrings = {
 	blockedLeader: "leader, no quorum",
 	cutOff: "cut off from leader",
 	noVote: "has no vote",
-	votesInReach: (count: number) => `can get ${pluralise(count, "vote")}`,
+	/** Not "can get": a voter with a newer log refuses. */
+	votesInReach: (count: number) => `${pluralise(count, "vote")} in reach`,
 	leaderPaused: "the leader is paused",
 	noQuorum: "the leader has no quorum",
 } as const;
