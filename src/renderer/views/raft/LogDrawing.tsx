@@ -1,4 +1,5 @@
 /** Lesson drawing of Raft: the cluster with each server's role, above their terms, votes and latest log entries. */
+
 import { type ReactElement, useMemo } from "react";
 import { captionEach, good, plain, warning } from "../../../shared/view/captions.ts";
 import type { Caption } from "../../../shared/view/view.ts";
@@ -9,11 +10,11 @@ import { Badge } from "../parts/Badge.tsx";
 import type { DrawingProps } from "../service-view.ts";
 import { buildLogModel, type LogEntry, type LogModel, type LogRow, logFacts } from "./drawing-model.ts";
 import { lessonLogStrings as labels } from "./lesson-strings.ts";
+import { termHueClass } from "./term-hue.ts";
 import "../parts/log-entry.css";
 import "./log-drawing.css";
 
 const entriesMax = 12;
-const hueCount = 6;
 
 function describeRole({ role, isOldLeader, status }: LogRow, { leaderObstacle }: LogModel): Caption | null {
 	if (role === "") return null;
@@ -78,7 +79,7 @@ function Server({ row, logIndexes }: { readonly row: LogRow; readonly logIndexes
 			<th scope="row" className={status === "up" ? "" : "tone-bad"}>
 				{name}
 			</th>
-			<td className={`log-term hue-${term % hueCount}`}>{term}</td>
+			<td className={`log-term ${termHueClass(term)}`}>{term}</td>
 			<td>{votedFor === name ? labels.itself : votedFor}</td>
 			{isFarBehind ? (
 				<td colSpan={entries.length} className="soft">
@@ -93,7 +94,7 @@ function Server({ row, logIndexes }: { readonly row: LogRow; readonly logIndexes
 
 function Entry({ term, isCommitted }: LogEntry): ReactElement {
 	return (
-		<span className={`log-entry hue-${(term ?? 0) % hueCount} ${isCommitted ? "is-committed" : ""}`}>
+		<span className={`log-entry ${termHueClass(term ?? 0)} ${isCommitted ? "is-committed" : ""}`}>
 			{term}
 			<span className="hidden-visually">, {isCommitted ? labels.committed : labels.uncommitted}</span>
 		</span>

@@ -11,6 +11,7 @@ import { Badge, type BadgeProps, StatusBadge } from "../parts/Badge.tsx";
 import { EmptyView } from "../parts/EmptyView.tsx";
 import { Legend, type LegendItem } from "../parts/Legend.tsx";
 import { LogDrawing } from "./LogDrawing.tsx";
+import { termHueClass } from "./term-hue.ts";
 import "./raft.css";
 import { explainLeadership, type Leadership } from "../../../os/raft/view/leadership.ts";
 import { raftFacts, readServerRows, type ServerRow } from "../../../os/raft/view/model.ts";
@@ -24,7 +25,6 @@ import type { ServiceView } from "../service-view.ts";
 const cellsMax = 11;
 /** Number of entries shown of a log that ends before the others' visible range. */
 const laggingCellsMax = 4;
-const hueCount = 6;
 
 const headlineBadges: { readonly [kind in Leadership["kind"]]: Pick<BadgeProps, "tone" | "icon"> } = {
 	working: { tone: "accent", icon: "crown" },
@@ -86,7 +86,7 @@ const Server = memoRow(function Server({ row, logIndexes, isCutOff }: ServerProp
 					{row.name}
 				</FactLink>
 				<RoleBadge row={row} />
-				<span className={`raft-term hue-${row.term % hueCount}`}>{row.role !== "" && labels.term(row.term)}</span>
+				<span className={`raft-term ${termHueClass(row.term)}`}>{row.role !== "" && labels.term(row.term)}</span>
 				<span className="raft-doing">
 					<Activity row={row} isCutOff={isCutOff} />
 				</span>
@@ -197,7 +197,7 @@ function Cell({
 		...(row.progress?.match === logIndex ? [labels.match] : []),
 		...(row.progress?.next === logIndex ? [labels.next] : []),
 	];
-	const modifiers = term === undefined ? "is-empty" : `hue-${term % hueCount} ${isCommitted ? "is-committed" : ""}`;
+	const modifiers = term === undefined ? "is-empty" : `${termHueClass(term)} ${isCommitted ? "is-committed" : ""}`;
 	return (
 		<li
 			className={`raft-cell ${modifiers} ${logIndex === row.commitIndex ? "ends-commit" : ""}`}
