@@ -127,6 +127,7 @@ export function describeSituation(situation: Situation, plan: Plan): StatusSente
 	const { verdict, lostQuorum } = situation;
 	const text = toText(draftsOf(situation).find(fits) ?? [describeWork(verdict)], plan);
 	const violation = headline === headlines.checkFailed ? labels.violation : null;
-	const news = [violation, faultWordings(situation)[0], lostQuorum].flatMap((clause) => clause ?? []);
+	const [[faults] = faultWordings(situation)] = restartDrafts(situation);
+	const news = [violation, faults, lostQuorum].flatMap((clause) => clause ?? []);
 	return { tone, headline, text, announcement: news.length === 0 ? headline : `${headline}: ${toText(news, plan)}` };
 }
