@@ -348,7 +348,7 @@ export const inspectionStrings = {
 	},
 	notes: {
 		label: "Notes",
-		none: "No notes. Select an event to add one.",
+		none: "No notes yet.",
 		add: "Add note",
 		placeholder: "What did you see? The note is attached to the selected event.",
 		pinnedTo: (index: number) => `event ${index}`,
