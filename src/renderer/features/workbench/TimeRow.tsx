@@ -1,5 +1,5 @@
 /** The workbench's time bar: play, scrubber, clock and speed. */
-import { Pause, Play } from "lucide-react";
+import { LoaderCircle, Pause, Play } from "lucide-react";
 import type { ReactElement } from "react";
 import { formatRunningTime } from "../../../shared/time-text.ts";
 import { speedText } from "../../maths/speed-scale.ts";
@@ -17,6 +17,8 @@ export function TimeRow(): ReactElement {
 	const playing = useRunState(isPlaying);
 	const speed = useRunState((state) => state.speed);
 	const clock = useRunState((state) => formatRunningTime(shownUs(state)));
+	// Meanwhile the drawing still shows an earlier or later time.
+	const isReading = useRunState((state) => state.busy === "reading");
 	const playLabel = playing ? labels.pause : labels.play;
 	const Icon = playing ? Pause : Play;
 	const speedLabel = strings.workbench.speed(speedText(speed));
@@ -34,7 +36,7 @@ export function TimeRow(): ReactElement {
 			</button>
 			<Scrubber />
 			<span className="number" role="timer" aria-live="off">
-				{clock}
+				{isReading ? <LoaderCircle size={16} className="turning" aria-label={strings.run.reading} /> : clock}
 			</span>
 			<button
 				type="button"
