@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { Level } from "../../../src/application/lesson/level.ts";
 import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
 import type { CodeSource } from "../../../src/renderer/features/workbench/state/code-source.ts";
-import { type FinishedTest, reportOf } from "../../../src/renderer/features/workbench/state/code-test.ts";
+import { type FinishedTest, reportOf, shownLevelOf } from "../../../src/renderer/features/workbench/state/code-test.ts";
 import { WorkbenchController } from "../../../src/renderer/features/workbench/state/workbench-controller.ts";
 import { unattendedEventsMax } from "../../../src/renderer/features/workbench/state/workbench-run.ts";
 import { searchSpecDefault } from "../../../src/shared/search/search-spec.ts";
@@ -113,7 +113,9 @@ describe("levels", () => {
 		expect(statuses(workbench)).toEqual(["passed", "failed", "failed"]);
 		const fullRun = await shown();
 		expect(fullRun.violation).not.toBeNull();
-		expect(fullRun.run.plan.story.map(({ line }) => line)).toContain("pause greeter for 100ms");
+		expect(shownLevelOf(workbench.test.state as FinishedTest)?.id).toBe("all");
+		// The failure does not need the scenario's pause.
+		expect(fullRun.run.plan.story.map(({ line }) => line)).toEqual([expect.stringMatching(/^cut /)]);
 		await workbench.showLevel("cut");
 		const levelRun = await shown();
 		expect(levelRun.violation).not.toBeNull();
