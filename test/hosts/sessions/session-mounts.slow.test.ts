@@ -16,7 +16,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const support = join(import.meta.dirname, "../../support");
+const support = join(import.meta.dirname, "../../support/sessions");
 
 /** Runs a shell script in a private mount namespace. `$1` is the folder, `$2` the Node executable. */
 function runInMountNamespace(script: string): {
