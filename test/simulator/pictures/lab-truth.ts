@@ -98,7 +98,7 @@ export const labCases: readonly LabCase[] = [
 	labCase(
 		"leader-election",
 		26,
-		[/^leader of/, /get 1 vote/, /get 2 votes/, /was the leader/, /requests wait/, /cut off/],
+		[/^leader of/, /^1 vote in reach/, /^2 votes in reach/, /was the leader/, /requests wait/, /cut off/],
 		[15, "cut server-1 server-2"],
 		[16.8, "crash server-3"],
 		[21, "restart server-3"],
