@@ -15,7 +15,7 @@ export type ClaimSink = (condition: string, at: number) => void;
 export interface QuestionKind<Block> {
 	/** Heads the question's column in the table of marks. */
 	readonly label: string;
-	/** The first file formats that hold the kind, if it is younger than the oldest that are still written. */
+	/** The minimum format versions that can hold the kind. Unset if all that are still written can. */
 	readonly since?: { readonly assignmentVersion: number; readonly courseVersion: number };
 
 	/** Reads the directive of the kind's name. @returns undefined after an error */

@@ -44,7 +44,7 @@ export function keyAnswerOf(question: Question): KeyAnswer<Question> | undefined
 	return typeof key === "string" ? undefined : key;
 }
 
-/** What the young kinds among the lesson's questions need of the file that holds it. */
+/** The minimum format versions of the lesson's questions, for the kinds that have one. */
 export function formatsNeededBy({ earlier, steps }: Lesson): readonly NonNullable<QuestionKind<Question>["since"]>[] {
 	const blocks = [...(earlier === null ? [] : [earlier.question]), ...steps.flatMap((step) => step.blocks)];
 	return blocks.flatMap((block) => findKind(block)?.since ?? []);
