@@ -26,6 +26,10 @@ describe("by keyboard only", () => {
 			await focused.and(driver.page.locator(".lesson-foot .go")).waitFor();
 		};
 	const selectOverwrittenWrite = async (): Promise<void> => {
+		await student.press(driver.button(/^Record \d+: [^;]+$/).first());
+		await driver.page.getByText("That record still holds its first order.").waitFor();
+		// A selection offers its solution only after its hints.
+		expect(await driver.button("Show the answer").count()).toBe(0);
 		await student.press(driver.page.getByRole("button", { name: /was overwritten/ }).first());
 		await expect.poll(() => driver.page.locator(".lesson-foot .go").innerText(), eventually).not.toContain("Select it");
 	};

@@ -84,7 +84,8 @@ export function StepFooter(): ReactElement {
 	const hasTask =
 		walk === null && step.blocks.slice(0, openBlockIndex(step) + 1).some(({ block }) => isTaskBlock(block));
 	const canRestart = hasTask && action.kind !== "restart" && action.kind !== "skip";
-	const hasOpenQuestion = openBlock !== undefined && isQuestion(openBlock.block);
+	// A selection is a task too, and offers its solution after its hints.
+	const hasOpenQuestion = openBlock !== undefined && isQuestion(openBlock.block) && !isTaskBlock(openBlock.block);
 	const isSkippable =
 		isTaskBlock(openBlock?.block) || openBlock?.block.kind === "program" || (hasOpenQuestion && isAssigned);
 	const canSkip = isSkippable && action.kind !== "skip";
