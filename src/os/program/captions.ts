@@ -20,7 +20,7 @@ export { profiles } from "./profile.ts";
 
 function describeLeader({ value }: Victory, { winners }: Leadership): Caption {
 	const tone = winners.length > 1 ? bad : good;
-	return summarised(tone(labels.electedIn(value.term)), labels.elected);
+	return summarised(tone(labels.won(value.term)), labels.elected);
 }
 
 function conclude({ plan }: CaptionProps, { winners, leaders }: Leadership, logs: AppliedLogs): ServiceConclusion {

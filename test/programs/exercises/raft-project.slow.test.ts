@@ -153,7 +153,7 @@ describe("the drawing", () => {
 		const winner = victories.toSorted((a, b) => Number(a.fields.term) - Number(b.fields.term)).at(-1)!;
 		const leads = (bootsUs.get(winner.from) ?? Number.POSITIVE_INFINITY) <= winner.atUs;
 		expect([...(drawn.leaders ?? [])]).toEqual(leads ? [winner.from] : []);
-		expect(drawn.byNode.get(winner.from)?.text).toBe(`${leads ? "elected in" : "led"} term ${winner.fields.term}`);
+		expect(drawn.byNode.get(winner.from)?.text).toBe(`${leads ? "won" : "led"} term ${winner.fields.term}`);
 		const lastIndex = Math.max(7, ...applied.map(({ fields }) => Number(fields.index)));
 		const expected = [1, 2, 3].map((node) => {
 			const bootUs = bootsUs.get(node) ?? Number.POSITIVE_INFINITY;

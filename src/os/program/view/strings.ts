@@ -7,7 +7,8 @@ type Entry = FactValue<typeof entryReported>;
 export const reportStrings = {
 	// No report says that a leader has stepped down, so these name only its election.
 	elected: "elected",
-	electedIn: (term: number) => `elected in term ${term}`,
+	/** As short as `led`, so that it fits beside a fault. */
+	won: (term: number) => `won term ${term}`,
 	latestElection: (name: string, term: number) => `${name} was elected in term ${term}`,
 	led: (term: number) => `led term ${term}`,
 	sharedTerm: (term: number) => `term ${term} has more than one leader`,
