@@ -118,6 +118,11 @@ describe("a run", () => {
 		expect([byWindows, byTimeSlices, bySteps]).toEqual([singleAdvance, singleAdvance, singleAdvance]);
 	});
 
+	test("rejects a command between two microseconds", () => {
+		const drive = (kernel: Kernel): void => void kernel.command("restart a", 1_000.5);
+		expect(() => run(callerAndEcho, { drive })).toThrow("whole number of microseconds");
+	});
+
 	test("accounts for every message: sent = delivered + dropped + in flight", () => {
 		const { events, kernel } = run({
 			...callerAndEcho,

@@ -181,6 +181,8 @@ export class Kernel {
 	 * @throws QuorateError `command-invalid` if the line does not parse
 	 */
 	command(line: string, atUs = 0): RecordedCommand {
+		// A node that restarts at a fractional time has timeouts that round to zero, and never advances.
+		assert(Number.isInteger(atUs), "a command's time is a whole number of microseconds");
 		const canonical = canonicalLine(line, this.plan);
 		if (isSkipLine(canonical)) this.#earliestCommandUs = this.skipUs;
 		const recorded: RecordedCommand = {

@@ -186,7 +186,7 @@ export function* observeLab(
 	onStart?.(kernel);
 	kernel.log.observe(facts);
 	kernel.log.observe({ onEvent: (words, start, index) => projection.apply(words, start, index) });
-	for (const [atSeconds, line] of faults) kernel.command(line, atSeconds * usPerSecond);
+	for (const [atSeconds, line] of faults) kernel.command(line, Math.round(atSeconds * usPerSecond));
 	const commands: Command[] = [];
 	for (let step = 1; step <= momentCount; step++) {
 		// The odd divisor keeps the times off the round ones at which faults and timers are due.
