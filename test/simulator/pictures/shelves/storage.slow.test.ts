@@ -53,6 +53,15 @@ function readDisk({ kernel }: ShelfMoment, node: number): { intact: string[]; co
 
 test("the blocks on each machine are those on its disk, and each arrow is a read between machines", () => {
 	const reads = collect("messageSent", "files.read");
+	const holdings = collect("factStated", "files.held");
+	const onStart = (kernel: Kernel): void => {
+		reads.onStart(kernel);
+		holdings.onStart(kernel);
+	};
+	const isAnnounced = (node: number, block: string): boolean => {
+		const latest = holdings.events.findLast((event) => event.node === node && blockOf(event.value.key) === block);
+		return latest !== undefined && latest.value.gone !== true;
+	};
 	const faults = [
 		[9, 'ask tokyo-2 "rot 2"'],
 		[12, "crash @texas"],
@@ -60,10 +69,7 @@ test("the blocks on each machine are those on its disk, and each arrow is a read
 	] as const;
 	const seen = new Set<string>();
 	// The 53rd of the 60 moments falls into a repair.
-	for (const moment of observeShelves(
-		{ lab: "three-copies", untilSeconds: (17.6 * 60.37) / 53, faults },
-		reads.onStart,
-	)) {
+	for (const moment of observeShelves({ lab: "three-copies", untilSeconds: (17.6 * 60.37) / 53, faults }, onStart)) {
 		const { kernel, context, atUs, captions } = moment;
 		const machines = moment.shelves.filter(({ id }) => id.startsWith("blocks:"));
 		for (const {
@@ -73,10 +79,15 @@ test("the blocks on each machine are those on its disk, and each arrow is a read
 			for (const { state } of tokens) seen.add(state);
 			const disk = readDisk(moment, node);
 			if (disk === undefined) continue;
-			const isInReach = kernel.nodes[node]?.status === "up" && moment.canTalk(0, node);
-			expect(textsOf(tokens, "held", "new"), context).toEqual(isInReach ? disk.intact : []);
-			expect(textsOf(tokens, "unreachable"), context).toEqual(isInReach ? [] : disk.intact);
-			expect(textsOf(tokens, "bad"), context).toEqual(disk.corrupted);
+			const isUp = kernel.nodes[node]?.status === "up";
+			// A crash can undo a removal, or keep a copy that was just arriving. No event tells that before the next start.
+			const drawn = textsOf(tokens, "unreachable", "bad");
+			const isKnown = (block: string): boolean => isUp || drawn.includes(block) || isAnnounced(node, block);
+			const intact = disk.intact.filter(isKnown);
+			const isInReach = isUp && moment.canTalk(0, node);
+			expect(textsOf(tokens, "held", "new"), context).toEqual(isInReach ? intact : []);
+			expect(textsOf(tokens, "unreachable"), context).toEqual(isInReach ? [] : intact);
+			expect(textsOf(tokens, "bad"), context).toEqual(disk.corrupted.filter(isKnown));
 			const fetched = reads.events.filter((read) => read.node === node).map(({ value }) => blockOf(value.part));
 			expect(fetched, context).toEqual(expect.arrayContaining(textsOf(tokens, "new", "pending")));
 		}
