@@ -18,13 +18,17 @@ const cross = (from: Point, to: Point, point: Point): number =>
 /** Less is a rounding error. */
 const crossMin = 1e-6;
 
+/** On this grid, `cross` is exact. Off it, rounding errors could put a vertical side out of order and cost a corner. */
+const gridStepsPerPx = 1_024;
+const snap = (px: number): number => Math.round(px * gridStepsPerPx) / gridStepsPerPx;
+
 /** @source Andrew (1979), the monotone chain */
 export function convexHull(points: readonly Point[]): Polygon {
-	const sorted = points.toSorted((a, b) => a.x - b.x || a.y - b.y);
+	const sorted = points.map(({ x, y }) => ({ x: snap(x), y: snap(y) })).sort((a, b) => a.x - b.x || a.y - b.y);
 	return [sorted, sorted.toReversed()].flatMap((ordered) => {
 		const chain: Point[] = [];
 		for (const point of ordered) {
-			while (chain.length >= 2 && cross(chain.at(-2) as Point, chain.at(-1) as Point, point) < crossMin) chain.pop();
+			while (chain.length >= 2 && cross(chain.at(-2) as Point, chain.at(-1) as Point, point) <= 0) chain.pop();
 			chain.push(point);
 		}
 		return chain.slice(0, -1);
