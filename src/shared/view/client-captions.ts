@@ -49,12 +49,12 @@ function requestNounOf(services: readonly MeasuredService[]): string {
 	return span === undefined || other !== undefined || span.one.includes(" ") ? labels.request : span.one;
 }
 
-/** The flows are up to a second newer than the rates, and "every" or "all" must not contradict them. */
+/** The flows are up to a second newer than the rates, and "every" or "no" must not contradict them. */
 function describeClient(requests: ClientRequests, noun: string, flows: readonly Flow[]): Caption | null {
 	const { waiting, succeededPerSecond } = requests;
 	const trouble = describeTrouble(requests);
 	const isAnyServed = succeededPerSecond > 0 || flows.some(({ servedCount }) => servedCount > 0);
 	if (trouble !== null) return trouble.tone === "bad" && !isAnyServed ? bad(labels.allFail(noun)) : trouble;
-	if (succeededPerSecond > 0 && flows.every(({ failedCount }) => failedCount === 0)) return good(labels.allServed);
+	if (succeededPerSecond > 0 && flows.every(({ failedCount }) => failedCount === 0)) return good(labels.noErrors);
 	return waiting > 0 ? plain(labels.waiting(waiting)) : null;
 }

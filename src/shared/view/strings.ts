@@ -4,7 +4,8 @@ import { pluralise } from "../plural.ts";
 export const clientsCaptionStrings = {
 	waiting: (count: number) => pluralise(count, "request waits", "requests wait"),
 	errors: (count: number) => `${pluralise(count, "error")} a second`,
-	allServed: "all served",
+	/** Not "all served": requests may be waiting that are not overdue yet. */
+	noErrors: "no errors",
 	allFail: (noun: string) => `every ${noun} fails`,
 	request: "request",
 } as const;

@@ -98,7 +98,7 @@ function checkRequests(label: string, node: number, { spans, atUs }: LabMoment, 
 		expect(numberIn(label), context).toBe(own.filter(({ end }) => end === undefined).length);
 	if (/errors? a second$/.test(label)) expect(numberIn(label), context).toBe(countEnded("error"));
 	const outcomes = ["ok", "error"].filter((status) => countEnded(status) > 0);
-	if (/^all served$/.test(label)) expect(outcomes, context).toEqual(["ok"]);
+	if (/^no errors$/.test(label)) expect(outcomes, context).toEqual(["ok"]);
 	if (/^every \w+ fails$/.test(label)) expect(outcomes, context).toEqual(["error"]);
 }
 
