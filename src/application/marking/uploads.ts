@@ -80,7 +80,7 @@ export const isMoved = (from: string, to: string): boolean =>
 
 export const isWaiting = ({ problem }: Pick<Upload, "problem">): boolean => problem?.kind === "waiting";
 
-const notMarkedYet = "Marking has not reached this file yet.";
+const notMarkedYet = "This file is not marked yet.";
 const joinReasons = (flags: readonly Flag[]): string => flags.map(({ reason }) => reason).join(" ");
 
 function findProblem(content: ReceivedFile["content"], result: MarkedHandIn | null): Upload["problem"] {
