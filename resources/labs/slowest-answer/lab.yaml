@@ -57,9 +57,6 @@ checks:
     expression: errors of query == 0
     shows: No query fails.
 
-drawing:
-  columns: [search, server-*]
-
 freePlay:
   experiment: Crash a server, and the next one answers for it. Then crash that one too.
   speed: 0.2

@@ -33,6 +33,8 @@ const crowding = { itemsMin: 8, ratioMax: 0.28, radiusMax: 22 };
 const extraGrowth = { stepPx: 128, stepPxMin: 4 };
 /** The lab's positions are given up if they need a canvas that is more than this many times as wide. */
 const positionGrowths = [1.15, 1.3, 1.6, 2];
+/** So many nodes in one row or column wrap as a tier, rather than make the whole drawing smaller. */
+const longLineMin = 10;
 
 const roomIn = ({ width, height }: Size): Size => ({ width: width - marginPx * 2, height: height - marginPx * 2 });
 
@@ -161,12 +163,18 @@ function oversized(attempts: readonly Attempt[], canvas: Size): Fit {
 	return { piece: centrePiece(piece, centre), size, composition, structure };
 }
 
+function hasLongLine({ model }: FitRequest): boolean {
+	const positions = model.items.flatMap(({ hint }) => hint ?? []);
+	const lines = (["x", "y"] as const).flatMap((axis) => [...Map.groupBy(positions, (at) => at[axis]).values()]);
+	return lines.some(({ length }) => length >= longLineMin);
+}
+
 /** A lab's `drawing` hints come first, and then its positions. */
 export function fitToCanvas(request: FitRequest): Fit {
 	const { model, outline, size, radiusMax } = request;
 	if (outline.tiers === undefined && model.items.some(({ hint }) => hint !== undefined)) {
 		const attempts = attemptsFor(findStructure(request, true), request);
-		for (const growth of [1, ...positionGrowths]) {
+		for (const growth of hasLongLine(request) ? [1] : [1, ...positionGrowths]) {
 			const fit = search(attempts, { width: size.width * growth, height: size.height * growth }, radiusMax);
 			if (fit !== undefined) return fit;
 		}
