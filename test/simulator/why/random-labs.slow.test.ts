@@ -127,7 +127,7 @@ interface PlainRun {
 	readonly errorTimesUs: readonly number[];
 	/** `isNew` is false if the same target had such a fault before, which may still be active. */
 	readonly faults: readonly { readonly atUs: number; readonly isNew: boolean }[];
-	/** Of all faults and repairs. */
+	/** Of all faults and repairs, except those that change nothing, such as a cut of a link that is cut already. */
 	readonly changesUs: readonly number[];
 }
 
@@ -155,11 +155,17 @@ function rerun({ text, span }: Lab, seed: number, lines: readonly string[]): Pla
 	const requests = new Map<string, Request>();
 	const targets = new Set<string>();
 	const changesUs: number[] = [];
+	const states = new Map<string, string>();
 	const onEvent = (words: Int32Array, start: number): void => {
 		const event = decodeRecord(words, start);
 		if (typeof event === "string") return;
 		const { kind, node, atUs, fields } = event;
-		if (changeKinds.some((change) => change === kind)) changesUs.push(atUs);
+		if (changeKinds.some((change) => change === kind)) {
+			const subject = kind === "nodeSlowed" ? `speed of ${node}` : `${node} ${fields.link} ${fields.direction}`;
+			const state = `${kind} ${fields.factorMilli}`;
+			if (states.get(subject) !== state) changesUs.push(atUs);
+			states.set(subject, state);
+		}
 		if (kind === "spanStarted" || kind === "spanFinished") {
 			if (plan.names[Number(fields.name)] !== span) return;
 			const id = `${node} ${fields.spanSequence}`;
@@ -220,7 +226,9 @@ function outageJudge(original: PlainRun, { witness }: ExplainedFailure): Judge {
 		const overlaps = ({ beganUs, endUs }: Request): boolean => endUs >= fromUs && beganUs < toUs;
 		if (!run.requests.some((request) => mayBeBad(request) && overlaps(request))) return false;
 		const isKnown = noun === "visits" && hasFailed && shareMax > 0;
-		return isKnown && shareOf(run, (request) => request.hasFailed && request.endUs < toUs) >= shareMax ? true : null;
+		// A later fault that changed nothing in the original can take effect here, and is no part of the question.
+		const knownUs = Math.min(toUs, run.faults.find((fault) => fault.atUs > atUs)?.atUs ?? never);
+		return isKnown && shareOf(run, (request) => request.hasFailed && request.endUs < knownUs) >= shareMax ? true : null;
 	};
 }
 
@@ -306,4 +314,11 @@ test("errors with a short pause between them are one outage, whose causes have n
 		"4100ms pause s2 for 2842ms",
 	];
 	expect(verifyAnswers(lab, { story, typed }, 919)).toContain("joint cause");
+});
+
+test("a cut of a link that is cut already does not divide an outage", () => {
+	const lab = labOf({ system: systems.balancer, count: 4, latencyMs: 8, errorsMax: 1 });
+	const story = ["440ms when errors of SPAN >= 1 then cut front s1"];
+	const typed = ["1500ms slow s1 500x for 3308ms", "1800ms cut front s1 for 1958ms", "2900ms cut front s1 for 1081ms"];
+	expect(verifyAnswers(lab, { story, typed }, 64)).toContain("alternatives");
 });
