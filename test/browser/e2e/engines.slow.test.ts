@@ -132,6 +132,8 @@ for (const { name, skipReason, open, isOneFile } of targets) {
 				await driver.session.type("/");
 				await driver.waitFor("[role=combobox]:focus");
 				await driver.session.type("crash server-1\n");
+				await driver.waitFor(".lab", /server-1 is down/);
+				await driver.click("button", /^Timeline and details$/);
 				await driver.waitFor(".fault-row", /server-1 crashed/);
 				await driver.session.type("n");
 				await driver.waitFor("tr", /server-1.*down/);
