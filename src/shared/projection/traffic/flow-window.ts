@@ -17,6 +17,12 @@ const compactionMin = 1_024;
 
 const emptyCounts = (): Counts => ({ sent: 0, served: 0, lost: 0, error: 0, timeout: 0 });
 
+function changeCount(countsByCode: Map<number, number>, code: number, change: 1 | -1): void {
+	const count = (countsByCode.get(code) ?? 0) + change;
+	if (count === 0) countsByCode.delete(code);
+	else countsByCode.set(code, count);
+}
+
 /** @param lingering decides if no request has ended in the window */
 function toFlow(pair: number, counts: Counts, lingering: FlowFailure | undefined): Flow {
 	const failedCount = counts.lost + counts.error + counts.timeout;
@@ -40,6 +46,8 @@ export class FlowWindow {
 	/** For each time, its pair and mark. */
 	#codes: number[] = [];
 	#first = 0;
+	/** How often each code occurs from `#first` on. Counting a busy second for every frame would slow the run down. */
+	#countsByCode = new Map<number, number>();
 	/** The pairs whose latest outcome is a failure. */
 	#lastFailures = new Map<number, { readonly atUs: number; readonly failure: FlowFailure }>();
 
@@ -47,14 +55,17 @@ export class FlowWindow {
 		const copy = new FlowWindow();
 		copy.#timesUs = this.#timesUs.slice(this.#first);
 		copy.#codes = this.#codes.slice(this.#first);
+		copy.#countsByCode = new Map(this.#countsByCode);
 		copy.#lastFailures = new Map(this.#lastFailures);
 		return copy;
 	}
 
 	add({ from, to }: Pick<Flow, "from" | "to">, mark: Mark, atUs: number): void {
 		const pair = from * nodesMax + to;
+		const code = pair * marks.length + marks.indexOf(mark);
 		this.#timesUs.push(atUs);
-		this.#codes.push(pair * marks.length + marks.indexOf(mark));
+		this.#codes.push(code);
+		changeCount(this.#countsByCode, code, 1);
 		if (mark === "served") this.#lastFailures.delete(pair);
 		else if (mark !== "sent") this.#lastFailures.set(pair, { atUs, failure: mark });
 		this.#evict(atUs);
@@ -66,11 +77,13 @@ export class FlowWindow {
 		const countsByPair = new Map([...recentFailures.keys()].map((pair) => [pair, emptyCounts()]));
 		// A run pauses before the events of its time. Without either end, ten requests a second would count as nine.
 		const fromUs = atUs - windowUs + (this.#timesUs.at(-1) === atUs ? 1 : 0);
-		for (let i = this.#timesUs.length - 1; i >= this.#first && (this.#timesUs[i] as number) >= fromUs; i--) {
-			const code = this.#codes[i] as number;
+		const countsByCode = new Map(this.#countsByCode);
+		for (let i = this.#first; (this.#timesUs[i] ?? fromUs) < fromUs; i++)
+			changeCount(countsByCode, this.#codes[i] as number, -1);
+		for (const [code, count] of countsByCode) {
 			const pair = Math.floor(code / marks.length);
 			const counts = countsByPair.get(pair) ?? emptyCounts();
-			counts[marks[code % marks.length] as Mark]++;
+			counts[marks[code % marks.length] as Mark] = count;
 			countsByPair.set(pair, counts);
 		}
 		return [...countsByPair]
@@ -81,7 +94,10 @@ export class FlowWindow {
 
 	#evict(atUs: number): void {
 		const { length } = this.#timesUs;
-		while ((this.#timesUs[this.#first] as number) <= atUs - windowUs || length - this.#first > marksMax) this.#first++;
+		while ((this.#timesUs[this.#first] as number) <= atUs - windowUs || length - this.#first > marksMax) {
+			changeCount(this.#countsByCode, this.#codes[this.#first] as number, -1);
+			this.#first++;
+		}
 		if (this.#first < Math.max(compactionMin, length / 2)) return;
 		this.#timesUs = this.#timesUs.slice(this.#first);
 		this.#codes = this.#codes.slice(this.#first);
