@@ -15,6 +15,7 @@ test("a reported leader is described by its election, because it may have steppe
 		nameOf: ({ name }) => plan.names[name] ?? "",
 		statusOf: () => "up",
 	};
+	expect(captions.read(props).leaders).toEqual(new Set());
 	for (const shown of [captions.read(props), captions.readForTimeline?.(props)]) {
 		expect(shown?.byNode.get(1)).toMatchObject({ text: "won term 3", summary: "elected" });
 		expect(shown?.conclusion).toEqual({ text: "n1 was elected in term 3" });

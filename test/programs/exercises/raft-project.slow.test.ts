@@ -148,11 +148,11 @@ describe("the report", () => {
 describe("the drawing", () => {
 	test.each(
 		sample([500, 1_100, 2_300, 3_000, 4_100, 4_900, 6_100, 7_700, 9_300, 12_000, 16_000], [1_100, 4_100, 6_100]),
-	)("at %i ms shows the reported leader and the latest applied entries", (atMs) => {
+	)("at %i ms shows the reported winner and the latest applied entries", (atMs) => {
 		const { plan, victories, applied, bootsUs, drawn } = observe(solutionOf("raft"), 1, atMs * 1_000);
 		const winner = victories.toSorted((a, b) => Number(a.fields.term) - Number(b.fields.term)).at(-1)!;
 		const leads = (bootsUs.get(winner.from) ?? Number.POSITIVE_INFINITY) <= winner.atUs;
-		expect([...(drawn.leaders ?? [])]).toEqual(leads ? [winner.from] : []);
+		expect([...(drawn.leaders ?? [])]).toEqual([]);
 		expect(drawn.byNode.get(winner.from)?.text).toBe(`${leads ? "won" : "led"} term ${winner.fields.term}`);
 		const lastIndex = Math.max(7, ...applied.map(({ fields }) => Number(fields.index)));
 		const expected = [1, 2, 3].map((node) => {
