@@ -79,7 +79,8 @@ export class Rules {
     if (first === from) return;
     this.#history.addLeader(from, term, log);
     if (first !== undefined) return this.fail(`Term ${term} has two leaders: ${first} and ${from}`, { hidesLogs: true });
-    if (from === this.loner) return this.fail(`${from} became the leader of term ${term}, although it has been cut off since it started`, { hidesLogs: true });
+    if (from === this.loner)
+      return this.fail(`${from} became the leader of term ${term}, although the judge had cut it off before it started`, { hidesLogs: true });
     this.#winnersByTerm.set(term, from);
     if (term > this.term) {
       this.leader = from;

@@ -129,7 +129,7 @@ export default async function (node) {
     await node.sleep(1000);
     const { leader } = rules;
     await fault("crash", leader);
-    await requireProgress(`With only ${leader} down`);
+    await requireProgress(`After the judge crashed ${leader}`);
     await fault("restart", leader);
     const goal = rules.confirmedIndex;
     const findLagging = () => nodes.find((name) => rules.lastIndexOf(name) < goal);
@@ -139,7 +139,7 @@ export default async function (node) {
       void rules.write(rules.leader);
     }
     const lagging = findLagging();
-    rules.fail(`5 s after the last fault, ${lagging} had applied only ${rules.lastIndexOf(lagging)} of ${goal} entries`, {
+    rules.fail(`5 s after the judge's last fault, ${lagging} had applied only ${rules.lastIndexOf(lagging)} of ${goal} entries`, {
       index: rules.lastIndexOf(lagging) + 1,
     });
   }

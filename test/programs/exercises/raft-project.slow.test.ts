@@ -94,7 +94,7 @@ describe("the stages", () => {
 				if (term === Math.floor(node.now() / 1600)) return;
 				if (++term % 3 === node.nodes.indexOf(node.id)) node.send("judge", "leader", { term });
 			});`,
-			/although it has been cut off since it started/,
+			/although the judge had cut it off before it started/,
 		],
 	])("the first stage fails a solution that %s", (_title, program, explanation) => {
 		expect(testStage(sourceOf("raft", program), "election", 60).explanation).toMatch(explanation);

@@ -3,7 +3,7 @@ import type { Edit, ExercisePrograms } from "../exercise-programs.ts";
 
 const twoLeaders = /^Term \d+ has two leaders: n\d and n\d\.\n/;
 const logsDiffer = /^The logs differ at index \d+: n\d applied .+, but n\d had applied .+\.\n/;
-const noProgress = /5 s passed, and |^5 s after the last fault, n\d had applied only/;
+const noProgress = /5 s passed, and |^5 s after the judge's last fault, n\d had applied only/;
 const unappliedWrite = /^n\d confirmed the write of \d+, which no node has reported as applied\.\n/;
 const staleRead = /^n\d answered a read with .+, but a client had seen \d+ \(index \d+\) before that read began\.\n/;
 /** A lost entry shows in several ways. */
