@@ -21,6 +21,7 @@ import { settingsOf } from "../../shared/command/fault-slots.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import type { CauseFault } from "../../shared/search/search-spec.ts";
 import { formatDurationUs } from "../../shared/units.ts";
+import { isAskedByJudge } from "./judge-faults.ts";
 
 export interface StoryCommand extends ScheduledCommand {
 	/** The line of the plan's story whose rule gave this command. Unset for such a line itself. */
@@ -186,6 +187,15 @@ export function scenarioFaults(
 	return faults;
 }
 
+/** The faults that an experiment may leave out. @param story in order of time */
+export function omissibleFaults(
+	story: readonly StoryCommand[],
+	plan: Plan,
+	services: ServiceRegistry,
+): readonly ScenarioFault[] {
+	return scenarioFaults(story, plan, services).filter(({ command }) => !isAskedByJudge(command, plan));
+}
+
 /** Whether it is only a repair with nothing to repair. A `restart` is not harmless, because it crashes a running node. */
 export function isHarmless({ command }: ScenarioFault, plan: Plan): boolean {
 	const { kind } = parseRule(command.line, plan).template;
@@ -246,7 +256,8 @@ export class FiredCommands {
 		this.#dynamicLines = new Map(
 			plan.story.flatMap((command) => {
 				const rule = parseRule(command.line, plan);
-				return isFault(rule, plan, services) && isDynamic(rule) ? [[command, this.#textOf(rule)] as const] : [];
+				const isCollected = isFault(rule, plan, services) && isDynamic(rule) && !isAskedByJudge(command, plan);
+				return isCollected ? [[command, this.#textOf(rule)] as const] : [];
 			}),
 		);
 	}

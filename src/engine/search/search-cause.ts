@@ -10,7 +10,7 @@ import type { ServiceTables } from "../context.ts";
 import { type Fault, isMessageFault } from "../faults/fault.ts";
 import { timeLimitsOf } from "../faults/limits.ts";
 import { splitSharedRestarts } from "../faults/omitted-faults.ts";
-import { type ScenarioFault, scenarioFaults, storyWith } from "../faults/scenario-faults.ts";
+import { omissibleFaults, type ScenarioFault, storyWith } from "../faults/scenario-faults.ts";
 import { isInsideModel } from "../services/fault-models.ts";
 import { minimise, shrinkFaults } from "../shrink/shrink.ts";
 import { messageSubstitutes } from "../shrink/shrink-messages.ts";
@@ -250,7 +250,7 @@ class CauseFinder {
 		const fired = whole.firedStory === undefined ? [] : [{ ...trial, story: whole.firedStory }];
 		const unsplit = fired[yield* this.#runs.firstIndex(fired, isSameFailure)]?.story ?? plan.story;
 		const story = splitSharedRestarts(unsplit, plan, this.#services.registry);
-		const all = scenarioFaults(story, plan, this.#services.registry);
+		const all = omissibleFaults(story, plan, this.#services.registry);
 		const experiment: Experiment = {
 			candidates: all.filter(({ command }) => command.atUs < failedByUs),
 			observed,

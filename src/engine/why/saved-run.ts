@@ -13,6 +13,7 @@ import { isTyped, splitSharedRestarts, wholeStory } from "../faults/omitted-faul
 import {
 	firedCommandsOf,
 	isHarmless,
+	omissibleFaults,
 	type ScenarioFault,
 	type StoryCommand,
 	scenarioFaults,
@@ -146,7 +147,7 @@ export function suspectsOf(services: ServiceTables, saved: SavedRun, whole = who
 	const { plan } = saved;
 	const story = splitSharedRestarts(whole, plan, services.registry);
 	const isSavedStory = whole.every(({ source }) => source === undefined);
-	const faults = scenarioFaults(story, plan, services.registry).filter((fault) => !isHarmless(fault, plan));
+	const faults = omissibleFaults(story, plan, services.registry).filter((fault) => !isHarmless(fault, plan));
 	const hasHappened = ({ atUs }: ScheduledCommand): boolean => atUs < saved.untilUs;
 	const lineOf = ({ atUs, line }: ScheduledCommand): string =>
 		scenarioLine({ atUs, line: withDisplayWords(line, plan) });

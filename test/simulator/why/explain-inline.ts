@@ -14,6 +14,7 @@ import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
+import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
 import { ToldRun } from "../../support/runs/told-run.ts";
 
@@ -22,6 +23,8 @@ export const incident = (name: string): string =>
 
 interface RunOptions extends LabOverrides {
 	readonly seed?: number;
+	/** For a lab with programs, whose text alone gives no plan. */
+	readonly plan?: Plan;
 	/** Commands with their times, as if typed during the run. */
 	readonly typed?: readonly string[];
 	/** Off by default, because it takes up to 12 more runs. */
@@ -29,8 +32,8 @@ interface RunOptions extends LabOverrides {
 }
 
 export function saveRun(labText: string, options: RunOptions = {}): SavedRun {
-	const { seed = 1, typed = [], triesOtherValues = false, ...overrides } = options;
-	const plan = labPlan("lab", overrides, labText);
+	const { seed = 1, typed = [], triesOtherValues = false, plan: given, ...overrides } = options;
+	const plan = given ?? labPlan("lab", overrides, labText);
 	const commands = typed.map((line) => ({ ...parseScheduled(line, plan), origin: "user" as const }));
 	const kernel = new Kernel({ plan, seed, commands, executor: new InlineExecutor(registry) });
 	kernel.advance({ untilUs: plan.untilUs });
