@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { snapshotSeed, snapshotsOf } from "../../../test/support/drawing/flow-picture.ts";
 import { labPlan, runPlan } from "../../../test/support/runs/lab-run.ts";
 import { DatabaseRun, type DatabaseSetup, safeSettings } from "../../../test/support/services/database-run.ts";
 import { CheckSet } from "../../core/checks/check-set.ts";
@@ -61,3 +62,16 @@ test("a rewound check counts the writes that were lost by then", () => {
 	runPlan(plan, 1, { untilUs, observers: [checks, { kindIds, onEvent: rewound.onEvent.bind(rewound) }] });
 	expect(rewound.verdicts(untilUs)[0]?.finding).toEqual({ code: "number", value: 41 });
 });
+
+test.each([[[]], [["10s partition {db-2 shop} {*} for 3s", "10s crash db-1 for 2s"]]])(
+	"the drawing counts as many lost writes as the check, with the further faults %j",
+	(story) => {
+		const plan = labPlan("primary-replicas", { variant: "asynchronous", story });
+		const untilUs = 14_000_000;
+		const checks = new CheckSet(plan, registry);
+		runPlan(plan, snapshotSeed, { untilUs, observers: [checks] });
+		const drawn = JSON.stringify(snapshotsOf(plan, [], [untilUs])[0]?.scene);
+		const value = Number(/(\d+) acknowledged writes are lost/.exec(drawn)?.[1]);
+		expect(checks.verdicts(untilUs)[0]?.finding).toEqual({ code: "number", value });
+	},
+);

@@ -39,13 +39,15 @@ export function layOutRun(plan: Plan, size: Size, options: Partial<FlowLayoutReq
 	});
 }
 
+export const snapshotSeed = 42;
+
 /** @param commands as in a scenario: `3s crash web-1` */
 export function snapshotsOf(
 	plan: Plan,
 	commands: readonly string[],
 	timesUs: readonly number[],
 ): readonly ClusterSnapshot[] {
-	const seed = 42;
+	const seed = snapshotSeed;
 	return snapshotsOfRun(new ToldRun(plan, { seed, commands, untilUs: Math.max(...timesUs) + 1 }), timesUs);
 }
 
