@@ -2,11 +2,11 @@ import { expect, test } from "vitest";
 import { exerciseLab, starterOf } from "../../../test/programs/exercises/exercise-cases.ts";
 import { compile } from "../../engine/run/lab-text.ts";
 import type { CaptionProps } from "../../shared/view/view.ts";
-import { registry } from "../registry.ts";
+import { registry, roleResolver } from "../registry.ts";
 import { captions } from "./captions.ts";
 import { leaderReported } from "./fact-names.ts";
 
-test("a reported leader is described by its election, because it may have stepped down since", () => {
+test("a reported leader is described by its election and has no crown, because it may have stepped down since", () => {
 	const { plan } = compile(exerciseLab("raft", starterOf("raft")), registry, {});
 	const props: CaptionProps = {
 		plan,
@@ -15,7 +15,10 @@ test("a reported leader is described by its election, because it may have steppe
 		nameOf: ({ name }) => plan.names[name] ?? "",
 		statusOf: () => "up",
 	};
-	expect(captions.read(props).leaders).toEqual(new Set());
+	const nodes = plan.nodes.map(() => ({ status: "up" })) as never;
+	expect(roleResolver.resolve(plan, props.facts, nodes).leaders).toEqual(new Set());
+	expect(roleResolver.classifyLeadership(leaderReported, { term: 3 })).toBe("elected");
+	expect(roleResolver.publishesLeadership(plan)).toBe(true);
 	for (const shown of [captions.read(props), captions.readForTimeline?.(props)]) {
 		expect(shown?.byNode.get(1)).toMatchObject({ text: "won term 3", summary: "elected" });
 		expect(shown?.conclusion).toEqual({ text: "n1 was elected in term 3" });

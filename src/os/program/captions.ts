@@ -50,8 +50,6 @@ export const captions: CaptionSource = {
 			byNode: captionEach(victories, (victory) =>
 				leaders.includes(victory) ? describeLeader(victory, leadership) : describeFormer(victory),
 			),
-			// A crown would claim that the winner has not stepped down, which no report says.
-			leaders: new Set(),
 			whileStopped: captionEach(winners, (victory) =>
 				leaders.includes(victory) ? null : bad(labels.led(victory.value.term)),
 			),

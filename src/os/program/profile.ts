@@ -13,7 +13,7 @@ export const profiles = {
 			"program.judge": "the lab's judge did not pass the run",
 		},
 		recipe: null,
-		roleFacts: { elected: [leaderReported] },
+		roleFacts: { victories: [leaderReported] },
 		timers: [
 			{ name: "program.timeout", label: "timeout" },
 			{ name: "program.timer", label: "timer" },

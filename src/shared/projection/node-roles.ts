@@ -13,6 +13,8 @@ import type { FactEntry } from "./latest-facts.ts";
 export interface RoleFacts {
 	/** Published by the winner of an election; that of the highest `term` counts, or else the latest. */
 	readonly elected: readonly FactName[];
+	/** As `elected`, but the winner may step down without a fact, so it is not drawn as the leader. */
+	readonly victories: readonly FactName[];
 	/** A node's own role; it leads while the role is the one in `leaderRoleByFact`. */
 	readonly roles: readonly FactName<{ readonly role: string }>[];
 	/** A node's view of the peer whose name is the key. */
@@ -25,6 +27,7 @@ export interface RoleFacts {
 export function mergeRoleFacts(services: readonly { readonly roleFacts?: Partial<RoleFacts> }[]): RoleFacts {
 	return {
 		elected: services.flatMap(({ roleFacts }) => roleFacts?.elected ?? []),
+		victories: services.flatMap(({ roleFacts }) => roleFacts?.victories ?? []),
 		roles: services.flatMap(({ roleFacts }) => roleFacts?.roles ?? []),
 		opinions: services.flatMap(({ roleFacts }) => roleFacts?.opinions ?? []),
 		clockCorrections: services.flatMap(({ roleFacts }) => roleFacts?.clockCorrections ?? []),
@@ -65,13 +68,15 @@ type IsRunning = (node: number) => boolean;
 
 export class NodeRoleResolver {
 	readonly #electedNames: ReadonlySet<string>;
+	readonly #victoryNames: ReadonlySet<string>;
 	readonly #roleNames: ReadonlySet<string>;
 	readonly #peerStateNames: ReadonlySet<string>;
 	readonly #correctionNames: ReadonlySet<string>;
 
-	constructor({ elected, roles, opinions, clockCorrections }: RoleFacts) {
+	constructor({ elected, victories, roles, opinions, clockCorrections }: RoleFacts) {
 		this.#correctionNames = new Set(clockCorrections);
 		this.#electedNames = new Set(elected);
+		this.#victoryNames = new Set(victories);
 		this.#roleNames = new Set(roles);
 		this.#peerStateNames = new Set(opinions);
 	}
@@ -86,7 +91,7 @@ export class NodeRoleResolver {
 
 	/** Whether any service of this lab publishes leadership. */
 	publishesLeadership(plan: Plan): boolean {
-		return findNameIndexes(plan, (name) => this.#isLeadershipFact(name)).length > 0;
+		return findNameIndexes(plan, (name) => this.#isLeadershipFact(name) || this.#victoryNames.has(name)).length > 0;
 	}
 
 	resolve(plan: Plan, entries: readonly FactEntry[], nodes: ProjectionSnapshot["nodes"]): NodeRoles {
@@ -109,7 +114,7 @@ export class NodeRoleResolver {
 
 	/** Classifies a fact as an election win, a leader's role or another role; null if it is unrelated to leadership. */
 	classifyLeadership(name: string, value: FactEntry["value"]): "elected" | "leads" | "follows" | null {
-		if (this.#electedNames.has(name)) return "elected";
+		if (this.#electedNames.has(name) || this.#victoryNames.has(name)) return "elected";
 		if (!this.#roleNames.has(name)) return null;
 		return leadingRole(name, value) === null ? "follows" : "leads";
 	}
