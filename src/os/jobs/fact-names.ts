@@ -25,6 +25,63 @@ export const jobRecorded = factName("jobs.job", {
 	saved: is.nullable({ path: is.string, done: is.number }),
 	/** The answer for the user, when the job is done or failed. */
 	answer: is.nullable(is.string),
+	/** Only if the job is a task of a process. Its result then has a key of its own. */
+	task: is.optional({
+		pid: is.number,
+		/** Its position among the tasks of the process, from 0, and their number. */
+		index: is.number,
+		count: is.number,
+		/** The number of its first step in the whole program. */
+		firstStep: is.number,
+		/** The block that it reads, and the nodes that had a copy when it was submitted. */
+		block: is.nullable(is.string),
+		near: is.list(is.string),
+		/** For `grep`: the text, and the letters of the options. */
+		pattern: is.string,
+		flags: is.string,
+		/** How it came to the node that got it last. Null for its first node. */
+		handover: is.nullable({ from: is.string, to: is.string, reason: is.literal("takeover", "move", "backup") }),
+	}),
+});
+
+/**
+ * With `placement: assigned`, a worker publishes the task that occupies one of its cores, at its start and whenever it
+ * advances. `key` is the number of the core, from 0.
+ */
+export const coreUsed = factName(
+	"jobs.core",
+	is.union(
+		{
+			key: is.string,
+			job: is.string,
+			pid: is.number,
+			program: is.string,
+			/** The task's position in its process, from 0, and the number of tasks. */
+			index: is.number,
+			count: is.number,
+			block: is.nullable(is.string),
+			/** From 0 to 100. */
+			percent: is.number,
+			steps: is.number,
+			/** The number of steps that it took from a checkpoint. */
+			resumedAt: is.number,
+			/** Null if this is the task's first node. With `backup`, the node `from` also runs it. */
+			origin: is.nullable({ from: is.string, reason: is.literal("takeover", "move", "backup") }),
+			/** How long the task has had this core, on the node's clock. */
+			elapsedUs: is.number,
+		},
+		{ key: is.string, gone: is.literal(true) },
+	),
+);
+
+/** This worker's result for a block is the one that counts. `key` is the task's position in its process. */
+export const blockProcessed = factName("jobs.processed", {
+	key: is.string,
+	job: is.string,
+	block: is.string,
+	/** The bytes of the block that came from other nodes; 0 if the worker has a copy. */
+	fetchedBytes: is.number,
+	isBackup: is.boolean,
 });
 
 /** The effect of a step was applied. `count`: number of effects of the job so far, including this one. */

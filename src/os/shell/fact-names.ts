@@ -14,6 +14,62 @@ export const lineTyped = factName("shell.line", {
 	span: is.number,
 	/** How long the user waited for the answer. Absent in older sessions. */
 	tookUs: is.optional(is.number),
+
+	// The other fields exist only with `unix: on`.
+
+	/** The line's first word. */
+	word: is.optional(is.string),
+	/**
+	 * `queued`: an earlier line still runs. `refused`: a mistake, such as a missing file; nothing was changed. `ioError`:
+	 * the cluster made no progress for too long. `interrupted`: by Ctrl+C or `kill`.
+	 */
+	state: is.optional(is.literal("queued", "running", "done", "refused", "ioError", "interrupted")),
+	/** The working directory in which the line runs, and after the answer that of the next line, such as `/docs`. */
+	directory: is.optional(is.string),
+	/** The process that the line has started. */
+	pid: is.optional(is.number),
+	/** The user typed nothing: this is the late result of the background process `pid`, which `line` started. */
+	isResult: is.optional(is.boolean),
+	/** The terminal hides this line and all earlier ones. */
+	clearsScreen: is.optional(is.boolean),
+	/** Of the whole output, of which `answer` may be only the beginning. */
+	checksum: is.optional(is.number),
+	/** Number of changes to files that the line has begun. If it did not end as `done`, the last one is in doubt. */
+	changes: is.optional(is.number),
+	/** The output of each stage that depends on the time or on the cluster's state, such as `top`. */
+	reports: is.optional(is.list(is.string)),
+	/** With `refused`: the drives, or the table of processes, had no room. */
+	isFull: is.optional(is.boolean),
+});
+
+/** With `unix: on`, the line that stands for Ctrl+C. It ends the running line and those that wait behind it. */
+export const interruptLine = "^C";
+
+/** The file that a line has named last, with `unix: on`. Its blocks are `blockName(id, 0)` and so on. */
+export const fileUsed = factName("shell.file", {
+	/** Null: that file was removed. */
+	file: is.nullable({ path: is.string, id: is.string, bytes: is.number, blocks: is.number }),
+});
+
+/** The way of the latest line through the cluster, with `unix: on`. It is published again as the line advances. */
+export const routeTaken = factName("shell.route", {
+	/** The key of the line. */
+	line: is.string,
+	/**
+	 * `local`: the line has needed no other machine. `names`: only the name servers. `read`, `write`: also the machines
+	 * with a file's blocks. `tasks`: it has started a process.
+	 */
+	kind: is.literal("local", "names", "read", "write", "tasks"),
+	/** The command that took this way, such as `cat` in `cat book.txt | wc`. */
+	word: is.string,
+	/** The file that it reads, writes or counts. */
+	path: is.nullable(is.string),
+	/** The machines that have sent blocks to the laptop so far, or have stored its blocks. */
+	machines: is.list(is.string),
+	/** The bytes read or written so far. For `tasks`, the size of their input. */
+	bytes: is.number,
+	/** With `tasks`: they are the jobs from `firstJob` to `firstJob + tasks - 1`. */
+	process: is.nullable({ pid: is.number, firstJob: is.number, tasks: is.number }),
 });
 
 /** A command of the shell, for completion in the window. */
@@ -26,4 +82,8 @@ const knownCommand = {
 };
 
 /** The commands that this shell has. */
-export const commandsKnown = factName("shell.words", { words: is.list(knownCommand) });
+export const commandsKnown = factName("shell.words", {
+	words: is.list(knownCommand),
+	/** Only with `unix: on`. */
+	isUnix: is.optional(is.boolean),
+});
