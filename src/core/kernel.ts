@@ -134,8 +134,8 @@ export class Kernel {
 		const targets = { cluster: this.#cluster, network: this.#network, events: this.#events };
 		this.#rules = new RuleRunner({ plan, log: this.log, control: this.#control, targets });
 		executor.open(plan, seed);
-		for (let node = 0; node < plan.nodes.length; node++)
-			this.#control.add({ kind: "boot", atUs: 0, node, bootToken: 0 });
+		for (const [node, { startsOff }] of plan.nodes.entries())
+			if (!startsOff) this.#control.add({ kind: "boot", atUs: 0, node, bootToken: 0 });
 		for (const failure of drawDriveWearOuts(plan, philox)) this.#control.add({ kind: "wear", ...failure });
 		this.scenario = [...plan.story, ...drawHiddenFaults(plan, philox)];
 		for (const { atUs, line } of this.scenario) this.#control.add({ kind: "command", atUs, line, origin: "lab" });

@@ -22,7 +22,13 @@ import { errorCodes } from "../../shared/errors.ts";
 import { kind } from "../../shared/events/event-kind.ts";
 import { dropReasons } from "../../shared/events/event-schema.ts";
 import { messageTypeCharsMax } from "../../shared/events/program-messages.ts";
-import { flightWaits, linkStatuses, type ProjectionSnapshot, programFailures } from "../../shared/events/snapshot.ts";
+import {
+	flightWaits,
+	linkStatuses,
+	nodeStatuses,
+	type ProjectionSnapshot,
+	programFailures,
+} from "../../shared/events/snapshot.ts";
 import { type MessageShapes, shapeDepthMax } from "../../shared/plan/body-shape.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
@@ -138,7 +144,7 @@ export const runView = z.strictObject({
 const nodeView = z.looseObject({
 	name: z.string(),
 	role: z.string(),
-	status: z.enum(["down", "booting", "up", "paused"]),
+	status: z.enum(nodeStatuses),
 	incarnation: count,
 	restartedUs: timeUs.exactOptional(),
 	programFailure: z.enum(programFailures).exactOptional(),

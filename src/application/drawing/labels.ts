@@ -34,6 +34,8 @@ export const drawingLabels = {
 	},
 	programFailures: { exception: "program error", hung: "program hung", outOfMemory: "out of memory" },
 	failing: "failing",
+	/** In place of "off", on the first spare of a run that can take commands. */
+	switchOnHint: "off: click to switch on",
 	/** A title may be a plural, but a sentence needs a singular. */
 	titledGroup: (title: string) => `the group “${title}”`,
 	ownLink: (fault: string) => `link ${fault}`,

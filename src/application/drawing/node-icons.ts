@@ -11,5 +11,6 @@ export const nodeIcons: { readonly [state in NodeState]: string } = {
 	suspected: "M8 8.5a4 4 0 1 1 5.6 3.7c-1 .5-1.6 1.1-1.6 2.3M12 19v.2",
 	consideredDead: "M6.5 6.5l11 11M17.5 6.5l-11 11",
 	booting: "M12 4v7M7 6.6a7.5 7.5 0 1 0 10 0",
+	off: "M12 3v9M6.5 6a8.5 8.5 0 1 0 11 0",
 	down: "M12 4.5v14.5M5.5 12.5 12 19l6.5-6.5",
 };

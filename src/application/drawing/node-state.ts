@@ -17,6 +17,7 @@ export const nodeStates = [
 	"suspected",
 	"consideredDead",
 	"booting",
+	"off",
 	"down",
 ] as const;
 export type NodeState = (typeof nodeStates)[number];
@@ -31,6 +32,7 @@ export const nodeTones: { readonly [state in NodeState]: Tone } = {
 	suspected: "warning",
 	consideredDead: "warning",
 	booting: "quiet",
+	off: "quiet",
 	down: "bad",
 };
 
@@ -48,6 +50,8 @@ export function nodeStateOf(node: NodeView, { isLeader, isSuspected, isDead }: R
 			return "down";
 		case "booting":
 			return "booting";
+		case "off":
+			return "off";
 		case "paused":
 			return "paused";
 		case "up":

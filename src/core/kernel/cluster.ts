@@ -68,7 +68,7 @@ export class Cluster {
 		const hasStatus = (...statuses: readonly NodeStatus[]): boolean => statuses.includes(status);
 		switch (operation) {
 			case "crash":
-				return hasStatus("down") ? `${name} is already down` : null;
+				return hasStatus("down", "off") ? `${name} is already ${nodeStatusLabels[status]}` : null;
 			case "restart":
 				return hasStatus("booting") ? `${name} is already starting` : null;
 			case "pause":

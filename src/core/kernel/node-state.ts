@@ -1,9 +1,11 @@
 /** The kernel's state for one node: its lifecycle status and the values that survive a crash. */
 import { type NodeFaults, noNodeFaults } from "../../shared/events/node-faults.ts";
+import type { NodeStatusView } from "../../shared/events/snapshot.ts";
+import type { NodePlan } from "../../shared/plan/plan.ts";
 import { DeliveryQueue } from "../delivery-queue.ts";
 import type { Delivery, NodeSequences } from "../executor.ts";
 
-export type NodeStatus = "down" | "booting" | "up" | "paused";
+export type NodeStatus = NodeStatusView;
 
 export interface NodeState {
 	status: NodeStatus;
@@ -23,9 +25,9 @@ export interface NodeState {
 	readonly staged: DeliveryQueue;
 }
 
-export function newNodeState(): NodeState {
+export function newNodeState({ startsOff }: NodePlan): NodeState {
 	return {
-		status: "down",
+		status: startsOff ? "off" : "down",
 		incarnation: 0,
 		nextUs: Number.POSITIVE_INFINITY,
 		sequences: { message: 0, timer: 0, span: 0, disk: 0, draw: 0, step: 0 },

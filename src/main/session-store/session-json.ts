@@ -97,6 +97,7 @@ const node = z.strictObject({
 	clock,
 	disk,
 	bootDelayUs: spanUs,
+	startsOff: z.literal(true).optional(),
 	services: z.array(z.strictObject({ service: name, config: plainValue })).max(1_024),
 	position: z.tuple([z.number(), z.number()]).optional(),
 });

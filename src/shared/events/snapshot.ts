@@ -7,7 +7,8 @@ import { usPerSecond } from "../units.ts";
 import type { DropReason, EventKind } from "./event-schema.ts";
 import type { NodeFaults } from "./node-faults.ts";
 
-export const nodeStatuses = ["down", "booting", "up", "paused"] as const;
+/** `off`: a spare that has not been switched on yet, which is no fault. A node never returns to it. */
+export const nodeStatuses = ["down", "booting", "up", "paused", "off"] as const;
 export type NodeStatusView = (typeof nodeStatuses)[number];
 
 /** `forward` leads from a link's end `a` to its end `b`. */

@@ -204,6 +204,9 @@ const memberSchema = fields({
 export const nodeSchema = fields({
 	name: nodeName.describe("In a group, {n} stands for the number of each node."),
 	count: wholeNumber(1, nodesMax).optional().describe("Number of nodes of this kind."),
+	spare: wholeNumber(0, nodesMax)
+		.optional()
+		.describe("How many of them are spares: the last nodes of the group, which are off until a restart."),
 	skip: z
 		.array(memberNumber, { error: "expected a list of numbers" })
 		.max(nodesMax, tooManyEntriesError(nodesMax))

@@ -180,6 +180,12 @@ class TopologyBuilder {
 		const clock = toClockModel(file.clock);
 		if (typeof clock === "string") this.#source.report([...path, "clock"], clock);
 		const count = isGroup ? (file.count ?? 1) : 1;
+		const spareCount = file.spare ?? 0;
+		if (spareCount > count)
+			this.#source.report(
+				[...path, "spare"],
+				`expected at most ${count}, because the count includes the spares; found ${spareCount}`,
+			);
 		for (const [index, number] of groupNumbers(count, file.skip).entries()) {
 			if (this.#nodes.length >= nodesMax) {
 				this.#source.report(path, `a cluster has at most ${nodesMax} nodes`);
@@ -202,6 +208,7 @@ class TopologyBuilder {
 				clock: typeof clock === "string" ? { kind: "perfect", offsetUs: 0 } : clock,
 				disk,
 				bootDelayUs: file.bootDelay ?? bootDelayUsDefault,
+				...(index >= count - spareCount && { startsOff: true }),
 				services: [],
 				...(position === undefined ? {} : { position: [position[0], position[1]] as const }),
 			};

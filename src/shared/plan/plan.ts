@@ -103,6 +103,8 @@ export interface NodePlan {
 	readonly clock: ClockModel;
 	readonly disk: DiskPlan;
 	readonly bootDelayUs: number;
+	/** A spare, which is off until its first `restart`. Absent otherwise, so that other plans stay the same. */
+	readonly startsOff?: true;
 	readonly services: readonly ServicePlan[];
 	/** Drawing position, if the lab gives one (0..1 of the canvas). */
 	readonly position?: readonly [x: number, y: number];

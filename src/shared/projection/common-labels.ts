@@ -1,7 +1,13 @@
 /** Labels shared by the window, the CLI, errors and reports. Pure. */
 import type { NodeStatusView } from "../events/snapshot.ts";
 
-export const nodeStatusLabels = { down: "down", booting: "starting", up: "up", paused: "paused" } as const satisfies {
+export const nodeStatusLabels = {
+	down: "down",
+	booting: "starting",
+	up: "up",
+	paused: "paused",
+	off: "off",
+} as const satisfies {
 	readonly [status in NodeStatusView]: string;
 };
 

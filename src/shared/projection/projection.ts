@@ -62,6 +62,7 @@ const statusDown = nodeStatuses.indexOf("down");
 const statusBooting = nodeStatuses.indexOf("booting");
 const statusUp = nodeStatuses.indexOf("up");
 const statusPaused = nodeStatuses.indexOf("paused");
+const statusOff = nodeStatuses.indexOf("off");
 const errorLevel = logLevels.indexOf("error");
 
 interface NodeError {
@@ -105,8 +106,8 @@ export class Projection {
 	constructor(plan: Plan, services: Iterable<MeasuredService> = []) {
 		const nodeCount = plan.nodes.length;
 		this.#plan = plan;
-		// Nodes start as booting, so that none appears down before its first boot.
-		this.#status = new Uint8Array(nodeCount).fill(statusBooting);
+		// Other nodes than spares start as booting, so that none appears down before its first boot.
+		this.#status = Uint8Array.from(plan.nodes, ({ startsOff }) => (startsOff ? statusOff : statusBooting));
 		this.#incarnation = new Int32Array(nodeCount);
 		this.#factorMilli = new Int32Array(nodeCount).fill(1_000);
 		this.#hardware = new HardwareChanges(plan);

@@ -1,6 +1,6 @@
 /** The types of the models and captions of services. The window and exports share them. Pure. */
 
-import type { ProjectionSnapshot } from "../events/snapshot.ts";
+import type { NodeStatusView, ProjectionSnapshot } from "../events/snapshot.ts";
 import type { Traffic } from "../events/traffic.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { FactEntry } from "../projection/latest-facts.ts";
@@ -15,7 +15,7 @@ export interface ViewProps {
 	/** The latest entry per node, fact name and key, oldest first. Limited to the view's `factNames`. */
 	readonly facts: readonly FactEntry[];
 	/** Node status at `atUs`. */
-	statusOf(node: number): "down" | "booting" | "up" | "paused";
+	statusOf(node: number): NodeStatusView;
 	/** The cluster at `atUs`, once loaded. Models read it through `selectMemoryFacts` and `findSeparations`. */
 	readonly cluster?: Pick<ProjectionSnapshot, "nodes" | "links" | "partition"> | undefined;
 	/** The error of each node's uncorrected clock at `atUs`, by node index, once loaded. */

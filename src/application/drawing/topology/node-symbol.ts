@@ -102,8 +102,20 @@ function paintCrowd(surface: Surface, { x, y, radius }: NodeSymbol, fill: string
 		}
 }
 
+/** A spare that is off: an empty, dashed outline around the power icon. */
+function paintSpare(surface: Surface, symbol: NodeSymbol, palette: DrawingPalette): void {
+	const { x, y, radius } = symbol;
+	const style = { stroke: palette.quiet, widthPx: Math.max(1.1, radius * 0.07) };
+	paintOutline(surface, symbol, { ...style, fill: palette.raised, dash: [radius * 0.2, radius * 0.14] });
+	paintIcon(surface, nodeIcons.off, { x, y, sizePx: radius * 0.95 }, style);
+}
+
 export function paintNodeSymbol(surface: Surface, symbol: NodeSymbol, palette: DrawingPalette): void {
 	const { x, y, radius, role, state, isUnserved, isFailing, isCrowd } = symbol;
+	if (state === "off") {
+		paintSpare(surface, symbol, palette);
+		return;
+	}
 	const shape = shapeForRole(role);
 	const tone = isFailing ? "bad" : isUnserved ? "warning" : nodeTones[state ?? "up"];
 	const colour = palette[state === undefined && role === "switch" ? "quiet" : tone];

@@ -243,9 +243,9 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 	return { nodes, links, detours: detourHops(plan, view.links), partition: view.partition };
 }
 
-/** The cluster before its first event: by default, every node is about to boot. */
+/** The cluster before its first event: by default, every node but the spares is about to boot. */
 export function describeStartingScene(plan: Plan, status: "booting" | "up" = "booting"): TopologyScene {
 	const view = new Projection(plan).snapshot();
-	const nodes = view.nodes.map((node) => ({ ...node, status }));
+	const nodes = view.nodes.map((node) => (node.status === "off" ? node : { ...node, status }));
 	return describeScene({ plan, view: { ...view, nodes }, nodeRoles: noNodeRoles, skewsUs: [] });
 }

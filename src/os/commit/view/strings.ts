@@ -15,10 +15,17 @@ export const commitStrings = {
 		down: (name: string) => `${name} is down`,
 		booting: (name: string) => `${name} is starting`,
 		paused: (name: string) => `${name} is paused`,
+		off: (name: string) => `${name} is off`,
 		up: (name: string) => `cut off from ${name}`,
 	},
 	/** By the status of the member. */
-	absences: { down: "is down", booting: "is starting", paused: "is paused", up: "is cut off from the coordinator" },
+	absences: {
+		down: "is down",
+		booting: "is starting",
+		paused: "is paused",
+		off: "is off",
+		up: "is cut off from the coordinator",
+	},
 	absent: (name: string, absence: string, otherCount: number) =>
 		`${name} ${absence}${otherCount === 0 ? "" : `, and ${pluralise(otherCount, "other node")} cannot take part either`}`,
 	notAtomic: (numbers: readonly number[]) =>

@@ -15,6 +15,7 @@ export const electionStrings = {
 		down: (name: string) => `Leader ${name} is down, not detected yet`,
 		booting: (name: string) => `Leader ${name} is restarting, not detected yet`,
 		paused: (name: string) => `Leader ${name} is paused, not detected yet`,
+		off: (name: string) => `Leader ${name} is off`,
 		up: (name: string) => `Nodes follow ${name}, which does not lead now`,
 	},
 	cutOff: (count: number, leader: string) => `${pluralise(count, "follower")} cut off from ${leader}`,

@@ -84,6 +84,7 @@ export const raftStrings = {
 			down: (names: readonly string[]) => `${agree(names, "is", "are")} down.`,
 			booting: (names: readonly string[]) => `${agree(names, "is", "are")} starting.`,
 			paused: (names: readonly string[]) => `${agree(names, "is", "are")} paused.`,
+			off: (names: readonly string[]) => `${agree(names, "is", "are")} off.`,
 			wiped: (names: readonly string[]) => `${agree(names, "lost its disk", "lost their disks")} and may not vote.`,
 			notVoter: (names: readonly string[]) => `${agree(names, "is not a voter", "are not voters")}.`,
 		},

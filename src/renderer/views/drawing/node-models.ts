@@ -1,12 +1,12 @@
 /** Lists nodes with the status to draw. Pure. */
 
-import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
+import type { NodeStatusView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 
 export interface NodeModel {
 	readonly node: number;
 	readonly name: string;
-	readonly status: "down" | "booting" | "up" | "paused";
+	readonly status: NodeStatusView;
 }
 
 export function listNodes(plan: Plan, view: ProjectionSnapshot | undefined): readonly NodeModel[] {

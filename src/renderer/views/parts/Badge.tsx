@@ -86,6 +86,7 @@ const statuses: { readonly [status in Status]: Pick<BadgeProps, "tone" | "icon">
 	booting: { tone: "quiet", icon: "wait" },
 	paused: { tone: "quiet", icon: "pause" },
 	down: { tone: "bad", icon: "down" },
+	off: { tone: "quiet", icon: "empty" },
 };
 
 /** Badge for a node's status. */

@@ -26,7 +26,7 @@ const restart: CommandDescriptor<"nodes", NoArguments, "nodeRestarting" | "nodeB
 				: [],
 	},
 	precondition: {
-		statuses: ["down", "up", "paused"],
+		statuses: ["down", "up", "paused", "off"],
 		reasonForOne: (name) => `${name} is already starting`,
 		reasonForMany: "all are already starting",
 	},

@@ -7,6 +7,7 @@ import {
 	CircleMinus,
 	CircleOff,
 	CirclePause,
+	CirclePower,
 	CircleQuestionMark,
 	CloudRain,
 	Crown,
@@ -32,6 +33,7 @@ const nodeIcons: { readonly [state in NodeState]: LucideIcon } = {
 	suspected: CircleQuestionMark,
 	consideredDead: CircleOff,
 	booting: Power,
+	off: CirclePower,
 	down: CircleArrowDown,
 };
 

@@ -71,6 +71,7 @@ export const inspectionStrings = {
 			down: "none: the node is down",
 			booting: "none: the node is starting",
 			paused: "none: the node is paused",
+			off: "none: the node is off",
 		},
 		notSaved: "not saved in this session",
 		faults: "Faults",
