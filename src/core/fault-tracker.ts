@@ -38,6 +38,7 @@ export class FaultTracker {
 	readonly #plan: Plan;
 	readonly #network: NetworkState;
 	readonly #stopped = new Map<string, "down" | "paused">();
+	readonly #off: Set<string>;
 	readonly #degradations = new Set<string>();
 	/** By message, the end of its delays, which add up. */
 	readonly #delayedUntilUs = new Map<string, number>();
@@ -49,6 +50,7 @@ export class FaultTracker {
 	constructor(plan: Plan) {
 		this.#plan = plan;
 		this.#network = new NetworkState(plan);
+		this.#off = new Set(plan.nodes.filter(({ startsOff }) => startsOff).map(({ name }) => name));
 	}
 
 	/** @returns the new state, or null if the event changes no fault */
@@ -80,6 +82,7 @@ export class FaultTracker {
 		if (kind === "nodeCrashed" || kind === "nodeRestarting") this.#stopped.set(node, "down");
 		else if (kind === "nodePaused") this.#stopped.set(node, "paused");
 		else if (kind === "nodeBooted" || kind === "nodeResumed") this.#stopped.delete(node);
+		if (kind === "nodeBooted") this.#off.delete(node);
 
 		const [degradation, isActive] = degradationOf(event) ?? [];
 		if (isActive === true) this.#degradations.add(`${node} ${degradation}`);
@@ -115,6 +118,7 @@ export class FaultTracker {
 			changedUs: this.#changedUs,
 			messageFaultUs: this.#messageFaultUs,
 			stopped: new Map(this.#stopped),
+			off: new Set(this.#off),
 			separates: (a, b) => groupByNode.has(a) && groupByNode.has(b) && groupByNode.get(a) !== groupByNode.get(b),
 			filterBetween: (from, to) => filters.get(`${from} ${to}`) ?? 0,
 			hasOtherFaults: this.#hasLinkFault || this.#degradations.size > 0,

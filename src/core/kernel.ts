@@ -25,6 +25,7 @@ import {
 import type { CommandOrigin } from "../shared/events/event-schema.ts";
 import type { PlannedFault } from "../shared/events/planned-fault.ts";
 import type { Plan, ScheduledCommand } from "../shared/plan/plan.ts";
+import { isSpare } from "../shared/plan/spares.ts";
 import type { Sha256 } from "./digest.ts";
 import { DurableDisks } from "./durable-disks.ts";
 import { digestHeader, EventLog } from "./event-log.ts";
@@ -136,7 +137,8 @@ export class Kernel {
 		executor.open(plan, seed);
 		for (const [node, { startsOff }] of plan.nodes.entries())
 			if (!startsOff) this.#control.add({ kind: "boot", atUs: 0, node, bootToken: 0 });
-		for (const failure of drawDriveWearOuts(plan, philox)) this.#control.add({ kind: "wear", ...failure });
+		for (const failure of drawDriveWearOuts(plan, philox))
+			if (!isSpare(failure.node, plan)) this.#control.add({ kind: "wear", ...failure });
 		this.scenario = [...plan.story, ...drawHiddenFaults(plan, philox)];
 		for (const { atUs, line } of this.scenario) this.#control.add({ kind: "command", atUs, line, origin: "lab" });
 		for (const command of commands) {

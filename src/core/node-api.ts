@@ -314,6 +314,8 @@ export interface FaultState {
 	readonly messageFaultUs: number;
 	/** The nodes that are crashed, restarting or paused. A node that stopped by itself is not among them. */
 	readonly stopped: ReadonlyMap<string, "down" | "paused">;
+	/** The spares that have not booted yet. They cannot answer, but that is no fault. */
+	readonly off: ReadonlySet<string>;
 	/** Whether a partition separates the two nodes. */
 	separates(a: string, b: string): boolean;
 	/** The filter of the direct link from one node to another; 0 if it has none, or there is no such link. */

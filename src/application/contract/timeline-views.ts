@@ -69,7 +69,14 @@ const closeUp = z.strictObject({
 export const timelineReply = z.strictObject({
 	...span,
 	headUs: timeUs,
-	nodes: list(z.strictObject({ isClient: z.boolean(), changes: list(nodeChange, timelineItemsMax) }), nodesMax),
+	nodes: list(
+		z.strictObject({
+			isClient: z.boolean(),
+			changes: list(nodeChange, timelineItemsMax),
+			switchedOnUs: timeUs.nullable().exactOptional(),
+		}),
+		nodesMax,
+	),
 	problems: list(z.strictObject({ ...span, text: sentence }), timelineItemsMax),
 	bands: list(bandView, bandsMax),
 	bandsOmitted: count,

@@ -76,6 +76,7 @@ export class BandFold {
 	 * clogs.
 	 */
 	readonly #linkStates = new Map<string, { forward: string; backward: string }>();
+	readonly #switchedOnUs = new Map<number, number>();
 	#sortedCache: readonly Band[] | null = [];
 
 	constructor(plan: Plan) {
@@ -112,6 +113,9 @@ export class BandFold {
 			case "nodeBooted":
 				setBand("down", null);
 				setBand("paused", null);
+				break;
+			case "nodeSwitchedOn":
+				this.#switchedOnUs.set(node, position.atUs);
 				break;
 			case "nodePaused":
 				setBand("paused", "");
@@ -226,6 +230,11 @@ export class BandFold {
 				fromUs: atUs,
 				index,
 			});
+	}
+
+	/** When a spare was switched on; null if it is still off. Being off is no fault, so it has no band. */
+	switchedOnUs(node: number): number | null {
+		return this.#switchedOnUs.get(node) ?? null;
 	}
 
 	/** All bands, sorted by start time. */

@@ -36,6 +36,7 @@ export const drawingLabels = {
 	failing: "failing",
 	/** In place of "off", on the first spare of a run that can take commands. */
 	switchOnHint: "off: click to switch on",
+	shortSwitchOnHint: "off: click it",
 	/** A title may be a plural, but a sentence needs a singular. */
 	titledGroup: (title: string) => `the group “${title}”`,
 	ownLink: (fault: string) => `link ${fault}`,

@@ -109,7 +109,8 @@ describe.each(drawingThemes)("in the %s theme", (theme: DrawingTheme) => {
 	test("at most two node states share a tone", () => {
 		const byTone = new Map<string, NodeState[]>();
 		// Being considered dead is the second degree of suspicion, and differs from the first by its icon.
-		const states = nodeStates.filter((state) => state !== "consideredDead");
+		// A spare that is off has a symbol of its own, without a fill.
+		const states = nodeStates.filter((state) => state !== "off" && state !== "consideredDead");
 		for (const state of states) byTone.set(nodeTones[state], [...(byTone.get(nodeTones[state]) ?? []), state]);
 		for (const sharing of byTone.values()) expect(sharing.length).toBeLessThanOrEqual(2);
 	});

@@ -140,6 +140,7 @@ export function readCaptions(state: CaptionedState, sources: CaptionsByName): Ru
 
 /** While a run plays, the captions can be a little older than the scene, so a node's state decides whether one applies. */
 function captionOf({ state }: NodeLook, node: number, { byNode, whileStopped }: RunCaptions): NodeLook["caption"] {
+	if (state === "off") return undefined;
 	const isStopped = state === "down" || state === "booting" || state === "paused";
 	const caption = (isStopped ? whileStopped : byNode)?.get(node);
 	if (caption === undefined) return undefined;

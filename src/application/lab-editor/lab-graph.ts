@@ -97,6 +97,7 @@ function readVertices(data: PlainValue, resolve: LabGraph["resolve"]): ReadonlyM
 					role,
 					region,
 					position,
+					...(index >= count - Number(resolve(value.spare)) && { isSpare: true }),
 					hasGroupPosition: isGroupName(template) && position !== ownPosition,
 					path,
 					template,

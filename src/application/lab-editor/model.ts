@@ -145,6 +145,7 @@ export interface OutlineVertex {
 	readonly position: Point | undefined;
 	/** The position follows from that of the whole group. */
 	readonly hasGroupPosition: boolean;
+	readonly isSpare?: true;
 	readonly entry: OutlineEntry;
 }
 

@@ -18,7 +18,7 @@ export function outlinePlan({ data, vertices, edges }: Outline, catalogue: Catal
 	const nodes = vertices
 		.filter(({ kind }) => kind === "node")
 		.map(
-			({ name, role, region, position, entry }): NodePlan => ({
+			({ name, role, region, position, isSpare, entry }): NodePlan => ({
 				name,
 				role,
 				region: regions.indexOf(region ?? ""),
@@ -26,6 +26,7 @@ export function outlinePlan({ data, vertices, edges }: Outline, catalogue: Catal
 				clock: { kind: "perfect", offsetUs: 0 },
 				disk: toDiskPlan(undefined),
 				bootDelayUs: 0,
+				...(isSpare && { startsOff: true }),
 				services: entry.services.map(({ service }) => ({
 					service: isProgramReference(service) ? programService : service,
 					config: {},

@@ -94,7 +94,8 @@ export function readOutline(text: string): Outline | undefined {
 	return {
 		data: tree.data,
 		entries,
-		vertices: vertices.map(({ name, kind, role, region, position, hasGroupPosition, path }) => ({
+		vertices: vertices.map(({ name, kind, role, region, position, hasGroupPosition, isSpare, path }) => ({
+			...(isSpare && { isSpare }),
 			name,
 			kind,
 			role,

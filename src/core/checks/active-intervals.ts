@@ -12,6 +12,7 @@ import {
 	type TimePoint,
 } from "../../shared/check/check.ts";
 import { kindId, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";
+import type { EventKind } from "../../shared/events/event-schema.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { CurrentFacts } from "./current-facts.ts";
@@ -28,6 +29,11 @@ interface Interval {
 const intervalsMax = 256;
 /** Longer node lists are described by their count. */
 const namedNodesMax = 3;
+/** The second kind of event that the command of a keyword can cause. */
+const otherEvents: { readonly [word in EventPoint["word"]]?: EventKind } = {
+	heal: "partitionHealed",
+	restart: "nodeSwitchedOn",
+};
 
 function eventMatcher(point: EventPoint, plan: Plan, facts: CurrentFacts | null): Matcher {
 	if (point.word === "fact") return factMatcher(point, plan);
@@ -43,7 +49,7 @@ function eventMatcher(point: EventPoint, plan: Plan, facts: CurrentFacts | null)
 /** An interval bound that is tied to an event, such as "crash of web-3 + 500ms". */
 class EventBound {
 	readonly kindId: number;
-	/** `heal` also stands for the end of a partition alone; otherwise equal to `kindId`. */
+	/** Equal to `kindId`, unless the keyword is in `otherEvents`. */
 	readonly otherKindId: number;
 	readonly offsetUs: number;
 	readonly #matcher: Matcher;
@@ -51,7 +57,8 @@ class EventBound {
 	constructor(timePoint: EventPoint, plan: Plan, facts: CurrentFacts | null) {
 		this.#matcher = eventMatcher(timePoint, plan, facts);
 		this.kindId = this.#matcher.kindId;
-		this.otherKindId = timePoint.word === "heal" ? kindId("partitionHealed") : this.kindId;
+		const otherEvent = otherEvents[timePoint.word];
+		this.otherKindId = otherEvent === undefined ? this.kindId : kindId(otherEvent);
 		this.offsetUs = timePoint.offsetUs;
 	}
 

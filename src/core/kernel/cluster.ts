@@ -21,6 +21,7 @@ import type { InFlightMessage } from "../network/in-flight-message.ts";
 import type { Network } from "../network/network.ts";
 import { type Philox, purposes, wordToRatio } from "../random.ts";
 import type { ControlQueue } from "./control-queue.ts";
+import { drawDriveWearOuts } from "./drive-failures.ts";
 import type { FieldValues, KernelEvents } from "./kernel-events.ts";
 import { type NodeState, type NodeStatus, newNodeState } from "./node-state.ts";
 
@@ -78,7 +79,7 @@ export class Cluster {
 			case "ask":
 				return hasStatus("up", "paused") ? null : `${statusText} and cannot be asked`;
 			default:
-				return null;
+				return hasStatus("off") ? statusText : null;
 		}
 	}
 
@@ -131,12 +132,21 @@ export class Cluster {
 
 	restart(atUs: number, node: number): void {
 		const state = this.state(node);
+		const isOff = state.status === "off";
 		if (state.status === "up" || state.status === "paused") this.crash(atUs, node, "command", "");
 		const readyUs = atUs + this.#plan(node).bootDelayUs;
 		state.status = "booting";
 		state.bootToken++;
-		this.#dependencies.events.nodeEvent("nodeRestarting", atUs, node, { readyUs });
+		this.#dependencies.events.nodeEvent(isOff ? "nodeSwitchedOn" : "nodeRestarting", atUs, node, { readyUs });
 		this.#dependencies.control.add({ kind: "boot", atUs: readyUs, node, bootToken: state.bootToken });
+		if (isOff) this.#beginWear(atUs, node);
+	}
+
+	/** The drives of a spare do not age while it is off. */
+	#beginWear(fromUs: number, node: number): void {
+		const { plan, philox, control } = this.#dependencies;
+		for (const wearOut of drawDriveWearOuts(plan, philox))
+			if (wearOut.node === node) control.add({ kind: "wear", ...wearOut, atUs: fromUs + wearOut.atUs });
 	}
 
 	pause(atUs: number, node: number): void {
@@ -182,7 +192,7 @@ export class Cluster {
 	driveRejectionReason(node: number, drive: number): string | null {
 		return this.#dependencies.disks.isFailed(node, drive)
 			? `drive ${drive} of ${this.#plan(node).name} is dead already`
-			: null;
+			: this.rejectionReason("failDrive", node);
 	}
 
 	failDrive(atUs: number, node: number, drive: number, cause: DriveFailureCause): void {

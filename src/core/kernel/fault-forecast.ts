@@ -2,12 +2,19 @@
  * Predicts the faults and repairs that are due at a known time, by a dry run of the control queue on copies of the
  * kernel's state. It follows `RuleRunner`, and never changes the run.
  *
- * Left out: hidden faults, drive wear, rules that still wait for their trigger, commands that the node's status will
- * rule out, and the end of a fault whose target is not known yet, unless it is a crash or a pause.
+ * Left out: the start of a spare, hidden faults, drive wear, rules that still wait for their trigger, commands that
+ * the node's status will rule out, and the end of a fault whose target is not known yet, unless it is a crash or a
+ * pause.
  */
-import { type Command, type CommandKind, type CommandTemplate, descriptors } from "../../shared/command/command.ts";
+import {
+	acceptedStatusesOf,
+	type Command,
+	type CommandKind,
+	type CommandTemplate,
+	descriptors,
+} from "../../shared/command/command.ts";
 import { type CommandOwner, ownerOf } from "../../shared/command/command-owners.ts";
-import { resolveTemplate, targetsOf } from "../../shared/command/command-resolution.ts";
+import { resolveTemplate, targetsOf, withoutOffNodes } from "../../shared/command/command-resolution.ts";
 import { parseRule, type Repetition, type Rule } from "../../shared/command/command-rule.ts";
 import { nodeName, verticesOf } from "../../shared/command/command-targets.ts";
 import { isSpeedUp, plannedMarkOf } from "../../shared/command/control-marks.ts";
@@ -136,11 +143,12 @@ class Forecast {
 
 	#fire(rule: GivenRule, atUs: number): void {
 		const { plan, faults } = this.#input;
-		const { template, durationUs, source } = rule;
+		const { durationUs, source } = rule;
+		const template = withoutOffNodes(rule.template, (node) => this.#statuses[node] === "off");
 		// A partition begins and ends in the same way for every leader, so any candidate can stand in.
 		if (template.kind !== "partition" && targetsOf(template).some(({ standing }) => standing !== null)) {
-			this.#recordUnresolved(rule, atUs);
-			this.#scheduleUnresolvedEnd(rule, atUs);
+			this.#recordUnresolved({ ...rule, template }, atUs);
+			this.#scheduleUnresolvedEnd({ ...rule, template }, atUs);
 			return;
 		}
 		const commands = resolveTemplate(template, plan, (candidates) => candidates[0] ?? null);
@@ -168,8 +176,8 @@ class Forecast {
 
 	/** Removes the nodes whose status will reject the command. */
 	#narrow(command: Command, atUs: number): Command {
-		const allowed = descriptors[command.kind].precondition?.statuses;
-		if (allowed === undefined || !("nodes" in command)) return command;
+		if (!("nodes" in command)) return command;
+		const allowed = acceptedStatusesOf(command.kind);
 		const accepts = (node: number): boolean => {
 			const status = this.#statusAt(node, atUs);
 			return status === null || allowed.includes(status);
@@ -198,7 +206,7 @@ class Forecast {
 			const isRunning = ["up", "paused"].includes(this.#statusAt(node, atUs) ?? "");
 			const target = { atUs, node, subject: nodeName(node, plan) };
 			if (command.kind === "restart" && isRunning) this.#add({ kind: "crash", nodes: [node] }, target);
-			this.#add(command, target);
+			if (this.#statuses[node] !== "off") this.#add(command, target);
 			if (status !== undefined) this.#statuses[node] = status;
 			if (status === "booting") this.#readyUs.set(node, atUs + (plan.nodes[node]?.bootDelayUs ?? 0));
 		}
@@ -215,7 +223,7 @@ class Forecast {
 			else for (const node of vertices) this.#add(template, { atUs, node, subject: nodeName(node, this.#input.plan) });
 		}
 		if (statusAfter[template.kind] !== undefined)
-			for (const node of verticesOf(template.nodes)) this.#statuses[node] = null;
+			for (const node of verticesOf(template.nodes)) if (this.#statuses[node] !== "off") this.#statuses[node] = null;
 	}
 
 	/** The repair has the same subject as its fault, such as "the leader". */

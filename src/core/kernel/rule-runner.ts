@@ -6,7 +6,7 @@
  */
 import type { Command } from "../../shared/command/command.ts";
 import { formatCommand } from "../../shared/command/command-format.ts";
-import { resolveTemplate } from "../../shared/command/command-resolution.ts";
+import { resolveTemplate, withoutOffNodes } from "../../shared/command/command-resolution.ts";
 import {
 	formatRule,
 	parseRule,
@@ -206,7 +206,7 @@ export class RuleRunner {
 	/** The rule's commands at this time, or why none of them is possible. */
 	#resolve({ template }: Rule): readonly Command[] | string {
 		const commands = resolveTemplate(
-			template,
+			withoutOffNodes(template, (node) => this.#targets.cluster.state(node).status === "off"),
 			this.#plan,
 			(candidates) => this.#facts.findLeader(candidates),
 			(source) => this.#facts.findNumber(source),

@@ -38,7 +38,10 @@ export class AimedRestarts implements EventObserver {
 	constructor(space: FaultSpace, seed: number) {
 		this.#space = space;
 		this.#choices = new Choices(seed, "restarts");
-		this.#isTarget = space.plan.nodes.map(({ name }) => space.kinds.includes("crash") && space.nodes.includes(name));
+		// A restart could switch a spare on.
+		this.#isTarget = space.plan.nodes.map(
+			({ name, startsOff }) => !startsOff && space.kinds.includes("crash") && space.nodes.includes(name),
+		);
 	}
 
 	onEvent(words: Int32Array, start: number): void {

@@ -9,7 +9,14 @@ import { parseRule, plainCommand } from "../../shared/command/command-rule.ts";
 import { givesCommand } from "../../shared/command/command-source.ts";
 import { remainingLine, remainingStory, skippedBy } from "../../shared/command/skipped-commands.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
-import { isHarmless, type ScenarioFault, type StoryCommand, scenarioFaults, storyWith } from "./scenario-faults.ts";
+import {
+	findSwitchOns,
+	isHarmless,
+	type ScenarioFault,
+	type StoryCommand,
+	scenarioFaults,
+	storyWith,
+} from "./scenario-faults.ts";
 
 export interface RunCommands {
 	readonly plan: Plan;
@@ -25,17 +32,22 @@ export function wholeStory({ plan, commands }: RunCommands): readonly StoryComma
 	return [...remainingStory(plan, typed), ...typed].sort((a, b) => a.atUs - b.atUs);
 }
 
-/** One `restart` for several crashes would crash the node of a crash that is left out, so each node gets its own. */
+/**
+ * One `restart` for several crashes would crash the node of a crash that is left out, so each node gets its own. So
+ * does a `restart` that also switches spares on.
+ */
 export function splitSharedRestarts(
 	story: readonly StoryCommand[],
 	plan: Plan,
 	services: ServiceRegistry,
 ): readonly StoryCommand[] {
 	const repairs = scenarioFaults(story, plan, services).flatMap((fault) => fault.repairs);
+	const switchOns = findSwitchOns(story, plan);
 	return story.flatMap((command) => {
-		const isShared = repairs.indexOf(command) !== repairs.lastIndexOf(command);
+		const spares = switchOns.get(command);
+		const isShared = spares !== undefined || repairs.indexOf(command) !== repairs.lastIndexOf(command);
 		const repair = isShared ? plainCommand(parseRule(command.line, plan), plan) : null;
-		if (repair?.kind !== "restart") return [command];
+		if (repair?.kind !== "restart" || repair.nodes.length === spares?.length) return [command];
 		const source = command.source ?? command;
 		return repair.nodes.map((node) => ({
 			...command,

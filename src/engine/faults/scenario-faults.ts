@@ -19,6 +19,7 @@ import { formatRule, parseRule, type Rule } from "../../shared/command/command-r
 import { verticesOf } from "../../shared/command/command-targets.ts";
 import { settingsOf } from "../../shared/command/fault-slots.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
+import { sparesOf } from "../../shared/plan/spares.ts";
 import type { CauseFault } from "../../shared/search/search-spec.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { isAskedByJudge } from "./judge-faults.ts";
@@ -146,7 +147,30 @@ function repeatsOpenFault(rule: Rule, open: readonly OpenFault[], plan: Plan): b
 	return lines.length > 0 && lines.every((line) => activeLines.has(line));
 }
 
-/** A repair that ends none of the scenario's faults counts as a fault itself. @param story in order of time */
+/** The spares that each command of a story switches on, if any. @param story in order of time */
+export function findSwitchOns(
+	story: readonly StoryCommand[],
+	plan: Plan,
+): ReadonlyMap<StoryCommand, readonly number[]> {
+	const off = new Set(sparesOf(plan));
+	const switchOns = new Map<StoryCommand, readonly number[]>();
+	for (const command of story) {
+		if (off.size === 0) break;
+		const rule = parseRule(command.line, plan);
+		if (rule.template.kind !== "restart") continue;
+		const named = singleCommands(rule, plan).flatMap((single) => ("nodes" in single ? single.nodes : []));
+		const spares = named.filter((node) => off.has(node));
+		for (const node of spares) off.delete(node);
+		if (spares.length > 0) switchOns.set(command, spares);
+	}
+	return switchOns;
+}
+
+/**
+ * A repair that ends none of the scenario's faults counts as a fault itself. A command that switches a spare on is
+ * neither, so no experiment leaves it out.
+ * @param story in order of time
+ */
 export function scenarioFaults(
 	story: readonly StoryCommand[],
 	plan: Plan,
@@ -154,6 +178,7 @@ export function scenarioFaults(
 ): readonly ScenarioFault[] {
 	const faults: ScenarioFault[] = [];
 	const format = (single: Command): string => formatCommand(single, plan);
+	const switchOns = findSwitchOns(story, plan);
 	let open: OpenFault[] = [];
 	for (const command of story) {
 		const rule = parseRule(command.line, plan);
@@ -164,9 +189,9 @@ export function scenarioFaults(
 		for (const fault of rule.timing === null ? active : []) {
 			if (!applyRepair(fault, rule, singleLines)) continue;
 			isRepair = true;
-			if (!fault.repairs.includes(command)) fault.repairs.push(command);
+			if (!fault.repairs.includes(command) && !switchOns.has(command)) fault.repairs.push(command);
 		}
-		if (isRepair || !isFault(rule, plan, services)) continue;
+		if (isRepair || switchOns.has(command) || !isFault(rule, plan, services)) continue;
 		const repairs: ScheduledCommand[] = [];
 		faults.push({ command, repairs, ...(repeatsOpenFault(rule, active, plan) && { isRepeat: true }) });
 		if (repairKinds.has(rule.template.kind)) continue;

@@ -19,7 +19,7 @@ import { suggestionHint } from "../../shared/text/nearest.ts";
 import type { EngineContext, ServiceTables } from "../context.ts";
 import { type DesignTest, planDesignTest } from "../design-test/design-test.ts";
 import type { FaultSpace } from "../faults/fault-space.ts";
-import { scenarioFaults } from "../faults/scenario-faults.ts";
+import { findSwitchOns, scenarioFaults } from "../faults/scenario-faults.ts";
 import { soleNodes } from "../faults/sole-nodes.ts";
 import { type RunLimits, runLimitsDefault } from "../run/headless-run.ts";
 import { compile, type LabText } from "../run/lab-text.ts";
@@ -206,7 +206,11 @@ function selectNodes(plan: Plan, targets: readonly string[], spared: readonly st
 		// Clients produce the load and report the results, so a crash there would only blind the checks.
 		targets.length > 0 ? named.has(node) : !clientRoles.includes(role) && !spared.includes(name),
 	);
-	return (selected.length > 0 ? selected : plan.nodes).map(({ name }) => name);
+	const candidates = selected.length > 0 ? selected : plan.nodes;
+	// No fault can hit a spare that stays off.
+	const switchedOn = new Set([...findSwitchOns(plan.story, plan).values()].flat().map((node) => plan.nodes[node]));
+	const running = candidates.filter((node) => !node.startsOff || switchedOn.has(node));
+	return (running.length > 0 ? running : candidates).map(({ name }) => name);
 }
 
 /** A task promises its students that only its own checks and faults count. */

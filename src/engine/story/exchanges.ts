@@ -20,6 +20,7 @@ export interface Stage {
 /** What became of a message, and of its answer. `passedOn`: its answer is drawn later, with a number of its own. */
 export type Outcome =
 	| "down"
+	| "off"
 	| "partition"
 	| "unreachable"
 	| "lost"
@@ -82,7 +83,8 @@ function deliveryOutcome(message: LoggedMessage, stage: Stage): Outcome | null {
 	if (fate === "delivered") return null;
 	if (fate === "inTransit") return stage.log.stopOf(message.to, stage.atUs) === "paused" ? "paused" : "inTransit";
 	if (fate === "held") return "held";
-	if (message.loss === "nodeDown") return "down";
+	if (message.loss === "nodeDown")
+		return stage.log.stopOf(message.to, message.endUs ?? stage.atUs) === "off" ? "off" : "down";
 	if (message.loss === "partition") return "partition";
 	return message.loss === "cut" || message.loss === "noRoute" ? "unreachable" : "lost";
 }
@@ -94,7 +96,7 @@ function outcomeOf(message: LoggedMessage, reply: LoggedMessage | null, stage: S
 	if (!message.expectsReply) return "arrived";
 	if (message.reply !== null && message.reply.atUs <= stage.sentByUs) return "passedOn";
 	const stop = stage.log.stopOf(message.to, stage.atUs);
-	return stop === null ? "unanswered" : stop === "down" ? "crashed" : "paused";
+	return stop === null ? "unanswered" : stop === "paused" ? "paused" : "crashed";
 }
 
 /** Joins those with the same key. One whose receiver gives a reason stands for the others, and otherwise the first. */

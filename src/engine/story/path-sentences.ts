@@ -34,11 +34,11 @@ export function outcomeClause(exchanges: readonly Exchange[], stage: Stage): str
 	const agree = (one: string, many: string): string => (receivers.length === 1 ? one : many);
 	// The drawing shows the faults of the story's time, and this one may be over by then.
 	const isBlocked = receivers.every((to) => log.obstacleOf({ from: message.from, to }, atUs) !== null);
-	const isDown = receivers.every((to) => log.stopOf(to, atUs) === "down");
 	const be = (isStill: boolean): string => (isStill ? agree("is", "are") : agree("was", "were"));
 	switch (outcome) {
 		case "down":
-			return `which ${be(isDown)} down`;
+		case "off":
+			return `which ${be(receivers.every((to) => log.stopOf(to, atUs) === outcome))} ${outcome}`;
 		case "paused":
 			return `which ${be(true)} paused`;
 		case "partition":

@@ -59,7 +59,7 @@ export class DensityIndex {
 		return this.#nextIndex;
 	}
 
-	get bands(): Pick<BandFold, "within"> {
+	get bands(): Pick<BandFold, "within" | "switchedOnUs"> {
 		return this.#bands;
 	}
 

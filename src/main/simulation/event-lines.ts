@@ -13,6 +13,7 @@ import { type DecodedEvent, decodeRecord, readUs, recordAtWord } from "../../sha
 import { eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { isSpare } from "../../shared/plan/spares.ts";
 import { eventText, unchangedEventText } from "../../shared/projection/event-text.ts";
 import { isMissingProgramValue } from "../../shared/projection/program-nodes.ts";
 import type { EventLine } from "./cluster-protocol.ts";
@@ -42,12 +43,13 @@ function classifyTone(event: DecodedEvent, plan: Plan): EventLine["tone"] | unde
 		case "diskLost":
 			return "warning";
 		case "nodeBooted":
-			return event.fields.incarnation === 1 ? undefined : "note";
+			return event.fields.incarnation === 1 && !isSpare(event.node, plan) ? undefined : "note";
 		case "nodeCrashed":
 			return event.fields.reason === "command" ? "fault" : "warning";
 		case "logLine":
 			if (event.fields.level === "debug") return undefined;
 			return event.fields.level === "info" ? "note" : "warning";
+		case "nodeSwitchedOn":
 		case "asked":
 		case "answered":
 			return "note";

@@ -6,6 +6,7 @@ import type { FramedCloseUp } from "../../engine/story/close-up/read-close-up.ts
 import { registry } from "../../os/registry.ts";
 import { decodeRecord } from "../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
+import { isSpare } from "../../shared/plan/spares.ts";
 import { RunAccount } from "../run/run-account.ts";
 import { atUsOf, kindOf, type LogSource } from "../session-store/log-location.ts";
 import { nodeHistories } from "./node-histories.ts";
@@ -19,7 +20,7 @@ import { type Sliced, scanEvents, type TimelineLog } from "./timeline-source.ts"
 /** They have read the whole branch. */
 interface RunFolds {
 	readonly account: RunAccount;
-	readonly bands: Pick<BandFold, "within">;
+	readonly bands: Pick<BandFold, "within" | "switchedOnUs">;
 }
 
 interface TimelineParts extends RunFolds, SampledStates {
@@ -35,11 +36,16 @@ export function assembleTimeline(
 ): Omit<StateTimelineData, "points"> {
 	const { fromUs, toUs, closeUp } = frame;
 	const { bands, omitted } = parts.bands.within(fromUs, toUs, bandsMax);
+	const { plan } = log.source;
+	const histories = nodeHistories(plan, { ...parts, words: parts.programs.wordsDuring(frame) }, frame);
 	return {
 		fromUs,
 		toUs,
 		headUs: log.source.head(log.branch).untilUs,
-		...nodeHistories(log.source.plan, { ...parts, words: parts.programs.wordsDuring(frame) }, frame),
+		...histories,
+		nodes: histories.nodes.map((history, node) =>
+			isSpare(node, plan) ? { ...history, switchedOnUs: parts.bands.switchedOnUs(node) } : history,
+		),
 		bands,
 		bandsOmitted: omitted,
 		...readOutcomes(log, parts.account, frame),

@@ -50,7 +50,7 @@ export const captions: CaptionSource = {
 			if (status !== "up" && isBelieved("up")) whileStopped.set(server, bad(labels.believedUp));
 		}
 		for (const [node, { beliefs }] of nodes.entries()) {
-			const caption = beliefs && describeBalancer(plan, beliefs);
+			const caption = beliefs && describeBalancer(plan, withoutOffServers(beliefs, props.statusOf));
 			// A balancer in a lower tier is also a server.
 			if (caption && byNode.get(node)?.tone !== "warning") byNode.set(node, caption);
 		}
@@ -59,6 +59,14 @@ export const captions: CaptionSource = {
 };
 
 const nameOf = ({ nodes }: Plan, { server }: ServerBelief): string => required(nodes[server], "a server").name;
+
+/** A spare that is off fails its health checks, but is not missing. */
+function withoutOffServers(
+	beliefs: readonly ServerBelief[],
+	statusOf: CaptionProps["statusOf"],
+): readonly ServerBelief[] {
+	return beliefs.filter(({ server, state }) => state === "up" || statusOf(server) !== "off");
+}
 
 function describeBalancer(plan: Plan, beliefs: readonly ServerBelief[]): Caption | null {
 	const upCount = beliefs.filter(({ state }) => state === "up").length;
@@ -73,7 +81,7 @@ function describeBalancer(plan: Plan, beliefs: readonly ServerBelief[]): Caption
 function conclude({ plan, cluster, statusOf }: CaptionProps): ServiceConclusion | undefined {
 	const [balancer, other] = instancesOf(plan, "balancer");
 	if (balancer === undefined || other !== undefined || statusOf(balancer.node) !== "up") return undefined;
-	const beliefs = cluster?.nodes[balancer.node]?.beliefs ?? [];
+	const beliefs = withoutOffServers(cluster?.nodes[balancer.node]?.beliefs ?? [], statusOf);
 	const used = beliefs.filter(({ state }) => state === "up");
 	const missed = used.find(({ server }) => statusOf(server) !== "up");
 	if (missed !== undefined) return { text: labels.stillUses(nameOf(plan, missed)), isReaction: true };

@@ -16,7 +16,7 @@ const togetherUs = usPerSecond / 2;
 
 /** What a balancer has decided since its start. */
 interface Decisions {
-	readonly servers: Map<number, "up" | "down" | "draining">;
+	readonly servers: Map<number, "up" | "down" | "draining" | "spare">;
 	isPanicking: boolean;
 }
 
@@ -69,7 +69,9 @@ class BalancerNarration {
 		const decisions = this.#decisionsOf(source);
 		const server = this.#run.nodeOf(name);
 		const wasUsed = decisions.servers.get(server) === "up";
-		decisions.servers.set(server, "down");
+		const isSpare = !wasUsed && this.#run.faults.on(server, "off") !== null;
+		decisions.servers.set(server, isSpare ? "spare" : "down");
+		if (isSpare) return;
 		// In a panic, which is logged next, the balancer goes on using the server.
 		this.#run.tellAfterInstant(() => {
 			const hasStopped = wasUsed && !decisions.isPanicking;
@@ -123,6 +125,10 @@ class BalancerNarration {
 		const before = servers.get(server) ?? "up";
 		servers.set(server, "up");
 		if (before === "up") return;
+		if (before === "spare") {
+			this.#onSpareJoined(name, source);
+			return;
+		}
 		this.#run.tell({
 			topic: "servers found to be up",
 			tone: "recovery",
@@ -131,6 +137,18 @@ class BalancerNarration {
 			label: `${who} back in use`,
 			subject: name,
 			nodes: [source.node, server],
+			togetherUs,
+		});
+	}
+
+	#onSpareJoined(name: string, source: Source): void {
+		this.#run.tell({
+			topic: "spares that came into use",
+			tone: "progress",
+			text: `${this.#nameOf(source)} began to use ${who}`,
+			label: `${who} in use`,
+			subject: name,
+			nodes: [source.node, this.#run.nodeOf(name)],
 			togetherUs,
 		});
 	}

@@ -25,8 +25,8 @@ function listConnections(changes: readonly FaultChange[], [a, b]: readonly [stri
 	const periods: Period[] = [];
 	let fromUs: number | null = 0;
 	for (const { atUs, faults } of changes) {
-		const isConnected =
-			!faults.separates(a, b) && !faults.stopped.has(a) && !faults.stopped.has(b) && !faults.hasOtherFaults;
+		const areRunning = [a, b].every((node) => !faults.stopped.has(node) && !faults.off.has(node));
+		const isConnected = areRunning && !faults.separates(a, b) && !faults.hasOtherFaults;
 		if (fromUs !== null && (!isConnected || faults.messageFaultUs > fromUs)) {
 			periods.push({ fromUs, toUs: atUs });
 			fromUs = null;

@@ -9,6 +9,7 @@ export const noFaults: FaultState = {
 	stopped: new Map(),
 	separates: () => false,
 	filterBetween: () => 0,
+	off: new Set(),
 	hasOtherFaults: false,
 };
 
@@ -33,7 +34,7 @@ interface Demand {
 }
 
 function findMajority(faults: FaultState, { client, nodes }: Demand): readonly string[] | undefined {
-	const running = nodes.filter((node) => !faults.stopped.has(node));
+	const running = nodes.filter((node) => !faults.stopped.has(node) && !faults.off.has(node));
 	const reachedBy = (node: string): readonly string[] => running.filter((other) => !faults.separates(node, other));
 	// A node that bridges two sides can keep a correct election from settling.
 	const isClosed = (group: readonly string[]): boolean =>

@@ -69,7 +69,7 @@ function explain(scene: Scene): Tale | null {
 	};
 	const isWrong = ({ value }: OpinionFact): boolean => {
 		const stop = log.stopOf(value.key, stuckUs);
-		return value.state === "alive" ? stop !== null : stop !== "down";
+		return value.state === "alive" ? stop !== null : stop === null || stop === "paused";
 	};
 	const wrong = latest.find((fact) => isAsked(fact) && isWrong(fact));
 	if (wrong === undefined) return null;

@@ -57,7 +57,8 @@ function pathTo(
 	scene: Scene,
 ): readonly Passage[] {
 	const { log } = scene;
-	const isOutdated = ({ to, loss }: LoggedMessage): boolean => loss === "nodeDown" && log.stopOf(to, atUs) !== "down";
+	const isOutdated = ({ to, loss }: LoggedMessage): boolean =>
+		loss === "nodeDown" && [null, "paused"].includes(log.stopOf(to, atUs));
 	const sent = calls.filter((call) => call.atUs <= atUs && !isOutdated(call));
 	const settled = sent.filter(({ reply, fate }) => (reply === null ? fate !== "inTransit" : hasArrived(reply, atUs)));
 	const last = settled.findLast(({ to }) => to === speaker) ?? settled.at(-1) ?? sent.at(-1);

@@ -76,13 +76,20 @@ export function narrateFaults(run: Narration, commands: CommandNarration, period
 			if (kind === "nodeRestarting") restartOwners.set(event.node, owner);
 			if (wording.role === "repair") periods.end(event);
 			if (recount === null) return;
+			const wordings = {
+				...subjectOf(run, event, source),
+				...recount,
+				pluralText: wording.recount(recountedEvent(run, event, { isPlural: true, isUndoing }))?.text ?? recount.text,
+			};
+			if (wording.role === "start") {
+				run.tell({ ...wordings, tone: "progress", importance: "major", owner });
+				return;
+			}
 			const isRepair =
 				wording.role === "repair" || recount.isRepair === true || controlMarkOf(event, run.plan) === "repair";
 			const isConsequence = wording.role === "consequence";
 			const telling = {
-				...subjectOf(run, event, source),
-				...recount,
-				pluralText: wording.recount(recountedEvent(run, event, { isPlural: true, isUndoing }))?.text ?? recount.text,
+				...wordings,
 				tone: isRepair || isPartlyHealed ? "repair" : isConsequence ? "problem" : "fault",
 				importance: isConsequence ? "minor" : isRepair ? "normal" : "major",
 				owner: kind === "nodeBooted" ? (restartOwners.get(event.node) ?? null) : owner,

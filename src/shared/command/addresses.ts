@@ -9,7 +9,13 @@ export interface Target {
 	/** Ascending. Only the end of a link can include switches. */
 	readonly vertices: readonly number[];
 	readonly standing: "leader" | "followers" | null;
+	/** It leaves out the spares that are off when the command is applied. */
+	readonly skipsOffNodes?: true;
 }
+
+/** Whether only the state of the run tells which nodes the target stands for. */
+export const dependsOnRun = ({ standing, skipsOffNodes }: Target): boolean =>
+	standing !== null || skipsOffNodes === true;
 
 export interface LinkAddress {
 	readonly link: number;

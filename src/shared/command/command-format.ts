@@ -4,7 +4,7 @@
  */
 
 import type { Plan } from "../plan/plan.ts";
-import type { LinkPattern, Target } from "./addresses.ts";
+import { dependsOnRun, type LinkPattern, type Target } from "./addresses.ts";
 import { type Command, type CommandTemplate, descriptors } from "./command.ts";
 import { formatLink, linksMatching, nodeName, verticesOf } from "./command-targets.ts";
 import { commandHead, joinWords } from "./command-verbs.ts";
@@ -55,8 +55,8 @@ function formatTypedTarget(template: CommandTemplate, plan: Plan): string {
 }
 
 function formatTargets(targets: readonly Target[], plan: Plan): string {
-	const names = verticesOf(targets.filter(({ standing }) => standing === null)).map((node) => nodeName(node, plan));
-	return [...new Set(targets.filter(({ standing }) => standing !== null).map(formatTarget)), ...names].join(" ");
+	const names = verticesOf(targets.filter((target) => !dependsOnRun(target))).map((node) => nodeName(node, plan));
+	return [...new Set(targets.filter(dependsOnRun).map(formatTarget)), ...names].join(" ");
 }
 
 function formatLinkPattern(pattern: LinkPattern, plan: Plan): string {

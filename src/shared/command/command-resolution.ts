@@ -1,6 +1,7 @@
 /** Turns a command template into the commands for the nodes and links that it stands for. Pure. */
 
 import type { Plan } from "../plan/plan.ts";
+import { isSpare } from "../plan/spares.ts";
 import type { Target } from "./addresses.ts";
 import type { Command, CommandTemplate } from "./command.ts";
 import { formatTarget } from "./command-format.ts";
@@ -20,7 +21,18 @@ export function targetsOf(template: CommandTemplate): readonly Target[] {
 	return template.kind === "ask" ? [template.node] : [];
 }
 
-/** @returns at least one command, or the reason why there is none */
+/** The template without the nodes that its targets skip because they are off. */
+export function withoutOffNodes(template: CommandTemplate, isOff: (node: number) => boolean): CommandTemplate {
+	if (!("nodes" in template)) return template;
+	const narrow = ({ skipsOffNodes, ...target }: Target): Target =>
+		skipsOffNodes ? { ...target, vertices: target.vertices.filter((node) => !isOff(node)) } : target;
+	return { ...template, nodes: template.nodes.map(narrow) };
+}
+
+/**
+ * Unless the template comes from `withoutOffNodes`, all spares count as off.
+ * @returns at least one command, or the reason why there is none
+ */
 export function resolveTemplate(
 	template: CommandTemplate,
 	plan: Plan,
@@ -43,7 +55,12 @@ export function resolveTemplate(
 		narrowed.set(target, { ...target, vertices });
 	}
 	const narrow = (target: Target): Target => narrowed.get(target) ?? target;
-	if ("nodes" in template) return [{ ...template, nodes: verticesOf(template.nodes.map(narrow)) }];
+	if ("nodes" in template) {
+		const switchedOn = withoutOffNodes({ ...template, nodes: template.nodes.map(narrow) }, (node) =>
+			isSpare(node, plan),
+		);
+		return [{ ...template, nodes: verticesOf(targetsOf(switchedOn)) }];
+	}
 	if ("isOneWay" in template) {
 		const { from, to, isOneWay, ...command } = template;
 		const links = linksMatching({ from: narrow(from), to: narrow(to), isOneWay }, plan);

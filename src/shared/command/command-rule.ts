@@ -12,6 +12,7 @@
 import type { Plan } from "../plan/plan.ts";
 import { Cursor } from "../text/scanner.ts";
 import { formatDurationUs } from "../units.ts";
+import { dependsOnRun } from "./addresses.ts";
 import { type Command, type CommandTemplate, descriptors } from "./command.ts";
 import { formatTemplate } from "./command-format.ts";
 import { resolveTemplate, targetsOf } from "./command-resolution.ts";
@@ -136,13 +137,7 @@ export function describeLateness(
 
 /** The command, if the rule is just one command that does not depend on the state of the run; otherwise null. */
 export function plainCommand({ startUs, timing, template, durationUs }: Rule, plan: Plan): Command | null {
-	if (
-		startUs !== null ||
-		timing !== null ||
-		durationUs !== null ||
-		targetsOf(template).some(({ standing }) => standing !== null)
-	)
-		return null;
+	if (startUs !== null || timing !== null || durationUs !== null || targetsOf(template).some(dependsOnRun)) return null;
 	const commands = resolveTemplate(template, plan, () => null);
 	return typeof commands !== "string" && commands.length === 1 ? (commands[0] as Command) : null;
 }

@@ -6,6 +6,7 @@
  * Targets are indices into the plan, so a command is meaningless without its plan. Pure.
  */
 import { required } from "../errors.ts";
+import { type NodeStatusView, nodeStatuses } from "../events/snapshot.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { CommandDescriptor, ResolvedTargets, TargetKind, TypedTargets } from "./descriptor.ts";
 import { ask } from "./descriptors/ask.ts";
@@ -57,6 +58,13 @@ export type AnyDescriptor = CommandDescriptor<TargetKind, object>;
 
 export const descriptors: { readonly [kind in CommandKind]: AnyDescriptor } = registry;
 export const commandKinds = Object.keys(registry) as readonly CommandKind[];
+
+const switchedOnStatuses = nodeStatuses.filter((status) => status !== "off");
+
+/** The statuses in which a node accepts the command. A spare that is off accepts only `restart`. */
+export function acceptedStatusesOf(kind: CommandKind): readonly NodeStatusView[] {
+	return descriptors[kind].precondition?.statuses ?? switchedOnStatuses;
+}
 
 /** The command that ends faults of this kind, or null if it has no separate repair. */
 export function repairKindOf(kind: CommandKind): CommandKind | null {

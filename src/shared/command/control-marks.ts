@@ -64,6 +64,7 @@ function markOf(event: Change, plan: Plan): ControlMark | null {
 	if (event.kind === "nodeBooted") return "start";
 	const role = faultEvents.get(event.kind)?.role;
 	if (role === undefined) return null;
+	if (role === "start") return "start";
 	return role === "repair" || restoresPlannedValue(event, plan) ? "repair" : "fault";
 }
 

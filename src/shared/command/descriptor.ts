@@ -47,7 +47,7 @@ export interface CommandDescriptor<T extends TargetKind, Arguments, Events exten
 	readonly inverse: Inverse<T, Arguments> | null;
 	/** How the Overview finds the fault while it lasts. Every command with an inverse needs it. */
 	readonly active?: FaultFinders<Arguments>;
-	/** Unset if a node accepts the command in any status. */
+	/** Unset if a node accepts the command in any status but `off`. */
 	readonly precondition?: Precondition;
 	/**
 	 * The command as a clause of the workbench's sentence "At 2 s, web-1 pauses."; null shows the command line.
@@ -224,7 +224,8 @@ export interface CountedEvent extends EventWording {
 	activeLabel?(faults: NodeFaults): string | null;
 }
 
-export type FaultEvent = CountedEvent | (EventWording & { readonly role: "repair" | "consequence" });
+/** The role `start` is neither a fault nor the end of one: a spare is switched on. */
+export type FaultEvent = CountedEvent | (EventWording & { readonly role: "repair" | "consequence" | "start" });
 
 /** The window maps these names to icons. */
 export type MenuIcon =
@@ -262,15 +263,20 @@ export type MenuItem<Fields> = {
 	| { readonly items: readonly MenuItem<Fields>[] }
 );
 
-export interface GroupContext {
+export interface NodesContext {
 	readonly plan: Plan;
 	readonly nodes: readonly number[];
 	/** The nodes as written in a command. */
 	readonly names: string;
 }
 
+export interface GroupContext extends NodesContext {
+	/** Those of `nodes` that are off. */
+	readonly offNodes: readonly number[];
+}
+
 /** `nodes` has only this node. */
-export interface NodeContext extends GroupContext {
+export interface NodeContext extends NodesContext {
 	readonly node: number;
 	readonly status: NodeStatusView | undefined;
 	readonly factorMilli: number;

@@ -20,7 +20,7 @@ export const countedEvents: readonly (readonly [kind: string, event: CountedEven
 export function isInjected({ kind, fields }: Pick<DecodedEvent, "kind" | "fields">): boolean {
 	if (kind === "nodeCrashed") return fields.reason === "command";
 	const role = faultEvents.get(kind)?.role;
-	return kind !== "nodeBooted" && (role === "fault" || role === "repair");
+	return kind !== "nodeBooted" && role !== undefined && role !== "consequence";
 }
 
 /** A label for each active fault: `disk slow 100×`, `disk full`, `errors 50%`. */

@@ -7,10 +7,12 @@
  */
 
 import type { HiddenFault, Plan, ScheduledCommand } from "../plan/plan.ts";
+import { isSpare } from "../plan/spares.ts";
 import { Cursor, GrammarError } from "../text/scanner.ts";
 import { formatDurationUs } from "../units.ts";
 import type { Command } from "./command.ts";
 import { formatCommand, stripListBullet } from "./command-grammar.ts";
+import { withoutOffNodes } from "./command-resolution.ts";
 import { formatRule, parseRule, plainCommand, type Rule } from "./command-rule.ts";
 import { takeDurationUs } from "./command-targets.ts";
 import { commandHead } from "./command-verbs.ts";
@@ -41,11 +43,12 @@ export function parseHiddenFault(input: string, plan: Plan): HiddenFault {
 	const rest = line.slice(at);
 	if (!oneOfPattern.test(rest)) cursor.failAt(at, "expected one of before the nodes, such as crash one of web-*");
 	const rule = parseRuleAt(withoutOneOf(rest), plan, at);
-	const command = plainCommand({ ...rule, durationUs: null }, plan);
+	const template = withoutOffNodes(rule.template, (node) => isSpare(node, plan));
+	const command = plainCommand({ ...rule, template, durationUs: null }, plan);
 	if (command === null)
 		cursor.failAt(at, "a hidden fault is one command for named nodes, without leader of, every or when");
 	if (!("nodes" in command)) cursor.failAt(at, "expected a command for nodes, such as crash");
-	return { fromUs, toUs, line: formatRule(rule, plan) };
+	return { fromUs, toUs, line: formatRule({ ...rule, template }, plan) };
 }
 
 function parseRuleAt(text: string, plan: Plan, offset: number): Rule {
@@ -63,19 +66,22 @@ export function formatHiddenFault({ fromUs, toUs, line }: HiddenFault, plan: Pla
 	return `${formatDurationUs(fromUs)} to ${formatDurationUs(toUs)} ${head} one of${line.slice(head.length)}`;
 }
 
-/** The candidate nodes. */
+/** The candidate nodes. A spare could be off, so it is one only if the line has no others. */
 export function candidateNodes({ line }: HiddenFault, plan: Plan): readonly number[] {
-	return parseNodesCommand(line, plan).nodes;
+	const { nodes } = parseNodesCommand(line, plan);
+	const regular = nodes.filter((node) => !isSpare(node, plan));
+	return regular.length > 0 ? regular : nodes;
 }
 
 /**
  * Selects one candidate node and returns the command line for it.
  * @param choose maps the number of candidates to an index
  */
-export function resolveHiddenFault({ line }: HiddenFault, plan: Plan, choose: (count: number) => number): string {
-	const command = parseNodesCommand(line, plan);
-	const { durationUs } = parseRule(line, plan);
-	const chosen = formatCommand({ ...command, nodes: [command.nodes[choose(command.nodes.length)] as number] }, plan);
+export function resolveHiddenFault(fault: HiddenFault, plan: Plan, choose: (count: number) => number): string {
+	const command = parseNodesCommand(fault.line, plan);
+	const { durationUs } = parseRule(fault.line, plan);
+	const candidates = candidateNodes(fault, plan);
+	const chosen = formatCommand({ ...command, nodes: [candidates[choose(candidates.length)] as number] }, plan);
 	return durationUs === null ? chosen : `${chosen} for ${formatDurationUs(durationUs)}`;
 }
 

@@ -37,7 +37,7 @@ export interface Machine {
 	readonly violations: readonly Violation[];
 }
 
-type Template = DesignPart["node"];
+type Template = DesignPart["node"] & { readonly spare?: number | undefined };
 type ServiceEntry = NonNullable<Template["services"]>[number];
 
 export const isSameData = (a: unknown, b: unknown): boolean => canonicalJson(a ?? null) === canonicalJson(b ?? null);
@@ -52,6 +52,7 @@ const runsSameServices = (a: Template, b: Template): boolean => isSameData(servi
 
 const fixedProperties: readonly (readonly [key: string, noun: string, read: (node: Template) => unknown])[] = [
 	["role", "role", ({ role = "node" }) => role],
+	["spare", "number of spares", ({ spare = 0 }) => spare],
 	["cores", "number of cores", ({ cores = 1 }) => cores],
 	["bootDelay", "boot delay", ({ bootDelay = bootDelayUsDefault }) => bootDelay],
 	["clock", "clock", ({ clock }) => toClockModel(clock)],

@@ -269,6 +269,14 @@ export const eventSchema = {
 		fields: { errorPpm: "int" },
 		body: "none",
 	},
+	nodeSwitchedOn: {
+		id: 26,
+		version: 1,
+		class: "control",
+		summary: "A spare was switched on and will be up at readyUs.",
+		fields: { readyUs: "us" },
+		body: "none",
+	},
 
 	// --- network
 	messageSent: {
@@ -454,4 +462,6 @@ export const eventKindById: readonly (EventKind | undefined)[] = (() => {
 })();
 
 /** Version of the whole table; increment it when a kind is added or changed. */
-export const eventSchemaVersion = 4;
+export const eventSchemaVersion = 5;
+/** The table without `nodeSwitchedOn`, which describes every run without spares. */
+export const eventSchemaVersionWithoutSpares = 4;

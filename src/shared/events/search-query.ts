@@ -32,7 +32,11 @@ export interface SearchError {
 const kindGroups: { readonly [word: string]: readonly EventKind[] } = {
 	message: eventKinds.filter((kind) => kind.startsWith("message")),
 	fault: eventKinds.filter(
-		(kind) => eventSchema[kind].class === "control" && !kind.startsWith("command") && kind !== "asked",
+		(kind) =>
+			eventSchema[kind].class === "control" &&
+			!kind.startsWith("command") &&
+			kind !== "asked" &&
+			kind !== "nodeSwitchedOn",
 	),
 	command: ["commandApplied", "commandRefused"],
 	disk: eventKinds.filter((kind) => kind.startsWith("disk")),

@@ -79,11 +79,18 @@ function describePartition(sides: Sides, lab: Lab): Wording {
 	return { named, counted: namesOf(nodes, lab).length === 1 ? named : plain };
 }
 
+/** A rack is down even if its spares are only off. */
+function withoutOffNodes(lab: Lab, state: FaultState): Lab {
+	const isOn = (node: number): boolean => state.nodes[node]?.status !== "off";
+	const groups = lab.groups.map((group) => ({ ...group, nodes: group.nodes.filter(isOn) }));
+	return { ...lab, groups: groups.filter(({ nodes }) => nodes.length > 0) };
+}
+
 function describeAlike(findings: readonly Finding[], state: FaultState, lab: Lab): Wording {
 	const first = required(findings[0], "a fault");
 	const { condition } = first;
 	const nodes = findings.flatMap((finding) => nodeOf(finding) ?? []);
-	if (nodes.length > 0) return describeNodes([...new Set(nodes)], condition, lab);
+	if (nodes.length > 0) return describeNodes([...new Set(nodes)], condition, withoutOffNodes(lab, state));
 	const address = linkOf(first);
 	if (address === null) return describePartition(required(state.partition, "the partition"), lab);
 	const linkCount = new Set(findings.map((finding) => linkOf(finding)?.link)).size;

@@ -2,10 +2,11 @@
 import type { DecodedEvent } from "../events/event-record.ts";
 import { linkDirections } from "../events/snapshot.ts";
 import type { Plan } from "../plan/plan.ts";
+import { sparesOf } from "../plan/spares.ts";
 import { NetworkState } from "../projection/network-state.ts";
 
-/** A node is down until it has booted again. */
-export type NodeStop = "down" | "paused";
+/** A node is down, and a spare is off, until it has booted. */
+export type NodeStop = "down" | "paused" | "off";
 export type NetworkObstacle = "partition" | "cut" | "clogged";
 
 export class Reachability {
@@ -16,6 +17,7 @@ export class Reachability {
 	constructor(plan: Plan) {
 		this.#plan = plan;
 		this.network = new NetworkState(plan);
+		for (const node of sparesOf(plan)) this.#stops.set(node, "off");
 	}
 
 	/** Accepts any event, in log order. */
@@ -27,9 +29,11 @@ export class Reachability {
 		else this.network.apply(event);
 	}
 
-	/** The one of these states that the node is in, or null. */
+	/** The one of these states that the node is in, or null. Asking for `down` also finds `off`. */
 	on(node: number, ...stops: readonly NodeStop[]): NodeStop | null {
-		return stops.find((stop) => stop === this.#stops.get(node)) ?? null;
+		const stop = this.#stops.get(node);
+		if (stop === undefined) return null;
+		return stops.includes(stop) || (stop === "off" && stops.includes("down")) ? stop : null;
 	}
 
 	/** The fault of the network that stops all messages from one node to another. A cut with a detour stops none. */

@@ -326,6 +326,7 @@ export class Projection {
 				this.#recordError(words, start, node, atUs);
 				break;
 			case kindIds.nodeRestarting:
+			case kindIds.nodeSwitchedOn:
 				this.#status[node] = statusBooting;
 				break;
 			case kindIds.nodePaused:

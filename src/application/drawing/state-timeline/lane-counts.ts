@@ -37,6 +37,9 @@ export function countStates(members: readonly (readonly Segment[])[]): readonly 
 			const count = counts.get(look) ?? 0;
 			return count === 0 ? [] : [strings.someOf(count, members.length, strings.looks[look])];
 		});
+		const offCount = counts.get("off") ?? 0;
+		if (clauses.length === 0 && offCount > 0)
+			return { ...span, look: "plain", text: strings.someOf(offCount, members.length, strings.looks.off) };
 		return { ...span, look: clauses.length === 0 ? "plain" : "troubled", text: clauses.join(", ") };
 	});
 }

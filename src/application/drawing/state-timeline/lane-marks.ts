@@ -100,7 +100,7 @@ function placeWords(
 	// Notches would cut into a second row.
 	const rowsMax = hasTwoRows(box) && look !== "leadingTroubled" ? 2 : 1;
 	for (const wording of roomPx < textPx ? [] : wordings) {
-		const isBold = look !== "plain" && measure(wording, true) + 2 * paddingPx <= roomPx;
+		const isBold = look !== "plain" && look !== "off" && measure(wording, true) + 2 * paddingPx <= roomPx;
 		const rows = measure(wording) <= roomPx ? [wording] : splitInTwo(wording, measure);
 		const widthPx = Math.max(...rows.map((row) => measure(row, isBold)));
 		const x = rows.length <= rowsMax && widthPx <= roomPx ? findFreeCentre(box, widthPx, lines) : undefined;

@@ -19,6 +19,7 @@ export type Look =
 	| "leadingTroubled"
 	| "down"
 	| "paused"
+	| "off"
 	| "network"
 	| (typeof shades)[number];
 

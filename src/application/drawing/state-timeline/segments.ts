@@ -78,6 +78,16 @@ function listSegments(
 	});
 }
 
+/** Replaces the segments of a spare until it is switched on. */
+function withOffPeriod(segments: readonly Segment[], range: TimeSpan, switchedOnUs: number | null): readonly Segment[] {
+	const toUs = Math.min(range.toUs, switchedOnUs ?? range.toUs);
+	if (switchedOnUs !== null && switchedOnUs <= range.fromUs) return segments;
+	const later = segments
+		.filter((segment) => segment.toUs > toUs)
+		.map((segment) => ({ ...segment, fromUs: Math.max(segment.fromUs, toUs) }));
+	return [{ fromUs: range.fromUs, toUs, look: "off", text: strings.looks.off }, ...later];
+}
+
 /** Captions are sampled about every two pixels. */
 const flickerPxMax = 3;
 
@@ -105,13 +115,14 @@ export function segmentNodes(data: StateTimelineData, axis: TimeAxis): readonly 
 	// A term that never changes says nothing.
 	const terms = new Set(data.nodes.flatMap(({ changes }) => changes.flatMap(({ term }) => term ?? [])));
 	const hasTerms = terms.size > 1 || data.fromUs > 0;
-	return data.nodes.map(({ changes, isClient }, node) => {
-		const segments = listSegments(
+	return data.nodes.map(({ changes, isClient, switchedOnUs }, node) => {
+		const whileOn = listSegments(
 			data,
 			isClient && data.work !== null ? [] : changes,
 			faultsByNode.get(node) ?? [],
 			hasTerms,
 		);
+		const segments = switchedOnUs === undefined ? whileOn : withOffPeriod(whileOn, data, switchedOnUs);
 		return groupByLook(segments).flatMap((run): readonly Segment[] => {
 			const whole = joinSegments(run);
 			const isWarning = whole.look === "troubled" && !run.some(({ hasFault }) => hasFault);

@@ -12,6 +12,7 @@ export const stateTimelineStrings = {
 		leadingTroubled: "in charge, in trouble",
 		down: "down",
 		paused: "paused",
+		off: "off",
 		shade1: "changing",
 		shade2: "changing",
 		shade3: "changing",

@@ -35,6 +35,8 @@ export interface NodeHistory {
 	readonly isClient: boolean;
 	/** Ascending. The first is at or before the start of the range. Empty if the session has no facts. */
 	readonly changes: readonly NodeChange[];
+	/** Only a spare has it. Null if it is still off at the end of the branch. */
+	readonly switchedOnUs?: number | null;
 }
 
 /** A period in which a service's conclusion was a problem: "there is no leader". */

@@ -21,6 +21,7 @@ const lookStyles: { readonly [look in Look]: LookStyle } = {
 	leadingTroubled: { fill: "bad", opacity: 1 },
 	down: { fill: "surface", opacity: 1, stroke: "bad" },
 	paused: { fill: "surface", opacity: 1, stroke: "soft" },
+	off: { fill: "surface", opacity: 1 },
 	network: { fill: "surface", opacity: 1 },
 	shade1: { fill: "message", opacity: 0.16, stroke: "message" },
 	shade2: { fill: "surface", opacity: 1, stroke: "message" },
@@ -44,6 +45,7 @@ function paintTexture(surface: Surface, look: Look, box: Box, palette: DrawingPa
 	const { left, right, top, bottom } = box;
 	const across = (y: number): Stroke => [left, y, right, y];
 	if (look === "network") paintOutline(surface, box, palette);
+	if (look === "off") surface.rect(areaOf(box, 0), { stroke: palette.faint, widthPx: 1, dash: [3, 3] });
 	if (look === "down") surface.lines(hatchStrokes(areaOf(box, 0)), { stroke: palette.bad, widthPx: 1 });
 	if (look === "paused") {
 		const rows = Array.from(

@@ -21,7 +21,7 @@ const legendLooks = {
 	down: { state: "down" },
 } as const satisfies { readonly [mark: string]: BeadLook };
 
-const isOff = ({ state }: BeadLook): boolean => state === "down" || state === "booting";
+const isOff = ({ state }: BeadLook): boolean => state === "down" || state === "booting" || state === "off";
 const isSolid = (look: BeadLook): boolean => look.isFilled === true && !isOff(look);
 
 function paintDisc({ surface, palette }: Painter, { x, y, radius }: Circle, look: BeadLook): void {

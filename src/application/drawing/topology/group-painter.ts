@@ -54,7 +54,7 @@ export function summariseGroup(
 	scene: TopologyScene,
 ): readonly GroupNote[] {
 	const members = vertices.flatMap((node) => scene.nodes[node] ?? []);
-	const [down = [], ...others] = [...notableStates, "up" as const].map((state): GroupNote[] => {
+	const [down = [], ...others] = [...notableStates, "up" as const, "off" as const].map((state): GroupNote[] => {
 		const names = members.flatMap((member) => (member.state === state ? [member.name] : []));
 		const subjects = names.length === 1 && state !== "up" ? [names[0], 1] : [names.length];
 		return names.length === 0
@@ -114,6 +114,11 @@ export function paintTile(
 ): void {
 	const area = areaOf(boxAround({ x, y }, { width: radius * 2, height: radius * 2 }), radius * 0.3);
 	const colour = palette[nodeTones[state]];
+	if (state === "off") {
+		surface.rect(area, { stroke: colour, widthPx: 1, dash: [2, 2] });
+		paintIcon(surface, nodeIcons.off, { x, y, sizePx: radius * 1.3 }, { stroke: colour, widthPx: 1 });
+		return;
+	}
 	surface.rect(area, {
 		fill: colour,
 		fillOpacity: state === "up" || state === "down" ? 0.14 : 1,

@@ -49,7 +49,7 @@ export function lossSpot(
 		return boundary?.enclosures.find((enclosure) => enclosure.vertices.includes(enclosed))?.lossAt;
 	}
 	const receiver = vertices[to];
-	const isDown = nodes[to]?.status === "down" || nodes[to]?.status === "booting";
+	const isDown = ["down", "booting", "off"].includes(nodes[to]?.status ?? "");
 	if (reason !== "nodeDown" || !isDown || receiver === undefined) return undefined;
 	const offsetPx = receiver.radius * nodeCornerRatio;
 	return { x: receiver.x - offsetPx, y: receiver.y + offsetPx };

@@ -9,7 +9,7 @@ import { edgeLines } from "./link-lines.ts";
 import type { PlacedItem } from "./placement.ts";
 import type { PlacedVertex, TopologyLayout } from "./topology-layout.ts";
 import { isGroupItem } from "./topology-model.ts";
-import { hasOwnFault, type NodeLook, type TopologyScene } from "./topology-scene.ts";
+import { hasOwnFault, isGroupDown, type NodeLook, type TopologyScene } from "./topology-scene.ts";
 import type { Arrow, Tag } from "./walkthrough-layout.ts";
 
 export interface ToldArrow extends Arrow, Pick<StoryArrow, "number" | "kind" | "strand"> {
@@ -117,7 +117,7 @@ export function deadFrameOf(
 	seenFrom = -1,
 ): Box | undefined {
 	const frame = flowView?.frames.find(({ nodes }) => nodes.includes(node) && !nodes.includes(seenFrom));
-	return frame?.nodes.every((member) => scene.nodes[member]?.state === "down") ? frame.box : undefined;
+	return frame !== undefined && isGroupDown(frame.nodes, scene) ? frame.box : undefined;
 }
 
 const stopsAtLink = ({ fate, loss }: StoryArrow): boolean => fate === "held" || loss === "cut" || loss === "noRoute";

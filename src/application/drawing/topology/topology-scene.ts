@@ -71,6 +71,8 @@ export interface NodeLook extends Emphasis {
 	readonly faults?: readonly string[] | undefined;
 	/** It came back a short while ago, which may explain damage that has no other visible cause. */
 	readonly hasRestarted?: boolean;
+	/** Of the first spare that is off, where a click can switch it on. */
+	readonly offersSwitchOn?: boolean;
 	/** For a drawing without a run. */
 	readonly hidesState?: boolean;
 	/** Replaces the word for the state. */
@@ -144,6 +146,12 @@ const restartShownUs = 10_000_000;
 /** A fault of the link itself. The boundary explains the links that a partition blocks. */
 export const hasOwnFault = (state: LinkState): boolean => state !== "up" && state !== "changed" && state !== "blocked";
 
+/** Whether a group is down as a whole. Its spares that are off do not count. */
+export function isGroupDown(nodes: readonly number[], scene: TopologyScene): boolean {
+	const states = nodes.map((node) => scene.nodes[node]?.state).filter((state) => state !== "off");
+	return states.length > 0 && states.every((state) => state === "down");
+}
+
 function directionState(view: LinkView, direction: LinkSide): DirectionState {
 	const isChanged = Object.keys(view.overrides?.[direction] ?? {}).length > 0;
 	return view[direction] === "up" && isChanged ? "changed" : view[direction];
@@ -189,7 +197,8 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 	]);
 	const nodes = view.nodes.map((nodeView, node): NodeLook => {
 		const { name, role, utilisationRatio, restartedUs } = nodeView;
-		const suspicionCount = nodeRoles.suspicionCounts.get(node) ?? 0;
+		const isOff = nodeView.status === "off";
+		const suspicionCount = isOff ? 0 : (nodeRoles.suspicionCounts.get(node) ?? 0);
 		const suspicion = suspicionCount === 0 ? undefined : nodeRoles.suspicions?.get(node);
 		const isDead = isConsideredDead(nodeRoles, node);
 		const skewUs = skewsUs[node];
@@ -217,7 +226,7 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 			...otherFaults(plan, node, nodeView, state),
 			...(hasRestarted && { hasRestarted }),
 			...(isDead && { isConsideredDead: true }),
-			skew: state === "down" ? "" : skewText(errorUs),
+			skew: state === "down" || isOff ? "" : skewText(errorUs),
 		};
 	});
 	const texts = linkTexts(plan, view.links);

@@ -79,6 +79,14 @@ function lowerCountParameter(draft: Draft, { path, template }: Vertex, count: nu
 	if (Number(parameter.value.min) > count) draft.set([...parameter.path, "min"], count);
 }
 
+/** A number of spares that a parameter sets stays as it is. */
+function limitSpares(draft: Draft, path: Path, countMax: number): void {
+	const count = draft.get([...path, "spare"]);
+	if (typeof count !== "number" || count <= countMax) return;
+	if (countMax === 0) draft.remove([...path, "spare"]);
+	else draft.set([...path, "spare"], countMax);
+}
+
 /** Removes one node, switch or region. The other members of a group keep their names. */
 export function removeVertex(draft: Draft, name: string, catalogue: Catalogue): void {
 	const before = draft.graph;
@@ -92,6 +100,7 @@ export function removeVertex(draft: Draft, name: string, catalogue: Catalogue): 
 	const hasFixedSize = !asText(draft.get([...path, "count"])).includes("${");
 	if (hasFixedSize) draft.set([...path, "count"], members.length - 1);
 	else lowerCountParameter(draft, vertex, members.length - 1);
+	if (vertex.isSpare) limitSpares(draft, path, members.filter(({ isSpare }) => isSpare).length - 1);
 	if (vertex !== members.at(-1)) draft.insert([...path, "skip"], number);
 	removeMemberEntry(draft, vertex);
 	pruneReferences(draft, before, catalogue);
@@ -122,6 +131,7 @@ export function setCount(draft: Draft, path: Path, count: number | string, catal
 	if (isGroupName(name)) {
 		requireFreeNames(draft, path, name, size);
 		draft.set([...path, "count"], count);
+		limitSpares(draft, path, size);
 		pruneReferences(draft, before, catalogue);
 		return;
 	}

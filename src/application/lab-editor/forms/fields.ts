@@ -20,6 +20,7 @@ const labels: ReadonlyMap<string, string> = new Map(
 		place: "Position in the topic",
 		exploreRaces: "Explore races",
 		count: "Number of nodes",
+		spare: "Spares among them",
 		bootDelay: "Time to restart",
 		offset: "Clock skew",
 		between: "Ends",
@@ -60,6 +61,7 @@ const basicKeys: readonly string[] = [
 const neutralValues: ReadonlyMap<string, PlainValue> = new Map(
 	Object.entries({
 		count: 1,
+		spare: 0,
 		jitter: "none",
 		loss: 0,
 		duplicate: 0,

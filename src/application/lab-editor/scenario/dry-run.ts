@@ -5,7 +5,8 @@
 
 import type { Target } from "../../../shared/command/addresses.ts";
 import { type Command, type CommandTemplate, descriptors, inverseOf } from "../../../shared/command/command.ts";
-import { resolveTemplate, targetsOf } from "../../../shared/command/command-resolution.ts";
+import { resolveTemplate, targetsOf, withoutOffNodes } from "../../../shared/command/command-resolution.ts";
+import { verticesOf } from "../../../shared/command/command-targets.ts";
 import { type SlotSetting, settingsOf } from "../../../shared/command/fault-slots.ts";
 import type { LineMeaning } from "../../../shared/command/line-parts.ts";
 import type { NoEffectCode } from "../../../shared/lab/problem-cause.ts";
@@ -30,6 +31,8 @@ interface FiringForecast {
 	readonly acceptance: Acceptance;
 	/** Null unless the command is certain to change nothing. */
 	readonly noEffect: NoEffectCode | null;
+	/** All its targets are spares that it switches on. */
+	readonly isSwitchOn?: true;
 }
 
 export interface LineForecast {
@@ -196,6 +199,11 @@ class DryRun {
 		);
 	}
 
+	/** Such a node is no target of a fault, so a fault of its whole group is still in force on all targets. */
+	#isForOffNode({ command }: SlotSetting): boolean {
+		return command.kind !== "restart" && "nodes" in command && command.nodes.every((node) => this.#ledger.isOff(node));
+	}
+
 	#fire(line: number, { template, durationUs }: LineMeaning): void {
 		const ledger = this.#ledger;
 		const forecast = this.#forecasts[line] as LineForecast;
@@ -207,7 +215,10 @@ class DryRun {
 		if (template.kind !== "crash") this.#canHaveTwoLeaders = true;
 		else if (target?.standing === "leader" && otherTargets.length === 0)
 			this.#leaderCrash = { atUs: ledger.nowUs, candidates: target.vertices };
-		const settings = candidateCommands(template, this.#plan).flatMap(settingsOf);
+		const switchedOn = withoutOffNodes(template, (node) => ledger.isOff(node));
+		const candidates = candidateCommands(switchedOn, this.#plan).flatMap(settingsOf);
+		const reachable = candidates.filter((setting) => !this.#isForOffNode(setting));
+		const settings = reachable.length > 0 ? reachable : candidates;
 		const holder = new Firing({ line, slotCount: settings.length, forecast, ledger });
 		this.#firings.push(holder);
 		// Steps of a clock add up, so each has a slot of its own.
@@ -218,6 +229,8 @@ class DryRun {
 		const needsFault = template.kind !== "restart" && isRepairing(template, this.#plan);
 		const isPartitioned = template.kind === "heal" && ledger.isPartitioned;
 		const noFault = isPartitioned ? "partition-in-force" : "nothing-to-repair";
+		const isSwitchOn =
+			template.kind === "restart" && verticesOf(targetsOf(switchedOn)).every((node) => ledger.isOff(node));
 		const holds: Hold[] = [];
 		const answers = new Set<Acceptance>();
 		const reasons = new Set<NoEffectCode | null>();
@@ -232,7 +245,7 @@ class DryRun {
 		}
 		const acceptance = answers.has("yes") ? "yes" : answers.has("maybe") ? "maybe" : "no";
 		const [noEffect = null] = reasons.has(null) ? [] : reasons;
-		forecast.firings.push({ atUs: ledger.nowUs, acceptance, noEffect });
+		forecast.firings.push({ atUs: ledger.nowUs, acceptance, noEffect, ...(isSwitchOn && { isSwitchOn }) });
 		if (durationUs === null) return;
 		this.#schedule(endUs, ranks.ending, () => {
 			for (const hold of holds) ledger.end(hold);

@@ -2,10 +2,11 @@
  * The state of a dry run of a scenario: which line's fault is in force in which slot. It follows the kernel's
  * `ActiveFaults`, but also holds faults that only the run decides, such as those of the leader. Pure.
  */
-import { type Command, descriptors, inverseOf } from "../../../shared/command/command.ts";
+import { acceptedStatusesOf, type Command, descriptors, inverseOf } from "../../../shared/command/command.ts";
 import { nodeSlot, type SlotSetting, settingsOf, slotsEndedBy } from "../../../shared/command/fault-slots.ts";
 import type { NodeStatusView } from "../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { sparesOf } from "../../../shared/plan/spares.ts";
 
 export type HoldState = "on" | "maybe" | "off";
 
@@ -45,9 +46,18 @@ export class FaultLedger {
 	/** Nodes that a pending command can stop or start. */
 	readonly #unpredictableNodes = new Set<number>();
 	readonly #boots = new Map<number, { readonly readyUs: number; readonly isCertain: boolean }>();
+	/** The spares that no command can have switched on yet, and those that none has for certain. */
+	readonly #off: Set<number>;
+	readonly #mayBeOff: Set<number>;
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
+		this.#off = new Set(sparesOf(plan));
+		this.#mayBeOff = new Set(this.#off);
+	}
+
+	isOff(node: number): boolean {
+		return this.#off.has(node);
 	}
 
 	/** Whether the setting lasts, as opposed to a repair, a return to the normal value, or a single event. */
@@ -57,8 +67,8 @@ export class FaultLedger {
 	}
 
 	acceptance({ kind }: Command, node: number): Acceptance {
-		const allowed = descriptors[kind].precondition?.statuses;
-		if (allowed === undefined) return "yes";
+		if (descriptors[kind].precondition === undefined && !this.#mayBeOff.has(node)) return "yes";
+		const allowed = acceptedStatusesOf(kind);
 		// A further crash or pause extends one that has a duration.
 		const isExtension = this.#holdsIn(nodeSlot(kind, node)).some((hold) => isTimed(hold) && hold.isCertain);
 		if (isExtension && (kind === "crash" || kind === "pause")) return "yes";
@@ -114,6 +124,7 @@ export class FaultLedger {
 		for (const setting of settingsOf(command)) this.doubtFaults(setting);
 		if ("nodes" in command && descriptors[command.kind].precondition !== undefined)
 			for (const node of command.nodes) this.#unpredictableNodes.add(node);
+		if (command.kind === "restart") for (const node of command.nodes) this.#off.delete(node);
 	}
 
 	begin(setting: SlotSetting, options: Pick<Hold, "holder" | "endUs" | "isCertain">): Hold {
@@ -136,8 +147,11 @@ export class FaultLedger {
 	}
 
 	boot(nodes: readonly number[], isCertain: boolean): void {
-		for (const node of nodes)
+		for (const node of nodes) {
 			this.#boots.set(node, { readyUs: this.nowUs + (this.#plan.nodes[node]?.bootDelayUs ?? 0), isCertain });
+			this.#off.delete(node);
+			if (isCertain) this.#mayBeOff.delete(node);
+		}
 	}
 
 	#holdsIn(slot: string): readonly Hold[] {
@@ -153,6 +167,11 @@ export class FaultLedger {
 	}
 
 	#possibleStatuses(node: number): readonly NodeStatusView[] {
+		if (this.#off.has(node)) return ["off"];
+		return this.#mayBeOff.has(node) ? ["off", ...this.#statusesWhenOn(node)] : this.#statusesWhenOn(node);
+	}
+
+	#statusesWhenOn(node: number): readonly NodeStatusView[] {
 		const crashes = this.#holdsIn(nodeSlot("crash", node));
 		const pauses = this.#holdsIn(nodeSlot("pause", node));
 		if (this.#unpredictableNodes.has(node)) return ["up", "booting", "paused", "down"];

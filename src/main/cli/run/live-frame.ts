@@ -43,6 +43,7 @@ function stateText({ status, factorMilli }: NodeView): string {
 
 function stateStyle({ status, factorMilli }: NodeView): Style {
 	if (status === "down") return "red";
+	if (status === "off") return "dim";
 	return status === "up" && factorMilli === 1_000 ? "green" : "yellow";
 }
 

@@ -152,7 +152,7 @@ function Node({ node, style }: { readonly node: SceneNode; readonly style: PlanS
 				/>
 			)}
 			<image
-				href={nodeSymbolUrl({ role }, colours)}
+				href={nodeSymbolUrl({ role, state: node.vertex.isSpare && count === 1 ? "off" : undefined }, colours)}
 				x={x - imagePx / 2}
 				y={y - imagePx / 2}
 				width={imagePx}

@@ -73,7 +73,9 @@ function PartForm({ outline, entry, showsAll, setShowsAll }: PartFormProps): Rea
 	const editing = useEditing();
 	const groups = useFieldGroups(outline, entry);
 	const fields = groups.flatMap((group) => group.fields);
-	const identity = fields.filter(({ path, key }) => path.length === 3 && identityKeys.includes(key));
+	const isGroup = fields.some(({ path, key, input }) => path.length === 3 && key === "count" && input !== "");
+	const ownKeys = isGroup ? [...identityKeys, "spare"] : identityKeys;
+	const identity = fields.filter(({ path, key }) => path.length === 3 && ownKeys.includes(key));
 	const servicesFirst = groups.toSorted((a, b) => Number(b.kind === "service") - Number(a.kind === "service"));
 	const shownOf = (group: FieldGroup): readonly Field[] =>
 		group.fields.filter((field) => !identity.includes(field) && (showsAll || isBasic(field)));

@@ -13,7 +13,7 @@ import { useLesson } from "./context.ts";
 import { focusSelected } from "./input-focus.ts";
 import { singleClick } from "./single-click.ts";
 
-const offeredActionIds = ["crash", "restart", "pause", "resume", "cut", "heal"];
+const offeredActionIds = ["crash", "restart", "switchOn", "pause", "resume", "cut", "heal"];
 
 export function ActionBar({ run }: { readonly run: RunController }): ReactElement {
 	const lesson = useLesson();

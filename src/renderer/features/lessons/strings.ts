@@ -187,6 +187,7 @@ export const lessonStrings = {
 				nodeCrashed: "nodes crash",
 				nodeRestarting: "nodes restart",
 				nodeBooted: "nodes come back",
+				nodeSwitchedOn: "spares are switched on",
 				nodePaused: "nodes pause",
 				nodeResumed: "nodes resume",
 				linkCut: "links cut",

@@ -28,7 +28,11 @@ export function NodeButton({
 			</svg>
 			<span>
 				<strong>{name}</strong>
-				{status !== "up" && <span className="tone-bad node-button-state">{strings.nodeStates[status]}</span>}
+				{status !== "up" && (
+					<span className={`tone-${status === "off" ? "quiet" : "bad"} node-button-state`}>
+						{strings.nodeStates[status]}
+					</span>
+				)}
 			</span>
 		</>
 	);

@@ -68,7 +68,9 @@ export function describeLessonScene(source: LessonSceneSource): TopologyScene {
 	const skewsUs = clocks.map(({ skewUs }) => skewUs);
 	const bare = describeScene({ plan, view, nodeRoles: { ...nodeRoles, leaders }, skewsUs });
 	// Every node is still booting at time 0, which is not a fault.
-	const started = bare.nodes.map((look): NodeLook => (view.virtualUs === 0 ? { ...look, state: "up" } : look));
+	const started = bare.nodes.map(
+		(look): NodeLook => (view.virtualUs === 0 && look.state !== "off" ? { ...look, state: "up" } : look),
+	);
 	const scene = captionScene({ ...bare, nodes: started }, mergeCaptions(source));
 	const highlighted = new Set(highlight.flatMap((pattern) => nodesMatching(pattern)));
 	// A flow counts a client's errors, as does the bar of a website's visitors. A second number would contradict them.

@@ -38,6 +38,7 @@ export function computeServerLoads(
 		upCount: liveServers.length,
 		loadPercent: Math.round(meanLoad * 100),
 		cells: servers.map(({ name, status, hasRates, utilisationRatio: ratio }): ServerCell => {
+			if (status === "off") return { name, tone: "quiet", fillRatio: 0, icon: null, text: strings.nodeStates.off };
 			if (status === "down" || status === "booting")
 				return { name, tone: "bad", fillRatio: 0, icon: "down", text: strings.nodeStates[status] };
 			return {

@@ -1,5 +1,6 @@
 /** Hook for the input of a view model at a run's displayed time. */
 import { useMemo } from "react";
+import { isSpare } from "../../../shared/plan/spares.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
@@ -15,8 +16,10 @@ export function useViewProps(run: RunController, factNames: readonly string[]): 
 			facts,
 			cluster,
 			// Every node is still booting at time 0, which is not a fault.
-			statusOf: (node) =>
-				cluster === undefined || cluster.virtualUs === 0 ? "up" : (cluster.nodes[node]?.status ?? "down"),
+			statusOf(node) {
+				if (cluster !== undefined && cluster.virtualUs > 0) return cluster.nodes[node]?.status ?? "down";
+				return isSpare(node, run.plan) ? "off" : "up";
+			},
 			nameOf: ({ name }) => run.plan.names[name] ?? "",
 		}),
 		[run, facts, cluster],

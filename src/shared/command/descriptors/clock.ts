@@ -6,7 +6,7 @@ import { driftPpmMax, driftPpmMin, tryParsePpm } from "../../text/quantities.ts"
 import { formatDurationText, formatPreciseTime } from "../../time-text.ts";
 import { formatDurationUs, formatThousands, tryParseDurationUs } from "../../units.ts";
 import { checkRange, takeTargetsAndQuantity, verticesOf } from "../command-targets.ts";
-import type { CommandDescriptor, FaultCondition, GroupContext, MenuItem, ResolvedTargets } from "../descriptor.ts";
+import type { CommandDescriptor, FaultCondition, MenuItem, NodesContext, ResolvedTargets } from "../descriptor.ts";
 import { percentText } from "../wording.ts";
 
 /** Fifty years: beyond any lab's clock error, yet small enough to format exactly. */
@@ -15,7 +15,7 @@ const clockStepUsMax = 18_250 * 86_400_000_000;
 type Step = { readonly deltaUs: number };
 type Drift = { readonly driftPpm: number };
 
-const stepItems = ({ nodes, names }: GroupContext): readonly MenuItem<ResolvedTargets["nodes"] & Step>[] => [
+const stepItems = ({ nodes, names }: NodesContext): readonly MenuItem<ResolvedTargets["nodes"] & Step>[] => [
 	{ id: "clock", label: "Set clock 2 s ahead", icon: "clock", command: { nodes, deltaUs: 2_000_000 } },
 	{ id: "clockBack", label: "Set clock 2 s back", icon: "clock", command: { nodes, deltaUs: -2_000_000 } },
 	{ id: "clockBy", label: "Change clock by…", icon: "command", prompt: names },
@@ -94,7 +94,7 @@ const clockStep: CommandDescriptor<"nodes", Step, "clockStepped"> = {
 	menu: { section: "clock", node: stepItems, group: stepItems },
 };
 
-const driftItems = ({ nodes, names }: GroupContext): readonly MenuItem<ResolvedTargets["nodes"] & Drift>[] => [
+const driftItems = ({ nodes, names }: NodesContext): readonly MenuItem<ResolvedTargets["nodes"] & Drift>[] => [
 	{ id: "drift", label: "Drift 200 ppm fast", icon: "clock", hasSeparator: true, command: { nodes, driftPpm: 200 } },
 	{ id: "driftBack", label: "Drift 200 ppm slow", icon: "clock", command: { nodes, driftPpm: -200 } },
 	{ id: "steady", label: "No drift", icon: "clock", command: { nodes, driftPpm: 0 } },

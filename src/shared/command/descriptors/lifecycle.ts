@@ -1,8 +1,11 @@
 /** Commands that stop and start nodes. Pure. */
 
 import { parseStopReason, type StopReason } from "../../events/recorded-texts.ts";
+import type { Plan } from "../../plan/plan.ts";
+import { isSpare } from "../../plan/spares.ts";
 import { pluraliseUngrouped } from "../../plural.ts";
 import { formatAccountTime } from "../../time-text.ts";
+import type { Target } from "../addresses.ts";
 import { nodesGrammar } from "../command-targets.ts";
 import type { CommandDescriptor, NoArguments, Recount, RecountedEvent } from "../descriptor.ts";
 import { agreeing } from "../wording.ts";
@@ -12,11 +15,24 @@ const noticeableBootUs = 2_000_000;
 
 const restartButton = { label: "Restart", icon: "power" } as const;
 const restartItem = { id: "restart", ...restartButton } as const;
+const switchOnItem = { id: "switchOn", label: "Switch on", icon: "power" } as const;
 
-const restart: CommandDescriptor<"nodes", NoArguments, "nodeRestarting" | "nodeBooted"> = {
+/** `restart @rack-a` repairs a rack, and must not add its spares. A name, or a pattern for spares alone, does. */
+function protectSpares(target: Target, plan: Plan): Target {
+	const spareCount = target.vertices.filter((node) => isSpare(node, plan)).length;
+	return spareCount > 0 && spareCount < target.vertices.length ? { ...target, skipsOffNodes: true } : target;
+}
+
+const restart: CommandDescriptor<"nodes", NoArguments, "nodeRestarting" | "nodeBooted" | "nodeSwitchedOn"> = {
 	target: "nodes",
-	help: "Starts a crashed node again. It is up after its `bootDelay`.",
-	grammar: { verb: "restart", ...nodesGrammar },
+	help: "Starts a crashed node again, or switches a spare on. It is up after its `bootDelay`.",
+	grammar: {
+		verb: "restart",
+		...nodesGrammar,
+		parse: (cursor, plan) => ({
+			nodes: nodesGrammar.parse(cursor, plan).nodes.map((target) => protectSpares(target, plan)),
+		}),
+	},
 	inverse: null,
 	active: {
 		// The first start of a node is no fault.
@@ -42,15 +58,36 @@ const restart: CommandDescriptor<"nodes", NoArguments, "nodeRestarting" | "nodeB
 		nodeBooted: {
 			role: "repair",
 			text: (event) => `${event.self} started, incarnation ${event.number("incarnation")}`,
-			recount: ({ subject, atUs, number }) =>
-				atUs === 0 && number("incarnation") === 1 ? null : { topic: "restarts", text: `${subject} restarted` },
+			recount: ({ subject, number }) =>
+				number("incarnation") === 1 ? null : { topic: "restarts", text: `${subject} restarted` },
 			mark: (name) => `${name} is up`,
+		},
+		nodeSwitchedOn: {
+			role: "start",
+			isMomentary: true,
+			text: (event) => `${event.self} is switched on and will be up at ${formatAccountTime(event.number("readyUs"))}`,
+			recount: ({ subject, agree }) => ({
+				topic: "spares that were switched on",
+				text: `${subject} ${agree("was", "were")} switched on`,
+				label: `${subject} switched on`,
+			}),
+			mark: (name) => `${name} is switched on`,
 		},
 	},
 	menu: {
 		section: "status",
-		node: ({ nodes, status }) => (status === "down" ? [{ ...restartItem, key: "x", command: { nodes } }] : []),
-		group: ({ nodes }) => [{ ...restartItem, command: { nodes } }],
+		node({ nodes, status }) {
+			if (status === "off") return [{ ...switchOnItem, key: "x", command: { nodes } }];
+			return status === "down" ? [{ ...restartItem, key: "x", command: { nodes } }] : [];
+		},
+		group({ nodes, offNodes }) {
+			const others = nodes.filter((node) => !offNodes.includes(node));
+			const switchOnSpares = { ...switchOnItem, label: "Switch on spares", command: { nodes: offNodes } };
+			return [
+				...(others.length > 0 ? [{ ...restartItem, command: { nodes: others } }] : []),
+				...(offNodes.length > 0 ? [switchOnSpares] : []),
+			];
+		},
 	},
 };
 
@@ -117,7 +154,7 @@ const crash: CommandDescriptor<"nodes", NoArguments, "nodeCrashed" | "diskLost">
 	},
 	precondition: {
 		statuses: ["booting", "up", "paused"],
-		reasonForOne: (name) => `${name} is already down`,
+		reasonForOne: (name, status) => `${name} is already ${status}`,
 		reasonForMany: "all are already down",
 	},
 	describe: agreeing("crashes", "crash"),
@@ -151,7 +188,8 @@ const crash: CommandDescriptor<"nodes", NoArguments, "nodeCrashed" | "diskLost">
 	},
 	menu: {
 		section: "status",
-		node: ({ nodes, status }) => (status === "down" ? [] : [{ ...crashItem, key: "x", command: { nodes } }]),
+		node: ({ nodes, status }) =>
+			status === "down" || status === "off" ? [] : [{ ...crashItem, key: "x", command: { nodes } }],
 		group: ({ nodes }) => [{ ...crashItem, command: { nodes } }],
 	},
 };

@@ -2,7 +2,7 @@
 import { formatFactorMilli, tryParseFactorMilli, tryParseRatio } from "../../text/quantities.ts";
 import { formatThousands } from "../../units.ts";
 import { checkRange, takeTargetsAndQuantity } from "../command-targets.ts";
-import type { CommandDescriptor, GroupContext, MenuItem } from "../descriptor.ts";
+import type { CommandDescriptor, MenuItem, NodesContext } from "../descriptor.ts";
 
 const normalFactorMilli = 1_000;
 const factorMilliMax = 1_000_000_000;
@@ -11,7 +11,7 @@ const ppmPerPercent = 10_000;
 
 type SpeedItem = MenuItem<{ readonly nodes: readonly number[]; readonly factorMilli: number }>;
 
-function speedItem(id: string, label: string, factor: number, { nodes }: GroupContext): SpeedItem {
+function speedItem(id: string, label: string, factor: number, { nodes }: NodesContext): SpeedItem {
 	return { id, label, icon: "turtle", command: { nodes, factorMilli: factor * normalFactorMilli } };
 }
 
@@ -19,9 +19,9 @@ function slowMenu(items: readonly SpeedItem[]): SpeedItem {
 	return { id: "slowMenu", label: "Slow down", icon: "turtle", items };
 }
 
-const defaultItem = (context: GroupContext): SpeedItem => speedItem("slow", "Slow down 4×", 4, context);
-const normalItem = (context: GroupContext): SpeedItem => speedItem("fast", "Normal speed", 1, context);
-const otherItems = (context: GroupContext): readonly SpeedItem[] => [
+const defaultItem = (context: NodesContext): SpeedItem => speedItem("slow", "Slow down 4×", 4, context);
+const normalItem = (context: NodesContext): SpeedItem => speedItem("fast", "Normal speed", 1, context);
+const otherItems = (context: NodesContext): readonly SpeedItem[] => [
 	speedItem("slow2", "Slow down 2×", 2, context),
 	speedItem("slow10", "Slow down 10×", 10, context),
 	speedItem("overload", "Overload (10,000×)", 10_000, context),

@@ -65,18 +65,20 @@ export function paintCardLabel(painter: Painter, vertex: PlacedVertex, look: Nod
 		...(hidesSkew && { skew: "" }),
 		...(repeatsBar && { caption: undefined }),
 	});
-	const gaugeRows = (look.state === "down" ? [] : (item.card?.gauges ?? [])).flatMap((room, index): Row[] => {
-		const gauge = gauges.find(({ place }) => place === room.place.id);
-		if (gauge === undefined) return [];
-		const line = index === 0 && item.card?.isTextBesideName ? first : new Line(widthPx, style);
-		line.add(...runsOf(painter, gauge, notePx(style)));
-		const x = label.left + ((widthPx - room.width) * (1 - direction.x)) / 2;
-		const mark: Row = {
-			heightPx: room.height + gaugeGapPx * 2,
-			paint: (top) => paintGauge(painter, { x, y: top + gaugeGapPx }, room, gauge),
-		};
-		return line === first ? [mark] : [textRow(line), mark];
-	});
+	const gaugeRows = (look.state === "down" || look.state === "off" ? [] : (item.card?.gauges ?? [])).flatMap(
+		(room, index): Row[] => {
+			const gauge = gauges.find(({ place }) => place === room.place.id);
+			if (gauge === undefined) return [];
+			const line = index === 0 && item.card?.isTextBesideName ? first : new Line(widthPx, style);
+			line.add(...runsOf(painter, gauge, notePx(style)));
+			const x = label.left + ((widthPx - room.width) * (1 - direction.x)) / 2;
+			const mark: Row = {
+				heightPx: room.height + gaugeGapPx * 2,
+				paint: (top) => paintGauge(painter, { x, y: top + gaugeGapPx }, room, gauge),
+			};
+			return line === first ? [mark] : [textRow(line), mark];
+		},
+	);
 	const shelves = spanOfShelves(item, scene, linePx);
 	const [note, ...otherRuns] = notes.flatMap(({ runs }) => runs);
 	const isNoteBesideName = shelves !== undefined && otherRuns.length === 0 && first.add(note);

@@ -131,7 +131,7 @@ export function sceneForLayout({ flowView, vertices, linksOf }: TopologyLayout, 
 	const arriving = flows.filter(({ failure, count, failedCount }) => failure !== "lost" && count + failedCount > 0);
 	const received = Map.groupBy(arriving, ({ to }) => to);
 	const nodes = scene.nodes.map((look, node): NodeLook => {
-		const isRunning = look.state !== "down" && look.state !== "booting" && look.state !== "paused";
+		const isRunning = !["down", "booting", "paused", "off"].includes(look.state);
 		const own = (isClient(look) ? sent : received).get(node) ?? [];
 		// A client whose retries succeed elsewhere does not fail.
 		const isServed = isClient(look) && look.caption?.tone === "good";

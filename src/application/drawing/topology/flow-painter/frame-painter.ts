@@ -10,7 +10,7 @@ import { drawnSwitches, linkLines } from "../link-lines.ts";
 import { dimOpacity, Line, type Painter, textRun } from "../node-painter.ts";
 import { paintNodeSymbol } from "../node-symbol.ts";
 import { occupiedBoxes } from "../placement.ts";
-import type { TopologyScene } from "../topology-scene.ts";
+import { isGroupDown, type TopologyScene } from "../topology-scene.ts";
 import { drawnFlows } from "./flow-scene.ts";
 
 const cornerRadiusPx = 11;
@@ -26,7 +26,7 @@ function isCutOff({ group }: Frame, { partition, nodes }: TopologyScene): boolea
 export function paintFrame(painter: Painter, frame: Frame, scene: TopologyScene): void {
 	const { surface, palette, layout } = painter;
 	const { group, nodes, box, heading } = frame;
-	const isDown = nodes.every((node) => scene.nodes[node]?.state === "down");
+	const isDown = isGroupDown(nodes, scene);
 	const isDimmed = scene.isQuiet === true && nodes.every((node) => scene.nodes[node]?.isDimmed);
 	const area = areaOf(box, cornerRadiusPx);
 	const line = new Line(heading.right - heading.left, layout.style);

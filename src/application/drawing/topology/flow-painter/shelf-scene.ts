@@ -64,7 +64,10 @@ function assignSlots({ tokens, unlistedCount = 0 }: Shelf, room: PlacedShelf): R
 
 function areHoldersStopped({ nodes }: ShelfPlace, scene: TopologyScene): boolean {
 	const states = nodes.map((node) => scene.nodes[node]?.state);
-	return states.length > 0 && states.every((state) => state === "down" || state === "booting" || state === "paused");
+	return (
+		states.length > 0 &&
+		states.every((state) => state === "down" || state === "booting" || state === "paused" || state === "off")
+	);
 }
 
 function drawShelf(room: PlacedShelf, shelf: Shelf, scene: TopologyScene): DrawnShelf {

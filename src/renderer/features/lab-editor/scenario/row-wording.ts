@@ -48,8 +48,12 @@ function targetText({ template }: LineMeaning, scenario: Scenario): string {
 	return list(targetsOf(template));
 }
 
+const isSwitchOn = ({ firings }: TrackRow): boolean =>
+	firings.length > 0 && firings.every((firing) => firing.isSwitchOn);
+
 /** What the line does, with its parameters at their values: "Slow disk web-3 100x". */
-export function rowLabel({ line: { meaning, written } }: TrackRow, scenario: Scenario): string {
+export function rowLabel(row: TrackRow, scenario: Scenario): string {
+	const { meaning, written } = row.line;
 	if (meaning === null) return written;
 	const { template, timing } = meaning;
 	const targets = targetText(meaning, scenario);
@@ -57,7 +61,8 @@ export function rowLabel({ line: { meaning, written } }: TrackRow, scenario: Sce
 	const values = field?.toValues(field.input) ?? "";
 	// "Set link" says nothing, and a narrow row would cut off the setting.
 	if (template.kind === "setLink") return `${capitalise(values)}: ${targets}`;
-	return [commandLabel(template.kind), timing.kind === "hidden" ? labels.oneOf(targets) : targets, values]
+	const verb = isSwitchOn(row) ? labels.switchOn : commandLabel(template.kind);
+	return [verb, timing.kind === "hidden" ? labels.oneOf(targets) : targets, values]
 		.filter((part) => part !== "")
 		.join(" ");
 }
@@ -114,7 +119,7 @@ export function rowNotes(row: TrackRow, track: Track): readonly string[] {
 	const end = formatLabDurationText(track.untilUs);
 	const noEffect = noEffectOf(row);
 	const endsFault = track.rows.some((other) => other.endedBy.includes(line));
-	const isReboot = template.kind === "restart" && noEffect === null && !endsFault;
+	const isReboot = template.kind === "restart" && noEffect === null && !endsFault && !isSwitchOn(row);
 	const isLeader = hasStanding(template);
 	const lastUs = firings.at(-1)?.atUs;
 	const isUndoneLate = durationUs !== null && lastUs !== undefined && lastUs + durationUs >= track.untilUs;

@@ -17,6 +17,7 @@ export const scenarioStrings = {
 		unreadableLine: "has an error",
 		at: (time: string) => `at ${time}`,
 		withDuration: (timing: string, duration: string) => `${timing} for ${duration}`,
+		switchOn: "Switch on",
 		repeated: (period: string, count: number) => `every ${period}, ${count === 1 ? "once" : `${count} times`}`,
 		hiddenBetween: (from: string, to: string) => `begins between ${from} and ${to}`,
 		oneOf: (targets: string) => `one of ${targets}`,

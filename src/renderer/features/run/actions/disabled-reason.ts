@@ -2,7 +2,7 @@
  * Explains why a command is not possible in the nodes' current state, for menus, shortcuts and the palette. Only
  * advisory: the displayed state may be stale, and the simulation decides. Pure.
  */
-import { type Command, type CommandKind, descriptors } from "../../../../shared/command/command.ts";
+import { acceptedStatusesOf, type Command, type CommandKind, descriptors } from "../../../../shared/command/command.ts";
 import type { NodeView } from "../../../../shared/events/snapshot.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { strings } from "../../../strings.ts";
@@ -20,15 +20,18 @@ export function statusDisabledReason(
 ): string | undefined {
 	const { precondition } = descriptors[kind];
 	const [first] = targets;
-	if (precondition === undefined || first === undefined) return undefined;
+	if (first === undefined) return undefined;
 	const rejects = (node: number): boolean => {
 		const status = nodes[node]?.status;
-		return status !== undefined && !precondition.statuses.includes(status);
+		return status !== undefined && !acceptedStatusesOf(kind).includes(status);
 	};
 	// A command for several nodes is valid if any of them accepts it.
 	if (!targets.every(rejects)) return undefined;
+	const name = plan.nodes[first]?.name ?? "";
+	if (precondition === undefined || targets.every((node) => nodes[node]?.status === "off"))
+		return targets.length > 1 ? strings.actions.allOff : strings.actions.isOff(name);
 	if (targets.length > 1) return precondition.reasonForMany;
-	return precondition.reasonForOne(plan.nodes[first]?.name ?? "", strings.nodeStates[nodes[first]?.status ?? "down"]);
+	return precondition.reasonForOne(name, strings.nodeStates[nodes[first]?.status ?? "down"]);
 }
 
 export function commandDisabledReason(command: Command, states: NodeStates): string | undefined {

@@ -60,7 +60,7 @@ const clockMenu = (items: readonly Action[]): Action => ({
 	items,
 });
 
-/** The default action comes first: restart for a down node, otherwise crash. */
+/** The default action comes first: restart for a node that is down or off, otherwise crash. */
 export function nodeActions(
 	plan: Plan,
 	node: number,
@@ -85,7 +85,8 @@ export function nodeActions(
 /** For a region, the selection or the whole cluster. A command skips the nodes that it does not apply to. */
 export function groupActions(plan: Plan, nodes: readonly number[], views: NodeStates["nodes"]): readonly Action[] {
 	const names = nodes.map((node) => nodeName(node, plan)).join(" ");
-	const sections = sectionsOf("group", { plan, nodes, names }, { plan, nodes: views });
+	const offNodes = nodes.filter((node) => views[node]?.status === "off");
+	const sections = sectionsOf("group", { plan, nodes, names, offNodes }, { plan, nodes: views });
 	return [
 		...sections("status"),
 		...separated(...sections("network")),
@@ -98,7 +99,7 @@ export function groupActions(plan: Plan, nodes: readonly number[], views: NodeSt
 
 /** The actions that need no target. */
 export function networkActions(plan: Plan): readonly Action[] {
-	return sectionsOf("group", { plan, nodes: [], names: "" }, { plan, nodes: {} })("network");
+	return sectionsOf("group", { plan, nodes: [], names: "", offNodes: [] }, { plan, nodes: {} })("network");
 }
 
 /** Healing only the partition leaves cut and held links as they are. */

@@ -77,7 +77,8 @@ function rowClassName(
 	{ event }: EventRow,
 	{ shownAtUs, past, future }: { readonly shownAtUs: number; readonly past: boolean; readonly future: boolean },
 ): string {
-	const isFault = eventSchema[event.kind].class === "control" && event.kind !== "commandApplied";
+	const isFault =
+		eventSchema[event.kind].class === "control" && event.kind !== "commandApplied" && event.kind !== "nodeSwitchedOn";
 	const parts = ["event-row"];
 	if (isFault) parts.push("fault");
 	if (event.kind === "messageDropped") parts.push("lost");

@@ -88,6 +88,8 @@ export const clusterStrings = {
 		pick: "Select for partition",
 		unpick: "Deselect",
 		pickAll: "Select for partition",
+		isOff: (name: string) => `${name} is off. Switch it on first`,
+		allOff: "all are off",
 		more: "Other command…",
 		menu: (name: string) => `All actions for ${name}`,
 	},

@@ -47,7 +47,7 @@ export function listBarMarks(
 		return toBarMarks([mark], plan).map((barMark) => ({ ...barMark, owner }));
 	});
 	const planned = showsPlanned ? plannedFaults.map((fault) => ({ ...fault, isPlanned: true })) : [];
-	return [...happened, ...planned].filter(({ mark }) => mark !== "start");
+	return [...happened, ...planned].filter(({ kind }) => kind !== "nodeBooted");
 }
 
 export interface MarkLine extends Pick<BarMark, "atUs" | "owner" | "isPlanned"> {

@@ -50,6 +50,12 @@ export function toolContextOf(state: RunState): ToolContext {
 	return { ...clusterStateOf(state), hasEnded: isAtEnd(state) };
 }
 
+/** What a click on a spare that is off does; undefined for any other target. */
+export function switchOnAction(target: DrawnTarget | null, context: ToolContext): Action | undefined {
+	if (target?.kind !== "node" || context.hasEnded) return undefined;
+	return commandsFor(target, context).find(({ id }) => id === "switchOn");
+}
+
 /** Healing a partition with more than two sides would reconnect more than the ends of this line. */
 function standsForWall(target: DrawnTarget, { view }: ToolContext): boolean {
 	const links = target.kind === "links" ? target.links : target.kind === "link" ? [target.link] : [];
@@ -67,6 +73,7 @@ function repairEffect(target: DrawnTarget, context: ToolContext): ToolEffect {
 		return { kind: "repair", text, lines };
 	}
 	if (standsForWall(target, context)) return repairEffect({ kind: "wall" }, context);
+	if (switchOnAction(target, context) !== undefined) return refusal(refusals.isSpare(name));
 	const faults = faultsAt(target, context);
 	// The text of a fault without a repair says why it has none.
 	if (faults[0] !== undefined) return refusal(faults[0].text);
@@ -98,6 +105,9 @@ function redundancyReason(action: Action, target: DrawnTarget, context: ToolCont
 function actionEffect(tool: ActionTool, target: DrawnTarget, context: ToolContext): ToolEffect {
 	if (target.kind === "message" && isLost(target.flight)) return refusal(refusals.messageLost);
 	const name = nameInSentence(context, target);
+	// Its icon is a power button.
+	const switchOn = tool === crashTool ? switchOnAction(target, context) : undefined;
+	if (switchOn !== undefined) return { kind: "action", text: preview.switchOn(name), action: switchOn, target };
 	const find = (view: FaultState): Action | undefined => findAction(tool, target, { ...context, view });
 	const offered = find(context.view);
 	// The menu of a link that holds messages offers only to heal it, but the link can still be cut.

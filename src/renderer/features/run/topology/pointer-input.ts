@@ -4,9 +4,11 @@ import type { EventObject } from "cytoscape";
 import { hasNamelessMembers } from "../../../../application/drawing/topology/topology-model.ts";
 import type { Token } from "../../../../shared/view/shelves.ts";
 import { strings } from "../../../strings.ts";
+import { performAction } from "../actions/ActionMenu.tsx";
 import { acceptsTarget, isSelectable } from "../state/commands/tool.ts";
 import { isPlaying, type Target } from "../state/run-state.ts";
 import { applyTool } from "../tools/apply-tool.ts";
+import { switchOnAction, toolContextOf } from "../tools/tool-effect.ts";
 import { type Hit, hitTest } from "./hit-testing.ts";
 import { aimAt, pointAt, type TopologyView, targetOf, toggleGroupOf, toScreen } from "./topology-view.ts";
 
@@ -42,6 +44,7 @@ function onTap(view: TopologyView, event: EventObject): void {
 	const at = toScreen(view, event.renderedPosition);
 	pointAt(view, target);
 	const token = tokenOf(view, event);
+	const switchOn = switchOnAction(target, toolContextOf(view.run.state));
 	if (token?.event !== undefined) selection.inspect({ kind: "event", index: token.event }, token);
 	else if (hit?.kind === "toggle") toggleGroupOf(view, hit.first);
 	else if (selection.tool.kind !== "select") {
@@ -50,6 +53,7 @@ function onTap(view: TopologyView, event: EventObject): void {
 		void applyTool(view, { target, at, keepsTool: event.originalEvent.shiftKey });
 	} else if (hit?.kind === "group" && hit.first !== undefined) toggleGroupOf(view, hit.first);
 	else if (target === null || target.kind === "group") void selection.select(null);
+	else if (switchOn !== undefined) void performAction(view.app, view.run, target, switchOn, at);
 	else if (isSelectable(target)) selection.inspect(target);
 	else view.openMenu({ target, ...at });
 }
