@@ -67,6 +67,7 @@ const formats = [
 	"test/hosts/sessions/other-version.slow.test.ts",
 	"test/hosts/sessions/rules.slow.test.ts",
 	"test/hosts/sessions/session-corruption.slow.test.ts",
+	"test/hosts/sessions/spares.slow.test.ts",
 	"test/teaching/lessons/exercise-files.slow.test.ts",
 	"test/teaching/lessons/released-progress.slow.test.ts",
 	"test/teaching/marking/saved-formats.slow.test.ts",

@@ -13,6 +13,8 @@ export const sessionFormatVersion = 2;
 export const moduleSessionFormatVersion = 3;
 /** Only for a session with a `skip` command, which older programs cannot repeat. */
 export const skipSessionFormatVersion = 4;
+/** Only for a session with spares, which older programs would show as starting. */
+export const spareSessionFormatVersion = 5;
 
 /**
  * How much of the log is stored. The digest covers every event in all three.

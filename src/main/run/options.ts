@@ -12,6 +12,7 @@ import {
 	type SessionDetail,
 	type SessionHeader,
 	sessionFormatVersion,
+	spareSessionFormatVersion,
 } from "../../application/session/session.ts";
 import { digestHeader, engineVersion } from "../../core/event-log.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
@@ -20,10 +21,11 @@ import { processService } from "../../os/process/recording.ts";
 import { registry } from "../../os/registry.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { eventSchemaVersion } from "../../shared/events/event-schema.ts";
+import { eventSchemaVersion, eventSchemaVersionWithoutSpares } from "../../shared/events/event-schema.ts";
 import type { LabOverrides } from "../../shared/lab/compile.ts";
 import type { LabDescription } from "../../shared/lab/describe.ts";
 import { findProgramEntry, type Plan, toStoredPlan } from "../../shared/plan/plan.ts";
+import { hasSpares } from "../../shared/plan/spares.ts";
 import { programService } from "../../shared/program/program.ts";
 import { normaliseNumber, normaliseQuantity } from "../../shared/text/typed-text.ts";
 import { readLab } from "../catalog/lab-catalog.ts";
@@ -202,11 +204,12 @@ export function newSession({
 }: SessionOptions): NewSession {
 	const { labId, labVersion } = plan;
 	const stored = separateModules({ labText, plan });
+	const formatWithoutSpares = stored.modules.length === 0 ? sessionFormatVersion : moduleSessionFormatVersion;
 	const header: SessionHeader = {
-		formatVersion: stored.modules.length === 0 ? sessionFormatVersion : moduleSessionFormatVersion,
+		formatVersion: hasSpares(plan) ? spareSessionFormatVersion : formatWithoutSpares,
 		engineVersion,
 		serviceVersions: collectServiceVersions(plan, registry),
-		eventSchemaVersion,
+		eventSchemaVersion: hasSpares(plan) ? eventSchemaVersion : eventSchemaVersionWithoutSpares,
 		labId,
 		labVersion,
 		seed,

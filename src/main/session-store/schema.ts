@@ -3,14 +3,18 @@
  * Later versions may add plain data columns and tables. docs/reference/session-format.md describes the columns.
  */
 
-import { moduleSessionFormatVersion, skipSessionFormatVersion } from "../../application/session/session.ts";
+import {
+	moduleSessionFormatVersion,
+	skipSessionFormatVersion,
+	spareSessionFormatVersion,
+} from "../../application/session/session.ts";
 import { applicationIds } from "../../shared/text/file-kind.ts";
 
 /** "Quor" in ASCII. Identifies a session among SQLite files. */
 export const applicationId = applicationIds.session;
 /** `user_version` of a new file; equals sessionFormatVersion. */
 export const schemaVersion = 2;
-export const sessionFormatLimit = { name: "session format", versionMax: skipSessionFormatVersion } as const;
+export const sessionFormatLimit = { name: "session format", versionMax: spareSessionFormatVersion } as const;
 
 type Tables = readonly (readonly [name: string, sql: string])[];
 
@@ -112,6 +116,7 @@ const formats: ReadonlyMap<unknown, { readonly created: Tables; readonly isExten
 	[schemaVersion, { created: tables, isExtensible: true }],
 	[moduleSessionFormatVersion, { created: tables, isExtensible: true }],
 	[skipSessionFormatVersion, { created: tables, isExtensible: true }],
+	[spareSessionFormatVersion, { created: tables, isExtensible: true }],
 ]);
 
 export function isKnownFormat(version: unknown): version is number {

@@ -221,7 +221,7 @@ export class SessionWriter {
 		source.copyInto(file.database, run, annotations);
 		const commands = source.branches.flatMap(({ branch }) => [...source.commands(branch)]);
 		const hasSkip = commands.some(({ line }) => isSkipLine(line));
-		requireFormat(file.database, hasSkip ? skipSessionFormatVersion : source.header.formatVersion);
+		requireFormat(file.database, Math.max(source.header.formatVersion, hasSkip ? skipSessionFormatVersion : 0));
 		const writer = new SessionWriter(file, {
 			header: source.header,
 			run,
