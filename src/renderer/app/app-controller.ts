@@ -150,8 +150,10 @@ export class AppController implements AppHost {
 			// Before the previous view is read, because one view exists only in a comparison.
 			this.beside.close();
 			if (previous !== null) opened.panels.adopt(previous.state);
-			if (previous?.plan.labId === opened.plan.labId && this.state.isExploring)
+			if (previous?.plan.labId === opened.plan.labId && this.state.isExploring) {
 				opened.selection.adoptTool(previous.selection);
+				opened.terminal.adopt(previous.terminal);
+			}
 			const isReturning = previous?.state.run.session !== run.session;
 			if (isReturning) this.#pauseIfEndless();
 			previous?.close();

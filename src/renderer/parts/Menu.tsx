@@ -3,7 +3,7 @@ import * as Dropdown from "@radix-ui/react-dropdown-menu";
 import { Check, ChevronDown, ChevronRight } from "lucide-react";
 import { type ReactElement, type ReactNode, useRef } from "react";
 import { formatShortcut } from "../strings/key-names.ts";
-import { focusStage, isFocusLost } from "./focus.ts";
+import { focusWorkplace, isFocusLost } from "./focus.ts";
 
 interface MenuProps {
 	/** Content of the button. */
@@ -27,7 +27,7 @@ export function Menu(props: MenuProps): ReactElement {
 		else if (isUsingPointer.current) {
 			// On the button, Space would open the menu again instead of toggling playback.
 			event.preventDefault();
-			focusStage();
+			focusWorkplace();
 		}
 	};
 	return (

@@ -76,13 +76,23 @@ export function focusStage(): void {
 	document.querySelector<HTMLElement>("main[tabindex]")?.focus({ preventScroll: true });
 }
 
+/** After a use of the mouse: focuses the terminal while the user works in it, and otherwise the main area. */
+export function focusWorkplace(): void {
+	const prompt = document.querySelector<HTMLElement>("[data-keeps-focus] textarea");
+	if (prompt === null || isTouchScreen()) focusStage();
+	else prompt.focus({ preventScroll: true });
+}
+
+/** There, a field that takes the focus unasked would cover the page with a keyboard. */
+export const isTouchScreen = (): boolean => matchMedia("(pointer: coarse)").matches;
+
 /** Regions whose buttons do not keep the focus after a click, unlike those in lists and dialogs. */
 const transientFocusRegions =
-	".lab-head, .stage, .status-line, .free-play, .side-bar, .side-foot, .lab-notices, .transport";
+	".lab-head, .stage, .status-line, .free-play, .side-bar, .side-foot, .lab-notices, .transport, .terminal";
 
 /**
- * After a mouse click on a button, moves the focus to the stage, so that Space toggles playback. Does nothing for
- * keyboard activation or if the button opens a menu or moved the focus itself.
+ * After a mouse click on a button, moves the focus to the stage or the terminal, where keys are useful. Does nothing
+ * for keyboard activation or if the button opens a menu or moved the focus itself.
  */
 export function refocusStageAfterClick({
 	target,
@@ -95,5 +105,5 @@ export function refocusStageAfterClick({
 	// `detail` is 0 for keyboard activation.
 	if (button === null || detail === 0 || document.activeElement !== button) return;
 	if (button.closest(transientFocusRegions) === null || button.hasAttribute("aria-haspopup")) return;
-	focusStage();
+	focusWorkplace();
 }

@@ -10,7 +10,7 @@
 
 import type { Plan, ScheduledCommand } from "../plan/plan.ts";
 import { Cursor, GrammarError } from "../text/scanner.ts";
-import { normaliseLine } from "../text/typed-text.ts";
+import { escapeNormalised, normaliseLine } from "../text/typed-text.ts";
 import { formatDurationUs } from "../units.ts";
 import type { Command } from "./command.ts";
 import {
@@ -81,9 +81,14 @@ export function parseLiveLine(line: string, plan: Plan): Rule {
 	return { ...rule, startUs: startUs ?? rule.startUs };
 }
 
+/** The command that hands `request` to a node character for character. */
+export function askLine(node: string, request: string): string {
+	return escapeNormalised(`ask ${node} ${JSON.stringify(request)}`);
+}
+
 /** The scenario line with the same effect as a command that was given at `atUs`. */
 export function scenarioLine({ atUs, line }: ScheduledCommand): string {
-	return line.startsWith("at ") ? line.slice("at ".length) : `${formatDurationUs(atUs)} ${line}`;
+	return escapeNormalised(line.startsWith("at ") ? line.slice("at ".length) : `${formatDurationUs(atUs)} ${line}`);
 }
 
 /**

@@ -47,6 +47,15 @@ export function normaliseLine(line: string): string {
 	return line.replace(spaces, " ").replace(hyphens, "-").replace(invisible, "");
 }
 
+/**
+ * Writes the characters that normalisation would change as `\uXXXX`. For a command whose only such characters are in a
+ * quoted text, which must stay as it was typed.
+ */
+export function escapeNormalised(line: string): string {
+	const toEscape = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+	return [lineEnds, spaces, hyphens, invisible].reduce((text, pattern) => text.replace(pattern, toEscape), line);
+}
+
 interface LookAlike {
 	readonly characters: string;
 	readonly name: string;

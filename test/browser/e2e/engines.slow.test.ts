@@ -40,12 +40,11 @@ async function performCommand(driver: EngineDriver, command: string): Promise<vo
 		await driver.click(".lesson-acts button:not([aria-disabled=true])", new RegExp(`^${action}`, "i"));
 		return;
 	}
-	await driver.click(".shell-form input");
-	const countBefore = await driver.count(".shell-asked", shellCommand);
-	// One Enter must be enough, although the list of suggestions is open.
+	await driver.click(".terminal textarea");
+	const countBefore = await driver.count(".terminal-typed", shellCommand);
 	await driver.session.type(`${shellCommand}\n`);
 	await expect
-		.poll(() => driver.count(".shell-asked", shellCommand), { message: `the shell ran "${shellCommand}"` })
+		.poll(() => driver.count(".terminal-typed", shellCommand), { message: `the shell ran "${shellCommand}"` })
 		.toBe(countBefore + 1);
 }
 

@@ -21,9 +21,9 @@ test("a student finishes the first lesson despite a typo, a restart and reloads"
 	await driver.openLesson("Who has my file?");
 	await nextButton.click();
 	await waitForNextLabel("Choose an answer");
-	const transcript = page.getByRole("region", { name: "Commands and answers" });
+	const transcript = page.getByRole("log", { name: "Commands and answers" });
 	await transcript.getByText("save budget.pdf").waitFor();
-	const input = page.getByRole("combobox", { name: "Command, laptop" });
+	const input = page.getByRole("textbox", { name: "Command, laptop" });
 	expect(await input.count()).toBe(0);
 
 	await page.getByRole("radio", { name: /^The file opens/ }).check();
@@ -34,7 +34,7 @@ test("a student finishes the first lesson despite a typo, a restart and reloads"
 	await input.fill("whereis budget.pdf");
 	await input.press("Enter");
 	await transcript.getByText(/budget\.pdf is stored:/).waitFor();
-	expect(await transcript.innerText()).toMatch(/whereis budget\.pdf\s+answer after 0\.\d+ s\s+budget\.pdf is stored:/);
+	expect(await transcript.innerText()).toMatch(/whereis budget\.pdf\s+0\.\d+ s\s+budget\.pdf is stored:/);
 	await waitForNextLabel("See what was hidden");
 	await nextButton.click();
 	await driver.button("Leave").click();

@@ -212,6 +212,7 @@ export class WindowDriver {
 	/** Plays a paused run at a tenth of real time, so that it outlasts the test on a slow computer. */
 	async playSlowly(): Promise<void> {
 		for (const speed of ["0.5×", "0.2×", "0.1×"]) {
+			await this.leaveTerminal();
 			await this.keyboard.press("<");
 			await this.speed.getByText(speed, { exact: true }).waitFor();
 		}
@@ -255,12 +256,14 @@ export class WindowDriver {
 	/** Waits for the run screen, and runs to the end at full speed. Playing would take as long as the run lasts. */
 	async skipToEnd(): Promise<void> {
 		await this.clock.waitFor();
+		await this.leaveTerminal();
 		await this.keyboard.press("End");
 		await this.page.getByText("Run finished.").first().waitFor();
 	}
 
 	/** Ends the run with its keyboard shortcut. */
 	async endRun(): Promise<void> {
+		await this.leaveTerminal();
 		await this.keyboard.press("Q");
 		await this.page
 			.locator(".run-mode")
@@ -297,6 +300,11 @@ export class WindowDriver {
 	async waitForRowRate(name: string, ratePattern: RegExp): Promise<void> {
 		await this.showNodes();
 		await this.row(name).locator("td.number").filter({ hasText: ratePattern }).waitFor();
+	}
+
+	/** In the terminal, the window's keys would be typed as text. */
+	async leaveTerminal(): Promise<void> {
+		if ((await this.page.locator(".terminal :focus").count()) > 0) await this.keyboard.press("Escape");
 	}
 
 	/** Page coordinates of a node, after pending layout and drawing. */
@@ -407,6 +415,7 @@ export class WindowDriver {
 
 	/** Enters a command using only the keyboard. */
 	async command(commandLine: string): Promise<void> {
+		await this.leaveTerminal();
 		await this.keyboard.press("/");
 		const field = this.page.getByRole("combobox", { name: "Command" });
 		await field.waitFor();

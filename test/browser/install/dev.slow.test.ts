@@ -52,14 +52,14 @@ async function expectHotReload(): Promise<void> {
 	const { page } = driver;
 	await driver.start("budget-pdf", "Start paused");
 	await driver.runUntil("100ms");
-	const input = page.locator(".shell-form input");
-	await driver.showPanel("Terminal");
+	const input = page.locator(".terminal textarea");
+	await driver.button("Open the terminal").click();
 	await input.fill("unsent text");
 
 	const component = checkout.file("src/renderer/views/shell/Prompt.tsx");
-	writeFileSync(component, readFileSync(component, "utf8").replace('"shell-form"', '"shell-form edited"'));
+	writeFileSync(component, readFileSync(component, "utf8").replace('"terminal-field"', '"terminal-field edited"'));
 	await page.locator(".edited").waitFor();
-	appendFileSync(checkout.file("src/renderer/views/shell/shell.css"), ".edited { visibility: hidden; }\n");
+	appendFileSync(checkout.file("src/renderer/views/shell/terminal.css"), ".edited { visibility: hidden; }\n");
 	await page.locator(".edited").waitFor({ state: "hidden" });
 	expect(await input.inputValue()).toBe("unsent text");
 	// Vite reloads the page when it finds a dependency that its scan missed.

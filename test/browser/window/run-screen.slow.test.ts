@@ -107,6 +107,7 @@ test("the controls of release 0.6 are all in view, in a menu, or among the detai
 	await expectItems("Go to", ["Go to start", "a time", "a check fails"]);
 	await driver.button("Open the terminal").click();
 	await page.getByLabel("Command, laptop").waitFor();
+	await driver.showDetails();
 	await expectItems("More panels", [
 		"Inspect",
 		"What if?",

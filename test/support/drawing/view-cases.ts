@@ -104,10 +104,10 @@ export const viewCases: readonly ViewCase[] = [
 	},
 	{
 		view: "shell",
-		tab: "Terminal",
+		tab: "Command",
 		lab: "budget-pdf",
 		until: "11s",
-		expectedText: [/save budget\.pdf 24KB/, /exactly as it was saved/, /\d nodes, \d+ messages/],
+		expectedText: [/open budget\.pdf/, /\d nodes, \d+ messages/],
 		expectedElements: [".xray-when", 2],
 	},
 	{

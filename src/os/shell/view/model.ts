@@ -1,9 +1,14 @@
-/** View model and tab completion for the laptops' shells. Pure. */
+/** View model of the laptops' shells. Pure. */
 
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { plainWordsOf } from "../../../shared/text/terminal-words.ts";
-import { selectFacts } from "../../../shared/view/members.ts";
+import { selectFacts, type TypedEntry } from "../../../shared/view/members.ts";
+import { instancesOf } from "../../../shared/view/plan-nodes.ts";
+import { readString } from "../../../shared/view/values.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import { commandsKnown, type KnownCommand, lineTyped } from "../fact-names.ts";
+
+type LineFact = TypedEntry<typeof lineTyped>["value"];
 
 export interface HistoryEntry {
 	readonly key: string;
@@ -18,6 +23,11 @@ export interface HistoryEntry {
 	/** Time of the latest fact about this command. */
 	readonly atUs: number;
 	readonly eventIndex: number;
+	/** The other fields exist only with `unix: on`; see `lineTyped`. */
+	readonly state?: LineFact["state"];
+	readonly directory?: string | undefined;
+	readonly isResult?: boolean | undefined;
+	readonly clearsScreen?: boolean | undefined;
 }
 
 export interface Laptop {
@@ -26,36 +36,35 @@ export interface Laptop {
 	/** Oldest first. */
 	readonly history: readonly HistoryEntry[];
 	readonly commands: readonly ShellCommand[];
-	/** Index of the event that published `commands`, or -1. */
-	readonly commandsEventIndex: number;
+	readonly isUnix: boolean;
 }
 
-const linesMax = 200;
+/** A command name and its options. */
+export type ShellCommand = Pick<KnownCommand, "word" | "options">;
 
 export const shellFacts: readonly string[] = [lineTyped, commandsKnown];
+
+/** The nodes whose shell has `unix: on`. */
+export function unixLaptopsOf(plan: Plan): readonly number[] {
+	return instancesOf(plan, "shell").flatMap(({ node, config }) => (readString(config, "unix") === "on" ? [node] : []));
+}
 
 export function readLaptops(props: Pick<ViewProps, "plan" | "facts" | "nameOf">): readonly Laptop[] {
 	const typed = selectFacts(props, lineTyped);
 	const commandFacts = selectFacts(props, commandsKnown);
+	const unixLaptops = unixLaptopsOf(props.plan);
 	return props.plan.nodes.flatMap(({ name, services }, node): Laptop[] => {
 		if (!services.some(({ service }) => service === "shell")) return [];
-		const lines = typed
+		const history = typed
 			.filter((entry) => entry.node === node)
 			.map(({ key, value, atUs, index: eventIndex }): HistoryEntry => {
 				const { line, answer: output, ok, span, tookUs: durationUs = 0 } = value;
-				return { key, line, output, ok, span, durationUs, atUs, eventIndex };
+				const { state, directory, isResult, clearsScreen } = value;
+				return { key, line, output, ok, span, durationUs, atUs, eventIndex, state, directory, isResult, clearsScreen };
 			})
 			.sort((a, b) => Number(a.key) - Number(b.key));
-		const commandsFact = commandFacts.findLast((entry) => entry.node === node);
-		return [
-			{
-				node,
-				name,
-				history: lines.slice(-linesMax),
-				commands: commandsFact?.value.words ?? [],
-				commandsEventIndex: commandsFact?.index ?? -1,
-			},
-		];
+		const commands = commandFacts.findLast((entry) => entry.node === node)?.value.words ?? [];
+		return [{ node, name, history, commands, isUnix: unixLaptops.includes(node) }];
 	});
 }
 
@@ -67,51 +76,4 @@ export interface FileUse {
 export function fileUseOf({ line }: HistoryEntry): FileUse | undefined {
 	const [word, name] = plainWordsOf(line);
 	return name !== undefined && (word === "save" || word === "open" || word === "rm") ? { word, name } : undefined;
-}
-
-/** A command name and its options. */
-export type ShellCommand = Pick<KnownCommand, "word" | "options">;
-
-/** File names from the history, most recent first. They are recognised by their dot. */
-function extractFileNames(history: readonly string[]): readonly string[] {
-	const names = history.flatMap((line) => line.split(/\s+/).slice(1)).filter((part) => /^[^-].*\../.test(part));
-	return [...new Set(names)].reverse();
-}
-
-/** Candidates for a command's last argument. */
-function argumentCandidates(
-	{ options }: ShellCommand,
-	args: readonly string[],
-	history: readonly string[],
-): readonly string[] {
-	const option = options.find(({ name }) => args.at(-2) === `--${name}`);
-	if (option !== undefined) return option.values;
-	return [
-		...extractFileNames(history),
-		...options.map(({ name }) => `--${name}`).filter((name) => !args.slice(0, -1).includes(name)),
-	];
-}
-
-/** Full-line completions of `typed`: command names, then options, option values and file names from the history. */
-export function completions(
-	{ commands, history }: { readonly commands: readonly ShellCommand[]; readonly history: readonly string[] },
-	typed: string,
-): readonly string[] {
-	if (typed.trim() === "") return [];
-	const [first = "", ...args] = typed.trimStart().split(/\s+/);
-	if (args.length === 0) return commands.map(({ word }) => word).filter((word) => word.startsWith(first));
-	const command = commands.find((candidate) => candidate.word === first);
-	if (command === undefined) return [];
-	const last = args.at(-1) ?? "";
-	const prefix = typed.slice(0, typed.length - last.length);
-	return argumentCandidates(command, args, history)
-		.filter((part) => part.startsWith(last))
-		.map((part) => prefix + part);
-}
-
-export function commonPrefix(lines: readonly string[]): string {
-	const [first = "", ...others] = lines;
-	let length = first.length;
-	for (const line of others) while (!line.startsWith(first.slice(0, length))) length--;
-	return first.slice(0, length);
 }

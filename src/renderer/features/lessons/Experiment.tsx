@@ -26,6 +26,7 @@ export function Experiment({ experiment }: { readonly experiment: NonNullable<Le
 		const [subject] = steps
 			.flatMap(({ blocks }) => blocks)
 			.flatMap((block) => (block.kind === "show" ? views.filter(({ name }) => name === block.view) : []));
+		if (subject?.name === "shell") return run.terminal.open();
 		if (subject !== undefined) run.panels.setServiceView(subject.title);
 		// Experiments refer to the tabs.
 		run.panels.openDetails("service");

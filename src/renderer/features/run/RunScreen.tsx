@@ -9,6 +9,7 @@ import { RunHeader } from "./frame/RunHeader.tsx";
 import { RunStage } from "./frame/RunStage.tsx";
 import { SideFoot } from "./frame/SideFoot.tsx";
 import { SidePanel } from "./frame/SidePanel.tsx";
+import { SideTerminal } from "./frame/SideTerminal.tsx";
 import { TryThis } from "./frame/TryThis.tsx";
 import { PlaybackControls } from "./PlaybackControls.tsx";
 import type { RunController } from "./state/run-controller.ts";
@@ -23,21 +24,24 @@ function layoutClassOf(state: RunState): string {
 export function RunScreen({ run }: { readonly run: RunController }): ReactElement {
 	const comparison = useStore(useApp().store, (state) => state.beside);
 	const singleRunClass = useStore(run.store, layoutClassOf);
+	const hasTerminal = useStore(run.terminal.store, ({ isOpen }) => isOpen) && comparison === null;
 	// Focus the panel once the run has loaded, so that the keyboard works at once.
 	const hasSnapshot = useStore(run.store, (state) => state.shown !== null);
 	useEffect(() => {
 		if (hasSnapshot && isFocusLost()) focusPanel();
 	}, [hasSnapshot]);
+	const layoutClass = comparison === null ? singleRunClass : "lab has-beside";
 	return (
 		<RunContext value={run}>
 			{/* biome-ignore lint/a11y: not a control; it only moves the focus after a mouse click on one */}
-			<div className={comparison === null ? singleRunClass : "lab has-beside"} onClick={refocusStageAfterClick}>
+			<div className={hasTerminal ? `${layoutClass} has-terminal` : layoutClass} onClick={refocusStageAfterClick}>
 				<RunHeader />
 				{comparison === null && <StatusLine />}
 				<main className="stage" tabIndex={-1}>
 					{comparison === null ? <RunStage /> : <ComparisonStage comparison={comparison} />}
 				</main>
 				{run.plan.freePlay !== undefined && <TryThis freePlay={run.plan.freePlay} />}
+				{hasTerminal && <SideTerminal />}
 				{comparison === null && <SidePanel />}
 				<div className="lab-notices">
 					<TurningPointCaption run={run} />

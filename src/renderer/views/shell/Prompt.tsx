@@ -1,75 +1,101 @@
-/** The terminal's input line, with tab completion and history. */
-import { type KeyboardEvent, type ReactElement, type SyntheticEvent, useId, useState } from "react";
-import { commonPrefix, completions, type ShellCommand } from "../../../os/shell/view/model.ts";
-import { shellStrings as labels } from "../../../os/shell/view/strings.ts";
-import "./shell.css";
-
-/** Marks a key that an input method handled. Safari clears `isComposing` before the Enter that confirms the text. */
-const imeKeyCode = 229;
+/** The terminal's input line, with tab completion and history. A pasted text can have several lines. */
+import { type KeyboardEvent, type ReactElement, type RefObject, useId, useState } from "react";
+import { flushSync } from "react-dom";
+import { complete } from "../../../os/shell/view/completion.ts";
+import { useStore } from "../../state/store.ts";
+import { type PromptTarget, submitDraft } from "./prompt-actions.ts";
+import { terminalStrings as labels } from "./strings.ts";
+import { PromptSign } from "./TranscriptRows.tsx";
+import { isComposing } from "./terminal-keys.ts";
 
 interface PromptProps {
-	readonly laptop: string;
-	readonly commands: readonly ShellCommand[];
-	/** Previous commands, oldest first; browsed with the arrow keys. */
-	readonly history: readonly string[];
-	onSubmit(line: string): void;
+	readonly target: PromptTarget;
+	readonly fieldRef: RefObject<HTMLTextAreaElement | null>;
+	/** The user types, and wants to see the end of the transcript. */
+	onType(): void;
 }
 
-export function Prompt({ laptop, commands, history, onSubmit }: PromptProps): ReactElement {
-	const listId = useId();
-	const [text, setText] = useState("");
-	const [historyOffset, setHistoryOffset] = useState(0);
-	const suggestions = completions({ commands, history }, text);
-	const submit = (event: SyntheticEvent): void => {
-		event.preventDefault();
-		if (text.trim() === "") return;
-		onSubmit(text.trim());
-		setText("");
-		setHistoryOffset(0);
+/** The lines that the arrow keys step through, with the user's edits. The last is the one that was being typed. */
+interface Recall {
+	readonly lines: readonly string[];
+	readonly index: number;
+}
+
+export function Prompt({ target, fieldRef, onType }: PromptProps): ReactElement {
+	const { laptop, transcript, input } = target;
+	const keysId = useId();
+	const draft = useStore(input, (state) => state.draft);
+	const [recall, setRecall] = useState<Recall | null>(null);
+	const [choices, setChoices] = useState<readonly string[]>([]);
+	const setDraft = (text: string): void => {
+		input.set({ draft: text, problem: "" });
+		setChoices([]);
+		onType();
 	};
-	const onKey = (event: KeyboardEvent): void => {
-		if (event.key === "Enter" && !event.nativeEvent.isComposing && event.keyCode !== imeKeyCode) {
-			// While the datalist is open, WebKit uses Enter to close it and does not submit the form.
-			submit(event);
-		} else if (event.key === "ArrowUp" || event.key === "ArrowDown") {
-			const next = Math.max(0, Math.min(history.length, historyOffset + (event.key === "ArrowUp" ? 1 : -1)));
-			setHistoryOffset(next);
-			setText(next === 0 ? "" : (history[history.length - next] ?? ""));
-			event.preventDefault();
-		} else if (event.key === "Tab" && !event.shiftKey && text !== "") {
-			const prefix = commonPrefix(suggestions);
-			if (prefix.length <= text.length && !(suggestions.length === 1 && prefix === text)) return;
-			setText(suggestions.length === 1 ? `${prefix} ` : prefix);
-			event.preventDefault();
-		}
-		event.stopPropagation();
+	const submit = (): void => {
+		setRecall(null);
+		setChoices([]);
+		onType();
+		void submitDraft(target);
+	};
+	const stepHistory = (step: 1 | -1): void => {
+		const from = recall ?? { lines: [...transcript.recallable, ""], index: transcript.recallable.length };
+		const text = from.lines[from.index + step];
+		if (text === undefined) return;
+		setRecall({ lines: from.lines.with(from.index, draft), index: from.index + step });
+		setDraft(text);
+	};
+	const completeWord = (field: HTMLTextAreaElement): void => {
+		const cursor = field.selectionEnd;
+		const lineStart = draft.slice(0, cursor).lastIndexOf("\n") + 1;
+		const completion = complete({ ...transcript, commands: laptop.commands }, draft.slice(lineStart, cursor));
+		const head = draft.slice(0, lineStart) + completion.text;
+		flushSync(() => setDraft(head + draft.slice(cursor)));
+		field.setSelectionRange(head.length, head.length);
+		setChoices(completion.choices);
+	};
+	const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
+		const { key, shiftKey, ctrlKey, metaKey, altKey, currentTarget: field } = event;
+		if (isComposing(event) || ctrlKey || metaKey || altKey) return;
+		// Within several lines, the arrows move the cursor.
+		const isInFirstLine = !draft.slice(0, field.selectionStart).includes("\n");
+		const isInLastLine = !draft.slice(field.selectionEnd).includes("\n");
+		if (key === "Enter") submit();
+		else if (shiftKey) return;
+		else if (key === "ArrowUp" && isInFirstLine) stepHistory(-1);
+		else if (key === "ArrowDown" && isInLastLine) stepHistory(1);
+		// At an empty prompt, Tab moves the focus as everywhere.
+		else if (key === "Tab" && draft !== "") completeWord(field);
+		else return;
+		event.preventDefault();
 	};
 	return (
-		<form className="shell-form" onSubmit={submit}>
-			<span className="shell-prompt" aria-hidden="true">
-				{labels.prompt}
+		<>
+			<div className="terminal-entry">
+				{!(laptop.isUnix && transcript.isBusy) && <PromptSign directory={transcript.directory} />}
+				<div className="terminal-field" data-text={draft}>
+					<textarea
+						ref={fieldRef}
+						value={draft}
+						rows={1}
+						aria-label={labels.input(laptop.name)}
+						aria-describedby={keysId}
+						spellCheck={false}
+						autoCapitalize="none"
+						autoCorrect="off"
+						autoComplete="off"
+						enterKeyHint="send"
+						onChange={(event) => setDraft(event.target.value)}
+						onKeyDown={onKeyDown}
+					/>
+				</div>
+			</div>
+			<p className="terminal-choices" aria-live="polite">
+				{choices.join("  ")}
+			</p>
+			<span id={keysId} hidden>
+				{labels.keys}
 			</span>
-			<input
-				value={text}
-				list={listId}
-				placeholder={labels.placeholder}
-				aria-label={`${labels.inputLabel}, ${laptop}`}
-				spellCheck={false}
-				autoCapitalize="none"
-				autoCorrect="off"
-				autoComplete="off"
-				maxLength={4_096}
-				onChange={(event) => setText(event.target.value)}
-				onKeyDown={onKey}
-			/>
-			<datalist id={listId} aria-label={labels.suggestions}>
-				{suggestions.map((line) => (
-					<option key={line} value={line} />
-				))}
-			</datalist>
-			<button type="submit" className="button">
-				{labels.submit}
-			</button>
-		</form>
+		</>
 	);
 }

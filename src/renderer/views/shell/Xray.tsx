@@ -1,12 +1,12 @@
 /** Trace summary of a request, queried from the event log: which machines served it, when, and with which resources. */
 import { type CSSProperties, type ReactElement, useEffect, useState } from "react";
 import type { CallReply } from "../../../application/contract/calls.ts";
-import type { HistoryEntry } from "../../../os/shell/view/model.ts";
-import { shellStrings as labels } from "../../../os/shell/view/strings.ts";
+import { type HistoryEntry, unixLaptopsOf } from "../../../os/shell/view/model.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import { useRun } from "../../parts/context.ts";
 import { Grid } from "../parts/Grid.tsx";
+import { xrayStrings as labels } from "./strings.ts";
 
 type XrayReply = CallReply<"log.xray">;
 
@@ -44,17 +44,18 @@ export function Xray({ plan, traceNode, line, atUs }: XrayProps): ReactElement {
 	if (trace.machines.length === 0) return <p className="soft">{labels.emptyTrace}</p>;
 	const firstUs = Math.min(...trace.machines.map((machine) => machine.firstUs));
 	const durationUs = Math.max(1, ...trace.machines.map((machine) => machine.lastUs - firstUs));
+	const countNodes = unixLaptopsOf(plan).length > 0 ? labels.machines : labels.nodes;
 	const sum = (field: "sent" | "diskWrites"): number =>
 		trace.machines.reduce((total, machine) => total + machine[field], 0);
 	return (
 		<>
 			<p role="status" className="xray-sum">
-				<strong>{labels.summary(trace.machines.length, sum("sent"), sum("diskWrites"))}</strong>{" "}
+				<strong>{labels.summary(countNodes(trace.machines.length), sum("sent"), sum("diskWrites"))}</strong>{" "}
 				<span className="soft number">{formatShortDuration(durationUs)}</span>
 			</p>
 			<Grid
-				label={labels.traceTitle}
-				rowHeaderTitle={labels.node}
+				label={labels.heading}
+				rowHeaderTitle={labels.machine}
 				columns={[
 					{ id: "activity", title: labels.activeTime, isWide: true },
 					{ id: "messages", title: labels.messages, isNumber: true },

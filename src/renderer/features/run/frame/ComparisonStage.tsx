@@ -5,6 +5,8 @@ import { NoteLine } from "../../../parts/Notices.tsx";
 import { Scroll } from "../../../parts/Scroll.tsx";
 import { strings } from "../../../strings.ts";
 import { viewsForPlan } from "../../../views/registry.ts";
+import { terminalStrings } from "../../../views/shell/strings.ts";
+import { Terminal } from "../../../views/shell/Terminal.tsx";
 import { ComparisonButtons } from "../panels/comparison/ComparisonButtons.tsx";
 import { ServiceViewHost } from "../panels/ServiceViewHost.tsx";
 import { SideBySide } from "../SideBySide.tsx";
@@ -14,15 +16,18 @@ import { Topology } from "../topology/Topology.tsx";
 import { DrawerContent } from "./DrawerContent.tsx";
 
 export function ComparisonStage({ comparison }: { readonly comparison: RunComparison }): ReactElement {
-	const { plan, panels } = useRun();
+	const { plan, panels, terminal } = useRun();
 	const services = useMemo(() => viewsForPlan(plan), [plan]);
 	const serviceTitle = useRunState((state) => state.serviceView);
 	const stage = useRunState((state) =>
 		state.stage === "services" && services.length === 0 ? "topology" : state.stage,
 	);
 	const drawerView = useRunState(drawerViewOf);
+	const showsTerminal = stage === "services" && serviceTitle === terminalStrings.title && terminal.isAvailable;
 	const service =
-		stage === "services" ? (services.find(({ title }) => title === serviceTitle) ?? services[0]) : undefined;
+		stage === "services" && !showsTerminal
+			? (services.find(({ title }) => title === serviceTitle) ?? services[0])
+			: undefined;
 	const renderTab = (name: string, isShown: boolean, onClick: () => void): ReactElement => (
 		<button key={name} type="button" className="tab" aria-expanded={isShown} onClick={onClick}>
 			{name}
@@ -39,6 +44,8 @@ export function ComparisonStage({ comparison }: { readonly comparison: RunCompar
 			<div className="stage-bar">
 				<nav className="line-tabs" aria-label={strings.stage.label}>
 					{(["topology", "split", "timeline"] as const).map(renderStageTab)}
+					{terminal.isAvailable &&
+						renderTab(terminalStrings.title, showsTerminal, () => showService(terminalStrings.title))}
 					{services.map(({ title }) => renderTab(title, title === service?.title, () => showService(title)))}
 					{(["charts", "changes"] as const).map(renderStageTab)}
 				</nav>
@@ -49,6 +56,7 @@ export function ComparisonStage({ comparison }: { readonly comparison: RunCompar
 				<div className="stage-body">
 					{(stage === "topology" || stage === "split") && <Topology />}
 					{drawerView !== null && <DrawerContent view={drawerView} />}
+					{showsTerminal && <ComparedTerminal />}
 					{service !== undefined && (
 						<Scroll key={service.title} label={service.title} className="service-view scroll">
 							<ServiceViewHost view={service} />
@@ -58,4 +66,10 @@ export function ComparisonStage({ comparison }: { readonly comparison: RunCompar
 			</SideBySide>
 		</>
 	);
+}
+
+/** Rendered once for each of the two runs. */
+function ComparedTerminal(): ReactElement {
+	const run = useRun();
+	return <Terminal run={run} input={run.terminal.input} send={(lines) => run.commands.enter(lines)} />;
 }

@@ -16,7 +16,7 @@ import { Inspector } from "../panels/inspect/Inspector.tsx";
 import { Notes } from "../panels/Notes.tsx";
 import { Overview } from "../panels/overview/Overview.tsx";
 import { ServiceViewHost } from "../panels/ServiceViewHost.tsx";
-import { Summary } from "../panels/summary/Summary.tsx";
+import { Summary, SummaryFoot } from "../panels/summary/Summary.tsx";
 import { NodesPanel } from "../panels/workspace/NodesPanel.tsx";
 import { type SidePanelTab, showsDetails } from "../state/run-state.ts";
 import { WhatIfPanel } from "./WhatIfPanel.tsx";
@@ -41,7 +41,7 @@ const components: { readonly [tab in Exclude<SidePanelTab, "service">]: Componen
 const narrowPanels: readonly SidePanelTab[] = ["overview", "inspect", "guide"];
 
 export function SidePanel(): ReactElement {
-	const { plan, panels, story, causes } = useRun();
+	const { plan, panels, story, causes, terminal } = useRun();
 	const services = useMemo(() => viewsForPlan(plan), [plan]);
 	const serviceTitle = useRunState((state) => state.serviceView);
 	const hasTabs = useRunState(showsDetails);
@@ -52,6 +52,13 @@ export function SidePanel(): ReactElement {
 	const hasStory = useStore(story.store, ({ open }) => open !== null);
 	const isInChain = useStore(causes.store, ({ held }) => held !== null);
 	const showsCauses = hasStory || isInChain;
+	const hasTerminal = useStore(terminal.store, ({ isOpen }) => isOpen);
+	if (!hasTabs && side === "overview" && !showsCauses && hasTerminal)
+		return (
+			<div className="side is-brief">
+				<SummaryFoot />
+			</div>
+		);
 	if (!hasTabs && side === "overview")
 		return (
 			<div className={showsCauses ? "side" : "side is-summary"}>
@@ -61,7 +68,7 @@ export function SidePanel(): ReactElement {
 			</div>
 		);
 	const service = services.find(({ title }) => title === serviceTitle) ?? services[0];
-	const fitsColumn = hasTabs || (narrowPanels.includes(side) && !isCheckInspected);
+	const fitsColumn = hasTabs || hasTerminal || (narrowPanels.includes(side) && !isCheckInspected);
 	const Panel = side === "service" ? null : components[side];
 	return (
 		<Tabs.Root
@@ -114,7 +121,7 @@ interface AllTabsProps {
 }
 
 function AllTabs({ side, serviceTitle, serviceTitles }: AllTabsProps): ReactElement {
-	const { panels } = useRun();
+	const { panels, terminal } = useRun();
 	const isWide = useRunState((state) => state.isSideWide);
 	const isFromMenu = !["overview", "service", "inspect", "whatIf"].includes(side);
 	// The bar has room for three tabs, and Inspect has nothing to show without a selection.
@@ -141,6 +148,7 @@ function AllTabs({ side, serviceTitle, serviceTitles }: AllTabsProps): ReactElem
 						<MenuLine />
 					</>
 				)}
+				{terminal.isAvailable && <MenuItem label={strings.explore.openTerminal} onSelect={() => terminal.open()} />}
 				<WindowActionItem id="showInspector" label={names.inspect} />
 				<WindowActionItem id="showWhatIf" label={names.whatIf} />
 				<WindowActionItem id="showChecks" label={names.checks} />

@@ -37,6 +37,7 @@ import type { RunHost } from "./run-host.ts";
 import { RunSelection } from "./run-selection.ts";
 import { initialRunState, type Point, type RunState, shownUs, type ZoomMode } from "./run-state.ts";
 import { StoryController } from "./story-controller.ts";
+import { TerminalController } from "./terminal-controller.ts";
 import { TurningPointStepper } from "./turning-point-stepper.ts";
 
 const linesMax = 500;
@@ -69,6 +70,7 @@ export class RunController {
 	readonly panels: PanelController;
 	readonly selection: RunSelection;
 	readonly story: StoryController;
+	readonly terminal: TerminalController;
 	/** The nodes that run users' programs. */
 	readonly programNodes: readonly number[];
 	readonly programSteps: ProgramStepFeed = new ProgramStepFeed(this);
@@ -105,6 +107,7 @@ export class RunController {
 		this.bodies = bodies;
 		this.programNodes = programNodesOf(plan);
 		this.store = new Store(initialRunState(run, plan));
+		this.terminal = new TerminalController(plan);
 		this.busyIndicator = new BusyIndicator(this.store);
 		this.selection = new RunSelection({
 			store: this.store,
@@ -145,6 +148,9 @@ export class RunController {
 			store: this.store,
 			busyIndicator: this.busyIndicator,
 			closeStory: () => this.story.close(),
+			onClick: () => this.terminal.offerFocus(),
+			// Play would start a finished run from its beginning.
+			playIfLive: () => this.#inTurn((run) => (run.canAdvance && !run.#isPlaying ? run.#play() : undefined)),
 			stopReplay: () => this.#playback.stop(),
 			seekNow: (atUs) => this.#seek(atUs),
 			inTurn: (action, key) => this.#inTurn((run) => action(run.commands), key),
@@ -234,8 +240,10 @@ export class RunController {
 
 	onLines(lines: readonly LineView[]): void {
 		this.store.set({ lines: [...this.state.lines, ...lines].slice(-linesMax) });
-		// The buttons of free play have no other place for their answers.
-		const answer = this.plan.freePlay && lines.findLast(({ isAnswer }) => isAnswer);
+		// The buttons of free play have no other place for their answers, unless the terminal shows them.
+		const isInTerminal = ({ ask }: LineView): boolean =>
+			ask !== undefined && this.terminal.showsAnswersOf(ask.node) && this.sharedRange === null;
+		const answer = this.plan.freePlay && lines.findLast((line) => line.isAnswer && !isInTerminal(line));
 		if (answer !== undefined) void this.#announceAnswer(answer);
 	}
 

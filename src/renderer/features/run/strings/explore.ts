@@ -12,6 +12,7 @@ export const exploreStrings = {
 		hideDetails: "Hide the details",
 		closePanel: "Close the panel",
 		openTerminal: "Open the terminal",
+		closeTerminal: "Close the terminal",
 		closeDrawer: "Close the drawer",
 		drawerHeight: "Height of the drawer",
 		addBelow: "Add a view below",

@@ -68,8 +68,9 @@ export function PartitionPrompt({ onDone }: { readonly onDone: () => void }): Re
 		if (isAtEnd(run.state)) rejectAtEnd(app, run, { x, y });
 		else if ("disabledReason" in command) app.showRejection(sentence(command.disabledReason), { x, y });
 		else {
-			void run.command(command.line, { x, y });
 			close();
+			run.terminal.setActive(true);
+			void run.command(command.line, { x, y });
 		}
 	};
 	return (

@@ -36,6 +36,7 @@ export async function applyTool({ app, run, openMenu }: ToolHost, { target, at, 
 	app.messages.clearRejection();
 	const use = async (perform: () => unknown): Promise<void> => {
 		if (!keepsTool) run.selection.arm(selectTool);
+		run.terminal.setActive(true);
 		await perform();
 		// The command may have replaced the run: by a branch, or in the workbench by a repetition.
 		const shownRun = app.state.current ?? app.state.workbenchRun;

@@ -36,10 +36,17 @@ export function Summary(): ReactElement {
 					<PlannedFaults />
 				</div>
 			</Scroll>
-			<div className="overview-foot">
-				<PastOutages />
-				<CheckResults />
-			</div>
+			<SummaryFoot />
+		</div>
+	);
+}
+
+/** What has gone wrong. It stays in view when the terminal takes the summary's place. */
+export function SummaryFoot(): ReactElement {
+	return (
+		<div className="overview-foot">
+			<PastOutages />
+			<CheckResults />
 		</div>
 	);
 }

@@ -34,6 +34,9 @@ export interface RunCommandsDependencies {
 	readonly busyIndicator: BusyIndicator;
 	/** Returns from a story, whose time the user has not chosen. */
 	closeStory(): void;
+	/** A click or a key is about to send its commands. */
+	onClick(): void;
+	playIfLive(): Promise<void>;
 	stopReplay(): void;
 	/** Like `RunController.seek`, for an action whose turn it is. */
 	seekNow(atUs: number): void;
@@ -106,12 +109,26 @@ export class RunCommands {
 	 * @param at screen position for the rejection
 	 */
 	async command(lines: string | Lines, at?: Point): Promise<boolean> {
+		this.#dependencies.onClick();
 		const { isAccepted, rejection, confirmation } = await this.#enqueue([lines].flat());
 		const { host, shown } = this.#dependencies;
 		if (rejection !== "") host.showRejection(rejection, at);
 		const { announcement } = shown() ?? this;
 		if (confirmation) announcement.set({ text: confirmation, count: announcement.get().count + 1 });
 		return isAccepted && rejection === "";
+	}
+
+	/**
+	 * Applies the commands of the terminal, if any, and plays the run, because a paused one would never answer.
+	 * @returns null if they took effect; otherwise why not, which is empty if an error has been shown
+	 */
+	async enter(lines: Lines): Promise<string | null> {
+		if (lines.length > 0) {
+			const { isAccepted, rejection } = await this.#enqueue(lines, { isClick: false });
+			if (!isAccepted || rejection !== "") return rejection;
+		}
+		await this.#dependencies.playIfLive();
+		return null;
 	}
 
 	/** The lab's faults from the displayed time on do not happen. The drawing cannot show that, so a notice does. */
@@ -122,7 +139,7 @@ export class RunCommands {
 	}
 
 	/** Applies commands at the displayed time, or at the time that the run is on its way to; see `commandDestination`. */
-	async #enqueue(lines: Lines): Promise<CommandResult> {
+	async #enqueue(lines: Lines, { isClick = true } = {}): Promise<CommandResult> {
 		const { host, inTurn, closeStory } = this.#dependencies;
 		closeStory();
 		if (host.repeatWith !== undefined) {
@@ -130,7 +147,7 @@ export class RunCommands {
 			return { isAccepted: true, rejection: await host.repeatWith(lines.map((line) => ({ atUs, line }))) };
 		}
 		// While the run is being replaced, the user cannot see that the first click has worked.
-		const doubleClickKey = commandDestination(this.#state) === "present" ? undefined : lines.join("\n");
+		const doubleClickKey = !isClick || commandDestination(this.#state) === "present" ? undefined : lines.join("\n");
 		return (await inTurn((commands) => commands.#submit(lines), doubleClickKey)) ?? notAccepted;
 	}
 

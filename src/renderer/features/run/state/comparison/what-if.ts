@@ -2,6 +2,7 @@
  * Keeps a run with other settings in step with its original: it runs to the same time and gets the same commands.
  * Also finds the commands that do not act in it as they did in the original. No rendering.
  */
+
 import type { Fix } from "../../../../../application/batch/explanation.ts";
 import { readEventPage } from "../../../../../application/contract/event-page.ts";
 import { roleResolver } from "../../../../../os/profiles.ts";
@@ -13,6 +14,7 @@ import { parseLoggedRule } from "../../../../../shared/command/logged-command.ts
 import { decodeOrNull } from "../../../../../shared/events/preview.ts";
 import { parseRefusal } from "../../../../../shared/events/recorded-texts.ts";
 import type { Plan, ScheduledCommand } from "../../../../../shared/plan/plan.ts";
+import { escapeNormalised } from "../../../../../shared/text/typed-text.ts";
 import { ignoreEndedRun } from "../../../../state/ignore-rejection.ts";
 import { Store, until } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
@@ -91,7 +93,8 @@ export class WhatIf {
 			if (!isPlanned) this.#runTo(atUs);
 			const isReady = (): boolean => isPlanned || !other.canAdvance || other.state.run.virtualUs >= atUs;
 			await until([this.store, other.store], () => isReady() || this.store.get().isClosed);
-			await other.client.call("runs.command", { runId: other.id, line, atUs }).catch(ignoreEndedRun);
+			const request = { runId: other.id, line: escapeNormalised(line), atUs };
+			await other.client.call("runs.command", request).catch(ignoreEndedRun);
 		}
 		this.#commandsInTransit--;
 		this.follow();

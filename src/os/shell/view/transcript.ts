@@ -1,0 +1,118 @@
+/** What a laptop's terminal shows: its lines in the order of their typing, with the lab's script folded. Pure. */
+
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { instancesOf } from "../../../shared/view/plan-nodes.ts";
+import { readNames } from "../../../shared/view/values.ts";
+import { interruptLine } from "../fact-names.ts";
+import type { HistoryEntry, Laptop } from "./model.ts";
+
+export interface TerminalLine extends HistoryEntry {
+	/** `lost`: the laptop crashed before it had the answer. */
+	readonly phase: "queued" | "running" | "answered" | "lost";
+	/** The working directory in which it was typed. */
+	readonly typedIn: string;
+	/** The shell has typed it by itself. */
+	readonly isScripted: boolean;
+}
+
+export type TranscriptRow =
+	| { readonly kind: "line"; readonly line: TerminalLine }
+	/** Consecutive lines of the script, which would otherwise push the user's answer out of view. */
+	| { readonly kind: "script"; readonly lines: readonly TerminalLine[] };
+
+export interface Transcript {
+	/** Also those that are cleared or too old to be shown. */
+	readonly lines: readonly TerminalLine[];
+	readonly rows: readonly TranscriptRow[];
+	/** The working directory of the next line. */
+	readonly directory: string;
+	/** A line runs or is queued, so a Unix shell shows no prompt. */
+	readonly isBusy: boolean;
+	/** For the arrow keys, oldest first. */
+	readonly recallable: readonly string[];
+}
+
+export interface TranscriptContext {
+	readonly plan: Plan;
+	/** When the laptop's memory began; infinite while it is down. */
+	readonly runningSinceUs: number;
+	/** The times at which the user or the scenario has asked the laptop, ascending. */
+	readonly askTimesUs: readonly number[];
+}
+
+export const rootDirectory = "/";
+/** The longest line that a shell accepts. */
+export const lineCharsMax = 4_096;
+export const rowsMax = 200;
+/** A line's start is computed from a duration on the laptop's clock, which can drift. */
+const startToleranceUs = 5_000;
+
+export function readTranscript(laptop: Laptop, context: TranscriptContext): Transcript {
+	const isInMemory = ({ atUs }: HistoryEntry): boolean => atUs >= context.runningSinceUs;
+	// A shell without `unix` numbers its lines from 1 again after a restart.
+	const entries = laptop.history.toSorted((a, b) => Number(isInMemory(a)) - Number(isInMemory(b)));
+	const scripted = findScripted(laptop.node, entries, context);
+	let directory = rootDirectory;
+	let wasInMemory = false;
+	const lines = entries.map((entry): TerminalLine => {
+		if (isInMemory(entry) && !wasInMemory) directory = rootDirectory;
+		wasInMemory = isInMemory(entry);
+		const typedIn = directory;
+		if (entry.state !== "queued" && entry.isResult !== true) directory = entry.directory ?? directory;
+		return { ...entry, phase: phaseOf(entry, wasInMemory), typedIn, isScripted: scripted.has(entry) };
+	});
+	const shown = lines.slice(lines.findLastIndex(({ clearsScreen }) => clearsScreen === true) + 1);
+	const typed = lines.filter(({ isScripted, isResult, line }) => !isScripted && !isResult && line !== interruptLine);
+	return {
+		lines,
+		rows: foldScript(shown).slice(-rowsMax),
+		directory: wasInMemory ? directory : rootDirectory,
+		isBusy: lines.some(({ phase }) => phase === "running" || phase === "queued"),
+		recallable: typed.map(({ line }) => line).filter((line, index, all) => line !== all[index - 1]),
+	};
+}
+
+function phaseOf({ output, state }: HistoryEntry, isInMemory: boolean): TerminalLine["phase"] {
+	if (output !== null) return "answered";
+	if (!isInMemory) return "lost";
+	return state === "queued" ? "queued" : "running";
+}
+
+/** The facts do not say who typed a line. It is the script's if the script has it and no `ask` began it. */
+function findScripted(
+	laptop: number,
+	entries: readonly HistoryEntry[],
+	{ plan, runningSinceUs, askTimesUs }: TranscriptContext,
+): ReadonlySet<HistoryEntry> {
+	const config = instancesOf(plan, "shell").find(({ node }) => node === laptop)?.config;
+	const script = new Set([...readNames(config, "lines"), ...readNames(config, "routine")]);
+	const scripted = new Set<HistoryEntry>();
+	let nextAsk = 0;
+	for (const entry of entries.filter(({ isResult }) => isResult !== true)) {
+		const startUs = entry.atUs - entry.durationUs + startToleranceUs;
+		// The lines of earlier asks may have been overwritten since the restart.
+		while (entry.atUs >= runningSinceUs && (askTimesUs[nextAsk] ?? runningSinceUs) < runningSinceUs) nextAsk++;
+		const isAsked = (askTimesUs[nextAsk] ?? Number.POSITIVE_INFINITY) <= startUs;
+		if (isAsked) nextAsk++;
+		else if (script.has(entry.line)) scripted.add(entry);
+	}
+	return scripted;
+}
+
+/** Until the user types, the script is all there is to see. */
+function foldScript(lines: readonly TerminalLine[]): readonly TranscriptRow[] {
+	const rows: TranscriptRow[] = [];
+	let folded: TerminalLine[] | null = null;
+	let hasUserTyped = false;
+	for (const line of lines) {
+		hasUserTyped ||= !line.isScripted;
+		if (!line.isScripted || !hasUserTyped) {
+			rows.push({ kind: "line", line });
+			folded = null;
+		} else if (folded === null) {
+			folded = [line];
+			rows.push({ kind: "script", lines: folded });
+		} else folded.push(line);
+	}
+	return rows;
+}

@@ -1,0 +1,71 @@
+/** The state of the run screen's terminal that outlasts a run: whether it is open, its focus and its input. No rendering. */
+import { unixLaptopsOf } from "../../../../os/shell/view/model.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
+import { nodesWith } from "../../../../shared/view/plan-nodes.ts";
+import { Store } from "../../../state/store.ts";
+
+export interface TerminalInput {
+	/** The text at the prompt. */
+	readonly draft: string;
+	/** Why the draft was not sent; otherwise empty. */
+	readonly problem: string;
+	/** The laptop that the user has selected; null for the first. */
+	readonly laptop: number | null;
+}
+
+export const emptyInput: TerminalInput = { draft: "", problem: "", laptop: null };
+
+interface TerminalState {
+	readonly isOpen: boolean;
+	/** The user works in the terminal and has not left it with Esc, so the focus returns to it after a click. */
+	readonly isActive: boolean;
+	/** Grows whenever the terminal may take the focus. */
+	readonly focusOffers: number;
+}
+
+export class TerminalController {
+	store: Store<TerminalState>;
+	input = new Store(emptyInput);
+	readonly #laptops: readonly number[];
+
+	constructor(plan: Plan) {
+		this.#laptops = nodesWith(plan, "shell");
+		const isOpen = unixLaptopsOf(plan).length > 0;
+		this.store = new Store({ isOpen, isActive: isOpen, focusOffers: 0 });
+	}
+
+	get isAvailable(): boolean {
+		return this.#laptops.length > 0;
+	}
+
+	/**
+	 * Call before the run is shown. The stores are shared, because a line that starts a branch gets its rejection, if any,
+	 * after the run that it was typed in has gone.
+	 */
+	adopt(previous: TerminalController): void {
+		if (!this.isAvailable || !previous.isAvailable) return;
+		this.store = previous.store;
+		this.input = previous.input;
+	}
+
+	open(): void {
+		this.store.set({ isOpen: this.isAvailable, isActive: true });
+		this.offerFocus();
+	}
+
+	close(): void {
+		this.store.set({ isOpen: false, isActive: false });
+	}
+
+	setActive(isActive: boolean): void {
+		this.store.set({ isActive });
+	}
+
+	offerFocus(): void {
+		this.store.set({ focusOffers: this.store.get().focusOffers + 1 });
+	}
+
+	showsAnswersOf(node: number): boolean {
+		return this.store.get().isOpen && this.#laptops.includes(node);
+	}
+}

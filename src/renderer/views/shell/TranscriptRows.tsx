@@ -1,0 +1,111 @@
+/** The lines of a terminal, each with its duration and its answer. */
+import { ChevronDown, ChevronRight } from "lucide-react";
+import { type ReactElement, useState } from "react";
+import type { HistoryEntry } from "../../../os/shell/view/model.ts";
+import { rootDirectory, rowsMax, type TerminalLine, type TranscriptRow } from "../../../os/shell/view/transcript.ts";
+import { formatRunningTime } from "../../../shared/time-text.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
+import { shownUs } from "../../features/run/state/run-state.ts";
+import { useStore } from "../../state/store.ts";
+import { memoRow } from "../parts/memo-row.ts";
+import { terminalStrings as labels } from "./strings.ts";
+
+const waitStepUs = 100_000;
+
+interface RowContext {
+	readonly run: RunController;
+	readonly laptop: string;
+	/** Makes the durations buttons. Must keep its identity, or every line renders again. */
+	readonly onExplain: ((line: HistoryEntry) => void) | undefined;
+}
+
+export function TranscriptRows({
+	rows,
+	...context
+}: RowContext & { readonly rows: readonly TranscriptRow[] }): ReactElement {
+	return (
+		<>
+			{rows.map((row) =>
+				row.kind === "line" ? (
+					<Line key={row.line.key} line={row.line} {...context} />
+				) : (
+					<Script key={row.lines[0]?.key} lines={row.lines} {...context} />
+				),
+			)}
+		</>
+	);
+}
+
+export function PromptSign({ directory }: { readonly directory: string }): ReactElement {
+	return (
+		<span className="terminal-sign">
+			{directory !== rootDirectory && <bdi>{directory} </bdi>}
+			<span aria-hidden="true">{labels.prompt}</span>
+		</span>
+	);
+}
+
+/** Folded, it shows the latest line in a fixed height, so that the lines above it stand still. */
+function Script({ lines, ...context }: RowContext & { readonly lines: readonly TerminalLine[] }): ReactElement {
+	const [isOpen, setOpen] = useState(false);
+	const Chevron = isOpen ? ChevronDown : ChevronRight;
+	return (
+		<div className={isOpen ? "terminal-script" : "terminal-script is-folded"} aria-live="off">
+			<button type="button" className="terminal-fold" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+				<Chevron aria-hidden="true" /> {labels.script(lines.length)}
+			</button>
+			{lines.slice(isOpen ? -rowsMax : -1).map((line) => (
+				<Line key={line.key} line={line} {...context} />
+			))}
+		</div>
+	);
+}
+
+const Line = memoRow(function Line({ line, ...context }: RowContext & { readonly line: TerminalLine }): ReactElement {
+	const answer = line.phase === "lost" ? labels.lost(context.laptop) : (line.output ?? "");
+	const isFailed = line.phase === "lost" || (!line.ok && line.state !== "interrupted");
+	return (
+		<div className="terminal-line" aria-live={line.isScripted ? "off" : undefined}>
+			{line.isResult !== true && (
+				<div className="terminal-entry">
+					<PromptSign directory={line.typedIn} />
+					<span className="terminal-typed">{line.line}</span>
+					<Duration line={line} {...context} />
+				</div>
+			)}
+			{answer !== "" && <pre className={isFailed ? "terminal-answer is-failed" : "terminal-answer"}>{answer}</pre>}
+		</div>
+	);
+});
+
+function Duration({ line, run, onExplain }: RowContext & { readonly line: TerminalLine }): ReactElement | null {
+	if (line.phase === "queued") return <span className="terminal-took">{labels.queued}</span>;
+	if (line.phase === "running") return <Waiting run={run} sinceUs={line.atUs} />;
+	if (line.phase === "lost" || line.durationUs === 0) return null;
+	// "0.0 s" would claim that it took no time.
+	const time = formatRunningTime(Math.max(line.durationUs, waitStepUs / 2));
+	if (onExplain === undefined || line.span === 0) return <span className="terminal-took">{time}</span>;
+	return (
+		<button
+			type="button"
+			className="terminal-took"
+			// Hundreds of these must not stand between the prompt and the rest of the window.
+			tabIndex={-1}
+			title={labels.explainTip}
+			onClick={() => onExplain(line)}
+		>
+			{time}
+		</button>
+	);
+}
+
+function Waiting({ run, sinceUs }: { readonly run: RunController; readonly sinceUs: number }): ReactElement {
+	const waitedUs = useStore(run.store, (state) =>
+		Math.max(0, Math.floor((shownUs(state) - sinceUs) / waitStepUs) * waitStepUs),
+	);
+	return (
+		<span className="terminal-took is-waiting">
+			{labels.waiting} <span aria-live="off">{formatRunningTime(waitedUs)}</span>
+		</span>
+	);
+}
