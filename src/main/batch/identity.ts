@@ -51,6 +51,7 @@ const equivalentVersions: { readonly [version: string]: string } = {
 	"0.5.0": "0.3.0",
 	"0.6.0": "0.3.0",
 	"0.7.0": "0.3.0",
+	"0.8.0": "0.3.0",
 };
 
 interface BatchInputs {
