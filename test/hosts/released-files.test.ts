@@ -27,7 +27,7 @@ import { Computer } from "../teaching/progress/fixtures.ts";
 const read = (path: string): string => readFileSync(path, "utf8");
 const readJson = (path: string) => JSON.parse(read(path));
 
-describe.each(["005b8fab", "92d67826", "6c8c6553", "7043e85d"])("the files of release %s", (release) => {
+describe.each(["005b8fab", "92d67826", "6c8c6553", "7043e85d", "ee29046e"])("the files of release %s", (release) => {
 	setUpFilesOf(release);
 
 	test("the assignment is the one in its key", () => {
@@ -76,14 +76,14 @@ describe.each(["005b8fab", "92d67826", "6c8c6553", "7043e85d"])("the files of re
 	});
 });
 
-// Those of later releases take longer: released-hand-ins.slow.test.ts.
-describe.each(["005b8fab", "92d67826"])("the hand-ins of release %s", (release) => {
+// Those of the other releases take longer: released-hand-ins.slow.test.ts.
+describe.each(["005b8fab", "92d67826", "ee29046e"])("the hand-ins of release %s", (release) => {
 	setUpFilesOf(release);
 
 	test("give the same marks, with the teacher's decisions", () => expectReleasedMarks("handIns"));
 });
 
-describe.each(["92d67826", "6c8c6553", "7043e85d"])("the files of release %s", (release) => {
+describe.each(["92d67826", "6c8c6553", "7043e85d", "ee29046e"])("the files of release %s", (release) => {
 	setUpFilesOf(release);
 
 	test("the cached results are final, so marking continues without replaying a hand-in", () => {

@@ -105,7 +105,7 @@ function toRelease(version: string, engineVersion: number, services: ServiceVers
 	return [version, { engineVersion, versions: versions.sort() }];
 }
 
-/** What `identifyBatch` hashed in each release. Add each release that changes it; 0.4.0 to 0.6.0 did not. */
+/** What `identifyBatch` hashed in each release. Add each release that changes it; 0.4.0 to 0.7.0 did not. */
 const releases = [toRelease("0.3.0", 3, servicesOf78f5550), toRelease("0.3.0", 3, servicesOf005b8fab)];
 
 /**

@@ -39,6 +39,10 @@ const sampleSets = [
 	{ savedBy: "the first build with sandbox 4", folderName: "sandbox-4" },
 	// `program` has two branches, `python` sandbox 4, and `module` format 3. The others have that release's new services.
 	{ savedBy: "release 7043e85d", folderName: "7043e85d" },
+	// `budget-pdf` and `server-on-fire` have that release's shell, files and jobs, and only the detail `summary`.
+	{ savedBy: "release ee29046e", folderName: "ee29046e" },
+	// One spare is switched on. The other stays off through a crash and a restart of its group.
+	{ savedBy: "the first build with spares", folderName: "format-5" },
 ];
 
 describe.each(sampleSets)("a session of $savedBy", ({ folderName, journalSuffix = "-journal" }) => {
