@@ -206,7 +206,7 @@ export const nodeSchema = fields({
 	count: wholeNumber(1, nodesMax).optional().describe("Number of nodes of this kind."),
 	spare: wholeNumber(0, nodesMax)
 		.optional()
-		.describe("How many of them are spares: the last nodes of the group, which are off until a restart."),
+		.describe("How many of them are spares: the last nodes of the group, which are off until you switch them on."),
 	skip: z
 		.array(memberNumber, { error: "expected a list of numbers" })
 		.max(nodesMax, tooManyEntriesError(nodesMax))
