@@ -135,7 +135,7 @@ export function compileLab({
 		topology,
 		nodes,
 		names,
-		optionalNames: source.problems.count === 0 ? binder.collectOptionalNames(nodes) : [],
+		optionalNames: binder.collectOptionalNames(nodes),
 		labUntilUs,
 		programs: programs.list(nodes, names),
 		values,

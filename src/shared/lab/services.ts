@@ -391,11 +391,18 @@ export class ServiceBinder {
 		return [...names].sort();
 	}
 
-	/** The names that only some configs need. Call it only for valid configs. */
+	/** The names that only some configs need. A config with a mistake, which `bind` has reported, adds none. */
 	collectOptionalNames(nodes: readonly NodePlan[]): readonly string[] {
 		const names = nodes
 			.flatMap((node) => node.services)
-			.flatMap(({ service, config }) => this.#services.get(service)?.optionalNames?.(config) ?? []);
+			.flatMap(({ service, config }) => {
+				try {
+					return this.#services.get(service)?.optionalNames?.(config) ?? [];
+				} catch (error) {
+					if (this.#source.problems.count === 0) throw error;
+					return [];
+				}
+			});
 		return [...new Set(names)].sort();
 	}
 }
