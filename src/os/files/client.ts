@@ -12,6 +12,8 @@ import { contentSum } from "../common/content.ts";
 import { StoreClient } from "../database/store-client.ts";
 import { storeClientNames } from "../store/client-names.ts";
 import { rangeLimitMax } from "../store/contract.ts";
+import { fileBytesMax } from "./client/blocks.ts";
+import { removeFile, renameFile } from "./client/change-names.ts";
 import { type Cluster, ClusterView } from "./client/cluster-view.ts";
 import { FileReader, readBlocks } from "./client/open-file.ts";
 import { noAnswer, refuse } from "./client/refusal.ts";
@@ -21,16 +23,18 @@ import type {
 	FileInfo,
 	FileList,
 	FilesResult,
+	ListOptions,
 	OpenedFile,
 	PlacedBlock,
 	SavedFile,
 	SaveOptions,
+	TransferObserver,
 	Whereabouts,
 } from "./contract.ts";
 import { changeBegun, changeEnded, openingBegun, openingEnded } from "./fact-names.ts";
-import { folderOf, pathError } from "./names.ts";
+import { pathError } from "./names.ts";
 import { doubtMessage, haveMessage, readMessage, writeMessage } from "./protocol.ts";
-import { type BlockRecord, type FileRecord, keys, layoutOf, type MachineState, type UsageRecord } from "./records.ts";
+import { type BlockRecord, type FileRecord, keys, layoutOf, type MachineState } from "./records.ts";
 
 const spans = {
 	save: "files.save",
@@ -39,6 +43,9 @@ const spans = {
 	remove: "files.remove",
 	whereis: "files.whereis",
 } as const;
+
+/** Not in `filesClientNames`, whose length is part of older runs' digests. A service that renames files adds it. */
+export const renameSpan = "files.rename";
 
 /** To add to the `names` of every service with a client. Includes those of the store's client. */
 export const filesClientNames: readonly string[] = [
@@ -58,7 +65,6 @@ export interface FilesClientOptions {
 const listMax = 200;
 /** If a file is replaced this many times while it is being read, the client gives up. */
 const replacedMax = 5;
-const removalsMax = 30;
 const callLabels = 2_147_483_647;
 
 export class FilesClient {
@@ -84,23 +90,47 @@ export class FilesClient {
 	}
 
 	/** Saves a file, or replaces the one with the same name. Acknowledged as soon as it is on synced drives. */
-	save(path: string, content: Uint8Array, options: SaveOptions = {}): Task<FilesResult<SavedFile>> {
-		return this.#traced(spans.save, path, () => this.#save(path, content, options));
+	save(
+		path: string,
+		content: Uint8Array,
+		options: SaveOptions = {},
+		observer?: TransferObserver,
+	): Task<FilesResult<SavedFile>> {
+		return this.#traced(spans.save, path, () => this.#save(path, content, options, observer));
 	}
 
 	/** The complete content as it was saved, from the nearest nodes. */
-	open(path: string): Task<FilesResult<OpenedFile>> {
-		return this.#traced(spans.open, path, () => this.#open(path));
+	open(path: string, observer?: TransferObserver): Task<FilesResult<OpenedFile>> {
+		return this.#traced(spans.open, path, () => this.#open(path, observer));
+	}
+
+	/** The size and time of a file, without reading its blocks. */
+	*stat(path: string): Task<FilesResult<FileInfo>> {
+		const found = yield* this.#find(path);
+		return found.ok ? { ok: true, value: infoOf(path, found.value) } : found;
 	}
 
 	/** Up to 200 files whose paths have this prefix, in order. */
-	list(prefix = ""): Task<FilesResult<FileList>> {
-		return this.#traced(spans.list, null, () => this.#list(prefix));
+	list(prefix = "", options: ListOptions = {}): Task<FilesResult<FileList>> {
+		return this.#traced(spans.list, null, () => this.#list(prefix, options));
 	}
 
 	/** Removes the name at once and the blocks later, so that readers can finish. */
 	remove(path: string): Task<FilesResult<null>> {
 		return this.#traced(spans.remove, path, () => this.#remove(path));
+	}
+
+	/** Gives a file another path, and replaces a file that has this path. No block moves. */
+	*rename(from: string, to: string): Task<FilesResult<FileInfo>> {
+		const error = from === to ? "the file has this name already" : pathError(to);
+		if (error !== null) return refuse("badName", error);
+		return yield* this.#traced(renameSpan, from, () => this.#rename(from, to));
+	}
+
+	/** The size of the largest file with the default layout; null if it is not known now. */
+	*fileBytesMax(): Task<number | null> {
+		const view = yield* this.#view.get();
+		return view.ok && view.value !== null ? fileBytesMax(view.value.settings, view.value.settings.copies) : null;
 	}
 
 	/** The nodes and drives that store the file. */
@@ -149,7 +179,12 @@ export class FilesClient {
 
 	// --- save
 
-	*#save(path: string, content: Uint8Array, { replication, code = false }: SaveOptions): Task<FilesResult<SavedFile>> {
+	*#save(
+		path: string,
+		content: Uint8Array,
+		{ replication, code = false }: SaveOptions,
+		observer: TransferObserver | undefined,
+	): Task<FilesResult<SavedFile>> {
 		if (
 			replication !== undefined &&
 			!(Number.isInteger(replication) && replication >= 1 && replication <= 9 && !code)
@@ -169,6 +204,7 @@ export class FilesClient {
 			copies,
 			id,
 			deadlineUs,
+			observer,
 		});
 		const { result, fact } = yield* saver.save();
 		this.#ctx.fact(changeEnded, { call, ...fact });
@@ -190,10 +226,10 @@ export class FilesClient {
 
 	// --- open
 
-	*#open(path: string): Task<FilesResult<OpenedFile>> {
+	*#open(path: string, observer: TransferObserver | undefined): Task<FilesResult<OpenedFile>> {
 		const call = this.#newCall();
 		this.#ctx.fact(openingBegun, { call, path });
-		const result = yield* this.#openFile(path);
+		const result = yield* this.#openFile(path, observer);
 		this.#ctx.fact(openingEnded, {
 			call,
 			outcome: result.ok
@@ -208,11 +244,11 @@ export class FilesClient {
 		return result;
 	}
 
-	*#openFile(path: string): Task<FilesResult<OpenedFile>> {
+	*#openFile(path: string, observer: TransferObserver | undefined): Task<FilesResult<OpenedFile>> {
 		const deadlineUs = this.#deadlineUs();
 		const cluster = yield* this.#cluster(deadlineUs);
 		if (cluster === null) return refuse("unavailable", noAnswer);
-		const reader = new FileReader(this.#ctx, this.#store, this.#view, cluster.settings, deadlineUs);
+		const reader = new FileReader(this.#ctx, this.#store, this.#view, cluster.settings, { deadlineUs, observer });
 		for (let replaced = 0; replaced <= replacedMax; replaced++) {
 			const found = yield* this.#find(path);
 			if (!found.ok)
@@ -236,57 +272,39 @@ export class FilesClient {
 
 	// --- names
 
-	*#list(prefix: string): Task<FilesResult<FileList>> {
+	*#list(prefix: string, { after, limit = listMax }: ListOptions): Task<FilesResult<FileList>> {
 		if (typeof prefix !== "string" || prefix.length > 255)
 			return refuse("badName", "a name can have at most 255 characters");
-		const from = keys.names + prefix;
-		const found = yield* this.#store.range(from, `${from}\uffff`, Math.min(listMax + 1, rangeLimitMax));
+		const from = keys.names + (after === undefined ? prefix : `${after}\u0000`);
+		const found = yield* this.#store.range(from, `${keys.names}${prefix}\uffff`, Math.min(limit + 1, rangeLimitMax));
 		if (!found.ok) return refuse("unavailable", noAnswer);
 		const files = found.value
-			.slice(0, listMax)
+			.slice(0, limit)
 			.map(({ key, value }) => infoOf(key.slice(keys.names.length), value as FileRecord));
-		return { ok: true, value: { files, more: found.value.length > listMax } };
+		return { ok: true, value: { files, more: found.value.length > limit } };
 	}
 
 	*#remove(path: string): Task<FilesResult<null>> {
 		const call = this.#newCall();
 		this.#ctx.fact(changeBegun, { call, path, id: null, checksum: 0 });
-		const result = yield* this.#removeFile(path);
-		const outcome = result.ok ? "done" : result.error === "unavailable" ? "unknown" : "not";
-		this.#ctx.fact(changeEnded, { call, outcome, blocks: [], spare: 0 });
+		const result = yield* removeFile(this.#store, path);
+		this.#ctx.fact(changeEnded, { call, outcome: outcomeOf(result), blocks: [], spare: 0 });
 		return result;
 	}
 
-	*#removeFile(path: string): Task<FilesResult<null>> {
-		const usageKey = keys.usages + folderOf(path);
-		for (let removals = 0; removals < removalsMax; removals++) {
-			const read = yield* this.#store.read([
-				{ do: "get", key: keys.names + path },
-				{ do: "get", key: usageKey },
-			]);
-			if (!read.ok) return refuse("unavailable", noAnswer);
-			const [[name], [usage]] = read.value;
-			if (name === undefined) return refuse("notFound", `file not found: ${path}`);
-			const file = name.value as FileRecord;
-			const used = (usage?.value as UsageRecord | undefined)?.bytes ?? file.bytes;
-			const result = yield* this.#store.transact({
-				when: [
-					{ key: name.key, is: "version", version: name.version },
-					usage === undefined
-						? { key: usageKey, is: "absent" }
-						: { key: usageKey, is: "version", version: usage.version },
-				],
-				run: [
-					{ do: "delete", key: name.key },
-					{ do: "put", key: usageKey, value: { bytes: used - file.bytes } },
-					{ do: "put", key: keys.trash + file.id, value: { path, blocks: file.blocks } },
-				],
-				otherwise: [],
-			});
-			if (!result.ok) return refuse("unavailable", `${noAnswer}; ${path} may or may not have been deleted`);
-			if (result.value.held) return { ok: true, value: null };
-		}
-		return refuse("unavailable", `too many clients change this folder at the same time; ${path} was not deleted`);
+	/** For the invariants, a renaming is a removal and a save of the same content. */
+	*#rename(from: string, to: string): Task<FilesResult<FileInfo>> {
+		const found = yield* this.#find(from);
+		if (!found.ok) return found;
+		const { id, checksum } = found.value;
+		const removal = this.#newCall();
+		const save = this.#newCall();
+		this.#ctx.fact(changeBegun, { call: removal, path: from, id: null, checksum: 0 });
+		this.#ctx.fact(changeBegun, { call: save, path: to, id, checksum });
+		const result = yield* renameFile(this.#store, found.value, { from, to });
+		for (const call of [removal, save])
+			this.#ctx.fact(changeEnded, { call, outcome: outcomeOf(result), blocks: [], spare: 0 });
+		return result.ok ? { ok: true, value: infoOf(to, found.value) } : result;
 	}
 
 	// --- location of a file
@@ -325,11 +343,16 @@ export class FilesClient {
 	}
 }
 
+function outcomeOf(result: FilesResult<unknown>): "done" | "unknown" | "not" {
+	if (result.ok) return "done";
+	return result.error === "unavailable" ? "unknown" : "not";
+}
+
 function wantedOf({ wanted, shards }: BlockRecord): number {
 	return wanted * shards.length;
 }
 
 function infoOf(path: string, file: FileRecord): FileInfo {
 	const { id, bytes, savedUs, checksum } = file;
-	return { name: path, id, bytes, savedUs, checksum, layout: layoutOf(file) };
+	return { name: path, id, bytes, savedUs, checksum, blockCount: file.blocks, layout: layoutOf(file) };
 }

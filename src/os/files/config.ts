@@ -65,6 +65,13 @@ export const blocksSettings = [
 		default: "on",
 	},
 	{
+		key: "cores",
+		label: "Offer cores",
+		help: "Whether heartbeats offer the node's cores for assigned jobs. Requests then need no core.",
+		type: { kind: "choice", choices: ["on", "off"] },
+		default: "off",
+	},
+	{
 		key: "work",
 		label: "CPU time",
 		help: "The CPU time of a packet or request.",
@@ -135,7 +142,11 @@ export const stewardSettings = [
 		type: {
 			kind: "choice",
 			choices: spreads,
-			labels: { regions: "in different regions and racks", nearest: "a deliberate error" },
+			labels: {
+				regions: "in different regions and racks",
+				nearest: "a deliberate error",
+				even: "like regions, and each file evenly over all nodes",
+			},
 		},
 		default: "regions",
 	},

@@ -14,6 +14,14 @@ export interface SaveOptions {
 	readonly code?: boolean;
 }
 
+/** Follows a save or a read while it runs. */
+export interface TransferObserver {
+	/** A block was written to these nodes, or read from them. */
+	onBlock(machines: readonly string[], bytes: number): void;
+	/** A save that is cancelled before its last transaction changes nothing. */
+	isCancelled(): boolean;
+}
+
 export interface FileInfo {
 	/** The path. */
 	readonly name: string;
@@ -24,6 +32,7 @@ export interface FileInfo {
 	readonly savedUs: number;
 	/** `contentSum` of the content. */
 	readonly checksum: number;
+	readonly blockCount: number;
 	readonly layout: FileLayout;
 }
 
@@ -87,6 +96,13 @@ export type FilesResult<Value> =
 	| { readonly ok: true; readonly value: Value }
 	/** `detail` is a sentence for users. */
 	| { readonly ok: false; readonly error: FilesError; readonly detail: string; readonly blocks?: readonly LostBlock[] };
+
+export interface ListOptions {
+	/** Continues a list after this path. */
+	readonly after?: string | undefined;
+	/** At most 200, which is the default. */
+	readonly limit?: number | undefined;
+}
 
 export interface FileList {
 	readonly files: readonly FileInfo[];

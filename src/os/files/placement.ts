@@ -68,7 +68,7 @@ function nextPlace(request: PlacementRequest, taken: readonly Taken[]): Candidat
 			// Nodes of a rack or a region fail together, so one fire would destroy all copies that were placed there.
 			const inRegion = countOf(taken, ({ region }) => region === machine.region);
 			const inRack = countOf(taken, ({ region, rack }) => region === machine.region && rack === machine.rack);
-			return { machine, rank: spread === "regions" ? [inRegion, inRack, near] : [near] };
+			return { machine, rank: spread === "nearest" ? [near] : [inRegion, inRack, near] };
 		})
 		.sort((a, b) => compare(a.rank, b.rank));
 	const [first] = ranked;

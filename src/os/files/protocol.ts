@@ -79,6 +79,8 @@ export type Heartbeat = {
 	/** Number of the heartbeat since the start of the node. */
 	readonly number: number;
 	readonly rack: string;
+	/** Only with `cores: on`. */
+	readonly cores?: number;
 	readonly drives: readonly { readonly used: number; readonly capacity: number }[];
 	readonly report: Report | null;
 };

@@ -113,6 +113,8 @@ export type MachineRecord = {
 	readonly region: string;
 	readonly rack: string;
 	readonly state: MachineState;
+	/** Only if the node offers its cores for jobs. */
+	readonly cores?: number;
 	readonly drives: readonly { readonly free: number; readonly capacity: number }[];
 };
 
@@ -141,8 +143,11 @@ export type Settings = {
 	readonly writeLeaseUs: number;
 };
 
-/** Where copies are placed: in different regions and racks, or on the nearest nodes. */
-export const spreads = ["regions", "nearest"] as const;
+/**
+ * Where copies are placed: in different regions and racks, or on the nearest nodes. `even` is like `regions`, but within
+ * a rack it prefers the node with the fewest blocks of the file, so that all nodes can work on the file together.
+ */
+export const spreads = ["regions", "nearest", "even"] as const;
 export type Spread = (typeof spreads)[number];
 
 /** For values of this module's types: they are plain data, but the compiler cannot see it. */

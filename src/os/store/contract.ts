@@ -21,6 +21,11 @@ export type Condition =
 	| { readonly key: string; readonly is: "version"; readonly version: number }
 	| { readonly key: string; readonly is: "value"; readonly value: PlainValue };
 
+/** The condition that a key is still as it was read. */
+export function unchangedKey(key: string, found: Versioned | undefined): Condition {
+	return found === undefined ? { key, is: "absent" } : { key, is: "version", version: found.version };
+}
+
 export type ReadOperation =
 	| { readonly do: "get"; readonly key: string }
 	/** Keys from `from` to `to`, without `to`; in order; at most `limit`. */

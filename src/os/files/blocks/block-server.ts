@@ -139,7 +139,8 @@ class BlockServer {
 
 	*#serve(message: Message, answer: () => Task<object>): Task {
 		const span = this.#ctx.startSpan(serveSpan);
-		yield* this.#ctx.compute(this.#config.workUs);
+		// Cores are not preempted, so on a node that runs tasks a request would wait for a whole step.
+		if (!this.#config.cores) yield* this.#ctx.compute(this.#config.workUs);
 		const body = yield* answer();
 		this.#reply(message, body);
 		span.finish("ok");
@@ -279,6 +280,7 @@ class BlockServer {
 			incarnation: this.#ctx.incarnation,
 			number: ++this.#beats,
 			rack: this.#config.rack,
+			...(this.#config.cores ? { cores: this.#ctx.cpu().cores } : {}),
 			// A failed drive has no space.
 			drives: inventory.drives.map(({ isDead, used, capacity }) =>
 				isDead ? { used: 0, capacity: 0 } : { used, capacity },

@@ -17,6 +17,8 @@ export interface PullOptions {
 	readonly checksums: boolean;
 	/** Called after each answer or timeout, with its duration in microseconds. */
 	onAnswer?(machine: string, tookUs: number, isAnswer: boolean): void;
+	/** Called for each accepted shard. */
+	onReceived?(machine: string, bytes: number): void;
 }
 
 /** One shard, from the first node that sends it correctly. */
@@ -32,7 +34,10 @@ function* pullShard(
 		options.onAnswer?.(machine, ctx.monoUs() - startedUs, reply.ok);
 		if (!reply.ok || reply.body.kind !== "bytes" || !(reply.body.bytes instanceof Uint8Array)) continue;
 		const given = reply.body;
-		if (!options.checksums || (given.bytes.length === bytes && crc32c(given.bytes) === sum)) return given.bytes;
+		if (!options.checksums || (given.bytes.length === bytes && crc32c(given.bytes) === sum)) {
+			options.onReceived?.(machine, given.bytes.length);
+			return given.bytes;
+		}
 		ctx.send(machine, doubtMessage, { part, copy: given.copy });
 	}
 	return null;

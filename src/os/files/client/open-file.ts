@@ -7,7 +7,7 @@ import type { NodeContext, Task } from "../../../core/node-api.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import type { StoreClient } from "../../database/store-client.ts";
 import { pullShards } from "../blocks/rebuild-part.ts";
-import type { FilesResult, LostBlock } from "../contract.ts";
+import type { FilesResult, LostBlock, TransferObserver } from "../contract.ts";
 import type { NumberedShard } from "../erasure/reed-solomon.ts";
 import {
 	afterPrefix,
@@ -67,19 +67,26 @@ function lostBlocks(blocks: readonly NamedBlock[]): readonly LostBlock[] {
 	});
 }
 
+interface ReadRequest {
+	readonly deadlineUs: number;
+	readonly observer: TransferObserver | undefined;
+}
+
 export class FileReader {
 	readonly #ctx: NodeContext;
 	readonly #store: StoreClient;
 	readonly #view: ClusterView;
 	readonly #settings: Settings;
 	readonly #deadlineUs: number;
+	readonly #observer: TransferObserver | undefined;
 
-	constructor(ctx: NodeContext, store: StoreClient, view: ClusterView, settings: Settings, deadlineUs: number) {
+	constructor(ctx: NodeContext, store: StoreClient, view: ClusterView, settings: Settings, request: ReadRequest) {
 		this.#ctx = ctx;
 		this.#store = store;
 		this.#view = view;
 		this.#settings = settings;
-		this.#deadlineUs = deadlineUs;
+		this.#deadlineUs = request.deadlineUs;
+		this.#observer = request.observer;
 	}
 
 	/** @returns null as the value if the file was deleted or replaced in the meantime */
@@ -97,7 +104,7 @@ export class FileReader {
 				return { ...refuse("lost", `${lost.length} of ${read.blocks.length} blocks are lost`), blocks: lost };
 			silentCount = yield* this.#readMissing(read.blocks, content, done);
 			if (done.size === read.blocks.length) return { ok: true, value: content };
-			if (this.#ctx.monoUs() >= this.#deadlineUs) break;
+			if (this.#ctx.monoUs() >= this.#deadlineUs || this.#observer?.isCancelled()) break;
 			yield* this.#ctx.sleep(pauseUs + this.#ctx.random.below(pauseUs), pauseTimer);
 		}
 		return refuse(
@@ -116,7 +123,7 @@ export class FileReader {
 			return { ...named, from };
 		});
 		const waiting = placed.filter(({ block }) => !done.has(block));
-		while (waiting.length > 0) {
+		while (waiting.length > 0 && !this.#observer?.isCancelled()) {
 			const batch = waiting.splice(0, blocksAtOnce);
 			const finished = this.#ctx.signal<null>();
 			let open = batch.length;
@@ -161,6 +168,7 @@ export class FileReader {
 				this.#view.noteAnswer(machine, tookUs, isAnswer);
 				if (!isAnswer) silent.add(machine);
 			},
+			onReceived: (machine, bytes) => this.#observer?.onBlock([machine], bytes),
 		});
 	}
 }

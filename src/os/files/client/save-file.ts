@@ -8,7 +8,7 @@ import type { FactValue } from "../../../shared/fact.ts";
 import { sizeText } from "../../../shared/text/sizes.ts";
 import { contentSum } from "../../common/content.ts";
 import type { StoreClient } from "../../database/store-client.ts";
-import type { Operation, Versioned } from "../../store/contract.ts";
+import { type Operation, unchangedKey, type Versioned } from "../../store/contract.ts";
 import type { FilesResult, SavedFile } from "../contract.ts";
 import type { changeEnded } from "../fact-names.ts";
 import { folderOf } from "../names.ts";
@@ -246,17 +246,13 @@ export class FileSaver {
 
 	#conditions({ name, usage }: Current): Parameters<StoreClient["transact"]>[0]["when"] {
 		const { path } = this.#request;
-		const unchanged = (key: string, found: Versioned | undefined) =>
-			found === undefined
-				? ({ key, is: "absent" } as const)
-				: ({ key, is: "version", version: found.version } as const);
 		return [
 			// If the reservation has expired, the steward may have removed the copies, and the file would have no data.
 			{ key: this.#openKey, is: "version", version: this.#openVersion },
 			// The new usage is calculated from these two. Without the conditions, two saves in one folder could each fit the
 			// quota and exceed it together.
-			unchanged(keys.names + path, name),
-			unchanged(keys.usages + folderOf(path), usage),
+			unchangedKey(keys.names + path, name),
+			unchangedKey(keys.usages + folderOf(path), usage),
 		];
 	}
 
@@ -297,6 +293,7 @@ export class FileSaver {
 			bytes: file.bytes,
 			savedUs: file.savedUs,
 			checksum: file.checksum,
+			blockCount: file.blocks,
 			layout: layoutOf(file),
 		};
 		const layoutWanted = this.#request.copies === 0 ? 9 : this.#request.copies;

@@ -8,6 +8,7 @@
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import { required } from "../../../shared/errors.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
+import type { TransferObserver } from "../contract.ts";
 import { dataShards } from "../erasure/reed-solomon.ts";
 import type { Taken } from "../placement.ts";
 import { type BlockRecord, blockName, partName, type Settings, type ShardRecord } from "../records.ts";
@@ -26,6 +27,7 @@ export interface ContentToWrite {
 	readonly copies: number;
 	readonly id: string;
 	readonly deadlineUs: number;
+	readonly observer?: TransferObserver | undefined;
 }
 
 export class BlockWriter {
@@ -33,6 +35,7 @@ export class BlockWriter {
 	readonly #view: ClusterView;
 	readonly #settings: Settings;
 	readonly #request: ContentToWrite;
+	readonly #timesChosen = new Map<string, number>();
 
 	constructor(ctx: NodeContext, view: ClusterView, settings: Settings, request: ContentToWrite) {
 		this.#ctx = ctx;
@@ -44,6 +47,7 @@ export class BlockWriter {
 	/** @returns one record per block, or an error */
 	*write(): Task<readonly BlockRecord[] | Refusal> {
 		const blocks = cutBlocks(this.#request.content, this.#settings, this.#request.copies);
+		const { observer } = this.#request;
 		const records: BlockRecord[] = [];
 		for (let first = 0; first < blocks.length; first += blocksAtOnce) {
 			const batch = blocks.slice(first, first + blocksAtOnce);
@@ -59,7 +63,10 @@ export class BlockWriter {
 			for (const outcome of outcomes) {
 				if ("ok" in outcome) return outcome;
 				records.push(outcome);
+				const machines = outcome.shards.flatMap(({ at }) => at.map(([machine]) => machine));
+				observer?.onBlock(machines, outcome.bytes);
 			}
+			if (observer?.isCancelled()) return refuse("unavailable", "the save was cancelled; nothing was changed");
 		}
 		return records;
 	}
@@ -151,6 +158,7 @@ export class BlockWriter {
 			part,
 			...shard,
 			...how,
+			timesChosen: this.#timesChosen,
 			deadlineUs: this.#request.deadlineUs,
 		});
 		const written = yield* writer.write();

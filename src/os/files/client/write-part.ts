@@ -21,7 +21,7 @@ import {
 	type WriteStatus,
 	writeMessage,
 } from "../protocol.ts";
-import { type Place, plain, type Settings } from "../records.ts";
+import { blocksMax, type Place, plain, type Settings } from "../records.ts";
 import type { ClusterView } from "./cluster-view.ts";
 
 export interface PartToWrite {
@@ -33,6 +33,8 @@ export interface PartToWrite {
 	readonly minimum: number;
 	/** Locations of other parts of the block. Nodes chosen for this part are added. */
 	readonly taken: Map<string, Taken>;
+	/** For `spread: even`: how often each node was chosen for this file. Nodes chosen for this part are counted. */
+	readonly timesChosen: Map<string, number>;
 	readonly deadlineUs: number;
 }
 
@@ -114,18 +116,22 @@ export class PartWriter {
 		const view = yield* this.#view.get(isStale);
 		if (!view.ok || view.value === null) return [];
 		const { machines } = view.value;
-		const { taken, bytes } = this.#request;
+		const { taken, bytes, timesChosen } = this.#request;
+		const { spread } = this.#settings;
 		const chosen = choosePlaces({
 			machines,
 			count,
 			bytes: bytes.length,
-			spread: this.#settings.spread,
+			spread,
 			taken: [...taken.values()],
 			excluded: new Set(this.#excluded.keys()),
-			nearness: (machine) => this.#view.nearness(machine),
+			nearness: (machine) => (spread === "even" ? (timesChosen.get(machine.name) ?? 0) : this.#view.nearness(machine)),
 			below: (below) => this.#ctx.random.below(below),
 		});
-		for (const { name, region, rack } of chosen) taken.set(name, { name, region, rack });
+		for (const { name, region, rack } of chosen) {
+			taken.set(name, { name, region, rack });
+			timesChosen.set(name, (timesChosen.get(name) ?? 0) + 1);
+		}
 		if (
 			chosen.length < count &&
 			machines.some(({ name, state }) => state === "live" && !taken.has(name) && !this.#excluded.has(name))
@@ -257,6 +263,8 @@ export class PartWriter {
 
 	#exclude(machine: string, reason: "full" | "other"): void {
 		this.#excluded.set(machine, reason);
+		// Otherwise each of the file's next blocks would wait for this node again.
+		this.#request.timesChosen.set(machine, blocksMax);
 		if (!this.#stored.has(machine)) this.#request.taken.delete(machine);
 	}
 }

@@ -20,6 +20,7 @@ export interface KnownMachine {
 	readonly region: string;
 	readonly rack: string;
 	readonly incarnation: number;
+	readonly cores?: number | undefined;
 	readonly liveness: Liveness;
 	readonly isDraining: boolean;
 	readonly drives: readonly { readonly used: number; readonly capacity: number }[];
@@ -95,6 +96,7 @@ export class BlockServerDirectory {
 					region,
 					rack: known?.beat.rack ?? "",
 					incarnation: known?.beat.incarnation ?? 0,
+					cores: known?.beat.cores,
 					liveness,
 					isDraining: drains.has(name),
 					drives: known?.beat.drives ?? [],
@@ -118,12 +120,13 @@ export function stateOf({ liveness, isDraining }: KnownMachine): MachineState {
 
 /** For placement: nodes that can get copies. */
 export function candidateOf(machine: KnownMachine): Candidate {
-	const { name, region, rack, drives } = machine;
+	const { name, region, rack, cores, drives } = machine;
 	return {
 		name,
 		region,
 		rack,
 		state: stateOf(machine),
+		...(cores === undefined ? {} : { cores }),
 		drives: drives.map(({ used, capacity }) => ({ free: Math.max(0, capacity - used), capacity })),
 	};
 }

@@ -134,7 +134,7 @@ class Steward {
 			isComplete,
 			machines,
 			inProgress,
-			isSpread: this.#config.settings.spread === "regions",
+			isSpread: this.#config.settings.spread !== "nearest",
 		});
 		this.#publishHealth(plan.blockHealth);
 		yield* this.#updateRecords(plan);
