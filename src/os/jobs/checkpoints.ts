@@ -11,6 +11,7 @@ import type { StoreClient } from "../database/store-client.ts";
 import { blocksServiceName } from "../files/blocks/block-server.ts";
 import { FilesClient, filesClientNames } from "../files/client.ts";
 import { checkpointFolder } from "../files/fact-names.ts";
+import type { WorkerConfig } from "./config.ts";
 import { isOver, type JobRecord } from "./records.ts";
 
 /** To add to the `names` of every service that uses checkpoints. */
@@ -133,8 +134,9 @@ class StoreCheckpoints implements Checkpoints {
 	}
 }
 
-export function checkpointsOf(ctx: NodeContext, store: StoreClient): Checkpoints {
-	return ctx.nodes.some(({ services }) => services.includes(blocksServiceName))
+/** The checkpoints of assigned jobs are no files, so that a user's `ls` never shows them. */
+export function checkpointsOf(ctx: NodeContext, store: StoreClient, { placement }: WorkerConfig): Checkpoints {
+	return placement === "taken" && ctx.nodes.some(({ services }) => services.includes(blocksServiceName))
 		? new FileCheckpoints(ctx, store)
 		: new StoreCheckpoints(store);
 }

@@ -16,6 +16,7 @@ import {
 	jobRange,
 	jobsMax,
 	lastJobKey,
+	newJob,
 	putJob,
 	stepsMax,
 	unfinishedMax,
@@ -24,7 +25,7 @@ import {
 } from "./records.ts";
 import { JobTable } from "./table.ts";
 
-const pollTimer = "jobs.poll";
+export const pollTimer = "jobs.poll";
 const submitSpan = "jobs.submit";
 
 /** To add to the `names` of every service with a client, together with those of the store. */
@@ -145,7 +146,8 @@ export class JobsClient {
 			if (jobs.filter(({ job }) => !isOver(job)).length >= unfinishedMax)
 				return refused(`there are already ${unfinishedMax} unfinished jobs; wait, or stop one with kill`);
 			const id = String((typeof last?.value === "number" ? last.value : 0) + 1);
-			const job = newJob(id, name, argument);
+			const steps = Math.min(stepsMax, required(programs.get(name), "the job's program").steps(argument));
+			const job = newJob(id, { program: name, argument, steps });
 			const oldest = jobs.length >= jobsMax ? jobs.find((current) => isOver(current.job)) : undefined;
 			const result = yield* this.#store.transact({
 				when: [
@@ -206,22 +208,4 @@ function findRunProblem(name: string, argument: number): string | null {
 	const { argumentMin, argumentMax } = program;
 	if (Number.isSafeInteger(argument) && argument >= argumentMin && argument <= argumentMax) return null;
 	return `${name} needs a whole number from ${argumentMin} to ${argumentMax}`;
-}
-
-function newJob(id: string, name: string, argument: number): JobRecord {
-	const steps = Math.min(stepsMax, required(programs.get(name), "the job's program").steps(argument));
-	return {
-		id,
-		program: name,
-		argument,
-		state: "queued",
-		owner: null,
-		helper: null,
-		wanted: null,
-		moves: 0,
-		done: 0,
-		steps,
-		saved: null,
-		answer: null,
-	};
 }

@@ -77,6 +77,24 @@ export const workerSettings = [
 		type: { kind: "choice", choices: ["on", "off"], labels: { off: "removes a rule that jobs.effectsOnce needs" } },
 		default: "on",
 	},
+	{
+		key: "placement",
+		label: "Placement",
+		help: "Who decides where a job runs.",
+		type: {
+			kind: "choice",
+			choices: ["taken", "assigned"],
+			labels: { taken: "the workers take jobs", assigned: "the worker beside the active steward assigns them" },
+		},
+		default: "taken",
+	},
+	{
+		key: "stepFactor",
+		label: "Step factor",
+		help: "Steps take this many times as long, so that one can watch them.",
+		type: { kind: "integer", from: 1, to: 1_000, unit: "times" },
+		default: 1,
+	},
 ] as const satisfies readonly Setting[];
 
 export type WorkerConfig = ConfigOf<typeof workerSettings>;

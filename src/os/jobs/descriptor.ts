@@ -6,11 +6,11 @@ import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { storeDisksSurvive } from "../common/fault-groups.ts";
 import { switchedOff } from "../common/unsafe-values.ts";
 import { statusMessage } from "./contract.ts";
+import { jobsDefinition } from "./definition.ts";
 import { jobsNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { jobsStoryteller } from "./story.ts";
 import { jobsWork } from "./work.ts";
-import { jobsDefinition } from "./worker.ts";
 
 export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> = {
 	profiles,

@@ -39,8 +39,12 @@ export const jobRecorded = factName("jobs.job", {
 		/** For `grep`: the text, and the letters of the options. */
 		pattern: is.string,
 		flags: is.string,
-		/** How it came to the node that got it last. Null for its first node. */
-		handover: is.nullable({ from: is.string, to: is.string, reason: is.literal("takeover", "move", "backup") }),
+		/** How it came to the node that got it last. Null for its first node; `to` is null while it waits for a core. */
+		handover: is.nullable({
+			from: is.string,
+			to: is.nullable(is.string),
+			reason: is.literal("takeover", "move", "backup"),
+		}),
 	}),
 });
 

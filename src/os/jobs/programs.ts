@@ -17,6 +17,8 @@ export interface Program {
 	readonly initial: PlainValue;
 	run(step: number, argument: number, state: PlainValue): PlainValue;
 	answer(state: PlainValue, argument: number): string;
+	/** Only if ranges of its steps can run at the same time, each from `initial`: combines their last states. */
+	merge?(states: readonly PlainValue[]): PlainValue;
 }
 
 const candidatesPerStep = 50_000;
@@ -59,6 +61,7 @@ const primes: Program = {
 	run: (step, argument, state) =>
 		(state as number) + countPrimes(step * candidatesPerStep, Math.min(argument + 1, (step + 1) * candidatesPerStep)),
 	answer: (state, argument) => `there are ${state as number} primes up to ${argument}`,
+	merge: (states) => (states as readonly number[]).reduce((sum, count) => sum + count, 0),
 };
 
 /** The longest chain of the Collatz rule that starts below N. The steps need different times. */

@@ -3,12 +3,29 @@
  * effect, and where its last checkpoint is. A record is changed only if no other node has changed it in the meantime.
  * So a node that was considered dead and returns changes nothing. Pure.
  */
+import type { PlainValue } from "../../shared/codec.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { Condition, Operation, Versioned } from "../store/contract.ts";
 import type { jobRecorded } from "./fact-names.ts";
 
 /** Its fields are described where it is published. */
 export type JobRecord = Omit<FactValue<typeof jobRecorded>, "key">;
+
+/** The part of a process that a job computes. */
+export type TaskRecord = NonNullable<JobRecord["task"]>;
+
+/**
+ * A process is a series of jobs with consecutive numbers, its tasks. The last step of a task replaces its record by its
+ * result, so the table has only unfinished tasks. This record lets a client remove what it left before a crash.
+ */
+export type ProcessRecord = {
+	readonly client: string;
+	readonly incarnation: number;
+	readonly firstJob: number;
+	readonly tasks: number;
+	/** The size of the largest block that a task reads, which limits the size of its result. */
+	readonly blockBytes: number;
+};
 
 /** A job's record with its version, which a change must match. */
 export interface VersionedJob {
@@ -23,6 +40,7 @@ const jobPrefix = "job/";
 const workerPrefix = "worker/";
 export const jobRange = { from: jobPrefix, to: "job0" } as const;
 export const workerRange = { from: workerPrefix, to: "worker0" } as const;
+export const processRange = { from: "process/", to: "process0" } as const;
 /** The number of the last job. */
 export const lastJobKey = "jobs/last";
 
@@ -45,6 +63,15 @@ export function effectKey(id: string): string {
 	return `effect/${id.padStart(6, "0")}`;
 }
 
+/** The last state of a finished task. */
+export function resultKey(id: string): string {
+	return `result/${id.padStart(6, "0")}`;
+}
+
+export function processKey({ firstJob }: ProcessRecord): string {
+	return processRange.from + firstJob;
+}
+
 export function workerOf(key: string): string {
 	return key.slice(workerPrefix.length);
 }
@@ -64,4 +91,35 @@ export function unchanged({ job, version }: VersionedJob): Condition {
 
 export function putJob(job: JobRecord): Operation {
 	return { do: "put", key: jobKey(job.id), value: job };
+}
+
+export function newJob(id: string, work: Pick<JobRecord, "program" | "argument" | "steps">): JobRecord {
+	return {
+		id,
+		program: work.program,
+		argument: work.argument,
+		state: "queued",
+		owner: null,
+		helper: null,
+		wanted: null,
+		moves: 0,
+		done: 0,
+		steps: work.steps,
+		saved: null,
+		answer: null,
+	};
+}
+
+/** Replaces the record of a finished task by its result. */
+export function finishTask({ id }: JobRecord, result: PlainValue): readonly Operation[] {
+	return [
+		{ do: "put", key: resultKey(id), value: result },
+		{ do: "delete", key: jobKey(id) },
+		{ do: "delete", key: effectKey(id) },
+	];
+}
+
+/** Records in a task how it came to a node. Other jobs stay as they are. */
+export function withHandover(job: JobRecord, handover: TaskRecord["handover"]): JobRecord {
+	return job.task === undefined ? job : { ...job, task: { ...job.task, handover } };
 }

@@ -7,13 +7,14 @@
  * @source Dean and Ghemawat, MapReduce (OSDI 2004), sections 3.3 and 3.6: re-execution, backup tasks
  */
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
-import { assert, required } from "../../shared/errors.ts";
+import { required } from "../../shared/errors.ts";
+import type { StoreClient } from "../database/store-client.ts";
 import { type Checkpoints, checkpointPath, sweepCheckpoints } from "./checkpoints.ts";
 import type { WorkerConfig } from "./config.ts";
 import { newMessage } from "./contract.ts";
 import { effectApplied, jobRecorded } from "./fact-names.ts";
-import { type Program, programs } from "./programs.ts";
-import { effectKey, isOver, type JobRecord, type VersionedJob } from "./records.ts";
+import { effectKey, finishTask, isOver, type JobRecord, type VersionedJob, withHandover } from "./records.ts";
+import { programOf, type Steps, stepDurationUs, stepsOf } from "./steps.ts";
 import type { JobTable } from "./table.ts";
 
 export const runSpan = "jobs.attempt";
@@ -25,10 +26,21 @@ const loadUsMin = 1_000_000;
 export interface RunnerDependencies {
 	readonly ctx: NodeContext;
 	readonly config: WorkerConfig;
+	readonly store: StoreClient;
 	readonly table: JobTable;
 	readonly checkpoints: Checkpoints;
 	/** Whether a node has sent no heartbeat for too long. */
 	isSilent(worker: string): boolean;
+}
+
+/** Follows one runner. */
+export interface RunnerObserver {
+	/**
+	 * @param progress `done` can be a fraction of a step. `resumedAt`: the steps that came from a checkpoint at the start
+	 */
+	onProgress(job: JobRecord, progress: { readonly done: number; readonly resumedAt: number }): void;
+	/** This node's result is the one that counts. @param fetchedBytes the input that came from other nodes */
+	onFinished(job: JobRecord, fetchedBytes: number): void;
 }
 
 /** The state of a program after a number of steps. */
@@ -39,7 +51,8 @@ interface Progress {
 
 export class Runner {
 	readonly #dependencies: RunnerDependencies;
-	readonly #program: Program;
+	readonly #steps: Steps;
+	readonly #observer: RunnerObserver | undefined;
 	readonly #me: string;
 	#current: VersionedJob;
 	/** The step of the last checkpoint that this node has tried to save. */
@@ -47,11 +60,10 @@ export class Runner {
 	/** Checkpoints of other nodes for this job are removed once. */
 	#hasSwept = false;
 
-	constructor(dependencies: RunnerDependencies, current: VersionedJob) {
-		const program = programs.get(current.job.program);
-		assert(program !== undefined, "every job in the table has a program");
+	constructor(dependencies: RunnerDependencies, current: VersionedJob, observer?: RunnerObserver) {
 		this.#dependencies = dependencies;
-		this.#program = program;
+		this.#steps = stepsOf(dependencies, current.job);
+		this.#observer = observer;
 		this.#me = dependencies.ctx.self.name;
 		this.#current = current;
 	}
@@ -71,16 +83,42 @@ export class Runner {
 				yield* this.#handOver(progress);
 				continue;
 			}
-			yield* ctx.compute(this.#program.stepUs(progress.at, this.job.argument));
-			progress.state = this.#program.run(progress.at, this.job.argument, progress.state);
-			progress.at++;
-			// Steps between the checkpoint and the takeover already had their effect; they are only computed again.
+			if (!(yield* this.#step(progress, from))) continue;
+			// Steps between the checkpoint and the takeover already had their effect; they are only computed again. No
+			// transaction then shows that a task has ended, and its core is needed.
+			if (this.job.task !== undefined && progress.at <= this.job.done) yield* this.#reread();
 			yield* this.#commit(progress);
 			if (this.#isMine()) yield* this.#checkpoint(progress, false);
 			if (this.#isBehind(progress)) yield* this.#restore(progress);
 		}
 		if (isOver(this.job)) yield* this.#sweep();
 		span.finish("ok", { job: id, from, to: progress.at, state: this.job.state });
+	}
+
+	/** @returns false if the step was not finished, because its input is missing or the job has changed */
+	*#step(progress: Progress, resumedAt: number): Task<boolean> {
+		const report = (ratio: number): void =>
+			this.#observer?.onProgress(this.job, { done: progress.at + ratio, resumedAt });
+		report(0);
+		const result = yield* this.#steps.run(progress, (ratio) => {
+			report(ratio);
+			return this.#shouldContinue();
+		});
+		if (result === null) {
+			if (this.#isMine()) {
+				yield* this.#dependencies.ctx.sleep(retryUs, retryTimer);
+				yield* this.#reread();
+			}
+			return false;
+		}
+		progress.state = result.state;
+		progress.at++;
+		return true;
+	}
+
+	*#shouldContinue(): Task<boolean> {
+		yield* this.#reread();
+		return this.#isMine() && (this.job.wanted === null || this.job.owner !== this.#me);
 	}
 
 	#isMine(): boolean {
@@ -93,7 +131,7 @@ export class Runner {
 		return this.#isMine() && this.job.saved !== null && this.job.saved.done > at;
 	}
 
-	*#restore(progress: Progress = { at: 0, state: this.#program.initial }): Task<Progress> {
+	*#restore(progress: Progress = { at: 0, state: this.#steps.initial }): Task<Progress> {
 		const { ctx, checkpoints } = this.#dependencies;
 		const startedUs = ctx.monoUs();
 		while (this.#isMine() && this.job.saved !== null && this.job.saved.done > progress.at) {
@@ -114,7 +152,7 @@ export class Runner {
 
 	/** Time to compute this number of steps again. */
 	#recomputeUs(done: number): number {
-		return Math.max(loadUsMin, done * this.#program.stepUs(0, this.job.argument));
+		return Math.max(loadUsMin, done * stepDurationUs(this.job, 0, this.#dependencies.config));
 	}
 
 	/** The checkpoint is not available. This is recorded, and its steps are computed again. */
@@ -152,20 +190,27 @@ export class Runner {
 			if (!(yield* table.applyEffect(id, count))) return yield* this.#reread();
 			ctx.fact(effectApplied, { job: id, step: at, count });
 		}
-		const change = yield* table.change(this.#current, next, config.atomicEffects ? [effect] : []);
+		const isFinishedTask = next.task !== undefined && isOver(next);
+		const change = yield* table.change(this.#current, next, [
+			...(config.atomicEffects ? [effect] : []),
+			...(isFinishedTask ? finishTask(next, state) : []),
+		]);
 		if (change.kind !== "made") return yield* this.#reread();
 		this.#current = change.current;
 		if (config.atomicEffects) ctx.fact(effectApplied, { job: id, step: at, count });
 		ctx.fact(jobRecorded, { key: next.id, ...next });
+		if (isFinishedTask) this.#observer?.onFinished(next, this.#steps.fetchedBytes);
 	}
 
 	#after(at: number, state: PlainValue): JobRecord {
 		const { job } = this;
 		if (at < job.steps) return { ...job, done: at };
-		if (!Number.isFinite(this.#program.steps(job.argument))) {
+		if (job.task !== undefined) return { ...job, done: at, state: "done" };
+		const program = programOf(job);
+		if (!Number.isFinite(program.steps(job.argument))) {
 			return { ...job, done: at, state: "failed", answer: `stopped after ${at} steps, which is the maximum` };
 		}
-		return { ...job, done: at, state: "done", answer: this.#program.answer(state, job.argument) };
+		return { ...job, done: at, state: "done", answer: program.answer(state, job.argument) };
 	}
 
 	/** @param force even if it is not due yet */
@@ -207,7 +252,10 @@ export class Runner {
 		const isRefused = isSilent(job.wanted);
 		const next: JobRecord = isRefused
 			? { ...job, wanted: null }
-			: { ...job, owner: job.wanted, helper: null, wanted: null, moves: job.moves + 1 };
+			: withHandover(
+					{ ...job, owner: job.wanted, helper: null, wanted: null, moves: job.moves + 1 },
+					{ from: this.#me, to: job.wanted, reason: "move" },
+				);
 		const change = yield* table.change(this.#current, next);
 		if (change.kind !== "made") return yield* this.#reread();
 		this.#current = change.current;

@@ -6,15 +6,13 @@
  * Must not know: who receives the answers.
  */
 
-import type { Message, NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type { Message, NodeContext, Service, Task } from "../../core/node-api.ts";
 import type { Inspected } from "../common/inspection.ts";
-import { StoreClient } from "../database/store-client.ts";
-import { checkpointNames, checkpointsOf, sweepCheckpoints } from "./checkpoints.ts";
-import { readWorkerConfig, type WorkerConfig, workerSettings } from "./config.ts";
-import { isJobRequest, newMessage, pollUs, type StatusReply, statusMessage, workerServiceName } from "./contract.ts";
-import { answerReceived, effectApplied, jobRecorded, jobTakenOver, type workerInspection } from "./fact-names.ts";
-import { jobInvariants } from "./invariants.ts";
-import { programs } from "./programs.ts";
+import type { StoreClient } from "../database/store-client.ts";
+import { sweepCheckpoints } from "./checkpoints.ts";
+import type { WorkerConfig } from "./config.ts";
+import { isJobRequest, newMessage, pollUs, statusMessage } from "./contract.ts";
+import { jobRecorded, jobTakenOver, type workerInspection } from "./fact-names.ts";
 import {
 	isOver,
 	type JobRecord,
@@ -27,12 +25,11 @@ import {
 	workerOf,
 	workerRange,
 } from "./records.ts";
-import { Runner, type RunnerDependencies, retryTimer, runSpan } from "./runner.ts";
-import { JobTable } from "./table.ts";
+import { Runner, type RunnerDependencies } from "./runner.ts";
+import { stepDurationUs } from "./steps.ts";
+import { answerStatus, beatTimer, createDependencies, describeJob } from "./worker-basics.ts";
 
-const beatTimer = "jobs.beat";
 const workersMax = 200;
-const patienceUs = 3_000_000;
 /**
  * When a worker finds work by itself, it first waits this long. A client that waits for the job asks for its status in
  * this time, and the following events then belong to the trace of that request.
@@ -47,7 +44,7 @@ interface Heartbeat {
 	readonly sinceUs: number;
 }
 
-class JobWorker {
+export class JobWorker {
 	readonly #ctx: NodeContext;
 	readonly #config: WorkerConfig;
 	readonly #store: StoreClient;
@@ -68,14 +65,8 @@ class JobWorker {
 	constructor(ctx: NodeContext, config: WorkerConfig) {
 		this.#ctx = ctx;
 		this.#config = config;
-		this.#store = new StoreClient(ctx, { patienceUs, needsRaft: true });
-		this.#dependencies = {
-			ctx,
-			config,
-			table: new JobTable(this.#store, config.fencing),
-			checkpoints: checkpointsOf(ctx, this.#store),
-			isSilent: (worker) => this.#isSilent(worker),
-		};
+		this.#dependencies = createDependencies(ctx, config, (worker) => this.#isSilent(worker));
+		this.#store = this.#dependencies.store;
 		this.#atOnce = config.atOnce === 0 ? ctx.cpu().cores : config.atOnce;
 	}
 
@@ -217,10 +208,11 @@ class JobWorker {
 		return this.#ctx.monoUs() - (this.#progress.get(id)?.sinceUs ?? this.#ctx.monoUs());
 	}
 
-	#isStraggler({ id, program, argument, done, helper }: JobRecord, afterUs: number): boolean {
+	#isStraggler(job: JobRecord, afterUs: number): boolean {
+		const { id, done, helper } = job;
 		const { stragglerFactor, beatUs } = this.#config;
 		const seen = this.#progress.get(id);
-		const stepUs = programs.get(program)?.stepUs(done, argument) ?? 0;
+		const stepUs = stepDurationUs(job, done, this.#config);
 		if (
 			(helper !== null && !this.#isSilent(helper)) ||
 			stragglerFactor === 0 ||
@@ -311,51 +303,14 @@ class JobWorker {
 	}
 
 	*#status(message: Message): Task {
-		if (!isJobRequest(message.body)) return this.#answer(message, { kind: "refused" });
-		const current = yield* this.#dependencies.table.read(message.body.id);
-		if (current === undefined) return this.#answer(message, { kind: "unavailable" });
-		if (current === null) return this.#answer(message, { kind: "noJob" });
-		this.#answer(message, { kind: "job", job: current.job });
-		yield* this.#process(current, "polled");
-	}
-
-	#answer(message: Message, reply: StatusReply): void {
-		this.#ctx.reply(message, reply);
+		const current = yield* answerStatus(this.#dependencies, message);
+		if (current !== null) yield* this.#process(current, "polled");
 	}
 
 	#inspect(): Inspected<typeof workerInspection> {
 		return {
-			running: [...this.#running.values()].map(
-				({ job }) => `${job.id}: ${job.program} ${job.argument}, ${job.done} of ${job.steps} steps`,
-			),
+			running: [...this.#running.values()].map(({ job }) => describeJob(job)),
 			silent: [...this.#heartbeats.keys()].filter((worker) => this.#isSilent(worker)),
 		};
 	}
 }
-
-export const jobsDefinition: ServiceDefinition = {
-	name: workerServiceName,
-	version: 3,
-	names: [
-		...checkpointNames,
-		newMessage,
-		statusMessage,
-		beatTimer,
-		retryTimer,
-		runSpan,
-		jobRecorded,
-		effectApplied,
-		answerReceived,
-		jobTakenOver,
-		...jobInvariants.map(({ name }) => name),
-	],
-	invariants: jobInvariants,
-	settings: workerSettings,
-	needs: {
-		requires: [{ service: "store", atBoot: "anyNode" }],
-		sendsTo: [{ service: "store" }, { service: "files-blocks" }, { service: workerServiceName }],
-		linksTo: [{ to: "store" }, { to: workerServiceName }, { to: "files-steward" }, { to: "files-blocks" }],
-	},
-	configure: readWorkerConfig,
-	start: (ctx, config: WorkerConfig) => new JobWorker(ctx, config).service(),
-};

@@ -1,0 +1,114 @@
+/**
+ * A worker with `placement: assigned`. It sends nothing until the placer gives it a job, so idle workers cost nothing.
+ * It runs one job on each core. Beside a steward, it also runs a placer.
+ *
+ * Must not know: other workers, and who receives the results.
+ */
+import type { Message, NodeContext, Service, Signal, Task } from "../../core/node-api.ts";
+import type { Inspected } from "../common/inspection.ts";
+import { stewardServiceName } from "../files/blocks/block-server.ts";
+import type { WorkerConfig } from "./config.ts";
+import { isJobRequest, newMessage, statusMessage } from "./contract.ts";
+import { blockProcessed, coreUsed, type workerInspection } from "./fact-names.ts";
+import { Placer } from "./placer.ts";
+import type { VersionedJob } from "./records.ts";
+import { Runner, type RunnerDependencies, type RunnerObserver } from "./runner.ts";
+import { answerStatus, createDependencies, describeJob } from "./worker-basics.ts";
+
+export class AssignedWorker {
+	readonly #ctx: NodeContext;
+	readonly #dependencies: RunnerDependencies;
+	/** The runner on each core. */
+	readonly #cores: (Runner | null)[];
+	/** The jobs that run here, wait for a core, or whose record is being read. */
+	readonly #accepted = new Set<string>();
+	#coreFreed: Signal<null>;
+
+	constructor(ctx: NodeContext, config: WorkerConfig) {
+		this.#ctx = ctx;
+		// The client checks the target of a move, and the placer takes the job back if that node is silent.
+		this.#dependencies = createDependencies(ctx, config, () => false);
+		this.#cores = Array.from({ length: ctx.cpu().cores }, () => null);
+		this.#coreFreed = ctx.signal();
+	}
+
+	service(): Service {
+		const hasSteward = this.#ctx.self.services.includes(stewardServiceName);
+		return {
+			boot: () => (hasSteward ? new Placer(this.#dependencies).run() : undefined),
+			on: {
+				[newMessage]: (message: Message) => this.#onAssigned(message),
+				[statusMessage]: (message: Message) => answerStatus(this.#dependencies, message),
+			},
+			inspect: () => this.#inspect(),
+		};
+	}
+
+	*#onAssigned({ body }: Message): Task {
+		if (!isJobRequest(body) || this.#accepted.has(body.id)) return;
+		this.#accepted.add(body.id);
+		const current = yield* this.#waitForCore(body.id);
+		if (current !== null) yield* this.#run(current);
+		this.#accepted.delete(body.id);
+	}
+
+	/**
+	 * The placer counts a core as free when its job has ended, but the runner learns of that only after its step.
+	 * @returns null if the job is not this node's, or cannot be read now; the placer then sends a reminder
+	 */
+	*#waitForCore(id: string): Task<VersionedJob | null> {
+		const { name } = this.#ctx.self;
+		for (;;) {
+			const current = yield* this.#dependencies.table.read(id);
+			if (current === null || current === undefined) return null;
+			if (current.job.owner !== name && current.job.helper !== name) return null;
+			if (this.#cores.includes(null)) return current;
+			yield* this.#coreFreed.wait();
+		}
+	}
+
+	*#run(current: VersionedJob): Task {
+		const core = this.#cores.indexOf(null);
+		const runner = new Runner(this.#dependencies, current, this.#observe(core));
+		this.#cores[core] = runner;
+		yield* runner.run();
+		this.#cores[core] = null;
+		this.#ctx.fact(coreUsed, { key: String(core), gone: true });
+		this.#coreFreed.fire(null);
+		this.#coreFreed = this.#ctx.signal();
+	}
+
+	#observe(core: number): RunnerObserver {
+		const ctx = this.#ctx;
+		const startedUs = ctx.monoUs();
+		return {
+			onProgress({ id, program, steps, task }, { done, resumedAt }) {
+				if (task === undefined) return;
+				const { pid, index, count, block, handover } = task;
+				ctx.fact(coreUsed, {
+					key: String(core),
+					job: id,
+					pid,
+					program,
+					index,
+					count,
+					block,
+					percent: Math.floor((100 * done) / steps),
+					steps,
+					resumedAt,
+					origin: handover?.to === ctx.self.name ? { from: handover.from, reason: handover.reason } : null,
+					elapsedUs: ctx.monoUs() - startedUs,
+				});
+			},
+			onFinished({ id, helper, task }, fetchedBytes) {
+				if (task === undefined || task.block === null) return;
+				const isBackup = helper === ctx.self.name;
+				ctx.fact(blockProcessed, { key: String(task.index), job: id, block: task.block, fetchedBytes, isBackup });
+			},
+		};
+	}
+
+	#inspect(): Inspected<typeof workerInspection> {
+		return { running: this.#cores.flatMap((runner) => (runner === null ? [] : [describeJob(runner.job)])), silent: [] };
+	}
+}

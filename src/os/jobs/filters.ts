@@ -1,0 +1,115 @@
+/**
+ * The programs that read lines of text: `wc`, `grep` and `words`. A task maps one block to a tally, and the client
+ * reduces the tallies. A line, a word or a character can cross blocks, so a task also returns the bytes before its first
+ * whole line and after its last one. No task needs a second block. Pure.
+ *
+ * @source Dean and Ghemawat, MapReduce (OSDI 2004), sections 2.1 and 2.3
+ */
+import { decodeUtf8, joinBytes } from "../common/utf8.ts";
+
+export interface Filter {
+	readonly name: "wc" | "grep" | "words";
+	/** For `grep`: a fixed text, and the letters of the options. `i` ignores case, `v` inverts, `c` only counts. */
+	readonly pattern: string;
+	readonly flags: string;
+}
+
+/** What a filter found in a text. Fields that it does not need stay empty. */
+export type Tally = {
+	/** The number of line ends. */
+	readonly lines: number;
+	readonly words: number;
+	readonly characters: number;
+	readonly matchCount: number;
+	/** Each matching line, with its number from 1. */
+	readonly matches: readonly (readonly [number: number, line: string])[];
+	readonly wordCounts: readonly (readonly [word: string, count: number])[];
+};
+
+export type MappedBlock = {
+	/** Up to the first line end, or the whole block if it has none. */
+	readonly head: Uint8Array;
+	/** Of the whole lines between `head` and `tail`. Null if the block has no line end. */
+	readonly tally: Tally | null;
+	readonly tail: Uint8Array;
+};
+
+const emptyTally: Tally = { lines: 0, words: 0, characters: 0, matchCount: 0, matches: [], wordCounts: [] };
+const newline = 0x0a;
+/** The characters between words are those of GNU wc in a UTF-8 locale, including the spaces that do not break. */
+const wordPattern = /[^\t-\r \u00a0\u1680\u2000-\u200a\u202f\u205f\u2060\u3000]+/g;
+
+export function linesOf(text: string): readonly string[] {
+	const lines = text.split("\n");
+	return lines.at(-1) === "" ? lines.slice(0, -1) : lines;
+}
+
+/** Character by character, as grep does, so that `ß` does not become `SS`. */
+function foldCase(text: string): string {
+	return text.replace(/\p{Changes_When_Uppercased}/gu, (character) => {
+		const upper = character.toUpperCase();
+		return upper.length === character.length ? upper : character;
+	});
+}
+
+function findMatches({ pattern, flags }: Filter, text: string): Tally["matches"] {
+	const fold = flags.includes("i") ? foldCase : (line: string): string => line;
+	const wanted = fold(pattern);
+	const isInverted = flags.includes("v");
+	return linesOf(text).flatMap((line, index) =>
+		fold(line).includes(wanted) === isInverted ? [] : [[index + 1, line] as const],
+	);
+}
+
+function sumCounts(counts: Tally["wordCounts"]): Tally["wordCounts"] {
+	const sums = new Map<string, number>();
+	for (const [word, count] of counts) sums.set(word, (sums.get(word) ?? 0) + count);
+	return [...sums];
+}
+
+export function tallyText(filter: Filter, text: string): Tally {
+	const tally = { ...emptyTally, lines: text.split("\n").length - 1 };
+	if (filter.name === "grep") {
+		const matches = findMatches(filter, text);
+		return { ...tally, matchCount: matches.length, matches: filter.flags.includes("c") ? [] : matches };
+	}
+	const words = text.match(wordPattern) ?? [];
+	if (filter.name === "wc") return { ...tally, words: words.length, characters: [...text].length };
+	return { ...tally, wordCounts: sumCounts(words.map((word) => [word, 1])) };
+}
+
+/** The tally of consecutive texts, each of which ends with a line end. */
+export function addTallies(tallies: readonly Tally[]): Tally {
+	const matches: (readonly [number, string])[] = [];
+	const totals = { lines: 0, words: 0, characters: 0, matchCount: 0 };
+	for (const tally of tallies) {
+		for (const [number, line] of tally.matches) matches.push([totals.lines + number, line]);
+		totals.lines += tally.lines;
+		totals.words += tally.words;
+		totals.characters += tally.characters;
+		totals.matchCount += tally.matchCount;
+	}
+	return { ...totals, matches, wordCounts: sumCounts(tallies.flatMap(({ wordCounts }) => wordCounts)) };
+}
+
+export function mapBlock(filter: Filter, block: Uint8Array): MappedBlock {
+	const from = block.indexOf(newline) + 1;
+	if (from === 0) return { head: block, tally: null, tail: new Uint8Array() };
+	const to = block.lastIndexOf(newline) + 1;
+	const tally = tallyText(filter, decodeUtf8(block.subarray(from, to)));
+	return { head: block.slice(0, from), tally, tail: block.slice(to) };
+}
+
+/** @param blocks all blocks of one file, in order */
+export function reduceBlocks(filter: Filter, blocks: readonly MappedBlock[]): Tally {
+	const tallyLine = (parts: readonly Uint8Array[]): Tally => tallyText(filter, decodeUtf8(joinBytes(parts)));
+	const tallies: Tally[] = [];
+	let unfinishedLine: Uint8Array[] = [];
+	for (const { head, tally, tail } of blocks) {
+		unfinishedLine.push(head);
+		if (tally === null) continue;
+		tallies.push(tallyLine(unfinishedLine), tally);
+		unfinishedLine = [tail];
+	}
+	return addTallies([...tallies, tallyLine(unfinishedLine)]);
+}
