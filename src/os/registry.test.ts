@@ -15,6 +15,8 @@ const services = descriptors.flatMap((descriptor) => Object.entries(descriptor.s
 /** Settings with which a service declares the optional names that its narrator or profile reads. */
 const optionalFeatures: { readonly [service: string]: PlainValue } = {
 	"web-server": { calls: "b" },
+	shell: { unix: "on" },
+	jobs: { placement: "assigned" },
 	program: { showsReports: true },
 };
 

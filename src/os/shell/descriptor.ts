@@ -2,6 +2,7 @@
 
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
+import { storeDisksSurvive } from "../common/fault-groups.ts";
 import { shellNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { shellDefinition } from "./shell.ts";
@@ -20,5 +21,5 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			protectiveSettings: [],
 		},
 	},
-	faultModels: {},
+	faultModels: { "shell.oneComputer": storeDisksSurvive },
 };

@@ -38,9 +38,12 @@ export const lineTyped = factName("shell.line", {
 	changes: is.optional(is.number),
 	/** The output of each stage that depends on the time or on the cluster's state, such as `top`. */
 	reports: is.optional(is.list(is.string)),
-	/** With `refused`: the drives, or the table of processes, had no room. */
+	/** With `refused`: a limit of the cluster was reached, such as the space on its drives. */
 	isFull: is.optional(is.boolean),
 });
+
+/** With `unix: on`, the span of each line and of each background process. Only an I/O error ends it as an error. */
+export const commandSpan = "shell.command";
 
 /** With `unix: on`, the line that stands for Ctrl+C. It ends the running line and those that wait behind it. */
 export const interruptLine = "^C";

@@ -24,6 +24,7 @@ export const profiles = {
 				{ name: "shell.run", one: "run command", many: "run commands", canFail: true, isRequest: false },
 				{ name: "shell.open", one: "open command", many: "open commands", canFail: true, isRequest: false },
 				{ name: "shell.save", one: "save command", many: "save commands", canFail: true, isRequest: false },
+				{ name: "shell.command", one: "Unix command", many: "Unix commands", canFail: true, isRequest: false },
 			],
 		},
 		recipe,

@@ -6,12 +6,9 @@
  * Must not know: which nodes there are, and where files are stored.
  */
 
-import type { NodeContext, PlainValue, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import type { LabContext } from "../../shared/lab/lab-context.ts";
-import type { Setting } from "../../shared/lab/settings.ts";
+import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
 import { cartClientNames, defaultShopTargets } from "../carts/client.ts";
-import { endlessConfig, endlessSetting } from "../common/config/endless.ts";
-import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
+import { endlessConfig } from "../common/config/endless.ts";
 import { StoreClient } from "../database/store-client.ts";
 import { hasShortPatience } from "../database/store-client-versions.ts";
 import { playerClientNames } from "../edge/player-client.ts";
@@ -23,13 +20,17 @@ import { storeClientNames } from "../store/client-names.ts";
 import { BlockFiles } from "./block-files.ts";
 import { type Answer, bad, type Command, good } from "./command.ts";
 import { helpOf, helpText, parseLine } from "./command-line.ts";
+import { readShellConfig, type ShellConfig, shellSettings } from "./config.ts";
 import { databaseCommands } from "./database-commands.ts";
 import { commandsKnown, type KnownCommand, lineTyped } from "./fact-names.ts";
 import { FileCommands } from "./file-commands.ts";
+import { shellInvariants } from "./invariants.ts";
 import { JobCommands } from "./job-commands.ts";
+import { autoTimer, typeScript } from "./script.ts";
 import { cartCommand, filmCommands } from "./shop-commands.ts";
 import { StoreFiles } from "./store-files.ts";
 import { clockText } from "./texts.ts";
+import { UnixShell, unixNames } from "./unix/unix-shell.ts";
 
 /** All commands; a shell has only those that its lab can execute. */
 const allWords = [
@@ -52,67 +53,10 @@ const allWords = [
 	"help",
 ] as const;
 const spanOf = (word: string): string => `shell.${word}`;
-const autoTimer = "shell.typing";
 
 const historyMax = 200;
 const lineShownMax = 200;
 const answerShownMax = 4_096;
-
-const settings = [
-	{
-		key: "patience",
-		label: "Patience",
-		help: 'The time until the answer is "try again".',
-		type: { kind: "duration", from: "1ms", to: "1h" },
-		default: "10s",
-		isBasic: true,
-	},
-	{
-		key: "jobPatience",
-		label: "Patience with jobs",
-		help: "How long run waits for the end of a job.",
-		type: { kind: "duration", from: "1ms", to: "100h" },
-		default: "10min",
-	},
-	{
-		key: "lines",
-		label: "Lines",
-		help: "Lines that the shell types itself.",
-		type: { kind: "texts" },
-		defaultText: "none",
-		isBasic: true,
-	},
-	{
-		key: "routine",
-		label: "Routine",
-		help: "Lines that the shell types again and again, after the others.",
-		onlyWith: { key: "endless", choices: ["on"] },
-		type: { kind: "texts" },
-		defaultText: "the same lines",
-	},
-	{
-		key: "pause",
-		label: "Pause",
-		help: "The pause before each of these lines.",
-		type: { kind: "duration", from: "1ms", to: "1h" },
-		default: "1s",
-		isBasic: true,
-	},
-	{
-		key: "target",
-		label: "Shop",
-		help: "The node that receives the requests of the command cart. If there are several, the next one is tried when one fails.",
-		type: { kind: "node", allowsMany: true },
-		defaultText: "the first balancer",
-	},
-	endlessSetting("The shell waits until the store has a leader, and repeats its routine for ever."),
-] as const satisfies readonly Setting[];
-
-type ShellConfig = ConfigOf<typeof settings>;
-
-function configure(given: PlainValue, lab?: LabContext): ShellConfig {
-	return readSettings("shell", settings, given, lab).config;
-}
 
 class Shell {
 	readonly #ctx: NodeContext;
@@ -185,17 +129,7 @@ class Shell {
 
 	*#begin(): Task {
 		this.#ctx.fact(commandsKnown, { words: this.#commands.map(knownCommand) });
-		const { endless, lines = [], routine = lines } = this.#config;
-		if (endless && this.#store !== null) yield* this.#store.waitForLeader();
-		yield* this.#type(lines);
-		while (endless && routine.length > 0) yield* this.#type(routine);
-	}
-
-	*#type(lines: readonly string[]): Task {
-		for (const line of lines) {
-			yield* this.#ctx.sleep(this.#config.pauseUs, autoTimer);
-			this.#ctx.log(`> ${line}\n${yield* this.#ask(line)}`);
-		}
+		yield* typeScript(this.#ctx, this.#config, this.#store, (line) => this.#ask(line));
 	}
 
 	*#ask(line: string): Task<string> {
@@ -244,6 +178,8 @@ function knownCommand({ word, usage, means, options = [] }: Command): KnownComma
 	return { word, usage, means, options: options.map(({ name, values }) => ({ name, values })) };
 }
 
+const unixOnly = { key: "unix", choices: ["on"] };
+
 export const shellDefinition: ServiceDefinition = {
 	name: "shell",
 	version: 3,
@@ -263,8 +199,17 @@ export const shellDefinition: ServiceDefinition = {
 			autoTimer,
 		]),
 	],
-	settings,
+	optionalNames: (config) =>
+		readShellConfig(config).unix ? [...unixNames, ...shellInvariants.map(({ name }) => name)] : [],
+	invariants: shellInvariants,
+	settings: shellSettings,
 	needs: {
+		requires: [
+			{ service: "store", atBoot: "anyNode", onlyWith: unixOnly },
+			{ service: "files-steward", onlyWith: unixOnly },
+			{ service: "files-blocks", onlyWith: unixOnly },
+			{ service: "jobs", onlyWith: unixOnly },
+		],
 		sendsTo: [
 			{ service: "store" },
 			{ service: "files-blocks" },
@@ -280,6 +225,6 @@ export const shellDefinition: ServiceDefinition = {
 			{ title: "Open the file", request: "open notes.txt" },
 		],
 	},
-	configure,
-	start: (ctx, config: ShellConfig) => new Shell(ctx, config).service(),
+	configure: readShellConfig,
+	start: (ctx, config: ShellConfig) => (config.unix ? new UnixShell(ctx, config) : new Shell(ctx, config)).service(),
 };

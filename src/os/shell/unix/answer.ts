@@ -1,0 +1,32 @@
+/** Turns the output of a line, or its error, into what the terminal shows and the invariant compares. Pure. */
+import { formatThousands } from "../../../shared/units.ts";
+import { contentSum } from "../../common/content.ts";
+import { encodeUtf8 } from "../../common/utf8.ts";
+import type { ShellError } from "./shell-error.ts";
+
+const answerLengthMax = 4_096;
+
+export type Answer = {
+	readonly answer: string;
+	readonly ok: boolean;
+	readonly state: "done" | "refused" | "ioError" | "interrupted";
+	/** Of the whole text. */
+	readonly checksum: number;
+	readonly isFull?: true;
+};
+
+function cut(text: string): string {
+	// A character has at most two units, so this is enough to tell whether there are too many.
+	const characters = [...text.slice(0, 2 * answerLengthMax + 1)];
+	if (characters.length <= answerLengthMax) return text;
+	const remark = `[The output is cut after ${formatThousands(answerLengthMax)} characters.]`;
+	return `${characters.slice(0, answerLengthMax).join("")}\n${remark}`;
+}
+
+export function answerOf(outcome: string | ShellError): Answer {
+	const text = typeof outcome === "string" ? outcome : outcome.message;
+	const shown = { answer: cut(text.endsWith("\n") ? text.slice(0, -1) : text), checksum: contentSum(encodeUtf8(text)) };
+	if (typeof outcome === "string") return { ...shown, ok: true, state: "done" };
+	if (outcome.code === "full") return { ...shown, ok: false, state: "refused", isFull: true };
+	return { ...shown, ok: false, state: outcome.code };
+}

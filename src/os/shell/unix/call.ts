@@ -1,0 +1,149 @@
+/** A command of the Unix shell, and one call of it with its options and arguments. Pure. */
+import type { Task } from "../../../core/node-api.ts";
+import { type Directories, isADirectory, type Location, noSuchFile } from "./directories.ts";
+import { refuse, shown } from "./shell-error.ts";
+import type { FileEntry, Process, System } from "./system.ts";
+
+export interface UnixCommand {
+	readonly word: string;
+	/** The options and arguments, such as `[-l] [PATH...]`. */
+	readonly usage: string;
+	/** For `man`. */
+	readonly means: string;
+	readonly example?: string;
+	/** The meaning of each option, by its letter. `raw`: all words are arguments, even those that begin with a dash. */
+	readonly options?: { readonly [letter: string]: string } | "raw";
+	/** The option that takes a value. If it is `n`, `-5` stands for `-n 5`. */
+	readonly valueOption?: string;
+	readonly argumentsMin?: number;
+	/** Default: 0. */
+	readonly argumentsMax?: number;
+	/**
+	 * It changes something, and prints nothing that a pipe could use. So it is alone on its line, and a mistake in another
+	 * command cannot leave the line half done.
+	 */
+	readonly isAlone?: boolean;
+	readonly clearsScreen?: boolean;
+	/** @returns the output, with its final line end */
+	run(call: Call): string | Task<string>;
+	/** Only for a program, which `&` can run in the background. */
+	start?(call: Call): Task<Process<string>>;
+}
+
+export const unlimited = Number.POSITIVE_INFINITY;
+
+export function textOfLines(lines: readonly string[]): string {
+	return lines.map((line) => `${line}\n`).join("");
+}
+
+export function usageOf({ word, usage }: UnixCommand): string {
+	return usage === "" ? word : `${word} ${usage}`;
+}
+
+export interface CallContext {
+	readonly system: System;
+	readonly directories: Directories;
+	readonly commands: readonly UnixCommand[];
+}
+
+export class Call {
+	readonly command: UnixCommand;
+	readonly system: System;
+	readonly directories: Directories;
+	readonly commands: readonly UnixCommand[];
+	readonly args: string[] = [];
+	/** The output of the command before the pipe; null if there is none. */
+	input: string | null = null;
+	readonly #options = new Map<string, string>();
+
+	/** @throws ShellError if an option or the number of arguments is wrong */
+	constructor(command: UnixCommand, words: readonly string[], { system, directories, commands }: CallContext) {
+		this.command = command;
+		this.system = system;
+		this.directories = directories;
+		this.commands = commands;
+		if (command.options === "raw") this.args.push(...words);
+		else this.#readWords([...words]);
+		const { argumentsMin = 0, argumentsMax = 0 } = command;
+		if (this.args.length < argumentsMin) this.refuseWithUsage("an argument is missing");
+		if (this.args.length > argumentsMax) this.refuseWithUsage("too many arguments");
+	}
+
+	#readWords(words: string[]): void {
+		for (let word = words.shift(); word !== undefined; word = words.shift()) {
+			if (word === "--") this.args.push(...words.splice(0));
+			else if (word.startsWith("--")) this.refuseWithUsage(`the option ${shown(word)} is not supported`);
+			else if (this.command.valueOption === "n" && /^-\d+$/.test(word)) this.#options.set("n", word.slice(1));
+			else if (word.startsWith("-") && word !== "-") this.#readLetters([...word.slice(1)], words);
+			else this.args.push(word);
+		}
+	}
+
+	#readLetters(letters: string[], following: string[]): void {
+		const { options = {}, valueOption } = this.command;
+		for (let letter = letters.shift(); letter !== undefined; letter = letters.shift()) {
+			if (!Object.hasOwn(options as object, letter)) this.refuseWithUsage(`the option -${letter} is not supported`);
+			const value = letter === valueOption ? letters.splice(0).join("") || following.shift() : "";
+			if (value === undefined) this.refuseWithUsage(`a number must follow -${letter}`);
+			this.#options.set(letter, value);
+		}
+	}
+
+	has(letter: string): boolean {
+		return this.#options.has(letter);
+	}
+
+	valueOf(letter: string): string | undefined {
+		return this.#options.get(letter);
+	}
+
+	refuse(reason: string): never {
+		refuse(`${this.command.word}: ${reason}`);
+	}
+
+	refuseArgument(argument: string, reason: string): never {
+		this.refuse(`${shown(argument)}: ${reason}`);
+	}
+
+	refuseWithUsage(reason: string): never {
+		this.refuse(`${reason}\nusage: ${usageOf(this.command)}`);
+	}
+
+	/** Names the argument that the next requests are about. */
+	focus(argument: string): void {
+		this.system.focus(this.command.word, shown(argument));
+	}
+
+	/** Refuses an argument whose directory does not exist. */
+	*locate(argument: string): Task<Exclude<Location, { kind: "unreachable" }>> {
+		this.focus(argument);
+		const location = yield* this.directories.locate(argument);
+		return location.kind === "unreachable" ? this.refuseArgument(argument, location.reason) : location;
+	}
+
+	*locateExisting(argument: string): Task<Extract<Location, { kind: "file" | "directory" }>> {
+		const location = yield* this.locate(argument);
+		return location.kind === "new" ? this.refuseArgument(argument, noSuchFile) : location;
+	}
+
+	/** All arguments are checked before the command begins its work. */
+	*locateFiles(names: readonly string[]): Task<readonly NamedFile[]> {
+		const files: NamedFile[] = [];
+		for (const name of names) {
+			const location = yield* this.locateExisting(name);
+			if (location.kind === "directory") this.refuseArgument(name, isADirectory);
+			files.push({ ...location.file, name });
+		}
+		return files;
+	}
+
+	/** For a command without a file. */
+	requireInput(): string {
+		return this.input ?? this.refuseWithUsage("name a file, or give it a text with |");
+	}
+}
+
+export interface NamedFile extends FileEntry {
+	/** As the user typed it. */
+	readonly name: string;
+}

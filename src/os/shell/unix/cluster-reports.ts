@@ -1,0 +1,110 @@
+/** What one line learns about machines and processes. It all comes from the store, and may be a few seconds old. */
+import type { NodeContext, Task } from "../../../core/node-api.ts";
+import type { StoreClient } from "../../database/store-client.ts";
+import type { Whereabouts } from "../../files/contract.ts";
+import { allShards, dataShards } from "../../files/erasure/reed-solomon.ts";
+import type { Candidate } from "../../files/placement.ts";
+import { afterPrefix, keys, type Settings, type UsageRecord } from "../../files/records.ts";
+import { liveCores, readMachines } from "../../jobs/machines.ts";
+import type { JobRecord } from "../../jobs/records.ts";
+import { rangeLimitMax } from "../../store/contract.ts";
+import { type ClusterFiles, retryTimer, retryUs } from "./cluster-files.ts";
+import type { ProcessTable } from "./process-table.ts";
+import type { RunningLine } from "./running-line.ts";
+import type { Cluster, Load } from "./system.ts";
+
+/** The parts of a shell that outlive a line. */
+export interface ShellParts {
+	readonly ctx: NodeContext;
+	readonly store: StoreClient;
+	readonly files: ClusterFiles;
+	readonly processes: ProcessTable;
+	readonly history: readonly string[];
+	readonly blockWorkUs: number;
+	/** Waits until the steward has listed the machines, after the start of the cluster. */
+	waitForCluster(line: RunningLine): Task;
+}
+
+export class ClusterReports implements Cluster {
+	readonly #parts: ShellParts;
+	readonly #line: RunningLine;
+
+	constructor(parts: ShellParts, line: RunningLine) {
+		this.#parts = parts;
+		this.#line = line;
+	}
+
+	wallUs(): number {
+		return this.#parts.ctx.wallUs();
+	}
+
+	history(): readonly string[] {
+		return this.#parts.history;
+	}
+
+	/** In the order of the lab. */
+	*machines(): Task<readonly Candidate[]> {
+		const machines = yield* this.#repeat(() => readMachines(this.#parts.store));
+		const byName = new Map(machines.map((machine) => [machine.name, machine]));
+		return this.#parts.ctx.nodes.flatMap(({ name }) => byName.get(name) ?? []);
+	}
+
+	*space(): Task<{ readonly sizeBytes: number; readonly usedBytes: number }> {
+		const { store } = this.#parts;
+		const drives = (yield* this.machines()).flatMap(({ state, drives }) => (state === "live" ? drives : []));
+		// The machines' records would lag: the steward renews their free space only after a large change.
+		const [[settings], usages] = yield* this.#repeat(function* () {
+			const read = yield* store.read([
+				{ do: "get", key: keys.settings },
+				{ do: "range", from: keys.usages, to: afterPrefix(keys.usages), limit: rangeLimitMax },
+			]);
+			return read.ok ? read.value : null;
+		});
+		const copies = (settings?.value as Settings | undefined)?.copies || allShards / dataShards;
+		return {
+			sizeBytes: Math.floor(drives.reduce((sum, { capacity }) => sum + capacity, 0) / copies),
+			usedBytes: usages.reduce((sum, { value }) => sum + (value as UsageRecord).bytes, 0),
+		};
+	}
+
+	*load(): Task<Load> {
+		const cores = liveCores(this.#parts.ctx, yield* this.machines());
+		return { cores, ...(yield* this.#repeat(() => this.#parts.processes.readJobs())) };
+	}
+
+	whereis(path: string): Task<Whereabouts> {
+		return this.#parts.files.whereis(this.#line, path);
+	}
+
+	pids(): readonly number[] {
+		return this.#parts.processes.running.map(({ pid }) => pid);
+	}
+
+	kill(pid: number): void {
+		this.#parts.processes.kill(pid);
+	}
+
+	*waitFor(pid: number): Task {
+		const process = this.#parts.processes.find(pid);
+		if (process !== undefined) yield* this.#line.withoutLimit(process.outcome.wait());
+	}
+
+	move(job: JobRecord, machine: string): Task<boolean> {
+		return this.#repeat(() => this.#parts.processes.requestMove(job, machine));
+	}
+
+	*#repeat<Value>(request: () => Task<Value | null>): Task<Value> {
+		const line = this.#line;
+		yield* this.#parts.waitForCluster(line);
+		for (;;) {
+			const value = yield* request();
+			line.throwIfEnded();
+			if (value !== null) {
+				line.noteProgress();
+				return value;
+			}
+			yield* this.#parts.ctx.sleep(retryUs, retryTimer);
+			line.throwIfEnded();
+		}
+	}
+}

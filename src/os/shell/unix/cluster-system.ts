@@ -1,0 +1,167 @@
+/** The `System` of one line on the cluster: files are blocks on many machines, and a process is a set of tasks. */
+import type { PlainValue, Task } from "../../../core/node-api.ts";
+import { required } from "../../../shared/errors.ts";
+import { formatThousands } from "../../../shared/units.ts";
+import type { Whereabouts } from "../../files/contract.ts";
+import { type Filter, type MappedBlock, reduceBlocks, type Tally } from "../../jobs/filters.ts";
+import type { NewTask } from "../../jobs/process-client.ts";
+import { type Program, programs } from "../../jobs/programs.ts";
+import { rangeLimitMax } from "../../store/contract.ts";
+import { ClusterReports, type ShellParts } from "./cluster-reports.ts";
+import { tasksPerProcessMax } from "./commands/programs.ts";
+import { baseNameOf, markerName } from "./directories.ts";
+import { ioErrorText, type Route, type RunningLine } from "./running-line.ts";
+import { ShellError } from "./shell-error.ts";
+import { commandLineOf } from "./syntax.ts";
+import type { Cluster, FileEntry, Process, ProgramRun, System } from "./system.ts";
+
+const processesMax = 64;
+/** The unfinished tasks are read with one request. */
+const tasksMax = rangeLimitMax;
+/** The unit of the setting `blockWork`. */
+const blockWorkBytes = 16_384;
+
+function blockTasks({ name, pattern, flags }: Filter, { blocks }: Whereabouts): readonly NewTask[] {
+	return blocks.map(({ block, bytes, places }) => {
+		const near = places.map(({ machine }) => machine);
+		return { program: name, argument: bytes, steps: 1, firstStep: 0, block, near, pattern, flags };
+	});
+}
+
+/** Splits the steps of a program into ranges of nearly equal length. */
+function rangeTasks(program: Program, { argument, tasks }: ProgramRun): readonly NewTask[] {
+	const steps = program.steps(argument);
+	const count = Math.min(tasks, steps);
+	// Rounded up, so that a longer range does not come last, where it would delay the end.
+	const startOf = (index: number): number => Math.ceil((index * steps) / count);
+	return Array.from({ length: count }, (_, index) => ({
+		program: program.name,
+		argument,
+		steps: startOf(index + 1) - startOf(index),
+		firstStep: startOf(index),
+		block: null,
+		near: [],
+		pattern: "",
+		flags: "",
+	}));
+}
+
+export class ClusterSystem implements System {
+	readonly #parts: ShellParts;
+	readonly #line: RunningLine;
+
+	constructor(parts: ShellParts, line: RunningLine) {
+		this.#parts = parts;
+		this.#line = line;
+	}
+
+	focus(word: string, argument: string | null): void {
+		this.#line.focus(word, argument);
+	}
+
+	*stat(path: string): Task<FileEntry | null> {
+		yield* this.#parts.waitForCluster(this.#line);
+		return yield* this.#parts.files.stat(this.#line, path);
+	}
+
+	*list(prefix: string, limit?: number): Task<readonly FileEntry[]> {
+		yield* this.#parts.waitForCluster(this.#line);
+		return yield* this.#parts.files.list(this.#line, prefix, limit);
+	}
+
+	read(path: string): Task<Uint8Array> {
+		return this.#parts.files.read(this.#line, path);
+	}
+
+	write(path: string, content: Uint8Array): Task {
+		return this.#parts.files.write(this.#line, path, content, baseNameOf(path) !== markerName);
+	}
+
+	remove(path: string): Task {
+		return this.#parts.files.remove(this.#line, path);
+	}
+
+	rename(paths: { readonly from: string; readonly to: string }): Task {
+		return this.#parts.files.rename(this.#line, paths);
+	}
+
+	*startFilter(filter: Filter, paths: readonly string[]): Task<Process<readonly Tally[]>> {
+		const files: Whereabouts[] = [];
+		for (const path of paths) files.push(yield* this.#parts.files.whereis(this.#line, path));
+		if (files.length > 1) this.focus(filter.name, null);
+		const tasks = files.flatMap((file) => blockTasks(filter, file));
+		if (tasks.length > tasksPerProcessMax)
+			throw this.#line.error("full", `the files have more than ${tasksPerProcessMax} blocks together`);
+		const input = { path: paths.at(-1) ?? null, bytes: files.reduce((sum, { bytes }) => sum + bytes, 0) };
+		const fileIds = files.map(({ id }) => id);
+		return yield* this.#start({ tasks, fileIds, input }, (results) => {
+			const blocks = [...results] as MappedBlock[];
+			return files.map(({ blockCount }) => reduceBlocks(filter, blocks.splice(0, blockCount)));
+		});
+	}
+
+	startProgram(run: ProgramRun): Task<Process<string>> {
+		const program = required(programs.get(run.program), "a program of the shell");
+		return this.#start({ tasks: rangeTasks(program, run), fileIds: [], input: {} }, (states) =>
+			program.answer(program.merge?.(states) ?? (states[0] as PlainValue), run.argument),
+		);
+	}
+
+	*#start<Result>(
+		work: {
+			readonly tasks: readonly NewTask[];
+			readonly fileIds: readonly string[];
+			readonly input: Omit<Route, "kind">;
+		},
+		reduce: (results: readonly PlainValue[]) => Result,
+	): Task<Process<Result>> {
+		const line = this.#line;
+		const { tasks, fileIds, input } = work;
+		yield* this.#parts.waitForCluster(line);
+		this.#checkRoom(tasks.length);
+		const commandLine = commandLineOf(line.text);
+		const process = this.#parts.processes.start({ commandLine, tasks, fileIds });
+		const { pid } = process;
+		const { subject } = line;
+		line.pid = pid;
+		function* result(): Task<Result> {
+			// A process in the background outlives its line.
+			const outcome = yield* line.hasEnded ? process.outcome.wait() : line.withoutLimit(process.outcome.wait());
+			if (outcome === "ioError") throw new ShellError(outcome, `${subject}: ${ioErrorText}`);
+			if (outcome === "interrupted") throw new ShellError(outcome, "");
+			return reduce(outcome);
+		}
+		yield* line.withoutLimit(process.submitted.wait());
+		// It has failed before it began, or has nothing to do.
+		if (process.outcome.fired) yield* result();
+		const firstJob = process.record?.firstJob;
+		if (firstJob !== undefined)
+			line.publishRoute({ kind: "tasks", ...input, process: { pid, firstJob, tasks: tasks.length } });
+		return { pid, result };
+	}
+
+	#checkRoom(newTasks: number): void {
+		const { running } = this.#parts.processes;
+		const advice = "wait, or end a process with kill";
+		if (running.length >= processesMax)
+			throw this.#line.error("full", `${processesMax} processes are running; ${advice}`);
+		if (running.reduce((sum, { tasks }) => sum + tasks.length, newTasks) > tasksMax)
+			throw this.#line.error("full", `there would be more than ${formatThousands(tasksMax)} tasks; ${advice}`);
+	}
+
+	/** Block by block, so that Ctrl+C frees the core. */
+	*computeLocally(bytes: number): Task {
+		const { ctx, blockWorkUs } = this.#parts;
+		for (let remaining = bytes; remaining > 0; remaining -= blockWorkBytes) {
+			const durationUs = Math.ceil((blockWorkUs * Math.min(remaining, blockWorkBytes)) / blockWorkBytes);
+			yield* this.#line.withoutLimit(ctx.compute(durationUs));
+		}
+	}
+
+	*report(describe: (cluster: Cluster) => string | Task<string>): Task<string> {
+		const described = describe(new ClusterReports(this.#parts, this.#line));
+		const text = typeof described === "string" ? described : yield* described;
+		this.#line.reports.push(text);
+		return text;
+	}
+}

@@ -1,0 +1,60 @@
+/** `help` and `man`, and the answer to an unknown command. Pure. */
+import { closestMatch } from "../../../../shared/text/nearest.ts";
+import { type Call, textOfLines, type UnixCommand, usageOf } from "../call.ts";
+import { refuse, shown } from "../shell-error.ts";
+
+export interface CommandGroup {
+	readonly title: string;
+	readonly commands: readonly UnixCommand[];
+}
+
+const editors = ["nano", "vi", "vim", "emacs", "edit"];
+/** Shorter words are close to too many commands. */
+const suggestedLengthMin = 3;
+
+function adviceFor(word: string, commands: readonly UnixCommand[]): string {
+	if (editors.includes(word)) return "there is no editor; write a file with echo TEXT > FILE";
+	const words = commands.map((command) => command.word);
+	const lowerCase = word.toLowerCase();
+	const isComparable = words.includes(lowerCase) || word.length >= suggestedLengthMin;
+	const similar = isComparable ? closestMatch(lowerCase, words) : undefined;
+	return similar === undefined ? "type help to list the commands" : `did you mean ${similar}?`;
+}
+
+export function findCommand(word: string, commands: readonly UnixCommand[]): UnixCommand {
+	const command = commands.find((candidate) => candidate.word === word);
+	return command ?? refuse(`${shown(word)}: command not found; ${adviceFor(word, commands)}`);
+}
+
+export function manualOf(command: UnixCommand): string {
+	const { means, options = {}, example } = command;
+	return textOfLines([
+		usageOf(command),
+		means,
+		...(options === "raw" ? [] : Object.entries(options).map(([letter, meaning]) => `  -${letter}  ${meaning}`)),
+		...(example === undefined ? [] : [`Example: ${example}`]),
+	]);
+}
+
+function overviewOf(groups: readonly CommandGroup[]): string {
+	const width = Math.max(...groups.map(({ title }) => title.length));
+	return textOfLines([
+		...groups.map(({ title, commands }) => `${title.padEnd(width)}  ${commands.map(({ word }) => word).join(" ")}`),
+		"",
+		"echo hello > a.txt  writes a file",
+		"cat a.txt | wc      passes a text on",
+		"primes 1000000 &    runs in the background",
+		"man ls              explains a command",
+		"Ctrl+C              stops a command",
+	]);
+}
+
+export function helpCommands(groups: readonly CommandGroup[]): readonly UnixCommand[] {
+	const run = ({ args: [word], commands }: Call): string =>
+		word === undefined ? overviewOf(groups) : manualOf(findCommand(word, commands));
+	const help = { usage: "[COMMAND]", means: "Lists all commands, or explains one.", argumentsMax: 1, run };
+	return [
+		{ ...help, word: "help" },
+		{ ...help, word: "man" },
+	];
+}

@@ -1,0 +1,171 @@
+/**
+ * Directories on top of the file system's flat names. A directory is a prefix of paths; a hidden empty file keeps an
+ * empty one in existence. Pure: it reaches files only through a `System`.
+ */
+import type { Task } from "../../../core/node-api.ts";
+import { compareCodePoints } from "../../common/utf8.ts";
+import { refuse, shown } from "./shell-error.ts";
+import type { Word } from "./syntax.ts";
+import type { FileEntry, System } from "./system.ts";
+
+export const markerName = ".dir";
+/** The file system's limit, less the room for a marker. */
+const pathLengthMax = 250;
+
+export const noSuchFile = "No such file or directory";
+export const notADirectory = "Not a directory";
+export const isADirectory = "Is a directory";
+
+/** What an argument names. The top directory has the path "". */
+export type Location =
+	| { readonly kind: "file"; readonly path: string; readonly file: FileEntry }
+	| { readonly kind: "directory"; readonly path: string }
+	/** Its directory exists, so it can be created. */
+	| { readonly kind: "new"; readonly path: string }
+	/** `isAbsent`: the path is valid, but one of its directories does not exist. */
+	| { readonly kind: "unreachable"; readonly reason: string; readonly isAbsent: boolean };
+
+export interface DirectoryEntry {
+	readonly name: string;
+	/** Null for a directory. */
+	readonly file: FileEntry | null;
+}
+
+export function childOf(directory: string, name: string): string {
+	return directory === "" ? name : `${directory}/${name}`;
+}
+
+export function parentOf(path: string): string {
+	return path.slice(0, Math.max(0, path.lastIndexOf("/")));
+}
+
+export function baseNameOf(path: string): string {
+	return path.slice(path.lastIndexOf("/") + 1);
+}
+
+/** @returns why no file can have this path, or null */
+export function findPathProblem(path: string): string | null {
+	if (path.length > pathLengthMax) return "File name too long";
+	if (path.includes("\t")) return "a name cannot contain a tab";
+	return path.split("/").includes(markerName) ? `the name ${markerName} is reserved` : null;
+}
+
+function unreachable(reason: string): Location {
+	return { kind: "unreachable", reason, isAbsent: false };
+}
+
+const missing: Location = { kind: "unreachable", reason: noSuchFile, isAbsent: true };
+const belowFile: Location = { kind: "unreachable", reason: notADirectory, isAbsent: true };
+
+/**
+ * Whether a name matches. It backtracks only to the last `*`, so no pattern can take long.
+ * @param pattern single characters, `any` for `?` and `many` for `*`
+ */
+function matches(pattern: readonly string[], name: readonly string[]): boolean {
+	let at = 0;
+	let position = 0;
+	let retry: { readonly at: number; position: number } | null = null;
+	while (position < name.length) {
+		if (pattern[at] === "many") retry = { at: ++at, position };
+		else if (pattern[at] === "any" || pattern[at] === name[position]) {
+			at++;
+			position++;
+		} else if (retry === null) return false;
+		else {
+			at = retry.at;
+			position = ++retry.position;
+		}
+	}
+	return pattern.slice(at).every((part) => part === "many");
+}
+
+function patternOf({ text, wildcards }: Word, from: number): readonly string[] {
+	let offset = from;
+	return [...text.slice(from)].map((character) => {
+		const isWildcard = wildcards.includes(offset);
+		offset += character.length;
+		if (!isWildcard) return character;
+		return character === "*" ? "many" : "any";
+	});
+}
+
+export class Directories {
+	readonly #system: System;
+	/** The working directory. */
+	current: string;
+
+	constructor(system: System, current: string) {
+		this.#system = system;
+		this.current = current;
+	}
+
+	*locate(argument: string): Task<Location> {
+		if (argument === "") return missing;
+		if (argument === "-") return unreachable("- in place of a file is not supported");
+		let path = argument.startsWith("/") ? "" : this.current;
+		let isChecked = true;
+		for (const name of argument.split("/")) {
+			if (name === "" || name === ".") continue;
+			// As in Unix, `missing/..` is an error.
+			const problem = name === ".." && !isChecked ? yield* this.#checkDirectory(path) : null;
+			if (problem !== null) return problem;
+			isChecked = name === "..";
+			path = name === ".." ? parentOf(path) : childOf(path, name);
+		}
+		const location = yield* this.locatePath(path);
+		if (location.kind === "file" && /\/\.?$/.test(argument)) return belowFile;
+		return location.kind === "new" && /(^|\/)\.\.?\/*$/.test(argument) ? missing : location;
+	}
+
+	*locatePath(path: string): Task<Location> {
+		if (path === "") return { kind: "directory", path };
+		const problem = findPathProblem(path);
+		if (problem !== null) return unreachable(problem);
+		const file = yield* this.#system.stat(path);
+		if (file !== null) return { kind: "file", path, file };
+		if (yield* this.#isDirectory(path)) return { kind: "directory", path };
+		return (yield* this.#checkDirectory(parentOf(path))) ?? { kind: "new", path };
+	}
+
+	*#isDirectory(path: string): Task<boolean> {
+		return path === "" || (yield* this.#system.list(`${path}/`, 1)).length > 0;
+	}
+
+	/** @returns null if the path is a directory */
+	*#checkDirectory(path: string): Task<Location | null> {
+		const problem = findPathProblem(path);
+		if (problem !== null) return unreachable(problem);
+		for (let ancestor = path; !(yield* this.#isDirectory(ancestor)); ancestor = parentOf(ancestor)) {
+			if ((yield* this.#system.stat(ancestor)) !== null) return belowFile;
+			if (yield* this.#isDirectory(parentOf(ancestor))) return missing;
+		}
+		return null;
+	}
+
+	/** In the order of their bytes, with those that begin with a dot. */
+	*entriesOf(directory: string): Task<readonly DirectoryEntry[]> {
+		const prefix = childOf(directory, "");
+		const entries = new Map<string, DirectoryEntry>();
+		for (const file of yield* this.#system.list(prefix)) {
+			const [name = "", ...below] = file.path.slice(prefix.length).split("/");
+			if (name !== markerName) entries.set(name, { name, file: below.length === 0 ? file : null });
+		}
+		return [...entries.values()].sort((a, b) => compareCodePoints(a.name, b.name));
+	}
+
+	/** Replaces a word with `*` or `?` by the names that match. As in Unix, it stays as it is if none does. */
+	*expand(word: Word): Task<readonly string[]> {
+		const [first] = word.wildcards;
+		if (first === undefined) return [word.text];
+		const nameStart = word.text.lastIndexOf("/") + 1;
+		if (first < nameStart) refuse(`sh: ${shown(word.text)}: * and ? work only in the last part of a path`);
+		const lead = word.text.slice(0, nameStart);
+		const directory = yield* this.locate(`${lead}.`);
+		if (directory.kind !== "directory") return [word.text];
+		const pattern = patternOf(word, nameStart);
+		const names = (yield* this.entriesOf(directory.path))
+			.map(({ name }) => name)
+			.filter((name) => (pattern[0] === "." || !name.startsWith(".")) && matches(pattern, [...name]));
+		return names.length === 0 ? [word.text] : names.map((name) => lead + name);
+	}
+}

@@ -1,0 +1,83 @@
+/**
+ * What commands need of the computer. The cluster provides it with messages (cluster-system.ts), and the invariant with
+ * a map of whole files (model.ts). Paths are those of the file system: `docs/notes.txt`, without a leading slash.
+ *
+ * Every method can throw a `ShellError`.
+ */
+import type { Task } from "../../../core/node-api.ts";
+import type { Whereabouts } from "../../files/contract.ts";
+import type { Candidate } from "../../files/placement.ts";
+import type { Filter, Tally } from "../../jobs/filters.ts";
+import type { JobRecord } from "../../jobs/records.ts";
+
+export interface FileEntry {
+	readonly path: string;
+	readonly bytes: number;
+	readonly savedUs: number;
+}
+
+export interface Process<Result> {
+	readonly pid: number;
+	/** Waits for the end of the process. */
+	result(): Task<Result>;
+}
+
+export interface ProgramRun {
+	readonly program: "primes" | "collatz";
+	readonly argument: number;
+	/** The most tasks into which it is split. */
+	readonly tasks: number;
+}
+
+export interface System {
+	/** Names the command and its argument, for the message of an error that follows. */
+	focus(word: string, argument: string | null): void;
+	stat(path: string): Task<FileEntry | null>;
+	/** The files whose paths have this prefix, at any depth. */
+	list(prefix: string, limit?: number): Task<readonly FileEntry[]>;
+	read(path: string): Task<Uint8Array>;
+	write(path: string, content: Uint8Array): Task;
+	remove(path: string): Task;
+	rename(paths: { readonly from: string; readonly to: string }): Task;
+	/** The result has one tally for each file. */
+	startFilter(filter: Filter, paths: readonly string[]): Task<Process<readonly Tally[]>>;
+	/** The result is the program's answer. */
+	startProgram(run: ProgramRun): Task<Process<string>>;
+	/** Spends the time that a filter needs for this many bytes on the user's own node. */
+	computeLocally(bytes: number): Task;
+	/** For output that depends on the time or on the machines, and that a model therefore cannot predict. */
+	report(describe: (cluster: Cluster) => string | Task<string>): Task<string>;
+}
+
+export interface ProcessStatus {
+	readonly pid: number;
+	readonly commandLine: string;
+	readonly taskCount: number;
+	readonly stepCount: number;
+	readonly unfinished: readonly JobRecord[];
+}
+
+export interface Load {
+	/** Of each live machine. */
+	readonly cores: ReadonlyMap<string, number>;
+	/** The unfinished jobs of all users. */
+	readonly jobs: readonly JobRecord[];
+	readonly processes: readonly ProcessStatus[];
+}
+
+/** The state of the cluster, as the name servers report it, and of the shell itself. */
+export interface Cluster {
+	wallUs(): number;
+	history(): readonly string[];
+	machines(): Task<readonly Candidate[]>;
+	/** The capacity of the live drives divided by the number of copies, and the bytes of all files. */
+	space(): Task<{ readonly sizeBytes: number; readonly usedBytes: number }>;
+	load(): Task<Load>;
+	whereis(path: string): Task<Whereabouts>;
+	/** The processes of this shell that have not ended. */
+	pids(): readonly number[];
+	kill(pid: number): void;
+	waitFor(pid: number): Task;
+	/** Asks the machine of a task to hand it over. @returns false if the task has ended */
+	move(job: JobRecord, machine: string): Task<boolean>;
+}
