@@ -43,7 +43,7 @@ const headShape = {
 		.enum(labTopics, { error: `expected one of ${labTopics.join(", ")}` })
 		.optional()
 		.describe("The topic of the lab on the page of labs. Without it: other labs."),
-	place: wholeNumber(1, 1_000).optional().describe("Position within the topic. Labs without it come last."),
+	place: wholeNumber(0, 1_000).optional().describe("Position within the topic. Labs without it come last."),
 	duration: duration({ minUs: 1, maxUs: yearUs }).describe("Length of a run, in simulation time."),
 	exploreRaces: booleanSchema.optional().describe("The seed decides the order of events that happen at the same time."),
 };

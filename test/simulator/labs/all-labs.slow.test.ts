@@ -18,6 +18,7 @@ const eventsMax = (isLongSearch ? 4_000 : 2_500) * seedsMax;
 const parametersWithThreads: typeof reducedParameters = {
 	"fifty-servers": { servers: "5", ratePerSecond: "875" },
 	...(!isDeep && { "slowest-answer": { servers: "5" } }),
+	"one-computer-500": { machinesEach: "2" },
 	"ten-thousand-drives": { machinesEach: "1", drivesEach: "110", sparesEach: "10" },
 };
 

@@ -15,6 +15,7 @@ export const longLabs: ReadonlySet<string> = new Set([
 	"front-door",
 	"leader-election",
 	"movie-night",
+	"one-computer-500",
 	"server-on-fire",
 	"slowest-answer",
 	"ten-thousand-drives",
@@ -22,7 +23,7 @@ export const longLabs: ReadonlySet<string> = new Set([
 ]);
 
 /** The fast tier runs only the beginning of these. */
-export const longestLabs: ReadonlySet<string> = new Set(["fifty-servers", "ten-thousand-drives"]);
+export const longestLabs: ReadonlySet<string> = new Set(["fifty-servers", "one-computer-500", "ten-thousand-drives"]);
 
 interface LabCase {
 	readonly overrides: LabOverrides;

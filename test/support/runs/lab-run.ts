@@ -73,6 +73,7 @@ export function runPlan(
  * fewer machines and drives. Data loss in the small cluster implies data loss in the full one.
  */
 export const reducedParameters: { readonly [lab: string]: NonNullable<LabOverrides["parameters"]> } = {
+	"one-computer-500": { machinesEach: "3" },
 	"ten-thousand-drives": { machinesEach: "3", drivesEach: "110", sparesEach: "10" },
 };
 
