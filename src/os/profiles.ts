@@ -31,10 +31,11 @@ const serviceCaptions = modules.flatMap(([folder, { profiles, captions }]): Name
 });
 
 const clientCaptions: NamedCaptions = ["clients", clientCaptionsFor(serviceProfiles)];
+const computerCaptions: NamedCaptions = ["computer", allProfiles.shell.computerCaptions];
 
 /** By the name of their view, or else of their folder. Sorted like the views, so that both put the same service first. */
 export const captionsByName: ReadonlyMap<string, CaptionSource> = new Map(
-	[...serviceCaptions, clientCaptions].sort(([a], [b]) => (a < b ? -1 : 1)),
+	[...serviceCaptions, clientCaptions, computerCaptions].sort(([a], [b]) => (a < b ? -1 : 1)),
 );
 
 /** The views of one folder's services share its captions. */

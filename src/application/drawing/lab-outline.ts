@@ -2,7 +2,7 @@
 
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { GaugePlace, LabOutline, NodeGroup } from "../../shared/view/outline.ts";
-import { selectForPlan } from "../../shared/view/select-for-plan.ts";
+import { selectForPlan, withoutReplaced } from "../../shared/view/select-for-plan.ts";
 import type { ShelfPlace } from "../../shared/view/shelves.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { drawingLabels } from "./labels.ts";
@@ -57,13 +57,15 @@ function limitShelves(shelves: readonly ShelfPlace[]): readonly ShelfPlace[] {
 }
 
 function mergeOutlines(plan: Plan, sources: Sources): LabOutline {
-	const subjectFirst = new Set([...selectForPlan(plan, sources.values()), ...sources.values()]);
+	const subjectFirst = new Set([...selectForPlan(plan, sources.values()), ...withoutReplaced(plan, sources.values())]);
 	const parts = [...subjectFirst].flatMap((source) => source.outline?.(plan) ?? []);
 	const groups = withOwnGroups(
 		plan,
 		parts.flatMap((part) => part.groups ?? []),
 	);
+	const computer = parts.find((part) => part.computer !== undefined)?.computer;
 	return {
+		...(computer && { computer }),
 		...(plan.drawing?.tiers && { tiers: plan.drawing.tiers }),
 		groups: [...groups.toSorted((a, b) => Number(b.isFolded) - Number(a.isFolded)), ...regionGroups(plan)],
 		places: limitPlaces(parts.flatMap(({ places = [] }) => places)),

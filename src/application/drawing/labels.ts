@@ -1,7 +1,7 @@
 /** All user-facing text of the drawings. */
 
 import type { FlowFailure } from "../../shared/events/traffic.ts";
-import { pluraliseUngrouped } from "../../shared/plural.ts";
+import { pluralise, pluraliseUngrouped } from "../../shared/plural.ts";
 import { nodeStatusLabels } from "../../shared/projection/common-labels.ts";
 import { formatThousands } from "../../shared/units.ts";
 import type { BandKind } from "./bands.ts";
@@ -60,6 +60,32 @@ export const drawingLabels = {
 		more: (count: number) => `${formatThousands(count)} more`,
 		/** From the longest. */
 		omitted: (count: number) => [`+${formatThousands(count)} more`, `+${count}`],
+	},
+	/** Lists of texts go from the longest to the shortest. */
+	racks: {
+		heading: "What really happens",
+		noFile: "No file is in use",
+		nameServers: "Name servers",
+		machines: "Machines",
+		otherMachines: "Other machines",
+		more: (count: number) => `+${count}`,
+		clock: (skew: string) => `clock ${skew}`,
+		step: (number: number, text: string) => `Step ${number} of the last command: ${text}`,
+		tasks({ count, movedCount }: { readonly count: number; readonly movedCount: number }): readonly string[] {
+			const all = pluralise(count, "task");
+			if (movedCount === 0) return count === 0 ? ["idle"] : [all, String(count)];
+			return movedCount === count ? [`+${all}`, `+${count}`] : [`${count - movedCount}+${movedCount} tasks`, all];
+		},
+		key: {
+			core: "core",
+			task: "task",
+			idle: "idle machine",
+			busy: (coreCount: number) => (coreCount === 1 ? "busy machine" : `1 of ${coreCount} cores busy`),
+			tasks: { takeover: "task taken over", move: "moved task", backup: "backup task" },
+			copies: { held: "has a copy of the file", new: "new copy", unreachable: "out of reach" },
+			moved: "moved or copied",
+			command: "last command",
+		},
 	},
 	request: "message",
 	reply: "reply",

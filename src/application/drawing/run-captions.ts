@@ -14,7 +14,7 @@ import type { NodeLook, TopologyScene } from "./topology/topology-scene.ts";
 
 export interface RunCaptions
 	extends Pick<Captions, "byNode" | "whileStopped" | "linkNames" | "fill" | "conclusion" | "gauges">,
-		Pick<Captions, "shelves" | "arrows" | "tiles" | "detailsOf"> {
+		Pick<Captions, "shelves" | "arrows" | "tiles" | "computer" | "detailsOf"> {
 	readonly flows?: Traffic["flows"] | undefined;
 	/** Only the long ones. */
 	readonly backlogs?: Traffic["backlogs"] | undefined;
@@ -128,6 +128,7 @@ export function readCaptions(state: CaptionedState, sources: CaptionsByName): Ru
 		shelves: outlineLab(plan, sources).shelves.flatMap(({ id }) => shelves.get(id) ?? []),
 		arrows: all.flatMap(({ arrows = [] }) => arrows),
 		tiles: all.find(({ tiles }) => tiles !== undefined)?.tiles,
+		computer: all.find(({ computer }) => computer !== undefined)?.computer,
 		detailsOf: (node) => all.flatMap((each) => each.detailsOf?.(node) ?? []),
 		flows: traffic?.flows,
 		backlogs: traffic?.backlogs.filter(({ length }) => length >= longQueueMin),
@@ -172,5 +173,6 @@ export function captionScene(scene: TopologyScene, captions: RunCaptions): Topol
 		gauges: captions.gauges,
 		shelves: captions.shelves,
 		arrows: captions.arrows,
+		...(captions.computer && { computer: captions.computer }),
 	};
 }

@@ -9,6 +9,7 @@ import { outline, readStoredFiles, readUsedFile } from "./view/shelves.ts";
 import { shellCaptionStrings } from "./view/strings.ts";
 
 export { profiles } from "./profile.ts";
+export { computerCaptions } from "./view/computer/captions.ts";
 
 const labels = shellCaptionStrings;
 /** A longer name does not fit into a caption. */

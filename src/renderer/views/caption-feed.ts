@@ -1,5 +1,6 @@
 /** Keeps the captions of a run up to date with its displayed time. One feed serves all readers of a run. No rendering. */
 
+import { outlineLab } from "../../application/drawing/lab-outline.ts";
 import {
 	type CaptionedState,
 	captionFactNames,
@@ -57,7 +58,8 @@ class CaptionFeed {
 			client: run.client,
 			runId: run.id,
 			names,
-			withTraffic: true,
+			// Racks show no flows.
+			withTraffic: outlineLab(run.plan, captionsByName).computer === undefined,
 			fail: (error) => run.fail(error),
 			onFacts: (facts, { version }, _readUs, traffic) => {
 				const cluster = run.state.shown?.view;

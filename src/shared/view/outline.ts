@@ -1,4 +1,5 @@
 /** What a lab's drawing has room for. It derives from the plan alone, so no state of a run moves a node. Pure. */
+import type { ComputerOutline } from "./computer.ts";
 import type { ShelfPlace } from "./shelves.ts";
 
 /** Nodes that are drawn in one frame, and that a tool can take at once. */
@@ -52,10 +53,12 @@ export interface ServiceOutline {
 	readonly markedNames?: readonly string[];
 	/** Requests a second that its clients usually send. It sets the scale of the flows' widths. */
 	readonly usualRate?: number;
+	/** Draws the lab as racks of machines behind one terminal, without flows, gauges or shelves. */
+	readonly computer?: ComputerOutline;
 }
 
 /** The outlines of all services of a lab, with its regions and its own hints. */
-export interface LabOutline extends Required<ServiceOutline> {
+export interface LabOutline extends Required<Omit<ServiceOutline, "computer">>, Pick<ServiceOutline, "computer"> {
 	/**
 	 * A node can be in several, and is drawn in the first. Folded groups come first, and regions last. So a region
 	 * includes nodes that are drawn elsewhere.

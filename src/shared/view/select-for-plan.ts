@@ -10,14 +10,26 @@ export interface LabCondition {
 	isSubjectOf?(plan: Plan): boolean;
 	/** With `isSubjectOf`: the only other labs that have it, in the last place. */
 	isExtraIn?(plan: Plan): boolean;
+	/** With `isSubjectOf`: in those labs, it stands in for the items of these services. */
+	readonly replaces?: readonly string[];
+}
+
+type ServiceItem = LabCondition & { readonly services: readonly string[] };
+
+/** Without those that the lab's subject replaces. */
+export function withoutReplaced<Item extends ServiceItem>(plan: Plan, items: Iterable<Item>): readonly Item[] {
+	const all = [...items];
+	const replaced = all.flatMap((item) =>
+		item.replaces !== undefined && item.isSubjectOf?.(plan) ? item.replaces : [],
+	);
+	return all.filter(
+		({ replaces, services }) => replaces !== undefined || !services.some((each) => replaced.includes(each)),
+	);
 }
 
 /** Those for services that run on at least one node of the plan, the lab's own subject first. */
-export function selectForPlan<Item extends LabCondition & { readonly services: readonly string[] }>(
-	plan: Plan,
-	items: Iterable<Item>,
-): readonly Item[] {
-	const all = [...items];
+export function selectForPlan<Item extends ServiceItem>(plan: Plan, items: Iterable<Item>): readonly Item[] {
+	const all = withoutReplaced(plan, items);
 	const usedServices = new Set(plan.nodes.flatMap(({ services }) => services.map(({ service }) => service)));
 	const rankOf = ({ services }: Item): number => supportingServices.findIndex((service) => services.includes(service));
 	const ofServices = all

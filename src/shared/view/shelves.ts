@@ -40,8 +40,10 @@ export interface ShelfPlace {
  * - `missing`: red and dashed, because it is lost or overdue
  * - `bad`: red and solid, because it is here and wrong
  * - `unreachable`: hatched, as the painter does by itself for stopped holders
+ * - `active`: outlined in blue, because a task works on it
+ * - `done`: solid blue, because a task has finished it
  */
-export type TokenState = "held" | "new" | "pending" | "moved" | "missing" | "bad" | "unreachable";
+export type TokenState = "held" | "new" | "pending" | "moved" | "missing" | "bad" | "unreachable" | "active" | "done";
 
 export interface Token {
 	/** From 0. A thing has the same slot on every node. If one is beyond the place's slots, the shelf ends in "+12". */

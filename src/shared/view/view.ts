@@ -4,6 +4,7 @@ import type { NodeStatusView, ProjectionSnapshot } from "../events/snapshot.ts";
 import type { Traffic } from "../events/traffic.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { FactEntry } from "../projection/latest-facts.ts";
+import type { ComputerState } from "./computer.ts";
 import type { Gauge, LabOutline, ServiceOutline } from "./outline.ts";
 import type { LabCondition } from "./select-for-plan.ts";
 import type { Arrow, Detail, Shelf, Token } from "./shelves.ts";
@@ -78,6 +79,8 @@ export interface Captions {
 	readonly arrows?: readonly Arrow[] | undefined;
 	/** By node: the look of its tile, in a group that is too large for shelves. */
 	readonly tiles?: ReadonlyMap<number, Pick<Token, "state" | "hue" | "legend">> | undefined;
+	/** Fills the racks of an outline that has a `computer`. */
+	readonly computer?: ComputerState | undefined;
 	/** Called only for the selected node. */
 	detailsOf?(node: number): readonly Detail[];
 	/** Replaces `byNode` in the drawing, if that has amounts which a gauge or a shelf already shows. */
@@ -106,7 +109,7 @@ export interface CaptionSource extends LabCondition {
 	readonly services: readonly string[];
 	/** Full names of the facts to subscribe to. */
 	readonly factNames: readonly string[];
-	/** Called for every lab, also for one without these services. */
+	/** Called for every lab, also for one without these services, unless its subject replaces them. */
 	outline?(plan: Plan): ServiceOutline;
 	/** For the run screen. A caption has at most about 20 characters. */
 	read(props: CaptionProps): Captions;

@@ -1,18 +1,11 @@
 /** The geometry of the flow view in every lab and in random ones, judged by what is painted. */
 
 import { describe, expect, test } from "vitest";
-import {
-	type Box,
-	boxAround,
-	centreOf,
-	inflate,
-	isWithin,
-	overlapArea,
-} from "../../../src/application/drawing/boxes.ts";
+import { boxAround, centreOf } from "../../../src/application/drawing/boxes.ts";
 import { type Point, pointAlong } from "../../../src/application/drawing/message-path.ts";
 import { placedShelves } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
 import { undrawnEdges } from "../../../src/application/drawing/topology/link-lines.ts";
-import { type TopologyLayout, toCanvas } from "../../../src/application/drawing/topology/topology-layout.ts";
+import { toCanvas } from "../../../src/application/drawing/topology/topology-layout.ts";
 import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
 import { hitTest } from "../../../src/renderer/features/run/topology/hit-testing.ts";
@@ -20,14 +13,14 @@ import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/drawing/flow-picture.ts";
-import { runsThrough, wallProblems } from "../../support/drawing/topology-geometry.ts";
+import { runsThrough } from "../../support/drawing/topology-geometry.ts";
 import { labIds, labPlan } from "../../support/runs/lab-run.ts";
 import { programPlan } from "../../support/runs/program-plan.ts";
 import { kafkaPlan } from "../../support/runs/workload-plans.ts";
+import { expectClear, linkHitPx } from "./clear-drawing.ts";
 import { randomCluster, randomFaults, withRandomWork } from "./random-drawings.ts";
 
 const canvases = Object.values(flowCanvases);
-const linkHitPx = 14;
 /** Before the faults, with them, and with the partition too. */
 const timesUs = [500_000, 1_500_000, 2_000_000];
 
@@ -38,38 +31,6 @@ const withoutPositions = (plan: Plan): Plan => ({
 	...plan,
 	nodes: plan.nodes.map(({ position: _position, ...node }) => node),
 });
-const overlap = (a: Box, b: Box): boolean => overlapArea(inflate(a, -0.1), b) > 0;
-
-function textProblems({ layout, texts }: ReturnType<typeof paintScene>): readonly string[] {
-	const symbols = layout.items.filter(({ kind, isBead }) => kind === "node" && !isBead);
-	return texts.flatMap(({ text, sizePx, box }, index) => [
-		...(sizePx < 13 ? [`"${text}" has ${sizePx} px`] : []),
-		...(isWithin(box, layout.size) ? [] : [`"${text}" is off the canvas`]),
-		...texts
-			.slice(0, index)
-			.filter((other) => overlap(box, other.box))
-			.map((other) => `"${text}" overlaps "${other.text}"`),
-		...symbols.filter(({ body }) => overlap(box, body)).map(({ name }) => `"${text}" covers ${name}`),
-	]);
-}
-
-function expectClear(layout: TopologyLayout, scenes: readonly TopologyScene[]): void {
-	const pictures = scenes.map((scene) => paintScene(layout, scene));
-	for (const [index, picture] of pictures.entries()) {
-		const { nodes, partition } = scenes[index] as TopologyScene;
-		expect(textProblems(picture)).toEqual([]);
-		expect(picture.markup).not.toContain("NaN");
-		expect(picture.symbols, "the places of the nodes").toEqual(pictures[0]?.symbols);
-		expect(wallProblems(picture.layout, partition ?? [], nodes.length)).toEqual([]);
-	}
-	for (const { nodes, box } of layout.flowView?.frames ?? []) {
-		const inside = layout.items.filter(({ kind, body }) => kind !== "switch" && overlap(body, box));
-		expect(new Set(inside.flatMap(({ vertices }) => vertices)), "the nodes in a frame").toEqual(new Set(nodes));
-	}
-	for (const [node, vertex] of layout.vertices.entries())
-		if (vertex !== undefined && vertex.item.kind !== "switch")
-			expect(hitTest(layout, vertex, linkHitPx)).toEqual({ kind: "node", node });
-}
 
 describe.each(labIds)("the flow view of %s", (lab) => {
 	const plan = labPlan(lab, { freePlay: true });

@@ -29,6 +29,12 @@ export const flowCanvases = {
 	"1024x768": { width: 728, height: 584 },
 } as const;
 
+/** The same beside the terminal of the one computer. */
+export const rackCanvases = {
+	"1280x720": { width: 730, height: 529 },
+	"1024x768": { width: 554, height: 584 },
+} as const;
+
 export function layOutRun(plan: Plan, size: Size, options: Partial<FlowLayoutRequest> = {}): TopologyLayout {
 	return layOutFlowView({
 		plan,

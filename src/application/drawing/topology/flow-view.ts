@@ -2,10 +2,12 @@
  * What a layout has in the flow view, which shows where the work goes instead of how the nodes are wired. `flow-layout`
  * produces it, and `flow-painter` paints it. Pure.
  */
+
 import type { GaugePlace, LabOutline, NodeGroup } from "../../../shared/view/outline.ts";
 import type { ShelfPlace } from "../../../shared/view/shelves.ts";
 import type { Box, Size } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
+import type { RackView } from "./racks/rack-view.ts";
 
 /** The size of a gauge's mark, without its text. */
 export interface GaugeRoom extends Size {
@@ -100,6 +102,8 @@ export interface FlowView {
 	readonly innerLinks: ReadonlySet<number>;
 	/** The hairlines that stand for the hidden edges. */
 	readonly idleLanes: readonly Lane[];
+	/** Of a lab that behaves as one computer. Its first frames are then those of the racks, and it has no flows. */
+	readonly racks?: RackView;
 	/** The same object for all nodes of two terminals. Undefined within one terminal, and for a hidden node. */
 	laneOf(from: number, to: number): Lane | undefined;
 }

@@ -8,6 +8,7 @@ import { areaOf, boxAround, contains, inflate } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { nodeIcons } from "../node-icons.ts";
 import { linkTones, loadTone, type NodeState, nodeTones } from "../node-state.ts";
+import type { DrawingColour } from "../palette.ts";
 import { paintTokenMark, tokenTextColourOf } from "./flow-painter/token-marks.ts";
 import { groupPaddingPx, groupTitle, legibleFontPxMin, lineHeight, memberName, notePx } from "./item-sizes.ts";
 import { dimOpacity, isTroubled, Line, loadRun, type Painter, paintNode, textRun } from "./node-painter.ts";
@@ -136,10 +137,16 @@ export function paintTile(
 	}
 }
 
+/** A tile has room for only one ring. */
+export function ringColourOf({ isSelected, isMarked, cone }: NodeLook): DrawingColour | undefined {
+	if (isSelected || isMarked) return "select";
+	return cone && (cone === "past" ? "past" : "future");
+}
+
 /** A tile with its number and its ring. */
 function paintCell(painter: Painter, vertex: PlacedVertex, look: NodeLook): void {
 	const { surface, palette } = painter;
-	const { name, state, isSelected, isMarked, isDimmed, cone } = look;
+	const { name, state, isDimmed } = look;
 	const { x, y, radius, item } = vertex;
 	const box = boxAround(vertex, { width: radius * 2, height: radius * 2 });
 	const tile = state === "up" && painter.layout.flowView !== undefined ? look.tile : undefined;
@@ -159,13 +166,8 @@ function paintCell(painter: Painter, vertex: PlacedVertex, look: NodeLook): void
 		number.paint({ x: x - number.widthPx / 2, y }, "middle");
 	if (isTroubled(look))
 		paintAlertBadge(surface, { x: x + radius * 0.7, y: y + radius * 0.7, radius: radius * 0.5 }, palette);
-	const ring =
-		isSelected || isMarked
-			? palette.select
-			: cone === undefined
-				? undefined
-				: palette[cone === "past" ? "past" : "future"];
-	if (ring !== undefined) surface.rect(areaOf(inflate(box, 1), radius * 0.4), { stroke: ring, widthPx: 3 });
+	const ring = ringColourOf(look);
+	if (ring !== undefined) surface.rect(areaOf(inflate(box, 1), radius * 0.4), { stroke: palette[ring], widthPx: 3 });
 }
 
 function paintMemberLabel(

@@ -49,6 +49,9 @@ const characterWidths: readonly (readonly [RegExp, number])[] = [
 	[/[frt-]/, 0.42],
 	[/[mwMW%…]/, 0.9],
 	[/[A-Z]/, 0.7],
+	// Chinese, Japanese and Korean, and then emoji.
+	[/[\u2e80-\ud7a3\uf900-\ufaff\uff00-\uff60\u{20000}-\u{3ffff}]/u, 1],
+	[/[\u2600-\u27bf\u{1f000}-\u{1faff}]/u, 1.3],
 ];
 
 const characterWidth = (character: string): number =>
@@ -60,6 +63,20 @@ export function estimateWidth(text: string, sizePx: number): number {
 	let width = 0;
 	for (const character of text) width += asciiWidths[character.charCodeAt(0)] ?? characterWidth(character);
 	return width * sizePx;
+}
+
+const shortenedCharactersMax = 60;
+
+/** Keeps the end of a number and the beginning of a word. */
+export function shortenToFit(text: string, widthEm: number): string {
+	if (estimateWidth(text, 1) <= widthEm) return text;
+	const isNumber = /^#?[\d,]+$/.test(text);
+	const characters = [...text];
+	for (let length = Math.min(shortenedCharactersMax, characters.length - 1); length > 0; length--) {
+		const short = isNumber ? `…${text.slice(-length)}` : `${characters.slice(0, length).join("").trimEnd()}…`;
+		if (estimateWidth(short, 1) <= widthEm) return short;
+	}
+	return "…";
 }
 
 const nameLengthMax = 24;

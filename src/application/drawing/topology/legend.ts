@@ -221,7 +221,7 @@ export function legendOf(source: LegendSource): TopologyLegend {
 	];
 	const ordinary = [
 		...when(hasKind("folded"), { ...entries.expand, text: labels.foldedGroup }),
-		...when(hasKind("summary"), entries.tile, entries.expand),
+		...when(hasKind("summary") && layout.flowView?.racks === undefined, entries.tile, entries.expand),
 		...when(hasKind("grid"), entries.collapse),
 		...when(layout.boundary?.enclosures[0]?.letterAt !== undefined, entries.letter),
 		...when(linkStates.has("up"), linkEntry("up")),

@@ -104,20 +104,21 @@ function orient({ links }: TopologyScene, link: number, isAlong: boolean): LinkL
 export const plainEdgesMax = 10;
 
 /** One for each of the layout's edges. */
-export function edgeLines(
+export const edgeLines = (layout: TopologyLayout, scene: TopologyScene): readonly LinkLine[] =>
+	layout.edges.map((edge) => edgeLine(layout, scene, edge));
+
+function edgeLine(
 	{ edges, items, vertices, discs, startOf, flowView }: TopologyLayout,
 	scene: TopologyScene,
-): readonly LinkLine[] {
-	return edges.map(({ a, b, points, links }) => {
-		const looks = links.map((link) => orient(scene, link, vertices[startOf(link)]?.item === items[a]));
-		const isInMesh = discs.some(({ members }) => members.includes(a) && members.includes(b));
-		const line = { ...createLine("edge", points, looks), isInMesh };
-		if (flowView === undefined) return line;
-		const isBackground =
-			line.isBackground || (edges.length > plainEdgesMax && items[a]?.isInRing !== items[b]?.isInRing);
-		const [text = "", other] = new Set(looks.flatMap((look) => (look.state !== "up" || look.isNamed ? look.text : [])));
-		return { ...line, isBackground, text: other === undefined ? text : "" };
-	});
+	{ a, b, points, links }: PlacedEdge,
+): LinkLine {
+	const looks = links.map((link) => orient(scene, link, vertices[startOf(link)]?.item === items[a]));
+	const isInMesh = discs.some(({ members }) => members.includes(a) && members.includes(b));
+	const line = { ...createLine("edge", points, looks), isInMesh };
+	if (flowView === undefined) return line;
+	const isBackground = line.isBackground || (edges.length > plainEdgesMax && items[a]?.isInRing !== items[b]?.isInRing);
+	const [text = "", other] = new Set(looks.flatMap((look) => (look.state !== "up" || look.isNamed ? look.text : [])));
+	return { ...line, isBackground, text: other === undefined ? text : "" };
 }
 
 /** In an expanded group, a line above each row carries the links, and each member hangs from it. */
@@ -181,9 +182,9 @@ export function linkLines(layout: TopologyLayout, scene: TopologyScene): readonl
 		const text = drawingLabels.linkCount(isMixed ? drawingLabels.someOf(usable.length, looks.length) : looks.length);
 		return { ...createLine("edge", trunk, isMixed ? usable : looks), text, isBackground: false };
 	});
-	const separate = edgeLines(layout, scene).filter(
-		(_, edge) => !undrawn.has(edge) && !shared.some(({ edges }) => edges.includes(edge)),
-	);
+	const separate = layout.edges
+		.filter((_, edge) => !undrawn.has(edge) && !shared.some(({ edges }) => edges.includes(edge)))
+		.map((edge) => edgeLine(layout, scene, edge));
 	const grids = layout.items.filter(({ kind }) => kind === "grid");
 	return [...withOneMeshLabel(separate), ...trunks, ...grids.flatMap((item) => gridLines(layout, scene, item))];
 }
@@ -201,8 +202,10 @@ export function linkPaths(layout: TopologyLayout, scene: TopologyScene): (link: 
 			for (const link of links)
 				paths.set(link, layout.startOf(link) === layout.items[client]?.vertices[0] ? path : path.toReversed());
 		}
-	for (const [index, { strands }] of edgeLines(layout, scene).entries()) {
-		const { a, links } = layout.edges[index] as PlacedEdge;
+	const undrawn = undrawnEdges(layout, scene);
+	for (const edge of layout.edges.filter((_, index) => !undrawn.has(index))) {
+		const { a, links } = edge;
+		const { strands } = edgeLine(layout, scene, edge);
 		for (const link of strands.length > 1 ? links : []) {
 			const { forward, backward } = scene.links[link] ?? healthy;
 			const strand = strands.find(({ state, isOneWay }) => !isOneWay && state === forward && state === backward);
@@ -211,8 +214,7 @@ export function linkPaths(layout: TopologyLayout, scene: TopologyScene): (link: 
 			paths.set(link, isAlong ? strand.points : strand.points.toReversed());
 		}
 	}
-	for (const edge of undrawnEdges(layout, scene))
-		for (const link of layout.edges[edge]?.links ?? []) paths.set(link, []);
+	for (const edge of undrawn) for (const link of layout.edges[edge]?.links ?? []) paths.set(link, []);
 	return (link) => paths.get(link) ?? layout.routeOf(link);
 }
 

@@ -6,6 +6,7 @@ import type { Point } from "../message-path.ts";
 import { regionPaddingPx } from "./facing-columns.ts";
 import type { Card, FlowView, PlacedShelf } from "./flow-view.ts";
 import { type ItemSize, type LabelSide, labelBox, labelSides, type Place } from "./item-sizes.ts";
+import { reservedBoxes } from "./racks/rack-view.ts";
 import type { Item, TopologyModel } from "./topology-model.ts";
 
 export interface PlacedItem extends Item, Place {
@@ -30,9 +31,11 @@ export const boxesOfItem = ({ body, label, queue }: PlacedItem): readonly Box[] 
 /** The room that a layout reserves for symbols, labels, gauges, shelves and headings. */
 export function occupiedBoxes(layout: { readonly items: readonly PlacedItem[]; readonly flowView?: FlowView }): Box[] {
 	const { items, flowView } = layout;
-	const { frames = [], freeShelves = [] } = flowView ?? {};
+	const { frames = [], freeShelves = [], racks } = flowView ?? {};
 	const shelves = [...frames.flatMap((frame) => frame.shelves), ...freeShelves];
-	return [...items.flatMap(boxesOfItem), ...frames.map(({ heading }) => heading), ...shelves.map(({ box }) => box)];
+	const headings = frames.map(({ heading }) => heading);
+	const reserved = racks === undefined ? [] : reservedBoxes(racks);
+	return [...items.flatMap(boxesOfItem), ...headings, ...shelves.map(({ box }) => box), ...reserved];
 }
 
 export interface RegionBox extends Box {

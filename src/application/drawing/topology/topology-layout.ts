@@ -51,6 +51,8 @@ export interface PlacedVertex extends Place {
 	readonly radius: number;
 	/** Empty for a member of a collapsed group. */
 	readonly label: Box;
+	/** Of a nameless member that is not square: the room in which a click hits it. */
+	readonly tile?: Box;
 	/** The vertex itself, or its group. */
 	readonly item: PlacedItem;
 }

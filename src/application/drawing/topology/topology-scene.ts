@@ -17,6 +17,7 @@ import { programNodesOf } from "../../../shared/projection/program-nodes.ts";
 import { Projection } from "../../../shared/projection/projection.ts";
 import { linksOfRoute } from "../../../shared/projection/routes.ts";
 import { skewText } from "../../../shared/time-text.ts";
+import type { ComputerState } from "../../../shared/view/computer.ts";
 import type { Gauge } from "../../../shared/view/outline.ts";
 import type { Arrow, SelectedToken, Shelf, Token } from "../../../shared/view/shelves.ts";
 import type { LegendEntry, Tone } from "../../../shared/view/view.ts";
@@ -119,6 +120,7 @@ export interface TopologyScene {
 	readonly gauges?: readonly Gauge[] | undefined;
 	readonly shelves?: readonly Shelf[] | undefined;
 	readonly arrows?: readonly Arrow[] | undefined;
+	readonly computer?: ComputerState | undefined;
 	readonly selectedToken?: SelectedToken | undefined;
 	/** Painted under a drawing whose nodes are too small for captions. */
 	readonly legend?: readonly LegendEntry[] | undefined;

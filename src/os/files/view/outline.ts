@@ -28,14 +28,29 @@ export interface BlockGrid {
 	readonly wholeFile: string | undefined;
 }
 
+/** What a block has if the steward's settings decide. */
+export interface Redundancy {
+	readonly isCoded: boolean;
+	/** The copies or shards that it should have, and those that a read needs. */
+	readonly wantedCount: number;
+	readonly neededCount: number;
+}
+
+export function planRedundancy(plan: Plan): Redundancy {
+	const config = instancesOf(plan, "files-steward")[0]?.config;
+	if (readString(config, "layout") === "code")
+		return { isCoded: true, wantedCount: code.shards, neededCount: code.dataShards };
+	return { isCoded: false, wantedCount: readNumber(config, "copies", defaults.copies), neededCount: 1 };
+}
+
 /** Undefined if the lab has no file system, or one that only keeps the checkpoints of jobs. */
 export function planGrid(plan: Plan): BlockGrid | undefined {
 	if (!runsAny(plan, "files-blocks")) return undefined;
 	const saves = plannedSaves(plan);
 	if (saves.length === 0 && runsAny(plan, "jobs")) return undefined;
 	const config = instancesOf(plan, "files-steward")[0]?.config;
-	const usual = readString(config, "layout") === "code" ? "coded" : readNumber(config, "copies", defaults.copies);
-	const copies = saves[0]?.copies ?? usual;
+	const usual = planRedundancy(plan);
+	const copies = saves[0]?.copies ?? (usual.isCoded ? "coded" : usual.wantedCount);
 	const isCoded = copies === "coded";
 	const blockBytes =
 		Math.max(1, readNumber(config, "blockBytes", defaults.blockBytes)) * (isCoded ? code.dataShards : 1);

@@ -14,7 +14,7 @@ const newDurationUs = 30_000_000;
 /** With more files, colours would repeat. */
 const namedFilesMax = 4;
 
-type CopyState = Exclude<TokenState, "moved">;
+type CopyState = Exclude<TokenState, "moved" | "active" | "done">;
 const bestFirst: readonly CopyState[] = ["held", "new", "pending", "bad", "unreachable", "missing"];
 
 interface Copy {

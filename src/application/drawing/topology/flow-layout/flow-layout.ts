@@ -9,6 +9,7 @@ import { type Box, centreOf, inflate, overlapArea, type Size, sizeOf } from "../
 import { distance, type Point } from "../../message-path.ts";
 import { searchedItemsMax } from "../arrange.ts";
 import { boxesOfItem, type PlacedItem } from "../placement.ts";
+import { layOutRacks } from "../racks/rack-layout.ts";
 import { findMeshes } from "../rings.ts";
 import {
 	createLayout,
@@ -103,6 +104,7 @@ function withSwitches(model: TopologyModel, drawn: Omit<Piece, "box" | "core">, 
 
 export function layOutFlowView(request: FlowLayoutRequest): TopologyLayout {
 	const { plan, outline, pinned = new Map<number, Point>() } = request;
+	if (outline.computer !== undefined) return layOutRacks(request, outline.computer);
 	const homes = new Map(
 		outline.groups.toReversed().flatMap((group) => group.nodes.map((node) => [node, group] as const)),
 	);

@@ -8,7 +8,7 @@ import { toStroke } from "../link-symbols.ts";
 import type { Painter } from "../node-painter.ts";
 import type { DrawnArrow } from "./arrow-routes.ts";
 
-interface ArrowStyle {
+export interface ArrowStyle {
 	readonly colour: DrawingColour;
 	readonly widthPx: number;
 	readonly dash?: readonly number[];
@@ -32,10 +32,17 @@ function partsOutside(points: readonly Point[], gaps: readonly Box[]): readonly 
 }
 
 export function paintArrow(
-	{ surface, palette }: Omit<Painter, "layout">,
-	{ kind, points, gaps = [] }: Pick<DrawnArrow, "kind" | "points" | "gaps">,
+	painter: Omit<Painter, "layout">,
+	arrow: Pick<DrawnArrow, "kind" | "points" | "gaps">,
 ): void {
-	const { colour, ...line } = arrowStyles[kind];
+	paintStyledArrow(painter, arrow, arrowStyles[arrow.kind]);
+}
+
+export function paintStyledArrow(
+	{ surface, palette }: Omit<Painter, "layout">,
+	{ points, gaps = [] }: Pick<DrawnArrow, "points" | "gaps">,
+	{ colour, ...line }: ArrowStyle,
+): void {
 	const tip = points.at(-1) as Point;
 	const shaft = trimStart(points.toReversed(), (point) => distance(point, tip) < head.lengthPx).toReversed();
 	const base = shaft.at(-1) as Point;

@@ -1,10 +1,12 @@
 /** The legend's entries for tokens, arrows, flows, gauges and timers. Pure. */
+
 import { groupBy } from "../../../../shared/group-by.ts";
 import type { Arrow, Token } from "../../../../shared/view/shelves.ts";
 import { boxAround } from "../../boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { GaugeRoom } from "../flow-view.ts";
 import type { LegendEntry } from "../legend-entry.ts";
+import { rackKey } from "../racks/rack-key.ts";
 import { paintMessage, paintTimerRing } from "../small-symbols.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
@@ -70,7 +72,17 @@ const markedMessageEntry = (name: string): LegendEntry => ({
 type KeyedLook = Pick<Token, "state" | "hue" | "legend">;
 
 /** The end of a long key is cut off, so trouble comes before the states that pass. */
-const stateOrder: readonly Token["state"][] = ["held", "bad", "missing", "new", "unreachable", "pending", "moved"];
+const stateOrder: readonly Token["state"][] = [
+	"held",
+	"done",
+	"active",
+	"bad",
+	"missing",
+	"new",
+	"unreachable",
+	"pending",
+	"moved",
+];
 const marksPerEntryMax = 2;
 const markPitchPx = smallSymbolPx + 3;
 
@@ -119,6 +131,7 @@ function shelfKey(layout: TopologyLayout, scene: TopologyScene): readonly Legend
 }
 
 export function flowKey(layout: TopologyLayout, scene: TopologyScene): readonly LegendEntry[] {
+	if (layout.flowView?.racks !== undefined) return rackKey(layout, scene, shelfKey(layout, scene));
 	const flows = drawnFlows(layout, scene);
 	const gauges = new Map(scene.gauges?.map((gauge) => [gauge.place, gauge]));
 	// A bar that stands in for cells or a queue is explained by its own text.

@@ -8,6 +8,7 @@ import type { Point } from "../../message-path.ts";
 import { isClient } from "../flow-layout/blocks.ts";
 import type { Lane, NodeRoute } from "../flow-view.ts";
 import { offsetLine } from "../link-lines.ts";
+import { describeRacks } from "../racks/rack-text.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { LinkLook, NodeLook, TopologyScene } from "../topology-scene.ts";
 import { describeShelves, holderOf } from "./shelf-scene.ts";
@@ -65,7 +66,7 @@ function transferLanes(layout: TopologyLayout, { arrows = [], nodes }: TopologyS
 /** The failing ones come last, and are painted on top. */
 export function drawnFlows(layout: TopologyLayout, scene: TopologyScene): readonly DrawnFlow[] {
 	const { flowView, style } = layout;
-	if (flowView === undefined) return [];
+	if (flowView === undefined || flowView.racks !== undefined) return [];
 	const usualRate = Math.max(width.rateMin, flowView.outline.usualRate);
 	const transfers = transferLanes(layout, scene);
 	const byLane = Map.groupBy(scene.flows ?? [], ({ from, to }) => flowView.laneOf(from, to));
@@ -125,7 +126,7 @@ export function sceneForLayout({ flowView, vertices, linksOf }: TopologyLayout, 
 	if (flowView === undefined) return scene;
 	const isInFold = ({ from, to }: Flow): boolean =>
 		vertices[to]?.item.kind === "folded" && vertices[from]?.item === vertices[to].item;
-	const flows = scene.flows?.filter((flow) => !isInFold(flow)) ?? [];
+	const flows = flowView.racks === undefined ? (scene.flows?.filter((flow) => !isInFold(flow)) ?? []) : [];
 	const sent = Map.groupBy(flows, ({ from }) => from);
 	// A request that was lost on the way says nothing about its receiver.
 	const arriving = flows.filter(({ failure, count, failedCount }) => failure !== "lost" && count + failedCount > 0);
@@ -136,7 +137,7 @@ export function sceneForLayout({ flowView, vertices, linksOf }: TopologyLayout, 
 		// A client whose retries succeed elsewhere does not fail.
 		const isServed = isClient(look) && look.caption?.tone === "good";
 		const kind = vertices[node]?.item.kind;
-		const loadRatio = kind === "summary" || kind === "grid" ? look.loadRatio : null;
+		const loadRatio = (kind === "summary" && flowView.racks === undefined) || kind === "grid" ? look.loadRatio : null;
 		// A stub has no room for a label.
 		const stubFaults = linksOf(node).flatMap((link) =>
 			flowView.innerLinks.has(link) ? stubFaultOf(scene.links[link]) : [],
@@ -163,6 +164,7 @@ export function flowPhrases({ count, servedCount, failedCount, failure }: DrawnF
 
 /** The flows, gauges, shelves and arrows as text, for screen readers. */
 export function describeWork(layout: TopologyLayout, scene: TopologyScene): readonly string[] {
+	if (layout.flowView?.racks !== undefined) return describeRacks(layout, scene);
 	const flows = (scene.hidesRates ? [] : drawnFlows(layout, scene)).map(
 		(flow) => `${drawingLabels.flows.between(flow.lane.from.name, flow.lane.to.name)}: ${flowPhrases(flow).join(", ")}`,
 	);

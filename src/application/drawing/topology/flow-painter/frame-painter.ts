@@ -23,26 +23,36 @@ function isCutOff({ group }: Frame, { partition, nodes }: TopologyScene): boolea
 	return isExact && partition?.flat().length === nodes.length && side.length * 2 <= nodes.length;
 }
 
+/** The word for a fault of the whole group. */
+export function stateOfFrame(frame: Frame, scene: TopologyScene): string | undefined {
+	if (isGroupDown(frame.nodes, scene)) return drawingLabels.nodeStates.down;
+	return isCutOff(frame, scene) ? drawingLabels.cutOff : undefined;
+}
+
+export function paintFrameBox({ surface, palette }: Painter, frame: Frame, scene: TopologyScene): void {
+	const isDown = isGroupDown(frame.nodes, scene);
+	const area = areaOf(frame.box, cornerRadiusPx);
+	surface.rect(area, { fill: palette.surface, ...(!isDown && { stroke: palette.line, widthPx: 1.5 }) });
+	if (isDown)
+		surface.rect(area, {
+			fill: palette.bad,
+			fillOpacity: downTintOpacity,
+			stroke: palette.bad,
+			widthPx: 2,
+			dash: [7, 5],
+		});
+}
+
 export function paintFrame(painter: Painter, frame: Frame, scene: TopologyScene): void {
-	const { surface, palette, layout } = painter;
-	const { group, nodes, box, heading } = frame;
-	const isDown = isGroupDown(nodes, scene);
+	const { surface, layout } = painter;
+	const { group, nodes, heading } = frame;
 	const isDimmed = scene.isQuiet === true && nodes.every((node) => scene.nodes[node]?.isDimmed);
-	const area = areaOf(box, cornerRadiusPx);
 	const line = new Line(heading.right - heading.left, layout.style);
 	line.add(textRun(painter, displayName(group.title), layout.style.fontPx, "ink"));
-	const state = isDown ? drawingLabels.nodeStates.down : isCutOff(frame, scene) ? drawingLabels.cutOff : undefined;
+	const state = stateOfFrame(frame, scene);
 	if (state !== undefined) line.add(textRun(painter, state, notePx(layout.style), "bad"));
 	surface.faded(isDimmed ? dimOpacity : 1, () => {
-		surface.rect(area, { fill: palette.surface, ...(!isDown && { stroke: palette.line, widthPx: 1.5 }) });
-		if (isDown)
-			surface.rect(area, {
-				fill: palette.bad,
-				fillOpacity: downTintOpacity,
-				stroke: palette.bad,
-				widthPx: 2,
-				dash: [7, 5],
-			});
+		paintFrameBox(painter, frame, scene);
 		const { y } = centreOf(heading);
 		line.paint(heading, y, "right");
 		const sizePx = notePx(layout.style);

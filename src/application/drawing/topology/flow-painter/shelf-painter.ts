@@ -7,31 +7,25 @@ import { drawingLabels } from "../../labels.ts";
 import { boundsOf } from "../flow-layout/pieces.ts";
 import { freePaddingPx } from "../flow-layout/shelf-rooms.ts";
 import type { PlacedShelf } from "../flow-view.ts";
-import { displayName, estimateWidth, lineHeight, notePx } from "../item-sizes.ts";
+import { displayName, estimateWidth, lineHeight, notePx, shortenToFit } from "../item-sizes.ts";
 import { Line, type Painter, type Run, textRun } from "../node-painter.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 import { paintBar } from "./gauge-marks.ts";
-import { boxBesideOnlySlot, countOf, type DrawnShelf, isTroubledToken, slotBox } from "./shelf-scene.ts";
+import {
+	boxBesideOnlySlot,
+	countOf,
+	type DrawnShelf,
+	type DrawnToken,
+	isTroubledToken,
+	slotBox,
+} from "./shelf-scene.ts";
 import { paintTokenMark, tokenCornerPx, tokenTextColourOf } from "./token-marks.ts";
 
 const labels = drawingLabels.shelves;
-const charactersMax = 60;
 const trayOpacity = 0.35;
 /** Widths are overestimated, so a text may take a little of the gap between tokens. */
 const overhangPx = 1;
 const rowNameGapPx = 6;
-
-/** Keeps the end of a number and the beginning of a word. */
-function shorten(text: string, widthEm: number): string {
-	if (estimateWidth(text, 1) <= widthEm) return text;
-	const isNumber = /^#?[\d,]+$/.test(text);
-	const characters = [...text];
-	for (let length = Math.min(charactersMax, characters.length - 1); length > 0; length--) {
-		const short = isNumber ? `…${text.slice(-length)}` : `${characters.slice(0, length).join("").trimEnd()}…`;
-		if (estimateWidth(short, 1) <= widthEm) return short;
-	}
-	return "…";
-}
 
 const widthEmOf = ({ layout }: Painter, { left, right }: Box): number => (right - left + 0.01) / notePx(layout.style);
 
@@ -42,7 +36,7 @@ function paintSlotText(
 ): void {
 	const sizePx = notePx(painter.layout.style);
 	const { x, y } = centreOf(box);
-	const short = shorten(text, widthEmOf(painter, inflate(box, overhangPx)));
+	const short = shortenToFit(text, widthEmOf(painter, inflate(box, overhangPx)));
 	if (short !== "")
 		painter.surface.text(short, { x, y: y + sizePx * 0.35, sizePx, weight: 600, anchor: "middle", fill });
 }
@@ -70,7 +64,7 @@ function paintAsBar(painter: Painter, { room, shelf, isStopped }: DrawnShelf): v
 	const tone = shelf.tokens.some(isTroubledToken) ? "bad" : "plain";
 	const texts = [
 		...(tone === "bad" || isCountInNote ? (shelf.note?.texts ?? []) : []),
-		shorten(pluralise(value, ...noun), widthEmOf(painter, room.box)),
+		shortenToFit(pluralise(value, ...noun), widthEmOf(painter, room.box)),
 	];
 	const runs = texts.map((text) =>
 		textRun(painter, text, notePx(painter.layout.style), tone === "bad" ? tone : "soft"),
@@ -94,7 +88,7 @@ function paintTexts(painter: Painter, { room, shelf }: DrawnShelf): void {
 	const { place, box, columns } = room;
 	const sizePx = notePx(painter.layout.style);
 	if (place.title !== undefined) {
-		const title = shorten(shelf.title ?? place.title, widthEmOf(painter, box));
+		const title = shortenToFit(shelf.title ?? place.title, widthEmOf(painter, box));
 		paintLine(painter, room, "top", [textRun(painter, title, sizePx, place.owner === "lab" ? "ink" : "soft")]);
 	}
 	for (const [row, name] of (place.rowNames ?? []).entries()) {
@@ -108,8 +102,16 @@ function paintTexts(painter: Painter, { room, shelf }: DrawnShelf): void {
 	paintLine(painter, room, "bottom", runs);
 }
 
-function paintShelf(painter: Painter, drawn: DrawnShelf, { selectedToken }: TopologyScene): void {
+export function paintToken(painter: Painter, token: DrawnToken, { selectedToken }: TopologyScene): void {
 	const { surface, palette } = painter;
+	paintTokenMark(painter, token.box, token);
+	paintSlotText(painter, token.box, { text: token.text, fill: palette[tokenTextColourOf(token)] });
+	if (isSameToken(token, selectedToken))
+		surface.rect(areaOf(inflate(token.box, 1), tokenCornerPx), { stroke: palette.select, widthPx: 3 });
+}
+
+function paintShelf(painter: Painter, drawn: DrawnShelf, scene: TopologyScene): void {
+	const { palette } = painter;
 	const { room, tokens, omittedCount } = drawn;
 	if (room.isBar) {
 		paintAsBar(painter, drawn);
@@ -117,12 +119,7 @@ function paintShelf(painter: Painter, drawn: DrawnShelf, { selectedToken }: Topo
 	}
 	paintEmptySlots(painter, drawn);
 	paintTexts(painter, drawn);
-	for (const token of tokens) {
-		paintTokenMark(painter, token.box, token);
-		paintSlotText(painter, token.box, { text: token.text, fill: palette[tokenTextColourOf(token)] });
-	}
-	for (const { box } of tokens.filter((token) => isSameToken(token, selectedToken)))
-		surface.rect(areaOf(inflate(box, 1), tokenCornerPx), { stroke: palette.select, widthPx: 3 });
+	for (const token of tokens) paintToken(painter, token, scene);
 	if (omittedCount === 0) return;
 	// It has no outline, so it can use the gap beside the shelf.
 	const last = slotBox(room, room.place.slots - 1);

@@ -1,10 +1,12 @@
 /** Puts a scene's tokens into the slots of a layout. Plain data. Pure. */
+
 import { pluralise } from "../../../../shared/plural.ts";
 import type { ArrowEnd, Shelf, ShelfPlace, Token } from "../../../../shared/view/shelves.ts";
 import { type Box, inflate } from "../../boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { tokenGapPx } from "../flow-layout/shelf-rooms.ts";
 import type { PlacedShelf } from "../flow-view.ts";
+import { rackTokens } from "../racks/rack-tokens.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 
@@ -103,8 +105,10 @@ export function drawnShelves(layout: TopologyLayout, scene: TopologyScene): read
 	});
 }
 
-export const drawnTokens = (layout: TopologyLayout, scene: TopologyScene): readonly DrawnToken[] =>
-	drawnShelves(layout, scene).flatMap(({ tokens }) => tokens);
+export const drawnTokens = (layout: TopologyLayout, scene: TopologyScene): readonly DrawnToken[] => [
+	...drawnShelves(layout, scene).flatMap(({ tokens }) => tokens),
+	...rackTokens(layout, scene),
+];
 
 /** For screen readers, one text for each shelf. */
 export function describeShelves(layout: TopologyLayout, scene: TopologyScene): readonly string[] {

@@ -22,6 +22,8 @@ const styles: { readonly [state in TokenState]: TokenStyle } = {
 	missing: { colour: "bad", fillOpacity: 0.1, widthPx: 1.8, dash: [8, 3], text: "bad" },
 	bad: { colour: "bad", fillOpacity: 1, widthPx: 2, text: "raised" },
 	unreachable: { colour: "faint", fillOpacity: 0.1, widthPx: 1, text: "soft" },
+	active: { colour: "message", fillOpacity: 0, widthPx: 2, text: "message" },
+	done: { colour: "message", fillOpacity: 1, widthPx: 1.2, text: "raised" },
 };
 const hues: readonly DrawingColour[] = ["good", "select", "message", "accent"];
 export const tokenCornerPx = 4.5;
@@ -39,7 +41,7 @@ export const tokenTextColourOf = ({ state }: TokenLook): DrawingColour => styles
 export function paintTokenMark({ surface, palette }: Omit<Painter, "layout">, box: Box, look: TokenLook): void {
 	const { fillOpacity, widthPx, dash } = styles[look.state];
 	const colour = palette[tokenColourOf(look)];
-	const area = areaOf(box, tokenCornerPx);
+	const area = areaOf(box, Math.min(tokenCornerPx, (box.right - box.left) / 3));
 	surface.rect(area, { fill: palette.raised });
 	surface.rect(area, { fill: colour, fillOpacity, stroke: colour, widthPx, ...(dash && { dash }) });
 	if (look.state === "unreachable")

@@ -207,11 +207,13 @@ export class TopologyGraph {
 		this.#options.onChange();
 	}
 
-	/** The flow view keeps the size of its text. */
+	/** The flow view keeps the size of its text, but racks are of use only as a whole. */
 	get #fittedZoom(): number {
 		if (this.#showsWiring) return this.#wholeZoom;
 		const scale = Math.max(1, textScale());
-		const isFull = this.#stage.width >= fullStage.width * scale && this.#stage.height >= fullStage.height * scale;
+		const hasRacks = this.#layout.flowView?.racks !== undefined;
+		const isFull =
+			!hasRacks && this.#stage.width >= fullStage.width * scale && this.#stage.height >= fullStage.height * scale;
 		return Math.max(this.#wholeZoom, isFull ? scale : smallStageZoomMin);
 	}
 
@@ -260,6 +262,8 @@ export class TopologyGraph {
 
 	#syncElements(): void {
 		this.#syncedItems = this.#layout.items;
+		// Racks keep their places.
+		this.core.autoungrabify(this.#layout.flowView?.racks !== undefined);
 		syncElements(this.core, this.#layout);
 		selectElements(this.core, this.#selection);
 	}

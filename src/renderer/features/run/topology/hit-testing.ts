@@ -38,6 +38,9 @@ const distanceToPolyline = (point: Point, points: readonly Point[]): number =>
 const isNamedNode = (vertex: PlacedVertex | undefined): vertex is PlacedVertex =>
 	vertex?.item.kind === "node" || vertex?.item.kind === "grid";
 
+/** The cells of a rack stay cells. */
+export const canExpand = (vertex: PlacedVertex | undefined): boolean => vertex?.tile === undefined;
+
 /** A tile is hit up to the middle of the gap around it. */
 const tileHitRatio = 2.4;
 
@@ -64,9 +67,11 @@ function hitInGroup({ vertices, linksOf }: TopologyLayout, item: PlacedItem, poi
 	const first = vertices[members[0]];
 	if (first !== undefined && hasNamelessMembers(item)) {
 		const size = { width: first.radius * tileHitRatio, height: first.radius * tileHitRatio };
-		const tile = members.find((member) => contains(boxAround(vertices[member] as PlacedVertex, size), point));
+		const tileOf = (vertex: PlacedVertex): Box => vertex.tile ?? boxAround(vertex, size);
+		const tile = members.find((member) => contains(tileOf(vertices[member] as PlacedVertex), point));
 		if (tile !== undefined) return { kind: "node", node: tile };
 	}
+	if (!canExpand(first)) return { kind: "group", group: groupOfItem(item) };
 	if (first?.item.kind !== "grid" || point.y < first.y - first.radius - busGapPx * 1.5)
 		return isOnIcon(item.body, point)
 			? { kind: "toggle", first: members[0] }
@@ -137,6 +142,8 @@ export function hitTest(layout: TopologyLayout, point: Point, linkTolerance: num
 	const lane = painted?.lanes[laneDistances.indexOf(nearestPx)];
 	if (lane !== undefined) return hitOnLinks([...new Set(lane.routes.flatMap(({ links }) => links))], lane);
 	if (labelled >= 0) return { kind: "node", node: labelled };
+	const row = [...(flowView?.racks?.machines.values() ?? [])].find(({ box }) => contains(box, point));
+	if (row !== undefined) return { kind: "node", node: row.node };
 	const frame = flowView?.frames.find(({ box }) => contains(box, point));
 	if (frame?.group.isFolded && isOnIcon(frame.box, point)) return { kind: "toggle", first: frame.nodes[0] ?? -1 };
 	if (frame !== undefined) return { kind: "group", group: frame.group };

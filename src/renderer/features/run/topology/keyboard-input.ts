@@ -2,6 +2,7 @@
 
 import type { KeyboardEvent } from "react";
 import type { Point } from "../../../../application/drawing/message-path.ts";
+import type { PlacedVertex } from "../../../../application/drawing/topology/topology-layout.ts";
 import { hasNamelessMembers } from "../../../../application/drawing/topology/topology-model.ts";
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
@@ -11,7 +12,7 @@ import type { Target } from "../state/run-state.ts";
 import { applyTool } from "../tools/apply-tool.ts";
 import { toolContextOf } from "../tools/tool-effect.ts";
 import { stepTarget, type TargetStep, targetsOf } from "../tools/tool-targets.ts";
-import { nearestInDirection } from "./hit-testing.ts";
+import { canExpand, nearestInDirection } from "./hit-testing.ts";
 import { aimAt, pointAt, stagePositionOf, type TopologyView, toggleGroupOf, toScreen } from "./topology-view.ts";
 
 export const zoomStepRatio = 1.25;
@@ -90,13 +91,16 @@ function move(view: TopologyView, direction: Point): void {
 	if (node !== undefined) moveTo(view, { kind: "node", node });
 }
 
+const isCollapsed = (vertex: PlacedVertex | undefined): boolean =>
+	hasNamelessMembers(vertex?.item) && canExpand(vertex);
+
 function activate(view: TopologyView, keepsTool: boolean): void {
 	const { run, graph } = view;
 	const { selection } = run.state;
 	const target = currentAim(view);
 	if (target !== null) void applyTool(view, { target, at: toScreen(view, stagePositionOf(view, target)), keepsTool });
 	else if (run.selection.tool.kind !== "select") stepAim(view, 0);
-	else if (selection?.kind === "node" && hasNamelessMembers(graph.layout.vertices[selection.node]?.item))
+	else if (selection?.kind === "node" && isCollapsed(graph.layout.vertices[selection.node]))
 		toggleGroupOf(view, selection.node);
 	else if (selection !== null) run.selection.inspect(selection);
 }

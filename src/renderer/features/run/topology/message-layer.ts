@@ -99,7 +99,7 @@ export class MessageLayer {
 		// The workbench's drawing has the programs' states in that room.
 		const isAnnotated = !this.#isQuiet && isSlowMotion(state) && state.run.isScratch !== true;
 		const inputs = [flights, state.selection, state.causality, movingUs, version, palette, scene, timers, isAnnotated];
-		if (!this.#inputs.hasChanged(...inputs, this.#isQuiet)) return;
+		if (!this.#inputs.hasChanged(...inputs, this.#isQuiet, this.#showsAll)) return;
 		const context = prepareCanvas(this.#canvas, size);
 		if (context === null) return;
 		const sizePx = this.#symbolPx;
@@ -140,6 +140,13 @@ export class MessageLayer {
 		return this.#run.story.store.get().open !== null;
 	}
 
+	/** Racks show their messages only while a tool needs one. */
+	get #showsAll(): boolean {
+		if (this.#graph.layout.flowView?.racks === undefined) return false;
+		const { tool } = this.#run.selection;
+		return tool.kind === "action" && tool.target === "message";
+	}
+
 	get #symbolPx(): number {
 		const zoomedPx = Math.round(messageSizePx(this.#graph.layout.style) * this.#graph.core.zoom());
 		return Math.max(symbolPxMin, Math.min(symbolPxMax, zoomedPx));
@@ -174,7 +181,7 @@ export class MessageLayer {
 			pathOf: this.#pathOf(),
 			// A paused run shows every message, so that the user can step and select.
 			...(isPlaying(state) && { busyLanes: this.#busyLanes }),
-			isWanted: (flight) => isSelected(flight, state),
+			isWanted: (flight) => this.#showsAll || isSelected(flight, state),
 			timeOf: (flight) => (isAnimated(flight, state) ? atUs : snapshotUs),
 		});
 		return marks.flatMap(({ flight, style, at: point }) => {

@@ -2,7 +2,7 @@
 
 import type { EventObject } from "cytoscape";
 import { hasNamelessMembers } from "../../../../application/drawing/topology/topology-model.ts";
-import type { Token } from "../../../../shared/view/shelves.ts";
+import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { strings } from "../../../strings.ts";
 import { performAction } from "../actions/ActionMenu.tsx";
 import { acceptsTarget, isSelectable } from "../state/commands/tool.ts";
@@ -34,7 +34,7 @@ function hitOf(view: TopologyView, event: EventObject): Hit | Target | undefined
 }
 
 /** The other tools take a token for its holder. */
-const tokenOf = ({ run, scene }: TopologyView, { position }: EventObject): Token | undefined =>
+const tokenOf = ({ run, scene }: TopologyView, { position }: EventObject): SelectedToken | undefined =>
 	run.selection.tool.kind === "select" ? scene.tokenAt(position) : undefined;
 
 function onTap(view: TopologyView, event: EventObject): void {

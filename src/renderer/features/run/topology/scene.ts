@@ -5,9 +5,11 @@ import type { MessageStyle } from "../../../../application/drawing/flights.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
 import { timerEntry } from "../../../../application/drawing/topology/flow-painter/flow-key.ts";
 import { describeWork } from "../../../../application/drawing/topology/flow-painter/flow-scene.ts";
-import { type DrawnToken, drawnTokens } from "../../../../application/drawing/topology/flow-painter/shelf-scene.ts";
+import { drawnTokens } from "../../../../application/drawing/topology/flow-painter/shelf-scene.ts";
 import { legendOf, type TopologyLegend } from "../../../../application/drawing/topology/legend.ts";
+import { rackTasks } from "../../../../application/drawing/topology/racks/rack-tokens.ts";
 import type { NodeLook } from "../../../../application/drawing/topology/topology-scene.ts";
+import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";
 import type { NextTimer } from "../state/feeds/timer-feed.ts";
@@ -70,12 +72,13 @@ export class Scene implements Drawing {
 		this.#publishOverlay();
 	}
 
-	/** The flow view has no timers in folded groups. */
+	/** The flow view has no timers in folded groups, or around racks. */
 	#showTimers(): void {
 		const { timers } = this.#cluster;
 		const { flowView, vertices } = this.#graph.layout;
 		if (!this.#timerInputs.hasChanged(timers, vertices)) return;
-		this.messages.timers = timers.filter(({ node }) => flowView === undefined || vertices[node]?.item.kind === "node");
+		const hasRoom = (node: number): boolean => flowView?.racks === undefined && vertices[node]?.item.kind === "node";
+		this.messages.timers = timers.filter(({ node }) => flowView === undefined || hasRoom(node));
 	}
 
 	/** As last painted. */
@@ -84,10 +87,11 @@ export class Scene implements Drawing {
 	}
 
 	/** As last painted. A story hides the shelves. @param point in the layout's coordinates */
-	tokenAt(point: Point): DrawnToken | undefined {
+	tokenAt(point: Point): SelectedToken | undefined {
 		const { scene } = this.#cluster;
 		if (scene === null || this.#run.story.store.get().open !== null) return undefined;
-		return drawnTokens(this.#graph.layout, scene).find(({ box }) => contains(box, point));
+		const { layout } = this.#graph;
+		return [...drawnTokens(layout, scene), ...rackTasks(layout, scene)].find(({ box }) => contains(box, point));
 	}
 
 	/** Call before the graph's `resize`, which causes the repaint. */

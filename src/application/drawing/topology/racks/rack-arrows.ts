@@ -1,0 +1,122 @@
+/** The arrows over the racks: the two steps of the latest command, and the tasks and copies that moved. Plain data. Pure. */
+
+import type { CommandWay, Handover } from "../../../../shared/view/computer.ts";
+import { centreOf } from "../../boxes.ts";
+import type { Point } from "../../message-path.ts";
+import type { TopologyScene } from "../topology-scene.ts";
+import { taskArrowInsetPx } from "./rack-header.ts";
+import { type Port, roundCorners, routeBetween, routeFromBus } from "./rack-routes.ts";
+import type { Rack, RackView } from "./rack-view.ts";
+import type { Row } from "./row-scene.ts";
+
+export interface RackArrow {
+	readonly kind: Handover["kind"] | "command";
+	readonly points: readonly Point[];
+}
+
+/** With more machines, arrows end at their racks. */
+const ownArrowsMax = 3;
+/** Between rows, only the latest are drawn. More would be a tangle. */
+const rowArrowsMax = { tasks: 6, copies: 3 };
+const rackArrowsMax = 8;
+/** The arrows of a command and of handovers run side by side in a gutter. */
+const offsetsPx = { command: 2.5, handover: -2.5 };
+const tipGapPx = 2;
+/** How far an arrow reaches into a rack. */
+const rackInsetPx = 7;
+
+type Subject = "tasks" | "copies";
+
+interface Board {
+	readonly view: RackView;
+	readonly rows: ReadonlyMap<number, Row>;
+}
+
+function portOf({ view, rows }: Board, node: number, subject: Subject): Port | undefined {
+	const place = view.machines.get(node);
+	if (place === undefined) return undefined;
+	const { box, gutters } = place;
+	const row = rows.get(node);
+	const leftX = box.left - tipGapPx;
+	if (row === undefined) return { y: centreOf(box).y, leftX, rightX: box.right + tipGapPx, gutters };
+	const [line, endX] = subject === "tasks" ? [row.place.cores, row.tasksEndX] : [row.place.copies, row.copiesEndX];
+	return { y: centreOf(line).y, leftX, rightX: endX + tipGapPx, gutters };
+}
+
+function rackPort({ box, gutters }: Rack, y: number): Port {
+	return { y, leftX: box.left + rackInsetPx, rightX: box.right - rackInsetPx, gutters };
+}
+
+function secondStepArrows(board: Board, { subject, machines }: NonNullable<CommandWay["second"]>): Point[][] {
+	const { header, racks, form } = board.view;
+	const { nameServers, laptop, busY } = header;
+	const sender = subject === "tasks" ? nameServers : laptop;
+	if (sender === undefined) return [];
+	const from = { x: subject === "tasks" ? sender.left + taskArrowInsetPx : centreOf(sender).x, y: sender.bottom + 1 };
+	const offsetPx = offsetsPx.command;
+	if (machines.length <= ownArrowsMax)
+		return machines.flatMap((node) => {
+			const port = portOf(board, node, subject);
+			if (port === undefined) return [];
+			const isLeftNearer = form === "cells" && port.leftX - port.gutters.leftX < port.gutters.rightX - port.rightX;
+			return [[...routeFromBus(from, port, { busY, side: isLeftNearer ? "leftX" : "rightX", offsetPx })]];
+		});
+	const targets = new Set(machines.flatMap((node) => board.view.machines.get(node)?.rack ?? []));
+	return [...targets].map((rack) => {
+		const { x } = centreOf(rack.box);
+		const tip = { x, y: rack.box.top + 4 };
+		if (rack.box.top === racks[0]?.box.top)
+			return [...roundCorners([from, { x: from.x, y: busY }, { x, y: busY }, tip])];
+		return [...routeFromBus(from, rackPort(rack, centreOf(rack.title).y), { busY, side: "leftX", offsetPx })];
+	});
+}
+
+function commandArrows(board: Board, { second }: CommandWay): readonly RackArrow[] {
+	const { laptop, nameServers } = board.view.header;
+	const first =
+		laptop === undefined || nameServers === undefined
+			? []
+			: [[laptop.left - tipGapPx, nameServers.right + tipGapPx].map((x) => ({ x, y: centreOf(laptop).y }))];
+	const lines = [...first, ...(second === undefined ? [] : secondStepArrows(board, second))];
+	return lines.map((points) => ({ kind: "command", points }));
+}
+
+function uniqueBy<Value>(values: readonly Value[], keyOf: (value: Value) => string): readonly Value[] {
+	return [...Map.groupBy(values, keyOf).values()].map(([first]) => first as Value);
+}
+
+function arrowsBetweenRacks({ racks, machines }: RackView, handovers: readonly Handover[]): readonly RackArrow[] {
+	const moves = handovers.flatMap(({ kind, from, to }) => {
+		const [source, target] = [from, to].map((node) => machines.get(node)?.rack);
+		return source === undefined || target === undefined || source === target ? [] : [{ kind, source, target }];
+	});
+	return uniqueBy(moves, ({ source, target }) => `${racks.indexOf(source)} ${racks.indexOf(target)}`)
+		.slice(0, rackArrowsMax)
+		.map(({ kind, source, target }) => {
+			const ports = [rackPort(source, centreOf(source.box).y), rackPort(target, centreOf(target.title).y)] as const;
+			return { kind, points: routeBetween(...ports, offsetsPx.handover) };
+		});
+}
+
+function handoverArrows(board: Board, all: readonly Handover[], subject: Subject): readonly RackArrow[] {
+	const own = all.filter(({ kind }) => (kind === "copy") === (subject === "copies"));
+	const handovers = uniqueBy(own, ({ from, to }) => `${from} ${to}`);
+	// The outlines of the cells show many new copies well enough.
+	if (board.view.form === "cells" && handovers.length > ownArrowsMax)
+		return subject === "tasks" ? arrowsBetweenRacks(board.view, handovers) : [];
+	return handovers.slice(0, rowArrowsMax[subject]).flatMap(({ kind, from, to }) => {
+		const [source, target] = [from, to].map((node) => portOf(board, node, subject));
+		if (source === undefined || target === undefined) return [];
+		return { kind, points: routeBetween(source, target, offsetsPx.handover) };
+	});
+}
+
+export function rackArrows(view: RackView, rows: readonly Row[], { computer }: TopologyScene): readonly RackArrow[] {
+	if (computer === undefined) return [];
+	const board = { view, rows: new Map(rows.map((row) => [row.place.node, row])) };
+	return [
+		...(computer.command === undefined ? [] : commandArrows(board, computer.command)),
+		...handoverArrows(board, computer.handovers, "copies"),
+		...handoverArrows(board, computer.handovers, "tasks"),
+	];
+}

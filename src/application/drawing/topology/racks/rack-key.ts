@@ -1,0 +1,87 @@
+/** The legend's entries for the racks: cores, cells and arrows. Pure. */
+
+import type { CoreTask } from "../../../../shared/view/computer.ts";
+import { boxAround } from "../../boxes.ts";
+import { drawingLabels } from "../../labels.ts";
+import { paintStyledArrow } from "../flow-painter/arrow-painter.ts";
+import type { LegendEntry } from "../legend-entry.ts";
+import type { TopologyLayout } from "../topology-layout.ts";
+import type { TopologyScene } from "../topology-scene.ts";
+import { type CellLook, copyMarkOf, paintCell } from "./cell-painter.ts";
+import { type RackArrow, rackArrows } from "./rack-arrows.ts";
+import { styleOfArrow } from "./rack-painter.ts";
+import type { RackView } from "./rack-view.ts";
+import { paintPill } from "./row-painter.ts";
+import { fillRows } from "./row-scene.ts";
+
+const labels = drawingLabels.racks;
+const symbolSize = { width: 24, height: 13 };
+const symbolBox = boxAround({ x: 0, y: 0 }, symbolSize);
+const widthPx = symbolSize.width + 2;
+
+const pillEntry = (text: string, task?: Pick<CoreTask, "percent" | "state">): LegendEntry => ({
+	text,
+	widthPx,
+	paint: (surface, palette) => paintPill({ surface, palette }, symbolBox, task),
+});
+
+const cellEntry = (text: string, look: CellLook): LegendEntry => ({
+	text,
+	widthPx,
+	paint: (surface, palette) => paintCell({ surface, palette }, symbolBox, look),
+});
+
+function arrowEntry(text: string, kind: RackArrow["kind"]): LegendEntry {
+	const points = [symbolBox.left, symbolBox.right].map((x) => ({ x, y: 0 }));
+	const paint: LegendEntry["paint"] = (surface, palette) =>
+		paintStyledArrow({ surface, palette }, { points }, styleOfArrow({ kind }));
+	return { text, widthPx, paint };
+}
+
+function cellEntries({ machines }: RackView, { computer }: TopologyScene): readonly LegendEntry[] {
+	const coreCount = Math.max(...[...machines.values()].map((place) => place.coreCount));
+	const idle = { state: "up", coreCount, tasks: [] } as const;
+	const contents = computer?.machines ?? [];
+	const states = new Set(contents.flatMap(({ tasks }) => tasks.map(({ state }) => state)));
+	const marks = new Set(contents.map(({ copies }) => copyMarkOf(copies)));
+	const moved = (["takeover", "move", "backup"] as const).find((state) => states.has(state));
+	const busy = (text: string, state: CoreTask["state"]) => cellEntry(text, { ...idle, tasks: [{ core: 0, state }] });
+	return [
+		cellEntry(labels.key.idle, idle),
+		...(states.has("running") ? [busy(labels.key.busy(coreCount), "running")] : []),
+		...(moved === undefined ? [] : [busy(labels.key.tasks[moved], moved)]),
+		...(["held", "new", "unreachable"] as const)
+			.filter((copy) => marks.has(copy))
+			.map((copy) => cellEntry(labels.key.copies[copy], { ...idle, copy })),
+	];
+}
+
+/** @param ofTokens the entries of the copies and blocks. The end of a long key is cut off, so the order matters. */
+export function rackKey(
+	layout: TopologyLayout,
+	scene: TopologyScene,
+	ofTokens: readonly LegendEntry[],
+): readonly LegendEntry[] {
+	const view = layout.flowView?.racks;
+	if (view === undefined) return ofTokens;
+	const rows = fillRows(layout, scene);
+	const kinds = new Set(rackArrows(view, rows, scene).map(({ kind }) => kind));
+	const hasMoves = kinds.has("takeover") || kinds.has("move") || kinds.has("copy");
+	const arrows = [
+		...(kinds.has("backup") ? [arrowEntry(labels.key.tasks.backup, "backup")] : []),
+		...(hasMoves ? [arrowEntry(labels.key.moved, "move")] : []),
+		...(kinds.has("command") ? [arrowEntry(labels.key.command, "command")] : []),
+	];
+	const entries =
+		view.form === "cells"
+			? [...cellEntries(view, scene), ...arrows, ...ofTokens]
+			: [
+					...(rows.some(({ pills }) => pills.length > 0) ? [pillEntry(labels.key.core)] : []),
+					...(rows.some(({ pills }) => pills.some(({ task }) => task !== undefined))
+						? [pillEntry(labels.key.task, { percent: 55, state: "running" })]
+						: []),
+					...ofTokens,
+					...arrows,
+				];
+	return entries.filter(({ text }, index) => entries.findIndex((other) => other.text === text) === index);
+}

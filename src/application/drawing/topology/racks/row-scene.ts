@@ -1,0 +1,193 @@
+/** Fills the row of each machine: its cores, its copies and a note. Plain data. Pure. */
+
+import type { CoreTask, MachineContent } from "../../../../shared/view/computer.ts";
+import type { Token } from "../../../../shared/view/shelves.ts";
+import type { Tone } from "../../../../shared/view/view.ts";
+import type { Box } from "../../boxes.ts";
+import { drawingLabels } from "../../labels.ts";
+import { nodeTones } from "../../node-state.ts";
+import { displayName, estimateWidth, notePx, type TopologyStyle } from "../item-sizes.ts";
+import type { TopologyLayout } from "../topology-layout.ts";
+import type { NodeLook, TopologyScene } from "../topology-scene.ts";
+import type { RowPlace } from "./rack-view.ts";
+
+const labels = drawingLabels.racks;
+
+export interface PlacedText {
+	readonly text: string;
+	readonly tone: Tone | "soft" | "ink" | "message";
+	/** The text begins at its left edge. */
+	readonly box: Box;
+}
+
+export interface Row {
+	readonly place: RowPlace;
+	readonly look: NodeLook;
+	/** One for each core. With more cores than there is room for, the busy ones come first. */
+	readonly pills: readonly { readonly box: Box; readonly task: CoreTask | undefined }[];
+	readonly copies: readonly (Token & { readonly box: Box })[];
+	/** Its name, its notes, and the numbers of cores and copies without room. */
+	readonly texts: readonly PlacedText[];
+	/** Where the busy cores end, and where the copies and their note end. Arrows stop there. */
+	readonly tasksEndX: number;
+	readonly copiesEndX: number;
+}
+
+interface Note {
+	/** From the longest. */
+	readonly texts: readonly string[];
+	readonly tone: PlacedText["tone"];
+	/** It may take the room of copies. */
+	readonly isUrgent: boolean;
+}
+
+const copiesPerRowMax = 6;
+const gapPx = 3;
+const noteGapPx = 5;
+const roundingPx = 0.01;
+const pill = { pitchPxMin: 9, pitchPxMax: 96 };
+const copy = { pitchPxMin: 17, pitchPxMax: 28, paddingPx: 12 };
+
+/** The first wording that fits. */
+function placeNote(note: Note | undefined, room: Box, sizePx: number): readonly PlacedText[] {
+	const text = note?.texts.find((each) => estimateWidth(each, sizePx) <= room.right - room.left + roundingPx);
+	if (note === undefined || text === undefined) return [];
+	return [{ text, tone: note.tone, box: { ...room, right: room.left + estimateWidth(text, sizePx) } }];
+}
+
+function noteOfLook({ state, faults, caption, skew }: NodeLook): Note | undefined {
+	const word = state === "up" ? [] : [drawingLabels.nodeStates[state]];
+	if (faults !== undefined && state !== "down") return { texts: faults, tone: "bad", isUrgent: true };
+	if (caption !== undefined) return { texts: [caption.text, ...word], tone: caption.tone, isUrgent: false };
+	// The symbol shows the state too.
+	if (state !== "up") return { texts: word, tone: nodeTones[state], isUrgent: false };
+	return skew === "" ? undefined : { texts: [labels.clock(skew), skew], tone: "warning", isUrgent: true };
+}
+
+function noteOfHandover({ computer }: TopologyScene, node: number): Note | undefined {
+	const own = computer?.handovers.filter(({ to }) => to === node) ?? [];
+	const resumed = own.find(({ kind }) => kind === "takeover" || kind === "move");
+	const handover = resumed ?? own[0];
+	return handover && { texts: handover.notes, tone: "accent", isUrgent: resumed !== undefined };
+}
+
+function placePills({ cores: room, coreCount }: RowPlace, tasks: readonly CoreTask[], sizePx: number) {
+	const roomPx = room.right - room.left + gapPx;
+	const fitsAll = coreCount * pill.pitchPxMin <= roomPx;
+	const countPx = fitsAll ? 0 : estimateWidth(drawingLabels.someOf(coreCount, coreCount), sizePx) + noteGapPx;
+	const length = fitsAll ? coreCount : Math.floor((roomPx - countPx) / pill.pitchPxMin);
+	const pitchPx = Math.min(pill.pitchPxMax, (roomPx - countPx) / length);
+	const pills = Array.from({ length }, (_, index) => ({
+		box: { ...room, left: room.left + index * pitchPx, right: room.left + (index + 1) * pitchPx - gapPx },
+		task: fitsAll ? tasks.find(({ core }) => core === index) : tasks[index],
+	}));
+	const count = { texts: [drawingLabels.someOf(tasks.length, coreCount)], tone: "soft", isUrgent: false } as const;
+	return { pills, texts: fitsAll ? [] : placeNote(count, { ...room, left: room.left + length * pitchPx }, sizePx) };
+}
+
+/** If not all copies have room, these are shown first. */
+const urgentStates: readonly Token["state"][] = ["active", "pending", "new", "bad"];
+
+function placeCopies(room: Box, all: readonly Token[], sizePx: number) {
+	const roomPx = room.right - room.left + gapPx;
+	const [only] = all;
+	if (only !== undefined && all.length === 1 && roomPx >= copy.pitchPxMin) {
+		const widthPx = Math.max(copy.pitchPxMax - gapPx, estimateWidth(only.text, sizePx) + copy.paddingPx);
+		return { copies: [{ ...only, box: { ...room, right: Math.min(room.right, room.left + widthPx) } }], texts: [] };
+	}
+	const fitsAll = all.length <= copiesPerRowMax && all.length * copy.pitchPxMin <= roomPx;
+	const morePx = fitsAll ? 0 : estimateWidth(labels.more(all.length), sizePx) + gapPx;
+	const length = Math.max(0, Math.min(all.length, copiesPerRowMax, Math.floor((roomPx - morePx) / copy.pitchPxMin)));
+	// Rows with few copies keep the pitch of a full row.
+	const pitchPx = Math.min(copy.pitchPxMax, Math.max(copy.pitchPxMin, (roomPx - morePx) / copiesPerRowMax));
+	const rankOf = ({ state }: Token): number => Number(!urgentStates.includes(state));
+	const shown = all.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, length);
+	const copies = all
+		.filter((token) => shown.includes(token))
+		.map((token, index) => {
+			const left = room.left + index * pitchPx;
+			return { ...token, box: { ...room, left, right: left + pitchPx - Math.min(gapPx, pitchPx / 10) } };
+		});
+	const more = { texts: [labels.more(all.length - length)], tone: "soft", isUrgent: false } as const;
+	return { copies, texts: fitsAll ? [] : placeNote(more, { ...room, left: room.left + length * pitchPx }, sizePx) };
+}
+
+/** The copies, and a note after them. */
+function placeCopiesLine(room: Box, all: readonly Token[], note: Note | undefined, sizePx: number) {
+	const arrange = (right: number) => {
+		const { copies, texts } = placeCopies({ ...room, right }, all, sizePx);
+		const endX = [...copies, ...texts].at(-1)?.box.right;
+		const notes = placeNote(note, { ...room, left: endX === undefined ? room.left : endX + noteGapPx }, sizePx);
+		return { copies, texts: [...texts, ...notes], hasNote: notes.length > 0 };
+	};
+	const whole = arrange(room.right);
+	if (whole.hasNote || !note?.isUrgent) return whole;
+	const shortestPx = Math.min(...note.texts.map((text) => estimateWidth(text, sizePx)));
+	const squeezed = arrange(room.right - shortestPx - noteGapPx);
+	// The copies must at least be counted.
+	return squeezed.hasNote && squeezed.copies.length + squeezed.texts.length > 1 ? squeezed : whole;
+}
+
+function fillOffRow(place: RowPlace, look: NodeLook, style: TopologyStyle): Row {
+	const { symbol, name, copies } = place;
+	const namePx = estimateWidth(displayName(look.name), style.fontPx);
+	const line = { ...symbol, left: name.left, right: copies.right };
+	const hints = look.offersSwitchOn ? [drawingLabels.switchOnHint, drawingLabels.shortSwitchOnHint] : [];
+	const note = { texts: [...hints, drawingLabels.nodeStates.off], tone: "soft" } as const;
+	const texts = placeNote(
+		{ ...note, isUrgent: false },
+		{ ...line, left: line.left + namePx + noteGapPx },
+		notePx(style),
+	);
+	const box = { ...line, right: line.left + namePx };
+	const ends = { tasksEndX: box.right, copiesEndX: box.right };
+	return { place: { ...place, name: box }, look, pills: [], copies: [], texts, ...ends };
+}
+
+interface RowSource {
+	readonly layout: TopologyLayout;
+	readonly scene: TopologyScene;
+	readonly content: MachineContent | undefined;
+}
+
+function fillRow(place: RowPlace, look: NodeLook, { layout, scene, content }: RowSource): Row {
+	const { style } = layout;
+	const sizePx = notePx(style);
+	const ofLook = noteOfLook(look);
+	const nameEndX = place.name.left + estimateWidth(displayName(look.name), style.fontPx);
+	const isStacked = layout.flowView?.racks?.form === "stacked";
+	const besideName = { ...place.name, left: nameEndX + noteGapPx };
+	const ofHandover = noteOfHandover(scene, place.node);
+	const first = ofLook ?? ofHandover;
+	const upper = isStacked ? placeNote(first, besideName, sizePx) : [];
+	const second = ofLook && ofHandover;
+	const lower = upper.length > 0 ? second : first;
+	// The captions can be a little older than the scene.
+	const isRunning = look.state !== "down" && look.state !== "booting";
+	const tasks = content?.tasks.filter(({ state }) => isRunning !== (state === "lost")) ?? [];
+	const cores = scene.isQuiet ? { pills: [], texts: [] } : placePills(place, tasks, sizePx);
+	const { copies, texts } = placeCopiesLine(place.copies, content?.copies ?? [], lower, sizePx);
+	const lastBusy = cores.pills.findLast(({ task }) => task !== undefined) ?? cores.pills[0];
+	return {
+		place,
+		look,
+		pills: cores.pills,
+		copies,
+		texts: [...upper, ...cores.texts, ...texts],
+		tasksEndX: (cores.texts[0] ?? lastBusy)?.box.right ?? place.cores.left,
+		copiesEndX: [...copies, ...texts].at(-1)?.box.right ?? place.copies.left,
+	};
+}
+
+/** Empty unless the layout has racks with rows. */
+export function fillRows(layout: TopologyLayout, scene: TopologyScene): readonly Row[] {
+	const view = layout.flowView?.racks;
+	if (view === undefined || view.form === "cells") return [];
+	const contents = new Map(scene.computer?.machines.map((machine) => [machine.node, machine]));
+	return [...view.machines.values()].flatMap((place) => {
+		const look = scene.nodes[place.node];
+		if (look === undefined) return [];
+		if (look.state === "off") return fillOffRow(place, look, layout.style);
+		return fillRow(place, look, { layout, scene, content: contents.get(place.node) });
+	});
+}

@@ -1,0 +1,75 @@
+/**
+ * The captions of a lab that behaves as one computer. They stand in for those of the shell, the files and the jobs,
+ * whose facts would be too many with hundreds of machines. Pure.
+ */
+
+import { captionEach, good, summarised } from "../../../../shared/view/captions.ts";
+import type { ComputerState, MachineContent } from "../../../../shared/view/computer.ts";
+import { selectFacts, selectMemoryFacts } from "../../../../shared/view/members.ts";
+import type { Detail } from "../../../../shared/view/shelves.ts";
+import type { CaptionProps, CaptionSource } from "../../../../shared/view/view.ts";
+import { copiesFound, copyHarmed, copyHeld, copyMoving } from "../../../files/fact-names.ts";
+import { planRedundancy } from "../../../files/view/outline.ts";
+import { blockProcessed, coreUsed } from "../../../jobs/fact-names.ts";
+import { fileUsed, routeTaken } from "../../fact-names.ts";
+import { readCommandWay, readProcessed } from "./command.ts";
+import { readBlockUses, readCopies, readCopyHandovers, toCopyToken } from "./copies.ts";
+import { readFileCard } from "./file-card.ts";
+import { computerOf, outline } from "./outline.ts";
+import { computerStrings as labels } from "./strings.ts";
+import { readTaskHandovers, readTasks, toCoreTask } from "./tasks.ts";
+
+function readComputer(props: CaptionProps): ComputerState {
+	const { plan } = props;
+	const laptop = computerOf(plan)?.laptop ?? -1;
+	const route = selectMemoryFacts(props, routeTaken).find(({ node }) => node === laptop)?.value;
+	const file = selectFacts(props, fileUsed).find(({ node }) => node === laptop)?.value.file ?? undefined;
+	const work = { tasks: readTasks(props), processed: readProcessed(props, route) };
+	const copies = file === undefined ? [] : readCopies(props, file, laptop);
+	const uses = file === undefined ? [] : readBlockUses(file, work, route?.word ?? "");
+	const tasksByNode = Map.groupBy([...work.tasks.running, ...work.tasks.lost], ({ node }) => node);
+	const copiesByNode = Map.groupBy(copies, ({ node }) => node);
+	const contentOf = (node: number): MachineContent => ({
+		node,
+		tasks: (tasksByNode.get(node) ?? []).map((entry) => toCoreTask(props, entry)).sort((a, b) => a.core - b.core),
+		copies: (copiesByNode.get(node) ?? [])
+			.flatMap((copy) => (file === undefined ? [] : toCopyToken(file, copy, uses)))
+			.sort((a, b) => a.slot - b.slot),
+	});
+	const handovers = [
+		...readTaskHandovers(props, work.tasks, route?.process?.pid),
+		...(file === undefined ? [] : readCopyHandovers(props, file, { copies, ...planRedundancy(plan) })),
+	];
+	return {
+		machines: [...new Set([...tasksByNode.keys(), ...copiesByNode.keys()])].sort((a, b) => a - b).map(contentOf),
+		file: file && readFileCard(plan, file, { copies, uses }),
+		// Without their times, so that equal pictures stay equal and are not painted again.
+		handovers: handovers.sort((a, b) => b.atUs - a.atUs).map(({ atUs: _atUs, ...handover }) => handover),
+		command: route && readCommandWay(props, route, work),
+	};
+}
+
+function detailsOf({ machines, file }: ComputerState, node: number): readonly Detail[] {
+	const { tasks = [], copies = [] } = machines.find((machine) => machine.node === node) ?? {};
+	const cores = tasks.map(({ core, description: text, event }) => ({ label: labels.tasks.core(core), text, event }));
+	if (file === undefined || copies.length === 0) return cores;
+	return [...cores, { label: labels.copies.blocksOf(file.name), text: copies.map(({ slot }) => slot + 1).join(", ") }];
+}
+
+export const computerCaptions: CaptionSource = {
+	services: ["shell"],
+	isSubjectOf: (plan) => computerOf(plan) !== undefined,
+	replaces: ["shell", "files-blocks", "jobs"],
+	factNames: [fileUsed, routeTaken, coreUsed, blockProcessed, copyHeld, copiesFound, copyHarmed, copyMoving],
+	outline,
+	readForTimeline(props) {
+		const byNode = captionEach(selectMemoryFacts(props, coreUsed), ({ value }) =>
+			summarised(good(labels.tasks.running(value.program)), labels.tasks.busy),
+		);
+		return { byNode, fill: { nodes: [...byNode.keys()], legend: [] } };
+	},
+	read(props) {
+		const computer = readComputer(props);
+		return { byNode: new Map(), computer, detailsOf: (node) => detailsOf(computer, node) };
+	},
+};

@@ -1,0 +1,73 @@
+/** The latest command: the tasks that it has started, and its way through the cluster. Pure. */
+
+import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
+import type { CommandWay } from "../../../../shared/view/computer.ts";
+import { selectFacts, type TypedEntry } from "../../../../shared/view/members.ts";
+import { namesOf } from "../../../../shared/view/node-shelves.ts";
+import type { CaptionProps } from "../../../../shared/view/view.ts";
+import { blockProcessed } from "../../../jobs/fact-names.ts";
+import type { routeTaken } from "../../fact-names.ts";
+import { computerStrings } from "./strings.ts";
+import type { Tasks } from "./tasks.ts";
+
+const labels = computerStrings.command;
+
+export type Route = TypedEntry<typeof routeTaken>["value"];
+export type ProcessedBlock = TypedEntry<typeof blockProcessed>;
+
+export const baseNameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+
+function hasJob({ process }: Route, job: string): boolean {
+	return process !== null && Number(job) >= process.firstJob && Number(job) < process.firstJob + process.tasks;
+}
+
+/** The blocks that the route's process has finished, each once. */
+export function readProcessed(props: CaptionProps, route: Route | undefined): readonly ProcessedBlock[] {
+	if (route?.kind !== "tasks") return [];
+	const own = selectFacts(props, blockProcessed).filter(({ value }) => hasJob(route, value.job));
+	return [...new Map(own.map((entry) => [entry.value.job, entry])).values()];
+}
+
+export interface Work {
+	readonly tasks: Tasks;
+	readonly processed: readonly ProcessedBlock[];
+}
+
+function readTaskWay({ plan }: CaptionProps, route: Route, { tasks, processed }: Work): CommandWay {
+	const taskCount = route.process?.tasks ?? 0;
+	const first = taskCount === 0 ? labels.names : labels.start(route.word, taskCount);
+	const own = [...tasks.running, ...tasks.ended].filter(({ value }) => hasJob(route, value.job));
+	const latest = own.toSorted((a, b) => b.index - a.index).slice(0, 1);
+	const workers = taskCount === 1 ? [...processed, ...latest].slice(0, 1) : [...processed, ...own];
+	const machines = [...new Set(workers.map(({ node }) => node))].sort((a, b) => a - b);
+	if (machines.length === 0) return { first };
+	const fetchedBytes = processed.reduce((sum, { value }) => sum + value.fetchedBytes, 0);
+	const placed = taskCount === 1 ? labels.run(namesOf(plan, machines)) : labels.spread;
+	const texts = processed.length === 0 ? placed : labels.beside({ fetchedBytes, bytes: route.bytes });
+	return { first, second: { texts, subject: "tasks", machines } };
+}
+
+function readFileWay({ plan }: CaptionProps, { kind, path, machines: names }: Route): CommandWay {
+	const name = baseNameOf(path ?? "");
+	const first = kind === "read" ? labels.find(name) : labels.place(name);
+	const { vertexOf } = planIndexOf(plan);
+	const machines = [...new Set(names)].flatMap((each) => vertexOf(each) ?? []).sort((a, b) => a - b);
+	if (machines.length === 0) return { first };
+	const texts = (kind === "read" ? labels.read : labels.write)(namesOf(plan, machines));
+	return { first, second: { texts, subject: "copies", machines } };
+}
+
+/** Undefined for a command that has not left the laptop. */
+export function readCommandWay(props: CaptionProps, route: Route, work: Work): CommandWay | undefined {
+	switch (route.kind) {
+		case "local":
+			return undefined;
+		case "names":
+			return { first: labels.names };
+		case "read":
+		case "write":
+			return readFileWay(props, route);
+		case "tasks":
+			return readTaskWay(props, route, work);
+	}
+}

@@ -1,0 +1,102 @@
+/** UI strings for the picture of the one computer. A list of texts goes from the longest to the shortest. */
+
+import { pluralise } from "../../../../shared/plural.ts";
+import { formatThousands } from "../../../../shared/units.ts";
+
+const bytesPerKilobyte = 1_024;
+const namedMachinesMax = 3;
+
+function nameMachines(names: readonly string[]): readonly string[] {
+	const count = pluralise(names.length, "machine");
+	if (names.length > namedMachinesMax) return [count];
+	return [names.length === 1 ? names.join() : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`, count];
+}
+
+function shareOfBytes(partBytes: number, wholeBytes: number): string {
+	if (wholeBytes < bytesPerKilobyte) return `${partBytes} of ${pluralise(wholeBytes, "byte")}`;
+	const [part, whole] = [partBytes, wholeBytes].map((bytes) => formatThousands(Math.ceil(bytes / bytesPerKilobyte)));
+	return `${part} of ${whole} KB`;
+}
+
+interface Ends {
+	readonly from: string;
+	readonly to: string;
+}
+
+interface Count {
+	readonly count: number;
+	readonly wantedCount: number;
+}
+
+export const computerStrings = {
+	nameServers: { title: "Name servers", name: "the group of name servers" },
+	tasks: {
+		describe: (task: string, { machine, percent }: { readonly machine: string; readonly percent: number }) =>
+			`${task} on ${machine}, ${percent}% done`,
+		lost: (task: string, machine: string) => `${task}, which ${machine} ran when it crashed`,
+		name: (program: string, { pid, index, count }: Record<"pid" | "index" | "count", number>) =>
+			count === 1 ? `${program} (process ${pid})` : `task ${index + 1} of ${program} (process ${pid})`,
+		resumed: (step: number, steps: number) => [
+			`resumed at step ${formatThousands(step)} of ${formatThousands(steps)}`,
+			`resumed at step ${formatThousands(step)}`,
+			`from step ${formatThousands(step)}`,
+		],
+		restarted: ["started again"],
+		backup: ["backup task", "backup"],
+		handovers: {
+			takeover: (task: string, { from, to }: Ends) => `${to} took over ${task} from ${from}`,
+			move: (task: string, { from, to }: Ends) => `${task} moved from ${from} to ${to}`,
+			backup: (task: string, { from, to }: Ends) => `${to} runs a backup of ${task}, because ${from} is slow`,
+		},
+		core: (core: number) => `Core ${core + 1}`,
+		running: (program: string) => `runs ${program}`,
+		busy: "busy",
+	},
+	copies: {
+		states: {
+			held: "copy of a block",
+			new: "new copy",
+			pending: "being copied",
+			bad: "corrupted",
+			unreachable: "out of reach",
+			missing: "lost copy",
+		},
+		done: (verb: string) => `${verb} here`,
+		active: (verb: string) => `being ${verb}`,
+		verb: (program: string) => (program === "grep" ? "searched" : "counted"),
+		block: (index: number, path: string) => `block ${index + 1} of ${path}`,
+		describe: (block: string, machine: string, state: string | undefined) =>
+			`${block} on ${machine}${state === undefined ? "" : ` (${state})`}`,
+		copied: (block: string, { from, to }: Ends) => `${to} copies ${block} from ${from}`,
+		blocksOf: (path: string) => `Blocks of ${path}`,
+	},
+	file: {
+		extent: (blocks: number) => (blocks === 0 ? "is empty" : `in ${pluralise(blocks, "block")}`),
+		inReach: ({ count, wantedCount }: Count, isCoded: boolean) => [
+			`${count} of ${isCoded ? pluralise(wantedCount, "shard") : pluralise(wantedCount, "copy", "copies")} in reach`,
+			`${count} of ${wantedCount} in reach`,
+			`${count} of ${wantedCount}`,
+		],
+		unreadable: (count: number) => [`${pluralise(count, "block")} out of reach`, `${count} out of reach`],
+		processed: (count: number, verb: string) => [`${count} ${verb}`],
+		thin: "too few copies",
+		gone: "no copy in reach",
+		describe: (block: string, state: string) => `${block}: ${state}`,
+	},
+	command: {
+		names: ["Ask the name servers", "Ask them"],
+		find: (name: string) => [`Where is ${name}?`, "Where is the file?"],
+		place: (name: string) => [`Where should ${name} go?`, "Where should it go?"],
+		start: (program: string, tasks: number) => [`Start ${tasks === 1 ? program : pluralise(tasks, "task")}`],
+		read: (names: readonly string[]) => nameMachines(names).map((machines) => `Read it from ${machines}`),
+		write: (names: readonly string[]) => nameMachines(names).map((machines) => `Write it to ${machines}`),
+		run: (names: readonly string[]) => nameMachines(names).map((machines) => `Run it on ${machines}`),
+		spread: ["Each task gets a free core"],
+		beside({ fetchedBytes, bytes }: Record<"fetchedBytes" | "bytes", number>): readonly string[] {
+			const crossed = `${shareOfBytes(fetchedBytes, bytes)} crossed the network`;
+			const rule = fetchedBytes === 0 ? "Each task runs where its block is" : "Some tasks had to fetch their block";
+			const short = fetchedBytes === 0 ? "Tasks run beside their blocks" : "Some blocks were fetched";
+			return [`${rule}:\n${crossed}`, `${short}:\n${crossed}`, crossed];
+		},
+	},
+} as const;

@@ -1,0 +1,115 @@
+/** The geometry of the racks, for clusters of many shapes, judged by what is painted. */
+
+import { expect, test } from "vitest";
+import { type Box, centreOf, inflate, isWithin } from "../../../src/application/drawing/boxes.ts";
+import { drawnTokens } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
+import { linkLines } from "../../../src/application/drawing/topology/link-lines.ts";
+import { rackArrows } from "../../../src/application/drawing/topology/racks/rack-arrows.ts";
+import { rackTasks } from "../../../src/application/drawing/topology/racks/rack-tokens.ts";
+import { fillRows } from "../../../src/application/drawing/topology/racks/row-scene.ts";
+import type { TopologyLayout } from "../../../src/application/drawing/topology/topology-layout.ts";
+import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { Choices } from "../../../src/engine/faults/choices.ts";
+import { hitTest } from "../../../src/renderer/features/run/topology/hit-testing.ts";
+import { required } from "../../../src/shared/errors.ts";
+import type { Token } from "../../../src/shared/view/shelves.ts";
+import { firstSeeds } from "../../support/depth.ts";
+import { layOutRun, paintScene, rackCanvases } from "../../support/drawing/flow-picture.ts";
+import { runsThrough } from "../../support/drawing/topology-geometry.ts";
+import { expectClear, linkHitPx, overlap } from "./clear-drawing.ts";
+import { planOfShape, randomRackScene, randomShape, type Shape } from "./random-racks.ts";
+
+const canvases = Object.values(rackCanvases);
+const usual: Shape = { racks: [6, 6, 6], hasRegions: true, cores: 2, nameServers: 3, prefix: "" };
+
+const racksOf = ({ flowView }: TopologyLayout) => required(flowView?.racks, "the racks");
+
+/** No task, copy or symbol covers another, and each arrow stays on the canvas and off all symbols. */
+function contentProblems(layout: TopologyLayout, scene: TopologyScene): readonly string[] {
+	const symbols = layout.items.flatMap(({ kind, name, body }) => (kind === "node" ? [{ name, box: body }] : []));
+	const marks = [...drawnTokens(layout, scene), ...rackTasks(layout, scene)].map(({ description, box }) => ({
+		name: description,
+		box,
+	}));
+	const solids: readonly { readonly name: string; readonly box: Box }[] = [...symbols, ...marks];
+	const problems = solids.flatMap(({ name, box }, index) => [
+		...(isWithin(box, layout.size) && box.right > box.left ? [] : [`${name} has no room`]),
+		...solids.slice(0, index).flatMap((other) => (overlap(box, other.box) ? `${name} overlaps ${other.name}` : [])),
+	]);
+	for (const { kind, points } of rackArrows(racksOf(layout), fillRows(layout, scene), scene)) {
+		if (!points.every(({ x, y }) => isWithin({ left: x, right: x, top: y, bottom: y }, layout.size)))
+			problems.push(`a ${kind} arrow leaves the canvas`);
+		for (const { name, box } of solids)
+			if (runsThrough(points, inflate(box, -1))) problems.push(`a ${kind} arrow runs through ${name}`);
+	}
+	return problems;
+}
+
+test.each(firstSeeds(30, 500))("the racks of the random cluster of seed %i are clear at both sizes", (seed) => {
+	const choices = new Choices(seed);
+	const plan = planOfShape(randomShape(choices));
+	const scene = randomRackScene(plan, choices);
+	const scenes = [scene, { ...scene, partition: choices.split([...plan.nodes.keys()]) }];
+	const expanded = new Set(choices.oneIn(3) ? plan.nodes.keys() : []);
+	const layouts = canvases.map((size) => layOutRun(plan, size, { expanded }));
+	for (const layout of layouts) {
+		expectClear(layout, scenes);
+		expect(contentProblems(layout, scene)).toEqual([]);
+	}
+	const [first, second] = layouts.map((layout) => {
+		const places = [...racksOf(layout).machines.values()].map(({ box }) => box);
+		const rankOn = (side: "left" | "top", box: Box): number => places.filter((other) => other[side] < box[side]).length;
+		return places.map((box) => [rankOn("left", box), rankOn("top", box)]);
+	});
+	expect(first, "the arrangement").toEqual(second);
+});
+
+test.each([
+	{ racks: [6, 6, 6], hasCells: false },
+	{ racks: [10, 10, 10, 10, 10], hasCells: true },
+	{ racks: Array.from({ length: 10 }, () => 50), hasCells: true },
+])("racks of $racks machines fit both windows at full size, and a click on a name hits its rack", (shape) => {
+	const plan = planOfShape({ ...usual, ...shape });
+	for (const size of canvases) {
+		const layout = layOutRun(plan, size);
+		const { form, racks } = racksOf(layout);
+		expect({ size: layout.size, hasCells: form === "cells" }).toEqual({ size, hasCells: shape.hasCells });
+		const hits = racks.map(({ title }) => hitTest(layout, { x: title.left + 10, y: centreOf(title).y }, linkHitPx));
+		// The group also has the rack's name server, which is drawn elsewhere.
+		const groups = racks.map((_, rack) => [...plan.nodes.keys()].filter((node) => plan.nodes[node]?.region === rack));
+		expect(hits).toMatchObject(groups.map((nodes) => ({ kind: "group", group: { nodes } })));
+		expect(hits.filter((hit) => hit !== undefined && "first" in hit)).toEqual([]);
+	}
+});
+
+test("a row shows six blocks and counts the others, but never hides one that is being counted", () => {
+	const plan = planOfShape(usual);
+	const node = plan.nodes.findIndex(({ name }) => name === "a1");
+	const copies = Array.from({ length: 8 }, (_, slot): Token => {
+		const text = String(slot + 11);
+		return { slot, text, state: slot === 7 ? "active" : "held", legend: "copy", description: text, event: slot };
+	});
+	const computer = { machines: [{ node, tasks: [], copies }], file: undefined, handovers: [], command: undefined };
+	for (const size of canvases) {
+		const { texts } = paintScene(layOutRun(plan, size), { ...describeStartingScene(plan, "up"), computer });
+		const numbers = texts.map(({ text }) => text).filter((text) => /^\+?\d+$/.test(text));
+		expect(numbers).toEqual(["11", "12", "13", "14", "15", "18", "+2"]);
+	}
+});
+
+test.each([[[6, 6, 6]], [[50, 50]]])("in racks of %j machines, each cut link is drawn, and no other", (racks) => {
+	const plan = planOfShape({ ...usual, racks });
+	const layout = layOutRun(plan, rackCanvases["1024x768"]);
+	const intact = describeStartingScene(plan, "up");
+	expect(linkLines(layout, intact)).toEqual([]);
+	for (const [link, { a }] of plan.links.entries()) {
+		const cut = { state: "cut", forward: "cut", backward: "cut", text: "" } as const;
+		const lines = linkLines(layout, { ...intact, links: intact.links.with(link, cut) });
+		const { x, y, radius, item } = required(layout.vertices[a], "the link's end");
+		const near = item.kind === "folded" ? item.body : inflate({ left: x, right: x, top: y, bottom: y }, radius);
+		expect(
+			lines.map(({ points }) => runsThrough(points, inflate(near, 1))),
+			`link ${link}`,
+		).toEqual([true]);
+	}
+});
