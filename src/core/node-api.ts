@@ -407,8 +407,10 @@ export interface ServiceDefinition {
 	/**
 	 * The version that a session of these nodes records, after a change that affects only some labs. The sessions and
 	 * batches of all others can then still be continued.
+	 * @param requests the lines of all `ask` commands, for a change that affects only some of them. A new session does
+	 * not know them yet
 	 */
-	versionIn?(nodes: readonly NamedNode[]): number;
+	versionIn?(nodes: readonly NamedNode[], requests?: readonly string[]): number;
 	/**
 	 * Output commit (default: true): the service's messages, facts and `ask` responses are held until its earlier writes
 	 * are synced, and the runtime issues the sync. A service that opts out must document why. See

@@ -9,6 +9,7 @@ import { readKey } from "../../src/application/assignment/assignment.ts";
 import { labSearchSpec } from "../../src/application/batch/test-spec.ts";
 import { programBlocksOf, starterCode } from "../../src/application/lesson/exercise.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
+import { lacksCorrection } from "../../src/engine/services/corrections.ts";
 import { prepareSweep } from "../../src/engine/sweep/sweep-setup.ts";
 import { workerTasks } from "../../src/main/assignment/worker-tasks.ts";
 import { readLab } from "../../src/main/catalog/lab-catalog.ts";
@@ -17,7 +18,7 @@ import { Terminal } from "../../src/main/cli/terminal.ts";
 import { lessonIds, parseWithLabs, readListedLessonText } from "../../src/main/lesson-catalog/lesson-catalog.ts";
 import { verifySession } from "../../src/main/log-queries/verify-job.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
-import { changedParts } from "../../src/main/run/parts.ts";
+import { changedParts, correctionNotes } from "../../src/main/run/parts.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
 import { registry } from "../../src/os/registry.ts";
 import { record, runCli } from "../support/hosts/command-line.ts";
@@ -65,6 +66,25 @@ describe("a session", () => {
 		expect(versions).toEqual([undefined, 2]);
 		expect((await runCli(["verify", "new.quorate"])).out).toMatch(/^PASS[^\n]*\n$/);
 	});
+});
+
+test("the shell's correction concerns only the runs in which ls got Unix syntax", async () => {
+	const notesOf = async (line: string, recordedVersion: number) => {
+		const path = `${line.length}-${recordedVersion}.quorate`;
+		await record(path, ["budget-pdf", "--until", "6s", "--at", `4s ask laptop "${line}"`]);
+		const session = openSession(path);
+		expect(session.header.serviceVersions.shell).toBe(5);
+		const { plan, branches } = session;
+		const header = { ...session.header, serviceVersions: { shell: recordedVersion } };
+		const notes = correctionNotes({ header, plan, branches, commands: (branch) => session.commands(branch) }, registry);
+		session.close();
+		return notes;
+	};
+	expect(await notesOf("ls -l", 3)).toEqual([expect.stringMatching(/^The service shell was corrected: ls /)]);
+	expect(await notesOf("ls budget", 3)).toEqual([]);
+	expect(await notesOf("ls -l", 5)).toEqual([]);
+	const isLacking = (release: string) => lacksCorrection(release, { kind: "service", name: "shell", version: 5 });
+	expect(["0.6.0", "0.7.0", "0.8.0"].map(isLacking)).toEqual([true, true, false]);
 });
 
 describe("marking", () => {

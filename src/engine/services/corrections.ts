@@ -24,6 +24,15 @@ const releasedVersions: ReadonlyMap<string, number> = new Map([["balancer", 3]])
 /** @param release such as `0.6.0` */
 export const predatesCorrections = (release: string): boolean => /^0\.[0-6]\./.test(release);
 
+/** The corrections that came after 0.7.0, by name and version. */
+const laterReasons: ReadonlyMap<string, string> = new Map([
+	["shell 5", 'ls with an option, a path or a wildcard no longer answers "no files" when there are some'],
+]);
+const laterReasonOf = ({ name, version }: Correction): string | undefined => laterReasons.get(`${name} ${version}`);
+
+export const lacksCorrection = (release: string, correction: Correction): boolean =>
+	laterReasonOf(correction) === undefined ? predatesCorrections(release) : /^0\.[0-7]\./.test(release);
+
 const remembersFailures = "it now remembers which servers of its store have failed";
 const seesFailedDrives = "it no longer counts the copies on a failed drive";
 const countsSavedSteps = "it now counts the posts and deliveries that a member saved just before a crash";
@@ -115,9 +124,10 @@ function hasTrigger({ kinds, atService }: Trigger, plan: Plan, added: readonly s
 }
 
 /** One sentence for users. */
-export function describeCorrection({ kind, name }: Correction): string {
+export function describeCorrection(correction: Correction): string {
+	const { kind, name } = correction;
 	const subject = kind === "service" ? `The service ${name}` : `The rule of the check ${name}`;
-	const reason = reasons.get(name);
+	const reason = laterReasonOf(correction) ?? reasons.get(name);
 	return reason === undefined ? `${subject} was corrected.` : `${subject} was corrected: ${reason}.`;
 }
 
@@ -142,12 +152,22 @@ export const toCorrection = (invariant: Invariant): Correction => ({
 	version: invariantVersion(invariant),
 });
 
-export function correctedServices({ nodes }: Plan, registry: ServiceRegistry): readonly Correction[] {
+/** @param lines the commands besides the plan's scenario */
+export function correctedServices(
+	plan: Plan,
+	registry: ServiceRegistry,
+	lines: readonly string[],
+): readonly Correction[] {
+	const { nodes, story } = plan;
+	const requests = [...new Set([...story.map(({ line }) => line), ...lines])].flatMap((line) => {
+		const command = parseLoggedRule(line, plan)?.template;
+		return command?.kind === "ask" ? [command.line] : [];
+	});
 	const names = new Set(nodes.flatMap((node) => node.services.map(({ service }) => service)));
 	return [...names].sort().flatMap((name): readonly Correction[] => {
 		const service = registry.get(name);
 		if (service?.versionIn === undefined) return [];
-		const version = service.versionIn(nodes);
+		const version = service.versionIn(nodes, requests);
 		return version > (releasedVersions.get(name) ?? service.version) ? [{ kind: "service", name, version }] : [];
 	});
 }
@@ -161,7 +181,8 @@ export function correctionsIn(
 	const evaluated = [...plan.checks.map(({ expression }) => expression), ...expressions];
 	const invariants = invariantsIn(evaluated, plan, registry).map(toCorrection);
 	return [
-		...correctedServices(plan, registry),
+		// Commands that are not known beforehand are faults, and no requests.
+		...correctedServices(plan, registry, lines === "any" ? [] : lines),
 		...invariants.filter(({ name, version }) => version > 1 && mayBeTriggered(name, plan, lines)),
 	];
 }

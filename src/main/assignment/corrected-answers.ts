@@ -18,6 +18,7 @@ import {
 	correctedServices,
 	invariantsIn,
 	invariantVersion,
+	lacksCorrection,
 	predatesCorrections,
 	toCorrection,
 } from "../../engine/services/corrections.ts";
@@ -95,8 +96,9 @@ function runCorrections(answer: StudentAnswer, context: AnswerContext): readonly
 		});
 		// `verifyRun` compares the events of a recorded run.
 		const isRecorded = index === 0 && recording !== undefined;
-		const services = isOldRelease && !isRecorded ? correctedServices(plan, registry) : [];
-		return [...services, ...invariants.map(toCorrection)];
+		const lines = point.commands.map(({ line }) => line);
+		const services = isRecorded ? [] : correctedServices(plan, registry, lines);
+		return [...services.filter((service) => lacksCorrection(handIn.quorate, service)), ...invariants.map(toCorrection)];
 	});
 }
 

@@ -7,6 +7,7 @@ import { type Answer, bad, type Command, good, type Options, unavailable } from 
 import { findNameProblem, nameLengthMax } from "./command-line.ts";
 import type { FileInfo, FileResult, FileService } from "./file-service.ts";
 import { layoutOptions, parseLayout } from "./layout.ts";
+import { matchesPattern, readListRequest } from "./list-request.ts";
 import { clockText } from "./texts.ts";
 
 const sizeDefault = 24_576;
@@ -126,16 +127,24 @@ export class FileCommands {
 		);
 	}
 
+	/** A name can begin with any character, so the argument is a prefix first, and Unix syntax only if no file has it. */
 	*#list(prefix: string): Task<Answer> {
 		const result = yield* this.#files.list(prefix);
-		return toAnswer("the list", result, ({ files, more }) => {
-			const lines = files.map(
-				({ name, bytes, savedUs }: FileInfo) => `${name}  ${sizeText(bytes)}  ${clockText(savedUs)}`,
-			);
-			if (lines.length === 0) return "no files";
-			return [...lines, ...(more ? ["... and more; use ls PREFIX to see fewer files"] : [])].join("\n");
-		});
+		const request = result.ok && result.value.files.length === 0 ? readListRequest(prefix) : null;
+		if (request === null) return toAnswer("the list", result, listText);
+		const meant = yield* this.#files.list(request.prefix);
+		const { pattern, problem } = request;
+		if (problem !== null && meant.ok && meant.value.files.length > 0) return bad(problem);
+		return toAnswer("the list", meant, ({ files, more }) =>
+			listText({ files: files.filter(({ name }) => pattern === null || matchesPattern(name, pattern)), more }),
+		);
 	}
+}
+
+function listText({ files, more }: { readonly files: readonly FileInfo[]; readonly more: boolean }): string {
+	const lines = files.map(({ name, bytes, savedUs }) => `${name}  ${sizeText(bytes)}  ${clockText(savedUs)}`);
+	if (lines.length === 0) return more ? "there are too many files to search; use ls PREFIX" : "no files";
+	return [...lines, ...(more ? ["... and more; use ls PREFIX to see fewer files"] : [])].join("\n");
 }
 
 /** The answer for the user. */

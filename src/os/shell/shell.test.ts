@@ -61,6 +61,27 @@ describe("a laptop", () => {
 		]);
 	});
 
+	test('answers ls with "no files" only if there are none that the user means', () => {
+		const both = ["budget.pdf", "notes.txt"];
+		const cases: readonly (readonly [string, readonly string[]])[] = [
+			...["-l", "-la", "*", ".", "/", "./", "~", "..", "*.*"].map((argument) => [argument, both] as const),
+			...["*.pdf", "b*t.p?f", "./bud", "/budget.pdf", "'budget.pdf'"].map((one) => [one, ["budget.pdf"]] as const),
+			...["*.jpg", "x", "./x", "?.pdf", "*.pd"].map((argument) => [argument, ["no files"]] as const),
+			["-R", ["ls has no option -R; usage: ls [PREFIX]"]],
+			[">list", ["this shell does not understand >; usage: ls [PREFIX]"]],
+		];
+		const lines = ["ls -R", "save budget.pdf", "save notes.txt", ...cases.map(([argument]) => `ls ${argument}`)];
+		const { answers } = type([...lines, "save -l", "ls -l"].map((line, index) => [second + index * 300_000, line]));
+		const [withoutFiles, , , ...lists] = answers.map((answer) =>
+			String(answer)
+				.replace(/ {2}.*/g, "")
+				.split("\n"),
+		);
+		expect(withoutFiles).toEqual(["no files"]);
+		expect(cases.map(([argument], index) => [argument, lists[index]])).toEqual(cases);
+		expect(lists.at(-1), "a name that looks like an option is still a prefix").toEqual(["-l"]);
+	});
+
 	test("still opens its files after a crash of any server", () => {
 		for (const dead of ["s1", "s2", "s3"]) {
 			const { answers } = type(

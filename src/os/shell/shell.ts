@@ -26,6 +26,7 @@ import { commandsKnown, type KnownCommand, lineTyped } from "./fact-names.ts";
 import { FileCommands } from "./file-commands.ts";
 import { shellInvariants } from "./invariants.ts";
 import { JobCommands } from "./job-commands.ts";
+import { hasListRequest } from "./list-request.ts";
 import { autoTimer, typeScript } from "./script.ts";
 import { cartCommand, filmCommands } from "./shop-commands.ts";
 import { StoreFiles } from "./store-files.ts";
@@ -183,8 +184,12 @@ const unixOnly = { key: "unix", choices: ["on"] };
 export const shellDefinition: ServiceDefinition = {
 	name: "shell",
 	version: 3,
-	// Version 3 forgot between requests which servers had failed. The next version for all labs is 5.
-	versionIn: (nodes) => (hasShortPatience(nodes, "shell") ? 4 : 3),
+	// Version 3 forgot between requests which servers had failed, and 4 answered `ls -l` with "no files". The next
+	// version for all labs is 6.
+	versionIn(nodes, requests) {
+		if (requests === undefined || hasListRequest(nodes, requests)) return 5;
+		return hasShortPatience(nodes, "shell") ? 4 : 3;
+	},
 	faultRequests: [{ word: "rm" }, { word: "kill" }],
 	names: [
 		...new Set([
