@@ -74,7 +74,13 @@ export function labelMarks(
 	plan: Pick<Plan, "nodes">,
 	layOutLabel: LabelLayout,
 ): readonly (LabelledMarks & { readonly row: number })[] {
-	const visible = marks.filter(({ kind, atUs }) => atUs > 0 && !unlabelledKinds.includes(kind));
+	// The label "is switched on" also stands for the boot that follows.
+	const firstBoots = marks
+		.filter(({ kind }) => kind === "nodeSwitchedOn")
+		.map((start) => marks.find(({ kind, node }) => kind === "nodeBooted" && node === start.node));
+	const visible = marks.filter(
+		(mark) => mark.atUs > 0 && !unlabelledKinds.includes(mark.kind) && !firstBoots.includes(mark),
+	);
 	let remaining = toBarMarks(visible, plan);
 	return Array.from({ length: rowsMax }, (_, row) => {
 		const { groups, displaced } = groupMarks(remaining, layOutLabel, row < rowsMax - 1 ? belongTogether : () => true);

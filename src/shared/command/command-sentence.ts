@@ -55,12 +55,20 @@ function describeLasting({ template, durationUs }: Rule, plan: Plan): string | u
 
 /**
  * What a command does, such as "web-1 pauses for 500 ms".
+ * @param switchedOn the spares that the command switched on, which only a run can tell
  * @returns null for a line that reads well enough as it is
  * @throws GrammarError `command-invalid`
  */
-export function commandClause(line: string, plan: Plan): string | null {
+export function commandClause(line: string, plan: Plan, switchedOn: readonly number[] = []): string | null {
 	const rule = parseRule(line, plan);
-	return rule.timing === null ? describeRule(rule, plan) : null;
+	const { template, timing } = rule;
+	if (timing !== null) return null;
+	if (template.kind !== "restart" || switchedOn.length === 0) return describeRule(rule, plan);
+	const spares = joinWithAnd(switchedOn.map((node) => nodeName(node, plan)));
+	const start = `${spares} ${switchedOn.length === 1 ? "is" : "are"} switched on`;
+	const nodes = template.nodes.filter(({ vertices }) => !vertices.every((node) => switchedOn.includes(node)));
+	if (nodes.length === 0) return start;
+	return `${describeRule({ ...rule, template: { ...template, nodes } }, plan)}, and ${start}`;
 }
 
 /** Like `commandClause`, with the time. @param isRepaired a later command ends the fault */

@@ -50,6 +50,16 @@ test("why blames the crash, and neither a spare nor its start", async () => {
 	expect(out).not.toMatch(/restart (web-3 )?web-[45]/);
 });
 
+test("the report tells the start of a spare from a restart, and counts no fault for it", async () => {
+	const [path, report] = [folder.file("report.quorate"), folder.file("report.html")];
+	await record(path, [lab, "--until", "13s"]);
+	await runCli(["export", path, "--format", "html", "--out", report]);
+	const html = readFileSync(report, "utf8");
+	expect(html).toContain("web-3 restarts, and web-4 is switched on");
+	expect(html).toContain("Faults: 1 crash.");
+	expect(html).not.toMatch(/web-[45] (restarted|crashed)/);
+});
+
 test("a search aims no fault at a spare that stays off", async () => {
 	const out = folder.file("found.json");
 	const search = ["search", lab, "--variant", "no-retries", "--check", "users-unaffected", "--nodes", "web-*"];

@@ -123,7 +123,7 @@ test("the topology, tables, timeline, SVG files and report show what the kernel 
 		expect.arrayContaining([
 			...["delivered", "unfinished", "loss", "corruption", "partition", "noRoute", "nodeDown"],
 			...["usable", "cut", "held", "losesAll", "blocked", "detour", "three groups"],
-			...["up", "down", "paused", "waiting for a paused node"],
+			...["up", "down", "paused", "off", "waiting for a paused node"],
 		]),
 	);
 });

@@ -37,6 +37,12 @@ function stretch(plan: Plan): Plan {
 	};
 }
 
+/** The last node is off for the first half of the run, unless another command switches it on. */
+function withSpare(plan: Plan): Plan {
+	const nodes = plan.nodes.map((node) => (node === plan.nodes.at(-1) ? { ...node, startsOff: true as const } : node));
+	return { ...plan, nodes, story: [...plan.story, { atUs: durationUs / 2, line: `restart ${nodes.at(-1)?.name}` }] };
+}
+
 /** Two or three groups in any order. Nodes of the fourth are in no group. */
 function partitionLine(plan: Plan): fc.Arbitrary<string> {
 	const { length } = plan.nodes;
@@ -70,7 +76,7 @@ function visibleFault(plan: Plan): fc.Arbitrary<string> {
 }
 
 export const pictureCase: fc.Arbitrary<PictureCase> = randomLabWithRules(nodesMax).chain((lab) => {
-	const plan = stretch(lab.plan);
+	const plan = lab.seed % 3 === 0 ? withSpare(stretch(lab.plan)) : stretch(lab.plan);
 	const anyTime = fc.noBias(fc.integer({ min: 0, max: durationUs - 1 }));
 	const faults = fc.array(fc.record({ atUs: anyTime, line: visibleFault(plan) }), { minLength: 2, maxLength: 5 });
 	return faults.chain((added) => {

@@ -49,7 +49,7 @@ function drawnState({ lanes }: StateTimelineLayout, node: number, atUs: number):
 
 function trueStates(kernel: Kernel, { service, role }: (typeof labs)[number]): readonly string[] {
 	return kernel.nodes.map(({ status }, node) => {
-		if (status !== "up") return status === "paused" ? "paused" : "down";
+		if (status !== "up") return status === "booting" ? "down" : status;
 		const memory = kernel.inspectNode(node)?.services[service] as { readonly role?: string } | undefined;
 		return memory?.role === role ? "leading" : "plain";
 	});

@@ -20,7 +20,7 @@ type ListedFlight = FlightInfo & { readonly sequence: number; readonly copy: num
 
 /** The strands of a link's two directions are this near its middle. */
 const strandDistancePxMax = 5;
-const nodeWords = ["up", "slow", "paused", "down", "starting"];
+const nodeWords = ["up", "slow", "paused", "down", "starting", "off"];
 
 /** Each message in transit is listed once, on its link. A lost one has been lost by now, for the reason given. */
 export function checkFlights(flights: readonly ListedFlight[], moment: Moment, { journeys }: RunTruth): void {

@@ -147,7 +147,11 @@ function compareAt(
 	claims: ReadonlyMap<TrackRow, readonly Fact[]>,
 ): string[] {
 	const isForeseeable = ([key]: Fact): boolean => !state.stoppedByService.has(key.replace(/ status$/, ""));
-	const isTrue = (fact: Fact): boolean => !isForeseeable(fact) || state.faults.get(fact[0]) === fact[1];
+	// A bar for a group does not speak for a spare, which may have been off.
+	const isOfSpare = ([key]: Fact): boolean =>
+		track.scenario.plan.nodes.some(({ name, startsOff }) => startsOff && key.startsWith(`${name} `));
+	const isTrue = (fact: Fact): boolean =>
+		!isForeseeable(fact) || isOfSpare(fact) || state.faults.get(fact[0]) === fact[1];
 	const mismatches: string[] = [];
 	const shown = new Set<string>();
 	for (const row of track.rows) {

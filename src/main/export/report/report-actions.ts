@@ -24,11 +24,11 @@ const listChars = { full: 170, brief: 50 };
 const settingsCharsMax = 200;
 
 /** "web-1 crashes", or else the line in quotation marks. */
-export function commandWords(line: string, plan: Plan): string {
+export function commandWords(line: string, plan: Plan, switchedOn: readonly number[] = []): string {
 	const ask = parseLoggedCommand(line, plan, ["ask"]);
 	if (ask !== null) return `${nodeName(ask.node, plan)} gets the command ${quoted(ask.line)}`;
 	// A file can contain an invalid line.
-	const clause = nullOnError(() => commandClause(line, plan));
+	const clause = nullOnError(() => commandClause(line, plan, switchedOn));
 	if (clause !== null && clause.length <= clauseCharsMax) return clause;
 	return quoted(readableLine(line), clauseCharsMax);
 }
@@ -36,9 +36,9 @@ export function commandWords(line: string, plan: Plan): string {
 function commandList({ first, count }: GivenCommands, plan: Plan, charsWanted: number): string {
 	const items: string[] = [];
 	let charCount = 0;
-	for (const { atUs, line } of first) {
+	for (const { atUs, line, switchedOn } of first) {
 		if (charCount >= charsWanted && count > items.length + 1) break;
-		const [time, words] = [formatAccountTime(atUs), commandWords(line, plan)];
+		const [time, words] = [formatAccountTime(atUs), commandWords(line, plan, switchedOn)];
 		charCount += time.length + words.length;
 		items.push(`<b>${time}:</b> ${text(words)}.`);
 	}

@@ -28,9 +28,14 @@ export interface HistoryEntry {
 	readonly sentences: readonly string[];
 }
 
+interface GivenCommand extends ScheduledCommand {
+	/** The spares that it switched on. */
+	readonly switchedOn: number[];
+}
+
 /** The commands that one owner gave, without those derived from them, rejected ones and hidden faults. */
 export interface GivenCommands {
-	readonly first: readonly ScheduledCommand[];
+	readonly first: readonly GivenCommand[];
 	readonly count: number;
 }
 
@@ -50,8 +55,10 @@ export class RunHistory {
 	readonly #entries: OpenEntry[] = [];
 	readonly #countsByKind = new Map<string, number>();
 	#currentEntry: OpenEntry | null = null;
+	/** The command whose effects follow, if it is among the first. */
+	#currentGiven: GivenCommand | null = null;
 	#omittedCount = 0;
-	readonly #given: Record<CommandOwner, { first: ScheduledCommand[]; count: number }> = {
+	readonly #given: Record<CommandOwner, { first: GivenCommand[]; count: number }> = {
 		scenario: { first: [], count: 0 },
 		user: { first: [], count: 0 },
 	};
@@ -100,6 +107,7 @@ export class RunHistory {
 		const line = typeof body === "string" ? oneLine(body, lineCharsMax) : "";
 		const command = loggedCommandOf(event);
 		const origin = this.#owners.takeLabel(command);
+		if (command.origin !== "rule") this.#currentGiven = null;
 		if (!isRejected) this.#addGiven(command);
 		// The event after a rejected command gives the reason.
 		this.#addEntry({
@@ -112,6 +120,7 @@ export class RunHistory {
 
 	#addEffect(event: IndexedEvent): void {
 		const { kind, atUs } = event;
+		if (kind === "nodeSwitchedOn" && this.#currentGiven?.atUs === atUs) this.#currentGiven.switchedOn.push(event.node);
 		const isChange = this.#settings.apply(event);
 		const isFault = this.#marks.take(event) === "fault" && faultEvents.get(kind)?.role === "fault";
 		const sentence = isChange ? `${eventText(event, this.#plan)}.` : `${unchangedEventText(event, this.#plan)}.`;
@@ -126,7 +135,9 @@ export class RunHistory {
 		if (owner === null || (owner === "scenario" && isFromHiddenFault(command, this.#plan))) return;
 		const given = this.#given[owner];
 		given.count++;
-		if (given.first.length < givenCommandsMax) given.first.push(command);
+		if (given.first.length >= givenCommandsMax) return;
+		this.#currentGiven = { atUs: command.atUs, line: command.line, switchedOn: [] };
+		given.first.push(this.#currentGiven);
 	}
 
 	#addEntry(entry: OpenEntry): void {
