@@ -18,7 +18,15 @@ const student = new Student(driver, "mouse");
 
 async function expectFirstScreen(history: string, mainButton: RegExp): Promise<void> {
 	const { page } = driver;
-	const links = ["Break a cluster", "Explore all labs", "Exercises", "Design tasks", "Build a lab", "For teachers"];
+	const links = [
+		"Use one computer",
+		"Break a cluster",
+		"Explore all labs",
+		"Exercises",
+		"Design tasks",
+		"Build a lab",
+		"For teachers",
+	];
 	const targets = [
 		page.getByText(/^Quorate simulates/),
 		page.getByRole("searchbox"),
@@ -40,6 +48,23 @@ async function expectFirstScreen(history: string, mainButton: RegExp): Promise<v
 }
 
 const drop = (json: string) => driver.drop({ name: "a.json", bytes: Buffer.from(json) }, "main");
+
+test("the one computer is offered above Raft, and is the first lab", async () => {
+	await driver.button("Use one computer").waitFor();
+	const offers = await driver.page.locator(".shelf-play button").all();
+	const [upper, lower] = await Promise.all(offers.map((offer) => offer.boundingBox()));
+	expect(await offers[0]?.innerText()).toBe("Use one computer");
+	expect(upper!.y).toBeLessThan(lower!.y);
+	await driver.button("Break a cluster").click();
+	await driver.page.getByRole("heading", { name: "Consensus with Raft" }).waitFor();
+	await driver.toLabs();
+	expect(
+		await driver
+			.button(/^Free play: /)
+			.first()
+			.getAttribute("aria-label"),
+	).toBe("Free play: One computer");
+});
 
 test("the first screen has the next lesson, free play, own work and the teacher's entry, with any history", async () => {
 	const { page } = driver;

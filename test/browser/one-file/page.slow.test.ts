@@ -23,6 +23,14 @@ test("the main path works, and its session passes quorate verify", async () => {
 	expect(await runCli(["verify", session])).toMatchObject({ code: 0 });
 });
 
+test("the start page opens the one computer, which stores a text and counts it on its machines", async () => {
+	const { page } = await open();
+	await driver.button("Use one computer").click();
+	await page.locator(".terminal textarea:focus").waitFor();
+	await driver.keyboard.type("echo milk and eggs > notes.txt\nwc -w notes.txt\n");
+	await page.locator(".terminal-answer", { hasText: /^3 notes\.txt$/ }).waitFor();
+});
+
 test("a replay opens in a sandboxed frame, and verifies on another worker", async () => {
 	const session = fixture.folder.file("run.quorate");
 	await record(session, ["ping"]);

@@ -19,7 +19,10 @@ import { SessionRow } from "./SessionRow.tsx";
 
 const labels = strings.startPage;
 const recentMax = 3;
-const firstLab = "leader-election";
+const firstLabs = [
+	{ lab: "one-computer", className: "button primary", title: labels.useOneComputer },
+	{ lab: "leader-election", className: "button", title: labels.breakCluster },
+];
 
 /** @param children the courses and assignments */
 export function StartScreen({ children }: { readonly children: ReactElement }): ReactElement {
@@ -89,16 +92,19 @@ interface ListLinksProps {
 function FreePlayLinks({ onList }: ListLinksProps): ReactElement {
 	const app = useApp();
 	const labs = useStore(app.store, (state) => state.labs);
+	const offered = firstLabs.filter(({ lab }) => labs.some(({ id }) => id === lab));
 	return (
 		<section className="shelf-links" aria-labelledby="free-play-title">
 			<h2 id="free-play-title">{strings.freePlay.title}</h2>
 			<ul className="rows">
-				{labs.some(({ id }) => id === firstLab) && (
+				{offered.length > 0 && (
 					<li className="shelf-play">
 						<small>{labels.freePlayAbout}</small>
-						<button type="button" className="button primary" onClick={() => void app.freePlay.openCard(firstLab)}>
-							{labels.freePlay} <ArrowRight aria-hidden="true" />
-						</button>
+						{offered.map(({ lab, className, title }) => (
+							<button key={lab} type="button" className={className} onClick={() => void app.freePlay.openCard(lab)}>
+								{title} <ArrowRight aria-hidden="true" />
+							</button>
+						))}
 					</li>
 				)}
 				<ShelfLink
