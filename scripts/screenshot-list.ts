@@ -35,13 +35,20 @@ export interface Screenshot {
 }
 
 /** For the README. */
-export const lostRegion: Scene = {
-	lab: "three-copies",
+export const oneComputerInUse: Scene = {
+	lab: "one-computer",
 	isFreePlay: true,
 	seed: 42,
-	until: "17600ms",
-	commands: ["12s crash @texas"],
-	readyText: "Texas is down",
+	until: "20s",
+	commands: [
+		'4s ask laptop "echo milk and eggs > notes.txt"',
+		'5s ask laptop "primes 1000000 &"',
+		'6s ask laptop "collatz 80000 &"',
+		'10s ask laptop "top"',
+		"12s crash a1",
+		'18s ask laptop "cat notes.txt"',
+	],
+	readyText: "^milk and eggs$",
 };
 
 const raftFailure: Scene = {

@@ -20,7 +20,7 @@ import {
 	type ColourScheme,
 	colourSchemes,
 	type LessonScene,
-	lostRegion,
+	oneComputerInUse,
 	type Scene,
 	type Screenshot,
 	screenshotFileName,
@@ -125,8 +125,8 @@ async function captureDesktop(colour: ColourScheme): Promise<void> {
 			await first.quit();
 		}
 		const app = await computer.start();
-		await setScene(app.driver, lostRegion);
-		await app.answerSave(computer.file("Texas fails"));
+		await setScene(app.driver, oneComputerInUse);
+		await app.answerSave(computer.file("A machine fails"));
 		await app.clickMenu("File", "Save");
 		await app.page.locator(".notice", { hasText: "Saved as" }).getByRole("button", { name: "Dismiss" }).click();
 		await app.page.evaluate("document.activeElement?.blur()");
