@@ -281,8 +281,9 @@ export class WindowDriver {
 
 	/** Waits for the Nodes panel, and switches to it from the summary or the Overview. */
 	async showNodes(): Promise<void> {
-		await this.page.locator(".run-summary, .overview, .workspace").first().waitFor({ state: "attached" });
-		if (await this.page.locator(".run-summary, .overview").isVisible()) await this.showPanel("Nodes");
+		const summary = ".run-summary, .overview, .side-terminal:has(+ .is-brief)";
+		await this.page.locator(`${summary}, .workspace`).first().waitFor({ state: "attached" });
+		if (await this.page.locator(summary).isVisible()) await this.showPanel("Nodes");
 	}
 
 	/** The row of a node or a link in the Nodes panel; see `showNodes`. */

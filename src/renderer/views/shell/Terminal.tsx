@@ -94,7 +94,7 @@ function Screen(props: Omit<TerminalProps, "children"> & { readonly laptop: Lapt
 		const isButton = clicked instanceof Element && clicked.closest("button") !== null;
 		if (!isButton && document.getSelection()?.isCollapsed !== false) focusPrompt();
 	};
-	const condition = status === "down" || status === "paused" ? labels[status](laptop.name) : "";
+	const isFailed = problem !== "" || status === "down";
 	return (
 		<section
 			ref={scrollerRef}
@@ -113,8 +113,8 @@ function Screen(props: Omit<TerminalProps, "children"> & { readonly laptop: Lapt
 					<TranscriptRows rows={transcript.rows} run={run} laptop={laptop.name} onExplain={onExplain} />
 				</div>
 				<div className="terminal-foot">
-					<p className="terminal-note is-failed" role="status">
-						{condition || problem}
+					<p className={isFailed ? "terminal-note is-failed" : "terminal-note"} role="status">
+						{problem || labels.statuses[status](laptop.name)}
 					</p>
 					{target !== null && <Prompt target={target} fieldRef={fieldRef} onType={showEnd} />}
 				</div>

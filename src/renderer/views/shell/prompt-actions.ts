@@ -25,6 +25,8 @@ function findProblem(lines: readonly string[]): string {
 	return lines.some((line) => line.length > lineCharsMax) ? labels.tooLong(lineCharsMax) : "";
 }
 
+const isStopped = (status: LaptopTerminal["status"]): boolean => status === "down" || status === "off";
+
 const joinLines = (lines: readonly string[]): string => lines.filter((line) => line !== "").join("\n");
 
 /** Only a Unix shell queues lines. Any other would run them all at once, so it gets one for each Enter. */
@@ -35,8 +37,8 @@ export async function submitDraft(target: PromptTarget): Promise<void> {
 		.draft.split("\n")
 		.filter((line) => line.trim() !== "");
 	const sent = laptop.isUnix ? lines : lines.slice(0, 1);
-	// The terminal already says that the laptop is down.
-	if (status === "down" && sent.length > 0) return;
+	// The terminal already says why.
+	if (isStopped(status) && sent.length > 0) return;
 	const problem = findProblem(sent);
 	input.set({ problem });
 	if (problem !== "") return;
@@ -46,6 +48,6 @@ export async function submitDraft(target: PromptTarget): Promise<void> {
 }
 
 export async function interrupt({ laptop, status, input, send }: PromptTarget): Promise<void> {
-	if (status === "down") return;
+	if (isStopped(status)) return;
 	input.set({ problem: (await send([askLine(laptop.name, interruptLine)])) ?? "" });
 }

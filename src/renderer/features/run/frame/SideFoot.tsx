@@ -7,12 +7,13 @@ import { strings } from "../../../strings.ts";
 import { showsDetails } from "../state/run-state.ts";
 
 export function SideFoot(): ReactElement {
-	const { plan, panels, story } = useRun();
+	const { plan, panels, story, terminal } = useRun();
 	const isOpen = useRunState(showsDetails);
 	const side = useRunState((state) => state.side);
 	const open = (): void => {
 		// In free play, the lab's subject is the first detail that the summary lacks.
-		const showsSubject = plan.freePlay !== undefined && side === "overview" && story.store.get().open === null;
+		const isSummaryShown = side === "overview" && !terminal.store.get().isOpen;
+		const showsSubject = plan.freePlay !== undefined && isSummaryShown && story.store.get().open === null;
 		panels.openDetails(showsSubject ? "service" : side);
 		panels.setStage("split");
 	};
