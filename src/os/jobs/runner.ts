@@ -100,9 +100,9 @@ export class Runner {
 		const report = (ratio: number): void =>
 			this.#observer?.onProgress(this.job, { done: progress.at + ratio, resumedAt });
 		report(0);
-		const result = yield* this.#steps.run(progress, (ratio) => {
+		const result = yield* this.#steps.run(progress, ({ ratio, wasSlow }) => {
 			report(ratio);
-			return this.#shouldContinue();
+			return this.#shouldContinue(wasSlow);
 		});
 		if (result === null) {
 			if (this.#isMine()) {
@@ -116,8 +116,9 @@ export class Runner {
 		return true;
 	}
 
-	*#shouldContinue(): Task<boolean> {
-		yield* this.#reread();
+	/** On a slow node, a backup has probably finished the job. */
+	*#shouldContinue(wasSlow: boolean): Task<boolean> {
+		if (wasSlow) yield* this.#reread();
 		return this.#isMine() && (this.job.wanted === null || this.job.owner !== this.#me);
 	}
 

@@ -12,6 +12,7 @@ import type { JobRecord } from "./records.ts";
 const filterCost = { durationUs: 50_000, bytes: 16_384 } as const;
 /** A block is processed in parts, so that a slow node frees its core soon after a backup task has finished. */
 const partsPerBlock = 4;
+const slowFactor = 2;
 
 interface StepContext {
 	readonly ctx: NodeContext;
@@ -24,12 +25,12 @@ export interface Steps {
 	/** The input of the last step that came from other nodes. */
 	readonly fetchedBytes: number;
 	/**
-	 * @param shouldContinue may be called within the step, with the share of it that is done
+	 * @param onPart may be called within the step, with the share of it that is done. It says whether to continue
 	 * @returns null if the step was stopped, or its input is not available now
 	 */
 	run(
 		before: { readonly at: number; readonly state: PlainValue },
-		shouldContinue: (ratio: number) => Task<boolean>,
+		onPart: (part: { readonly ratio: number; readonly wasSlow: boolean }) => Task<boolean>,
 	): Task<{ readonly state: PlainValue } | null>;
 }
 
@@ -65,13 +66,15 @@ function blockSteps({ ctx, config, store }: StepContext, job: JobRecord, block: 
 		get fetchedBytes() {
 			return fetchedBytes;
 		},
-		*run(_before, shouldContinue) {
+		*run(_before, onPart) {
 			const read = yield* readBlock(ctx, store, block);
 			if (read === null) return null;
 			fetchedBytes = read.fetchedBytes;
 			for (let part = 1; part <= partsPerBlock; part++) {
+				const startedUs = ctx.monoUs();
 				yield* ctx.compute(partUs);
-				if (part < partsPerBlock && !(yield* shouldContinue(part / partsPerBlock))) return null;
+				const wasSlow = ctx.monoUs() - startedUs > slowFactor * partUs;
+				if (part < partsPerBlock && !(yield* onPart({ ratio: part / partsPerBlock, wasSlow }))) return null;
 			}
 			return { state: mapBlock(filter, read.content) };
 		},
