@@ -22,6 +22,7 @@ import { paxosService } from "./services/paxos.ts";
 import { quorumService } from "./services/quorum-store.ts";
 import { raftService } from "./services/raft.ts";
 import { searchService } from "./services/search.ts";
+import { shellService } from "./services/shell.ts";
 import { cacheService, queueService } from "./services/shop.ts";
 import { ticketsService } from "./services/tickets.ts";
 
@@ -48,6 +49,7 @@ export const servicesUnderTest: readonly ServiceUnderTest[] = [
 	quorumService,
 	raftService,
 	searchService,
+	shellService,
 	snapshotService,
 	ticketsService,
 	timeService,

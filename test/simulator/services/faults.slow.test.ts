@@ -19,6 +19,7 @@ const seedCounts: { readonly [service: string]: number } = {
 	films: 2,
 	carts: 2,
 	jobs: 1,
+	shell: 1,
 };
 /** faults.test.ts runs seed 1. */
 const firstSeed = 2;

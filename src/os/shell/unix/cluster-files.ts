@@ -4,7 +4,6 @@
  * request: once a later line has seen a file, an earlier line can no longer change it.
  */
 import type { NodeContext, Signal, Task } from "../../../core/node-api.ts";
-import { sizeText } from "../../../shared/text/sizes.ts";
 import { StoreClient } from "../../database/store-client.ts";
 import { FilesClient } from "../../files/client.ts";
 import type { FileInfo, FilesResult, TransferObserver, Whereabouts } from "../../files/contract.ts";
@@ -19,6 +18,11 @@ export const retryUs = 250_000;
 const noSpace = "No space left on device\nRemove a file; its space becomes free a little later.";
 
 type Request<Value> = () => Task<FilesResult<Value>>;
+
+/** Exactly, and as `lorem` takes it. */
+function formatLimit(bytes: number): string {
+	return bytes % 1_024 === 0 ? `${bytes / 1_024}KB` : `${bytes} bytes`;
+}
 
 function entryOf({ name, bytes, savedUs }: FileInfo): FileEntry {
 	return { path: name, bytes, savedUs };
@@ -150,7 +154,7 @@ export class ClusterFiles {
 
 	*#describeLimit(): Task<string> {
 		const bytesMax = yield* this.#files.fileBytesMax();
-		return bytesMax === null ? "nothing was changed" : `the maximum is ${sizeText(bytesMax)}`;
+		return bytesMax === null ? "nothing was changed" : `the maximum is ${formatLimit(bytesMax)}`;
 	}
 
 	/** @returns null if the request was not sent */

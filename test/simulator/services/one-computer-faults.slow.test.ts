@@ -1,0 +1,199 @@
+/**
+ * The one computer under random lines and random faults. Within its tolerance, a fault only causes waiting. Beyond it,
+ * no answer is wrong. Planted bugs show that the invariant would notice.
+ */
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { Choices } from "../../../src/engine/faults/choices.ts";
+import { FilesClient } from "../../../src/os/files/client.ts";
+import type { FilesResult, OpenedFile } from "../../../src/os/files/contract.ts";
+import { jobTakenOver } from "../../../src/os/jobs/fact-names.ts";
+import { ProcessClient } from "../../../src/os/jobs/process-client.ts";
+import { JobTable } from "../../../src/os/jobs/table.ts";
+import { firstSeeds } from "../../support/depth.ts";
+import {
+	firstLines,
+	OneComputer,
+	oneComputerPlan,
+	randomChange,
+	randomLine,
+} from "../../support/services/one-computer.ts";
+import { findFailures } from "../faults/search.ts";
+import { shellService } from "../faults/services/shell.ts";
+
+const racks = ["a", "b", "c"];
+const machinesOf = (rack: string): readonly string[] => [1, 2, 3, 4].map((number) => `${rack}${number}`);
+const machines = racks.flatMap(machinesOf);
+const nameServers = racks.map((rack) => `names-${rack}`);
+const everyone = ["laptop", ...nameServers, ...machines];
+
+/** Two machines, a machine and a name server, or a rack with its name server. */
+function drawVictims(choices: Choices): readonly string[] {
+	const rack = choices.pick(racks);
+	// The first machines get the processes with one task.
+	const machine = (): string => choices.pick(choices.oneIn(2) ? ["a1", "a2"] : machines);
+	return choices.pick([
+		[...new Set([machine(), machine()])],
+		[machine(), choices.pick(nameServers)],
+		[`names-${rack}`, ...machinesOf(rack)],
+	]);
+}
+
+/** A fault within the tolerance, and its repair. */
+function drawFault(choices: Choices): readonly [fault: string, repair: string] {
+	const victims = drawVictims(choices);
+	const list = victims.join(" ");
+	const others = everyone.filter((name) => !victims.includes(name)).join(" ");
+	const link = `${choices.pick(["laptop", "rack-a", "rack-b", "rack-c"])} hall`;
+	const rack = `rack-${choices.pick(racks)} hall`;
+	return choices.pick([
+		[`crash ${list}`, `restart ${list}`],
+		[`crash ${list}`, `restart ${list}`],
+		[`pause ${list}`, `resume ${list}`],
+		[`partition {${list}} {${others}}`, "heal partition"],
+		[`slow ${list} ${choices.pick([4, 10, 100])}x`, `slow ${list} 1x`],
+		[`${choices.pick(["cut", "hold"])} ${rack}`, `heal ${rack}`],
+		[`set link ${link} lossRatio 0.1`, `heal ${link}`],
+	] as const);
+}
+
+/** Faults follow each other for 36 s, and the last one stays. @returns the problems, with what was done */
+function runWithinTolerance(seed: number): readonly string[] {
+	const choices = new Choices(seed);
+	const computer = new OneComputer({ seed });
+	const faults: string[] = [];
+	for (const line of firstLines) computer.send(line);
+	computer.wait(4);
+	let repair: string | null = null;
+	for (let second = 4; second < 40; second++) {
+		if (choices.oneIn(2)) computer.send(randomLine(choices));
+		computer.wait(choices.below(10) / 10);
+		if (choices.oneIn(repair === null ? 2 : 8)) {
+			const [command, next]: readonly [string, string | null] = repair === null ? drawFault(choices) : [repair, null];
+			computer.command(command);
+			faults.push(command);
+			repair = next;
+		}
+		computer.wait(0.5);
+	}
+	computer.send("wait");
+	for (let second = 0; second < 300 && (second === 0 || computer.isBusy); second++) computer.wait(1);
+	const problems = [
+		...computer.problems,
+		...(computer.isBusy ? ["a line was not answered"] : []),
+		...computer.answers.flatMap(({ state, isFull, answer }) => (state === "ioError" || isFull ? [answer] : [])),
+	];
+	return problems.map((problem) => `seed ${seed}: ${problem} (after ${faults.join("; ")})`);
+}
+
+test.each(firstSeeds(8, 1_000))("within the tolerance, every line gets its right answer (seed %i)", (seed) => {
+	expect(runWithinTolerance(seed)).toEqual([]);
+});
+
+function drawOutage(choices: Choices): readonly [fault: string, repair: string] {
+	const victims = choices.pick([
+		choices.shuffle(nameServers).slice(choices.below(2)),
+		choices.split(machines)[0],
+		["laptop"],
+	]);
+	const list = victims.join(" ");
+	const [left, right] = choices.split(everyone);
+	return choices.pick([
+		[`crash ${list}`, `restart ${list}`],
+		[`crash ${list}`, `restart ${list}`],
+		[`pause ${list}`, `resume ${list}`],
+		[`partition {${left.join(" ")}} {${right.join(" ")}}`, "heal partition"],
+		[`${choices.pick(["cut", "hold", "hold"])} laptop hall`, "heal laptop hall"],
+		["set link laptop hall lossRatio 0.6", "heal laptop hall"],
+	] as const);
+}
+
+/** Each outage begins while a line runs, and often outlasts the shell's patience, which is short here. */
+function runBeyondTolerance(seed: number): OneComputer {
+	const choices = new Choices(seed);
+	const computer = new OneComputer({ seed, plan: oneComputerPlan({ "patience: 20s": "patience: 5s" }) });
+	for (const line of firstLines) computer.run(line);
+	for (let outage = 0; outage < 4; outage++) {
+		const [fault, repair] = drawOutage(choices);
+		for (let lines = choices.below(3); lines > 0; lines--) computer.run(randomLine(choices));
+		if (choices.oneIn(3)) computer.run("primes 400000 &");
+		computer.send(choices.oneIn(2) ? randomChange(choices) : randomLine(choices));
+		computer.wait(choices.below(900) / 1_000);
+		computer.command(fault);
+		computer.wait(1 + choices.below(7));
+		if (choices.oneIn(3)) computer.send("^C");
+		computer.send(randomLine(choices));
+		computer.wait(choices.below(1_000) / 1_000);
+		computer.command(repair);
+		computer.wait(1);
+		computer.run("cat *.txt");
+	}
+	return computer;
+}
+
+test.each(firstSeeds(8, 1_000))("beyond it, no answer is wrong, and a repair helps (seed %i)", (seed) => {
+	const computer = runBeyondTolerance(seed);
+	computer.wait(10);
+	const states = ["cd", "touch a.txt", "wc *.txt", "cat *.txt", "ls docs"].map((line) => computer.run(line).state);
+	expect(computer.problems).toEqual([]);
+	expect(states.slice(0, -1)).toEqual(["done", "done", "done", "done"]);
+});
+
+test("those runs have I/O errors, changes in doubt and takeovers", () => {
+	const computers = firstSeeds(8, 8).map(runBeyondTolerance);
+	const failed = computers.flatMap(({ answers }) => answers.filter(({ state }) => state === "ioError"));
+	expect(failed.filter(({ changes = 0 }) => changes > 0).length).toBeGreaterThan(0);
+	expect(computers.some(({ facts }) => facts.count(jobTakenOver) > 0)).toBe(true);
+});
+
+test.each(firstSeeds(2, 200))("the faults of a search find no wrong answer (seed %i)", (seed) => {
+	expect(findFailures(shellService, [seed])).toEqual([]);
+});
+
+describe("shell.oneComputer catches", () => {
+	afterEach(() => {
+		vi.restoreAllMocks();
+	});
+
+	/** @param firstSeed one that is known to show the bug, so that the search is long only after a change */
+	function isCaught(firstSeed: number): boolean {
+		for (let seed = firstSeed; seed < firstSeed + 100; seed++) {
+			if (runBeyondTolerance(seed).violation !== null) return true;
+		}
+		return false;
+	}
+
+	test("a cache that answers with an old text", () => {
+		const { open } = FilesClient.prototype;
+		const caches = new WeakMap<FilesClient, Map<string, FilesResult<OpenedFile>>>();
+		vi.spyOn(FilesClient.prototype, "open").mockImplementation(function* (this: FilesClient, path, observer) {
+			const cache = caches.get(this) ?? new Map();
+			caches.set(this, cache);
+			if (cache.get(path)?.ok !== true) cache.set(path, yield* open.call(this, path, observer));
+			return cache.get(path);
+		});
+		expect(isCaught(1)).toBe(true);
+	});
+
+	test("a process that skips a step when it is taken over", () => {
+		const { read } = JobTable.prototype;
+		vi.spyOn(JobTable.prototype, "read").mockImplementation(function* (this: JobTable, id) {
+			const current = yield* read.call(this, id);
+			const task = current?.job.task;
+			if (!current || task?.handover?.reason !== "takeover") return current;
+			return { ...current, job: { ...current.job, task: { ...task, firstStep: task.firstStep + 1 } } };
+		});
+		const computer = new OneComputer();
+		computer.run("primes 300000 &");
+		computer.command("at 6s crash a1");
+		computer.run("wait");
+		expect(computer.violation).toMatch(/but one computer answers "there are 25997 primes up to 300000"$/);
+	});
+
+	test("the results of blocks in a wrong order", () => {
+		const { readResults } = ProcessClient.prototype;
+		vi.spyOn(ProcessClient.prototype, "readResults").mockImplementation(function* (this: ProcessClient, ...args) {
+			return (yield* readResults.apply(this, args))?.toReversed() ?? null;
+		});
+		expect(isCaught(3)).toBe(true);
+	});
+});
