@@ -24,6 +24,7 @@ import { benchLabStart } from "./lab-start.ts";
 import { benchManyRuns } from "./many-runs.ts";
 import { benchMarking } from "./marking.ts";
 import { benchMillion } from "./million.ts";
+import { benchOneComputer } from "./one-computer.ts";
 import { benchOneFile, benchPageStart } from "./one-file.ts";
 import { benchOwnThreads, benchPlaying } from "./playing.ts";
 import { benchExercise, benchPrograms } from "./programs.ts";
@@ -83,6 +84,7 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	window: benchWindow,
 	"real-time": () => benchRealTime(busiestLabs),
 	"real-time-all": ({ labs }) => benchRealTime(labs),
+	"one-computer": benchOneComputer,
 	"one-file": benchOneFile,
 	"page-start": benchPageStart,
 	"lab-start": benchLabStart,
