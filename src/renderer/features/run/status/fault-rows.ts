@@ -18,7 +18,7 @@ const strayFaultsMax = 3;
 const describeGroup = ({ title, isFolded }: NodeGroup, predicate: string): string =>
 	isFolded ? labels.ofFoldedGroup(title, predicate) : `${title} ${predicate}`;
 
-function mergeAlike(alike: readonly ActiveFault[], plan: Plan): readonly ActiveFault[] {
+function mergeAlike(alike: readonly ActiveFault[], plan: Plan, nodes: FaultState["nodes"]): readonly ActiveFault[] {
 	const strays = new Set(singleFaults(alike));
 	const byNode = new Map([...strays].map((fault) => [fault.node, fault]));
 	const merged: ActiveFault[] = [];
@@ -26,7 +26,8 @@ function mergeAlike(alike: readonly ActiveFault[], plan: Plan): readonly ActiveF
 	for (const group of groupsOf(plan).toSorted((a, b) => b.nodes.length - a.nodes.length)) {
 		const members = group.nodes.flatMap((node) => byNode.get(node) ?? []).filter((fault) => strays.has(fault));
 		const [first] = members;
-		if (first?.repair == null || members.length === 1 || members.length < group.nodes.length) continue;
+		const switchedOn = group.nodes.filter((node) => nodes[node]?.status !== "off");
+		if (first?.repair == null || members.length === 1 || members.length < switchedOn.length) continue;
 		const [line, ...otherLines] = repairLines(repairsOf(members), plan);
 		if (line === undefined || otherLines.length > 0) continue;
 		if (members.some(({ predicate }) => predicate !== first.predicate)) continue;
@@ -43,9 +44,14 @@ function mergeAlike(alike: readonly ActiveFault[], plan: Plan): readonly ActiveF
 	return merged.length === 0 || strays.size > strayFaultsMax ? alike : [...merged, ...strays];
 }
 
-export function mergeWholeGroups(faults: readonly ActiveFault[], plan: Plan): readonly ActiveFault[] {
+/** A group is whole without the spares that are off. */
+export function mergeWholeGroups(
+	faults: readonly ActiveFault[],
+	plan: Plan,
+	nodes: FaultState["nodes"],
+): readonly ActiveFault[] {
 	const likenessOf = ({ kind, predicate }: ActiveFault): string => `${kind} ${predicate}`;
-	return [...Map.groupBy(faults, likenessOf).values()].flatMap((alike) => mergeAlike(alike, plan));
+	return [...Map.groupBy(faults, likenessOf).values()].flatMap((alike) => mergeAlike(alike, plan, nodes));
 }
 
 /** One row for each side that is cut off, if all of them can be named and reconnected. */
@@ -75,7 +81,7 @@ export function listFaultRows(
 			: groupFaults(all, periods, view.virtualUs).flatMap(({ period, active }) =>
 					period?.owner === "user" ? active : [],
 				);
-	return mergeWholeGroups(known, plan).flatMap((fault) =>
+	return mergeWholeGroups(known, plan, view.nodes).flatMap((fault) =>
 		fault.kind === "partition" ? splitPartition(fault, view, plan) : fault,
 	);
 }

@@ -97,6 +97,7 @@ export const clusterStrings = {
 		title: "Groups",
 		group: "Group",
 		up: (upCount: number, count: number) => `${upCount} of ${count} up`,
+		off: (count: number) => `${count} off`,
 		partition: { split: "split by the partition", blocked: "blocked from other nodes" },
 		all: "all nodes",
 		region: (name: string) => `region ${name}`,

@@ -24,6 +24,7 @@ import {
 	partitionTool,
 	repairTool,
 } from "../state/commands/tool.ts";
+import { listFaultRows } from "../status/fault-rows.ts";
 import { moreTools } from "./more-tools.ts";
 import { effectOf, type ToolContext } from "./tool-effect.ts";
 import { targetsOf } from "./tool-targets.ts";
@@ -205,4 +206,17 @@ test.each(labIds)("short menus reach every link of %s", (lab) => {
 	for (const { line, link } of items) expect(parseCommand(line!, plan)).toMatchObject({ kind: "cut", link });
 	expect(new Set(items.map(({ link }) => link))).toEqual(new Set(plan.links.keys()));
 	expect(Math.max(...menus.map(longest))).toBeLessThanOrEqual(15);
+});
+
+test("crashing, repairing and restarting a rack leave its spares off, and its menu can switch them on", () => {
+	const plan = planOf("one-computer");
+	const { context, send, use } = start(plan);
+	const rack = asTarget(named(plan, "Rack A"));
+	const lineOf = (id: string): string | undefined => menuOf(rack, context()).find((action) => action.id === id)?.line;
+	use(crashTool, rack);
+	expect(listFaultRows(context().view, [], plan).map(({ text }) => text)).toEqual(["Rack A is down"]);
+	expect([...use(repairTool, rack), lineOf("restart")].join()).not.toMatch(/a[56]/);
+	expect(lineOf("switchOn")).toBe("restart a5 a6");
+	send("restart a5 a6");
+	expect(lineOf("switchOn")).toBeUndefined();
 });

@@ -37,7 +37,8 @@ export function FaultCardView({ card, kind, isBrief, isOneOfSeveral }: FaultCard
 	const app = useApp();
 	const canOmit = useRunState(canOmitFaults) && run.plan.hiddenFaults === undefined;
 	const { title, atUs, index, owner, command, effects, verdict } = card;
-	const active = mergeWholeGroups(card.active, run.plan);
+	const nodes = useRunState((state) => state.listed?.view.nodes);
+	const active = mergeWholeGroups(card.active, run.plan, nodes ?? []);
 	const [only] = active.length === 1 ? active : [];
 	const isOneLine = isBrief && isOneOfSeveral;
 	const withoutLabel = isBrief ? labels.runWithoutIt : labels.runWithout;

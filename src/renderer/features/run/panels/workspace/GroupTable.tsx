@@ -46,6 +46,7 @@ function Row({ group, onMenu }: { readonly group: NodeGroup } & Pick<TableProps,
 	const hasLoad = useRunState(isLoadKnown);
 	if (view === undefined) return null;
 	const { upCount, loadRatio, partition } = summariseGroup(view, group.nodes);
+	const offCount = group.nodes.filter((node) => view.nodes[node]?.status === "off").length;
 	const menu = rowMenu({ kind: "group", group }, group.name, onMenu);
 	return (
 		<tr onContextMenu={menu.onContextMenu}>
@@ -61,7 +62,8 @@ function Row({ group, onMenu }: { readonly group: NodeGroup } & Pick<TableProps,
 				</button>
 			</td>
 			<td>
-				{labels.up(upCount, group.nodes.length)}
+				{offCount < group.nodes.length && labels.up(upCount, group.nodes.length - offCount)}
+				{offCount > 0 && <small className="state-remark">{labels.off(offCount)}</small>}
 				{partition !== "none" && <small className="state-remark tone-bad">{labels.partition[partition]}</small>}
 			</td>
 			<td>
