@@ -12,7 +12,8 @@ function task(id: number, near: readonly string[] = [], fields: Partial<JobRecor
 }
 
 function plan(jobs: readonly JobRecord[], cores: Record<string, number>, rest: Partial<PlacementInput> = {}) {
-	const input = { jobs, cores: new Map(Object.entries(cores)), stragglers: new Set<string>(), takesOver: true };
+	const racks = new Map(Object.keys(cores).map((node) => [node, node.charAt(0)]));
+	const input = { jobs, cores: new Map(Object.entries(cores)), racks, stragglers: new Map(), takesOver: true };
 	return planPlacement({ ...input, ...rest });
 }
 
@@ -52,7 +53,16 @@ test("without takeovers, a task stays with its silent node", () => {
 
 test("a straggler gets a backup beside another copy, but only after the waiting tasks have their cores", () => {
 	const slow = task(1, ["a", "c"], runningOn("a"));
-	const stragglers = new Set(["1"]);
+	const stragglers = new Map([["1", ["a"]]]);
 	expect(plan([slow], { a: 2, b: 2, c: 1 }, { stragglers })).toMatchObject([{ owner: "a", helper: "c" }]);
 	expect(ownersOf(plan([slow, task(2)], { a: 1, c: 1 }, { stragglers }))).toEqual({ 2: "c" });
+});
+
+test("a backup goes to another rack, and then to a node that has not had the job", () => {
+	const cores = { a1: 2, a2: 2, b1: 2, b2: 1 };
+	const helperAfter = (...stalledOn: string[]) => {
+		const job = task(1, [], { ...runningOn("a1"), helper: stalledOn[1] ?? null });
+		return plan([job], cores, { stragglers: new Map([["1", stalledOn]]) })[0]?.helper;
+	};
+	expect([helperAfter("a1"), helperAfter("a1", "b1"), helperAfter("a1", "a2", "b1")]).toEqual(["b1", "a2", "b2"]);
 });

@@ -11,8 +11,10 @@ export interface PlacementInput {
 	readonly jobs: readonly JobRecord[];
 	/** The number of cores of each live node. */
 	readonly cores: ReadonlyMap<string, number>;
-	/** The ids of the jobs that have made no progress for too long. */
-	readonly stragglers: ReadonlySet<string>;
+	/** Nodes with the same value are in the same rack. */
+	readonly racks: ReadonlyMap<string, string>;
+	/** By id, the jobs that have made no progress for too long, each with the nodes that have had it since. */
+	readonly stragglers: ReadonlyMap<string, readonly string[]>;
 	/** False: a job stays with a node that is not live. */
 	readonly takesOver: boolean;
 }
@@ -101,21 +103,33 @@ function placeWaiting(waiting: readonly JobRecord[], free: FreeCores): readonly 
 	return changes;
 }
 
-/** A backup that makes no progress either is replaced. */
-function backUp(job: JobRecord, from: string, free: FreeCores): readonly JobRecord[] {
-	const isOther = (node: string): boolean => node !== job.owner && node !== job.helper;
-	const helper = free.takeBest(holdersOf(job).filter(isOther)) ?? free.takeBest([...free.nodes].filter(isOther));
-	return helper === null ? [] : [withHandover({ ...job, helper }, { from, to: helper, reason: "backup" })];
+/**
+ * Prefers a rack in which the job has not stalled yet, because the nodes of one rack often become slow together. A backup
+ * that makes no progress either is replaced.
+ */
+function backUp(job: JobRecord, from: string, input: PlacementInput, free: FreeCores): readonly JobRecord[] {
+	const stalledOn = input.stragglers.get(job.id);
+	if (stalledOn === undefined) return [];
+	const stalledRacks = stalledOn.map((node) => input.racks.get(node));
+	const preferences: readonly ((node: string) => boolean)[] = [
+		(node) => !stalledRacks.includes(input.racks.get(node)),
+		(node) => !stalledOn.includes(node),
+		(node) => node !== job.owner && node !== job.helper,
+	];
+	for (const isSuitable of preferences) {
+		const helper =
+			free.takeBest(holdersOf(job).filter(isSuitable)) ?? free.takeBest([...free.nodes].filter(isSuitable));
+		if (helper !== null) return [withHandover({ ...job, helper }, { from, to: helper, reason: "backup" })];
+	}
+	return [];
 }
 
 /** @returns the new records of the jobs that change */
 export function planPlacement(input: PlacementInput): readonly JobRecord[] {
-	const { jobs, stragglers, takesOver } = input;
+	const { jobs, takesOver } = input;
 	const free = new FreeCores(input);
 	const waiting = jobs.filter(({ owner }) => owner === null || (takesOver && !free.isLive(owner)));
 	const assignments = placeWaiting(waiting, free);
-	const backups = jobs.flatMap((job) =>
-		stragglers.has(job.id) && free.isLive(job.owner) ? backUp(job, job.owner, free) : [],
-	);
+	const backups = jobs.flatMap((job) => (free.isLive(job.owner) ? backUp(job, job.owner, input, free) : []));
 	return [...assignments, ...backups];
 }

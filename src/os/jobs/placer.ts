@@ -11,7 +11,7 @@ import { sweepCheckpoints } from "./checkpoints.ts";
 import { newMessage } from "./contract.ts";
 import { jobRecorded, jobTakenOver } from "./fact-names.ts";
 import { liveCores, readMachines } from "./machines.ts";
-import { planPlacement } from "./placement.ts";
+import { type PlacementInput, planPlacement } from "./placement.ts";
 import { isOver, type JobRecord, jobRange, putJob, unchanged, type VersionedJob, versionedJobOf } from "./records.ts";
 import type { RunnerDependencies } from "./runner.ts";
 import { stepDurationUs } from "./steps.ts";
@@ -31,15 +31,17 @@ interface Observation {
 	readonly job: JobRecord;
 	/** When the job last advanced or got another worker. */
 	readonly changedUs: number;
-	/** The number of backups since it last advanced. */
-	readonly backups: number;
+	/** Its owner, and each backup since it last advanced. */
+	readonly workers: readonly string[];
 	remindedUs: number;
 }
+
+type Machines = Pick<PlacementInput, "cores" | "racks">;
 
 export class Placer {
 	readonly #dependencies: RunnerDependencies;
 	#isActive = false;
-	#machines: { readonly cores: ReadonlyMap<string, number>; readonly readUs: number } | null = null;
+	#machines: (Machines & { readonly readUs: number }) | null = null;
 	#observations = new Map<string, Observation>();
 	#sweptUs = 0;
 
@@ -73,24 +75,27 @@ export class Placer {
 		return jobs.map(versionedJobOf).filter(({ job }) => !isOver(job));
 	}
 
-	*#readCores(): Task<ReadonlyMap<string, number> | null> {
+	*#readMachines(): Task<Machines | null> {
 		const { ctx, store } = this.#dependencies;
-		if (this.#machines !== null && ctx.monoUs() - this.#machines.readUs < machinesFreshUs) return this.#machines.cores;
+		if (this.#machines !== null && ctx.monoUs() - this.#machines.readUs < machinesFreshUs) return this.#machines;
 		const machines = yield* readMachines(store);
 		if (machines === null) return null;
-		this.#machines = { cores: liveCores(ctx, machines), readUs: ctx.monoUs() };
-		return this.#machines.cores;
+		const racks = new Map(machines.map(({ name, region, rack }) => [name, `${region} ${rack}`]));
+		this.#machines = { cores: liveCores(ctx, machines), racks, readUs: ctx.monoUs() };
+		return this.#machines;
 	}
 
 	*#place(current: readonly VersionedJob[]): Task {
-		const cores = yield* this.#readCores();
-		if (cores === null) return;
+		const machines = yield* this.#readMachines();
+		if (machines === null) return;
 		const jobs = current.map(({ job }) => job);
 		this.#observe(jobs);
 		const observations = [...this.#observations.values()];
 		for (const observation of observations) this.#remind(observation);
-		const stragglers = new Set(observations.filter((each) => this.#isStraggler(each)).map(({ job }) => job.id));
-		const changes = planPlacement({ jobs, cores, stragglers, takesOver: this.#dependencies.config.takeOver });
+		const stragglers = new Map(
+			observations.filter((each) => this.#isStraggler(each)).map(({ job, workers }) => [job.id, workers]),
+		);
+		const changes = planPlacement({ ...machines, jobs, stragglers, takesOver: this.#dependencies.config.takeOver });
 		const byId = new Map(current.map((each) => [each.job.id, each]));
 		for (let first = 0; first < changes.length; first += changesPerTransaction)
 			yield* this.#apply(changes.slice(first, first + changesPerTransaction), byId);
@@ -104,9 +109,9 @@ export class Placer {
 			if (job.owner === null) continue;
 			const known = before.get(job.id);
 			const isStalled = known !== undefined && known.job.done === job.done && known.job.owner === job.owner;
-			const backups = isStalled ? known.backups + 1 : 0;
+			const workers = [...(isStalled ? known.workers : [job.owner]), ...(job.helper === null ? [] : [job.helper])];
 			const isUnchanged = isStalled && known.job.helper === job.helper;
-			this.#observations.set(job.id, isUnchanged ? known : { job, changedUs: nowUs, backups, remindedUs: nowUs });
+			this.#observations.set(job.id, isUnchanged ? known : { job, changedUs: nowUs, workers, remindedUs: nowUs });
 		}
 	}
 
@@ -119,16 +124,18 @@ export class Placer {
 		for (const worker of [job.owner, job.helper]) if (worker !== null) ctx.send(worker, newMessage, { id: job.id });
 	}
 
-	#isStraggler({ job, changedUs, backups }: Observation): boolean {
+	#isStraggler({ job, changedUs, workers }: Observation): boolean {
 		const { ctx, config } = this.#dependencies;
 		if (config.stragglerFactor === 0) return false;
-		// A new worker first repeats the steps since the checkpoint. Waiting for `silence` also lets the steward notice a
-		// crash first, so that a long job is taken over and not backed up.
+		const backups = workers.length - 1;
+		// A new worker first repeats the steps since the checkpoint.
 		const repeatedSteps = job.done - (job.saved?.done ?? 0);
 		const stepsUs = (config.stragglerFactor + repeatedSteps) * stepDurationUs(job, job.done, config);
-		const limitUs = stepsUs + 2 * config.beatUs + (job.steps > 1 ? config.silenceUs : 0);
+		// The steward then notices a crash first, so that a long job is taken over and not backed up.
+		const silenceUs = job.steps > 1 && backups === 0 ? config.silenceUs : 0;
+		const limitUs = stepsUs + 2 * config.beatUs + silenceUs;
 		// Each further backup gets more time, so that one finishes even if all nodes are slow.
-		return ctx.monoUs() - changedUs > limitUs * (backups + 1);
+		return ctx.monoUs() - changedUs > limitUs * Math.max(1, backups);
 	}
 
 	*#apply(changes: readonly JobRecord[], byId: ReadonlyMap<string, VersionedJob>): Task {

@@ -128,6 +128,14 @@ describe("processes", () => {
 		expect(computer.facts.of(jobTakenOver).map(({ value }) => [value.from, value.step])).toEqual([["a1", 6]]);
 	});
 
+	test.each(["@rack-a", "a1 b1"])("a process finishes on a backup while %s is a hundred times slower", (victims) => {
+		const computer = withLines("primes 600000 &");
+		computer.wait(6);
+		computer.command(`slow ${victims} 100x`);
+		computer.run("wait");
+		expect(lastResult(computer)).toMatch(/Done/);
+	});
+
 	test("move lets a process continue on the chosen machine", () => {
 		const computer = withLines("collatz 20000 &");
 		computer.wait(2);
