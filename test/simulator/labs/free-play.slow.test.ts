@@ -3,16 +3,27 @@ import { describe, expect, test } from "vitest";
 import type { EventObserver } from "../../../src/core/log-sink.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { registry } from "../../../src/os/registry.ts";
+import { commandSpan } from "../../../src/os/shell/fact-names.ts";
 import { kindId, readUs, recordAtWord, recordKindWord } from "../../../src/shared/events/event-record.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
+import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { firstSeeds, isDeep } from "../../support/depth.ts";
-import { labIds, labPlan, labText, runPlan } from "../../support/runs/lab-run.ts";
+import { labIds, labPlan, labText, type reducedParameters, runPlan } from "../../support/runs/lab-run.ts";
 import { MalformedFactFinder } from "../../support/runs/malformed-facts.ts";
 import { expectSameWithThreads } from "./same-with-threads.ts";
 
 const minuteUs = 60_000_000;
 /** Its scenario lasts a year, in which free play would use up its spare drives. It is played for two hours instead. */
 const lateUsByLab: { readonly [lab: string]: number } = { "ten-thousand-drives": 60 * minuteUs };
+
+const parametersByLab: typeof reducedParameters = { "one-computer-500": { machinesEach: "3" } };
+
+/** A Unix shell does nothing by itself, so its user presses the lab's buttons. */
+function withUser(plan: Plan, atUs: number): Plan {
+	if (!plan.names.includes(commandSpan)) return plan;
+	const lines = (plan.freePlay?.actions ?? []).map(({ request }) => `ask laptop ${JSON.stringify(request)}`);
+	return { ...plan, story: lines.map((line) => ({ atUs: atUs + 1, line })) };
+}
 
 class LateDeliveries implements EventObserver {
 	count = 0;
@@ -34,7 +45,7 @@ describe.each(labIds)("%s", (lab) => {
 	test.each(firstSeeds(1, 2))("keeps working and fails no check with seed %i", (seed) => {
 		const lateUs = lateUsByLab[lab] ?? (isDeep ? 4.5 * minuteUs : durationUs);
 		const untilUs = lateUs + (lateUsByLab[lab] ?? minuteUs / 2);
-		const plan = labPlan(lab, { freePlay: true, untilUs });
+		const plan = withUser(labPlan(lab, { freePlay: true, untilUs, parameters: parametersByLab[lab] ?? {} }), lateUs);
 		const account = new RunAccount(plan, registry);
 		const malformedFacts = new MalformedFactFinder(plan);
 		const deliveries = new LateDeliveries(lateUs);
