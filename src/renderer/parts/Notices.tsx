@@ -8,7 +8,7 @@ import { isBrief, type Notice, withoutDialogNotices } from "../state/notices.ts"
 import { useStore } from "../state/store.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
-import { focusStage, isFocusLost } from "./focus.ts";
+import { focusWorkplace, isFocusLost } from "./focus.ts";
 import { Jobs } from "./Jobs.tsx";
 import { ManualButton } from "./ManualButton.tsx";
 import { OwnLabRows } from "./OwnLabRows.tsx";
@@ -83,7 +83,7 @@ function NoticeRow({ notice }: { readonly notice: Notice }): ReactElement {
 	const dismiss = (): void => {
 		app.messages.dismiss(id);
 		// The focused button is gone. Dialogs restore the focus themselves.
-		requestAnimationFrame(() => isFocusLost() && focusStage());
+		requestAnimationFrame(() => isFocusLost() && focusWorkplace());
 	};
 	const onKeyDown = (event: KeyboardEvent): void => {
 		if (event.key !== "Escape" || (event.target as HTMLElement).closest("[role=dialog]") !== null) return;

@@ -76,7 +76,7 @@ export function focusStage(): void {
 	document.querySelector<HTMLElement>("main[tabindex]")?.focus({ preventScroll: true });
 }
 
-/** After a use of the mouse: focuses the terminal while the user works in it, and otherwise the main area. */
+/** For a control that gives up the focus: focuses the terminal while the user works in it, and otherwise the main area. */
 export function focusWorkplace(): void {
 	const prompt = document.querySelector<HTMLElement>("[data-keeps-focus] textarea");
 	if (prompt === null || isTouchScreen()) focusStage();

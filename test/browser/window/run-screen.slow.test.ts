@@ -20,6 +20,7 @@ const labs = sample(labIds, [
 	"fifty-servers",
 	"leader-election",
 	"misbehaving",
+	"one-computer",
 	"ping",
 	"ten-thousand-drives",
 ]);
@@ -32,14 +33,16 @@ async function boxOf(selector: string): Promise<{ x: number; y: number; width: n
 }
 
 // One test, because a reload for each lab would double the time.
-test("a lab opens with 60% of the window for the topology, and at most 23 controls", async () => {
+test("a lab opens with 60% of the window for the topology and its terminal, and at most 23 controls", async () => {
 	for (const lab of labs) {
 		await openRun({ lab, freePlay: true });
 		await driver.button("Play").waitFor();
 		for (const size of sizes) {
 			await driver.page.setViewportSize(size);
-			const { width, height } = await boxOf(".topology");
-			expect((width * height) / (size.width * size.height), lab).toBeGreaterThanOrEqual(0.6);
+			const parts = await driver.page.locator(".topology, .terminal").all();
+			const boxes = await Promise.all(parts.map((part) => part.boundingBox()));
+			const area = boxes.reduce((sum, box) => sum + (box === null ? 0 : box.width * box.height), 0);
+			expect(area / (size.width * size.height), lab).toBeGreaterThanOrEqual(0.6);
 			const controls = await driver.page.locator(controlSelector).allInnerTexts();
 			expect(controls.length, `${lab}: ${controls.join(", ")}`).toBeLessThanOrEqual(23);
 			expect(await findClipped(driver.page), lab).toEqual([]);

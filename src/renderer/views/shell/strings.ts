@@ -4,6 +4,8 @@ import { formatThousands } from "../../../shared/units.ts";
 
 export const terminalStrings = {
 	title: "What the user sees",
+	/** In a comparison. */
+	tab: "Terminal",
 	label: (laptop: string) => `Terminal of ${laptop}`,
 	laptop: "Laptop",
 	log: "Commands and answers",

@@ -1,5 +1,5 @@
 /** The main area while two runs are compared: one row of tabs selects the view of both. */
-import { type ReactElement, useMemo } from "react";
+import { type ReactElement, useEffect, useMemo } from "react";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { NoteLine } from "../../../parts/Notices.tsx";
 import { Scroll } from "../../../parts/Scroll.tsx";
@@ -23,7 +23,7 @@ export function ComparisonStage({ comparison }: { readonly comparison: RunCompar
 		state.stage === "services" && services.length === 0 ? "topology" : state.stage,
 	);
 	const drawerView = useRunState(drawerViewOf);
-	const showsTerminal = stage === "services" && serviceTitle === terminalStrings.title && terminal.isAvailable;
+	const showsTerminal = stage === "services" && serviceTitle === terminalStrings.tab && terminal.isAvailable;
 	const service =
 		stage === "services" && !showsTerminal
 			? (services.find(({ title }) => title === serviceTitle) ?? services[0])
@@ -45,7 +45,7 @@ export function ComparisonStage({ comparison }: { readonly comparison: RunCompar
 				<nav className="line-tabs" aria-label={strings.stage.label}>
 					{(["topology", "split", "timeline"] as const).map(renderStageTab)}
 					{terminal.isAvailable &&
-						renderTab(terminalStrings.title, showsTerminal, () => showService(terminalStrings.title))}
+						renderTab(terminalStrings.tab, showsTerminal, () => showService(terminalStrings.tab))}
 					{services.map(({ title }) => renderTab(title, title === service?.title, () => showService(title)))}
 					{(["charts", "changes"] as const).map(renderStageTab)}
 				</nav>
@@ -68,8 +68,10 @@ export function ComparisonStage({ comparison }: { readonly comparison: RunCompar
 	);
 }
 
-/** Rendered once for each of the two runs. */
+/** Rendered once for each of the two runs. The user's actions apply to the leading one. */
 function ComparedTerminal(): ReactElement {
 	const run = useRun();
-	return <Terminal run={run} input={run.terminal.input} send={(lines) => run.commands.enter(lines)} />;
+	useEffect(() => run.terminal.showInComparison(), [run]);
+	const send = run.sharedRange?.isLeading === true ? (lines: readonly string[]) => run.commands.enter(lines) : null;
+	return <Terminal run={run} input={run.terminal.input} send={send} />;
 }

@@ -4,7 +4,7 @@ import { X } from "lucide-react";
 import { type ComponentType, lazy, type ReactElement, Suspense, useMemo } from "react";
 import { required } from "../../../../shared/errors.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
-import { focusStage } from "../../../parts/focus.ts";
+import { focusWorkplace } from "../../../parts/focus.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { Menu, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
 import { useStore } from "../../../state/store.ts";
@@ -101,7 +101,7 @@ export function SidePanel(): ReactElement {
 function SingleTab(tab: TabProps): ReactElement {
 	const { panels } = useRun();
 	const close = (): void => {
-		focusStage();
+		focusWorkplace();
 		panels.closePanel();
 	};
 	return (

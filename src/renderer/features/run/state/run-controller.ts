@@ -242,7 +242,7 @@ export class RunController {
 		this.store.set({ lines: [...this.state.lines, ...lines].slice(-linesMax) });
 		// The buttons of free play have no other place for their answers, unless the terminal shows them.
 		const isInTerminal = ({ ask }: LineView): boolean =>
-			ask !== undefined && this.terminal.showsAnswersOf(ask.node) && this.sharedRange === null;
+			ask !== undefined && this.terminal.showsAnswersOf(ask.node, { isCompared: this.sharedRange !== null });
 		const answer = this.plan.freePlay && lines.findLast((line) => line.isAnswer && !isInTerminal(line));
 		if (answer !== undefined) void this.#announceAnswer(answer);
 	}

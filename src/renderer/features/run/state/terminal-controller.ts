@@ -27,6 +27,7 @@ export class TerminalController {
 	store: Store<TerminalState>;
 	input = new Store(emptyInput);
 	readonly #laptops: readonly number[];
+	#isInComparison = false;
 
 	constructor(plan: Plan) {
 		this.#laptops = nodesWith(plan, "shell");
@@ -65,7 +66,15 @@ export class TerminalController {
 		this.store.set({ focusOffers: this.store.get().focusOffers + 1 });
 	}
 
-	showsAnswersOf(node: number): boolean {
-		return this.store.get().isOpen && this.#laptops.includes(node);
+	/** A comparison has no side column, but a tab for the terminal. @returns a function to call when that tab closes */
+	showInComparison(): () => void {
+		this.#isInComparison = true;
+		return () => {
+			this.#isInComparison = false;
+		};
+	}
+
+	showsAnswersOf(node: number, { isCompared }: { readonly isCompared: boolean }): boolean {
+		return (isCompared ? this.#isInComparison : this.store.get().isOpen) && this.#laptops.includes(node);
 	}
 }
