@@ -78,7 +78,7 @@ export const drawingLabels = {
 		},
 		key: {
 			core: "core",
-			task: "task",
+			process: "process",
 			idle: "idle machine",
 			busy: (coreCount: number) => (coreCount === 1 ? "busy machine" : `1 of ${coreCount} cores busy`),
 			tasks: { takeover: "task taken over", move: "moved task", backup: "backup task" },

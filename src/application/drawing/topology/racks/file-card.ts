@@ -15,7 +15,7 @@ export interface FileCard {
 }
 
 const card = { paddingPx: 8, titlePx: 20, textGapPx: 8 };
-const token = { pitchPxMax: 26, numberedPitchPxMin: 18, gapPx: 2.5, paddingPx: 14 };
+const token = { pitchPxMax: 26, numberedPitchPxMin: 18, gapPx: 2.5, smallGapPx: 1.5, paddingPx: 14 };
 /** A file's name is not shortened further to make room for the note. */
 const nameEmMin = 5;
 const noteTones = { plain: "soft", progress: "message", warning: "warning", bad: "bad" } as const;
@@ -27,22 +27,20 @@ function titleOf({ name, extent }: FileInUse, widthEm: number): string {
 /** The largest grid of equal tokens that fits. Small ones have no number. */
 function placeBlocks(tokens: readonly Token[], room: Box): FileCard["tokens"] {
 	const { width, height } = sizeOf(room);
-	const grids = tokens.map((_, index) => {
+	const pitches = tokens.map((_, index) => {
 		const rows = index + 1;
 		const columns = Math.ceil(tokens.length / rows);
-		return { columns, pitchPx: Math.min(token.pitchPxMax, width / columns, height / rows) };
+		return { columns, x: Math.min(token.pitchPxMax, width / columns), y: Math.min(token.pitchPxMax, height / rows) };
 	});
-	const [{ columns = 1, pitchPx = 0 } = {}] = grids.sort((a, b) => b.pitchPx - a.pitchPx);
-	const isNumbered = pitchPx >= token.numberedPitchPxMin;
-	const sidePx = pitchPx - token.gapPx * (isNumbered ? 1 : 0.6);
+	const [pitch] = pitches.sort((a, b) => Math.min(b.x, b.y) - Math.min(a.x, a.y));
+	if (pitch === undefined) return [];
+	const isNumbered = Math.min(pitch.x, pitch.y) >= token.numberedPitchPxMin;
+	const gapPx = isNumbered ? token.gapPx : token.smallGapPx;
 	return tokens.map((each, index) => {
-		const left = room.left + (index % columns) * pitchPx;
-		const top = room.top + Math.floor(index / columns) * pitchPx;
-		return {
-			...each,
-			text: isNumbered ? each.text : "",
-			box: { left, top, right: left + sidePx, bottom: top + sidePx },
-		};
+		const left = room.left + (index % pitch.columns) * pitch.x;
+		const top = room.top + Math.floor(index / pitch.columns) * pitch.y;
+		const box = { left, top, right: left + pitch.x - gapPx, bottom: top + pitch.y - gapPx };
+		return { ...each, text: isNumbered ? each.text : "", box };
 	});
 }
 
@@ -50,7 +48,7 @@ function placeBlocks(tokens: readonly Token[], room: Box): FileCard["tokens"] {
 function fillWithHolders(file: FileInUse, title: Box, room: Box, sizePx: number): FileCard {
 	const widestPx = Math.max(0, ...file.tokens.map(({ text }) => estimateWidth(text, sizePx)));
 	const pitchPx = Math.min(widestPx + token.paddingPx + token.gapPx, sizeOf(room).width / file.tokens.length);
-	const line = { ...room, bottom: room.top + token.pitchPxMax - token.gapPx };
+	const line = { ...room, top: room.top + token.gapPx, bottom: room.top + token.pitchPxMax };
 	const tokens = file.tokens.map((each, index) => {
 		const left = room.left + index * pitchPx;
 		return { ...each, box: { ...line, left, right: left + pitchPx - token.gapPx } };

@@ -22,9 +22,12 @@ const rackArrowsMax = 8;
 /** The arrows of a command and of handovers run side by side in a gutter. */
 const offsetsPx = { command: 2.5, handover: -2.5 };
 const tipGapPx = 2;
-/** How far an arrow reaches into a rack. */
-const rackInsetPx = 7;
+/** How far an arrow reaches into a rack: beside its title, and among its cells. */
+const rackInsetsPx = { title: 7, cells: 16 };
+/** An arrow from above keeps this far from the corners of a rack. */
+const rackCornerPx = 30;
 
+type Line = RackArrow["points"];
 type Subject = "tasks" | "copies";
 
 interface Board {
@@ -43,11 +46,12 @@ function portOf({ view, rows }: Board, node: number, subject: Subject): Port | u
 	return { y: centreOf(line).y, leftX, rightX: endX + tipGapPx, gutters };
 }
 
-function rackPort({ box, gutters }: Rack, y: number): Port {
-	return { y, leftX: box.left + rackInsetPx, rightX: box.right - rackInsetPx, gutters };
+function rackPort({ box, title, gutters }: Rack, part: keyof typeof rackInsetsPx): Port {
+	const { y } = centreOf(part === "title" ? title : box);
+	return { y, leftX: box.left + rackInsetsPx[part], rightX: box.right - rackInsetsPx[part], gutters };
 }
 
-function secondStepArrows(board: Board, { subject, machines }: NonNullable<CommandWay["second"]>): Point[][] {
+function secondStepArrows(board: Board, { subject, machines }: NonNullable<CommandWay["second"]>): readonly Line[] {
 	const { header, racks, form } = board.view;
 	const { nameServers, laptop, busY } = header;
 	const sender = subject === "tasks" ? nameServers : laptop;
@@ -59,15 +63,15 @@ function secondStepArrows(board: Board, { subject, machines }: NonNullable<Comma
 			const port = portOf(board, node, subject);
 			if (port === undefined) return [];
 			const isLeftNearer = form === "cells" && port.leftX - port.gutters.leftX < port.gutters.rightX - port.rightX;
-			return [[...routeFromBus(from, port, { busY, side: isLeftNearer ? "leftX" : "rightX", offsetPx })]];
+			return [routeFromBus(from, port, { busY, side: isLeftNearer ? "leftX" : "rightX", offsetPx })];
 		});
 	const targets = new Set(machines.flatMap((node) => board.view.machines.get(node)?.rack ?? []));
 	return [...targets].map((rack) => {
-		const { x } = centreOf(rack.box);
+		const isStraightBelow = from.x > rack.box.left + rackCornerPx && from.x < rack.box.right - rackCornerPx;
+		const { x } = isStraightBelow ? from : centreOf(rack.box);
 		const tip = { x, y: rack.box.top + 4 };
-		if (rack.box.top === racks[0]?.box.top)
-			return [...roundCorners([from, { x: from.x, y: busY }, { x, y: busY }, tip])];
-		return [...routeFromBus(from, rackPort(rack, centreOf(rack.title).y), { busY, side: "leftX", offsetPx })];
+		if (rack.box.top === racks[0]?.box.top) return roundCorners([from, { x: from.x, y: busY }, { x, y: busY }, tip]);
+		return routeFromBus(from, rackPort(rack, "title"), { busY, side: "leftX", offsetPx: 0 });
 	});
 }
 
@@ -92,10 +96,10 @@ function arrowsBetweenRacks({ racks, machines }: RackView, handovers: readonly H
 	});
 	return uniqueBy(moves, ({ source, target }) => `${racks.indexOf(source)} ${racks.indexOf(target)}`)
 		.slice(0, rackArrowsMax)
-		.map(({ kind, source, target }) => {
-			const ports = [rackPort(source, centreOf(source.box).y), rackPort(target, centreOf(target.title).y)] as const;
-			return { kind, points: routeBetween(...ports, offsetsPx.handover) };
-		});
+		.map(({ kind, source, target }) => ({
+			kind,
+			points: routeBetween(rackPort(source, "cells"), rackPort(target, "cells"), offsetsPx.handover),
+		}));
 }
 
 function handoverArrows(board: Board, all: readonly Handover[], subject: Subject): readonly RackArrow[] {

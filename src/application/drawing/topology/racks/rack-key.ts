@@ -12,7 +12,7 @@ import { type RackArrow, rackArrows } from "./rack-arrows.ts";
 import { styleOfArrow } from "./rack-painter.ts";
 import type { RackView } from "./rack-view.ts";
 import { paintPill } from "./row-painter.ts";
-import { fillRows } from "./row-scene.ts";
+import { fillRows, type Row } from "./row-scene.ts";
 
 const labels = drawingLabels.racks;
 const symbolSize = { width: 24, height: 13 };
@@ -38,6 +38,15 @@ function arrowEntry(text: string, kind: RackArrow["kind"]): LegendEntry {
 	return { text, widthPx, paint };
 }
 
+function pillEntries(rows: readonly Row[]): readonly LegendEntry[] {
+	const pills = rows.flatMap((row) => row.pills);
+	const isBusy = pills.some(({ task }) => task !== undefined);
+	return [
+		...(pills.length > 0 ? [pillEntry(labels.key.core)] : []),
+		...(isBusy ? [pillEntry(labels.key.process, { percent: 55, state: "running" })] : []),
+	];
+}
+
 function cellEntries({ machines }: RackView, { computer }: TopologyScene): readonly LegendEntry[] {
 	const coreCount = Math.max(...[...machines.values()].map((place) => place.coreCount));
 	const idle = { state: "up", coreCount, tasks: [] } as const;
@@ -47,12 +56,12 @@ function cellEntries({ machines }: RackView, { computer }: TopologyScene): reado
 	const moved = (["takeover", "move", "backup"] as const).find((state) => states.has(state));
 	const busy = (text: string, state: CoreTask["state"]) => cellEntry(text, { ...idle, tasks: [{ core: 0, state }] });
 	return [
-		cellEntry(labels.key.idle, idle),
 		...(states.has("running") ? [busy(labels.key.busy(coreCount), "running")] : []),
 		...(moved === undefined ? [] : [busy(labels.key.tasks[moved], moved)]),
 		...(["held", "new", "unreachable"] as const)
 			.filter((copy) => marks.has(copy))
 			.map((copy) => cellEntry(labels.key.copies[copy], { ...idle, copy })),
+		cellEntry(labels.key.idle, idle),
 	];
 }
 
@@ -67,21 +76,16 @@ export function rackKey(
 	const rows = fillRows(layout, scene);
 	const kinds = new Set(rackArrows(view, rows, scene).map(({ kind }) => kind));
 	const hasMoves = kinds.has("takeover") || kinds.has("move") || kinds.has("copy");
-	const arrows = [
+	const handovers = [
 		...(kinds.has("backup") ? [arrowEntry(labels.key.tasks.backup, "backup")] : []),
 		...(hasMoves ? [arrowEntry(labels.key.moved, "move")] : []),
-		...(kinds.has("command") ? [arrowEntry(labels.key.command, "command")] : []),
 	];
-	const entries =
-		view.form === "cells"
-			? [...cellEntries(view, scene), ...arrows, ...ofTokens]
-			: [
-					...(rows.some(({ pills }) => pills.length > 0) ? [pillEntry(labels.key.core)] : []),
-					...(rows.some(({ pills }) => pills.some(({ task }) => task !== undefined))
-						? [pillEntry(labels.key.task, { percent: 55, state: "running" })]
-						: []),
-					...ofTokens,
-					...arrows,
-				];
+	const command = kinds.has("command") ? [arrowEntry(labels.key.command, "command")] : [];
+	// While blocks are counted, their colours need the explanation most.
+	const isCounting = rows.some(({ copies }) => copies.some(({ state }) => state === "done" || state === "active"));
+	const inRows = isCounting
+		? [...ofTokens, ...handovers, ...pillEntries(rows), ...command]
+		: [...pillEntries(rows), ...ofTokens, ...handovers, ...command];
+	const entries = view.form === "cells" ? [...cellEntries(view, scene), ...handovers, ...command, ...ofTokens] : inRows;
 	return entries.filter(({ text }, index) => entries.findIndex((other) => other.text === text) === index);
 }

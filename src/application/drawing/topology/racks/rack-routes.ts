@@ -11,6 +11,8 @@ export interface Port {
 }
 
 const cornerPx = 7;
+/** An arrowhead needs a straight line. */
+const straightEndPx = 11;
 const cornerRatios = [0, 0.25, 0.5, 0.75, 1];
 const samePx = 0.5;
 
@@ -20,8 +22,9 @@ export function roundCorners(given: readonly Point[]): readonly Point[] {
 	return points.flatMap((corner, index) => {
 		const [before, after] = [points[index - 1], points[index + 1]];
 		if (before === undefined || after === undefined) return corner;
+		const sparePx = index === points.length - 2 ? Math.max(1, distance(corner, after) - straightEndPx) : cornerPx;
 		const towards = (other: Point): Point =>
-			interpolate(corner, other, Math.min(0.5, cornerPx / distance(corner, other)));
+			interpolate(corner, other, Math.min(0.5, Math.min(cornerPx, sparePx) / distance(corner, other)));
 		const [start, end] = [towards(before), towards(after)];
 		return cornerRatios.map((ratio) =>
 			interpolate(interpolate(start, corner, ratio), interpolate(corner, end, ratio), ratio),
