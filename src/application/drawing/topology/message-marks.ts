@@ -65,8 +65,8 @@ function styleOf<Flight extends FlightInfo>(
 	const style = positions.styleOf(flight);
 	if (flowView?.outline.markedNames.includes(positions.nameOf(flight))) return { ...style, isMarked: true };
 	if (flowView === undefined || style.form === "held" || isCopy(flight) || isWanted?.(flight)) return style;
-	// Between racks, the arrows of the latest command stand for the messages. A loss at a fault still shows.
-	if (flowView.racks !== undefined) return style.form === "lost" && flight.reason !== "nodeDown" ? style : undefined;
+	// Between racks, the arrows of the latest command stand for the messages. A wall still shows its losses.
+	if (flowView.racks !== undefined) return style.form === "lost" && flight.reason === "partition" ? style : undefined;
 	const isRoutine = flowView.outline.routineNames.includes(positions.nameOf(flight));
 	const [from, to] = [vertices[flight.from]?.item, vertices[flight.to]?.item];
 	if ((from?.kind === "folded" || to?.kind === "folded") && (isRoutine || from === to)) return undefined;

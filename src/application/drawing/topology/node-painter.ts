@@ -30,7 +30,7 @@ export interface Painter {
 	readonly layout: TopologyLayout;
 }
 
-const anchorRatios = { start: 0, middle: 0.5, end: 1 } as const;
+export const anchorRatios = { start: 0, middle: 0.5, end: 1 } as const;
 type Anchor = keyof typeof anchorRatios;
 
 /** A part of a label's line. */

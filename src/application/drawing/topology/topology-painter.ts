@@ -21,7 +21,7 @@ import { dimOpacity, type Painter, paintNode } from "./node-painter.ts";
 import { paintNodeSymbol } from "./node-symbol.ts";
 import { paintBoundary, paintFloor } from "./partition-painter.ts";
 import type { PlacedItem } from "./placement.ts";
-import { paintRackCards, paintRackContent } from "./racks/rack-painter.ts";
+import { paintRacks } from "./racks/rack-painter.ts";
 import { isGroupItem } from "./topology-model.ts";
 import type { TopologyScene } from "./topology-scene.ts";
 
@@ -74,13 +74,12 @@ export function paintTopology(painter: Painter, given: TopologyScene): readonly 
 	for (const { outline } of layout.boundary?.enclosures ?? []) paintFloor(surface, outline, palette);
 	const { frames = [], racks } = layout.flowView ?? {};
 	const items = layout.items.filter(({ vertices }) => !racks?.machines.has(vertices[0]));
-	if (racks !== undefined) paintRackCards(painter, racks, scene);
+	if (racks !== undefined) paintRacks(painter, racks, scene);
 	for (const frame of frames.slice(racks?.racks.length)) paintFrame(painter, frame, scene);
 	for (const item of items) if (isGroupItem(item)) paintGroupFrame(painter, item, scene);
 	paintIdleLanes(painter, scene);
 	const linkBoxes = paintLinks(painter, scene, () => paintFlows(painter, flows));
 	if (layout.boundary !== undefined) paintBoundary(painter, layout.boundary);
-	if (racks !== undefined) paintRackContent(painter, racks, scene);
 	for (const item of items) {
 		if (isGroupItem(item)) paintGroup(painter, item, scene);
 		else if (item.kind === "node") paintSingleNode(painter, item, scene);

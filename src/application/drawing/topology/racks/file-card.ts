@@ -77,7 +77,7 @@ function fillWithBlocks(file: FileInUse, title: Box, room: Box, sizePx: number):
 		tokens,
 		texts: [
 			{ text, tone: "ink", box: title },
-			{ text: note, tone: noteTones[tone], box },
+			{ text: note, tone: noteTones[tone], box, anchor: "end" },
 		],
 	};
 }

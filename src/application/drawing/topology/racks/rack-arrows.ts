@@ -17,11 +17,11 @@ export interface RackArrow {
 /** With more machines, arrows end at their racks. */
 const ownArrowsMax = 3;
 /** Between rows, only the latest are drawn. More would be a tangle. */
-const rowArrowsMax = { tasks: 6, copies: 3 };
+const rowArrowsMax = 6;
 const rackArrowsMax = 8;
 /** The arrows of a command and of handovers run side by side in a gutter. */
-const offsetsPx = { command: 2.5, handover: -2.5 };
-const tipGapPx = 2;
+const offsetsPx = { command: 4.5, handover: 0 };
+const tipGapPx = 1;
 /** How far an arrow reaches into a rack: beside its title, and among its cells. */
 const rackInsetsPx = { title: 7, cells: 16 };
 /** An arrow from above keeps this far from the corners of a rack. */
@@ -57,7 +57,7 @@ function secondStepArrows(board: Board, { subject, machines }: NonNullable<Comma
 	const sender = subject === "tasks" ? nameServers : laptop;
 	if (sender === undefined) return [];
 	const from = { x: subject === "tasks" ? sender.left + taskArrowInsetPx : centreOf(sender).x, y: sender.bottom + 1 };
-	const offsetPx = offsetsPx.command;
+	const offsetPx = form === "cells" ? 0 : offsetsPx.command;
 	if (machines.length <= ownArrowsMax)
 		return machines.flatMap((node) => {
 			const port = portOf(board, node, subject);
@@ -71,7 +71,7 @@ function secondStepArrows(board: Board, { subject, machines }: NonNullable<Comma
 		const { x } = isStraightBelow ? from : centreOf(rack.box);
 		const tip = { x, y: rack.box.top + 4 };
 		if (rack.box.top === racks[0]?.box.top) return roundCorners([from, { x: from.x, y: busY }, { x, y: busY }, tip]);
-		return routeFromBus(from, rackPort(rack, "title"), { busY, side: "leftX", offsetPx: 0 });
+		return routeFromBus(from, rackPort(rack, "title"), { busY, side: "leftX", offsetPx });
 	});
 }
 
@@ -105,10 +105,10 @@ function arrowsBetweenRacks({ racks, machines }: RackView, handovers: readonly H
 function handoverArrows(board: Board, all: readonly Handover[], subject: Subject): readonly RackArrow[] {
 	const own = all.filter(({ kind }) => (kind === "copy") === (subject === "copies"));
 	const handovers = uniqueBy(own, ({ from, to }) => `${from} ${to}`);
-	// The outlines of the cells show many new copies well enough.
-	if (board.view.form === "cells" && handovers.length > ownArrowsMax)
-		return subject === "tasks" ? arrowsBetweenRacks(board.view, handovers) : [];
-	return handovers.slice(0, rowArrowsMax[subject]).flatMap(({ kind, from, to }) => {
+	// Many new copies stand out by their own marks.
+	if (handovers.length > ownArrowsMax && subject === "copies") return [];
+	if (handovers.length > ownArrowsMax && board.view.form === "cells") return arrowsBetweenRacks(board.view, handovers);
+	return handovers.slice(0, rowArrowsMax).flatMap(({ kind, from, to }) => {
 		const [source, target] = [from, to].map((node) => portOf(board, node, subject));
 		if (source === undefined || target === undefined) return [];
 		return { kind, points: routeBetween(source, target, offsetsPx.handover) };

@@ -8,14 +8,15 @@ import { paintFrameBox, stateOfFrame } from "../flow-painter/frame-painter.ts";
 import { paintToken } from "../flow-painter/shelf-painter.ts";
 import type { Frame } from "../flow-view.ts";
 import { estimateWidth, notePx, shortenToFit } from "../item-sizes.ts";
-import { type Painter, textRun } from "../node-painter.ts";
-import type { TopologyScene } from "../topology-scene.ts";
+import { anchorRatios, type Painter, textRun } from "../node-painter.ts";
+import type { TopologyLayout } from "../topology-layout.ts";
+import { hasOwnFault, type TopologyScene } from "../topology-scene.ts";
 import { paintCells } from "./cell-painter.ts";
 import { fillFileCard } from "./file-card.ts";
 import { type RackArrow, rackArrows } from "./rack-arrows.ts";
 import { countTasks } from "./rack-text.ts";
 import type { Rack, RackView } from "./rack-view.ts";
-import { paintPlacedText, paintRow, paintRowTint } from "./row-painter.ts";
+import { paintPlacedText, paintRow } from "./row-painter.ts";
 import { fillRows, type PlacedText } from "./row-scene.ts";
 
 const labels = drawingLabels.racks;
@@ -29,10 +30,19 @@ const titleGapPx = 5;
 export const styleOfArrow = ({ kind }: Pick<RackArrow, "kind">): ArrowStyle =>
 	kind === "command" ? commandStyle : handoverStyle;
 
-function noteOfRack(view: RackView, frame: Frame, rack: Rack, scene: TopologyScene) {
-	const state = stateOfFrame(frame, scene);
+/** Such as "link cut", if no link from the rack's switch to another switch works. */
+function uplinkFaultOf({ items, edges }: TopologyLayout, { group }: Frame, scene: TopologyScene): string | undefined {
+	const own = items.findIndex(({ kind, region }) => kind === "switch" && region === group.region);
+	const uplinks = edges.filter(({ a, b }) => (a === own || b === own) && items[a + b - own]?.kind === "switch");
+	const states = uplinks.flatMap(({ links }) => links.map((link) => scene.links[link]?.state ?? "up"));
+	const [state] = states;
+	return state && states.every(hasOwnFault) ? drawingLabels.ownLink(drawingLabels.linkStates[state]) : undefined;
+}
+
+function noteOfRack(layout: TopologyLayout, frame: Frame, rack: Rack, scene: TopologyScene) {
+	const state = stateOfFrame(frame, scene) ?? uplinkFaultOf(layout, frame, scene);
 	if (state !== undefined) return { texts: [state], tone: "bad" } as const;
-	if (view.form !== "cells" || scene.computer === undefined) return undefined;
+	if (layout.flowView?.racks?.form !== "cells" || scene.computer === undefined) return undefined;
 	const tasks = countTasks(rack, scene);
 	return { texts: labels.tasks(tasks), tone: tasks.movedCount > 0 ? "accent" : "soft" } as const;
 }
@@ -52,16 +62,12 @@ function paintHeading(painter: Painter, frame: Frame, rack: Rack, note: ReturnTy
 	else run.paint({ x: rack.note.right - run.widthPx, y }, "end");
 }
 
-/** The cards, which lie under the links and the walls. */
-export function paintRackCards(painter: Painter, view: RackView, scene: TopologyScene): void {
+function paintRackCards(painter: Painter, view: RackView, scene: TopologyScene): void {
 	for (const [index, rack] of view.racks.entries()) {
 		const frame = painter.layout.flowView?.frames[index] as Frame;
 		paintFrameBox(painter, frame, scene);
-		paintHeading(painter, frame, rack, noteOfRack(view, frame, rack, scene));
+		paintHeading(painter, frame, rack, noteOfRack(painter.layout, frame, rack, scene));
 	}
-	for (const row of fillRows(painter.layout, scene)) paintRowTint(painter, row);
-	// The marks of their links lie on the cells.
-	if (view.form === "cells") paintCells(painter, view.machines.values(), scene);
 }
 
 /** The first wording that fits on one line or on two. */
@@ -76,20 +82,20 @@ function wrapStep(number: number, wordings: readonly string[], widthEm: number):
 }
 
 function placeSteps({ header }: RackView, { first, second }: CommandWay, sizePx: number): readonly PlacedText[] {
-	const place = (lines: readonly string[], room: Box, alignment: number): readonly PlacedText[] =>
+	const place = (lines: readonly string[], room: Box, anchor: keyof typeof anchorRatios): readonly PlacedText[] =>
 		lines.map((text, index) => {
 			const bottom = room.bottom - (lines.length - 1 - index) * stepLinePx;
-			const left = room.left + (sizeOf(room).width - estimateWidth(text, sizePx)) * alignment;
+			const left = room.left + (sizeOf(room).width - estimateWidth(text, sizePx)) * anchorRatios[anchor];
 			const box = { left, right: left + estimateWidth(text, sizePx), top: bottom - stepLinePx, bottom };
-			return { text, tone: "message", box };
+			return { text, tone: "message", box, anchor };
 		});
 	const widthEmOf = (room: Box): number => sizeOf(room).width / sizePx;
 	const { firstStep, secondStep } = header;
-	const upper = place(wrapStep(1, first, widthEmOf(firstStep)), firstStep, 0.5);
+	const upper = place(wrapStep(1, first, widthEmOf(firstStep)), firstStep, "middle");
 	if (second === undefined) return upper;
 	const lines = wrapStep(2, second.texts, widthEmOf(secondStep));
 	// A label stands beside the start of its arrow.
-	return [...upper, ...place(lines, secondStep, second.subject === "tasks" ? 0 : 1)];
+	return [...upper, ...place(lines, secondStep, second.subject === "tasks" ? "start" : "end")];
 }
 
 function paintFileCard(painter: Painter, box: Box, scene: TopologyScene): void {
@@ -101,12 +107,14 @@ function paintFileCard(painter: Painter, box: Box, scene: TopologyScene): void {
 	for (const each of filled.tokens) paintToken(painter, each, scene);
 }
 
-/** The rows, the strip above the racks, and the arrows. */
-export function paintRackContent(painter: Painter, view: RackView, scene: TopologyScene): void {
+/** Call before the links and walls are painted, whose marks lie on the machines and over the arrows. */
+export function paintRacks(painter: Painter, view: RackView, scene: TopologyScene): void {
+	paintRackCards(painter, view, scene);
 	const { layout } = painter;
 	const { computer } = scene;
 	const rows = fillRows(layout, scene);
 	for (const row of rows) paintRow(painter, row, scene);
+	if (view.form === "cells") paintCells(painter, view.machines.values(), scene);
 	if (computer === undefined) return;
 	const { heading, fileCard } = view.header;
 	// In a full drawing, the label of a partition finds no other room.

@@ -45,8 +45,8 @@ export function paintPill(
 	surface.rect(area, { stroke: colour, widthPx: 1.6, ...(look.state === "lost" && { dash: [3, 2] }) });
 }
 
-export function paintPlacedText(painter: Painter, { text, tone, box }: PlacedText): void {
-	textRun(painter, text, notePx(painter.layout.style), tone).paint({ x: box.left, y: centreOf(box).y });
+export function paintPlacedText(painter: Painter, { text, tone, box, anchor }: PlacedText): void {
+	textRun(painter, text, notePx(painter.layout.style), tone).paint({ x: box.left, y: centreOf(box).y }, anchor);
 }
 
 function paintCores(painter: Painter, { pills, look }: Row): void {
@@ -62,8 +62,7 @@ function paintCores(painter: Painter, { pills, look }: Row): void {
 	}
 }
 
-/** Under the links, whose marks reach into the row. */
-export function paintRowTint({ surface, palette }: Painter, { place: { box }, look: { state } }: Row): void {
+function paintRowTint({ surface, palette }: Painter, { place: { box }, look: { state } }: Row): void {
 	if (state !== "down" && state !== "slow" && state !== "paused") return;
 	const band = { ...inflate(box, -tint.insetPx), left: box.left - tint.overhangPx, right: box.right + tint.overhangPx };
 	const fill = palette[state === "slow" ? "select" : nodeTones[state]];
@@ -75,6 +74,7 @@ export function paintRow(painter: Painter, row: Row, scene: TopologyScene): void
 	const { place, look, copies, texts } = row;
 	const isFaded = scene.isQuiet === true && look.isDimmed === true;
 	surface.faded(isFaded ? dimOpacity : 1, () => {
+		paintRowTint(painter, row);
 		const vertex = layout.vertices[place.node] as PlacedVertex;
 		paintNode(painter, vertex, isFaded ? { ...look, isDimmed: false } : look, () => true);
 		const name = textRun(painter, displayName(look.name), layout.style.fontPx, look.state === "off" ? "quiet" : "ink");

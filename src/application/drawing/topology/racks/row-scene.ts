@@ -18,6 +18,8 @@ export interface PlacedText {
 	readonly tone: Tone | "soft" | "ink" | "message";
 	/** The text begins at its left edge. */
 	readonly box: Box;
+	/** The part of the text that stays in place if it is narrower than estimated. */
+	readonly anchor?: "start" | "middle" | "end";
 }
 
 export interface Row {
@@ -42,11 +44,13 @@ interface Note {
 }
 
 const copiesPerRowMax = 6;
+/** The notes of more would hide too many copies. */
+const urgentHandoversMax = 2;
 const gapPx = 3;
 const noteGapPx = 5;
 const roundingPx = 0.01;
 const pill = { pitchPxMin: 9, pitchPxMax: 96 };
-const copy = { pitchPxMin: 17, pitchPxMax: 28, paddingPx: 12 };
+const copy = { pitchPxMin: 19, pitchPxMax: 28, paddingPx: 12 };
 
 /** The first wording that fits. */
 function placeNote(note: Note | undefined, room: Box, sizePx: number): readonly PlacedText[] {
@@ -65,10 +69,12 @@ function noteOfLook({ state, faults, caption, skew }: NodeLook): Note | undefine
 }
 
 function noteOfHandover({ computer }: TopologyScene, node: number): Note | undefined {
-	const own = computer?.handovers.filter(({ to }) => to === node) ?? [];
-	const resumed = own.find(({ kind }) => kind === "takeover" || kind === "move");
-	const handover = resumed ?? own[0];
-	return handover && { texts: handover.notes, tone: "accent", isUrgent: resumed !== undefined };
+	const all = computer?.handovers ?? [];
+	const resumed = all.filter(({ kind }) => kind === "takeover" || kind === "move");
+	const handover = [...resumed, ...all].find(({ to }) => to === node);
+	if (handover === undefined) return undefined;
+	const isUrgent = resumed.includes(handover) && resumed.length <= urgentHandoversMax;
+	return { texts: handover.notes, tone: "accent", isUrgent };
 }
 
 function placePills({ cores: room, coreCount }: RowPlace, tasks: readonly CoreTask[], sizePx: number) {
