@@ -70,6 +70,8 @@ const forecastIntervalMs = 250;
  * messages.
  */
 const crowdedFlightCount = 200;
+/** A status lists every node and link, so the interval is multiplied by the number of hundreds of nodes, up to a limit. */
+const largeCluster = { nodesPerInterval: 100, intervalsMax: 5 };
 
 export class RunDriver {
 	readonly #dependencies: RunDriverDependencies;
@@ -414,7 +416,9 @@ export class RunDriver {
 		const { statusEveryMs } = this.#task;
 		this.#reportLines();
 		if (statusEveryMs === 0 || (nowMs < this.#statusDueMs && !this.#hasFileCaughtUp())) return;
-		const intervalMs = statusEveryMs * (this.#isCrowded ? 2 : 1);
+		const { nodesPerInterval, intervalsMax } = largeCluster;
+		const sizeFactor = Math.min(intervalsMax, Math.floor(this.#kernel.plan.nodes.length / nodesPerInterval));
+		const intervalMs = statusEveryMs * Math.max(sizeFactor, this.#isCrowded ? 2 : 1);
 		this.#statusDueMs = this.#mode === "paused" ? Number.POSITIVE_INFINITY : nowMs + intervalMs;
 		this.#measurePace(nowMs);
 		this.#reportStatus(nowMs);

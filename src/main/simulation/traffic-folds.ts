@@ -1,11 +1,13 @@
 /** Creates the fold of flows and backlogs for live runs, readers and exports alike. */
+
 import type { SessionDetail } from "../../application/session/session.ts";
 import { serviceTables } from "../../os/registry.ts";
+import { computerOf } from "../../os/shell/view/computer/outline.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { TrafficFold } from "../../shared/projection/traffic/traffic-fold.ts";
 
-/** Undefined if the recording has no messages. */
+/** Undefined if the recording has no messages, and for a lab that is drawn as racks, which show no flows. */
 export function createTrafficFold(plan: Plan, detail: SessionDetail): TrafficFold | undefined {
-	if (detail === "summary") return undefined;
+	if (detail === "summary" || computerOf(plan) !== undefined) return undefined;
 	return new TrafficFold(plan, { rules: serviceTables.requestRules, hasTimers: detail === "full" });
 }

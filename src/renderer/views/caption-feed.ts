@@ -1,6 +1,5 @@
 /** Keeps the captions of a run up to date with its displayed time. One feed serves all readers of a run. No rendering. */
 
-import { outlineLab } from "../../application/drawing/lab-outline.ts";
 import {
 	type CaptionedState,
 	captionFactNames,
@@ -58,8 +57,7 @@ class CaptionFeed {
 			client: run.client,
 			runId: run.id,
 			names,
-			// Racks show no flows.
-			withTraffic: outlineLab(run.plan, captionsByName).computer === undefined,
+			withTraffic: true,
 			fail: (error) => run.fail(error),
 			onFacts: (facts, { version }, _readUs, traffic) => {
 				const cluster = run.state.shown?.view;

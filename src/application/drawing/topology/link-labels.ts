@@ -37,12 +37,13 @@ export function commonLinkLabel({ links }: Pick<Plan, "links">): string {
 
 /** One label per link; empty for none. Changed links are always labelled. */
 export function linkTexts(plan: Pick<Plan, "links">, views: readonly LinkView[] = []): readonly string[] {
-	const common = commonLinkLabel(plan);
 	const isCrowded = plan.links.length > labelledLinksMax;
+	const common = isCrowded ? "" : commonLinkLabel(plan);
 	return plan.links.map((link, index) => {
 		const view = views[index];
-		const text = linkLabel(link, view);
 		const isChanged = view !== undefined && view.changes.length > 0;
-		return !isChanged && (isCrowded || text === common) ? "" : text;
+		if (isCrowded && !isChanged) return "";
+		const text = linkLabel(link, view);
+		return !isChanged && text === common ? "" : text;
 	});
 }

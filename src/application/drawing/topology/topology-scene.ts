@@ -182,8 +182,10 @@ function suspecterText({ nodes }: Plan, { by, observerCount }: Suspicion): strin
 	return by.length === 1 ? (nodes[by[0] as number]?.name ?? "") : drawingLabels.someOf(by.length, observerCount);
 }
 
+const labelledKinds = commandKinds.filter((kind) => descriptors[kind].active?.nodeLabel !== undefined);
+
 function otherFaults(plan: Plan, node: number, view: NodeView, state: NodeState): Pick<NodeLook, "faults"> {
-	const faults = commandKinds.flatMap((kind) => {
+	const faults = labelledKinds.flatMap((kind) => {
 		const { node: findOnNode, nodeLabel, isListedWhileDown } = descriptors[kind].active ?? {};
 		if (findOnNode === undefined || nodeLabel === undefined || kind === state) return [];
 		if ((state === "down" && !isListedWhileDown) || findOnNode({ plan, node, view }).length === 0) return [];

@@ -126,7 +126,7 @@ export function sceneForLayout({ flowView, vertices, linksOf }: TopologyLayout, 
 	if (flowView === undefined) return scene;
 	const isInFold = ({ from, to }: Flow): boolean =>
 		vertices[to]?.item.kind === "folded" && vertices[from]?.item === vertices[to].item;
-	const flows = flowView.racks === undefined ? (scene.flows?.filter((flow) => !isInFold(flow)) ?? []) : [];
+	const flows = scene.flows?.filter((flow) => !isInFold(flow)) ?? [];
 	const sent = Map.groupBy(flows, ({ from }) => from);
 	// A request that was lost on the way says nothing about its receiver.
 	const arriving = flows.filter(({ failure, count, failedCount }) => failure !== "lost" && count + failedCount > 0);
