@@ -250,7 +250,3 @@ variants:
     scenario:
       - 8s ask laptop "echo milk and eggs > notes.txt"
       - 40s ask laptop "cat notes.txt"
-
-drawing:
-  rows: [[laptop, names-*], ["a*", "b*", "c*", "d*", "e*", "f*", "g*", "h*", "i*", "j*"]]
-  fold: { Name servers: names-* }

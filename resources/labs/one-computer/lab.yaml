@@ -173,7 +173,3 @@ variants:
     scenario:
       - 4s ask laptop "echo milk and eggs > notes.txt"
       - 20s ask laptop "cat notes.txt"
-
-drawing:
-  rows: [[laptop, names-*], ["a*", "b*", "c*"]]
-  fold: { Name servers: names-* }

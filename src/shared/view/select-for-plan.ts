@@ -10,8 +10,8 @@ export interface LabCondition {
 	isSubjectOf?(plan: Plan): boolean;
 	/** With `isSubjectOf`: the only other labs that have it, in the last place. */
 	isExtraIn?(plan: Plan): boolean;
-	/** With `isSubjectOf`: in those labs, it stands in for the items of these services. */
-	readonly replaces?: readonly string[];
+	/** With `isSubjectOf`: in those labs, it stands in for the other items of its services. */
+	readonly isReplacement?: boolean;
 }
 
 type ServiceItem = LabCondition & { readonly services: readonly string[] };
@@ -19,11 +19,9 @@ type ServiceItem = LabCondition & { readonly services: readonly string[] };
 /** Without those that the lab's subject replaces. */
 export function withoutReplaced<Item extends ServiceItem>(plan: Plan, items: Iterable<Item>): readonly Item[] {
 	const all = [...items];
-	const replaced = all.flatMap((item) =>
-		item.replaces !== undefined && item.isSubjectOf?.(plan) ? item.replaces : [],
-	);
+	const replaced = all.flatMap((item) => (item.isReplacement && item.isSubjectOf?.(plan) ? item.services : []));
 	return all.filter(
-		({ replaces, services }) => replaces !== undefined || !services.some((each) => replaced.includes(each)),
+		({ isReplacement, services }) => isReplacement || !services.some((each) => replaced.includes(each)),
 	);
 }
 

@@ -57,9 +57,9 @@ function detailsOf({ machines, file }: ComputerState, node: number): readonly De
 }
 
 export const computerCaptions: CaptionSource = {
-	services: ["shell"],
+	services: ["shell", "files-blocks", "jobs"],
 	isSubjectOf: (plan) => computerOf(plan) !== undefined,
-	replaces: ["shell", "files-blocks", "jobs"],
+	isReplacement: true,
 	factNames: [fileUsed, routeTaken, coreUsed, blockProcessed, copyHeld, copiesFound, copyHarmed, copyMoving],
 	outline,
 	readForTimeline(props) {
