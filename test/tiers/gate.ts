@@ -120,6 +120,7 @@ const health = [
 	"test/simulator/health/sample.slow.test.ts",
 	"test/simulator/pictures/first-experiments.slow.test.ts",
 	"test/simulator/pictures/gauges.slow.test.ts",
+	"test/simulator/pictures/one-computer.slow.test.ts",
 	"test/simulator/pictures/shelves/agreement.slow.test.ts",
 	"test/simulator/pictures/shelves/coordination.slow.test.ts",
 	"test/simulator/pictures/shelves/health-checks.slow.test.ts",

@@ -69,6 +69,8 @@ const subjects: ReadonlyMap<string, string | undefined> = new Map([
 	["three-copies", "files"],
 	["gossip", "gossip"],
 	["server-on-fire", "jobs"],
+	["one-computer", "jobs"],
+	["one-computer-500", "jobs"],
 	["shards", "keys"],
 	["failure-detectors", "membership"],
 	["mutual-exclusion", "mutual-exclusion"],

@@ -20,7 +20,7 @@ function hesitate(plan: Plan, { commands, effects, seconds, doneSeconds = second
 	const delayText = (time: string): string => `${delay(parseDurationUs(time))}us`;
 	return {
 		commands: commands.map((command) => command.replace(/\S+/, delayText)),
-		effects: effects.map((effect) => effect.replaceAll(/(?<=(after|before|between|and) )\S+/g, delayText)),
+		effects: effects.map((effect) => effect.replaceAll(/(?<=\b(after|before|between|and) )\S+/g, delayText)),
 		shownUs: delay(Math.round(seconds[1] * 1_000_000)),
 		untilUs: delay(Math.round(doneSeconds * 1_000_000)),
 	};
@@ -32,6 +32,7 @@ function marksOf(scene: TopologyScene, stopped: ReadonlySet<number>): string {
 		scene.nodes.filter((_, node) => !stopped.has(node)).map(({ caption, tile }) => [caption?.text, tile?.state]),
 		scene.shelves?.map(({ tokens }) => tokens.map(({ slot, text, state }) => [slot, text, state])),
 		scene.arrows?.map(({ from, to, kind }) => [from, to, kind]),
+		scene.computer?.handovers,
 		scene.gauges?.map(({ texts }) => texts),
 		scene.flows?.filter(({ isFailing }) => isFailing).map(({ from, to }) => [from, to]),
 	]);

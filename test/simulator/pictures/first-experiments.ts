@@ -155,6 +155,16 @@ export const firstExperiments: { readonly [lab: string]: FirstExperiment } = {
 		],
 		doneSeconds: 15,
 	},
+	"one-computer": {
+		commands: ['4s ask laptop "primes 2000000 &"', "6s crash a1", '7s ask laptop "ps"'],
+		seconds: [5.9, 12],
+		effects: ["facts jobs.takeover >= 1", "errors of shell.command == 0"],
+	},
+	"one-computer-500": {
+		commands: ['6s ask laptop "primes 200000000 -j 400 &"', "8s crash @rack-e"],
+		seconds: [7.9, 16],
+		effects: ["facts jobs.takeover >= 50", "errors of shell.command == 0"],
+	},
 	paxos: {
 		commands: ['1s ask ann "propose"', "2s crash ann", "2600ms crash acceptor-1", '3200ms ask bob "propose"'],
 		seconds: [1.9, 4],

@@ -130,8 +130,15 @@ test("a story's arrows end at a folded group, which a file unfolds to show the v
 	expect(exported.items.filter(({ kind }) => kind === "folded")).toEqual([]);
 });
 
-/** With regions, a switch, folded groups, beads and tiles. */
-const sampledLabs = sample(labIds, ["three-copies", "shards", "shopping-cart", "gossip", "fifty-servers"]);
+/** With regions, a switch, folded groups, beads, tiles and racks. */
+const sampledLabs = sample(labIds, [
+	"three-copies",
+	"shards",
+	"shopping-cart",
+	"gossip",
+	"fifty-servers",
+	"one-computer",
+]);
 
 test.each(sampledLabs)("in %s, a fault of any node or link adds a mark in a warning's colour", (lab) => {
 	const given = labPlan(lab, { freePlay: true });

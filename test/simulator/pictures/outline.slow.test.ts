@@ -30,7 +30,10 @@ function isOutlined(plan: Plan, ends: readonly [number, number]): boolean {
 	);
 }
 
-test.each(labIds)("%s: every flow follows a call of the outline, or joins peers", (lab) => {
+/** Racks show no flows. */
+const labsWithFlows = labIds.filter((lab) => outlineLab(labPlan(lab), captionsByName).computer === undefined);
+
+test.each(labsWithFlows)("%s: every flow follows a call of the outline, or joins peers", (lab) => {
 	const plan = labPlan(lab, { freePlay: true, parameters: reducedParameters[lab] ?? {} });
 	const fold = required(createTrafficFold(plan, "full"), "a fold");
 	const run = start(plan, [fold]);

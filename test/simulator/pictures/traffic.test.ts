@@ -53,7 +53,8 @@ function expectTrueTraffic(lab: string, lines: readonly string[]): ReturnType<ty
 	return observed;
 }
 
-const labs = sample(labIds, ["front-door", "leaderless", "ping", "shards", "split-brain", "web-shop"]);
+const labsWithFlows = labIds.filter((lab) => createTrafficFold(planOf(lab), "full") !== undefined);
+const labs = sample(labsWithFlows, ["front-door", "leaderless", "ping", "shards", "split-brain", "web-shop"]);
 
 test.each(labs)("the traffic of %s is true under faults", (lab) => {
 	const names = planOf(lab).nodes.map(({ name }) => name);
