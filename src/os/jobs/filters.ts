@@ -37,7 +37,9 @@ export type MappedBlock = {
 const emptyTally: Tally = { lines: 0, words: 0, characters: 0, matchCount: 0, matches: [], wordCounts: [] };
 const newline = 0x0a;
 /** The characters between words are those of GNU wc in a UTF-8 locale, including the spaces that do not break. */
-const wordPattern = /[^\t-\r \u00a0\u1680\u2000-\u200a\u202f\u205f\u2060\u3000]+/g;
+const spaces = "\t-\r \u00a0\u1680\u2000-\u200a\u202f\u205f\u2060\u3000";
+/** For wc, Unicode's line and paragraph separators neither begin a word nor end one. */
+const wordPattern = new RegExp(`[^${spaces}\u2028\u2029][^${spaces}]*`, "g");
 
 export function linesOf(text: string): readonly string[] {
 	const lines = text.split("\n");

@@ -13,8 +13,10 @@ export interface UnixCommand {
 	readonly example?: string;
 	/** The meaning of each option, by its letter. `raw`: all words are arguments, even those that begin with a dash. */
 	readonly options?: { readonly [letter: string]: string } | "raw";
-	/** The option that takes a value. If it is `n`, `-5` stands for `-n 5`. */
+	/** The option that takes a value. If it is `n`, `-5` as the first word stands for `-n 5`. */
 	readonly valueOption?: string;
+	/** Its arguments are the user's own text, in which `--help` and typographic quotes mean nothing. */
+	readonly takesText?: boolean;
 	readonly argumentsMin?: number;
 	/** Default: 0. */
 	readonly argumentsMax?: number;
@@ -32,7 +34,15 @@ export interface UnixCommand {
 
 export const unlimited = Number.POSITIVE_INFINITY;
 
+/** More than twice the largest input. Only an output that repeats long names gets there. */
+const outputLengthMax = 16_000_000;
+
+export function checkOutputLength(length: number): void {
+	if (length > outputLengthMax) refuse("sh: the output is too large; name fewer or smaller files");
+}
+
 export function textOfLines(lines: readonly string[]): string {
+	checkOutputLength(lines.reduce((sum, line) => sum + line.length + 1, 0));
 	return lines.map((line) => `${line}\n`).join("");
 }
 
@@ -54,6 +64,8 @@ export class Call {
 	readonly args: string[] = [];
 	/** The output of the command before the pipe; null if there is none. */
 	input: string | null = null;
+	/** It begins with `-5` in place of `-n 5`. */
+	hasShortCount = false;
 	readonly #options = new Map<string, string>();
 
 	/** @throws ShellError if an option or the number of arguments is wrong */
@@ -70,10 +82,13 @@ export class Call {
 	}
 
 	#readWords(words: string[]): void {
+		const isShortCount = (word = ""): boolean => this.command.valueOption === "n" && /^-\d+$/.test(word);
+		this.hasShortCount = isShortCount(words[0]);
+		if (this.hasShortCount) this.#options.set("n", (words.shift() as string).slice(1));
 		for (let word = words.shift(); word !== undefined; word = words.shift()) {
 			if (word === "--") this.args.push(...words.splice(0));
 			else if (word.startsWith("--")) this.refuseWithUsage(`the option ${shown(word)} is not supported`);
-			else if (this.command.valueOption === "n" && /^-\d+$/.test(word)) this.#options.set("n", word.slice(1));
+			else if (isShortCount(word)) this.refuse(`${shown(word)} must come first; or write -n ${shown(word.slice(1))}`);
 			else if (word.startsWith("-") && word !== "-") this.#readLetters([...word.slice(1)], words);
 			else this.args.push(word);
 		}

@@ -4,13 +4,14 @@
  */
 import type { Task } from "../../../core/node-api.ts";
 import { required } from "../../../shared/errors.ts";
+import { formatThousands } from "../../../shared/units.ts";
 import { encodeUtf8, joinBytes } from "../../common/utf8.ts";
 import { Call, type CallContext, type UnixCommand } from "./call.ts";
 import { findCommand, manualOf } from "./commands/help.ts";
 import { unixCommands } from "./commands/table.ts";
 import { Directories, isADirectory, type Location } from "./directories.ts";
 import { refuse, shown } from "./shell-error.ts";
-import { type ParsedLine, parseUnixLine, type Word } from "./syntax.ts";
+import { type ParsedLine, parseUnixLine, refuseLookalike, type Word } from "./syntax.ts";
 import type { Process, System } from "./system.ts";
 
 export interface LineResult {
@@ -23,6 +24,9 @@ export interface LineResult {
 	readonly clearsScreen: boolean;
 }
 
+/** Of one command, after each `*` has been replaced. */
+const wordsMax = 4_096;
+
 type Target = Extract<Location, { kind: "file" | "new" }>;
 
 /** The command that answers `COMMAND --help`. */
@@ -31,12 +35,20 @@ function helpFor(command: UnixCommand): UnixCommand {
 }
 
 function* prepareCall([first, ...rest]: readonly Word[], context: CallContext): Task<Call> {
-	const command = findCommand(required(first, "the first word of a command").text, context.commands);
-	const asksForHelp = command.word !== "echo" && rest.length === 1 && rest[0]?.text === "--help";
+	const name = required(first, "the first word of a command");
+	refuseLookalike(name);
+	const command = findCommand(name.text, context.commands);
+	const asksForHelp = !command.takesText && rest.length === 1 && rest[0]?.text === "--help";
 	if (asksForHelp) return new Call(helpFor(command), [], context);
 	context.system.focus(command.word, null);
 	const words: string[] = [];
-	for (const word of rest) words.push(...(yield* context.directories.expand(word)));
+	for (const word of rest) {
+		if (!command.takesText) refuseLookalike(word);
+		const names = yield* context.directories.expand(word);
+		if (words.length + names.length > wordsMax)
+			refuse(`${command.word}: too many arguments; the maximum is ${formatThousands(wordsMax)}`);
+		words.push(...names);
+	}
 	return new Call(command, words, context);
 }
 

@@ -2,7 +2,7 @@
 import type { Task } from "../../../../core/node-api.ts";
 import { compareCodePoints } from "../../../common/utf8.ts";
 import { clockText } from "../../texts.ts";
-import { type Call, textOfLines, type UnixCommand, unlimited } from "../call.ts";
+import { type Call, checkOutputLength, textOfLines, type UnixCommand, unlimited } from "../call.ts";
 import {
 	childOf,
 	type DirectoryEntry,
@@ -47,7 +47,7 @@ export const ls: UnixCommand = {
 	usage: "[-l] [-a] [PATH...]",
 	means: "Lists the files in a directory.",
 	options: {
-		l: "with their bytes, and the time of the last change",
+		l: "with their bytes and time of change",
 		a: "also the names that begin with a dot",
 		h: "with sizes such as 384K",
 		1: "one on each line, as always",
@@ -62,12 +62,14 @@ export const ls: UnixCommand = {
 			if (location.kind === "file") files.push({ name, file: location.file });
 			else directories.push({ name, path: location.path });
 		}
-		const sections = files.length === 0 ? [] : [yield* formatEntries(call, files)];
+		let output = files.length === 0 ? "" : yield* formatEntries(call, files);
 		for (const { name, path } of directories) {
-			const heading = call.args.length > 1 ? `${name}:\n` : "";
-			sections.push(heading + (yield* listDirectory(call, path)));
+			if (output !== "") output += "\n";
+			if (call.args.length > 1) output += `${name}:\n`;
+			output += yield* listDirectory(call, path);
+			checkOutputLength(output.length);
 		}
-		return sections.join("\n");
+		return output;
 	},
 };
 
@@ -98,7 +100,7 @@ export const mkdir: UnixCommand = {
 	word: "mkdir",
 	usage: "[-p] DIRECTORY...",
 	means: "Makes a directory.",
-	options: { p: "also the directories above it, if they are missing" },
+	options: { p: "also the missing directories above it" },
 	argumentsMin: 1,
 	argumentsMax: unlimited,
 	isAlone: true,
@@ -109,6 +111,8 @@ export const mkdir: UnixCommand = {
 		return "";
 	},
 };
+
+export const namedTwice = "an earlier argument already includes it";
 
 /** Refuses the top directory, and a path that ends with `.` or `..`, as Unix does. */
 export function checkRemovable(call: Call, argument: string, path: string): void {
@@ -131,7 +135,7 @@ export const rmdir: UnixCommand = {
 			checkRemovable(call, argument, path);
 			const marker = childOf(path, markerName);
 			const remaining = (yield* call.system.list(`${path}/`)).filter((file) => !markers.has(file.path));
-			if (remaining.length === 0) call.refuseArgument(argument, noSuchFile);
+			if (remaining.length === 0) call.refuseArgument(argument, namedTwice);
 			if (remaining.some((file) => file.path !== marker)) call.refuseArgument(argument, "Directory not empty");
 			markers.add(marker);
 		}

@@ -11,7 +11,7 @@ import {
 	noSuchFile,
 	notADirectory,
 } from "../directories.ts";
-import { checkRemovable } from "./directories.ts";
+import { checkRemovable, namedTwice } from "./directories.ts";
 
 const changesFiles = { argumentsMin: 1, argumentsMax: unlimited, isAlone: true } as const;
 
@@ -27,7 +27,9 @@ export const touch: UnixCommand = {
 			if (kind === "new" && argument.endsWith("/")) call.refuseArgument(argument, noSuchFile);
 			if (kind !== "directory") files.set(path, { argument, exists: kind === "file" });
 		}
-		for (const [path, { argument, exists }] of files) {
+		// Only an existing file needs space, so a full disk refuses the line before it has created a file.
+		const existingFirst = [...files].sort(([, a], [, b]) => Number(b.exists) - Number(a.exists));
+		for (const [path, { argument, exists }] of existingFirst) {
 			call.focus(argument);
 			yield* call.system.write(path, exists ? yield* call.system.read(path) : new Uint8Array());
 		}
@@ -70,10 +72,12 @@ function* planTransfers(call: Call): Task<readonly Transfer[]> {
 export const cp: UnixCommand = {
 	...changesFiles,
 	word: "cp",
-	usage: "FILE... TARGET",
-	means: "Copies a file to another name, or files into a directory.",
+	usage: "FILE TARGET",
+	means: "Copies a file to another name, or into a directory.",
 	argumentsMin: 2,
 	*run(call) {
+		// Otherwise a full disk could leave the line half done.
+		if (call.args.length > 2) call.refuseWithUsage("can copy only one file at a time");
 		for (const { argument, from, to } of yield* planTransfers(call)) {
 			call.focus(argument);
 			const content = yield* call.system.read(from);
@@ -121,11 +125,14 @@ export const rm: UnixCommand = {
 	word: "rm",
 	usage: "[-r] [-f] FILE...",
 	means: "Removes files.",
-	options: { r: "also directories, with all that they contain", R: "the same", f: "a missing file is no error" },
+	options: { r: "also directories and their contents", R: "the same as -r", f: "a missing file is no error" },
 	*run(call) {
 		const argumentByPath = new Map<string, string>();
-		for (const argument of call.args)
-			for (const path of yield* planRemoval(call, argument)) argumentByPath.set(path, argument);
+		for (const argument of call.args) {
+			const paths = yield* planRemoval(call, argument);
+			if (!call.has("f") && paths.every((path) => argumentByPath.has(path))) call.refuseArgument(argument, namedTwice);
+			for (const path of paths) argumentByPath.set(path, argument);
+		}
 		for (const [path, argument] of argumentByPath) {
 			call.focus(argument);
 			yield* call.system.remove(path);

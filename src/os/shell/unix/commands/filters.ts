@@ -101,7 +101,7 @@ export const grep = toCommand({
 		c: "only the number of lines",
 		n: "with line numbers",
 		v: "the lines without the text",
-		F: "characters such as . and * are plain text",
+		F: ". and * and the like are plain text",
 	},
 	argumentsMin: 1,
 	prepare(call) {

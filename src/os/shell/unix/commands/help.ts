@@ -8,17 +8,26 @@ export interface CommandGroup {
 	readonly commands: readonly UnixCommand[];
 }
 
-const editors = ["nano", "vi", "vim", "emacs", "edit"];
-/** Shorter words are close to too many commands. */
-const suggestedLengthMin = 3;
+const listCommands = "type help to list the commands";
+/** Commands of other systems. They are no typing mistakes, even if they are close to one of ours. */
+const foreignCommands: readonly (readonly [words: string, advice: string])[] = [
+	["nano vi vim emacs edit", "there is no editor; write a file with echo TEXT > FILE"],
+	["less more", "use cat, head or tail"],
+	["uniq", "sort -u drops repeated lines, and words counts words"],
+	["sudo su", "you can run every command without it"],
+	["exit logout quit", "press Esc to leave the terminal"],
+	["jobs fg bg", "ps lists your processes, and wait waits for them"],
+	["dir ll du", "use ls -l"],
+	["cls", "use clear"],
+	["cut cmp scp tac zcat", listCommands],
+];
 
 function adviceFor(word: string, commands: readonly UnixCommand[]): string {
-	if (editors.includes(word)) return "there is no editor; write a file with echo TEXT > FILE";
-	const words = commands.map((command) => command.word);
-	const lowerCase = word.toLowerCase();
-	const isComparable = words.includes(lowerCase) || word.length >= suggestedLengthMin;
-	const similar = isComparable ? closestMatch(lowerCase, words) : undefined;
-	return similar === undefined ? "type help to list the commands" : `did you mean ${similar}?`;
+	const [, advice] = foreignCommands.find(([words]) => words.split(" ").includes(word)) ?? [];
+	if (advice !== undefined) return advice;
+	const known = commands.map((command) => command.word);
+	const similar = closestMatch(word, known);
+	return similar === undefined ? listCommands : `did you mean ${similar}?`;
 }
 
 export function findCommand(word: string, commands: readonly UnixCommand[]): UnixCommand {

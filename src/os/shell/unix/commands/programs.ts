@@ -12,7 +12,7 @@ const collatzRange = { min: 2, max: 1_000_000 };
 function readNumber(call: Call, text: string, { min, max }: { readonly min: number; readonly max: number }): number {
 	const value = /^(\d+|\d{1,3}(,\d{3})+)$/.test(text) ? Number(text.replaceAll(",", "")) : Number.NaN;
 	if (value >= min && value <= max) return value;
-	return call.refuseArgument(text, `expected a whole number from ${min} to ${formatThousands(max)}`);
+	return call.refuseArgument(text, `expected a whole number from ${min} to ${formatThousands(max)}, in digits`);
 }
 
 function toCommand(command: Omit<UnixCommand, "run">, readRun: (call: Call) => ProgramRun): UnixCommand {
@@ -42,7 +42,7 @@ export const primes = toCommand(
 		usage: "N [-j TASKS]",
 		means: "Counts the prime numbers up to N. Without -j, it uses one core.",
 		example: "primes 12000000 -j 240",
-		options: { j: `splits the work into this many tasks, up to ${tasksPerProcessMax}, which run at the same time` },
+		options: { j: `in this many parallel tasks, up to ${tasksPerProcessMax}` },
 		valueOption: "j",
 	},
 	(call) => ({

@@ -17,6 +17,7 @@ export const echo: UnixCommand = {
 	means: "Prints a text. With -e, \\n begins a new line; with -n, the line does not end.",
 	example: "echo milk and eggs > notes.txt",
 	options: "raw",
+	takesText: true,
 	argumentsMax: unlimited,
 	run(call) {
 		const words = [...call.args];
@@ -50,46 +51,78 @@ export const cat: UnixCommand = {
 	means: "Prints files.",
 	argumentsMax: unlimited,
 	*run(call) {
+		if (call.args.length === 0 && call.input === null)
+			call.refuse("cannot read from the keyboard; name a file, or write one with echo TEXT > FILE");
 		return (yield* readTexts(call)).join("");
 	},
 };
 
-/** @param select gets the lines with their line ends, and the value of `-n` */
-function partOfText(
-	command: Pick<UnixCommand, "word" | "means">,
-	countPattern: RegExp,
-	select: (lines: readonly string[], count: string) => readonly string[],
-): UnixCommand {
-	return {
-		...command,
-		usage: "[-n LINES] [FILE...]",
-		options: { n: "this many lines instead of ten; -3 is short for -n 3" },
-		valueOption: "n",
-		argumentsMax: unlimited,
-		*run(call) {
-			const count = call.valueOf("n") ?? defaultLineCount;
-			if (!countPattern.test(count)) call.refuse(`${shown(count)} is not a supported number of lines`);
-			const parts = (yield* readTexts(call)).map((text) =>
-				select(text.match(/[^\n]*\n|[^\n]+/g) ?? [], count).join(""),
-			);
-			return parts.length === 1
-				? parts.join("")
-				: parts.map((part, index) => `==> ${call.args[index]} <==\n${part}`).join("\n");
-		},
-	};
+const printsSomeLines = {
+	usage: "[-n LINES] [FILE...]",
+	options: { n: "this many lines; -3 is short for -n 3" },
+	valueOption: "n",
+	argumentsMax: unlimited,
+} as const;
+
+function readLineCount(call: Call, pattern: RegExp): string {
+	const count = call.valueOf("n") ?? defaultLineCount;
+	return pattern.test(count) ? count : call.refuse(`${shown(count)} is not a supported number of lines`);
 }
 
-export const head = partOfText({ word: "head", means: "Prints the first ten lines." }, /^\d+$/, (lines, count) =>
-	lines.slice(0, Number(count)),
-);
+/** @param select gets the lines of each text, with their line ends */
+function* printParts(call: Call, select: (lines: readonly string[]) => readonly string[]): Task<string> {
+	const parts = (yield* readTexts(call)).map((text) => select(text.match(/[^\n]*\n|[^\n]+/g) ?? []).join(""));
+	if (parts.length === 1) return parts.join("");
+	return parts.map((part, index) => `==> ${call.args[index]} <==\n${part}`).join("\n");
+}
 
-export const tail = partOfText({ word: "tail", means: "Prints the last ten lines." }, /^\+?\d+$/, (lines, count) =>
-	lines.slice(Math.max(0, count.startsWith("+") ? Number(count) - 1 : lines.length - Number(count))),
-);
+export const head: UnixCommand = {
+	...printsSomeLines,
+	word: "head",
+	means: "Prints the first ten lines.",
+	run(call) {
+		const count = Number(readLineCount(call, /^\d+$/));
+		return printParts(call, (lines) => lines.slice(0, count));
+	},
+};
 
-/** As in Unix, a line that does not begin with a number counts as 0. */
-function leadingNumber(line: string): number {
-	return Number(/^[ \t]*(-?(\d+\.?\d*|\.\d+))/.exec(line)?.[1] ?? 0);
+export const tail: UnixCommand = {
+	...printsSomeLines,
+	word: "tail",
+	means: "Prints the last ten lines.",
+	*run(call) {
+		const text = readLineCount(call, /^\+?\d+$/);
+		const count = Number(text);
+		if (call.hasShortCount && call.args.length > 1) call.refuse(`with several files, write -n ${shown(text)}`);
+		if (text.startsWith("+")) return yield* printParts(call, (lines) => lines.slice(Math.max(0, count - 1)));
+		const output = yield* printParts(call, (lines) => lines.slice(Math.max(0, lines.length - count)));
+		// GNU tail then leaves out the headings too.
+		return count === 0 ? "" : output;
+	},
+};
+
+interface SortedLine {
+	readonly text: string;
+	/** The number at its start, or 0. It stays a text, because a long one would be rounded. */
+	readonly sign: number;
+	readonly whole: string;
+	readonly fraction: string;
+}
+
+function withNumber(text: string): SortedLine {
+	const [, minus, whole = "", fraction = ""] = /^[ \t]*(-?)0*(\d*)(?:\.(\d*[1-9]))?/.exec(text) ?? [];
+	if (whole === "" && fraction === "") return { text, sign: 0, whole, fraction };
+	return { text, sign: minus === "-" ? -1 : 1, whole, fraction };
+}
+
+function compareNumbers(a: SortedLine, b: SortedLine): number {
+	if (a.sign !== b.sign) return a.sign - b.sign;
+	const byWhole = a.whole.length - b.whole.length || compareCodePoints(a.whole, b.whole);
+	return a.sign * (byWhole || compareCodePoints(a.fraction, b.fraction));
+}
+
+function compareTexts(a: SortedLine, b: SortedLine): number {
+	return compareCodePoints(a.text, b.text);
 }
 
 export const sort: UnixCommand = {
@@ -99,16 +132,15 @@ export const sort: UnixCommand = {
 	options: { n: "by the number at their start", r: "in reverse order", u: "equal lines only once" },
 	argumentsMax: unlimited,
 	*run(call) {
-		const compareKeys = call.has("n")
-			? (a: string, b: string): number => Math.sign(leadingNumber(a) - leadingNumber(b)) || 0
-			: compareCodePoints;
+		const compareKeys = call.has("n") ? compareNumbers : compareTexts;
 		const isUnique = call.has("u");
 		const direction = call.has("r") ? -1 : 1;
 		const lines = (yield* readTexts(call))
 			.flatMap(linesOf)
-			.sort((a, b) => direction * (compareKeys(a, b) || (isUnique ? 0 : compareCodePoints(a, b))));
-		const isFirst = (line: string, index: number): boolean =>
-			index === 0 || compareKeys(lines[index - 1] as string, line) !== 0;
-		return textOfLines(isUnique ? lines.filter(isFirst) : lines);
+			.map(withNumber)
+			.sort((a, b) => direction * (compareKeys(a, b) || (isUnique ? 0 : compareTexts(a, b))));
+		const isFirst = (line: SortedLine, index: number): boolean =>
+			index === 0 || compareKeys(lines[index - 1] as SortedLine, line) !== 0;
+		return textOfLines((isUnique ? lines.filter(isFirst) : lines).map(({ text }) => text));
 	},
 };
