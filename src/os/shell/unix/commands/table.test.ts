@@ -1,0 +1,185 @@
+import { describe, expect, test } from "vitest";
+import { ModelTerminal } from "../../../../../test/support/shell/model-terminal.ts";
+import { encodeUtf8 } from "../../../common/utf8.ts";
+import { formatSize } from "./sizes.ts";
+import { unixCommands } from "./table.ts";
+
+function terminalWithFiles(): ModelTerminal {
+	return new ModelTerminal(
+		"echo milk and eggs > notes.txt",
+		String.raw`echo -e 'the fire\nThe end.\n\nno FIRE, the end' > story.txt`,
+		"mkdir -p docs/old",
+		"echo привет 😀 > docs/a.txt",
+		"touch .hidden",
+	);
+}
+
+test.each([
+	["echo a   'b  c' \"d's\" e\\ f", "a b  c d's e f"],
+	["echo -n a | wc -c", "1"],
+	["cat notes.txt docs/a.txt", "milk and eggs\nпривет 😀"],
+	["ls", "docs\nnotes.txt\nstory.txt"],
+	["ls -a docs", ".\n..\na.txt\nold"],
+	["ls docs/old notes.txt docs", "notes.txt\n\ndocs:\na.txt\nold\n\ndocs/old:"],
+	["ls /docs/../../*s.t?t", "/docs/../../notes.txt"],
+	["wc notes.txt", " 1  3 14 notes.txt"],
+	["wc -l *.txt", " 1 notes.txt\n 4 story.txt\n 5 total"],
+	["wc -mc docs/a.txt", " 9 18 docs/a.txt"],
+	["cat story.txt | wc", "      4       8      36"],
+	["grep fire story.txt", "the fire"],
+	["grep -in fire story.txt", "1:the fire\n4:no FIRE, the end"],
+	["grep -c e *.txt", "notes.txt:1\nstory.txt:3"],
+	["grep -v e story.txt | wc -l", "1"],
+	["grep -F d. story.txt", "The end."],
+	["grep water story.txt", ""],
+	["words story.txt | head -3", "2 the\n1 FIRE,\n1 The"],
+	["head -n 1 story.txt", "the fire"],
+	["lorem 1KB | head | wc -l", "10"],
+	["tail -1 story.txt", "no FIRE, the end"],
+	["tail -n +4 story.txt", "no FIRE, the end"],
+	["tail -n 0 *.txt", ""],
+	["sort story.txt", "\nThe end.\nno FIRE, the end\nthe fire"],
+	[String.raw`echo -e '10\n-1.5\n9\n09\n-2' | sort -nru`, "10\n9\n-1.5\n-2"],
+	[String.raw`echo -e '9007199254740993\n9007199254740992' | sort -nu`, "9007199254740992\n9007199254740993"],
+	["lorem 384KB | wc -c", "393216"],
+	["lorem 2k | wc -c", "2048"],
+	["primes 1,000 -j 4", "there are 168 primes up to 1000"],
+	["collatz 10", "the longest chain below 10 starts at 9 and has 20 numbers"],
+	["clear", ""],
+	["", ""],
+])("%s prints its answer", (line, answer) => {
+	expect(terminalWithFiles().output(line)).toBe(answer);
+});
+
+test("ls -la adds bytes and times, and marks directories", () => {
+	expect(
+		terminalWithFiles()
+			.output("ls -la docs", { reports: ["\n\n00:05\n"] })
+			.split("\n"),
+	).toEqual([" -         ./", " -         ../", "18  00:05  a.txt", " -         old/"]);
+});
+
+test.each([
+	[["touch a b/../c b", "echo x > a", "touch a"], { a: "x\n", b: null, c: "" }],
+	[["echo x > a", "echo y >> a", "cp a b", "mv a c"], { b: null, "b/a": "x\ny\n", c: "x\ny\n" }],
+	[["touch x y", "mv x y b/"], { b: null, "b/x": "", "b/y": "" }],
+	[["mkdir -p b/c/d b", "rmdir b/c/d"], { b: null, "b/c": null }],
+	[["mkdir b/c", "touch b/c/d bb", "rm -r b"], { bb: "" }],
+	[["touch a .h", "rm -rf *", "rm -f *"], { ".h": "" }],
+	[["cd b", "pwd > here", "cd ~", "pwd >> ~/b/here"], { b: null, "b/here": "/b\n/\n" }],
+	[["cd ../../b", "rmdir /b", "cd ..", "> a"], { a: "" }],
+])("%j leaves the expected files", (lines, files) => {
+	expect(Object.fromEntries(new ModelTerminal("mkdir b", ...lines).tree)).toEqual(files);
+});
+
+describe("a refused command changes nothing", () => {
+	test.each([
+		["cat notes.txt gone > story.txt", "cat: gone: No such file or directory"],
+		["cat docs", "cat: docs: Is a directory"],
+		["cat notes.txt/a", "cat: notes.txt/a: Not a directory"],
+		["cat > f", "cat: cannot read from the keyboard; name a file, or write one with echo TEXT > FILE"],
+		["wc *.doc", "wc: *.doc: No such file or directory"],
+		["words", "words: name a file, or give it a text with |\nusage: words [FILE...]"],
+		["ls -R", "ls: the option -R is not supported\nusage: ls [-l] [-a] [PATH...]"],
+		["pwd --all", "pwd: the option --all is not supported\nusage: pwd"],
+		["cd a b", "cd: too many arguments\nusage: cd [DIRECTORY]"],
+		["cd gone/..", "cd: gone/..: No such file or directory"],
+		["mv notes.txt", "mv: an argument is missing\nusage: mv FILE... TARGET"],
+		["mv notes.txt gone docs", "mv: gone: No such file or directory"],
+		["mv docs papers", "mv: docs: is a directory; only files are supported"],
+		["cp notes.txt .", "cp: notes.txt: the source and the target are the same file"],
+		["cp *.txt docs", "cp: can copy only one file at a time\nusage: cp FILE TARGET"],
+		["rm notes.txt gone", "rm: gone: No such file or directory"],
+		["rm *", "rm: docs: Is a directory; rm -r removes it"],
+		["rm -r docs docs/old", "rm: docs/old: an earlier argument already includes it"],
+		["rm -rf notes.txt /", "rm: /: the top directory cannot be removed"],
+		["rmdir docs/old docs", "rmdir: docs: Directory not empty"],
+		["mkdir new docs", "mkdir: docs: File exists"],
+		["mkdir a/b", "mkdir: a/b: No such file or directory"],
+		["touch new gone/a", "touch: gone/a: No such file or directory"],
+		["rm docs/.dir", "rm: docs/.dir: the name .dir is reserved"],
+		[`touch new ${"n".repeat(251)}`, `touch: ${"n".repeat(60)}...: File name too long`],
+		["head -n many story.txt", "head: many is not a supported number of lines"],
+		["head story.txt -2", "head: -2 must come first; or write -n 2"],
+		["tail -2 *.txt", "tail: with several files, write -n 2"],
+		[String.raw`echo -e '\x41' > f`, String.raw`echo: \x is not supported; -e knows \n, \t and \\`],
+		["lorem 1601KB > notes.txt", "lorem: 1601KB: too large; the maximum is 1600KB"],
+		["lorem 1.5MB", "lorem: 1.5MB: a size is a whole number with B or KB, such as 384KB"],
+		["primes 1e6", "primes: 1e6: expected a whole number from 1 to 200,000,000, in digits"],
+		["primes 9 -j 401", "primes: 401: expected a whole number from 1 to 400, in digits"],
+		["collatz 1", "collatz: 1: expected a whole number from 2 to 1,000,000, in digits"],
+		["kill primes", "kill: primes: expected the number of a process; ps lists them"],
+		["kill -STOP 1", "kill: the option -STOP is not supported\nusage: kill [-9] PID..."],
+		["ps -o pid", "ps: -o is not supported\nusage: ps [-l]"],
+		["grpe a", "grpe: command not found; did you mean grep?"],
+		["LS", "LS: command not found; did you mean ls?"],
+		["cut -f1 notes.txt", "cut: command not found; type help to list the commands"],
+		["man python", "python: command not found; type help to list the commands"],
+		["nano f", "nano: command not found; there is no editor; write a file with echo TEXT > FILE"],
+		["sudo rm notes.txt", "sudo: command not found; you can run every command without it"],
+		["sort notes.txt | uniq -c", "uniq: command not found; sort -u drops repeated lines, and words counts words"],
+	])("%s", (line, message) => {
+		expect(terminalWithFiles().refusal(line)).toBe(message);
+	});
+
+	test("files that are too large together", () => {
+		const terminal = new ModelTerminal();
+		terminal.computer = { ...terminal.computer, files: new Map([["a", encodeUtf8("a".repeat(1_500_000))]]) };
+		expect(terminal.refusal("cat a a a > b")).toBe("cat: the files are too large together; the maximum is 4.0M");
+	});
+});
+
+test.each([...".*[]^$\\|+?(){}"])("grep takes %s only with -F", (character) => {
+	const terminal = new ModelTerminal(`echo 'a${character}b' > f`, "echo axb >> f");
+	expect(terminal.refusal(`grep 'a${character}b' f`)).toBe(
+		`grep: regular expressions are not supported; use grep -F to search for a text with ${character}`,
+	);
+	expect(terminal.output(`grep -F 'a${character}b' f`)).toBe(`a${character}b`);
+});
+
+describe("the manual", () => {
+	const terminalColumns = 48;
+	const tooWide = (lines: readonly string[]): readonly string[] =>
+		lines.filter((line) => line.length > terminalColumns);
+
+	test("help names the commands, and fits the terminal", () => {
+		const help = new ModelTerminal().output("help");
+		const unnamed = unixCommands.filter(({ word }) => !help.split(/\s/).includes(word));
+		expect(unnamed.map(({ word }) => word)).toEqual(["help"]);
+		expect(tooWide(help.split("\n"))).toEqual([]);
+	});
+
+	test("man shows the usage, the meaning, the options and an example", () => {
+		expect(new ModelTerminal().output("man wc").split("\n")).toEqual([
+			"wc [-l] [-w] [-c] [-m] [FILE...]",
+			"Counts lines, words and bytes.",
+			"  -l  the lines",
+			"  -w  the words",
+			"  -c  the bytes",
+			"  -m  the characters",
+			"Example: wc book.txt",
+		]);
+	});
+
+	test.each(unixCommands)("$word has a page that fits the terminal, and an example that works", ({ word, example }) => {
+		const terminal = new ModelTerminal("touch book.txt");
+		const page = terminal.output(`man ${word}`);
+		const [usage = "", _meaning, ...rest] = page.split("\n");
+		expect(usage.split(" ")[0]).toBe(word);
+		expect(tooWide([usage, ...rest])).toEqual([]);
+		expect(terminal.output(`help ${word}`)).toBe(page);
+		expect(terminal.output(`${word} --help`)).toBe(word === "echo" ? "--help" : page);
+		expect(() => terminal.output(example ?? "")).not.toThrow();
+	});
+});
+
+test.each([
+	[1_023, "1023"],
+	[1_024, "1.0K"],
+	[393_230, "385K"],
+	[1_048_575, "1.0M"],
+	[1_638_400, "1.6M"],
+	[16_777_216, "16M"],
+])("%i bytes are shown as %s", (bytes, text) => {
+	expect(formatSize(bytes)).toBe(text);
+});
