@@ -18,6 +18,7 @@ const setupCommands: { readonly [status in NodeStatusView]: readonly (readonly [
 	down: [[1_000, "crash a"]],
 	paused: [[1_000, "pause a"]],
 	booting: [[9_999, "restart a"]],
+	off: [],
 };
 const commands = [
 	"crash a",
@@ -35,8 +36,9 @@ const commands = [
 
 /** Runs the command on a node with the given status and returns the kernel's rejection messages. */
 function collectKernelRejections(status: NodeStatusView, line: string): readonly string[] {
+	const a = status === "off" ? ({ services: [], startsOff: true } as const) : { services: [] };
 	const plan = tinyPlan(
-		{ nodes: { a: { services: [] }, b: { services: [] } }, story: [...setupCommands[status], [10_000, line]] },
+		{ nodes: { a, b: { services: [] } }, story: [...setupCommands[status], [10_000, line]] },
 		new Map(),
 	);
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(new Map()) });
