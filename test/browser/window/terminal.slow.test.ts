@@ -72,8 +72,13 @@ test("pasted lines, the history, an input method, Ctrl+C and Esc work", async ()
 	await keyboard.press("Enter");
 	await page.locator(".terminal-took", { hasText: "queued" }).waitFor();
 	expect((await typedLines()).at(-1)).toBe("echo unsent");
+	await keyboard.type("x");
 	await keyboard.press("Control+c");
 	await expect.poll(() => answer(/^\^C$/).count(), eventually).toBe(2);
+	expect(await prompt().inputValue()).toBe("");
+	await keyboard.press("ArrowUp");
+	expect(await prompt().inputValue()).toBe("x");
+	await keyboard.press("ArrowDown");
 
 	const tooLong = "x".repeat(4_097);
 	await keyboard.insertText(tooLong);

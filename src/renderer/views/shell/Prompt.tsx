@@ -15,17 +15,10 @@ interface PromptProps {
 	onType(): void;
 }
 
-/** The lines that the arrow keys step through, with the user's edits. The last is the one that was being typed. */
-interface Recall {
-	readonly lines: readonly string[];
-	readonly index: number;
-}
-
 export function Prompt({ target, fieldRef, onType }: PromptProps): ReactElement {
 	const { laptop, transcript, input } = target;
 	const keysId = useId();
 	const draft = useStore(input, (state) => state.draft);
-	const [recall, setRecall] = useState<Recall | null>(null);
 	const [choices, setChoices] = useState<readonly string[]>([]);
 	const setDraft = (text: string): void => {
 		input.set({ draft: text, problem: "" });
@@ -33,16 +26,15 @@ export function Prompt({ target, fieldRef, onType }: PromptProps): ReactElement 
 		onType();
 	};
 	const submit = (): void => {
-		setRecall(null);
 		setChoices([]);
 		onType();
 		void submitDraft(target);
 	};
 	const stepHistory = (step: 1 | -1): void => {
-		const from = recall ?? { lines: [...transcript.recallable, ""], index: transcript.recallable.length };
+		const from = input.get().recall ?? { lines: [...transcript.recallable, ""], index: transcript.recallable.length };
 		const text = from.lines[from.index + step];
 		if (text === undefined) return;
-		setRecall({ lines: from.lines.with(from.index, draft), index: from.index + step });
+		input.set({ recall: { lines: from.lines.with(from.index, draft), index: from.index + step } });
 		setDraft(text);
 	};
 	const completeWord = (field: HTMLTextAreaElement): void => {

@@ -44,7 +44,7 @@ export function Terminal({ children, ...props }: TerminalProps): ReactElement | 
 						className="select"
 						aria-label={labels.laptop}
 						value={laptop.node}
-						onChange={({ target }) => input.set({ laptop: Number(target.value), problem: "" })}
+						onChange={({ target }) => input.set({ laptop: Number(target.value), problem: "", recall: null })}
 					>
 						{laptops.map(({ node, name }) => (
 							<option key={node} value={node}>

@@ -42,12 +42,16 @@ export async function submitDraft(target: PromptTarget): Promise<void> {
 	const problem = findProblem(sent);
 	input.set({ problem });
 	if (problem !== "") return;
-	input.set({ draft: joinLines(lines.slice(sent.length)) });
+	input.set({ draft: joinLines(lines.slice(sent.length)), recall: null });
 	const rejection = await send(sent.map((line) => askLine(laptop.name, line)));
 	if (rejection !== null) input.set({ draft: joinLines([...sent, input.get().draft]), problem: rejection });
 }
 
-export async function interrupt({ laptop, status, input, send }: PromptTarget): Promise<void> {
+/** As in Unix, it also gives a fresh prompt. Arrow Up brings the abandoned text back. */
+export async function interrupt({ laptop, status, transcript, input, send }: PromptTarget): Promise<void> {
+	const { draft } = input.get();
+	const lines = [...transcript.recallable, draft, ""];
+	if (draft !== "") input.set({ draft: "", recall: { lines, index: lines.length - 1 } });
 	if (isStopped(status)) return;
 	input.set({ problem: (await send([askLine(laptop.name, interruptLine)])) ?? "" });
 }

@@ -9,11 +9,13 @@ export interface TerminalInput {
 	readonly draft: string;
 	/** Why the draft was not sent; otherwise empty. */
 	readonly problem: string;
+	/** The lines that the arrow keys step through, with the user's edits; null before the first step. */
+	readonly recall: { readonly lines: readonly string[]; readonly index: number } | null;
 	/** The laptop that the user has selected; null for the first. */
 	readonly laptop: number | null;
 }
 
-export const emptyInput: TerminalInput = { draft: "", problem: "", laptop: null };
+export const emptyInput: TerminalInput = { draft: "", problem: "", recall: null, laptop: null };
 
 interface TerminalState {
 	readonly isOpen: boolean;
