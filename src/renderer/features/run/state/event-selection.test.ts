@@ -1,7 +1,7 @@
 /** Tests the requests that `RunSelection.select` sends and cancels. */
 import { beforeAll, expect, test } from "vitest";
 
-const plan = { nodes: [{ name: "a" }], links: [], switches: [], names: [] };
+const plan = { nodes: [{ name: "a", services: [] }], links: [], switches: [], names: [] };
 const run = { id: "r1", kind: "recording", mode: "ended", virtualUs: 100, untilUs: 100 };
 
 interface Controller {
