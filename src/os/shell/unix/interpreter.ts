@@ -31,7 +31,9 @@ type Target = Extract<Location, { kind: "file" | "new" }>;
 
 /** The command that answers `COMMAND --help`. */
 function helpFor(command: UnixCommand): UnixCommand {
-	return { word: command.word, usage: command.usage, means: command.means, run: () => manualOf(command) };
+	const { word, usage, means } = command;
+	const start = (call: Call): never => call.refuse("--help cannot run in the background");
+	return { word, usage, means, start, run: () => manualOf(command) };
 }
 
 function* prepareCall([first, ...rest]: readonly Word[], context: CallContext): Task<Call> {

@@ -152,6 +152,7 @@ export const cd: UnixCommand = {
 	isAlone: true,
 	*run(call) {
 		const [argument = "/"] = call.args;
+		if (argument === "-") call.refuse("going back with - is not supported; name the directory");
 		const { kind, path } = yield* call.locateExisting(argument);
 		if (kind === "file") call.refuseArgument(argument, notADirectory);
 		call.directories.current = path;

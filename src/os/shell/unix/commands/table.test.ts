@@ -83,6 +83,8 @@ describe("a refused command changes nothing", () => {
 		["ls -R", "ls: the option -R is not supported\nusage: ls [-l] [-a] [PATH...]"],
 		["pwd --all", "pwd: the option --all is not supported\nusage: pwd"],
 		["cd a b", "cd: too many arguments\nusage: cd [DIRECTORY]"],
+		["cd -", "cd: going back with - is not supported; name the directory"],
+		["primes --help &", "primes: --help cannot run in the background"],
 		["cd gone/..", "cd: gone/..: No such file or directory"],
 		["mv notes.txt", "mv: an argument is missing\nusage: mv FILE... TARGET"],
 		["mv notes.txt gone docs", "mv: gone: No such file or directory"],
