@@ -89,5 +89,12 @@ export const accountReply = z.strictObject({
 		lastServedUs: timeUs.nullable(),
 		checkFailures: list(z.strictObject({ id: sentence, atUs: timeUs }), 65_536),
 		unhandled: sentence.optional(),
+		experience: z
+			.strictObject({
+				hasBegun: z.boolean(),
+				text: sentence,
+				reaction: z.strictObject({ text: sentence, nodes: list(nodeIndex, 65_536) }).nullable(),
+			})
+			.optional(),
 	}),
 });

@@ -158,7 +158,7 @@ export const drawingLabels = {
 	},
 	bandActive: (title: string, from: string, length: string) => `${title} since ${from}, for ${length} so far`,
 	bandEnded: (title: string, from: string, length: string) => `${title} from ${from} for ${length}`,
-	groupSize: (count: number) => `${count} nodes`,
+	groupSize: (count: number, noun: string) => `${count} ${noun}`,
 	network: "network",
 	moreBands: (count: number) => `${count} more`,
 	/** Explains why network faults are missing when the axis shows logical time. */

@@ -1,6 +1,8 @@
 /** Reduces the messages of a request to the few that a lecturer would draw. Pure. */
+
 import { oneLine } from "../../shared/events/preview.ts";
 import { hasFields } from "../../shared/events/program-messages.ts";
+import type { NodeNoun } from "../../shared/plan/node-noun.ts";
 import type { LoggedMessage, StoryLog } from "../../shared/story/story-log.ts";
 import type { MessageWords } from "../../shared/story/storyteller.ts";
 
@@ -15,6 +17,7 @@ export interface Stage {
 	wordsOf(message: LoggedMessage): MessageWords | null;
 	/** These nodes give a reason, so an arrow to one of them stands for its equals. */
 	readonly speakers: readonly string[];
+	readonly nodeNoun: NodeNoun;
 }
 
 /** What became of a message, and of its answer. `passedOn`: its answer is drawn later, with a number of its own. */

@@ -83,7 +83,7 @@ function pathReason(exchanges: readonly Exchange[], stage: Stage, waitedUs: numb
 	if (trouble !== undefined && trouble.outcome !== "unanswered") {
 		const { from, expectsReply } = trouble.message;
 		const equals = exchanges.filter(({ message, outcome }) => message.from === from && outcome === trouble.outcome);
-		const receivers = nodesText(receiversOf(equals));
+		const receivers = nodesText(receiversOf(equals), stage);
 		const isAnswerDue = expectsReply || trouble.outcome === "answerLost";
 		const headline = `${from} ${isAnswerDue ? "gets no answer from" : "does not get through to"} ${receivers},`;
 		const detail = `${outcomeClause(equals, stage).replace(/^but /, "because ")}.`;

@@ -18,8 +18,8 @@ export const receiversOf = (exchanges: readonly Exchange[]): readonly string[] =
 	...new Set(exchanges.flatMap(({ receivers }) => receivers)),
 ];
 
-export const nodesText = (names: readonly string[]): string =>
-	names.length > namesMax ? pluralise(names.length, "node") : joinWithAnd(names);
+export const nodesText = (names: readonly string[], { nodeNoun }: Stage): string =>
+	names.length > namesMax ? pluralise(names.length, nodeNoun.one) : joinWithAnd(names);
 
 /** From the arrival of a call to its reply, or to the story's time. */
 export function heldUs({ endUs, reply }: Exchange["message"], { sentByUs, atUs }: Stage): number {
@@ -89,7 +89,7 @@ function describe(exchanges: readonly Exchange[], stage: Stage): string {
 		.filter((group) => told.includes(group))
 		.map((group) => {
 			const receivers = receiversOf(group);
-			return [`${times} to ${nodesText(receivers)}`, outcomeClause(group, stage)].filter(Boolean).join(", ");
+			return [`${times} to ${nodesText(receivers, stage)}`, outcomeClause(group, stage)].filter(Boolean).join(", ");
 		});
 	const last = targets.length > 1 ? `, and${targets.pop()}` : "";
 	return `${message.from} sends ${phrase}${targets.join(",")}${last}.`;

@@ -14,6 +14,7 @@ import {
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import { countUntil } from "../../shared/health/count-until.ts";
 import { quoted } from "../../shared/narration/turning-point-text.ts";
+import { nodeNounOf } from "../../shared/plan/node-noun.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { programService } from "../../shared/program/program.ts";
@@ -130,7 +131,7 @@ function listSurpluses(own: LogLines, other: LogLines, { fromUs, endUs }: Period
 
 function describeSurplus({ first, nodes, count, otherCount }: Surplus, runs: ComparedLines, endUs: number): string {
 	const names = nodes.map((node) => runs.plan.nodes[node]?.name ?? "");
-	const subject = names.length > namesMax ? pluralise(names.length, "node") : joinWithAnd(names);
+	const subject = names.length > namesMax ? pluralise(names.length, nodeNounOf(runs.plan).one) : joinWithAnd(names);
 	const lines = count === 1 ? "1 line:" : `${pluralise(count, "line")} by ${formatAccountTime(endUs)}, starting with`;
 	const contrast = `${otherCount === 0 ? "none" : formatThousands(otherCount)} ${runs.contrastName}`;
 	return `${subject} logged ${lines} ${first.line} (${contrast})`;

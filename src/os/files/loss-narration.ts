@@ -6,6 +6,7 @@ import type { FactValue } from "../../shared/fact.ts";
 import type { Narration, Source, Telling } from "../../shared/narration/narration.ts";
 import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { who } from "../../shared/narration/turning-point.ts";
+import { nodeNounOf } from "../../shared/plan/node-noun.ts";
 import { changeBegun, changeEnded, checkpointFolder, copiesFound, copyHarmed, copyHeld } from "./fact-names.ts";
 import { parsePart } from "./records.ts";
 
@@ -172,20 +173,21 @@ export class FileLossNarration {
 	#describe(file: SavedFile): Telling {
 		const isCoded = file.blocks.some(({ needed }) => needed > 1);
 		const units = isCoded ? "shards" : "replicas";
+		const nodes = nodeNounOf(this.#run.plan).many;
 		const topic = "changes of files' availability";
 		switch (file.state) {
 			case "readable":
 				return {
 					topic,
 					tone: "recovery",
-					text: `running nodes had enough ${units} to read ${who} again`,
+					text: `running ${nodes} had enough ${units} to read ${who} again`,
 					label: `${who} back`,
 				};
 			case "offline":
 				return {
 					topic,
 					tone: "problem",
-					text: `running nodes had too few ${units} to read ${who}`,
+					text: `running ${nodes} had too few ${units} to read ${who}`,
 					label: `${who} unavailable`,
 				};
 			case "lost":

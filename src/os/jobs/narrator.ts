@@ -51,12 +51,15 @@ function changeTelling(job: Job, before: Job | undefined, { name }: Source): Omi
 export const jobsNarrator: Narrator = {
 	start(run) {
 		const jobs = new RecentMap<string, Job>();
+		const taskIds = new RecentMap<string, true>();
 		const pending = new PendingWork(run, {
 			predicate: "had not finished",
 			subjectNoun: "jobs",
 			label: "job unfinished",
 		});
 		run.onFact(jobRecorded, (job, source) => {
+			// The shell tells of tasks, by their process.
+			if (job.task !== undefined) return void taskIds.set(job.id, true);
 			const before = jobs.get(job.id);
 			// Nodes publish a record after the database has answered, so an older one can come later.
 			if (before !== undefined && (job.moves < before.moves || (before.answer !== null && job.answer === null))) return;
@@ -67,7 +70,9 @@ export const jobsNarrator: Narrator = {
 			if (telling !== null) run.tell({ topic: "changes of jobs", ...telling });
 		});
 		run.onFact(jobTakenOver, ({ key, from, to, step }, { node }) => {
-			const title = `job ${key.split(".", 1)[0]}`;
+			const [id = ""] = key.split(".", 1);
+			if (taskIds.has(id)) return;
+			const title = `job ${id}`;
 			run.tell({
 				topic: "takeovers of jobs",
 				tone: "recovery",

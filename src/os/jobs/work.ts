@@ -21,7 +21,9 @@ export const jobsWork: WorkDeclaration = (run, openBook) => {
 	});
 	/** By job, the number of its steps that are done; infinite once it is over. */
 	const progress = new RecentMap<string, number>();
-	run.onFact(jobRecorded, ({ id, state, done }) => {
+	run.onFact(jobRecorded, ({ id, state, done, task }) => {
+		// The user notices only the process of a task, which is the work of the shell.
+		if (task !== undefined) return;
 		const before = progress.get(id) ?? -1;
 		const isOver = state !== "queued" && state !== "running";
 		// Nodes publish a record after the database has answered, so an older one can come later.

@@ -2,6 +2,7 @@
 
 import { is, type SchemaType } from "../../shared/encoding/value-schema.ts";
 import { factName } from "../../shared/fact.ts";
+import { isOneComputer } from "../../shared/plan/node-noun.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { NodeGroup } from "../../shared/view/outline.ts";
 import { runsAny } from "../../shared/view/plan-nodes.ts";
@@ -63,7 +64,7 @@ export const storeServiceName = "store";
 /** What the drawing and the status call a store that keeps the records of another service. */
 export function storeWordsOf(plan: Plan): Pick<NodeGroup, "title" | "name"> {
 	const hasOnlyFileNames = runsAny(plan, "files-blocks") && !runsAny(plan, "jobs", "cart-server");
-	return hasOnlyFileNames
+	return hasOnlyFileNames || isOneComputer(plan)
 		? { title: "Name servers", name: "the name service" }
 		: { title: "Database", name: "the database" };
 }

@@ -1,11 +1,15 @@
 /** Tells the outcome of each line that a user types. Pure. */
 
 import type { CommandOwner } from "../../shared/command/command-owners.ts";
-import type { Narrator } from "../../shared/narration/narration.ts";
+import type { FactValue } from "../../shared/fact.ts";
+import type { Narrator, Telling } from "../../shared/narration/narration.ts";
 import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { quoted } from "../../shared/narration/turning-point-text.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { PendingWork } from "../common/period-narration.ts";
+import { ExperienceNarration } from "./account/experience.ts";
+import { unixLaptopsIn } from "./account/processes.ts";
+import { narrateTasks } from "./account/task-narration.ts";
 import { lineTyped } from "./fact-names.ts";
 
 const answerCharsMax = 200;
@@ -13,9 +17,40 @@ const answerCharsMax = 200;
 /** Only the first line is quoted, so one that ends with a colon is joined with the line that it introduces. */
 const joinHeadings = (answer: string): string => answer.replaceAll(/:\n */g, ": ");
 
+interface Ending extends Required<Pick<Telling, "topic" | "tone" | "importance" | "label">> {
+	readonly verb: string;
+}
+
+const success: Ending = {
+	topic: "shell commands",
+	tone: "progress",
+	importance: "normal",
+	verb: "finished",
+	label: "done",
+};
+const failure: Ending = {
+	topic: "failed shell commands",
+	tone: "problem",
+	importance: "major",
+	verb: "failed",
+	label: "failed",
+};
+
+/** In a Unix shell, neither a mistake nor Ctrl+C is a failure. */
+function endingOf({ ok, state }: FactValue<typeof lineTyped>): Ending {
+	if (state === "refused") return { ...success, importance: "minor", verb: "was refused", label: "refused" };
+	if (state === "interrupted") return { ...success, verb: "was stopped by the user", label: "stopped" };
+	return ok ? success : failure;
+}
+
 export const shellNarrator: Narrator = {
 	isTellingAnswers: true,
 	start(run) {
+		const unixLaptops = unixLaptopsIn(run);
+		if (unixLaptops.length > 0) {
+			new ExperienceNarration(run, unixLaptops);
+			narrateTasks(run);
+		}
 		const pending = new PendingWork(run, {
 			predicate: "had got no answer",
 			subjectNoun: "commands",
@@ -30,31 +65,35 @@ export const shellNarrator: Narrator = {
 		/** In free play a shell repeats its routine for ever, so such a line is reported only when its outcome changes. */
 		const routineIds = new RecentMap<string, true>();
 		const routineOutcomes = new RecentMap<string, boolean>();
-		run.onFact(lineTyped, ({ key, line, answer, ok }, source) => {
+		run.onFact(lineTyped, (fact, source) => {
+			const { key, line, answer, ok, state, isResult = false } = fact;
 			const { node, name, atUs } = source;
 			const command = quoted(line, 60);
 			const id = `${node} ${crashIndices.get(node)} ${key}`;
 			if (answer === null) {
+				// A line that has waited for its turn was typed earlier.
+				if (state === "running" && owners.has(id)) return;
 				const isRoutine = run.plan.freePlay !== undefined && askTimesUs.get(node) !== atUs;
 				if (isRoutine) routineIds.set(id, true);
 				owners.set(id, isRoutine ? null : run.ownerOfAsk(node, line));
 				pending.begin(id, `${command} on ${name}`, source);
 				return;
 			}
-			const typedUs = pending.end(id);
+			const typedUs = isResult ? atUs - (fact.tookUs ?? 0) : pending.end(id);
 			if (routineIds.delete(id)) {
 				if (routineOutcomes.get(`${node} ${line}`) === ok) return;
 				routineOutcomes.set(`${node} ${line}`, ok);
 			}
 			const duration = typedUs === undefined ? "" : ` after ${formatAccountDuration(atUs - typedUs)}`;
+			const { verb, label, ...ending } = endingOf(fact);
+			// The first line of a result only repeats the command.
+			const output = isResult ? answer.replace(/^.*\n?/, "") : answer;
 			run.tell({
-				topic: ok ? "shell commands" : "failed shell commands",
-				tone: ok ? "progress" : "problem",
-				importance: ok ? "normal" : "major",
-				text: `${command} on ${name} ${ok ? "finished" : "failed"}`,
-				detail: answer === "" ? duration : `${duration}: ${quoted(joinHeadings(answer), answerCharsMax)}`,
-				label: `${quoted(line, 26)} ${ok ? "done" : "failed"}`,
-				owner: owners.get(id) ?? null,
+				...ending,
+				text: `${isResult ? `process ${fact.pid}, ${command},` : `${command} on ${name}`} ${verb}`,
+				detail: output === "" ? duration : `${duration}: ${quoted(joinHeadings(output), answerCharsMax)}`,
+				label: `${quoted(line, 26)} ${label}`,
+				owner: isResult ? run.ownerOfAsk(node, line) : (owners.get(id) ?? null),
 			});
 		});
 	},

@@ -27,6 +27,7 @@ export const profiles = {
 				{ name: "shell.command", one: "Unix command", many: "Unix commands", canFail: true, isRequest: false },
 			],
 		},
+		violations: { "shell.oneComputer": "the user got a wrong answer" },
 		recipe,
 		traffic: {
 			calls: [

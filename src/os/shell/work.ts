@@ -7,19 +7,10 @@ import { plainWordsOf } from "../../shared/text/terminal-words.ts";
 import { bulk } from "../common/work.ts";
 import { isOrdinaryError } from "../files/client/refusal.ts";
 import { jobRecorded } from "../jobs/fact-names.ts";
+import { requestSpans } from "./account/request-spans.ts";
+import { unixWork } from "./account/unix-work.ts";
 import { lineTyped } from "./fact-names.ts";
 
-/** The requests that commands send. */
-const requestSpans = [
-	"store.session",
-	"store.write",
-	"store.query",
-	"files.save",
-	"files.open",
-	"files.list",
-	"files.remove",
-	"files.whereis",
-];
 /** A film is the work of its player. */
 const ignoredWords = new Set(["date", "history", "help", "play", "stop"]);
 const fileWords = new Set(["save", "open", "rm", "whereis"]);
@@ -57,6 +48,7 @@ interface TypedLine {
  * if it reads a name that was stored, or if it has waited for the shop.
  */
 export const shellWork: WorkDeclaration = (run, openBook) => {
+	unixWork(run, openBook);
 	const commands = openBook({ noun: { one: "command", many: "commands" }, ...bulk });
 	const success = { one: "reached its user", many: "reached their users" };
 	const results = openBook({ noun: { one: "job result", many: "job results" }, success, ...bulk });
@@ -75,9 +67,9 @@ export const shellWork: WorkDeclaration = (run, openBook) => {
 			const { error } = attributes();
 			if (error !== "refused" && !isOrdinaryError(error)) failureTimesUs.set(node, atUs);
 		});
-	run.onFact(lineTyped, ({ key, line, answer, ok, span, tookUs = 0 }, { node, atUs }) => {
+	run.onFact(lineTyped, ({ key, line, answer, ok, span, state, tookUs = 0 }, { node, atUs }) => {
 		const [word = "", name] = plainWordsOf(line);
-		if (span === 0 || ignoredWords.has(word)) return;
+		if (span === 0 || state !== undefined || ignoredWords.has(word)) return;
 		const id = `${node} ${key}`;
 		if (word === "run") onRun({ id, node, isAnswered: answer !== null, ok });
 		const book = word === "run" ? submissions : commands;

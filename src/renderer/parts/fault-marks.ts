@@ -1,4 +1,5 @@
 /** Lays out the fault labels on the time bars and on a lesson's charts. Pure. */
+import { nodeNounOf } from "../../shared/plan/node-noun.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { TimeRange } from "../../shared/story/story-log.ts";
 import type { FaultMark } from "../features/run/state/run-state.ts";
@@ -48,8 +49,9 @@ export function centredLayout(lengthUs: number, widthUsOf: (text: string) => num
 
 /** Leaves out commands and requests: a command is marked through the event that it causes. */
 export function toBarMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes">): readonly BarMark[] {
+	const nodeNoun = nodeNounOf(plan);
 	return marks.flatMap(({ atUs, kind, mark, isSpeedUp, node, text }) =>
-		mark === null ? [] : [{ atUs, kind, mark, isSpeedUp, subject: plan.nodes[node]?.name ?? text }],
+		mark === null ? [] : [{ atUs, kind, mark, isSpeedUp, subject: plan.nodes[node]?.name ?? text, nodeNoun }],
 	);
 }
 

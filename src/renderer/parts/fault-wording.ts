@@ -1,7 +1,9 @@
 /** Words a group of faults and repairs as one short label. Pure. */
+
 import type { CommandOwner } from "../../shared/command/command-owners.ts";
 import { faultEvents } from "../../shared/command/fault-events.ts";
 import type { ControlMark } from "../../shared/events/control-mark.ts";
+import { type NodeNoun, plainNodeNoun } from "../../shared/plan/node-noun.ts";
 import { formatShortDuration } from "../../shared/time-text.ts";
 import { strings } from "../strings.ts";
 
@@ -14,6 +16,8 @@ export interface BarMark {
 	readonly isSpeedUp?: boolean | undefined;
 	/** The node's name, or a text that tells links apart. */
 	readonly subject: string;
+	/** Default: node. */
+	readonly nodeNoun?: NodeNoun;
 	readonly isPlanned?: boolean;
 	readonly owner?: CommandOwner | null;
 }
@@ -39,7 +43,7 @@ export function describeKind(marks: readonly BarMark[]): string {
 	const single = repairText ?? faultText ?? labels.other;
 	if (marks.length === 1) return single;
 	if (subjects.size === 1) return labels.repeated(single, marks.length);
-	const several = labels.several[kind];
+	const several = labels.several(first.nodeNoun ?? plainNodeNoun)[kind];
 	if (several !== undefined && subjects.size === marks.length) return `${marks.length} ${several}`;
 	if (endsFault(first)) return labels.repairs(marks.length);
 	return event?.role === "fault" ? `${marks.length} ${event.noun[1]}` : labels.faults(marks.length);
@@ -73,7 +77,7 @@ function describePeriod([fault, end, ...others]: readonly BarMark[]): string | u
 export function describeGroup(group: readonly BarMark[]): string {
 	const marks = withoutConsequences(group);
 	const destroyedCount = countDestroyed(marks);
-	if (destroyedCount > 1) return labels.destroyed(destroyedCount);
+	if (destroyedCount > 1) return labels.destroyed(destroyedCount, marks[0]?.nodeNoun ?? plainNodeNoun);
 	const period = describePeriod(marks);
 	if (period !== undefined) return period;
 	const byKind = Map.groupBy(marks, phraseKeyOf);

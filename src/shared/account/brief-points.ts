@@ -1,5 +1,7 @@
 /** The account of a run for a timeline, which has room for few lines and for no details. Pure. */
+
 import { type Occurrence, type TurningPoint, who } from "../narration/turning-point.ts";
+import { type NodeNoun, nodeNouns, plainNodeNoun } from "../plan/node-noun.ts";
 import { type Line, linesAt, toTurningPoint } from "./turning-point-selection.ts";
 
 interface BriefPoint extends TurningPoint {
@@ -11,15 +13,20 @@ interface BriefPoint extends TurningPoint {
 /** The answer to an `ask`, or a command without effect. */
 const isRoutineReply = ({ tone, owner }: Occurrence): boolean => tone === "progress" && owner !== null;
 
+/** Undefined unless its subject is a node. */
+const nounOf = ({ subjectNoun }: Occurrence): NodeNoun | undefined =>
+	nodeNouns.find(({ many }) => many === subjectNoun);
+
 /** One fault for each of its nodes, all at one time. */
 function isNodeFault({ first, nodes, count, lastUs }: Line): boolean {
-	const namesNodes = first.subject !== "" && first.subjectNoun === "nodes";
+	const namesNodes = first.subject !== "" && nounOf(first) !== undefined;
 	return first.tone === "fault" && namesNodes && count === nodes.length && lastUs === first.atUs;
 }
 
 /** "a and b crashed, and the disks of these nodes were wiped" */
 function joinFaults(earlier: Line, { first, count, ending, importance }: Line): Line {
-	const clause = count === 1 ? first.text.replace(who, "that node") : first.pluralText.replace(who, "these nodes");
+	const { one, many } = nounOf(first) ?? plainNodeNoun;
+	const clause = count === 1 ? first.text.replace(who, `that ${one}`) : first.pluralText.replace(who, `these ${many}`);
 	const sentence = `${earlier.sentence}${earlier.ending}, and ${clause}`;
 	return { ...earlier, sentence, ending, importance: Math.max(earlier.importance, importance) };
 }

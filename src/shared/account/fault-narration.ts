@@ -14,6 +14,7 @@ import type { FaultPeriods, FaultTelling } from "../health/fault-periods.ts";
 import type { Narration, Source } from "../narration/narration.ts";
 import { who } from "../narration/turning-point.ts";
 import { listText } from "../narration/turning-point-text.ts";
+import { nodeNounOf } from "../plan/node-noun.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import { formatAccountDuration } from "../time-text.ts";
 import type { CommandNarration } from "./command-narration.ts";
@@ -49,7 +50,11 @@ function recountedEvent(
 		agree: (singular, plural) => (isPlural ? plural : singular),
 		number: (field) => Number(event.fields[field]),
 		text: (field) => String(event.fields[field]),
-		nodeList: (nodes) => listText(nodes.map((node) => run.nameOf(Number(node)))),
+		nodeList: (nodes) =>
+			listText(
+				nodes.map((node) => run.nameOf(Number(node))),
+				nodeNounOf(run.plan).many,
+			),
 		duration: formatAccountDuration,
 	};
 }

@@ -26,6 +26,7 @@ import type { FinishedSpan, Narration, Source, Telling } from "../narration/narr
 import { OccurrenceList } from "../narration/occurrence-list.ts";
 import { Reachability } from "../narration/reachability.ts";
 import { type Occurrence, who } from "../narration/turning-point.ts";
+import { nodeNounOf } from "../plan/node-noun.ts";
 import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import { programService } from "../program/program.ts";
@@ -48,6 +49,8 @@ const unhandledMax = 1_000;
 const spanStatusOffset = offsetOf("spanFinished", "status");
 const spanStartOffset = offsetOf("spanFinished", "startedUs");
 const startedSequenceOffset = offsetOf("spanStarted", "spanSequence");
+const parentNodeOffset = offsetOf("spanStarted", "parentNode");
+const parentSequenceOffset = offsetOf("spanStarted", "parentSequence");
 const finishedSequenceOffset = offsetOf("spanFinished", "spanSequence");
 const sentToOffset = offsetOf("messageSent", "to");
 const logLevelOffset = offsetOf("logLine", "level");
@@ -74,7 +77,7 @@ export class TurningPointFold {
 	readonly health: HealthFold;
 	readonly #plan: Plan;
 	readonly #commands: CommandNarration;
-	readonly #list = new OccurrenceList();
+	readonly #list: OccurrenceList;
 	/** By event kind id. */
 	readonly #subscriptions: (Subscription | undefined)[] = [];
 	readonly #endTellings: (() => readonly Telling[])[] = [];
@@ -82,8 +85,9 @@ export class TurningPointFold {
 
 	constructor(plan: Plan, { narrators, work }: AccountTables = noServices) {
 		this.#plan = plan;
+		this.#list = new OccurrenceList(nodeNounOf(plan));
 		const run = this.#createNarration();
-		this.health = new HealthFold(() => this.#source, run.nameOf);
+		this.health = new HealthFold(() => this.#source, run.nameOf, nodeNounOf(plan));
 		const active = [...narrators].filter(([service]) => run.nodesOf(service).length > 0);
 		const selfAnsweringNodes = new Set(
 			active.flatMap(([service, { isTellingAnswers }]) => (isTellingAnswers ? run.nodesOf(service) : [])),
@@ -196,8 +200,12 @@ export class TurningPointFold {
 			};
 			for (const value of nodesOf(service)) this.#subscribe("logLine", { offset: recordNodeWord, value }, handler);
 		};
-		const spanId = (sequence: number | undefined, { node }: Source): number =>
+		const spanId = (sequence: number | undefined, { node }: Pick<Source, "node">): number =>
 			spanKey({ sequence: sequence as number, node }, plan.nodes.length);
+		const parentIdOf = (words: Int32Array, start: number): number | null => {
+			const node = words[start + parentNodeOffset] as number;
+			return node < 0 ? null : spanId(words[start + parentSequenceOffset], { node });
+		};
 		return {
 			plan,
 			faults: new Reachability(plan),
@@ -215,7 +223,7 @@ export class TurningPointFold {
 				}),
 			onSpanStart: (name, handle) =>
 				this.#subscribeByName("spanStarted", name, (words, start, source) =>
-					handle(spanId(words[start + startedSequenceOffset], source), source),
+					handle(spanId(words[start + startedSequenceOffset], source), source, parentIdOf(words, start)),
 				),
 			onSpan: (name, handle) =>
 				this.#subscribeByName("spanFinished", name, (words, start, source) =>
@@ -251,6 +259,7 @@ export class TurningPointFold {
 				this.health.reasons.check(this.#source.atUs);
 				this.health.lostQuorums.check(this.#source.atUs);
 			},
+			setExperience: (experience) => this.health.experiences.set(experience, this.#source.atUs),
 			addFaultEffect: (text) => this.health.faults.addEffect(text, this.#source),
 			tellAfterInstant: (tellings) => this.#list.defer(tellings, this.#source),
 			tellAtEnd: (tellings) => void this.#endTellings.push(tellings),

@@ -11,6 +11,7 @@ import type { FaultCondition, RepairButton } from "../command/descriptor.ts";
 import { nodeSlot, settingsOf } from "../command/fault-slots.ts";
 import { required } from "../errors.ts";
 import type { Detour, ProjectionSnapshot } from "../events/snapshot.ts";
+import { isOneComputer, nodeNounOf } from "../plan/node-noun.ts";
 import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import { routeText } from "../projection/routes.ts";
@@ -187,6 +188,7 @@ function pluralNoun(findings: readonly Finding[], plan: Plan): string {
 
 /** The plural for several nodes: "servers". */
 export function nodesNoun(nodes: readonly number[], plan: Plan): string {
+	if (isOneComputer(plan)) return nodeNounOf(plan).many;
 	const roles = nodes.map((node) => plan.nodes[node]?.role ?? "");
 	const [plural, ...others] = new Set(roles.map((role) => pluralsByRole.get(role)));
 	return plural === undefined || others.length > 0 ? "nodes" : plural;

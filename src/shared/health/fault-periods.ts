@@ -11,6 +11,7 @@ import { decodeOrNull } from "../events/preview.ts";
 import type { Source, Telling } from "../narration/narration.ts";
 import { who } from "../narration/turning-point.ts";
 import { listText } from "../narration/turning-point-text.ts";
+import { type NodeNoun, plainNodeNoun } from "../plan/node-noun.ts";
 import { pluralise } from "../plural.ts";
 import { countUntil } from "./count-until.ts";
 import type { FaultPeriod } from "./health.ts";
@@ -85,16 +86,16 @@ function nodeNamesOf({ subjects, telling }: TrackedFault): readonly string[] {
 	return telling.subjectNoun === undefined ? [...new Set(subjects)].filter((subject) => subject !== "") : [];
 }
 
-function nameOf(fault: TrackedFault): string {
+function nameOf(fault: TrackedFault, nodeNoun: NodeNoun): string {
 	const { kind, subjects, telling } = fault;
 	const [one, many] = nounOf(kind);
 	const nodeNames = nodeNamesOf(fault);
-	if (nodeNames.length > 0) return `the ${one} of ${listText(nodeNames)}`;
+	if (nodeNames.length > 0) return `the ${one} of ${listText(nodeNames, nodeNoun.many)}`;
 	if (subjects.length > 1) return pluralise(subjects.length, one, many);
 	return telling.linkName === undefined ? `the ${one}` : `the ${one} (${telling.linkName})`;
 }
 
-function toPeriod(fault: TrackedFault): FaultPeriod {
+function toPeriod(fault: TrackedFault, nodeNoun: NodeNoun): FaultPeriod {
 	const { source, kind, origin, telling, subjects, slots, effects, openCount, endUs, servedUs } = fault;
 	const sentence = subjects.length > 1 ? (telling.pluralText ?? telling.text) : (telling.title ?? telling.text);
 	return {
@@ -104,8 +105,8 @@ function toPeriod(fault: TrackedFault): FaultPeriod {
 		owner: origin?.owner ?? null,
 		line: origin?.line ?? "",
 		kind,
-		text: sentence.replace(who, () => listText(subjects, telling.subjectNoun)),
-		name: nameOf(fault),
+		text: sentence.replace(who, () => listText(subjects, telling.subjectNoun ?? nodeNoun.many)),
+		name: nameOf(fault, nodeNoun),
 		slots: [...slots],
 		effects: [...effects],
 		servedUs,
@@ -123,6 +124,11 @@ export class FaultPeriods {
 	readonly #calmSinceUs: number[] = [];
 	/** In log order. `faultUs` is the time of the fault that it ended, or 0 if it left no fault. */
 	readonly #repairs: { readonly atUs: number; readonly faultUs: number }[] = [];
+	readonly #nodeNoun: NodeNoun;
+
+	constructor(nodeNoun = plainNodeNoun) {
+		this.#nodeNoun = nodeNoun;
+	}
 
 	/** Infinite if there is none. */
 	get firstFaultUs(): number {
@@ -142,7 +148,7 @@ export class FaultPeriods {
 
 	/** In log order. */
 	get items(): readonly FaultPeriod[] {
-		return this.#faults.map(toPeriod);
+		return this.#faults.map((fault) => toPeriod(fault, this.#nodeNoun));
 	}
 
 	/** Ends the faults that the event repairs or replaces. */

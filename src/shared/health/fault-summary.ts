@@ -110,6 +110,24 @@ export function summariseFaults(state: FaultState, lab: Lab): readonly string[] 
 	return summarise(findings, state, lab);
 }
 
+/**
+ * The possessive for some nodes in the sentence after `summariseFaults`: "its" or "their" if that has no other subject.
+ * @returns null if they have no short name
+ */
+export function possessiveOf(nodes: readonly number[], state: FaultState, lab: Lab): string | null {
+	const findings = findConditions(state, lab.plan).filter(({ kind }) => kind !== "restart");
+	const faulty = findings.flatMap((finding) => nodeOf(finding) ?? []);
+	const isOneClause = faulty.length === findings.length && new Set(findings.map(({ kind }) => kind)).size === 1;
+	const running = withoutOffNodes(lab, state);
+	if (isOneClause && nodes.every((node) => faulty.includes(node))) {
+		const names = namesOf(faulty, running);
+		if (names.length === 1) return "its";
+		if (nodes.length > 1) return "their";
+	}
+	const [name, ...others] = namesOf(nodes, running);
+	return name === undefined || others.length > 0 ? null : `${name}'s`;
+}
+
 const unavailable: Predicate = { one: "is unavailable", many: "are unavailable" };
 
 /**

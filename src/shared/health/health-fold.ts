@@ -1,6 +1,8 @@
 /** Collects the work, the faults and the reasons of a run, and reads its health (health.ts) from them. Pure. */
 
 import type { Source } from "../narration/narration.ts";
+import { plainNodeNoun } from "../plan/node-noun.ts";
+import { ExperienceList } from "./experience-list.ts";
 import { FaultPeriods } from "./fault-periods.ts";
 import { type Health, isActiveAt, type Outage, type Reason, type WorkTotal } from "./health.ts";
 import { LostQuorumList } from "./lost-quorum-list.ts";
@@ -21,9 +23,10 @@ interface Judgement {
 }
 
 export class HealthFold {
-	readonly faults = new FaultPeriods();
+	readonly faults: FaultPeriods;
 	readonly reasons = new ReasonList();
 	readonly lostQuorums = new LostQuorumList();
+	readonly experiences = new ExperienceList();
 	readonly work: WorkLedger;
 	/** The first message that its node had no handler for. */
 	unhandled: { readonly atUs: number; readonly text: string } | undefined;
@@ -32,7 +35,8 @@ export class HealthFold {
 	#cached: Judgement | null = null;
 
 	/** @param source the event that is being handled */
-	constructor(source: () => Source, nameOf: (node: number) => string) {
+	constructor(source: () => Source, nameOf: (node: number) => string, nodeNoun = plainNodeNoun) {
+		this.faults = new FaultPeriods(nodeNoun);
 		this.#source = source;
 		this.#nameOf = nameOf;
 		this.work = new WorkLedger(this.faults, source);
@@ -75,6 +79,7 @@ export class HealthFold {
 		const active = outages.find((outage) => isActiveAt(outage, atUs));
 		const troubled = (active?.badUnits ?? []).filter((unit) => noticedUsOf(unit) <= atUs);
 		const unhandled = this.unhandled !== undefined && this.unhandled.atUs <= atUs && { unhandled: this.unhandled.text };
+		const experience = this.experiences.at(atUs);
 		return {
 			outages: outages.map((outage) => this.describe(outage, reasons, atUs)),
 			reasons,
@@ -85,6 +90,7 @@ export class HealthFold {
 			work: workRowsAt(this.work.units, troubled, atUs),
 			lastServedUs: this.work.lastSuccessUsBy(atUs),
 			...unhandled,
+			...(experience && { experience }),
 		};
 	}
 

@@ -5,7 +5,7 @@
  */
 
 import type { CommandOwner } from "../command/command-owners.ts";
-import type { Clause, QuorumNeed } from "../narration/narration.ts";
+import type { Clause, Experience, QuorumNeed } from "../narration/narration.ts";
 
 export interface Period {
 	readonly fromUs: number;
@@ -23,7 +23,7 @@ export interface Outage extends Period {
 	/** When the log first showed it: the first failure, or the time at which a wait became overdue. */
 	readonly noticedUs: number;
 	readonly state: (typeof outageStates)[number];
-	/** What users notice, as a clause without numbers or names: "some visits are failing". */
+	/** What users notice, as a clause without counts or nodes: "some visits are failing". */
 	readonly symptom: string;
 	/** The latest time at which a unit failed or was overdue. */
 	readonly lastBadUs: number;
@@ -134,6 +134,8 @@ export interface Health {
 	readonly checkFailures: readonly CheckFailure[];
 	/** A clause about the first message that its node had no handler for: "no service on db-1 answers http.request". */
 	readonly unhandled?: string | undefined;
+	/** As of the time that was asked for. Only a lab whose work comes from a person at a terminal has one. */
+	readonly experience?: Experience | undefined;
 }
 
 export const unknownHealth: Health = {

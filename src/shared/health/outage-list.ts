@@ -84,12 +84,27 @@ export function describeCounts(
 	return clauses.join(", and ");
 }
 
+/** "cat notes.txt ended with an I/O error"; null if no unit with a title has failed or is overdue. */
+function describeLatestNamed(noticed: readonly Unit[], atUs: number): string | null {
+	const named = noticed.filter(
+		({ title, outcome, endUs }) => title !== undefined && (outcome === "failed" || endUs > atUs),
+	);
+	const newsUs = (unit: Unit): number => (unit.endUs <= atUs ? unit.endUs : noticedUsOf(unit));
+	const latest = named.sort((a, b) => newsUs(a) - newsUs(b)).at(-1);
+	if (latest === undefined) return null;
+	const { failure = "failed", overdue } = latest.kind;
+	return `${latest.title} ${latest.endUs <= atUs ? failure : (overdue?.one ?? "is overdue")}`;
+}
+
 /** See `Outage.symptom`. It is about the kind of work that suffers most at a time. */
 export function describeSymptom({ badUnits }: RecordedOutage, state: Outage["state"], atUs: number): string {
 	const noticed = badUnits.filter((unit) => noticedUsOf(unit) <= atUs);
-	const { one } = (badUnits[0] as Unit).kind.noun;
+	const { kind, title } = badUnits[0] as Unit;
+	const { one } = kind.noun;
 	// In hindsight, an outage begins before its first unit fails or is late.
-	if (noticed.length === 0) return `one ${one} is still waiting`;
+	if (noticed.length === 0) return `${title ?? `one ${one}`} is still waiting`;
+	const named = describeLatestNamed(noticed, atUs);
+	if (named !== null) return named;
 	const recent = noticed.filter(({ endUs }) => atUs - endUs <= recentUs);
 	const [units] = [...groupByNoun(recent).values()].sort((a, b) => b.length - a.length);
 	if (units === undefined) return `an earlier ${one} failed`;

@@ -8,6 +8,7 @@ import { countUntil } from "./count-until.ts";
 import type { FaultPeriods } from "./fault-periods.ts";
 import { LullList } from "./lull-list.ts";
 import {
+	type Stall,
 	theService,
 	type UnitEnding,
 	type UnitId,
@@ -34,8 +35,11 @@ export interface Unit {
 	ending: UnitEnding | null;
 	/** See `WorkBook.beginDemand`. */
 	readonly isDemand: boolean;
-	/** See `WorkBook.reopen`. */
+	readonly title: string | undefined;
+	/** See `WorkBook.reopen` and `WorkBook.setStall`. */
 	reopenedUs?: number;
+	/** The beginning of its latest `Stall`. Only a unit whose limit comes from `WorkBook.setStall` has one. */
+	stalledUs?: number;
 }
 
 /** The ended units of one asker, kind and key. */
@@ -106,6 +110,26 @@ class Book implements WorkBook {
 		this.begin(id, failed);
 	}
 
+	setStall(id: UnitId, stall: Stall | null): void {
+		const { atUs } = this.#context.source();
+		const { sinceUs = atUs, dueUs = never } = stall ?? {};
+		const before = this.#waiting.get(id);
+		if (before !== undefined && before.dueUs < atUs) {
+			if (dueUs < atUs) return;
+			this.end(id, "served", { canReopen: true });
+			this.reopen(id);
+		}
+		const unit = this.#waiting.get(id);
+		if (unit === undefined) return;
+		unit.stalledUs = Math.max(sinceUs, unit.beganUs);
+		unit.dueUs = dueUs;
+	}
+
+	noteProgress(): void {
+		const { faults, source } = this.#context;
+		faults.onServed({ startedUs: source().atUs, atUs: source().atUs });
+	}
+
 	record(outcome: WorkOutcome, details: UnitOwner & UnitEnding & { readonly tookUs?: number } = {}): void {
 		const { atUs } = this.#context.source();
 		const unit = this.#create(details, Math.max(0, atUs - Math.max(0, Math.round(details.tookUs ?? 0))));
@@ -162,7 +186,7 @@ class Book implements WorkBook {
 	}
 
 	/** @returns null if the ledger is full */
-	#create({ asker, key = "" }: UnitOwner, beganUs: number, isDemand = false): Unit | null {
+	#create({ asker, key = "", title }: UnitOwner, beganUs: number, isDemand = false): Unit | null {
 		const { ledger, faults, source } = this.#context;
 		const unit: Unit = {
 			kind: this.kind,
@@ -175,6 +199,7 @@ class Book implements WorkBook {
 			outcome: "waiting",
 			ending: null,
 			isDemand,
+			title,
 		};
 		return ledger.admit(unit) ? unit : null;
 	}
@@ -212,7 +237,7 @@ class Book implements WorkBook {
 
 	/** The usual duration is known now. No unit becomes late in the past. */
 	#shortenInitialPatience(atUs: number): void {
-		for (const unit of this.waiting.filter(({ dueUs }) => Number.isFinite(dueUs)))
+		for (const unit of this.waiting.filter(({ dueUs, stalledUs }) => Number.isFinite(dueUs) && stalledUs === undefined))
 			unit.dueUs = Math.min(unit.dueUs, Math.max(atUs, unit.beganUs + this.#limitUs));
 	}
 

@@ -157,7 +157,7 @@ const endUsOf = ({ endUs }: Unit): number => endUs;
 
 /** When the trouble that begins with a unit began. */
 function onsetOf(
-	{ asker, kind, key, beganUs }: Unit,
+	{ asker, kind, key, beganUs, dueUs, stalledUs = beganUs }: Unit,
 	noticedUs: number,
 	ledger: WorkLedger,
 	faults: FaultPeriods,
@@ -166,7 +166,8 @@ function onsetOf(
 	const count = countUntil(successes, beganUs, endUsOf);
 	const recent = successes.slice(Math.max(0, count - successStreak), count);
 	const served = recent.findLast((unit) => unit.kind === kind && unit.key === key && !isBad(unit));
-	return faults.onsetOf({ fromUs: beganUs, noticedUs }, served?.beganUs ?? -1);
+	const fromUs = dueUs <= noticedUs ? stalledUs : beganUs;
+	return faults.onsetOf({ fromUs, noticedUs }, served?.beganUs ?? -1);
 }
 
 /**

@@ -50,6 +50,15 @@ export interface UnitOwner {
 	readonly asker?: number;
 	/** Give one only if some keys can be served while others are not. */
 	readonly key?: string | undefined;
+	/** What its user calls it: "cat notes.txt". The symptom of an outage then names the unit instead of its kind. */
+	readonly title?: string | undefined;
+}
+
+/** A time without progress. */
+export interface Stall {
+	readonly sinceUs: number;
+	/** The unit is late after this time. */
+	readonly dueUs: number;
 }
 
 export interface UnitEnding {
@@ -76,6 +85,14 @@ export interface WorkBook {
 	end(id: UnitId, outcome: WorkOutcome, ending?: UnitEnding): void;
 	/** A unit that has failed with `canReopen` waits again. From then on, totals no longer count that failure. */
 	reopen(id: UnitId): void;
+	/**
+	 * Replaces the time limit of a unit that may take any time as long as it advances. If the unit was late and is no
+	 * longer, that wait counts as served late, and the rest of the unit replaces it in the totals.
+	 * @param stall null while the unit waits for nothing
+	 */
+	setStall(id: UnitId, stall: Stall | null): void;
+	/** Such a unit has advanced. Like a served one, this shows that the service works under the faults so far. */
+	noteProgress(): void;
 	/** For a unit that the log shows only at its end. */
 	record(outcome: WorkOutcome, unit?: UnitOwner & UnitEnding & { readonly tookUs?: number }): void;
 	endAllOf(asker: number, outcome: WorkOutcome): void;

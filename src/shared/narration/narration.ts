@@ -49,6 +49,23 @@ export interface QuorumNeed {
 	readonly isTotal: boolean;
 }
 
+/** What the cluster does about a fault, unseen by its user. */
+export interface Reaction {
+	/** A clause. `who` stands for "its" or "b2's": "`who` process continues on b3". */
+	readonly text: string;
+	/** The nodes that `who` refers to. */
+	readonly nodes: readonly number[];
+}
+
+/** What a person at a terminal has noticed so far, and what was hidden from them. */
+export interface Experience {
+	/** False until they have given a command. */
+	readonly hasBegun: boolean;
+	/** A clause: "the user has seen no error". */
+	readonly text: string;
+	readonly reaction: Reaction | null;
+}
+
 export interface SentMessage {
 	readonly to: number;
 	/** Decodes the body, which is not validated. */
@@ -104,8 +121,8 @@ export interface RunEvents {
 		name: ValidatedFactName<Value>,
 		handle: (value: Value, source: Source) => void,
 	): void;
-	/** See `FinishedSpan.id`. */
-	onSpanStart(name: string, handle: (id: number, source: Source) => void): void;
+	/** See `FinishedSpan.id`. `parentId` is null for the root of a trace. */
+	onSpanStart(name: string, handle: (id: number, source: Source, parentId: number | null) => void): void;
 	onSpan(name: string, handle: (span: FinishedSpan, source: Source) => void): void;
 	onMeasured(name: string, handle: (value: number, source: Source) => void): void;
 	onSent(name: string, handle: (message: SentMessage, source: Source) => void): void;
@@ -131,6 +148,8 @@ export interface Narration extends RunEvents {
 	watchQuorum(describe: () => QuorumNeed | null): void;
 	/** Call it when a state that `watchReason` or `watchQuorum` reads has changed. */
 	checkReasons(): void;
+	/** Replaces the user's experience from this event on. Only the status sentence shows it. */
+	setExperience(experience: Experience): void;
 	/** Says what the fault that is being handled did by itself, as a clause. */
 	addFaultEffect(text: string): void;
 	tell(telling: Telling): void;

@@ -1,5 +1,6 @@
 /** The bounded list of a run's occurrences. It says so when a topic has reached its limit. Pure. */
 import { oneLine } from "../events/preview.ts";
+import { type NodeNoun, plainNodeNoun } from "../plan/node-noun.ts";
 import type { Source, Telling } from "./narration.ts";
 import { importances, type Occurrence, who } from "./turning-point.ts";
 
@@ -7,7 +8,11 @@ import { importances, type Occurrence, who } from "./turning-point.ts";
 export const topicOccurrencesMax = 5_000;
 const textCharsMax = 300;
 
-export function toOccurrence(telling: Telling, { index, atUs, node, name }: Source): Occurrence {
+export function toOccurrence(
+	telling: Telling,
+	{ index, atUs, node, name }: Source,
+	nodeNoun = plainNodeNoun,
+): Occurrence {
 	const { topic, tone, text, pluralText = text, label = text, detail = "", nodes = [node] } = telling;
 	return {
 		atUs,
@@ -18,7 +23,7 @@ export function toOccurrence(telling: Telling, { index, atUs, node, name }: Sour
 		nodes: nodes.filter((candidate) => candidate >= 0),
 		topic,
 		subject: text.includes(who) ? oneLine(telling.subject ?? name, textCharsMax) : "",
-		subjectNoun: telling.subjectNoun ?? "nodes",
+		subjectNoun: telling.subjectNoun ?? nodeNoun.many,
 		text: oneLine(text, textCharsMax),
 		pluralText: oneLine(pluralText, textCharsMax),
 		commonText: oneLine(telling.commonText ?? "", textCharsMax),
@@ -47,13 +52,18 @@ export class OccurrenceList {
 	readonly #countsByTopic = new Map<string, number>();
 	/** All of one time. */
 	#deferred: Deferred[] = [];
+	readonly #nodeNoun: NodeNoun;
+
+	constructor(nodeNoun: NodeNoun) {
+		this.#nodeNoun = nodeNoun;
+	}
 
 	/** In log order. Deferred ones are worded as if their time were over. */
 	get items(): readonly Occurrence[] {
 		const deferred = this.#deferred.flatMap(({ tellings, source }) =>
 			tellings()
 				.filter(({ topic }) => this.#countOf(topic) < topicOccurrencesMax)
-				.map((telling) => toOccurrence(telling, source)),
+				.map((telling) => toOccurrence(telling, source, this.#nodeNoun)),
 		);
 		return [...this.#items, ...deferred].sort((a, b) => a.index - b.index);
 	}
@@ -66,7 +76,7 @@ export class OccurrenceList {
 	add(telling: Telling, source: Source): void {
 		const count = this.#countOf(telling.topic);
 		this.#countsByTopic.set(telling.topic, count + 1);
-		if (count < topicOccurrencesMax) this.#items.push(toOccurrence(telling, source));
+		if (count < topicOccurrencesMax) this.#items.push(toOccurrence(telling, source, this.#nodeNoun));
 		else if (count === topicOccurrencesMax) this.#items.push(toOccurrence(limitNotice(telling), source));
 	}
 

@@ -54,7 +54,7 @@ export interface Scene {
 	readonly path: readonly LoggedMessage[];
 	/** When the request failed, or became overdue if that was much earlier. Without one, when the failure showed. */
 	readonly stuckUs: number;
-	/** The story's time must not be earlier, because the fault or repair of this time belongs to it. Else 0. */
+	/** The story's time must not be earlier, because a fault, a repair or the last progress was then. Else 0. */
 	readonly sinceUs: number;
 	/** Nothing later is known. */
 	readonly untilUs: number;

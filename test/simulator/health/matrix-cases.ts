@@ -2,6 +2,7 @@
 
 import { required } from "../../../src/shared/errors.ts";
 import { hasLeaders } from "../../../src/shared/plan/leader-facts.ts";
+import { runsUnixShell } from "../../../src/shared/plan/node-noun.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import { EventList } from "../../support/kernel/event-list.ts";
@@ -20,6 +21,8 @@ export interface MatrixCase {
 	readonly seed: number;
 	readonly fault: Fault | null;
 	readonly untilUs: number;
+	/** Commands with their times, for a lab that does no work until its user types. */
+	readonly typed?: readonly { readonly atUs: number; readonly line: string }[];
 }
 
 /**
@@ -39,6 +42,20 @@ const faultUs = 8_130_000;
 const repairUs = faultUs + 15 * usPerSecond;
 const untilUs = repairUs + 22 * usPerSecond;
 
+const unixRoutine = ["cat notes.txt", "wc book.txt", "echo more >> notes.txt", "primes 100000 &", "ls", "cat missing"];
+const unixLines = [
+	"echo milk > notes.txt",
+	"lorem 48KB > book.txt",
+	...Array.from({ length: 3 }, () => unixRoutine).flat(),
+];
+
+/** One line every two seconds, from before the fault to after the repair. */
+function typedLines({ nodes }: Plan): NonNullable<MatrixCase["typed"]> {
+	const laptop = nodes.find(runsUnixShell)?.name;
+	if (laptop === undefined) return [];
+	return unixLines.map((line, index) => ({ atUs: (3 + 2 * index) * usPerSecond, line: `ask ${laptop} "${line}"` }));
+}
+
 export const planOf = (lab: string): Plan => labPlan(lab, { freePlay: true, parameters: parametersByLab[lab] ?? {} });
 
 /** The command that gives the fault and its repair. */
@@ -49,16 +66,17 @@ export function commandOf({ line, atUs, repairUs }: Fault): string {
 /** Unique among the cases of one lab and seed. */
 export const titleOf = ({ fault }: MatrixCase): string => (fault === null ? "no fault" : commandOf(fault));
 
-export function commandLineOf({ lab, seed, fault, untilUs }: MatrixCase): string {
+export function commandLineOf({ lab, seed, fault, untilUs, typed = [] }: MatrixCase): string {
 	return [
 		`quorate run ${lab} --free-play --seed ${seed} --until ${untilUs}us`,
 		...Object.entries(parametersByLab[lab] ?? {}).map(([name, value]) => `--set ${name}=${value}`),
 		...(fault === null ? [] : [`--at "${fault.atUs}us ${commandOf(fault)}"`]),
+		...typed.map(({ atUs, line }) => `--at '${atUs}us ${line}'`),
 	].join(" ");
 }
 
 export function faultlessCase(lab: string, seed: number): MatrixCase {
-	return { lab, seed, fault: null, untilUs: untilUs * (paceByLab[lab] ?? 1) };
+	return { lab, seed, fault: null, untilUs: untilUs * (paceByLab[lab] ?? 1), typed: typedLines(planOf(lab)) };
 }
 
 /** The lab without a fault, and then with each fault, left and repaired. */
@@ -73,12 +91,13 @@ export function casesOf(lab: string, breadth: Breadth, seed = 1): readonly Matri
 
 function faultLines(faultless: MatrixCase, breadth: Breadth): readonly string[] {
 	const plan = planOf(faultless.lab);
-	const roles = [...Map.groupBy(plan.nodes, ({ role }) => role)];
+	const running = plan.nodes.filter(({ startsOff }) => startsOff !== true);
+	const roles = [...Map.groupBy(running, ({ role }) => role)];
 	const leader = hasLeaders(plan) ? ["leader of *"] : [];
 	const cuts = listCuts(plan, faultless);
 	if (breadth === "sample") {
 		// Labs list their users first, so the last node is part of the service.
-		const { name, role } = required(plan.nodes.at(-1), "the last node");
+		const { name, role } = required(running.at(-1), "the last node");
 		const crashes = [...leader, ...plan.nodes.slice(0, 1).map(({ name }) => name), `role:${role}`];
 		return [
 			...crashes.map((target) => `crash ${target}`),

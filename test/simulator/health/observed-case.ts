@@ -31,6 +31,7 @@ const claimCount = 41;
 export function observeCase(plan: Plan, one: Omit<MatrixCase, "lab">): ObservedCase {
 	const kernel = new Kernel({ plan, seed: one.seed, executor: new InlineExecutor(registry) });
 	if (one.fault !== null) kernel.command(commandOf(one.fault), one.fault.atUs);
+	for (const { atUs, line } of one.typed ?? []) kernel.command(line, atUs);
 	const observed = observeKernel(kernel, one);
 	kernel.close();
 	return observed;

@@ -7,7 +7,7 @@ import { readMessage, writeMessage } from "../../../src/os/database/protocol.ts"
 import { answerReceived, jobRecorded } from "../../../src/os/jobs/fact-names.ts";
 import { queueChanged } from "../../../src/os/queue/fact-names.ts";
 import { readSent } from "../../../src/os/quorum-store/fact-names.ts";
-import { lineTyped } from "../../../src/os/shell/fact-names.ts";
+import { commandSpan, lineTyped } from "../../../src/os/shell/fact-names.ts";
 import { requestSent } from "../../../src/os/store/fact-names.ts";
 import { asMap } from "../../../src/shared/encoding/plain-value.ts";
 import type { ListedEvent } from "../../support/kernel/event-list.ts";
@@ -153,6 +153,31 @@ export const countTransactions: Counter = (ledger, nodes) => {
 const uncountedWords = ["date", "history", "help", "run"];
 
 /**
+ * Each span of a Unix shell is a line or a background process. One that ends well proves something only if a message was
+ * sent for it, or for the process.
+ */
+const countUnixCommands: Counter = (ledger) => {
+	const open = new Map<string, { readonly unit: Unit; hasSent: boolean }>();
+	ledger.on("spanStarted", ({ node, fields }) => {
+		if (fields.name !== commandSpan) return;
+		// The span of a background process begins within that of its line.
+		const isProcess = open.has(`${fields.parentNode} ${fields.parentSequence}`);
+		const unit = ledger.begin({ kind: "unix command", asker: node });
+		open.set(`${node} ${fields.spanSequence}`, { unit, hasSent: isProcess });
+	});
+	ledger.on("messageSent", ({ fields }) => {
+		const command = open.get(`${fields.traceNode} ${fields.traceSequence}`);
+		if (command !== undefined) command.hasSent = true;
+	});
+	ledger.on("spanFinished", (event) => {
+		const command = open.get(`${event.node} ${event.fields.spanSequence}`);
+		if (command === undefined || event.fields.name !== commandSpan) return;
+		const isServed = command.hasSent && attributeOf(event, "state") === "done";
+		ledger.end(command.unit, event.fields.status !== "ok" ? "failed" : isServed ? "served" : "void");
+	});
+};
+
+/**
  * A command that ends badly is the user's mistake if the cluster was not asked, or answered that it is one. But it is no
  * mistake to open a file that was saved.
  */
@@ -160,7 +185,8 @@ export const countCommands: Counter = (ledger, nodes) => {
 	const commands = new Map<string, { readonly unit: Unit; readonly parts: Outcome[] }>();
 	const parents = new Map<string, string>();
 	const saved = new Set<string>();
-	ledger.onFact(lineTyped, ({ line, answer, ok, span, tookUs }, node) => {
+	ledger.onFact(lineTyped, ({ line, answer, ok, span, state, tookUs }, node) => {
+		if (state !== undefined) return;
 		const [word = "", key = ""] = line.trim().split(/\s+/);
 		if (span === 0 || uncountedWords.includes(word)) return;
 		if (answer === null) {
@@ -181,6 +207,7 @@ export const countCommands: Counter = (ledger, nodes) => {
 		commands.get(parents.get(`${event.node} ${event.fields.spanSequence}`) ?? "")?.parts.push(outcomeOf(event));
 	});
 	countSpans(["jobs.submit"])(ledger, nodes);
+	countUnixCommands(ledger, nodes);
 };
 
 /** The next step of each job that is not over, and then its answer, for which the user's `run` waits. */
@@ -197,7 +224,9 @@ export const countJobSteps: Counter = (ledger) => {
 	});
 	ledger.onFact(answerReceived, (_, node) => ledger.end(answers.get(node), "served"));
 	ledger.on("nodeCrashed", ({ node }) => runs.delete(node));
-	ledger.onFact(jobRecorded, ({ id, state, done }) => {
+	ledger.onFact(jobRecorded, ({ id, state, done, task }) => {
+		// A user waits for a process, not for its tasks.
+		if (task !== undefined) return;
 		const known = jobs.get(id);
 		const isOver = state !== "queued" && state !== "running";
 		const hasAdvanced = known === undefined || done > known.done;

@@ -19,6 +19,7 @@ import { observeWork } from "../health/work-truth.ts";
 import type { LabMoment } from "./lab-truth.ts";
 import { findWorkingLeader, inspectAll } from "./service-truth.ts";
 import { checkFaultClaims, isMajorityStopped } from "./status-faults.ts";
+import { UserTruth } from "./status-user.ts";
 
 /** The built-in labs whose requests succeed at all do so far more often. */
 const recentUs = 6 * usPerSecond;
@@ -27,6 +28,7 @@ export class StatusOracle {
 	readonly #account: RunAccount;
 	readonly #checks: CheckSet;
 	readonly #units: readonly Unit[];
+	readonly #user: UserTruth;
 
 	/** Create it before the kernel's first event. */
 	constructor(kernel: Kernel) {
@@ -34,6 +36,7 @@ export class StatusOracle {
 		this.#account = new RunAccount(plan, registry);
 		this.#checks = new CheckSet(plan, registry);
 		this.#units = observeWork(kernel);
+		this.#user = new UserTruth(kernel);
 		log.observe(this.#account);
 		log.observe(this.#checks);
 	}
@@ -50,30 +53,37 @@ export class StatusOracle {
 	check(moment: LabMoment): string {
 		const { plan, atUs } = moment;
 		const input = this.windowInput(moment);
-		const { headline, text, tone } = describeSituation(assessSituation(input), plan);
+		const situation = assessSituation(input);
+		const { headline, text, tone } = describeSituation(situation, plan);
 		const sentence = `${headline}: ${text}`;
 		const context = `“${sentence}” at ${atUs} µs`;
-		expect(sentence.split(" ").length, context).toBeLessThanOrEqual(15);
-		expect(sentence.length, context).toBeLessThanOrEqual(88);
+		const isAboutUser = this.#user.isPresent;
+		const hasButton = situation.symptoms !== null;
+		expect(sentence.split(" ").length, context).toBeLessThanOrEqual(isAboutUser ? 20 : 15);
+		expect(sentence.length, context).toBeLessThanOrEqual(isAboutUser && !hasButton ? 96 : 88);
+		if (isAboutUser) this.#user.check(sentence, moment, context);
 		expect(sentence).not.toContain("because");
 		checkFaultClaims(text, moment, context);
 
 		const claimsOutage = headline === "Not working" || headline === "Partly working";
 		const claimsLostQuorum = /needs \d+ of/.test(text);
 		const isOutageDrawn = input.health.outages.some((outage) => isActiveAt(outage, atUs));
-		if (isOutageDrawn || !claimsLostQuorum) expect(claimsOutage, context).toBe(isOutageDrawn);
+		if (isOutageDrawn || !(claimsLostQuorum || this.#user.isStranded(moment)))
+			expect(claimsOutage, context).toBe(isOutageDrawn);
 		const isUnsafe = this.#checks
 			.verdicts(atUs)
 			.some(({ result, expression }) => result === "failed" && expression.startsWith("holds"));
 		expect(tone === "bad", context).toBe(isUnsafe || headline === "Not working");
 		expect(tone === "good", context).toBe(headline === "Working");
-		if (isMajorityStopped(moment) && headline !== "Check failed") expect(claimsLostQuorum, context).toBe(true);
+		// What a user has noticed takes the place of the quorum.
+		const claimsTrouble = claimsLostQuorum || (isAboutUser && claimsOutage);
+		if (isMajorityStopped(moment) && headline !== "Check failed") expect(claimsTrouble, context).toBe(true);
 
 		const servers = inspectAll(moment, "store");
 		const leader = findWorkingLeader(servers, moment);
 		if (servers.length > 0 && leader === undefined) expect(tone, context).not.toBe("good");
 		if (claimsLostQuorum || /no leader/i.test(text)) expect(leader, context).toBeUndefined();
-		this.#checkWork(sentence, moment, context);
+		if (!isAboutUser) this.#checkWork(sentence, moment, context);
 		return sentence;
 	}
 

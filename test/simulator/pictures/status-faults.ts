@@ -16,7 +16,9 @@ function nodesNamed(subject: string, { plan }: LabMoment): readonly number[] {
 export function checkFaultClaims(text: string, moment: LabMoment, context: string): void {
 	const { kernel, plan, canTalk } = moment;
 	const all = [...plan.nodes.keys()];
-	const [faults = ""] = text.split(/\.(?: |$)/);
+	// A failure of the user's command comes before the faults.
+	const faults =
+		text.split(/\.(?: |$)/).find((one) => !/I\/O error$|(?:unusually long|still waiting)$/.test(one)) ?? "";
 	for (const clause of faults.split(", and ")) {
 		const [, subject, state] = /^(.+) (?:is|are) (down|paused|cut off)$/.exec(clause) ?? [];
 		if (subject === undefined) continue;

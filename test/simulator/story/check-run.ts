@@ -5,7 +5,7 @@ import { usPerSecond } from "../../../src/shared/units.ts";
 import { storyLines, type ToldRun } from "../../support/runs/told-run.ts";
 import { checkStory } from "./check-story.ts";
 import { type Claims, falseClaims } from "./oracles/oracle.ts";
-import { RunTruth } from "./run-truth.ts";
+import { arrivalUs, RunTruth } from "./run-truth.ts";
 
 export interface CheckedStory {
 	/** "the outage from 8130000 µs" */
@@ -81,7 +81,13 @@ const spread = <Item>(items: readonly Item[]): readonly Item[] =>
 
 function followingQuestions(run: ToldRun, truth: RunTruth): readonly Question[] {
 	const displayedUs = run.untilUs;
-	const served = truth.events("spanFinished").filter(({ fields }) => fields.status === "ok");
+	// A message of a node to itself is not drawn, so the first arrow of its request can follow the span that serves it.
+	const selfCalls = new Set(
+		truth.messages.flatMap((one) => (one.from === one.to ? `${one.to} ${arrivalUs(one)}` : [])),
+	);
+	const served = truth
+		.events("spanFinished")
+		.filter(({ node, fields }) => fields.status === "ok" && !selfCalls.has(`${node} ${fields.startedUs}`));
 	const requests = spread(served).map(
 		({ node, fields, atUs }): Question => ({
 			about: `span ${fields.spanSequence} of ${node}`,

@@ -19,7 +19,7 @@ const brokenText = /\b(undefined|null|NaN|Infinity)\b|\[object| [,.]( |$)| {2}|^
 
 /** "1 servers", "only 0" */
 const wrongCount =
-	/(?<![\w.,-])1 (?!is\b|was\b|has\b|ms\b|status\b)[a-z]+s\b(?<!(?:[Jj]ob|[Ss]tep|Snapshot|round) 1 \w+)|only 0\b/;
+	/(?<![\w.,-])1 (?!is\b|was\b|has\b|ms\b|status\b)[a-z]+s\b(?<!(?:[Jj]ob|[Pp]rocess|[Ss]tep|Snapshot|round) 1 \w+)|only 0\b/;
 
 const isWhole = (text: string): boolean => !brokenText.test(text) && !wrongCount.test(text) && /\.”?$/.test(text);
 

@@ -11,7 +11,7 @@ export interface Moment {
 
 function listPattern({ names }: RunTruth): string {
 	const name = String.raw`(?:the )?(?<![\w-])(?:${names.join("|")})(?![\w'-])`;
-	return String.raw`(\d+ (?:nodes|servers)|${name}(?:(?:, ${name})* and ${name})?)`;
+	return String.raw`(\d+ (?:nodes|servers|machines)|${name}(?:(?:, ${name})* and ${name})?)`;
 }
 
 /** @param speaker the node that "it" refers to, if the sentence names none before */

@@ -22,7 +22,10 @@ const faultCase = (plan: Plan, one: MatrixCase): StoryCase => ({
 	plan,
 	seed: one.seed,
 	untilUs: one.untilUs,
-	commands: one.fault === null ? [] : [`${one.fault.atUs}us ${commandOf(one.fault)}`],
+	commands: [
+		...(one.fault === null ? [] : [`${one.fault.atUs}us ${commandOf(one.fault)}`]),
+		...(one.typed ?? []).map(({ atUs, line }) => `${atUs}us ${line}`),
+	],
 	commandLine: commandLineOf(one),
 	isFollowed: one.fault === null,
 });

@@ -23,5 +23,5 @@ export function nameNodes(plan: Plan, nodes: readonly number[]): readonly [strin
 	if (names.length === 1) return [exact];
 	const prefixes = [...new Set(split.map(({ stem }) => stem.split("-", 1).join("")))];
 	const counted = prefixes.length === 1 ? [`${names.length} × ${prefixes[0]}`] : [];
-	return [exact, ...counted, strings.nodeCount(names.length)];
+	return [exact, ...counted, strings.nodeCount(names.length, plan)];
 }

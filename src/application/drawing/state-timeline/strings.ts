@@ -1,4 +1,7 @@
 /** The texts of a state timeline. */
+
+import { nodeNounOf } from "../../../shared/plan/node-noun.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { formatAccountDuration, formatAccountTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
@@ -21,7 +24,7 @@ export const stateTimelineStrings = {
 	overloaded: "overloaded",
 	cluster: "cluster",
 	someOf: (count: number, total: number, state: string) => `${count} of ${total} ${state}`,
-	nodeCount: (count: number) => pluralise(count, "node"),
+	nodeCount: (count: number, plan: Plan) => pluralise(count, nodeNounOf(plan).one),
 	cutOff: (names: string) => `${names} cut off`,
 	partition: (detail: string) => `partition: ${detail}`,
 	groupCount: (count: number) => pluralise(count, "group"),

@@ -144,7 +144,7 @@ function writeNote(
 	const drawn = new Set(rows.flatMap(({ lane }) => lane.nodes));
 	const absent = data.nodes.flatMap(({ isClient }, node) => (isClient || drawn.has(node) ? [] : [node]));
 	const names =
-		nameNodes(plan, absent).find((text) => text.length <= noteNamesCharsMax) ?? strings.nodeCount(absent.length);
+		nameNodes(plan, absent).find((text) => text.length <= noteNamesCharsMax) ?? strings.nodeCount(absent.length, plan);
 	const isComplete = nodes === undefined && data.bandsOmitted === 0;
 	const countFaults = (all: readonly TimelinePoint[]): number =>
 		all.reduce((sum, { tone, count }) => sum + (tone === "fault" ? count : 0), 0);

@@ -1,4 +1,5 @@
 /** Labels of fault bands: a short one for lanes, and longer ones that name the affected nodes. Pure. */
+import { nodeNounOf } from "../../../shared/plan/node-noun.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
@@ -17,7 +18,7 @@ export function bandState({ kind, detail }: Pick<Band, "kind" | "detail">): stri
 
 function groupName(nodes: readonly number[], plan: Plan): string {
 	const names = nodes.slice(0, namesMax).map((node) => plan.nodes[node]?.name ?? `#${node}`);
-	return nodes.length > namesMax ? drawingLabels.groupSize(nodes.length) : names.join(" ");
+	return nodes.length > namesMax ? drawingLabels.groupSize(nodes.length, nodeNounOf(plan).many) : names.join(" ");
 }
 
 /** The affected node, link or partition groups. */

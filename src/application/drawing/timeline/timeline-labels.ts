@@ -4,6 +4,8 @@ import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { drawingLabels } from "../labels.ts";
 import type { TimelineSymbol } from "./timeline-symbols.ts";
 
+const nodeSymbols = (noun: string) => ({ densityLoss: `lost messages for this ${noun}`, start: `${noun} starts` });
+
 export const timelineLabels = {
 	/** In the order of the legend. */
 	symbols: {
@@ -19,8 +21,7 @@ export const timelineLabels = {
 		local: "local event",
 		localGroup: "several local events",
 		density: "number of events",
-		densityLoss: "lost messages for this node",
-		start: "node starts",
+		...nodeSymbols("node"),
 		fault: "fault",
 		repair: "repair",
 		outage: "down or cut off",
@@ -33,6 +34,7 @@ export const timelineLabels = {
 		note: "note",
 		selectedTime: "selected time",
 	} satisfies { readonly [name in TimelineSymbol]: string },
+	nodeSymbols,
 	selectedTime: {
 		true: "selected time",
 		local: "selected time on each clock",

@@ -1,5 +1,6 @@
 /** The timeline's legend: a sample and a label for each symbol that was drawn, for the window and for exports. Pure. */
 
+import type { NodeNoun } from "../../../shared/plan/node-noun.ts";
 import { timelineLabels } from "./timeline-labels.ts";
 import type { TimelineScene } from "./timeline-scene.ts";
 import {
@@ -32,8 +33,13 @@ export interface LegendEntry {
 export function legendEntries(
 	symbols: ReadonlySet<TimelineSymbol>,
 	timeBase: TimelineTimeBase,
+	nodeNoun: NodeNoun,
 ): readonly LegendEntry[] {
-	const labels = { ...timelineLabels.symbols, selectedTime: timelineLabels.selectedTime[timeBase] };
+	const labels = {
+		...timelineLabels.symbols,
+		...timelineLabels.nodeSymbols(nodeNoun.one),
+		selectedTime: timelineLabels.selectedTime[timeBase],
+	};
 	const ordered = Object.keys(labels) as readonly TimelineSymbol[];
 	return ordered.filter((symbol) => symbols.has(symbol)).map((symbol) => ({ symbol, label: labels[symbol] }));
 }

@@ -3,6 +3,7 @@
  * the same code as in the window (`timeline/timeline-drawing.ts`). Pure.
  */
 
+import { nodeNounOf } from "../../../shared/plan/node-noun.ts";
 import { formatShortDuration } from "../../../shared/time-text.ts";
 import { drawingLabels } from "../labels.ts";
 import type { Section, Sheet } from "../state-timeline/marks.ts";
@@ -162,7 +163,7 @@ export function timelineSvg(input: TimelineSvgInput): string {
 	const { symbols } = drawTimeline(surface, scene, layout);
 	const account = layOutAccount(input, scene);
 	paintMarks(surface, account.marks, palette);
-	const entries = legendEntries(symbols, scene.timeBase);
+	const entries = legendEntries(symbols, scene.timeBase, nodeNounOf(input.plan));
 	const legendBottomPx = drawTimelineLegend({ surface, palette }, entries, {
 		topPx: account.bottomPx,
 		widthPx: scene.widthPx,

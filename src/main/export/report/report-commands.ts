@@ -2,6 +2,7 @@
 
 import { capitalise } from "../../../shared/check/check-sentence.ts";
 import { joinWithAnd } from "../../../shared/command/wording.ts";
+import { nodeNounOf } from "../../../shared/plan/node-noun.ts";
 import { pluralise, pluraliseUngrouped } from "../../../shared/plural.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
@@ -13,7 +14,7 @@ import { hasMessageEvents } from "./report-statistics.ts";
 /** A summary of the run in a few sentences. */
 function leadParagraph({ source, history, verdicts, messages }: ReportData): string {
 	const lostCount = sumColumn(messages, "lost");
-	const traffic = `${pluraliseUngrouped(source.plan.nodes.length, "node")} sent ${pluralise(sumColumn(messages, "sent"), "message")}; ${lostCount === 0 ? "none" : formatThousands(lostCount)} ${lostCount === 1 ? "was" : "were"} lost.`;
+	const traffic = `${pluraliseUngrouped(source.plan.nodes.length, nodeNounOf(source.plan).one)} sent ${pluralise(sumColumn(messages, "sent"), "message")}; ${lostCount === 0 ? "none" : formatThousands(lostCount)} ${lostCount === 1 ? "was" : "were"} lost.`;
 	const { faults } = history;
 	const faultSummary = faults.length === 0 ? "There were no faults." : `Faults: ${joinWithAnd(faults)}.`;
 	const [violation] = findViolations(verdicts, source.plan);

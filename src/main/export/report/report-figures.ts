@@ -5,6 +5,7 @@ import { drawingLabels } from "../../../application/drawing/labels.ts";
 import { pagePalette } from "../../../application/drawing/palette.ts";
 import { timelineSvg } from "../../../application/drawing/timeline/timeline-svg.ts";
 import { layOutForExport, topologySvg } from "../../../application/drawing/topology/topology-svg.ts";
+import { nodeNounOf } from "../../../shared/plan/node-noun.ts";
 import { formatAccountTime, formatShortDuration, formatTimeRange } from "../../../shared/time-text.ts";
 import { outlineOf } from "../cluster-snapshots.ts";
 import { buildHeading, type DrawingOptions, filteredNodes } from "../drawings.ts";
@@ -55,14 +56,15 @@ export function clusterFigure({ source, shownUs, shownSnapshot }: ReportData, { 
 export function everyEventFigure(data: ReportData): string {
 	const { lanes, source, filter, overview } = data;
 	const { length: nodeCount } = filteredNodes(source, filter);
+	const { one, many } = nodeNounOf(source.plan);
 	const laneNote =
 		lanes.length === nodeCount
 			? ""
-			: ` ${lanes.length} of ${nodeCount} nodes are shown: those that crashed, and the busiest.`;
+			: ` ${lanes.length} of ${nodeCount} ${many} are shown: those that crashed, and the busiest.`;
 	const caption =
 		overview.density === null
 			? "All events and messages."
-			: "Number of events on each node. Crosses above a lane are lost messages for that node.";
+			: `Number of events on each ${one}. Crosses above a lane are lost messages for that ${one}.`;
 	return figure(timelineFigure(data), caption + laneNote, "tall");
 }
 
@@ -72,6 +74,7 @@ const formatNumber = (value: number): string => String(Math.round(value * 100) /
 
 export function chartsSection({ source, filter, branch, overview }: ReportData): string {
 	const { fromUs, toUs } = overview;
+	const { one, many } = nodeNounOf(source.plan);
 	const nodes = filteredNodes(source, filter);
 	const series = computeSeries(
 		{ session: source, branch: branch.branch, eventCount: branch.head.eventCount },
@@ -98,8 +101,8 @@ export function chartsSection({ source, filter, branch, overview }: ReportData):
 					chartSvg({
 						...common,
 						id: "load",
-						title: "Load of the nodes",
-						description: `Share of processor time in use, one line per node: ${lines
+						title: `Load of the ${many}`,
+						description: `Share of processor time in use, one line per ${one}: ${lines
 							.slice(0, chartLinesMax)
 							.map(({ name }) => name)
 							.join(", ")}.`,
@@ -109,8 +112,8 @@ export function chartsSection({ source, filter, branch, overview }: ReportData):
 						limit: { value: 0.8, name: "80%" },
 					}),
 					lines.length > chartLinesMax
-						? `Load: the ${chartLinesMax} busiest of ${lines.length} nodes.`
-						: "Load of the nodes.",
+						? `Load: the ${chartLinesMax} busiest of ${lines.length} ${many}.`
+						: `Load of the ${many}.`,
 				),
 		p50.every((value) => !Number.isFinite(value))
 			? ""

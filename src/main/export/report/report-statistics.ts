@@ -1,6 +1,9 @@
 /** The report's tables of messages, nodes and links. */
+
 import { drawingLabels } from "../../../application/drawing/labels.ts";
+import { capitalise } from "../../../shared/check/check-sentence.ts";
 import { countInTransit, type LinkView, linkDirections } from "../../../shared/events/snapshot.ts";
+import { nodeNounOf } from "../../../shared/plan/node-noun.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { nodeStatusLabels } from "../../../shared/projection/common-labels.ts";
 import { dropText } from "../../../shared/projection/event-text.ts";
@@ -46,8 +49,14 @@ function nodeTable(data: ReportData): string {
 		return `<tr><td>${text(name)}</td><td>${text(role)}</td><td>${nodeStatusLabels[status]}</td>${numbers.map(numberCell).join("")}</tr>`;
 	});
 	const numberNames = hasMessages ? ["Crashes", "Messages in", "Messages out"] : ["Crashes"];
-	const columns = [{ name: "Node" }, { name: "Role" }, { name: "State at the end" }, ...numberNames.map(numberColumn)];
-	return table(columns, rows, "There are no nodes.");
+	const { one, many } = nodeNounOf(data.source.plan);
+	const columns = [
+		{ name: capitalise(one) },
+		{ name: "Role" },
+		{ name: "State at the end" },
+		...numberNames.map(numberColumn),
+	];
+	return table(columns, rows, `There are no ${many}.`);
 }
 
 /** One row for each direction that no message can cross. */

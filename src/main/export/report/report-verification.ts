@@ -3,6 +3,7 @@
 import { basename } from "node:path";
 import { toHex } from "../../../core/digest.ts";
 import { isEndless } from "../../../shared/plan/free-play.ts";
+import { nodeNounOf } from "../../../shared/plan/node-noun.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { branchLabel, branchOriginLabel } from "../../../shared/projection/common-labels.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
@@ -55,7 +56,10 @@ export function runDetailsList({ source, branch, atUs, filter }: ReportData): st
 					] as const,
 				]),
 		["Content", describeOmissions(source, filter).join("; ") || `everything up to ${formatAccountTime(atUs)}`],
-		["Cluster", `${pluraliseUngrouped(plan.nodes.length, "node")}, ${pluraliseUngrouped(plan.links.length, "link")}`],
+		[
+			"Cluster",
+			`${pluraliseUngrouped(plan.nodes.length, nodeNounOf(plan).one)}, ${pluraliseUngrouped(plan.links.length, "link")}`,
+		],
 		...(header.createdMs === 0 ? [] : [["Recorded", new Date(header.createdMs).toISOString()] as const]),
 		[
 			"Versions",

@@ -1,6 +1,7 @@
 /** UI strings for the lesson page. */
 
 import type { Selected } from "../../../application/lesson/progress/selection.ts";
+import type { NodeNoun } from "../../../shared/plan/node-noun.ts";
 import { pluralise } from "../../../shared/plural.ts";
 
 export const lessonStrings = {
@@ -181,18 +182,18 @@ export const lessonStrings = {
 			paces: { slow: "Slow", normal: "Normal", fast: "Fast" },
 		},
 		marks: {
-			destroyed: (count: number) => `${pluralise(count, "node")} destroyed`,
+			destroyed: (count: number, { one }: NodeNoun) => `${pluralise(count, one)} destroyed`,
 			/** After a count of different nodes or links, by event kind. */
-			several: {
-				nodeCrashed: "nodes crash",
-				nodeRestarting: "nodes restart",
-				nodeBooted: "nodes come back",
+			several: ({ many }: NodeNoun): { readonly [kind: string]: string } => ({
+				nodeCrashed: `${many} crash`,
+				nodeRestarting: `${many} restart`,
+				nodeBooted: `${many} come back`,
 				nodeSwitchedOn: "spares are switched on",
-				nodePaused: "nodes pause",
-				nodeResumed: "nodes resume",
+				nodePaused: `${many} pause`,
+				nodeResumed: `${many} resume`,
 				linkCut: "links cut",
 				linkHealed: "links healed",
-			} as { readonly [kind: string]: string },
+			}),
 			speedsUp: (name: string) => `${name} speeds up`,
 			restarted: (name: string) => `${name} crashes and restarts`,
 			lasting: (text: string, duration: string) => `${text} for ${duration}`,

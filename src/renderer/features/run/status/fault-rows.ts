@@ -1,8 +1,10 @@
 /** The faults as the side column lists them and the status sentence counts them: a whole group is one. Pure. */
+
 import { capitalise } from "../../../../shared/check/check-sentence.ts";
 import type { ActiveFault, FaultState } from "../../../../shared/health/active-faults.ts";
 import { cutOffSides, describeCutOff } from "../../../../shared/health/fault-summary.ts";
 import type { FaultPeriod } from "../../../../shared/health/health.ts";
+import { nodeNounOf } from "../../../../shared/plan/node-noun.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { NodeGroup } from "../../../../shared/view/outline.ts";
 import { strings } from "../../../strings.ts";
@@ -15,8 +17,8 @@ const labels = strings.overview.faults;
 const strayFaultsMax = 3;
 
 /** The title of a folded group can be a plural. */
-const describeGroup = ({ title, isFolded }: NodeGroup, predicate: string): string =>
-	isFolded ? labels.ofFoldedGroup(title, predicate) : `${title} ${predicate}`;
+const describeGroup = ({ title, isFolded }: NodeGroup, predicate: string, plan: Plan): string =>
+	isFolded ? labels.ofFoldedGroup(title, `${nodeNounOf(plan).one} ${predicate}`) : `${title} ${predicate}`;
 
 function mergeAlike(alike: readonly ActiveFault[], plan: Plan, nodes: FaultState["nodes"]): readonly ActiveFault[] {
 	const strays = new Set(singleFaults(alike));
@@ -37,7 +39,7 @@ function mergeAlike(alike: readonly ActiveFault[], plan: Plan, nodes: FaultState
 			key: `${group.id} ${first.predicate}`,
 			node: null,
 			slots: members.flatMap(({ slots }) => slots),
-			text: describeGroup(group, first.predicate),
+			text: describeGroup(group, first.predicate, plan),
 			repair: { ...first.repair, line },
 		});
 	}

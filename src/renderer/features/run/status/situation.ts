@@ -5,7 +5,7 @@ import { captionsByName, serviceProfiles } from "../../../../os/profiles.ts";
 import { checkDescription } from "../../../../shared/check/check.ts";
 import { checkLabel, failureText } from "../../../../shared/failure-text/failure-text.ts";
 import { tryParseCheck } from "../../../../shared/failure-text/finding-text.ts";
-import { summariseFaults, summariseWithRestarts } from "../../../../shared/health/fault-summary.ts";
+import { possessiveOf, summariseFaults, summariseWithRestarts } from "../../../../shared/health/fault-summary.ts";
 import {
 	type Health,
 	isActiveAt,
@@ -14,6 +14,8 @@ import {
 	type Outage,
 	type Reason,
 } from "../../../../shared/health/health.ts";
+import type { Experience } from "../../../../shared/narration/narration.ts";
+import { who } from "../../../../shared/narration/turning-point.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { ServiceConclusion } from "../../../../shared/view/view.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
@@ -67,6 +69,8 @@ export interface Situation {
 	readonly concerns: readonly string[];
 	/** What the service's view concludes, unless that is a concern. */
 	readonly conclusion: string | null;
+	/** Only in a lab whose user sits at a terminal. `reaction` is a clause that can follow `faults`. */
+	readonly user: (Omit<Experience, "reaction"> & { readonly reaction: string | null }) | null;
 	/** In order of time. */
 	readonly failedChecks: readonly FailedCheck[];
 	/** Null before the end of the run. `passed` needs at least one check, and none that failed or is undecided. */
@@ -120,16 +124,21 @@ function circumstancesOf({ plan, snapshot, health, account }: SituationInput): C
 
 /** "Working" needs served work that is recent, and newer than the active faults and reasons. */
 function weighEvidence(health: Health, atUs: number, { reason, lostQuorum, hasUntestedFault }: Circumstances): Verdict {
-	const { start, lastServedUs } = health;
+	const { start, lastServedUs, experience } = health;
 	const isUntested =
 		hasUntestedFault || lastServedUs === null || (reason !== undefined && reason.fromUs > lastServedUs);
 	const isIdle = health.lulls.some((lull) => isActiveAt(lull, atUs));
-	if (lostQuorum?.isTotal && (isUntested || isIdle)) return { kind: "blocked" };
 	const outage = health.outages.find((candidate) => isActiveAt(candidate, atUs));
+	// Processes can advance while their user is cut off, and what the user has noticed says more than a quorum.
+	const isBlocked = experience === undefined ? isUntested || isIdle : outage === undefined || outage.noticedUs > atUs;
+	if (lostQuorum?.isTotal && isBlocked) return { kind: "blocked" };
 	if (outage !== undefined) return { kind: "outage", outage };
 	if (start !== null && isActiveAt({ fromUs: 0, ...start }, atUs)) return { kind: "starting", obstacle: start.text };
 	const noun = health.work.rows.toSorted((a, b) => b.servedCount - a.servedCount)[0]?.noun;
 	if (noun === undefined) return { kind: "unmeasured" };
+	// A person may pause for any time between two commands, and one command may compute for any time.
+	if (experience !== undefined)
+		return { kind: hasUntestedFault || reason !== undefined ? "untested" : "working", noun };
 	if (lastServedUs === null) return { kind: "unserved", noun };
 	if (isIdle) return { kind: "idle", noun };
 	return { kind: isUntested ? "untested" : "working", noun };
@@ -165,6 +174,16 @@ function symptomsOf(
 	return latest === undefined ? null : { checks, outageSinceUs: latest.fromUs, isOutageOver: true };
 }
 
+function userOf(
+	{ health, account }: SituationInput,
+	ownerOf: (nodes: readonly number[]) => string | null,
+): Situation["user"] {
+	if (health.experience === undefined || account !== "current") return null;
+	const { reaction } = health.experience;
+	const owner = reaction?.text.includes(who) ? ownerOf(reaction.nodes) : "";
+	return { ...health.experience, reaction: owner === null ? null : (reaction?.text.replace(who, () => owner) ?? null) };
+}
+
 export function assessSituation(input: SituationInput): Situation {
 	const { snapshot, plan, health, conclusion } = input;
 	// A hidden fault may show only in the work. A reason or a conclusion could give away its node or its time.
@@ -185,6 +204,7 @@ export function assessSituation(input: SituationInput): Situation {
 			lostQuorum: null,
 			concerns: [],
 			conclusion: null,
+			user: null,
 		};
 	const problem = conclusion?.isProblem ? conclusion.text : undefined;
 	const lab = { plan, groups: outlineLab(plan, captionsByName).groups };
@@ -196,5 +216,6 @@ export function assessSituation(input: SituationInput): Situation {
 		lostQuorum: lostQuorum?.text ?? null,
 		concerns: [problem, reason?.text, health.unhandled].filter((clause) => clause !== undefined),
 		conclusion: conclusion?.isProblem ? null : (conclusion?.text ?? null),
+		user: userOf(input, (nodes) => possessiveOf(nodes, snapshot.view, lab)),
 	};
 }

@@ -9,8 +9,12 @@ const labels = strings.runStatus;
 const { headlines } = labels;
 /** With the headline. */
 const wordsMax = 15;
+/** A sentence about a user also says what was hidden from them. */
+const userWordsMax = 20;
 /** One line beside the button, in a window of 1024 px. */
 const charsMax = 88;
+/** Without a failure, there is no button. */
+const charsMaxWithoutButton = 96;
 
 export interface StatusSentence {
 	readonly tone: "quiet" | "good" | "warning" | "bad";
@@ -33,6 +37,8 @@ function headingOf(situation: Situation): Pick<StatusSentence, "tone" | "headlin
 	if (isUnsafe) return { tone: "bad", headline: headlines.checkFailed };
 	if (verdict.kind === "starting") return { tone: "quiet", headline: headlines.starting };
 	const isTroubled = concerns.length > 0 || lostQuorum !== null || verdict.kind === "unreadable";
+	const isUnused = situation.user?.hasBegun === false && situation.faultCount === 0 && ending === null;
+	if (isUnused && !isTroubled) return { tone: "quiet", headline: labels.ready.headline };
 	if (verdict.kind === "working")
 		return isTroubled
 			? { tone: "warning", headline: headlines.unhealthy }
@@ -92,6 +98,22 @@ function restartDrafts({ verdict, lostQuorum, faultsWithRestarts }: Situation): 
 	return faultsWithRestarts.map((fault) => [fault, lostQuorum]);
 }
 
+/** What a user at a terminal has noticed. It comes before the faults if it is a failure, and otherwise after them. */
+function userDrafts(situation: Situation): readonly Draft[] {
+	const { user, verdict, faultCount, ending } = situation;
+	if (user === null || verdict.kind === "blocked" || verdict.kind === "starting") return [];
+	const faults = faultWordings(situation);
+	if (verdict.kind === "outage") {
+		const { symptom } = verdict.outage;
+		const sequels = faultCount === 0 ? [labels.noFault] : faults;
+		return [...sequels.map((sequel) => [symptom, sequel]), [symptom]];
+	}
+	if (urgentFindings(situation).length > 0 || ending === "passed") return [];
+	if (faultCount === 0) return [[user.text]];
+	const findings = user.reaction === null ? [] : [`${user.reaction}, and ${user.text}`, user.reaction];
+	return [...findings, user.text].flatMap((finding) => faults.map((fault) => [fault, finding]));
+}
+
 /** In order of preference. */
 function draftsOf(situation: Situation): readonly Draft[] {
 	const faults: readonly Draft[] = [...faultWordings(situation).map((wording) => [wording]), []];
@@ -101,6 +123,7 @@ function draftsOf(situation: Situation): readonly Draft[] {
 	const withFaults = (finding: string): readonly Draft[] =>
 		faults.map((fault) => (isFindingFirst ? [finding, ...fault] : [...fault, finding]));
 	return [
+		...userDrafts(situation),
 		...restartDrafts(situation),
 		...urgentFindings(situation).flatMap(withFaults),
 		...faults.flatMap((fault) => [...others.map((finding) => [...fault, finding]), fault]),
@@ -120,9 +143,14 @@ function toText(draft: Draft, { nodes }: Plan): string {
 
 export function describeSituation(situation: Situation, plan: Plan): StatusSentence {
 	const { tone, headline } = headingOf(situation);
+	const { user, symptoms } = situation;
+	const limits = {
+		chars: user !== null && symptoms === null ? charsMaxWithoutButton : charsMax,
+		words: user === null ? wordsMax : userWordsMax,
+	};
 	const fits = (draft: Draft): boolean => {
 		const sentence = `${headline}: ${draft.join(". ")}.`;
-		return sentence.length <= charsMax && sentence.split(" ").length <= wordsMax;
+		return sentence.length <= limits.chars && sentence.split(" ").length <= limits.words;
 	};
 	const { verdict, lostQuorum } = situation;
 	const text = toText(draftsOf(situation).find(fits) ?? [describeWork(verdict)], plan);

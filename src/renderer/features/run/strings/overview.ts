@@ -51,7 +51,7 @@ export const overviewStrings = {
 			measurements: "Measurements",
 			backTo: (time: string) => `Back to ${time}`,
 			now: "now",
-			ofFoldedGroup: (title: string, predicate: string) => `${title}: every node ${predicate}`,
+			ofFoldedGroup: (title: string, clause: string) => `${title}: every ${clause}`,
 			repair: "Repair",
 			repairOf: (label: string, fault: string) => `${label}: ${fault}`,
 			runWithout: "Run without this fault",

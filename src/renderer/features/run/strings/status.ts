@@ -28,6 +28,7 @@ export const statusStrings = {
 		working: ({ many }: Noun) => `${many} are succeeding`,
 	},
 	faultCount: (count: number) => `${pluralise(count, "fault is", "faults are")} active`,
+	noFault: "no fault is active now",
 	violation: "an invariant was violated",
 	checksFailed: (count: number) => `${pluralise(count, "check")} failed during the run`,
 	checksPassed: "all checks passed",

@@ -1,4 +1,5 @@
 /** The legend of the symbols that the timeline has drawn. */
+
 import { memo, type ReactElement, useEffect, useRef } from "react";
 import { palettes } from "../../../../application/drawing/palette.ts";
 import {
@@ -8,6 +9,7 @@ import {
 	sampleWidthPx,
 } from "../../../../application/drawing/timeline/timeline-legend.ts";
 import type { TimelineSymbol } from "../../../../application/drawing/timeline/timeline-symbols.ts";
+import { nodeNounOf } from "../../../../shared/plan/node-noun.ts";
 import { measureTextWidth, prepareCanvas } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import { useActiveTheme } from "../../../drawing/use-theme.ts";
@@ -34,9 +36,10 @@ function Sample({ symbol }: { readonly symbol: TimelineSymbol }): ReactElement {
 
 export const TimelineLegend = memo(function TimelineLegend({ symbols }: LegendProps): ReactElement {
 	const timeBase = useRunState((state) => state.timeBase);
+	const nodeNoun = useRunState((state) => nodeNounOf(state.plan));
 	return (
 		<div className="legend timeline-legend">
-			{legendEntries(symbols, timeBase).map(({ symbol, label }) => (
+			{legendEntries(symbols, timeBase, nodeNoun).map(({ symbol, label }) => (
 				<span key={symbol}>
 					<Sample symbol={symbol} />
 					{label}

@@ -10,6 +10,7 @@ import {
 	type Period,
 	type Reason,
 } from "../../../../shared/health/health.ts";
+import { nodeNounOf } from "../../../../shared/plan/node-noun.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { formatAccountTime, formatShortDuration } from "../../../../shared/time-text.ts";
@@ -46,7 +47,8 @@ export function listBarMarks(
 		const owner = mark.mark === "fault" ? (period?.owner ?? null) : null;
 		return toBarMarks([mark], plan).map((barMark) => ({ ...barMark, owner }));
 	});
-	const planned = showsPlanned ? plannedFaults.map((fault) => ({ ...fault, isPlanned: true })) : [];
+	const nodeNoun = nodeNounOf(plan);
+	const planned = showsPlanned ? plannedFaults.map((fault) => ({ ...fault, nodeNoun, isPlanned: true })) : [];
 	return [...happened, ...planned].filter(({ kind }) => kind !== "nodeBooted");
 }
 
