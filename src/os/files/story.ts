@@ -2,7 +2,8 @@
 
 import { asMap } from "../../shared/encoding/plain-value.ts";
 import { listText } from "../../shared/narration/turning-point-text.ts";
-import type { LoggedMessage, LoggedSpan } from "../../shared/story/story-log.ts";
+import { nodeNounOf } from "../../shared/plan/node-noun.ts";
+import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { Scene, Storyteller, Tale } from "../../shared/story/storyteller.ts";
 import {
 	evidenceFact,
@@ -51,21 +52,31 @@ function fatesOf(block: string, { log, stuckUs }: Scene): ReadonlyMap<string, st
 	return fates;
 }
 
-function explainOpening({ node, attributes }: LoggedSpan, scene: Scene): Tale | null {
+/** @param file how sentences name it */
+export function explainOpening(
+	{ node, file }: { readonly node: string; readonly file: string },
+	scene: Scene,
+): Tale | null {
 	const { log, path, stuckUs: atUs } = scene;
 	const isAnswered = ({ reply }: LoggedMessage): boolean => reply?.fate === "delivered" && reply.atUs <= atUs;
 	const isLookup = (message: LoggedMessage): boolean => isAnswered(message) && blocksIn(message.reply).length > 0;
 	const lookup = path.findLast(isLookup);
 	if (lookup === undefined) return null;
-	const file = typeof attributes.path === "string" ? attributes.path : "the file";
 
+	const { many } = nodeNounOf(scene.plan);
 	const asking = { text: `${node} asks ${lookup.to} where the blocks of ${file} are stored.`, messages: [lookup] };
 	const reads = path.filter(({ name, isReply }) => name === protocol.readMessage && !isReply);
 	for (const { name, needed, holders } of blocksIn(lookup.reply)) {
 		const listedCount = holders.filter(({ length }) => length > 0).length;
 		if (listedCount < needed) {
 			const fates = [...Map.groupBy(fatesOf(name, scene), ([, fate]) => fate)];
-			const clauses = fates.map(([fate, nodes]) => `${listText(nodes.map(([holder]) => holder))}, where ${fate}`);
+			const clauses = fates.map(
+				([fate, nodes]) =>
+					`${listText(
+						nodes.map(([holder]) => holder),
+						many,
+					)}, where ${fate}`,
+			);
 			const left = needed === 1 ? "has no replica left" : `needs ${needed} shards and has ${listedCount}`;
 			return {
 				reasons: [reasonAt(node, "files.lost", `${node} cannot open ${file}:`, `one of its blocks ${left}.`)],
@@ -81,7 +92,7 @@ function explainOpening({ node, attributes }: LoggedSpan, scene: Scene): Tale | 
 		const nodes = holders.flat();
 		const detail =
 			needed === 1
-				? `one of its blocks is stored only on ${listText(nodes)}, ${whichClause(scene, nodes, atUs)}.`
+				? `one of its blocks is stored only on ${listText(nodes, many)}, ${whichClause(scene, nodes, atUs)}.`
 				: `one of its blocks needs ${needed} shards, and only ${reachedCount} can be reached.`;
 		const reasons = [reasonAt(node, "files.outOfReach", `${node} cannot open ${file}:`, detail)];
 		return {
@@ -164,6 +175,8 @@ export const filesStoryteller: Storyteller = {
 			return explainUnsynced(scene);
 		if (request === null) return null;
 		const opening = log.spans(upTo(request.beganUs, 0), "files.open").find(({ node }) => node === request.asker);
-		return opening === undefined ? null : explainOpening(opening, scene);
+		if (opening === undefined) return null;
+		const { path } = opening.attributes;
+		return explainOpening({ node: opening.node, file: typeof path === "string" ? path : "the file" }, scene);
 	},
 };

@@ -1,17 +1,21 @@
-/** The story of a file that was saved in the store, and is no longer there. Pure. */
+/** The shell's stories. This file has that of a file that was saved in the store, and is no longer there. Pure. */
 
 import { asMap } from "../../shared/encoding/plain-value.ts";
 import type { LoggedMessage } from "../../shared/story/story-log.ts";
 import type { Storyteller } from "../../shared/story/storyteller.ts";
 import { fieldsOf, listIn, reasonAt, settingsOf, upTo } from "../common/story.ts";
 import { runMessage } from "../store/contract.ts";
+import { explainCommand, explainWrongAnswer } from "./account/unix-story.ts";
+import { commandWorkId } from "./account/unix-work.ts";
 import { contentPrefix } from "./store-files.ts";
 
 const operationOf = (write: LoggedMessage) => asMap(listIn(asMap(fieldsOf(write).transaction).run)[0]);
 
 export const shellStoryteller: Storyteller = {
 	explain(scene) {
-		const { request, path, log } = scene;
+		const { request, path, log, check } = scene;
+		if (check?.invariant === "shell.oneComputer") return explainWrongAnswer(scene);
+		if (request?.workId === commandWorkId) return explainCommand(request, scene);
 		const read = path.findLast(({ reply }) => fieldsOf(reply).kind === "read");
 		if (!request?.hasFailed || read === undefined) return null;
 		const key = contentPrefix + request.key;

@@ -4,6 +4,7 @@ import { databaseOracles } from "./database.ts";
 import { deliveryOracles } from "./delivery.ts";
 import { groupOracles } from "./groups.ts";
 import { lockOracles } from "./locks.ts";
+import { oneComputerOracles } from "./one-computer.ts";
 import type { Oracles } from "./oracle.ts";
 import { pairOracles } from "./pair.ts";
 import { pathOracles } from "./path.ts";
@@ -27,5 +28,6 @@ export const oracles: Oracles = {
 	...replicaOracles,
 	...databaseOracles,
 	...storageOracles,
+	...oneComputerOracles,
 	...deliveryOracles,
 };
