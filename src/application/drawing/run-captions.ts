@@ -46,8 +46,16 @@ export function captionsForPlan(plan: Plan, sources: CaptionsByName): readonly C
 }
 
 /** Indexes into the plan's names. */
-export function captionFactNames(plan: Plan, sources: CaptionsByName): readonly number[] {
-	const factNames = new Set(captionsForPlan(plan, sources).flatMap(({ factNames: names }) => names));
+export function captionFactNames(
+	plan: Plan,
+	sources: CaptionsByName,
+	{ withTimeline = false } = {},
+): readonly number[] {
+	const factNames = new Set(
+		captionsForPlan(plan, sources).flatMap(({ factNames: names, timelineFactNames = [] }) =>
+			withTimeline ? [...names, ...timelineFactNames] : names,
+		),
+	);
 	return plan.names.flatMap((name, index) => (factNames.has(name) ? [index] : []));
 }
 

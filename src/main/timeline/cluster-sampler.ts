@@ -60,7 +60,7 @@ export class ClusterSampler {
 		this.#isLoadKnown = header.detail === "full";
 		this.#listener = listener;
 		this.#facts = checkpoint?.facts ?? new LatestFacts();
-		this.#captionNames = new Set(captionFactNames(plan, captionsByName));
+		this.#captionNames = new Set(captionFactNames(plan, captionsByName, { withTimeline: true }));
 		this.#roleNames = new Set(roleResolver.factNameIndexes(plan));
 		this.#clocks = readClocks(log);
 	}

@@ -1,4 +1,5 @@
 /** Combines the sampled states, the loads and the words of programs into the history of each node. */
+
 import type {
 	ClusterProblem,
 	NodeChange,
@@ -7,6 +8,7 @@ import type {
 } from "../../application/drawing/state-timeline/timeline-data.ts";
 import { countUntil } from "../../shared/health/count-until.ts";
 import { clientRoles } from "../../shared/plan/client-roles.ts";
+import { runsUnixShell } from "../../shared/plan/node-noun.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { programNodesOf, runsJudge } from "../../shared/projection/program-nodes.ts";
 import { type ClusterState, isSameLaneState } from "./cluster-state.ts";
@@ -21,8 +23,8 @@ interface Timed {
 export type ProgramWords = ReadonlyMap<number, readonly Pick<NodeChange, "atUs" | "text" | "shade">[]>;
 
 /**
- * By node, whether it only makes requests. A client has a state to show if it runs a user's program, or the same
- * service as a server, as in clock synchronisation.
+ * By node, whether it only makes requests. A client has a state to show if it runs a user's program or a Unix
+ * shell, or the same service as a server, as in clock synchronisation.
  */
 export function findClients(plan: Plan): readonly boolean[] {
 	const servers = plan.nodes.filter(({ role }) => !clientRoles.includes(role));
@@ -30,7 +32,7 @@ export function findClients(plan: Plan): readonly boolean[] {
 	const programNodes = programNodesOf(plan);
 	return plan.nodes.map((node, index) => {
 		const isPeer = !runsJudge(node) && node.services.some(({ service }) => serverServices.has(service));
-		return clientRoles.includes(node.role) && !isPeer && !programNodes.includes(index);
+		return clientRoles.includes(node.role) && !isPeer && !programNodes.includes(index) && !runsUnixShell(node);
 	});
 }
 

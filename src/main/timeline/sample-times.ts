@@ -19,7 +19,7 @@ const growingSteps = { usual: 400, soFar: 64, finest: 4_000 } as const;
 
 /** Empty unless the range is short. */
 function factTimesUs({ source, branch }: TimelineLog, { fromUs, toUs }: TimeSpan): readonly number[] {
-	const names = new Set(captionFactNames(source.plan, captionsByName));
+	const names = new Set(captionFactNames(source.plan, captionsByName, { withTimeline: true }));
 	const timesUs = new Set<number>();
 	let eventCount = 0;
 	for (const event of source.events({ branch, fromUs, toUs })) {

@@ -115,6 +115,8 @@ export interface CaptionSource extends LabCondition {
 	read(props: CaptionProps): Captions;
 	/** Replaces `read` in a timeline, whose lanes need states that last. */
 	readForTimeline?(props: CaptionProps): Pick<Captions, "byNode" | "conclusion" | "fill">;
+	/** The further facts that only `readForTimeline` needs. */
+	readonly timelineFactNames?: readonly string[];
 	/** Adapts the lab's outline to a lesson that shows this view without a `LessonDrawing`. */
 	outlineForLesson?(outline: LabOutline, plan: Plan): LabOutline;
 	/** In such a lesson, replaces the lab's captions, and those of its gauges, shelves, arrows and tiles that it defines. */

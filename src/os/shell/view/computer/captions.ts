@@ -3,7 +3,6 @@
  * whose facts would be too many with hundreds of machines. Pure.
  */
 
-import { captionEach, good, summarised } from "../../../../shared/view/captions.ts";
 import type { ComputerState, MachineContent } from "../../../../shared/view/computer.ts";
 import { selectFacts, selectMemoryFacts } from "../../../../shared/view/members.ts";
 import type { Detail } from "../../../../shared/view/shelves.ts";
@@ -11,13 +10,14 @@ import type { CaptionProps, CaptionSource } from "../../../../shared/view/view.t
 import { copiesFound, copyHarmed, copyHeld, copyMoving } from "../../../files/fact-names.ts";
 import { planRedundancy } from "../../../files/view/outline.ts";
 import { blockProcessed, coreUsed } from "../../../jobs/fact-names.ts";
-import { fileUsed, routeTaken } from "../../fact-names.ts";
+import { fileUsed, lineTyped, routeTaken } from "../../fact-names.ts";
 import { readCommandWay, readProcessed } from "./command.ts";
 import { readBlockUses, readCopies, readCopyHandovers, toCopyToken } from "./copies.ts";
 import { readFileCard } from "./file-card.ts";
 import { computerOf, outline } from "./outline.ts";
 import { computerStrings as labels } from "./strings.ts";
 import { readTaskHandovers, readTasks, toCoreTask } from "./tasks.ts";
+import { readTimeline } from "./timeline.ts";
 
 function readComputer(props: CaptionProps): ComputerState {
 	const { plan } = props;
@@ -62,12 +62,8 @@ export const computerCaptions: CaptionSource = {
 	isReplacement: true,
 	factNames: [fileUsed, routeTaken, coreUsed, blockProcessed, copyHeld, copiesFound, copyHarmed, copyMoving],
 	outline,
-	readForTimeline(props) {
-		const byNode = captionEach(selectMemoryFacts(props, coreUsed), ({ value }) =>
-			summarised(good(labels.tasks.running(value.program)), labels.tasks.busy),
-		);
-		return { byNode, fill: { nodes: [...byNode.keys()], legend: [] } };
-	},
+	timelineFactNames: [lineTyped],
+	readForTimeline: readTimeline,
 	read(props) {
 		const computer = readComputer(props);
 		return { byNode: new Map(), computer, detailsOf: (node) => detailsOf(computer, node) };

@@ -49,9 +49,8 @@ export const computerStrings = {
 			backup: (task: string, { from, to }: Ends) => `${to} runs a backup of ${task}, because ${from} is slow`,
 		},
 		core: (core: number) => `Core ${core + 1}`,
-		running: (program: string) => `runs ${program}`,
-		busy: "busy",
 	},
+	timeline: { busy: "busy", ioError: "I/O error", failed: (line: string) => `I/O error: ${line}` },
 	copies: {
 		states: {
 			held: "copy of a block",

@@ -1,0 +1,40 @@
+/** The lanes of the one computer in a timeline: the commands on the laptop, and the tasks on the machines. Pure. */
+import { oneLine } from "../../../../shared/events/preview.ts";
+import { bad, captionEach, good, plain, summarised } from "../../../../shared/view/captions.ts";
+import { selectMemoryFacts, type TypedEntry } from "../../../../shared/view/members.ts";
+import type { Caption, CaptionProps, Captions } from "../../../../shared/view/view.ts";
+import { coreUsed } from "../../../jobs/fact-names.ts";
+import { lineTyped } from "../../fact-names.ts";
+import { computerStrings } from "./strings.ts";
+
+const labels = computerStrings.timeline;
+const lineCharsMax = 40;
+
+type LineEntry = TypedEntry<typeof lineTyped>;
+
+/** Most commands take too little time for a band of their own, so each stays until the next. */
+function describeLines(lines: readonly LineEntry[]): Caption | null {
+	const shown = lines.filter(({ value }) => value.state === "ioError" || (value.state !== "queued" && !value.isResult));
+	const { value } = shown.find((entry) => entry.value.state === "running") ?? shown.at(-1) ?? {};
+	if (value === undefined) return null;
+	const { line, word = line, state } = value;
+	const text = oneLine(line.trim(), lineCharsMax);
+	return state === "ioError" ? summarised(bad(labels.failed(text)), labels.ioError) : summarised(plain(text), word);
+}
+
+export function readTimeline(props: CaptionProps): Pick<Captions, "byNode" | "fill"> {
+	const laptops = [...Map.groupBy(selectMemoryFacts(props, lineTyped), ({ node }) => node)];
+	const machines = [...Map.groupBy(selectMemoryFacts(props, coreUsed), ({ node }) => node)];
+	const commands = captionEach(
+		laptops.map(([node, lines]) => ({ node, lines })),
+		({ lines }) => describeLines(lines),
+	);
+	const tasks = captionEach(
+		machines.map(([node, cores]) => ({ node, programs: [...new Set(cores.map(({ value }) => value.program))].sort() })),
+		({ programs }) => summarised(good(programs.join(" + ")), labels.busy),
+	);
+	const waiting = laptops.flatMap(([node, lines]) =>
+		lines.some(({ value }) => value.state === "running") ? node : [],
+	);
+	return { byNode: new Map([...tasks, ...commands]), fill: { nodes: [...tasks.keys(), ...waiting], legend: [] } };
+}
