@@ -22,6 +22,7 @@ import { readTimelineData, type TimelineData } from "../timeline-data.ts";
 import { type ClassifiedNotes, classifyNotes, readGuideQuestions } from "./report-answers.ts";
 import { RunHistory } from "./report-history.ts";
 import { rowsMax } from "./report-html.ts";
+import { Transcript } from "./report-transcript.ts";
 import { rerunCommand } from "./rerun-command.ts";
 
 const timelineEventsMax = 1_500;
@@ -46,6 +47,7 @@ export interface ReportData {
 	readonly verdicts: readonly RecordedCheckResult[];
 	readonly runOverview: RunOverview;
 	readonly history: RunHistory;
+	readonly transcript: Transcript;
 	/** All notes, in the order of their numbers in the drawings. */
 	readonly notes: readonly PinnedNote[];
 	/** Those of other branches, and those beyond `noteCharsMax`. */
@@ -143,16 +145,21 @@ export function findViolations(verdicts: readonly RecordedCheckResult[], plan: P
 }
 
 /** Starts at time 0 regardless of the filter, because earlier faults explain the reported range. */
-function* readHistory(source: ExportSource, filter: ExportFilter): Generator<"", RunHistory> {
+function* readHistory(
+	source: ExportSource,
+	filter: ExportFilter,
+): Generator<"", Pick<ReportData, "history" | "transcript">> {
 	const history = new RunHistory(source.plan);
+	const transcript = new Transcript(source.plan, filter.fromUs);
 	const { fromUs: _, ...queryFromStart } = toEventQuery(filter);
 	let scannedCount = 0;
 	for (const stored of source.events(queryFromStart)) {
 		if (++scannedCount % 1_024 === 0) yield "";
-		if (readUs(stored.words, stored.start + recordAtWord) <= (filter.toUs ?? Number.POSITIVE_INFINITY))
-			history.apply(stored);
+		if (readUs(stored.words, stored.start + recordAtWord) > (filter.toUs ?? Number.POSITIVE_INFINITY)) continue;
+		history.apply(stored);
+		transcript.apply(stored);
 	}
-	return history;
+	return { history, transcript };
 }
 
 /** Above `lanesMax` nodes, selects the crashed and the busiest ones, in node order. */
@@ -184,7 +191,7 @@ export function* readReportData(
 	}
 	const { notes, otherNoteCount } = yield* readPinnedNotes(source, branch.branch);
 	const questions = readGuideQuestions(source);
-	const history = yield* readHistory(source, filter);
+	const { history, transcript } = yield* readHistory(source, filter);
 	const { atUs: selectedUs = atUs } = options;
 	const shownUs = selectedUs >= (filter.fromUs ?? 0) ? Math.min(selectedUs, atUs) : atUs;
 	const snapshots = yield* snapshotsAt(source, { branch: branch.branch, timesUs: [...new Set([shownUs, atUs])] });
@@ -214,6 +221,7 @@ export function* readReportData(
 		}),
 		runOverview: yield* readRunOverview(source, filter, verdicts),
 		history,
+		transcript,
 		notes,
 		otherNoteCount,
 		classifiedNotes: classifyNotes(notes, questions.length, options.by),

@@ -77,7 +77,9 @@ section>h3+.account{padding:0;list-style:none}
 .account .mono{text-align:right;color:var(--soft)}
 .story p{margin:0}
 .story+td{white-space:nowrap}
-td.bad{color:var(--bad)}
+td.bad,.terminal .bad{color:var(--bad)}
+td.terminal{width:100%;white-space:pre-wrap;overflow-wrap:anywhere}
+.terminal samp{font:inherit}
 @page{margin:15mm 14mm}
 @media print{
 body{font-size:10.5pt;background:#fff;border-top-width:4px}

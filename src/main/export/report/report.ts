@@ -23,6 +23,7 @@ import { overviewSection } from "./report-overview.ts";
 import { statisticsSection } from "./report-statistics.ts";
 import { readStoryFigures, selectFailure } from "./report-story.ts";
 import { reportStyle } from "./report-style.ts";
+import { transcriptSection } from "./report-transcript.ts";
 import { runDetailsList, verificationSection } from "./report-verification.ts";
 import { sheetStyle } from "./sheet-style.ts";
 
@@ -52,6 +53,7 @@ function documentHead({ source, filter, classifiedNotes: { by } }: ReportData): 
 function* foldedSections(data: ReportData, options: DrawingOptions, explanationHtml: string): Generator<string> {
 	const { kinds, search } = data.filter;
 	const checks = [failuresSection(data), explanationHtml, otherChecksSection(data)];
+	yield transcriptSection(data.transcript, data.source.plan);
 	yield folded(explanationHtml === "" ? "All checks" : "All checks and causes", checks);
 	yield folded("All turning points and commands", [overviewSection(data.runOverview), historySection(data)]);
 	// The first page has no single events, so it cannot show those that were asked for.

@@ -1,0 +1,116 @@
+/** The report's copy of the terminals: each line that was typed in a shell, and its answer. */
+import { lineTyped } from "../../../os/shell/fact-names.ts";
+import { decodeOrNull } from "../../../shared/events/preview.ts";
+import { type FactValue, isMalformedFact } from "../../../shared/fact.ts";
+import { isOneComputer } from "../../../shared/plan/node-noun.ts";
+import type { Plan } from "../../../shared/plan/plan.ts";
+import { pluralise } from "../../../shared/plural.ts";
+import { formatAccountDuration } from "../../../shared/time-text.ts";
+import { idOf, kindOf } from "../../session-store/log-location.ts";
+import type { StoredEvent } from "../../session-store/reader.ts";
+import { factNameOf } from "../../timeline/cluster-sampler.ts";
+import { decodeEvent } from "../source.ts";
+import { folded, htmlElement, rowsMax, table, text, timeCell } from "./report-html.ts";
+
+/** More than a shell prints. A forged file can have any length. */
+const textCharsMax = 10_000;
+
+type Line = FactValue<typeof lineTyped>;
+
+interface Entry {
+	readonly node: number;
+	/** When it was typed, or for the result of a background process, when it was printed. */
+	readonly atUs: number;
+	line: Line;
+	/** Its laptop crashed before the answer. */
+	isLost: boolean;
+}
+
+export class Transcript {
+	/** In order of time. */
+	readonly entries: Entry[] = [];
+	/** The number of answers beyond the limit. */
+	omittedCount = 0;
+	readonly #nameIndex: number;
+	readonly #fromUs: number;
+	/** By node and key. */
+	readonly #unanswered = new Map<string, Entry>();
+
+	/** @param fromUs lines that were answered earlier are left out */
+	constructor(plan: Plan, fromUs = 0) {
+		this.#nameIndex = plan.names.indexOf(lineTyped);
+		this.#fromUs = fromUs;
+	}
+
+	apply(stored: StoredEvent): void {
+		if (this.#nameIndex < 0) return;
+		if (kindOf(stored) === idOf.nodeCrashed) this.#onCrash(decodeEvent(stored).node);
+		if (factNameOf(stored) !== this.#nameIndex) return;
+		const { node, atUs, body } = decodeEvent(stored);
+		const value = decodeOrNull(body);
+		if (!isMalformedFact(lineTyped, value)) this.#onLine({ node, atUs, line: value as Line, isLost: false });
+	}
+
+	#onLine(latest: Entry): void {
+		const { node, atUs, line } = latest;
+		const id = `${node} ${line.key}`;
+		const known = this.#unanswered.get(id);
+		if (known === undefined && this.entries.length === rowsMax) {
+			if (line.answer !== null) this.omittedCount++;
+			return;
+		}
+		const entry = known ?? latest;
+		entry.line = line;
+		if (known === undefined) this.entries.push(entry);
+		if (line.answer === null) return void this.#unanswered.set(id, entry);
+		this.#unanswered.delete(id);
+		if (atUs < this.#fromUs) this.entries.splice(this.entries.indexOf(entry), 1);
+	}
+
+	#onCrash(node: number): void {
+		for (const [id, entry] of this.#unanswered) {
+			if (entry.node !== node) continue;
+			entry.isLost = true;
+			this.#unanswered.delete(id);
+		}
+	}
+}
+
+/** Each line is escaped by itself, so that a bidirectional control ends with its line. */
+function linesHtml(value: string): string {
+	const cut = value.length > textCharsMax ? `${value.slice(0, textCharsMax).toWellFormed()}…` : value;
+	return cut.split("\n").map(text).join("\n");
+}
+
+function waitText({ line: { answer, tookUs }, isLost }: Entry): string {
+	if (answer === null) return isLost ? "lost in a crash" : "no answer yet";
+	return tookUs === undefined ? "" : formatAccountDuration(tookUs);
+}
+
+function terminalCell({ line, answer, ok, state, isResult }: Line): string {
+	const hasFailed = state === undefined ? !ok : state === "ioError";
+	const typed = isResult ? [] : [htmlElement("b", `$ ${linesHtml(line)}`)];
+	const output =
+		answer === null || answer === "" ? [] : [htmlElement("samp", linesHtml(answer), hasFailed ? "bad" : "")];
+	return htmlElement("td", [...typed, ...output].join("\n"), "terminal mono");
+}
+
+/** Empty if nothing was typed. It is open, and so printed, where the terminal is the lab's subject. */
+export function transcriptSection({ entries, omittedCount }: Transcript, plan: Plan): string {
+	if (entries.length === 0) return "";
+	const hasSeveral = entries.some(({ node }) => node !== entries[0]?.node);
+	const rows = entries.map((entry) => {
+		const place = hasSeveral ? htmlElement("td", text(plan.nodes[entry.node]?.name ?? "")) : "";
+		const wait = htmlElement("td", text(waitText(entry)), "number");
+		return `<tr>${timeCell(entry.atUs)}${place}${terminalCell(entry.line)}${wait}</tr>`;
+	});
+	const columns = [
+		{ name: "Time" },
+		...(hasSeveral ? [{ name: "Typed on" }] : []),
+		{ name: "Terminal" },
+		{ name: "Waited", isNumber: true },
+	];
+	const omission = `${pluralise(omittedCount, "more line is", "more lines are")} in the session.`;
+	const content = [table(columns, rows, ""), omittedCount === 0 ? "" : htmlElement("p", omission, "shows")];
+	return folded("What was typed and answered", content, { isOpen: isOneComputer(plan) });
+}
