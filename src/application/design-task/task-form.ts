@@ -192,10 +192,13 @@ function offeredSettings({ services }: ModelLab) {
 function offeredSpans(lab: ModelLab, given: readonly Vertex[], edits: TaskEdits): ModelLab["spans"] {
 	const services = servicesOn(lab, given);
 	const words = [edits.span, ...lab.description.checks.flatMap(({ expression }) => expression.split(/\s+/))];
+	const own = mergeMeasures(services).spans;
 	const checked = lab.spans.filter(
-		({ name }) => words.includes(name) && services.some(({ names }) => names?.includes(name)),
+		(span) =>
+			words.includes(span.name) && (own.includes(span) || services.some(({ names }) => names?.includes(span.name))),
 	);
-	return [...new Set([...checked, ...mergeMeasures(services).spans])];
+	// Only a check shows that the lab has the setting that such a span needs.
+	return [...new Set([...checked, ...own.filter(({ onlyWith }) => onlyWith === undefined)])];
 }
 
 export function fillTaskForm(model: ModelLab, edits: TaskEdits): TaskForm {

@@ -11,8 +11,9 @@ import {
 	leaderOf,
 } from "../../shared/check/check-form.ts";
 import { capitalise, valueTitle } from "../../shared/check/check-sentence.ts";
-import { mergeMeasures, type ServiceMilestone } from "../../shared/check/service-measures.ts";
+import { mergeMeasures, type ServiceMilestone, type ServiceSpan } from "../../shared/check/service-measures.ts";
 import { mentionsVerb } from "../../shared/command/written-line.ts";
+import { runsWith } from "../../shared/lab/service-needs.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { measuresOf } from "../../shared/program/measures.ts";
 import type { Program } from "../../shared/program/program.ts";
@@ -85,7 +86,11 @@ export function offeredMeasures(
 	const used = new Set(nodes.flatMap(({ services }) => services.map(({ service }) => service)));
 	const services = catalogue.filter(({ name }) => used.has(name));
 	const recorded = mergeMeasures(services);
-	const spans = recorded.spans.flatMap(({ name, many, canFail }) => [
+	const isRecorded = (span: ServiceSpan): boolean =>
+		services.some(
+			({ name, measures }) => measures?.spans?.includes(span) && nodes.some((node) => runsWith(node, name, span)),
+		);
+	const spans = recorded.spans.filter(isRecorded).flatMap(({ name, many, canFail }) => [
 		...(canFail ? [{ label: `Failed ${many}`, form: checkForm("errors", { name, ...limited("==", "0") }) }] : []),
 		{
 			label: `Time limit for ${many}`,

@@ -2,13 +2,14 @@
  * Builds a plan from an outline, for drawing and completion. It has default hardware and no configuration, so it cannot
  * be run. Pure.
  */
+import { required } from "../../shared/errors.ts";
 import { toDiskPlan, toLinkModel } from "../../shared/lab/hardware-settings.ts";
 import { isProgramReference } from "../../shared/lab/program-references.ts";
 import type { LinkModel, NodePlan, Plan } from "../../shared/plan/plan.ts";
 import { programService } from "../../shared/program/program.ts";
 import { tryParseDurationUs } from "../../shared/units.ts";
 import type { Catalogue, Outline } from "./model.ts";
-import { asMap, asText } from "./raw-data.ts";
+import { asMap, asText, rawAt } from "./raw-data.ts";
 
 /** Vertex and link indices are those of `outline.vertices` and `outline.edges`. */
 export function outlinePlan({ data, vertices, edges }: Outline, catalogue: Catalogue = []): Plan {
@@ -60,4 +61,16 @@ export function outlinePlan({ data, vertices, edges }: Outline, catalogue: Catal
 		checks: [],
 		names: [...new Set(catalogue.flatMap(({ name, names = [] }) => (used.has(name) ? names : [])))].sort(),
 	};
+}
+
+/** The nodes of `outlinePlan` with their configs as written, in which parameters are not filled in. */
+export function nodesWithConfigs(outline: Outline): readonly NodePlan[] {
+	const entries = outline.vertices.filter(({ kind }) => kind === "node").map(({ entry }) => entry);
+	return outlinePlan(outline).nodes.map((node, index) => ({
+		...node,
+		services: node.services.map(({ service }, position) => {
+			const { path } = required(entries[index]?.services[position], "a service of the outline");
+			return { service, config: asMap(rawAt(outline.data, [...path, "config"])) };
+		}),
+	}));
 }

@@ -42,6 +42,9 @@ export const lineTyped = factName("shell.line", {
 	isFull: is.optional(is.boolean),
 });
 
+/** The setting with which a shell has the Unix commands, and publishes the names below. */
+export const withUnix = { key: "unix", choices: ["on"] };
+
 /** With `unix: on`, the span of each line and of each background process. Only an I/O error ends it as an error. */
 export const commandSpan = "shell.command";
 

@@ -2,6 +2,7 @@
 import type { ServiceProfiles } from "../../shared/service/profile.ts";
 import { noErrors, type Recipe, singleNode } from "../../shared/service/recipe.ts";
 import { raftServers } from "../store/profile.ts";
+import { withUnix } from "./fact-names.ts";
 
 const recipe: Recipe = {
 	members: [
@@ -21,10 +22,38 @@ export const profiles = {
 		summary: "A command line for users on a laptop. They need to know no other node.",
 		measures: {
 			spans: [
-				{ name: "shell.run", one: "run command", many: "run commands", canFail: true, isRequest: false },
-				{ name: "shell.open", one: "open command", many: "open commands", canFail: true, isRequest: false },
-				{ name: "shell.save", one: "save command", many: "save commands", canFail: true, isRequest: false },
-				{ name: "shell.command", one: "Unix command", many: "Unix commands", canFail: true, isRequest: false },
+				{
+					name: "shell.run",
+					one: "run command",
+					many: "run commands",
+					canFail: true,
+					isRequest: false,
+					unless: withUnix,
+				},
+				{
+					name: "shell.open",
+					one: "open command",
+					many: "open commands",
+					canFail: true,
+					isRequest: false,
+					unless: withUnix,
+				},
+				{
+					name: "shell.save",
+					one: "save command",
+					many: "save commands",
+					canFail: true,
+					isRequest: false,
+					unless: withUnix,
+				},
+				{
+					name: "shell.command",
+					one: "Unix command",
+					many: "Unix commands",
+					canFail: true,
+					isRequest: false,
+					onlyWith: withUnix,
+				},
 			],
 		},
 		violations: { "shell.oneComputer": "the user got a wrong answer" },

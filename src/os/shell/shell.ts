@@ -22,7 +22,7 @@ import { type Answer, bad, type Command, good } from "./command.ts";
 import { helpOf, helpText, parseLine } from "./command-line.ts";
 import { readShellConfig, type ShellConfig, shellSettings } from "./config.ts";
 import { databaseCommands } from "./database-commands.ts";
-import { commandsKnown, type KnownCommand, lineTyped } from "./fact-names.ts";
+import { commandsKnown, type KnownCommand, lineTyped, withUnix } from "./fact-names.ts";
 import { FileCommands } from "./file-commands.ts";
 import { shellInvariants } from "./invariants.ts";
 import { JobCommands } from "./job-commands.ts";
@@ -179,8 +179,6 @@ function knownCommand({ word, usage, means, options = [] }: Command): KnownComma
 	return { word, usage, means, options: options.map(({ name, values }) => ({ name, values })) };
 }
 
-const unixOnly = { key: "unix", choices: ["on"] };
-
 export const shellDefinition: ServiceDefinition = {
 	name: "shell",
 	version: 3,
@@ -210,10 +208,10 @@ export const shellDefinition: ServiceDefinition = {
 	settings: shellSettings,
 	needs: {
 		requires: [
-			{ service: "store", atBoot: "anyNode", onlyWith: unixOnly },
-			{ service: "files-steward", onlyWith: unixOnly },
-			{ service: "files-blocks", onlyWith: unixOnly },
-			{ service: "jobs", onlyWith: unixOnly },
+			{ service: "store", atBoot: "anyNode", onlyWith: withUnix },
+			{ service: "files-steward", onlyWith: withUnix },
+			{ service: "files-blocks", onlyWith: withUnix },
+			{ service: "jobs", onlyWith: withUnix },
 		],
 		sendsTo: [
 			{ service: "store" },
@@ -226,8 +224,10 @@ export const shellDefinition: ServiceDefinition = {
 	freePlay: {
 		config: endlessConfig,
 		actions: [
-			{ title: "Save a file", request: "save notes.txt" },
-			{ title: "Open the file", request: "open notes.txt" },
+			{ title: "Save a file", request: "save notes.txt", unless: withUnix },
+			{ title: "Open the file", request: "open notes.txt", unless: withUnix },
+			{ title: "Write a text", request: "echo milk and eggs >> notes.txt", onlyWith: withUnix },
+			{ title: "Read the text", request: "cat notes.txt", onlyWith: withUnix },
 		],
 	},
 	configure: readShellConfig,

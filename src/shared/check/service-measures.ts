@@ -2,8 +2,10 @@
  * The spans, measurements and facts that a service records, with the words for them. A plan lists only names, without
  * saying what they name or which service records them. Pure.
  */
+import type { ConfigCondition } from "../plan/config-condition.ts";
 
-export interface ServiceSpan {
+/** A service may record it only with some of its settings. */
+export interface ServiceSpan extends ConfigCondition {
 	readonly name: string;
 	readonly one: string;
 	readonly many: string;

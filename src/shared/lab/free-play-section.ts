@@ -7,6 +7,7 @@ import type { CheckPlan, Plan } from "../plan/plan.ts";
 import { GrammarError } from "../text/scanner.ts";
 import { type CardValues, matchesCard } from "./card-section.ts";
 import { type LabSections, toEntries } from "./sections.ts";
+import { runsWith } from "./service-needs.ts";
 import type { ServiceInfo } from "./services.ts";
 import type { Entry } from "./shape.ts";
 import type { LabSource } from "./source.ts";
@@ -55,12 +56,12 @@ export function selectFreePlayChecks(
 }
 
 function defaultActions(plan: Plan, services: readonly ServiceInfo[]): readonly FreePlayAction[] {
-	const actions = services.flatMap(({ name, freePlay }) => {
-		const nodes = plan.nodes.flatMap((node, index) =>
-			node.services.some(({ service }) => service === name) ? [index] : [],
-		);
-		return nodes.length === 0 ? [] : (freePlay?.actions ?? []).map((action) => ({ ...action, nodes }));
-	});
+	const actions = services.flatMap(({ name, freePlay }) =>
+		(freePlay?.actions ?? []).flatMap((action) => {
+			const nodes = plan.nodes.flatMap((node, index) => (runsWith(node, name, action) ? [index] : []));
+			return nodes.length === 0 ? [] : [{ title: action.title, request: action.request, nodes }];
+		}),
+	);
 	return actions.slice(0, freePlayLimits.actions);
 }
 

@@ -3,15 +3,11 @@
  * links, warnings and next steps from it, and the compiler its warnings. It is no part of a plan, so it never affects a
  * run. Pure.
  */
-import type { ConfigMap, SettingCondition } from "./settings.ts";
+import type { ConfigCondition, SettingCondition } from "../plan/config-condition.ts";
+import type { NodePlan } from "../plan/plan.ts";
+import { type ConfigMap, isConfigMap } from "./settings.ts";
 
-/** Limits a need to some configurations of the service that declares it. */
-export interface NeedCondition {
-	readonly onlyWith?: SettingCondition;
-	readonly unless?: SettingCondition;
-}
-
-interface NeededService extends NeedCondition {
+interface NeededService extends ConfigCondition {
 	readonly service: string;
 	/** Takes the place of `service` in a lab that runs only this one. */
 	readonly orElse?: string;
@@ -51,7 +47,7 @@ export interface LinkNeed {
 	readonly latency?: string;
 }
 
-export interface MessageNeed extends NeedCondition {
+export interface MessageNeed extends ConfigCondition {
 	readonly message: string;
 }
 
@@ -92,9 +88,16 @@ export interface ServiceNeeds {
 	readonly answers?: readonly MessageNeed[];
 }
 
-export function appliesTo({ onlyWith, unless }: NeedCondition, config: ConfigMap): boolean {
+export function appliesTo({ onlyWith, unless }: ConfigCondition, config: ConfigMap): boolean {
 	const holds = ({ key, choices }: SettingCondition): boolean => choices.some((choice) => choice === config[key]);
 	return (onlyWith === undefined || holds(onlyWith)) && (unless === undefined || !holds(unless));
+}
+
+/** Whether the node runs this service with a config that meets the condition. */
+export function runsWith({ services }: Pick<NodePlan, "services">, name: string, condition: ConfigCondition): boolean {
+	return services.some(
+		({ service, config }) => service === name && appliesTo(condition, isConfigMap(config) ? config : {}),
+	);
 }
 
 export function requirementsOf(

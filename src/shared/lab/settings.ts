@@ -2,7 +2,9 @@
  * The declaration of a service's settings, as plain data. Validation, the lab's JSON schema, the editor's forms and the
  * tables in docs/reference/os all derive from it. Pure.
  */
+
 import type { PlainValue } from "../codec.ts";
+import type { SettingCondition } from "../plan/config-condition.ts";
 
 export type SettingType =
 	| { readonly kind: "duration"; readonly from: string; readonly to?: string }
@@ -52,11 +54,6 @@ export interface Setting {
 	 * compiler warns.
 	 */
 	readonly onlyWith?: SettingCondition;
-}
-
-export interface SettingCondition {
-	readonly key: string;
-	readonly choices: readonly string[];
 }
 
 /** Such as "detector: fixed or phi". */

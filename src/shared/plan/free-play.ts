@@ -1,5 +1,6 @@
 /** Free play: a run of a lab without its scenario and without an end. Property names are part of the session format. */
 import type { PlainValue } from "../codec.ts";
+import type { ConfigCondition } from "./config-condition.ts";
 
 /** The `untilUs` of a run without an end: a hundred years. Twice this time is still a safe integer. */
 export const endlessUs = 100 * 365 * 86_400_000_000;
@@ -31,7 +32,7 @@ export interface ServiceFreePlay {
 	/** Settings that keep its work coming. They replace the node's own, and the lab's `freePlay` can replace them. */
 	readonly config?: { readonly [setting: string]: PlainValue };
 	/** The buttons of a lab that declares none. */
-	readonly actions?: readonly Omit<FreePlayAction, "nodes">[];
+	readonly actions?: readonly (Omit<FreePlayAction, "nodes"> & ConfigCondition)[];
 }
 
 export const isEndless = ({ untilUs }: { readonly untilUs: number }): boolean => untilUs >= endlessUs;

@@ -3,8 +3,9 @@
  * them, and they also list the messages that go back from the data to the clients. Pure.
  */
 import { asMap } from "../encoding/plain-value.ts";
-import { appliesTo, type NeedCondition, providerOf } from "../lab/service-needs.ts";
+import { appliesTo, providerOf } from "../lab/service-needs.ts";
 import { clientRoles } from "../plan/client-roles.ts";
+import type { ConfigCondition } from "../plan/config-condition.ts";
 import { findProgramEntry, type Plan } from "../plan/plan.ts";
 import { programNodesOf, runsJudge } from "../projection/program-nodes.ts";
 import { usPerSecond } from "../units.ts";
@@ -12,7 +13,7 @@ import type { Calls, ServiceOutline } from "./outline.ts";
 import { type Instance, instancesOf, nodesWith, runsAny, selectNodes } from "./plan-nodes.ts";
 import { readDurationUs, readNames, readNumber } from "./values.ts";
 
-interface ServiceCallees extends NeedCondition {
+interface ServiceCallees extends ConfigCondition {
 	readonly service: string;
 	readonly orElse?: string;
 	/** Ignored if the lab gives this setting. */

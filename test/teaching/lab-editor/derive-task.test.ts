@@ -73,7 +73,7 @@ const labsByReason = {
 		"two-phase-commit",
 		"which-came-first",
 	],
-	"a design can have at most 24": ["fifty-servers", "slowest-answer"],
+	"a design can have at most 24": ["fifty-servers", "one-computer-500", "slowest-answer"],
 	"Give them the same settings": ["budget-pdf"],
 	"which a student could remove": ["misbehaving"],
 	"nothing left to design": ["ping", "tickets", "cached-database", "launchnotes-2024", "posthog-2025", "slack-2022"],

@@ -15,7 +15,7 @@ import { sweepSettings, withSettingsAsParameters } from "../../../src/applicatio
 import { targetOptions } from "../../../src/application/lab-editor/forms/target-options.ts";
 import type { Outline } from "../../../src/application/lab-editor/model.ts";
 import { offeredMeasures } from "../../../src/application/lab-editor/offered-measures.ts";
-import { outlinePlan } from "../../../src/application/lab-editor/outline-plan.ts";
+import { nodesWithConfigs, outlinePlan } from "../../../src/application/lab-editor/outline-plan.ts";
 import { registry } from "../../../src/os/registry.ts";
 import {
 	operatorChoices,
@@ -116,7 +116,10 @@ describe.each(labs.map((lab, index) => ({ ...lab, seed: index + 1 })))("$lab", (
 
 	test("every offered check compiles with any choices, reopens in its form, and has a sentence of its own", () => {
 		const plan = compile(original);
-		const offers = [...offeredInvariants(outline, catalogue), ...offeredMeasures(outlinePlan(outline), catalogue)];
+		const offers = [
+			...offeredInvariants(outline, catalogue),
+			...offeredMeasures({ nodes: nodesWithConfigs(outline) }, catalogue),
+		];
 		const meanings = new Map<string, unknown>();
 		forSeeds(seed, (choose) => {
 			const forms = offers.map(({ form: offered }) => {
@@ -188,4 +191,12 @@ test.each(labs.slice(labIds.length))("a run of the part $lab decides every offer
 	const checks = offers.map(({ form }, index) => ({ id: `${index}`, expression: formatCheckForm(form), shows: "" }));
 	const { failures, failed } = runPlan({ ...labPlan(lab, {}, original), checks }, 1);
 	expect(checks.filter(({ id }) => failures.includes(id) && !failed.includes(id))).toEqual([]);
+});
+
+test.each([
+	["one-computer", ["Failed Unix commands"]],
+	["budget-pdf", ["Failed run commands", "Failed open commands", "Failed save commands"]],
+])("%s offers checks only of the commands that its shell has", (lab, labels) => {
+	const offered = offeredMeasures({ nodes: nodesWithConfigs(outlineOf(labText(lab))) }, catalogue);
+	expect(offered.map(({ label }) => label).filter((label) => /^Failed .* commands$/.test(label))).toEqual(labels);
 });

@@ -62,6 +62,7 @@ const catchingFaults: Readonly<Record<string, Readonly<Record<string, string>>>>
 	"front-door": { "no-retries": "scenario 1" },
 	"leader-election": { "no-sync": "variant no-sync 1" },
 	leaderless: { "no-sync": "scenario 4" },
+	"one-computer": { "no-takeover": "variant no-takeover 1" },
 	"primary-replicas": { "not-in-sync": "variant not-in-sync 1", "one-replica": "variant one-replica 1" },
 	"quorum-of-three": { "one-vote-is-enough": "scenario 1" },
 	shards: { wiped: "variant wiped 1" },

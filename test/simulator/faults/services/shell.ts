@@ -55,7 +55,7 @@ function checkRecovery({ facts }: EndedRun): readonly string[] {
 	return problems.length > 0 || load === "24 cores, 0 busy" ? problems : [`tasks are left: ${load}`];
 }
 
-export function shellCluster(seed: number): ClusterUnderTest {
+function shellCluster(seed: number): ClusterUnderTest {
 	const lab = oneComputerPlan({ "patience: 20s": "patience: 4s" });
 	const story = typedLines(seed).map(([atUs, line]) => ({ atUs, line: askLine(line) }));
 	const nameServers = ["names-a", "names-b", "names-c"];

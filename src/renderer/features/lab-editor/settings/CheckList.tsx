@@ -12,7 +12,7 @@ import {
 import { defaultSentence } from "../../../../application/lab-editor/edits/parameter-edits.ts";
 import type { Field, Outline, OutlineEntry } from "../../../../application/lab-editor/model.ts";
 import { type OfferedMeasure, offeredMeasures } from "../../../../application/lab-editor/offered-measures.ts";
-import { outlinePlan } from "../../../../application/lab-editor/outline-plan.ts";
+import { nodesWithConfigs } from "../../../../application/lab-editor/outline-plan.ts";
 import { asMap, asText, rawAt } from "../../../../application/lab-editor/raw-data.ts";
 import { type CheckForm, formatCheckForm, readCheckForm } from "../../../../shared/check/check-form.ts";
 import { checkSentence } from "../../../../shared/check/check-sentence.ts";
@@ -95,9 +95,11 @@ function AddCheckMenu({
 					{invariants.length > 0 && <Menu.Label className="menu-label">{labels.invariants}</Menu.Label>}
 					{invariants.map(item)}
 					<Menu.Label className="menu-label">{labels.measures}</Menu.Label>
-					{offeredMeasures({ ...outlinePlan(outline), programs: [{ measures }] }, editing.catalogue, scenario).map(
-						item,
-					)}
+					{offeredMeasures(
+						{ nodes: nodesWithConfigs(outline), programs: [{ measures }] },
+						editing.catalogue,
+						scenario,
+					).map(item)}
 				</Menu.Content>
 			</Menu.Portal>
 		</Menu.Root>
