@@ -41,6 +41,8 @@ type Machines = Pick<PlacementInput, "cores" | "racks">;
 export class Placer {
 	readonly #dependencies: RunnerDependencies;
 	#isActive = false;
+	/** It has not seen the jobs in every round since it last placed them. */
+	#wasAbsent = true;
 	#machines: (Machines & { readonly readUs: number }) | null = null;
 	#observations = new Map<string, Observation>();
 	#sweptUs = 0;
@@ -53,8 +55,10 @@ export class Placer {
 		const { ctx, config } = this.#dependencies;
 		for (;;) {
 			const jobs = yield* this.#readJobs();
-			if (jobs === null) this.#observations.clear();
-			else if (jobs.length === 0) this.#sweep();
+			if (jobs === null) {
+				this.#observations.clear();
+				this.#wasAbsent = true;
+			} else if (jobs.length === 0) this.#sweep();
 			else yield* this.#place(jobs);
 			yield* ctx.sleep(this.#isActive ? config.beatUs : standbyUs, beatTimer);
 		}
@@ -88,6 +92,9 @@ export class Placer {
 	*#place(current: readonly VersionedJob[]): Task {
 		const machines = yield* this.#readMachines();
 		if (machines === null) return;
+		// While no placer could work, workers may have restarted and lost their jobs.
+		if (this.#wasAbsent) for (const { job } of current) this.#notify(job);
+		this.#wasAbsent = false;
 		const jobs = current.map(({ job }) => job);
 		this.#observe(jobs);
 		const observations = [...this.#observations.values()];
@@ -121,7 +128,11 @@ export class Placer {
 		const { job } = observation;
 		if (ctx.monoUs() - observation.remindedUs < stepDurationUs(job, job.done, config) + reminderUs) return;
 		observation.remindedUs = ctx.monoUs();
-		for (const worker of [job.owner, job.helper]) if (worker !== null) ctx.send(worker, newMessage, { id: job.id });
+		this.#notify(job);
+	}
+
+	#notify({ id, owner, helper }: JobRecord): void {
+		for (const worker of [owner, helper]) if (worker !== null) this.#dependencies.ctx.send(worker, newMessage, { id });
 	}
 
 	#isStraggler({ job, changedUs, workers }: Observation): boolean {

@@ -37,9 +37,12 @@ export interface ShellProcess extends NewProcess {
 	readonly outcome: Signal<ProcessOutcome>;
 }
 
-/** Changes whenever one of the jobs advances or ends, but not when it only gets another worker. */
+/**
+ * Changes whenever one of the jobs advances, ends or gets a new owner, which then repeats some steps. Backups do not
+ * count, because a task whose block is unavailable gets one after the other.
+ */
 function progressOf(jobs: readonly JobRecord[]): string {
-	return jobs.map(({ id, done }) => `${id}:${done}`).join();
+	return jobs.map(({ id, done, moves }) => `${id}:${done}:${moves}`).join();
 }
 
 export class ProcessTable {
