@@ -51,7 +51,7 @@ nodes:
       - service: files-steward
         config: { copies: "${copies}", packetBytes: 16384, silent: 5s, dead: 8s, spread: even, trash: 30s }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, stragglerFactor: 2, silence: 6s, beat: 500ms }
+        config: { placement: assigned, stepFactor: 30, stragglerFactor: 2, silence: 6s, beat: 500ms }
   - name: names-b
     role: names
     region: rack-b
@@ -61,7 +61,7 @@ nodes:
       - service: files-steward
         config: { copies: "${copies}", packetBytes: 16384, silent: 5s, dead: 8s, spread: even, trash: 30s }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, stragglerFactor: 2, silence: 6s, beat: 500ms }
+        config: { placement: assigned, stepFactor: 30, stragglerFactor: 2, silence: 6s, beat: 500ms }
   - name: names-c
     role: names
     region: rack-c
@@ -71,7 +71,7 @@ nodes:
       - service: files-steward
         config: { copies: "${copies}", packetBytes: 16384, silent: 5s, dead: 8s, spread: even, trash: 30s }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, stragglerFactor: 2, silence: 6s, beat: 500ms }
+        config: { placement: assigned, stepFactor: 30, stragglerFactor: 2, silence: 6s, beat: 500ms }
   - name: "a{n}"
     count: "${machinesEach}"
     role: worker
@@ -82,7 +82,7 @@ nodes:
       - service: files-blocks
         config: { rack: rack-a, beat: 2s, scrub: 10s, report: 30s, cores: "on" }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, checkpointSteps: 5 }
+        config: { placement: assigned, stepFactor: 30, checkpointSteps: 3 }
   - name: "b{n}"
     count: "${machinesEach}"
     role: worker
@@ -93,7 +93,7 @@ nodes:
       - service: files-blocks
         config: { rack: rack-b, beat: 2s, scrub: 10s, report: 30s, cores: "on" }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, checkpointSteps: 5 }
+        config: { placement: assigned, stepFactor: 30, checkpointSteps: 3 }
   - name: "c{n}"
     count: "${machinesEach}"
     role: worker
@@ -104,7 +104,7 @@ nodes:
       - service: files-blocks
         config: { rack: rack-c, beat: 2s, scrub: 10s, report: 30s, cores: "on" }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, checkpointSteps: 5 }
+        config: { placement: assigned, stepFactor: 30, checkpointSteps: 3 }
   - name: "d{n}"
     count: "${machinesEach}"
     role: worker
@@ -115,7 +115,7 @@ nodes:
       - service: files-blocks
         config: { rack: rack-d, beat: 2s, scrub: 10s, report: 30s, cores: "on" }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, checkpointSteps: 5 }
+        config: { placement: assigned, stepFactor: 30, checkpointSteps: 3 }
   - name: "e{n}"
     count: "${machinesEach}"
     role: worker
@@ -126,7 +126,7 @@ nodes:
       - service: files-blocks
         config: { rack: rack-e, beat: 2s, scrub: 10s, report: 30s, cores: "on" }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, checkpointSteps: 5 }
+        config: { placement: assigned, stepFactor: 30, checkpointSteps: 3 }
   - name: "f{n}"
     count: "${machinesEach}"
     role: worker
@@ -137,7 +137,7 @@ nodes:
       - service: files-blocks
         config: { rack: rack-f, beat: 2s, scrub: 10s, report: 30s, cores: "on" }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, checkpointSteps: 5 }
+        config: { placement: assigned, stepFactor: 30, checkpointSteps: 3 }
   - name: "g{n}"
     count: "${machinesEach}"
     role: worker
@@ -148,7 +148,7 @@ nodes:
       - service: files-blocks
         config: { rack: rack-g, beat: 2s, scrub: 10s, report: 30s, cores: "on" }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, checkpointSteps: 5 }
+        config: { placement: assigned, stepFactor: 30, checkpointSteps: 3 }
   - name: "h{n}"
     count: "${machinesEach}"
     role: worker
@@ -159,7 +159,7 @@ nodes:
       - service: files-blocks
         config: { rack: rack-h, beat: 2s, scrub: 10s, report: 30s, cores: "on" }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, checkpointSteps: 5 }
+        config: { placement: assigned, stepFactor: 30, checkpointSteps: 3 }
   - name: "i{n}"
     count: "${machinesEach}"
     role: worker
@@ -170,7 +170,7 @@ nodes:
       - service: files-blocks
         config: { rack: rack-i, beat: 2s, scrub: 10s, report: 30s, cores: "on" }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, checkpointSteps: 5 }
+        config: { placement: assigned, stepFactor: 30, checkpointSteps: 3 }
   - name: "j{n}"
     count: "${machinesEach}"
     role: worker
@@ -181,7 +181,7 @@ nodes:
       - service: files-blocks
         config: { rack: rack-j, beat: 2s, scrub: 10s, report: 30s, cores: "on" }
       - service: jobs
-        config: { placement: assigned, stepFactor: 20, checkpointSteps: 5 }
+        config: { placement: assigned, stepFactor: 30, checkpointSteps: 3 }
 
 links:
   - { between: [laptop, hall], latency: 10ms, jitter: uniform 1ms, bandwidth: 10Mbit/s, queue: 1MiB }
@@ -213,7 +213,6 @@ freePlay:
   actions:
     - { title: Start 400 tasks, nodes: laptop, ask: "primes 200000000 -j 400 &" }
     - { title: Write a text, nodes: laptop, ask: "echo milk and eggs >> notes.txt" }
-    - { title: Read the text, nodes: laptop, ask: "cat notes.txt" }
   keepChecks: [one-computer, no-error]
 
 variants:

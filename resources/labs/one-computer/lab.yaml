@@ -131,7 +131,6 @@ freePlay:
   speed: 1
   actions:
     - { title: Write a text, nodes: laptop, ask: "echo milk and eggs >> notes.txt" }
-    - { title: Read the text, nodes: laptop, ask: "cat notes.txt" }
     - { title: Start a computation, nodes: laptop, ask: "primes 1000000 &" }
   keepChecks: [one-computer, no-error]
 
