@@ -82,8 +82,6 @@ const subjects: ReadonlyMap<string, string | undefined> = new Map([
 	["leader-election", "raft"],
 	["slowest-answer", "search"],
 	["budget-pdf", "shell"],
-	["one-computer", "shell"],
-	["one-computer-500", "shell"],
 	["bank-snapshot", "snapshot"],
 	["movie-night", "streaming"],
 	["github-2012", "pair"],
