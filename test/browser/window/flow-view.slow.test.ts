@@ -3,7 +3,7 @@ import type { Core } from "cytoscape";
 import { expect, test } from "vitest";
 import type { Point } from "../../../src/application/drawing/message-path.ts";
 import { lastCanvasFrame } from "../../support/browser/canvas-recorder.ts";
-import { flowCanvases } from "../../support/drawing/flow-picture.ts";
+import { flowCanvases, rackCanvases } from "../../support/drawing/flow-picture.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
@@ -42,9 +42,12 @@ const readGraph = () =>
 		};
 	});
 
-test("the drawing has the room that the layout tests assume, and is not scaled", async () => {
-	await openRun({ lab: "three-copies", time: "200ms" });
-	for (const [name, canvas] of Object.entries(flowCanvases).reverse()) {
+test.each([
+	{ lab: "three-copies", canvases: flowCanvases },
+	{ lab: "one-computer", canvases: rackCanvases },
+])("the drawing of $lab has the room that the layout tests assume, and is not scaled", async ({ lab, canvases }) => {
+	await openRun({ lab, time: "200ms" });
+	for (const [name, canvas] of Object.entries(canvases).reverse()) {
 		const [width = 0, height = 0] = name.split("x").map(Number);
 		await driver.page.setViewportSize({ width, height });
 		const size = { ...canvas, height: canvas.height + keyHeightPx };
@@ -138,4 +141,13 @@ test("a token leads to its event by mouse and by keyboard, and a tool takes it f
 	await expect.poll(() => heading.innerText(), eventually).toBe(eventTitle);
 	await clickWith("Crash", "olives");
 	await page.getByRole("img", { name: /b-1, b-2, out of reach: [^.]*olives/ }).waitFor({ state: "attached" });
+});
+
+test("the racks show a file's copies, and a click on a rack's name crashes it with its name server", async () => {
+	await openRun({ lab: "one-computer", freePlay: true, commands: ['4s ask laptop "echo hi > notes.txt"'], time: "6s" });
+	await expect.poll(countOf("notes.txt"), eventually).toBe(3);
+	await clickWith("Crash", "Rack B");
+	await expect.poll(words, eventually).toEqual(expect.arrayContaining(["2 of 3 copies in reach", "names-b down"]));
+	// The rack and its four machines; its spares stay off.
+	expect(await countOf("down")()).toBe(5);
 });

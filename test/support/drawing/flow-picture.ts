@@ -32,7 +32,7 @@ export const flowCanvases = {
 /** The same beside the terminal of the one computer. */
 export const rackCanvases = {
 	"1280x720": { width: 729, height: 529 },
-	"1024x768": { width: 589, height: 584 },
+	"1024x768": { width: 571, height: 584 },
 } as const;
 
 export function layOutRun(plan: Plan, size: Size, options: Partial<FlowLayoutRequest> = {}): TopologyLayout {

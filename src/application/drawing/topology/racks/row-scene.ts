@@ -50,7 +50,7 @@ const gapPx = 3;
 const noteGapPx = 5;
 const roundingPx = 0.01;
 const pill = { pitchPxMin: 9, pitchPxMax: 96 };
-const copy = { pitchPxMin: 19, pitchPxMax: 28, paddingPx: 12 };
+const copy = { pitchPxMin: 18, pitchPxMax: 28, paddingPx: 12 };
 
 /** The first wording that fits. */
 function placeNote(note: Note | undefined, room: Box, sizePx: number): readonly PlacedText[] {
