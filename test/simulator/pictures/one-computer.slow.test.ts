@@ -187,6 +187,8 @@ test("a count shows every block once, its backups, and then the new copies after
 		pictures.find(({ file }) => file?.note.texts[0] === "24 counted"),
 		"the finished count",
 	);
+	const secondSteps = pictures.map(({ command }) => command?.second?.texts[0]);
+	expect(secondSteps, "before the first result").toContain("Each task runs where its block is");
 	const done = counted.machines.flatMap(({ copies }) => slotsOf(copies, ["done"]));
 	expect(done.toSorted((a, b) => a - b)).toEqual([...Array(24).keys()]);
 	expect(counted.command?.second?.texts[0]).toContain("0 of 384 KB crossed the network");

@@ -113,7 +113,7 @@ function randomContent(plan: Plan, choices: Choices): ComputerState {
 	const { command } = computerStrings;
 	const second = choices.pick([
 		{ subject: "copies", texts: command.write(namesOf(targets)) },
-		{ subject: "tasks", texts: command.beside({ fetchedBytes: choices.pick([0, 1e6]), bytes: 1_638_400 }) },
+		{ subject: "tasks", texts: command.crossed({ fetchedBytes: choices.pick([0, 1e6]), bytes: 1_638_400 }) },
 	] as const);
 	return {
 		file,

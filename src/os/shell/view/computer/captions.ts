@@ -12,7 +12,7 @@ import { planRedundancy } from "../../../files/view/outline.ts";
 import { blockProcessed, coreUsed } from "../../../jobs/fact-names.ts";
 import { fileUsed, lineTyped, routeTaken } from "../../fact-names.ts";
 import { readCommandWay, readProcessed } from "./command.ts";
-import { readBlockUses, readCopies, readCopyHandovers, toCopyToken } from "./copies.ts";
+import { isUsable, readBlockUses, readCopies, readCopyHandovers, toCopyToken } from "./copies.ts";
 import { readFileCard } from "./file-card.ts";
 import { computerOf, outline } from "./outline.ts";
 import { computerStrings as labels } from "./strings.ts";
@@ -24,8 +24,10 @@ function readComputer(props: CaptionProps): ComputerState {
 	const laptop = computerOf(plan)?.laptop ?? -1;
 	const route = selectMemoryFacts(props, routeTaken).find(({ node }) => node === laptop)?.value;
 	const file = selectFacts(props, fileUsed).find(({ node }) => node === laptop)?.value.file ?? undefined;
-	const work = { tasks: readTasks(props), processed: readProcessed(props, route) };
 	const copies = file === undefined ? [] : readCopies(props, file, laptop);
+	const hasCopy = (node: number, block: string): boolean =>
+		copies.some((copy) => copy.node === node && copy.replica.block === block && isUsable(copy));
+	const work = { tasks: readTasks(props), processed: readProcessed(props, route), hasCopy };
 	const uses = file === undefined ? [] : readBlockUses(file, work, route?.word ?? "");
 	const tasksByNode = Map.groupBy([...work.tasks.running, ...work.tasks.lost], ({ node }) => node);
 	const copiesByNode = Map.groupBy(copies, ({ node }) => node);

@@ -31,9 +31,11 @@ export function readProcessed(props: CaptionProps, route: Route | undefined): re
 export interface Work {
 	readonly tasks: Tasks;
 	readonly processed: readonly ProcessedBlock[];
+	/** Whether the node has a usable copy of a block of the file in use. */
+	hasCopy(node: number, block: string): boolean;
 }
 
-function readTaskWay({ plan }: CaptionProps, route: Route, { tasks, processed }: Work): CommandWay {
+function readTaskWay({ plan }: CaptionProps, route: Route, { tasks, processed, hasCopy }: Work): CommandWay {
 	const taskCount = route.process?.tasks ?? 0;
 	const first = taskCount === 0 ? labels.names : labels.start(route.word, taskCount);
 	const own = [...tasks.running, ...tasks.ended].filter(({ value }) => hasJob(route, value.job));
@@ -42,8 +44,10 @@ function readTaskWay({ plan }: CaptionProps, route: Route, { tasks, processed }:
 	const machines = [...new Set(workers.map(({ node }) => node))].sort((a, b) => a - b);
 	if (machines.length === 0) return { first };
 	const fetchedBytes = processed.reduce((sum, { value }) => sum + value.fetchedBytes, 0);
-	const placed = taskCount === 1 ? labels.run(namesOf(plan, machines)) : labels.spread;
-	const texts = processed.length === 0 ? placed : labels.beside({ fetchedBytes, bytes: route.bytes });
+	const areBeside = own.every(({ node, value: { block } }) => block !== null && hasCopy(node, block));
+	const spread = areBeside ? labels.beside : labels.spread;
+	const placed = taskCount === 1 ? labels.run(namesOf(plan, machines)) : spread;
+	const texts = processed.length === 0 ? placed : labels.crossed({ fetchedBytes, bytes: route.bytes });
 	return { first, second: { texts, subject: "tasks", machines } };
 }
 

@@ -18,6 +18,9 @@ function shareOfBytes(partBytes: number, wholeBytes: number): string {
 	return `${part} of ${whole} KB`;
 }
 
+const besideBlocks = ["Each task runs where its block is", "Tasks run beside their blocks"];
+const fetchedBlocks = ["Some tasks had to fetch their block", "Some blocks were fetched"];
+
 interface Ends {
 	readonly from: string;
 	readonly to: string;
@@ -91,11 +94,10 @@ export const computerStrings = {
 		write: (names: readonly string[]) => nameMachines(names).map((machines) => `Write it to ${machines}`),
 		run: (names: readonly string[]) => nameMachines(names).map((machines) => `Run it on ${machines}`),
 		spread: ["Each task gets a free core"],
-		beside({ fetchedBytes, bytes }: Record<"fetchedBytes" | "bytes", number>): readonly string[] {
+		beside: besideBlocks,
+		crossed({ fetchedBytes, bytes }: Record<"fetchedBytes" | "bytes", number>): readonly string[] {
 			const crossed = `${shareOfBytes(fetchedBytes, bytes)} crossed the network`;
-			const rule = fetchedBytes === 0 ? "Each task runs where its block is" : "Some tasks had to fetch their block";
-			const short = fetchedBytes === 0 ? "Tasks run beside their blocks" : "Some blocks were fetched";
-			return [`${rule}:\n${crossed}`, `${short}:\n${crossed}`, crossed];
+			return [...(fetchedBytes === 0 ? besideBlocks : fetchedBlocks).map((rule) => `${rule}:\n${crossed}`), crossed];
 		},
 	},
 } as const;
