@@ -4,9 +4,12 @@ import type { CoreTask, TaskState } from "../../../../shared/view/computer.ts";
 import { areaOf, type Box, centreOf, inflate, sizeOf } from "../../boxes.ts";
 import { nodeTones } from "../../node-state.ts";
 import type { DrawingColour } from "../../palette.ts";
+import type { Stroke } from "../../surface.ts";
 import { paintToken } from "../flow-painter/shelf-painter.ts";
 import { displayName, estimateWidth, notePx } from "../item-sizes.ts";
+import { toStroke } from "../link-symbols.ts";
 import { dimOpacity, type Painter, paintNode, textRun } from "../node-painter.ts";
+import { circlePoints } from "../rings.ts";
 import type { PlacedVertex } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 import type { PlacedText, Row } from "./row-scene.ts";
@@ -25,6 +28,22 @@ const textPaddingPx = 3;
 
 const pillArea = (box: Box) => areaOf(box, Math.min(sizeOf(box).width, sizeOf(box).height) / 2);
 
+const pillDirections = circlePoints(24);
+
+/** The left part of a pill. A clip would need an id that is unique among all drawings and legends of a page. */
+function progressOutline(box: Box, percent: number): Stroke {
+	const { width, cornerRadiusPx = 0 } = pillArea(box);
+	const inner = inflate(box, -cornerRadiusPx);
+	const endX = box.left + (width * percent) / 100;
+	const points = pillDirections.map(({ x, y }) => {
+		const centre = { x: x < 0 ? inner.left : inner.right, y: y < 0 ? inner.top : inner.bottom };
+		return { x: centre.x + x * cornerRadiusPx, y: centre.y + y * cornerRadiusPx };
+	});
+	// Within the left cap, the points beyond the end would stick out of the pill.
+	const kept = endX < inner.left ? points.filter(({ x }) => x <= endX) : points;
+	return toStroke(kept.map(({ x, y }) => ({ x: Math.min(x, endX), y })));
+}
+
 /** @param look undefined for an idle core */
 export function paintPill(
 	{ surface, palette }: Omit<Painter, "layout">,
@@ -39,9 +58,7 @@ export function paintPill(
 	const colour = palette[look.colour ?? taskColours[look.state]];
 	surface.rect(area, { fill: palette.raised });
 	if (look.percent > 0)
-		surface.clipped({ ...area, width: (area.width * look.percent) / 100 }, () =>
-			surface.rect(area, { fill: colour, fillOpacity: progressOpacity }),
-		);
+		surface.lines([progressOutline(box, look.percent)], { fill: colour, fillOpacity: progressOpacity }, true);
 	surface.rect(area, { stroke: colour, widthPx: 1.6, ...(look.state === "lost" && { dash: [3, 2] }) });
 }
 
