@@ -56,7 +56,9 @@ function checkCopies(comparison: Comparison): void {
 	for (const node of machines) {
 		const { copies } = contentOf(drawn, node);
 		const isUp = kernel.nodes[node]?.status === "up";
-		const onDisk = blocksOnDisk(kernel, node, id);
+		// One sync can also store a copy that still waits for its own.
+		const arriving = slotsOf(copies, ["pending"]);
+		const onDisk = blocksOnDisk(kernel, node, id)?.filter((slot) => !arriving.includes(slot));
 		inReach.push(...slotsOf(copies, usable));
 		if (onDisk === undefined) continue;
 		const isInReach = isUp && canTalk(laptop, node);
@@ -80,7 +82,13 @@ function checkCores({ kernel, drawn, truth, context }: Comparison): void {
 		const where = `${plan.nodes[node]?.name} ${context}`;
 		const running = (kernel.inspect(node)?.jobs?.running ?? []) as readonly string[];
 		const programs = tasks.flatMap(({ state, texts }) => (state === "lost" ? [] : (texts[0]?.split(" ")[0] ?? "")));
-		expect(programs, where).toEqual(running.map((job) => job.split(" ")[1]));
+		const jobs = running.map((job) => job.split(/:? /));
+		// A job from another machine appears once its checkpoint is loaded. Until then, its core does no work.
+		const hasMoved = ([id]: readonly string[]): boolean =>
+			machines.some((other) => other !== node && truth.jobsOf(other).includes(id));
+		const loading = programs.length < jobs.length ? jobs.filter(hasMoved) : [];
+		const expected = jobs.filter((job) => !loading.includes(job)).map(([, program]) => program);
+		expect(programs, where).toEqual(loading.length === 0 ? expected : expect.arrayContaining(expected));
 		if (!tasks.some(({ state }) => state === "lost")) continue;
 		expect(kernel.nodes[node]?.status, where).toBe("down");
 		expect(truth.jobsOf(node), where).not.toEqual([]);
