@@ -8,7 +8,7 @@ import type {
 } from "../../application/drawing/state-timeline/timeline-data.ts";
 import { countUntil } from "../../shared/health/count-until.ts";
 import { clientRoles } from "../../shared/plan/client-roles.ts";
-import { runsUnixShell } from "../../shared/plan/node-noun.ts";
+import { isOneComputer, runsUnixShell } from "../../shared/plan/node-noun.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { programNodesOf, runsJudge } from "../../shared/projection/program-nodes.ts";
 import { type ClusterState, isSameLaneState } from "./cluster-state.ts";
@@ -85,9 +85,11 @@ export function nodeHistories(
 	range: TimeSpan,
 ): Pick<StateTimelineData, "nodes" | "problems"> {
 	const states = inForceDuring(sampled.states, range);
+	// The one computer gives each core one task, so a machine whose cores are all busy is not overloaded.
+	const loads = isOneComputer(plan) ? [] : sampled.loads;
 	const nodes = findClients(plan).map((isClient, node) => ({
 		isClient,
-		changes: changesOf(node, { ...sampled, states }, range),
+		changes: changesOf(node, { ...sampled, states, loads }, range),
 	}));
 	return { nodes, problems: problemsOf(states, range) };
 }

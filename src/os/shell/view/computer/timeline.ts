@@ -1,5 +1,6 @@
 /** The lanes of the one computer in a timeline: the commands on the laptop, and the tasks on the machines. Pure. */
 import { oneLine } from "../../../../shared/events/preview.ts";
+import { usPerSecond } from "../../../../shared/units.ts";
 import { bad, captionEach, good, plain, summarised } from "../../../../shared/view/captions.ts";
 import { selectMemoryFacts, type TypedEntry } from "../../../../shared/view/members.ts";
 import type { Caption, CaptionProps, Captions } from "../../../../shared/view/view.ts";
@@ -9,15 +10,17 @@ import { computerStrings } from "./strings.ts";
 
 const labels = computerStrings.timeline;
 const lineCharsMax = 40;
+const ownBandUsMin = 5 * usPerSecond;
 
 type LineEntry = TypedEntry<typeof lineTyped>;
 
-/** Most commands take too little time for a band of their own, so each stays until the next. */
+/** Most commands take too little time for a band of their own, so such a one stays until the next. */
 function describeLines(lines: readonly LineEntry[]): Caption | null {
 	const shown = lines.filter(({ value }) => value.state === "ioError" || (value.state !== "queued" && !value.isResult));
 	const { value } = shown.find((entry) => entry.value.state === "running") ?? shown.at(-1) ?? {};
 	if (value === undefined) return null;
-	const { line, word = line, state } = value;
+	const { line, word = line, state, tookUs = 0 } = value;
+	if (state !== "ioError" && tookUs >= ownBandUsMin) return null;
 	const text = oneLine(line.trim(), lineCharsMax);
 	return state === "ioError" ? summarised(bad(labels.failed(text)), labels.ioError) : summarised(plain(text), word);
 }
