@@ -156,6 +156,7 @@ export function describeSituation(situation: Situation, plan: Plan): StatusSente
 	const text = toText(draftsOf(situation).find(fits) ?? [describeWork(verdict)], plan);
 	const violation = headline === headlines.checkFailed ? labels.violation : null;
 	const [[faults] = faultWordings(situation)] = restartDrafts(situation);
-	const news = [violation, faults, lostQuorum].flatMap((clause) => clause ?? []);
+	const symptom = user !== null && verdict.kind === "outage" ? verdict.outage.symptom : null;
+	const news = [violation, symptom, faults, lostQuorum].flatMap((clause) => clause ?? []);
 	return { tone, headline, text, announcement: news.length === 0 ? headline : `${headline}: ${toText(news, plan)}` };
 }
