@@ -81,7 +81,6 @@ function explainMissingBlock(stuck: StuckTask, scene: Scene): Tale | null {
 	return {
 		reasons: [reasonAt(owner, "shell.blockOutOfReach", `${owner} cannot read ${blockText(process)}:`, detail)],
 		path: [assigning(stuck, scene), { messages: tries.slice(-holders.length) }],
-		notes: holders.map((node) => ({ node, text: "has the block" })),
 	};
 }
 
