@@ -119,8 +119,9 @@ export function rackArrows(view: RackView, rows: readonly Row[], { computer }: T
 	if (computer === undefined) return [];
 	const board = { view, rows: new Map(rows.map((row) => [row.place.node, row])) };
 	return [
-		...(computer.command === undefined ? [] : commandArrows(board, computer.command)),
 		...handoverArrows(board, computer.handovers, "copies"),
 		...handoverArrows(board, computer.handovers, "tasks"),
+		// On top, because a copy often leaves where the command arrives.
+		...(computer.command === undefined ? [] : commandArrows(board, computer.command)),
 	];
 }

@@ -85,7 +85,7 @@ export function rackKey(
 	const isCounting = rows.some(({ copies }) => copies.some(({ state }) => state === "done" || state === "active"));
 	const inRows = isCounting
 		? [...ofTokens, ...handovers, ...pillEntries(rows), ...command]
-		: [...pillEntries(rows), ...ofTokens, ...handovers, ...command];
+		: [...pillEntries(rows), ...ofTokens.slice(0, 1), ...handovers, ...command, ...ofTokens];
 	const entries = view.form === "cells" ? [...cellEntries(view, scene), ...handovers, ...command, ...ofTokens] : inRows;
 	return entries.filter(({ text }, index) => entries.findIndex((other) => other.text === text) === index);
 }

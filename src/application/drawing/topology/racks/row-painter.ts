@@ -24,7 +24,6 @@ export const taskColours: { readonly [state in TaskState]: DrawingColour } = {
 const progressOpacity = 0.3;
 const idleOpacity = 0.45;
 const tint = { opacity: 0.13, overhangPx: 3, insetPx: 1, cornerPx: 7 };
-const textPaddingPx = 3;
 
 const pillArea = (box: Box) => areaOf(box, Math.min(sizeOf(box).width, sizeOf(box).height) / 2);
 
@@ -71,7 +70,7 @@ function paintCores(painter: Painter, { pills, look }: Row): void {
 	for (const { box, task } of pills) {
 		const isSlowed = look.state === "slow" && task?.state === "running";
 		paintPill(painter, box, task && { ...task, ...(isSlowed && { colour: "warning" }) });
-		const text = task?.texts.find((each) => estimateWidth(each, sizePx) <= box.right - box.left - textPaddingPx);
+		const text = task?.texts.find((each) => estimateWidth(each, sizePx) <= box.right - box.left);
 		if (text === undefined) continue;
 		const run = textRun(painter, text, sizePx, task?.state === "lost" ? "bad" : "ink");
 		const { x, y } = centreOf(box);
