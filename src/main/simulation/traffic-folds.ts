@@ -2,9 +2,9 @@
 
 import type { SessionDetail } from "../../application/session/session.ts";
 import { serviceTables } from "../../os/registry.ts";
-import { computerOf } from "../../os/shell/view/computer/outline.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { TrafficFold } from "../../shared/projection/traffic/traffic-fold.ts";
+import { computerOf } from "../../shared/view/computer-parts.ts";
 
 /** Undefined if the recording has no messages, and for a lab that is drawn as racks, which show no flows. */
 export function createTrafficFold(plan: Plan, detail: SessionDetail): TrafficFold | undefined {

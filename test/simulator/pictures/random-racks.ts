@@ -3,11 +3,11 @@
 import type { NodeState } from "../../../src/application/drawing/node-state.ts";
 import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
 import type { Choices } from "../../../src/engine/faults/choices.ts";
-import { computerOf } from "../../../src/os/shell/view/computer/outline.ts";
 import { computerStrings } from "../../../src/os/shell/view/computer/strings.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { LinkPlan, NodePlan, Plan } from "../../../src/shared/plan/plan.ts";
 import type { ComputerState, FileInUse, Handover } from "../../../src/shared/view/computer.ts";
+import { computerOf } from "../../../src/shared/view/computer-parts.ts";
 import type { Token } from "../../../src/shared/view/shelves.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
 

@@ -4,6 +4,7 @@
  */
 
 import type { ComputerState, MachineContent } from "../../../../shared/view/computer.ts";
+import { computerOf } from "../../../../shared/view/computer-parts.ts";
 import { selectFacts, selectMemoryFacts } from "../../../../shared/view/members.ts";
 import type { Detail } from "../../../../shared/view/shelves.ts";
 import type { CaptionProps, CaptionSource } from "../../../../shared/view/view.ts";
@@ -14,7 +15,7 @@ import { fileUsed, lineTyped, routeTaken } from "../../fact-names.ts";
 import { readCommandWay, readProcessed } from "./command.ts";
 import { isUsable, readBlockUses, readCopies, readCopyHandovers, toCopyToken } from "./copies.ts";
 import { readFileCard } from "./file-card.ts";
-import { computerOf, outline } from "./outline.ts";
+import { outline } from "./outline.ts";
 import { computerStrings as labels } from "./strings.ts";
 import { readTaskHandovers, readTasks, toCoreTask } from "./tasks.ts";
 import { readTimeline } from "./timeline.ts";
