@@ -23,12 +23,14 @@ export function checkFaultClaims(text: string, moment: LabMoment, context: strin
 		const [, subject, state] = /^(.+) (?:is|are) (down|paused|cut off)$/.exec(clause) ?? [];
 		if (subject === undefined) continue;
 		const named = subject.split(/, | and /).flatMap((name) => nodesNamed(name, moment));
+		// A rack is down even if its spares are only off.
+		const switchedOn = named.filter((node) => kernel.nodes[node]?.status !== "off");
 		const actual = all.filter((node) => kernel.nodes[node]?.status === state);
 		if (state === "cut off") {
 			const reached = all.filter((node) => !named.includes(node) && canTalk(named[0]!, node));
 			expect([named.length > 0, reached], context).toEqual([true, []]);
 		} else if (/^\d/.test(subject)) expect(Number.parseInt(subject, 10), context).toBe(actual.length);
-		else expect(new Set(named), context).toEqual(new Set(actual));
+		else expect(new Set(switchedOn), context).toEqual(new Set(actual));
 	}
 }
 
