@@ -115,7 +115,8 @@ scenario:
   - 31s crash @rack-b
   - 32s ask laptop "cat notes.txt"
   - 36s ask laptop "words book.txt | head -3"
-  - 42s restart a5 a6 c5 c6
+  - 41s restart @rack-b
+  - 42s restart a5 a6 b5 b6 c5 c6
   - 46s ask laptop "top"
 
 checks:
@@ -168,7 +169,7 @@ variants:
       - { nodes: "names-*", service: files-steward, config: { checksums: "off" } }
       - { nodes: "a*", service: files-blocks, config: { checksums: "off", rot: 2s } }
       - { nodes: "b*", service: files-blocks, config: { checksums: "off", rot: 2s } }
-      - { nodes: "c*", service: files-blocks, config: { checksums: "off", rot: 2s } }
     scenario:
       - 4s ask laptop "echo milk and eggs > notes.txt"
+      - 19s pause c1 c2 c3 c4 for 6s
       - 20s ask laptop "cat notes.txt"
