@@ -25,6 +25,7 @@ const undrawnFacts: { readonly [view: string]: readonly string[] } = {
 	elections: ["election.member"],
 	"mutual-exclusion": ["mutex.wanted", "mutex.entered", "mutex.consent"],
 	raft: ["raft.leader", "raft.recovered", "raft.waiting", "raft.installed"],
+	shell: ["shell.words"],
 };
 
 const render = async (fixture: ViewFixture, highlight: ReturnType<typeof causality> | null): Promise<string> =>
