@@ -4,11 +4,12 @@
  */
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { Choices } from "../../../src/engine/faults/choices.ts";
+import { StoreClient } from "../../../src/os/database/store-client.ts";
 import { FilesClient } from "../../../src/os/files/client.ts";
 import type { FilesResult, OpenedFile } from "../../../src/os/files/contract.ts";
+import { checkpointFolder } from "../../../src/os/files/fact-names.ts";
 import { jobTakenOver } from "../../../src/os/jobs/fact-names.ts";
 import { ProcessClient } from "../../../src/os/jobs/process-client.ts";
-import { JobTable } from "../../../src/os/jobs/table.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import {
 	firstLines,
@@ -174,17 +175,15 @@ describe("shell.oneComputer catches", () => {
 		expect(isCaught(1)).toBe(true);
 	});
 
-	test("a process that skips a step when it is taken over", () => {
-		const { read } = JobTable.prototype;
-		vi.spyOn(JobTable.prototype, "read").mockImplementation(function* (this: JobTable, id) {
-			const current = yield* read.call(this, id);
-			const task = current?.job.task;
-			if (!current || task?.handover?.reason !== "takeover") return current;
-			return { ...current, job: { ...current.job, task: { ...task, firstStep: task.firstStep + 1 } } };
+	test("a process that forgets its count when it is taken over", () => {
+		const { put } = StoreClient.prototype;
+		vi.spyOn(StoreClient.prototype, "put").mockImplementation(function (this: StoreClient, key, value) {
+			return put.call(this, key, key.startsWith(checkpointFolder) ? 0 : value);
 		});
 		const computer = new OneComputer();
 		computer.run("primes 300000 &");
-		computer.command("at 6s crash a1");
+		computer.wait(5);
+		computer.command("crash a1");
 		computer.run("wait");
 		expect(computer.violation).toMatch(/but one computer answers "there are 25997 primes up to 300000"$/);
 	});
