@@ -84,3 +84,13 @@ test.each([
 ])("after %s, nothing can work", (fault, sentence) => {
 	expect(sentencesOf(8, [typed(3, "primes 1000000 &"), [5, fault]]).at(-1)).toBe(sentence);
 });
+
+test("the count of faults has each machine that is down or slow", () => {
+	const faults: Faults = [
+		typed(3, "echo milk > notes.txt"),
+		[6, "slow b2 10x"],
+		[6, "crash a1 a4 b3 c2"],
+		typed(7, "cat notes.txt"),
+	];
+	expect(sentencesOf(30, faults).at(-1)).toMatch(/I\/O error\. 5 faults are active\.$/);
+});

@@ -19,7 +19,7 @@ import { who } from "../../../../shared/narration/turning-point.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { ServiceConclusion } from "../../../../shared/view/view.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
-import { activeFaultsOf, groupFaults } from "./fault-groups.ts";
+import { activeFaultsOf, groupFaults, singleFaults } from "./fault-groups.ts";
 import { listFaultRows } from "./fault-rows.ts";
 
 export interface SituationInput {
@@ -208,11 +208,13 @@ export function assessSituation(input: SituationInput): Situation {
 		};
 	const problem = conclusion?.isProblem ? conclusion.text : undefined;
 	const lab = { plan, groups: outlineLab(plan, captionsByName).groups };
+	// A row can fold several like faults, which the drawing shows one by one.
+	const rows = listFaultRows(snapshot.view, health.faults, plan);
 	return {
 		...measured,
 		faults: summariseFaults(snapshot.view, lab),
 		faultsWithRestarts: summariseWithRestarts(snapshot.view, lab),
-		faultCount: listFaultRows(snapshot.view, health.faults, plan).filter(({ kind }) => kind !== "restart").length,
+		faultCount: singleFaults(rows).filter(({ kind }) => kind !== "restart").length,
 		lostQuorum: lostQuorum?.text ?? null,
 		concerns: [problem, reason?.text, health.unhandled].filter((clause) => clause !== undefined),
 		conclusion: conclusion?.isProblem ? null : (conclusion?.text ?? null),
