@@ -41,6 +41,7 @@ test("the report of the one computer has each line with its answer, as text", as
 		"$ primes 9000000",
 	]);
 	expect(rows.at(-1)?.[1]).toBe("lost in a crash");
+	expect(html).toMatch(/I typed 6 lines in the terminal\. I gave 1 other command\. .{0,30}laptop crashes/);
 	expect(html).not.toContain("<script");
 	expect(html).toContain("<details open>\n<summary>What was typed and answered");
 	expect(textOf(parseMarkup(html.replace(/<style>.*?<\/style>/s, ""), "text/html"))).not.toMatch(

@@ -59,13 +59,16 @@ export function actionsSection({ source, branch, history, filter, atUs }: Report
 	const programs = (plan.programs ?? []).map(({ entry }) => entry);
 	const scenarioChars = user.count === 0 ? listChars.full : listChars.brief;
 	const until = filter.toUs === undefined ? "" : ` until ${formatAccountTime(atUs)}`;
+	const hasScenario = scenario.count + scenario.typedCount > 0;
+	const commandNoun = user.typedCount > 0 ? "other command" : "command";
 	const sentences = [
 		text(settingsSentence(source)),
 		programs.length > 0 && text(`I ran ${listText(programs, "programs")}.`),
-		scenario.count > 0 && `I played the lab's scenario. ${commandList(scenario, plan, scenarioChars)}`,
+		hasScenario && `I played the lab's scenario. ${commandList(scenario, plan, scenarioChars)}`.trimEnd(),
 		branch.parent >= 0 && `This is a branch that I started at ${formatAccountTime(branch.forkUs)}.`,
-		user.count > 0 && `I gave ${pluralise(user.count, "command")}. ${commandList(user, plan, listChars.full)}`,
-		scenario.count + user.count === 0 && `I let the lab run${until} without giving any commands.`,
+		user.typedCount > 0 && `I typed ${pluralise(user.typedCount, "line")} in the terminal.`,
+		user.count > 0 && `I gave ${pluralise(user.count, commandNoun)}. ${commandList(user, plan, listChars.full)}`,
+		!hasScenario && user.count + user.typedCount === 0 && `I let the lab run${until} without giving any commands.`,
 		plan.hiddenFaults !== undefined && `The run has ${pluralise(plan.hiddenFaults.length, "hidden fault")}.`,
 	];
 	return section("What I did", htmlElement("p", sentences.filter(Boolean).join(" ")));

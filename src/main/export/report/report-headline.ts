@@ -12,6 +12,7 @@ import { failureText, readFailedResult } from "../../../shared/failure-text/fail
 import { outagePeriodText } from "../../../shared/health/outage-list.ts";
 import { describeLab } from "../../../shared/lab/compile.ts";
 import { isEndless } from "../../../shared/plan/free-play.ts";
+import { isOneComputer } from "../../../shared/plan/node-noun.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { branchLabel } from "../../../shared/projection/common-labels.ts";
@@ -98,12 +99,15 @@ function outageHeadline({ states: { outages } }: ReportData): string {
 }
 
 /** Of several kinds of work, it prefers one that suffered. */
-function workSentence({ runOverview: { work }, branch, atUs }: ReportData): string {
+function workSentence({ runOverview: { work }, source, branch, atUs }: ReportData): string {
 	const totals = work.filter(({ key, isLasting }) => key === null && !isLasting);
 	const total =
 		totals.find((row) => row.failedCount + row.overdueCount > 0) ?? totals.find((row) => row.servedCount > 0);
 	if (total === undefined) return "";
-	return `${atUs < branch.head.untilUs ? `By ${formatAccountTime(atUs)}` : "In all"}, ${total.text}.`;
+	const time = atUs < branch.head.untilUs ? `By ${formatAccountTime(atUs)}` : "In all";
+	// The transcript has more lines.
+	const scope = isOneComputer(source.plan) ? ", not counting mistakes, interruptions or work on the laptop alone" : "";
+	return `${time}, ${total.text}${scope}.`;
 }
 
 /**

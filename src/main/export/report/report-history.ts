@@ -7,10 +7,11 @@ import { ControlMarkFold } from "../../../shared/command/control-marks.ts";
 import { countedEvents, faultEvents } from "../../../shared/command/fault-events.ts";
 import { FaultSettings } from "../../../shared/command/fault-settings.ts";
 import { isFromHiddenFault } from "../../../shared/command/hidden-fault.ts";
-import { type LoggedCommand, loggedCommandOf } from "../../../shared/command/logged-command.ts";
+import { type LoggedCommand, loggedCommandOf, parseLoggedCommand } from "../../../shared/command/logged-command.ts";
 import { readUs, recordAtWord, recordKindWord } from "../../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../../shared/events/event-schema.ts";
 import { decodeOrNull, oneLine } from "../../../shared/events/preview.ts";
+import { runsUnixShell } from "../../../shared/plan/node-noun.ts";
 import type { Plan, ScheduledCommand } from "../../../shared/plan/plan.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { eventText, unchangedEventText } from "../../../shared/projection/event-text.ts";
@@ -37,6 +38,8 @@ interface GivenCommand extends ScheduledCommand {
 export interface GivenCommands {
 	readonly first: readonly GivenCommand[];
 	readonly count: number;
+	/** The lines for the terminal of one computer. The others leave them out, because the transcript has them. */
+	readonly typedCount: number;
 }
 
 interface OpenEntry extends HistoryEntry {
@@ -58,9 +61,9 @@ export class RunHistory {
 	/** The command whose effects follow, if it is among the first. */
 	#currentGiven: GivenCommand | null = null;
 	#omittedCount = 0;
-	readonly #given: Record<CommandOwner, { first: GivenCommand[]; count: number }> = {
-		scenario: { first: [], count: 0 },
-		user: { first: [], count: 0 },
+	readonly #given: Record<CommandOwner, { first: GivenCommand[]; count: number; typedCount: number }> = {
+		scenario: { first: [], count: 0, typedCount: 0 },
+		user: { first: [], count: 0, typedCount: 0 },
 	};
 
 	constructor(plan: Plan) {
@@ -134,10 +137,16 @@ export class RunHistory {
 		const owner = ownerOf(command, this.#plan);
 		if (owner === null || (owner === "scenario" && isFromHiddenFault(command, this.#plan))) return;
 		const given = this.#given[owner];
+		if (this.#isTyped(command.line)) return void given.typedCount++;
 		given.count++;
 		if (given.first.length >= givenCommandsMax) return;
 		this.#currentGiven = { atUs: command.atUs, line: command.line, switchedOn: [] };
 		given.first.push(this.#currentGiven);
+	}
+
+	#isTyped(line: string): boolean {
+		const ask = parseLoggedCommand(line, this.#plan, ["ask"]);
+		return ask !== null && runsUnixShell(this.#plan.nodes[ask.node] ?? {});
 	}
 
 	#addEntry(entry: OpenEntry): void {
