@@ -208,7 +208,7 @@ checks:
     shows: No command ends with an I/O error.
 
 freePlay:
-  experiment: Start 400 tasks, and crash a whole rack by clicking its name. How many racks can the user lose?
+  experiment: Start 400 tasks. Then choose Crash, and click the name of a rack. How many can the user lose?
   speed: 1
   actions:
     - { title: Start 400 tasks, nodes: laptop, ask: "primes 200000000 -j 400 &" }
