@@ -147,6 +147,7 @@ const nodeView = z.looseObject({
 	status: z.enum(nodeStatuses),
 	incarnation: count,
 	restartedUs: timeUs.exactOptional(),
+	downSinceUs: timeUs.exactOptional(),
 	programFailure: z.enum(programFailures).exactOptional(),
 	/** CPU slowdown in thousandths; 1000 is normal speed. */
 	factorMilli: z.int(),

@@ -101,6 +101,8 @@ export interface NodeView extends NodeRates {
 	readonly incarnation: number;
 	/** Time of the latest boot; absent until the second one. */
 	readonly restartedUs?: number;
+	/** Time of the latest crash; absent unless the node is down. */
+	readonly downSinceUs?: number;
 	/** CPU work takes factorMilli / 1000 times as long. */
 	readonly factorMilli: number;
 	/** Absent until a command changes one of them. */

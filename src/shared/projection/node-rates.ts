@@ -90,6 +90,10 @@ export class NodeRateFold {
 		times[change][node] = atUs;
 	}
 
+	crashedUsOf(node: number): number {
+		return this.#crashedUs[node] as number;
+	}
+
 	of(node: number, status: NodeStatusView): NodeRates {
 		const { busyUs, waitUs, jobs, messagesIn, messagesOut } = this.#sums;
 		const toUs = busyUs.startUs;

@@ -262,6 +262,7 @@ export class Projection {
 			status,
 			incarnation: this.#incarnation[node] as number,
 			...(this.#restartedUs.has(node) ? { restartedUs: this.#restartedUs.get(node) as number } : {}),
+			...(status === "down" && { downSinceUs: this.#rates.crashedUsOf(node) }),
 			factorMilli: this.#factorMilli[node] as number,
 			...(faults === undefined ? {} : { faults }),
 			...(hardware === undefined ? {} : { hardware }),
