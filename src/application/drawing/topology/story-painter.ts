@@ -1,10 +1,11 @@
 /** Paints a story on its cluster, on any surface: numbered arrows, their labels, and the reasons in bubbles. Pure. */
 
 import type { Story } from "../../../shared/story/story.ts";
-import { areaOf, type Box, boxAround, centreOf } from "../boxes.ts";
+import { areaOf, type Box, boxAround, centreOf, overlapArea, polylineCrosses } from "../boxes.ts";
 import { distance } from "../message-path.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
+import { boundsOf } from "./flow-layout/pieces.ts";
 import { estimateWidth, notePx } from "./item-sizes.ts";
 import { markSizePx, placeLinkMarks } from "./link-annotations.ts";
 import { drawnSwitches, linkLines, worstState } from "./link-lines.ts";
@@ -117,14 +118,22 @@ function paintLines(
 	}
 }
 
-function paintBubble({ surface, palette }: Painter, bubble: Bubble): void {
+/** Full racks can leave a bubble no room near its node. It names that node, so it can do without a tail in the way. */
+function showsTail({ flowView }: Painter["layout"], { tail }: Bubble, { arrows, labels }: StoryLayout): boolean {
+	if (flowView?.racks === undefined) return true;
+	const area = boundsOf(tail.map((corner) => boxAround(corner, { width: 0, height: 0 })));
+	const coversArrow = arrows.some(({ points }) => polylineCrosses(points, area));
+	return !coversArrow && labels.every(({ box }) => overlapArea(box, area) === 0);
+}
+
+function paintBubble({ surface, palette }: Painter, bubble: Bubble, hasTail: boolean): void {
 	const { box, lines, fontPx, headlineCount, tail } = bubble;
 	const styles = [
 		{ fill: palette.raised },
 		{ fill: palette.select, fillOpacity: bubbleTint, stroke: palette.select, widthPx: 2 },
 	];
 	for (const style of styles) surface.rect(areaOf(box, fontPx * 0.55), style);
-	for (const style of styles) surface.lines([tail.flatMap(({ x, y }) => [x, y])], style);
+	if (hasTail) for (const style of styles) surface.lines([tail.flatMap(({ x, y }) => [x, y])], style);
 	// A file may be shown with a wider font than the layout assumes.
 	const widestPx = Math.max(...lines.map((line) => surface.widthOf(line, { sizePx: fontPx })));
 	const sizePx = fontPx * Math.min(1, (box.right - box.left - fontPx * bubbleEm.padding * 2) / widestPx);
@@ -182,6 +191,7 @@ export function paintStory(painter: Painter, scene: TopologyScene, picture: Stor
 		paintLines(surface, badge, fontPx, palette.raised);
 	}
 	for (const tag of placed.tags) paintTag(painter, tag, fontPx);
-	if (untilNumber === null) for (const bubble of placed.bubbles) paintBubble(painter, bubble);
+	if (untilNumber === null)
+		for (const bubble of placed.bubbles) paintBubble(painter, bubble, showsTail(layout, bubble, placed));
 	return placed;
 }

@@ -1,7 +1,7 @@
 /** Turns a story and its cluster into a quiet scene, and into the arrows and tags that are drawn over it. Pure. */
 
 import type { Story, StoryArrow } from "../../../shared/story/story.ts";
-import { type Box, boxAround } from "../boxes.ts";
+import { type Box, boxAround, centreOf } from "../boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { estimateWidth, lineHeight, notePx } from "./item-sizes.ts";
 import { markSizePx, placeLinkMarks } from "./link-annotations.ts";
@@ -16,6 +16,8 @@ export interface ToldArrow extends Arrow, Pick<StoryArrow, "number" | "kind" | "
 	/** The number with which it appears. */
 	readonly step: number;
 }
+
+const rowEndRatio = 0.75;
 
 const squareAround = (centre: { readonly x: number; readonly y: number }, radiusPx: number): Box =>
 	boxAround(centre, { width: radiusPx * 2, height: radiusPx * 2 });
@@ -120,6 +122,13 @@ export function deadFrameOf(
 	return frame !== undefined && isGroupDown(frame.nodes, scene) ? frame.box : undefined;
 }
 
+/** The free end of a machine's row. Around its symbol, a cross would cover its own texts or those of its neighbours. */
+function rowEndOf({ flowView }: TopologyLayout, node: number): Box | undefined {
+	const view = flowView?.racks;
+	const box = view?.form === "cells" ? undefined : view?.machines.get(node)?.box;
+	return box && squareAround({ x: box.left + (box.right - box.left) * rowEndRatio, y: centreOf(box).y }, 0);
+}
+
 const stopsAtLink = ({ fate, loss }: StoryArrow): boolean => fate === "held" || loss === "cut" || loss === "noRoute";
 
 /** Says what became of a message, unless the place of its cross does. */
@@ -144,7 +153,10 @@ export function toldArrows(layout: TopologyLayout, scene: TopologyScene, story: 
 		const receiver = layout.vertices[to];
 		const deadEnd =
 			loss === "nodeDown" && receiver !== undefined
-				? (deadFrameOf(layout, scene, to, from) ?? foldOf(layout, to)?.body ?? symbolBoxOf(receiver))
+				? (deadFrameOf(layout, scene, to, from) ??
+					foldOf(layout, to)?.body ??
+					rowEndOf(layout, to) ??
+					symbolBoxOf(receiver))
 				: undefined;
 		return {
 			number: story.sentences.length === 0 ? null : number,
