@@ -32,6 +32,7 @@ export interface MachineContent {
 
 /** The file that the user has named last. */
 export interface FileInUse {
+	/** With its directories: "docs/notes.txt". */
 	readonly name: string;
 	/** Follows the name: "in 24 blocks". */
 	readonly extent: string;
@@ -49,6 +50,8 @@ export interface Handover {
 	readonly to: number;
 	/** For the receiver, from the longest wording to the shortest: "resumed at step 7 of 21". */
 	readonly notes: readonly string[];
+	/** Replace `notes` after a copy, where those would seem to be about the file: "primes resumed". */
+	readonly namedNotes?: readonly string[];
 	readonly description: string;
 }
 

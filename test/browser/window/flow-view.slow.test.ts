@@ -147,7 +147,7 @@ test("the racks show a file's copies, and a click on a rack's name crashes it wi
 	await openRun({ lab: "one-computer", freePlay: true, commands: ['4s ask laptop "echo hi > notes.txt"'], time: "6s" });
 	await expect.poll(countOf("notes.txt"), eventually).toBe(3);
 	await clickWith("Crash", "Rack B");
-	await expect.poll(words, eventually).toEqual(expect.arrayContaining(["2 of 3 copies in reach", "names-b down"]));
+	await expect.poll(words, eventually).toEqual(expect.arrayContaining(["2 of 3 copies in reach", "1 down"]));
 	// The rack and its four machines; its spares stay off.
 	expect(await countOf("down")()).toBe(5);
 });

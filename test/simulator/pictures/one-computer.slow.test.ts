@@ -37,7 +37,7 @@ const slotsOf = (tokens: readonly Token[], states: readonly Token["state"][]): r
 function fileIdOf({ window, drawn, truth, context }: Comparison): string {
 	const [entry] = window.facts.entries(new Set([plan.names.indexOf("shell.file")]), 1);
 	const id = String(asMap(asMap(entry?.value ?? null).file ?? null).id);
-	const names = truth.paths.get(id)?.map((path) => path.split("/").at(-1));
+	const names = truth.paths.get(id);
 	expect(names, context).toContain(drawn.file?.name);
 	return id;
 }
@@ -204,4 +204,19 @@ test("a count shows every block once, its backups, and then the new copies after
 		new Set(["backup", "copy"]),
 	);
 	expect(pictures.at(-1)?.command).toMatchObject({ first: ["Where is book.txt?", expect.any(String)] });
+});
+
+test.each([
+	["a", "b"],
+	["b", "a"],
+])("after a repair for rack %s, the card has the path and names the lost copy in rack %s", (...racks) => {
+	const write = [[3, askLine("mkdir docs")] as const, [5, askLine("echo milk > docs/notes.txt")] as const];
+	const holders = required(compareRun(write).at(-1)?.file, "the file").tokens.map(({ text }) => text);
+	const [replaced, lost] = racks.map((rack) => holders.find((name) => name.startsWith(rack)));
+	const { file } = required(
+		compareRun([...write, [8, `crash ${replaced}`], [44, `crash ${lost}`]]).at(-1),
+		"the last picture",
+	);
+	expect(file?.name).toBe("docs/notes.txt");
+	expect(file?.tokens.filter(({ state }) => state === "unreachable").map(({ text }) => text)).toEqual([lost]);
 });

@@ -10,8 +10,10 @@ import { fillRows } from "../../../src/application/drawing/topology/racks/row-sc
 import type { TopologyLayout } from "../../../src/application/drawing/topology/topology-layout.ts";
 import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
+import { computerStrings } from "../../../src/os/shell/view/computer/strings.ts";
 import { hitTest } from "../../../src/renderer/features/run/topology/hit-testing.ts";
 import { required } from "../../../src/shared/errors.ts";
+import type { ComputerState, Handover } from "../../../src/shared/view/computer.ts";
 import type { Token } from "../../../src/shared/view/shelves.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import { layOutRun, paintScene, rackCanvases } from "../../support/drawing/flow-picture.ts";
@@ -82,12 +84,12 @@ test.each([
 	}
 });
 
-test("a row shows six blocks and counts the others, but never hides one that is being counted", () => {
+test.each(["active", "done", "new"] as const)("a row shows six of its blocks, and always one that is %s", (state) => {
 	const plan = planOfShape(usual);
 	const node = plan.nodes.findIndex(({ name }) => name === "a1");
 	const copies = Array.from({ length: 8 }, (_, slot): Token => {
 		const text = String(slot + 11);
-		return { slot, text, state: slot === 7 ? "active" : "held", legend: "copy", description: text, event: slot };
+		return { slot, text, state: slot === 7 ? state : "held", legend: "copy", description: text, event: slot };
 	});
 	const computer = { machines: [{ node, tasks: [], copies }], file: undefined, handovers: [], command: undefined };
 	for (const size of canvases) {
@@ -111,5 +113,60 @@ test.each([[[6, 6, 6]], [[50, 50]]])("in racks of %j machines, each cut link is 
 			lines.map(({ points }) => runsThrough(points, inflate(near, 1))),
 			`link ${link}`,
 		).toEqual([true]);
+	}
+});
+
+/** The texts of a picture in which only a2 has a copy of a file of one block. */
+function textsWithFile(name: string, handovers: readonly Omit<Handover, "from" | "to">[] = []): readonly string[] {
+	const plan = planOfShape(usual);
+	const node = plan.nodes.findIndex((each) => each.name === "a2");
+	const copy: Token = { slot: 0, text: name, state: "held", legend: "copy", description: name, event: 0 };
+	const computer: ComputerState = {
+		machines: [{ node, tasks: [], copies: [copy] }],
+		file: { name, extent: "in 1 block", tokens: [], isOneBlock: true, note: { texts: [], tone: "plain" } },
+		handovers: handovers.map((handover) => ({ ...handover, from: node - 1, to: node })),
+		command: undefined,
+	};
+	const layout = layOutRun(plan, rackCanvases["1280x720"]);
+	return paintScene(layout, { ...describeStartingScene(plan, "up"), computer }).texts.map(({ text }) => text);
+}
+
+test("the card and a copy show the file's path, and cut a long one at the front", () => {
+	const pathsIn = (name: string): readonly string[] => textsWithFile(name).filter((text) => text.includes("notes"));
+	expect(pathsIn("docs/notes.txt")).toEqual(["docs/notes.txt", "docs/notes.txt in 1 block"]);
+	expect(pathsIn("distributed-operating-systems/the-first-lecture/docs/notes.txt")).toEqual([
+		"…/docs/notes.txt",
+		"…/the-first-lecture/docs/notes.txt",
+	]);
+});
+
+test("the note after a copy is about that copy, or names the task", () => {
+	const notes = computerStrings.tasks.resumed(3, 21);
+	const namedNotes = computerStrings.tasks.named("primes", notes, true);
+	const takeover = { kind: "takeover", notes, namedNotes, description: "" } as const;
+	const copy = { kind: "copy", notes: ["new copy"], description: "" } as const;
+	const notesOf = (...handovers: readonly Omit<Handover, "from" | "to">[]): readonly string[] =>
+		textsWithFile("notes.txt", handovers).filter((text) => /step|resumed|copy/.test(text));
+	expect(notesOf(takeover)).toEqual(["task resumed"]);
+	expect(notesOf(takeover, copy)).toEqual(["new copy"]);
+});
+
+test("each name server has its rack's name under it, and those that are down are counted", () => {
+	const plan = planOfShape(usual);
+	const intact = describeStartingScene(plan, "up");
+	const nameServers = [...plan.nodes.keys()].filter((node) => plan.nodes[node]?.role === "names");
+	const nodes = intact.nodes.map((look, node) =>
+		node === nameServers[0] ? { ...look, state: "down" as const } : look,
+	);
+	for (const size of canvases) {
+		const layout = layOutRun(plan, size);
+		const card = required(racksOf(layout).header.nameServers, "the card");
+		const texts = paintScene(layout, { ...intact, nodes }).texts.filter(({ box }) => overlap(box, card));
+		const under = nameServers.map((node) => {
+			const { x, y } = required(layout.vertices[node], "the bead");
+			return texts.find(({ box }) => box.left < x && x < box.right && box.top > y)?.text;
+		});
+		expect(under).toEqual(["Rack A", "Rack B", "Rack C"]);
+		expect(texts.map(({ text }) => text)).toContain("1 down");
 	}
 });

@@ -73,6 +73,7 @@ export function planOfShape({ racks, hasRegions, cores, nameServers, prefix }: S
 
 const fileNames = [
 	"notes.txt",
+	"lectures/week-one/docs/notes.txt",
 	"a-very-long-name-for-a-file-with-lecture-notes.txt",
 	"分布式操作系统的课堂笔记.txt",
 	"日记",
@@ -118,7 +119,7 @@ function randomContent(plan: Plan, choices: Choices): ComputerState {
 	return {
 		file,
 		handovers: handovers.filter(({ from, to }) => from !== to),
-		command: { first: command.place(file.name), second: { ...second, machines: targets } },
+		command: { first: command.place([file.name]), second: { ...second, machines: targets } },
 		machines: machines.map(({ node, cores }) => ({
 			node,
 			tasks: Array.from({ length: choices.below(cores + 1) }, (_, core) => ({

@@ -28,6 +28,7 @@ const icons = {
 const numberedCellRadiusMin = 11;
 const beadLetterRadiusPx = 7.5;
 const quietTileOpacity = 0.25;
+const downTintOpacity = 0.16;
 /** The worst first. */
 const notableStates: readonly NodeState[] = [
 	"down",
@@ -207,13 +208,32 @@ export function paintGroupFrame(
 	surface.rect(areaOf(body, 8), { fill: palette.raised, stroke: hasFailure ? palette.bad : palette.faint, widthPx: 2 });
 }
 
-/** Beads below a title, and the worst failure among them. */
+/** Names the rack under each bead. One that is down is tinted like the row of a machine. */
+function paintRackNames(painter: Painter, names: ReadonlyMap<number, string>, y: number, scene: TopologyScene): void {
+	const { surface, palette, layout } = painter;
+	for (const [node, name] of names) {
+		const bead = layout.vertices[node] as PlacedVertex;
+		const isDown = scene.nodes[node]?.state === "down";
+		const run = textRun(painter, name, notePx(layout.style), isDown ? "bad" : "soft");
+		const halfPx = Math.max(run.widthPx / 2, bead.radius) + 1;
+		const bottom = y + lineHeight(layout.style) / 2;
+		const column = { left: bead.x - halfPx, right: bead.x + halfPx, top: bead.y - bead.radius - 2, bottom };
+		if (isDown) surface.rect(areaOf(column, 6), { fill: palette.bad, fillOpacity: downTintOpacity });
+		run.paint({ x: bead.x - run.widthPx / 2, y }, "middle");
+	}
+}
+
+/** Beads below a title, and the worst failure among them. That moves beside the title if the beads have names. */
 function paintFolded(painter: Painter, item: PlacedItem, scene: TopologyScene): void {
 	const { style, vertices } = painter.layout;
 	const box = inflate(item.body, -groupPaddingPx);
 	const sizePx = notePx(style);
 	const y = box.top + lineHeight(style) / 2 - 1;
-	textRun(painter, groupTitle(item), sizePx, "quiet").paint({ x: box.left + 2, y });
+	const title = textRun(painter, groupTitle(item), sizePx, "quiet");
+	title.paint({ x: box.left + 2, y });
+	const bottomY = item.body.bottom - lineHeight(style) / 2 - 3;
+	const rackNames = painter.layout.flowView?.racks?.header.rackNames ?? new Map<number, string>();
+	paintRackNames(painter, rackNames, bottomY, scene);
 	paintGroupIcon(painter, item.kind, { x: box.right - sizePx / 2, y, sizePx });
 	for (const node of item.vertices) {
 		const look = scene.nodes[node];
@@ -228,9 +248,11 @@ function paintFolded(painter: Painter, item: PlacedItem, scene: TopologyScene): 
 			paintGroupLetter(painter.surface, wall.group, { ...wall.letterAt, radius: beadLetterRadiusPx }, painter.palette);
 	}
 	const notes = summariseGroup(item, scene).filter(({ tone }) => tone !== "good" && tone !== "accent");
-	const line = new Line(box.right - box.left, style);
+	const isBesideTitle = rackNames.size > 0;
+	const room = isBesideTitle ? { ...box, left: box.left + title.widthPx + 4, right: box.right - sizePx } : box;
+	const line = new Line(room.right - room.left, style);
 	for (const { texts, tone } of notes) line.add(...texts.map((text) => textRun(painter, text, sizePx, tone)));
-	line.paint(box, item.body.bottom - lineHeight(style) / 2 - 3, "right");
+	line.paint(room, isBesideTitle ? y : bottomY, "right");
 }
 
 export function paintGroup(painter: Painter, item: PlacedItem, scene: TopologyScene): void {

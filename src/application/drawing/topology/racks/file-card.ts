@@ -4,10 +4,11 @@ import type { FileInUse } from "../../../../shared/view/computer.ts";
 import type { Token } from "../../../../shared/view/shelves.ts";
 import { type Box, inflate, sizeOf } from "../../boxes.ts";
 import { drawingLabels } from "../../labels.ts";
-import { estimateWidth, notePx, shortenToFit } from "../item-sizes.ts";
+import { estimateWidth, notePx } from "../item-sizes.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 import type { PlacedText } from "./row-scene.ts";
+import { shortenPath } from "./shorten-path.ts";
 
 export interface FileCard {
 	readonly texts: readonly PlacedText[];
@@ -21,7 +22,10 @@ const nameEmMin = 5;
 const noteTones = { plain: "soft", progress: "message", warning: "warning", bad: "bad" } as const;
 
 function titleOf({ name, extent }: FileInUse, widthEm: number): string {
-	return `${shortenToFit(name, widthEm - estimateWidth(` ${extent}`, 1))} ${extent}`;
+	const whole = `${name} ${extent}`;
+	if (estimateWidth(whole, 1) <= widthEm) return whole;
+	// The path matters more than the number of blocks, which the tokens show too.
+	return shortenPath(name, widthEm);
 }
 
 /** The largest grid of equal tokens that fits. Small ones have no number. */
@@ -71,7 +75,7 @@ function fillWithBlocks(file: FileInUse, title: Box, room: Box, sizePx: number):
 	const note = besideWhole ?? (tone === "plain" ? undefined : texts.find((each) => besideEm(each) >= nameEmMin));
 	const tokens = placeBlocks(file.tokens, room);
 	if (note === undefined) return { tokens, texts: [{ text: titleOf(file, widthEm), tone: "ink", box: title }] };
-	const text = besideWhole === undefined ? shortenToFit(file.name, besideEm(note)) : whole;
+	const text = besideWhole === undefined ? shortenPath(file.name, besideEm(note)) : whole;
 	const box = { ...title, left: title.right - estimateWidth(note, sizePx) };
 	return {
 		tokens,

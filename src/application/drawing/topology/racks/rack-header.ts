@@ -2,7 +2,7 @@
 import type { Box, Size } from "../../boxes.ts";
 import type { Header } from "./rack-view.ts";
 
-export interface HeaderContent {
+export interface HeaderContent extends Pick<Header, "rackNames"> {
 	/** Undefined if none is drawn. */
 	readonly nameServers: Size | undefined;
 	/** With its name. Undefined if it is not drawn. */
@@ -53,6 +53,7 @@ export function placeHeader(content: HeaderContent, { left, right }: Pick<Box, "
 			top: nameServers.top,
 			bottom: nameServers.top + content.nameServers.height,
 		},
+		rackNames: content.rackNames,
 		laptop: content.laptopWidthPx === undefined ? undefined : { ...symbol, bottom: arrowY + laptop.radius },
 		firstStep: {
 			left: namesRight + labelGapPx,

@@ -12,7 +12,15 @@ import { drawingLabels } from "../../labels.ts";
 import { bareItem } from "../flow-layout/cards.ts";
 import { boundsOf, moveItem } from "../flow-layout/pieces.ts";
 import type { Frame } from "../flow-view.ts";
-import { displayName, estimateWidth, groupGrid, lineHeight, type SizeContext } from "../item-sizes.ts";
+import {
+	displayName,
+	estimateWidth,
+	groupGrid,
+	groupPaddingPx,
+	lineHeight,
+	type SizeContext,
+	shortenToFit,
+} from "../item-sizes.ts";
 import type { PlacedItem } from "../placement.ts";
 import { createLayout, type PlacedVertex, placeVerticesAndLinks, type TopologyLayout } from "../topology-layout.ts";
 import { buildModel, globOf, type Item, type ModelOptions, type TopologyModel } from "../topology-model.ts";
@@ -34,6 +42,8 @@ const foldRadiusPx = 30;
 const margins = { sidePx: 14, bottomPx: 6 };
 const widthPxMax = 1_100;
 const growthRatio = 1.03;
+/** More beads stand in several rows, without room for a name under each. */
+const rackName = { beadsMax: 6, widthEm: 3.7, pitchPx: 52 };
 const unfolded = { radius: 13, widthPxMin: 64, paddingPx: 7, gapPx: 5 };
 
 const nameWidthOf = ({ name }: Pick<Item, "name">): number => estimateWidth(displayName(name), style.fontPx);
@@ -84,10 +94,30 @@ function castOf(request: RackLayoutRequest, { laptop, nameServers }: ComputerOut
 const unfoldedPitchOf = (items: readonly Item[]): number =>
 	Math.max(unfolded.widthPxMin, ...items.map(nameWidthOf)) + unfolded.gapPx;
 
-function measureNameServers({ nameServers, namesGroup }: Cast, context: SizeContext): Size | undefined {
+/** Of a long title, the last word is most likely to tell the racks apart. */
+function rackNamesOf({ nameServers: [first] }: Cast, { groups }: LabOutline): HeaderContent["rackNames"] {
+	if (first?.kind !== "folded" || first.vertices.length > rackName.beadsMax) return new Map();
+	const entries = first.vertices.flatMap((node) => {
+		const title = groups.find(({ region, nodes }) => region !== undefined && nodes.includes(node))?.title;
+		if (title === undefined) return [];
+		const text = estimateWidth(title, 1) <= rackName.widthEm ? title : title.slice(title.lastIndexOf(" ") + 1);
+		return [[node, shortenToFit(text, rackName.widthEm)] as const];
+	});
+	return new Map(entries);
+}
+
+function measureNameServers(
+	{ nameServers, namesGroup }: Cast,
+	context: SizeContext,
+	hasRackNames: boolean,
+): Size | undefined {
 	const [first] = nameServers;
 	if (first === undefined) return undefined;
-	if (first.kind === "folded") return groupGrid(first, context);
+	if (first.kind === "folded") {
+		const { width, height } = groupGrid(first, context);
+		const namedPx = hasRackNames ? first.vertices.length * rackName.pitchPx + groupPaddingPx * 2 : 0;
+		return { width: Math.max(width, namedPx), height };
+	}
 	const titlePx = nameWidthOf({ name: namesGroup.title }) + lineHeight(style);
 	const width = Math.max(titlePx, nameServers.length * unfoldedPitchOf(nameServers)) + unfolded.paddingPx * 2;
 	return { width, height: lineHeight(style) * 2 + unfolded.radius * 2 + unfolded.gapPx * 2 + unfolded.paddingPx };
@@ -164,6 +194,10 @@ function refineVertex(view: RackView, vertex: PlacedVertex, node: number): Place
 	const { item } = vertex;
 	const place = view.machines.get(node);
 	if (item.kind === "node") return { ...vertex, radius: item.body.right - item.x };
+	if (item.kind === "folded" && view.header.rackNames.size > 0) {
+		const x = item.body.left + groupPaddingPx + (item.vertices.indexOf(node) + 0.5) * rackName.pitchPx;
+		return { ...vertex, x, label: boxAround({ x, y: vertex.y }, { width: 0, height: 0 }) };
+	}
 	if (place === undefined) return vertex;
 	const { width, height } = sizeOf(place.box);
 	const centre = centreOf(place.box);
@@ -185,8 +219,10 @@ export function layOutRacks(request: RackLayoutRequest, computer: ComputerOutlin
 		),
 		coreCountOf: (node) => coreCounts.get(node) ?? 0,
 	};
+	const rackNames = rackNamesOf(cast, outline);
 	const header = {
-		nameServers: measureNameServers(cast, context),
+		rackNames,
+		nameServers: measureNameServers(cast, context, rackNames.size > 0),
 		laptopWidthPx: cast.laptop && nameWidthOf(cast.laptop),
 	};
 	const { size, view } = fitRacks(content, header, request.size);

@@ -10,6 +10,7 @@ import { displayName, estimateWidth, notePx, type TopologyStyle } from "../item-
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { NodeLook, TopologyScene } from "../topology-scene.ts";
 import type { RowPlace } from "./rack-view.ts";
+import { shortenPath } from "./shorten-path.ts";
 
 const labels = drawingLabels.racks;
 
@@ -68,13 +69,16 @@ function noteOfLook({ state, faults, caption, skew }: NodeLook): Note | undefine
 	return skew === "" ? undefined : { texts: [labels.clock(skew), skew], tone: "warning", isUrgent: true };
 }
 
-function noteOfHandover({ computer }: TopologyScene, node: number): Note | undefined {
+/** @param followsCopy the note must then be about the copy, or name its subject */
+function noteOfHandover({ computer }: TopologyScene, node: number, followsCopy: boolean): Note | undefined {
 	const all = computer?.handovers ?? [];
 	const resumed = all.filter(({ kind }) => kind === "takeover" || kind === "move");
-	const handover = [...resumed, ...all].find(({ to }) => to === node);
+	// The arrow of the copy ends at this note.
+	const copied = followsCopy && computer?.file?.isOneBlock ? all.filter(({ kind }) => kind === "copy") : [];
+	const handover = [...copied, ...resumed, ...all].find(({ to }) => to === node);
 	if (handover === undefined) return undefined;
 	const isUrgent = resumed.includes(handover) && resumed.length <= urgentHandoversMax;
-	return { texts: handover.notes, tone: "accent", isUrgent };
+	return { texts: (followsCopy ? handover.namedNotes : undefined) ?? handover.notes, tone: "accent", isUrgent };
 }
 
 function placePills({ cores: room, coreCount }: RowPlace, tasks: readonly CoreTask[], sizePx: number) {
@@ -91,22 +95,27 @@ function placePills({ cores: room, coreCount }: RowPlace, tasks: readonly CoreTa
 	return { pills, texts: fitsAll ? [] : placeNote(count, { ...room, left: room.left + length * pitchPx }, sizePx) };
 }
 
-/** If not all copies have room, these are shown first. */
-const urgentStates: readonly Token["state"][] = ["active", "pending", "new", "bad"];
+/** If not all copies have room, these are shown first, in this order. */
+const urgentStates: readonly Token["state"][] = ["active", "done", "pending", "new", "bad"];
 
 function placeCopies(room: Box, all: readonly Token[], sizePx: number) {
 	const roomPx = room.right - room.left + gapPx;
 	const [only] = all;
 	if (only !== undefined && all.length === 1 && roomPx >= copy.pitchPxMin) {
-		const widthPx = Math.max(copy.pitchPxMax - gapPx, estimateWidth(only.text, sizePx) + copy.paddingPx);
-		return { copies: [{ ...only, box: { ...room, right: Math.min(room.right, room.left + widthPx) } }], texts: [] };
+		const text = shortenPath(only.text, (room.right - room.left) / sizePx);
+		const widthPx = Math.max(copy.pitchPxMax - gapPx, estimateWidth(text, sizePx) + copy.paddingPx);
+		return {
+			copies: [{ ...only, text, box: { ...room, right: Math.min(room.right, room.left + widthPx) } }],
+			texts: [],
+		};
 	}
 	const fitsAll = all.length <= copiesPerRowMax && all.length * copy.pitchPxMin <= roomPx;
 	const morePx = fitsAll ? 0 : estimateWidth(labels.more(all.length), sizePx) + gapPx;
 	const length = Math.max(0, Math.min(all.length, copiesPerRowMax, Math.floor((roomPx - morePx) / copy.pitchPxMin)));
 	// Rows with few copies keep the pitch of a full row.
 	const pitchPx = Math.min(copy.pitchPxMax, Math.max(copy.pitchPxMin, (roomPx - morePx) / copiesPerRowMax));
-	const rankOf = ({ state }: Token): number => Number(!urgentStates.includes(state));
+	const rankOf = ({ state }: Token): number =>
+		urgentStates.includes(state) ? urgentStates.indexOf(state) : urgentStates.length;
 	const shown = all.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, length);
 	const copies = all
 		.filter((token) => shown.includes(token))
@@ -130,6 +139,10 @@ function placeCopiesLine(room: Box, all: readonly Token[], note: Note | undefine
 	if (whole.hasNote || !note?.isUrgent) return whole;
 	const shortestPx = Math.min(...note.texts.map((text) => estimateWidth(text, sizePx)));
 	const squeezed = arrange(room.right - shortestPx - noteGapPx);
+	const countUrgent = ({ copies }: typeof whole): number =>
+		copies.filter(({ state }) => urgentStates.includes(state)).length;
+	// Only a fault matters more than the copies that are in use.
+	if (note.tone === "accent" && countUrgent(squeezed) < countUrgent(whole)) return whole;
 	// The copies must at least be counted.
 	return squeezed.hasNote && squeezed.copies.length + squeezed.texts.length > 1 ? squeezed : whole;
 }
@@ -163,11 +176,9 @@ function fillRow(place: RowPlace, look: NodeLook, { layout, scene, content }: Ro
 	const nameEndX = place.name.left + estimateWidth(displayName(look.name), style.fontPx);
 	const isStacked = layout.flowView?.racks?.form === "stacked";
 	const besideName = { ...place.name, left: nameEndX + noteGapPx };
-	const ofHandover = noteOfHandover(scene, place.node);
-	const first = ofLook ?? ofHandover;
-	const upper = isStacked ? placeNote(first, besideName, sizePx) : [];
-	const second = ofLook && ofHandover;
-	const lower = upper.length > 0 ? second : first;
+	const upper = isStacked ? placeNote(ofLook ?? noteOfHandover(scene, place.node, false), besideName, sizePx) : [];
+	const ofHandover = noteOfHandover(scene, place.node, (content?.copies.length ?? 0) > 0);
+	const lower = upper.length > 0 ? ofLook && ofHandover : (ofLook ?? ofHandover);
 	// The captions can be a little older than the scene.
 	const isRunning = look.state !== "down" && look.state !== "booting";
 	const tasks = content?.tasks.filter(({ state }) => isRunning !== (state === "lost")) ?? [];

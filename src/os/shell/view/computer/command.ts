@@ -15,7 +15,7 @@ const labels = computerStrings.command;
 export type Route = TypedEntry<typeof routeTaken>["value"];
 export type ProcessedBlock = TypedEntry<typeof blockProcessed>;
 
-export const baseNameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
+const baseNameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 
 function hasJob({ process }: Route, job: string): boolean {
 	return process !== null && Number(job) >= process.firstJob && Number(job) < process.firstJob + process.tasks;
@@ -52,8 +52,8 @@ function readTaskWay({ plan }: CaptionProps, route: Route, { tasks, processed, h
 }
 
 function readFileWay({ plan }: CaptionProps, { kind, path, machines: names }: Route): CommandWay {
-	const name = baseNameOf(path ?? "");
-	const first = kind === "read" ? labels.find(name) : labels.place(name);
+	const fileNames = [...new Set([path ?? "", baseNameOf(path ?? "")])];
+	const first = kind === "read" ? labels.find(fileNames) : labels.place(fileNames);
 	const { vertexOf } = planIndexOf(plan);
 	const machines = [...new Set(names)].flatMap((each) => vertexOf(each) ?? []).sort((a, b) => a - b);
 	if (machines.length === 0) return { first };

@@ -8,7 +8,7 @@ import type { CaptionProps } from "../../../../shared/view/view.ts";
 import { copiesFound } from "../../../files/fact-names.ts";
 import { type Replica, readMachines } from "../../../files/view/model.ts";
 import type { fileUsed } from "../../fact-names.ts";
-import { baseNameOf, type Work } from "./command.ts";
+import type { Work } from "./command.ts";
 import { computerStrings } from "./strings.ts";
 import { blockIndexOf, handoverDurationUs, type TimedHandover } from "./tasks.ts";
 
@@ -37,6 +37,18 @@ function stateOf({ state, repair }: Replica, isInReach: boolean, atUs: number): 
 	return repair?.endUs !== undefined && atUs - repair.endUs < handoverDurationUs ? "new" : "held";
 }
 
+/** Of the copies out of reach, one that was lost after the latest repair comes before one that a repair has replaced. */
+function sortBestFirst({ cluster }: CaptionProps, copies: readonly Copy[]): readonly Copy[] {
+	const repairedUs = Math.max(0, ...copies.map(({ replica }) => replica.repair?.endUs ?? 0));
+	// Only a crash has a known time.
+	const lostUsOf = ({ node }: Copy): number => cluster?.nodes[node]?.downSinceUs ?? repairedUs;
+	return copies.toSorted((a, b) => {
+		if (a.state !== b.state) return bestFirst.indexOf(a.state) - bestFirst.indexOf(b.state);
+		if (a.state !== "unreachable" && a.state !== "missing") return 0;
+		return lostUsOf(b) - lostUsOf(a) || b.replica.event - a.replica.event;
+	});
+}
+
 /** The best first. */
 export function readCopies(props: CaptionProps, file: UsedFile, laptop: number): readonly Copy[] {
 	const prefix = `${file.id}/`;
@@ -53,7 +65,7 @@ export function readCopies(props: CaptionProps, file: UsedFile, laptop: number):
 			});
 		},
 	);
-	return copies.sort((a, b) => bestFirst.indexOf(a.state) - bestFirst.indexOf(b.state));
+	return sortBestFirst(props, copies);
 }
 
 /** A block that a task reads or has read. */
@@ -83,7 +95,7 @@ export function toCopyToken(file: UsedFile, copy: Copy, uses: readonly BlockUse[
 	const legend = use === undefined ? labels.states[copy.state] : labels[use.state](use.verb);
 	return {
 		slot: index,
-		text: file.blocks === 1 ? baseNameOf(file.path) : String(index + 1),
+		text: file.blocks === 1 ? file.path : String(index + 1),
 		state,
 		legend,
 		description: labels.describe(labels.block(index, file.path), machine, state === "held" ? undefined : legend),

@@ -4,7 +4,6 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { FileInUse } from "../../../../shared/view/computer.ts";
 import type { Token } from "../../../../shared/view/shelves.ts";
 import { planRedundancy, type Redundancy } from "../../../files/view/outline.ts";
-import { baseNameOf } from "./command.ts";
 import { type BlockUse, type Copy, isUsable, toCopyToken, type UsedFile } from "./copies.ts";
 import { computerStrings } from "./strings.ts";
 
@@ -79,5 +78,5 @@ export function readFileCard(
 				.map((copy, slot) => ({ ...toCopyToken(file, copy, uses), slot, text: copy.machine }))
 		: blocks.map((block) => toBlockToken(file, block, redundancy));
 	const extent = labels.extent(file.blocks);
-	return { name: baseNameOf(file.path), extent, tokens, isOneBlock, note: noteOf(blocks, redundancy) };
+	return { name: file.path, extent, tokens, isOneBlock, note: noteOf(blocks, redundancy) };
 }

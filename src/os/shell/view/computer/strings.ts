@@ -46,6 +46,11 @@ export const computerStrings = {
 		],
 		restarted: ["started again"],
 		backup: ["backup task", "backup"],
+		/** The same notes with their subject. */
+		named: (program: string, notes: readonly string[], hasResumed: boolean) => [
+			...notes.map((note) => `${program} ${note}`),
+			...[program, "task"].map((subject) => `${subject} ${hasResumed ? "resumed" : "restarted"}`),
+		],
 		handovers: {
 			takeover: (task: string, { from, to }: Ends) => `${to} took over ${task} from ${from}`,
 			move: (task: string, { from, to }: Ends) => `${task} moved from ${from} to ${to}`,
@@ -87,8 +92,8 @@ export const computerStrings = {
 	},
 	command: {
 		names: ["Ask the name servers", "Ask them"],
-		find: (name: string) => [`Where is ${name}?`, "Where is the file?"],
-		place: (name: string) => [`Where should ${name} go?`, "Where should it go?"],
+		find: (names: readonly string[]) => [...names.map((name) => `Where is ${name}?`), "Where is the file?"],
+		place: (names: readonly string[]) => [...names.map((name) => `Where should ${name} go?`), "Where should it go?"],
 		start: (program: string, tasks: number) => [`Start ${tasks === 1 ? program : pluralise(tasks, "task")}`],
 		read: (names: readonly string[]) => nameMachines(names).map((machines) => `Read it from ${machines}`),
 		write: (names: readonly string[]) => nameMachines(names).map((machines) => `Write it to ${machines}`),

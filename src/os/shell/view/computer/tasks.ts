@@ -71,9 +71,10 @@ export function toCoreTask(props: CaptionProps, { node, key, index: event, value
 	};
 }
 
-function notesOf({ origin, resumedAt, steps }: TaskEntry["value"]): readonly string[] {
-	if (origin?.reason === "backup") return labels.backup;
-	return resumedAt === 0 ? labels.restarted : labels.resumed(resumedAt, steps);
+function notesOf({ origin, program, resumedAt, steps }: TaskEntry["value"]): Pick<Handover, "notes" | "namedNotes"> {
+	if (origin?.reason === "backup") return { notes: labels.backup, namedNotes: labels.backup.slice(0, 1) };
+	const notes = resumedAt === 0 ? labels.restarted : labels.resumed(resumedAt, steps);
+	return { notes, namedNotes: labels.named(program, notes, resumedAt > 0) };
 }
 
 /** @param latestPid the backups of this process stay after they have ended, because they last only a moment */
@@ -93,6 +94,6 @@ export function readTaskHandovers(
 		if (from === undefined || from === to) return [];
 		const ends = { from: value.origin.from, to: nameOf(props, to) };
 		const description = labels.handovers[kind](labels.name(value.program, value), ends);
-		return [{ kind, from, to, atUs, notes: notesOf(value), description }];
+		return [{ kind, from, to, atUs, ...notesOf(value), description }];
 	});
 }
