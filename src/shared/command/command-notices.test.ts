@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../test/support/runs/lab-run.ts";
-import { commandNotice, watchdogNotice } from "./command-notices.ts";
+import { commandAsGiven, commandNotice, watchdogNotice } from "./command-notices.ts";
 
 const plan = labPlan("fifty-servers");
 const names = plan.nodes.map(({ name }) => name);
@@ -26,3 +26,9 @@ test.each([
 		`The watchdog stopped ${first} because ${text}.`,
 	),
 );
+
+test("a typed line and the start of a spare are named as the user gave them", () => {
+	const computer = labPlan("one-computer");
+	const lines = ['ask laptop "df"', "restart b5", "restart b1"];
+	expect(lines.map((line) => commandAsGiven(line, computer))).toEqual(["df", "switch on b5", "restart b1"]);
+});

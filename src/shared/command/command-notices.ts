@@ -8,7 +8,7 @@ import { isImmediate } from "./command-rule.ts";
 import { nodeName, verticesOf } from "./command-targets.ts";
 import { withDisplayWords } from "./command-verbs.ts";
 import { describeGroups } from "./descriptors/partition.ts";
-import { parseLoggedRule } from "./logged-command.ts";
+import { parseLoggedCommand, parseLoggedRule } from "./logged-command.ts";
 
 const lineCharsMax = 72;
 const headCharsMax = 36;
@@ -22,6 +22,16 @@ export function abridgedCommand(line: string, plan: Plan): string {
 	const head = worded.slice(0, worded.lastIndexOf(" ", headCharsMax));
 	const tail = worded.slice(head.length).trim().split(" ").slice(-tailWordCount).join(" ");
 	return oneLine(`${head} … ${tail}`, lineCharsMax);
+}
+
+/** Like `abridgedCommand`, but a line for a terminal as it was typed, and the start of a spare in its button's words. */
+export function commandAsGiven(line: string, plan: Plan): string {
+	const command = parseLoggedCommand(line, plan, ["ask", "restart"]);
+	if (command?.kind === "ask" && plan.nodes[command.node]?.services.some(({ service }) => service === "shell"))
+		return oneLine(command.line, lineCharsMax);
+	if (command?.kind === "restart" && command.nodes.every((node) => plan.nodes[node]?.startsOff === true))
+		return oneLine(`switch on ${command.nodes.map((node) => nodeName(node, plan)).join(" ")}`, lineCharsMax);
+	return abridgedCommand(line, plan);
 }
 
 /** Confirms the canonical line of a user's command. */

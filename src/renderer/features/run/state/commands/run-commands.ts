@@ -4,7 +4,7 @@
  */
 
 import type { CallReply } from "../../../../../application/contract/calls.ts";
-import { abridgedCommand, commandNotice } from "../../../../../shared/command/command-notices.ts";
+import { commandAsGiven, commandNotice } from "../../../../../shared/command/command-notices.ts";
 import { skipFaultsLine } from "../../../../../shared/command/descriptors/skip.ts";
 import { QuorateError } from "../../../../../shared/errors.ts";
 import type { ScheduledCommand } from "../../../../../shared/plan/plan.ts";
@@ -92,7 +92,7 @@ export class RunCommands {
 	}
 
 	#worded([first = "", ...others]: Lines): string {
-		const worded = abridgedCommand(first, this.#state.plan);
+		const worded = commandAsGiven(first, this.#state.plan);
 		return others.length === 0 ? worded : strings.faultTools.andMore(worded, others.length);
 	}
 
@@ -148,14 +148,14 @@ export class RunCommands {
 		}
 		// While the run is being replaced, the user cannot see that the first click has worked.
 		const doubleClickKey = !isClick || commandDestination(this.#state) === "present" ? undefined : lines.join("\n");
-		return (await inTurn((commands) => commands.#submit(lines), doubleClickKey)) ?? notAccepted;
+		return (await inTurn((commands) => commands.#submit(lines, { willPlay: !isClick }), doubleClickKey)) ?? notAccepted;
 	}
 
-	async #submit(lines: Lines): Promise<CommandResult> {
+	async #submit(lines: Lines, { willPlay }: { readonly willPlay: boolean }): Promise<CommandResult> {
 		const destination = commandDestination(this.#state);
 		if (destination === "present") return this.#defer(lines) ?? this.#sendNow(lines);
 		const handover = await this.#handOver(destination === "branch" ? "forking" : "repeating", () =>
-			destination === "branch" ? this.#branchWith(lines) : this.#continueOrBranch(lines),
+			destination === "branch" ? this.#branchWith(lines) : this.#continueOrBranch(lines, willPlay),
 		);
 		if (handover === undefined) return notAccepted;
 		const { commands, rejection = "" } = handover;
@@ -285,9 +285,11 @@ export class RunCommands {
 		return { run, rejection: refusal === undefined ? "" : labels.rejected(this.#worded(refused), refusal) };
 	}
 
-	async #continueOrBranch(lines: Lines): Promise<Successor> {
+	async #continueOrBranch(lines: Lines, willPlay: boolean): Promise<Successor> {
 		try {
-			return await this.#continue(this.#state.run);
+			const successor = await this.#continue(this.#state.run);
+			// Its notice asks the user to press Play.
+			return willPlay ? { ...successor, message: "" } : successor;
 		} catch (error) {
 			// Another branch is being recorded. Only branching takes the file over from it.
 			if (error instanceof QuorateError && error.code === "session-locked") return this.#branchWith(lines);
