@@ -152,3 +152,14 @@ test("after its page has died, the window returns to the same live run and unfin
 	await app.driver.runUntil("1s");
 	await app.driver.waitForRowState("server-1", "up");
 });
+
+test("at the terminal's prompt, Ctrl+W deletes a word, and no Unix key closes or reloads the window", async () => {
+	const computer = await Computer.forTest();
+	const { driver, page } = await computer.start();
+	await driver.start("one-computer", "Start paused");
+	const prompt = page.getByRole("textbox", { name: "Command, laptop" });
+	await prompt.click();
+	await computer.pressKeys("ctrl+w", "ctrl+d", "ctrl+z", "l", "s", "space", "a", "b", "ctrl+w");
+	await computer.pressKeys("ctrl+r", "ctrl+a", "ctrl+e", "x");
+	await expect.poll(() => prompt.inputValue()).toBe("ls x");
+});

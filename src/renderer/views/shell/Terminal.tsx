@@ -6,11 +6,12 @@ import type { RunController } from "../../features/run/state/run-controller.ts";
 import type { TerminalInput } from "../../features/run/state/terminal-controller.ts";
 import { focusStage } from "../../parts/focus.ts";
 import { type Store, useStore } from "../../state/store.ts";
+import { lineEdits } from "./line-editing.ts";
 import { Prompt } from "./Prompt.tsx";
-import { interrupt, type PromptTarget, type SendCommands } from "./prompt-actions.ts";
+import { clearScreen, interrupt, type PromptTarget, type SendCommands } from "./prompt-actions.ts";
 import { terminalStrings as labels } from "./strings.ts";
 import { TranscriptRows } from "./TranscriptRows.tsx";
-import { isComposing, isCtrlC } from "./terminal-keys.ts";
+import { ctrlLetterOf, isComposing } from "./terminal-keys.ts";
 import { useEndFollowing } from "./use-end-following.ts";
 import { useLaptops, useLaptopTerminal } from "./use-transcript.ts";
 import "./terminal.css";
@@ -74,12 +75,22 @@ function Screen(props: Omit<TerminalProps, "children"> & { readonly laptop: Lapt
 	const focusPrompt = (): void => fieldRef.current?.focus({ preventScroll: true });
 	const onKeyDown = (event: KeyboardEvent): void => {
 		if (isComposing(event)) return;
+		const ctrlLetter = ctrlLetterOf(event);
+		const editLine = lineEdits[ctrlLetter];
 		if (event.key === "Escape") {
 			onActiveChange?.(false);
 			fieldRef.current?.blur();
 			focusStage();
 		} else if (target === null) return;
-		else if (isCtrlC(event) && laptop.isUnix && !hasSelectedText(fieldRef.current)) {
+		else if (editLine !== undefined && fieldRef.current !== null) {
+			// This also keeps the key from the desktop's menu, where Ctrl+W closes the window.
+			event.preventDefault();
+			focusPrompt();
+			editLine(fieldRef.current);
+		} else if (ctrlLetter === "l" && laptop.isUnix) {
+			event.preventDefault();
+			if (!event.repeat && !transcript.isBusy && run.state.cursorUs === null) void clearScreen(target);
+		} else if (ctrlLetter === "c" && laptop.isUnix && !hasSelectedText(fieldRef.current)) {
 			event.preventDefault();
 			showEnd();
 			// In the past, it would start a branch for nothing.

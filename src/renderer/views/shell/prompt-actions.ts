@@ -1,4 +1,4 @@
-/** What Enter and Ctrl+C do in a terminal. Text that was not sent stays at the prompt. */
+/** What Enter, Ctrl+C and Ctrl+L do in a terminal. Text that was not sent stays at the prompt. */
 import { interruptLine } from "../../../os/shell/fact-names.ts";
 import { lineCharsMax } from "../../../os/shell/view/transcript.ts";
 import { askLine } from "../../../shared/command/command-grammar.ts";
@@ -45,6 +45,11 @@ export async function submitDraft(target: PromptTarget): Promise<void> {
 	input.set({ draft: joinLines(lines.slice(sent.length)), recall: null });
 	const rejection = await send(sent.map((line) => askLine(laptop.name, line)));
 	if (rejection !== null) input.set({ draft: joinLines([...sent, input.get().draft]), problem: rejection });
+}
+
+/** The text at the prompt stays. */
+export async function clearScreen({ laptop, status, input, send }: PromptTarget): Promise<void> {
+	if (!isStopped(status)) input.set({ problem: (await send([askLine(laptop.name, "clear")])) ?? "" });
 }
 
 /** As in Unix, it also gives a fresh prompt. Arrow Up brings the abandoned text back. */

@@ -7,6 +7,9 @@ const imeKeyCode = 229;
 export const isComposing = (event: KeyboardEvent): boolean =>
 	event.nativeEvent.isComposing || event.keyCode === imeKeyCode;
 
-/** With a Cyrillic or Greek layout, the key types another letter. */
-export const isCtrlC = ({ key, code, ctrlKey, shiftKey, altKey, metaKey }: KeyboardEvent): boolean =>
-	ctrlKey && !shiftKey && !altKey && !metaKey && (key.toLowerCase() === "c" || (code === "KeyC" && key > "~"));
+/** The letter that is pressed with Ctrl alone; otherwise empty. */
+export function ctrlLetterOf({ key, code, ctrlKey, shiftKey, altKey, metaKey }: KeyboardEvent): string {
+	if (!ctrlKey || shiftKey || altKey || metaKey || key.length !== 1) return "";
+	// With a Cyrillic or Greek layout, the key types another letter.
+	return (key > "~" ? code.replace(/^Key/, "") : key).toLowerCase();
+}
