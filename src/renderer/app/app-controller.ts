@@ -150,11 +150,11 @@ export class AppController implements AppHost {
 			// Before the previous view is read, because one view exists only in a comparison.
 			this.beside.close();
 			if (previous !== null) opened.panels.adopt(previous.state);
+			const isReturning = previous?.state.run.session !== run.session;
 			if (previous?.plan.labId === opened.plan.labId && this.state.isExploring) {
 				opened.selection.adoptTool(previous.selection);
-				opened.terminal.adopt(previous.terminal);
+				opened.terminal.adopt(previous.terminal, { isSameSession: !isReturning });
 			}
-			const isReturning = previous?.state.run.session !== run.session;
 			if (isReturning) this.#pauseIfEndless();
 			previous?.close();
 			if (isReturning && this.noteDrafts.hasUnsaved(run.session)) opened.panels.openDetails("notes");

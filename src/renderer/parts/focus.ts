@@ -76,11 +76,17 @@ export function focusStage(): void {
 	document.querySelector<HTMLElement>("main[tabindex]")?.focus({ preventScroll: true });
 }
 
+/** Focuses the terminal's prompt if the user works in it. @returns whether the prompt has the focus */
+export function focusActivePrompt(): boolean {
+	const prompt = document.querySelector<HTMLElement>("[data-keeps-focus] textarea");
+	if (prompt === null || isTouchScreen()) return false;
+	prompt.focus({ preventScroll: true });
+	return document.activeElement === prompt;
+}
+
 /** For a control that gives up the focus: focuses the terminal while the user works in it, and otherwise the main area. */
 export function focusWorkplace(): void {
-	const prompt = document.querySelector<HTMLElement>("[data-keeps-focus] textarea");
-	if (prompt === null || isTouchScreen()) focusStage();
-	else prompt.focus({ preventScroll: true });
+	if (!focusActivePrompt()) focusStage();
 }
 
 /** There, a field that takes the focus unasked would cover the page with a keyboard. */

@@ -89,3 +89,64 @@ test("pasted lines, the history, an input method, Ctrl+C and Esc work", async ()
 	await driver.button("Play").waitFor();
 	expect(await prompt().inputValue()).toBe(tooLong);
 });
+
+test("letters typed after a click reach the prompt, until the user leaves with Esc", async () => {
+	const { page, keyboard } = driver;
+	await openComputer();
+	await driver.leaveTerminal();
+	const first = await driver.positionOf("a1");
+	const second = await driver.positionOf("a4");
+	await prompt().click();
+	const clicks = [
+		() => driver.button("Crash").click(),
+		() => page.mouse.click(first.x, first.y),
+		() => page.mouse.click(second.x, second.y),
+		() => page.getByRole("tab", { name: "Overview" }).click(),
+		() => page.locator(".status-sentence").click(),
+		async () => {
+			await page.mouse.click(second.x, second.y, { button: "right" });
+			await page.getByRole("menu").waitFor();
+			await keyboard.press("Escape");
+			await page.getByRole("menu").waitFor({ state: "detached" });
+		},
+		() => driver.button("Cut").click(),
+		// It only cancels the tool.
+		() => keyboard.press("Escape"),
+		() => page.getByRole("slider").click({ position: { x: 5, y: 5 } }),
+	];
+	for (const [index, click] of clicks.entries()) {
+		await click();
+		await keyboard.type("s");
+		expect(await prompt().inputValue(), String(click)).toBe("s".repeat(index + 1));
+	}
+	expect(await page.locator(".tool-hint").count()).toBe(0);
+
+	await keyboard.press("Escape");
+	await page.mouse.click(second.x, second.y);
+	await keyboard.press("Space");
+	await page.locator(".transport").getByRole("button", { name: "Pause" }).click();
+	expect(await prompt().inputValue()).toBe("s".repeat(clicks.length));
+});
+
+test("Unix keys edit the line, a reload keeps it, and Undo names it", async () => {
+	const { page, keyboard } = driver;
+	await openComputer();
+	await keyboard.type("echo one two  ");
+	await keyboard.press("Control+w");
+	expect(await prompt().inputValue()).toBe("echo one ");
+	await keyboard.press("ArrowLeft");
+	await keyboard.press("Control+u");
+	await keyboard.type("df");
+	await keyboard.press("Control+e");
+	await keyboard.type("-h");
+	await page.reload();
+	await expect.poll(() => prompt().inputValue(), eventually).toBe("df -h");
+
+	await prompt().press("Enter");
+	await page.locator("button.terminal-took").waitFor();
+	await keyboard.press("Control+l");
+	await expect.poll(typedLines, eventually).toEqual([]);
+	await driver.button("Undo").click();
+	await page.getByText("Undone in a new branch: “clear”.").waitFor();
+	await expect.poll(typedLines, eventually).toEqual(["df -h"]);
+});

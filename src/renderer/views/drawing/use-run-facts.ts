@@ -4,7 +4,8 @@ import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
 import { LatestFactsFeed } from "../../features/run/state/feeds/latest-facts-feed.ts";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 
-const noFacts: readonly FactEntry[] = [];
+/** The hook's result until the first reply. */
+export const noFacts: readonly FactEntry[] = [];
 
 export function useRunFacts(run: RunController, factNames: readonly string[]): readonly FactEntry[] {
 	const [entries, setEntries] = useState(noFacts);

@@ -1,11 +1,11 @@
 /** Hook for the transcript of one laptop at a run's displayed time. */
-import { useMemo } from "react";
+import { useEffect, useMemo } from "react";
 import { type Laptop, readLaptops, shellFacts } from "../../../os/shell/view/model.ts";
 import { readTranscript, type Transcript } from "../../../os/shell/view/transcript.ts";
 import type { NodeView } from "../../../shared/events/snapshot.ts";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
-import { useRunFacts } from "../drawing/use-run-facts.ts";
+import { noFacts, useRunFacts } from "../drawing/use-run-facts.ts";
 
 export interface LaptopTerminal {
 	readonly laptop: Laptop;
@@ -14,9 +14,16 @@ export interface LaptopTerminal {
 }
 
 export function useLaptops(run: RunController): readonly Laptop[] {
-	const { plan } = run;
+	const { plan, terminal } = run;
 	const facts = useRunFacts(run, shellFacts);
-	return useMemo(() => readLaptops({ plan, facts, nameOf: ({ name }) => plan.names[name] ?? "" }), [plan, facts]);
+	const laptops = useMemo(() => {
+		if (facts === noFacts && terminal.shownLaptops !== null) return terminal.shownLaptops;
+		return readLaptops({ plan, facts, nameOf: ({ name }) => plan.names[name] ?? "" });
+	}, [plan, terminal, facts]);
+	useEffect(() => {
+		terminal.shownLaptops = laptops;
+	}, [terminal, laptops]);
+	return laptops;
 }
 
 export function useLaptopTerminal({ store, plan }: RunController, laptop: Laptop): LaptopTerminal {

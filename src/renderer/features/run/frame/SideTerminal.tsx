@@ -9,6 +9,7 @@ import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { xrayStrings } from "../../../views/shell/strings.ts";
 import { Terminal } from "../../../views/shell/Terminal.tsx";
+import { usePromptFocus } from "./use-prompt-focus.ts";
 
 /** A user who is here with the keyboard has more to do there. */
 const focusKeepers = "[role=dialog] *, .help *, .side :focus-visible";
@@ -18,10 +19,15 @@ export function SideTerminal(): ReactElement {
 	const { terminal, selection, panels } = run;
 	const isActive = useStore(terminal.store, (state) => state.isActive);
 	const focusOffers = useStore(terminal.store, (state) => state.focusOffers);
+	const session = useStore(run.store, (state) => state.run.session);
+	usePromptFocus(run);
+	useEffect(() => terminal.keepDraft(session), [terminal, session]);
 	// biome-ignore lint/correctness/useExhaustiveDependencies: each offer runs the effect
 	useEffect(() => {
-		const isFree = selection.tool.kind === "select" && document.activeElement?.matches(focusKeepers) !== true;
-		if (isFree && terminal.store.get().isActive && !isTouchScreen()) focusWorkplace();
+		const { isActive, isPointerLed } = terminal.store.get();
+		const isAiming = selection.tool.kind !== "select" && !isPointerLed;
+		const isFree = !isAiming && document.activeElement?.matches(focusKeepers) !== true;
+		if (isFree && isActive && !isTouchScreen()) focusWorkplace();
 	}, [terminal, selection, focusOffers]);
 	const close = (): void => {
 		focusStage();

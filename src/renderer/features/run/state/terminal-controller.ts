@@ -1,7 +1,8 @@
 /** The state of the run screen's terminal that outlasts a run: whether it is open, its focus and its input. No rendering. */
-import { unixLaptopsOf } from "../../../../os/shell/view/model.ts";
+import { type Laptop, unixLaptopsOf } from "../../../../os/shell/view/model.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { nodesWith } from "../../../../shared/view/plan-nodes.ts";
+import { readStored, writeStored } from "../../../state/session-storage.ts";
 import { Store } from "../../../state/store.ts";
 
 export interface TerminalInput {
@@ -19,8 +20,10 @@ export const emptyInput: TerminalInput = { draft: "", problem: "", recall: null,
 
 interface TerminalState {
 	readonly isOpen: boolean;
-	/** The user works in the terminal and has not left it with Esc, so the focus returns to it after a click. */
+	/** The user works in the terminal and has not left it with Esc or Tab, so the focus returns to it after a click. */
 	readonly isActive: boolean;
+	/** The pointer, not the keyboard, has put the focus where it is. */
+	readonly isPointerLed: boolean;
 	/** Grows whenever the terminal may take the focus. */
 	readonly focusOffers: number;
 }
@@ -28,13 +31,15 @@ interface TerminalState {
 export class TerminalController {
 	store: Store<TerminalState>;
 	input = new Store(emptyInput);
+	/** What the terminal showed last. A new branch shows it until its own facts arrive. */
+	shownLaptops: readonly Laptop[] | null = null;
 	readonly #laptops: readonly number[];
 	#isInComparison = false;
 
 	constructor(plan: Plan) {
 		this.#laptops = nodesWith(plan, "shell");
 		const isOpen = unixLaptopsOf(plan).length > 0;
-		this.store = new Store({ isOpen, isActive: isOpen, focusOffers: 0 });
+		this.store = new Store({ isOpen, isActive: isOpen, isPointerLed: false, focusOffers: 0 });
 	}
 
 	get isAvailable(): boolean {
@@ -45,10 +50,21 @@ export class TerminalController {
 	 * Call before the run is shown. The stores are shared, because a line that starts a branch gets its rejection, if any,
 	 * after the run that it was typed in has gone.
 	 */
-	adopt(previous: TerminalController): void {
+	adopt(previous: TerminalController, { isSameSession }: { readonly isSameSession: boolean }): void {
 		if (!this.isAvailable || !previous.isAvailable) return;
 		this.store = previous.store;
 		this.input = previous.input;
+		if (isSameSession) this.shownLaptops = previous.shownLaptops;
+	}
+
+	/** Restores the text that the prompt had before a reload, and stores every change. @returns a function that stops */
+	keepDraft(session: string): () => void {
+		const { input } = this;
+		const key = `quorate.terminalDraft ${session}`;
+		if (input.get().draft === "") input.set({ draft: readStored(key) ?? "" });
+		const save = (): void => writeStored(key, input.get().draft || null);
+		save();
+		return input.subscribe(save);
 	}
 
 	open(): void {
