@@ -2,6 +2,7 @@
 import type { Plan, ScheduledCommand } from "../plan/plan.ts";
 import { descriptors } from "./command.ts";
 import { formatTarget } from "./command-format.ts";
+import { commandAsGiven } from "./command-notices.ts";
 import type { FaultEvent } from "./descriptor.ts";
 import { parseLoggedRule } from "./logged-command.ts";
 import { skippedBy } from "./skipped-commands.ts";
@@ -21,6 +22,7 @@ export function subtractCommands<Given extends ScheduledCommand>(
 function nameCommand({ line }: ScheduledCommand, plan: Plan): string {
 	const template = parseLoggedRule(line, plan)?.template;
 	if (template === undefined) return `“${line}”`;
+	if (template.kind === "ask") return `“${commandAsGiven(line, plan)}”`;
 	const [event]: readonly FaultEvent[] = Object.values(descriptors[template.kind].events);
 	const subject = "nodes" in template ? ` of ${joinWithAnd(template.nodes.map(formatTarget))}` : "";
 	if (template.kind === "restart") return `the restart${subject}`;
