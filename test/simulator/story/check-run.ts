@@ -85,9 +85,7 @@ function followingQuestions(run: ToldRun, truth: RunTruth): readonly Question[] 
 	const selfCalls = new Set(
 		truth.messages.flatMap((one) => (one.from === one.to ? `${one.to} ${arrivalUs(one)}` : [])),
 	);
-	const served = truth
-		.events("spanFinished")
-		.filter(({ node, fields }) => fields.status === "ok" && !selfCalls.has(`${node} ${fields.startedUs}`));
+	const served = truth.events("spanFinished").filter(({ fields }) => fields.status === "ok");
 	const requests = spread(served).map(
 		({ node, fields, atUs }): Question => ({
 			about: `span ${fields.spanSequence} of ${node}`,
@@ -95,7 +93,8 @@ function followingQuestions(run: ToldRun, truth: RunTruth): readonly Question[] 
 			displayedUs,
 			claimsOf: (story) => ({
 				"it is about a request": story.outcome !== "none",
-				"it begins before the span ends": story.arrows.length === 0 || startUsOf(story) <= atUs,
+				"it begins before the span ends":
+					story.arrows.length === 0 || startUsOf(story) <= atUs || selfCalls.has(`${node} ${fields.startedUs}`),
 				"it is drawn after the span began": story.atUs >= Number(fields.startedUs),
 			}),
 		}),
