@@ -11,7 +11,7 @@ import type { BenchResult } from "./result.ts";
 import { frameMsMax, measureFrames, withWindow } from "./window.ts";
 
 const measuredSeconds = { from: 2, to: 16 };
-const nodesMax = 20;
+const nodesMax = 22;
 const pollMs = 500;
 
 export async function waitForClock(page: Page, seconds: number): Promise<number> {
