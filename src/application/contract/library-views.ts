@@ -19,7 +19,7 @@ import { labTopics } from "../../shared/lab/topics.ts";
 import { couplingReport } from "./coupling.ts";
 import { detail, errorView } from "./views.ts";
 
-export const thumbnailNodesMax = 128;
+export const thumbnailNodesMax = 512;
 export const thumbnailLinksMax = 300;
 
 const box = z.strictObject({ left: z.int(), top: z.int(), right: z.int(), bottom: z.int() });
