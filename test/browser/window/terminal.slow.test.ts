@@ -146,7 +146,11 @@ test("Unix keys edit the line, a reload keeps it, and Undo names it", async () =
 	await page.locator("button.terminal-took").waitFor();
 	await keyboard.press("Control+l");
 	await expect.poll(typedLines, eventually).toEqual([]);
+	await keyboard.type("echo be");
 	await driver.button("Undo").click();
 	await page.getByText("Undone in a new branch: “clear”.").waitFor();
+	await waitForFocus();
+	await keyboard.type("fore");
+	expect(await prompt().inputValue()).toBe("echo before");
 	await expect.poll(typedLines, eventually).toEqual(["df -h"]);
 });

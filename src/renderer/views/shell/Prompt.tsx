@@ -1,5 +1,5 @@
 /** The terminal's input line, with tab completion and history. A pasted text can have several lines. */
-import { type KeyboardEvent, type ReactElement, type RefObject, useId, useState } from "react";
+import { type KeyboardEvent, type ReactElement, type RefObject, useId, useLayoutEffect, useState } from "react";
 import { flushSync } from "react-dom";
 import { complete } from "../../../os/shell/view/completion.ts";
 import { useStore } from "../../state/store.ts";
@@ -20,6 +20,11 @@ export function Prompt({ target, fieldRef, onType }: PromptProps): ReactElement 
 	const keysId = useId();
 	const draft = useStore(input, (state) => state.draft);
 	const [choices, setChoices] = useState<readonly string[]>([]);
+	// Undo and a new branch create this field again while the user types, and a new field has its cursor at the start.
+	useLayoutEffect(() => {
+		const field = fieldRef.current;
+		field?.setSelectionRange(field.value.length, field.value.length);
+	}, [fieldRef]);
 	const setDraft = (text: string): void => {
 		input.set({ draft: text, problem: "" });
 		setChoices([]);
