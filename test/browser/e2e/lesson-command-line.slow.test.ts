@@ -31,8 +31,9 @@ test("a student finishes the first lesson despite a typo, a restart and reloads"
 	await waitForNextLabel("Do the task first");
 	const drawing = page.getByRole("group", { name: /^The cluster/ });
 	await expect.poll(() => drawing.locator("text", { hasText: "budget.pdf" }).count(), eventually).toBe(3);
-	await input.fill("whereis budget.pdf");
-	await input.press("Enter");
+	// The focus is still on the main button, where a letter would be a shortcut.
+	await nextButton.focus();
+	await page.keyboard.type("whereis budget.pdf\n");
 	await transcript.getByText(/budget\.pdf is stored:/).waitFor();
 	expect(await transcript.innerText()).toMatch(/whereis budget\.pdf\s+0\.\d+ s\s+budget\.pdf is stored:/);
 	await waitForNextLabel("See what was hidden");

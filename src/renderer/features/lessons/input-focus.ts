@@ -7,7 +7,12 @@ import { showFrom } from "./text-scroll.ts";
 
 const focusable = "button, input, textarea, [tabindex]";
 const selectedInDrawing = ".stage-view [aria-pressed=true]";
-const drawingInputs = [selectedInDrawing, ".stage-view input", ".stage-view [aria-pressed]", ".stage-view button"];
+const drawingInputs = [
+	selectedInDrawing,
+	".stage-view :is(input, .terminal textarea)",
+	".stage-view [aria-pressed]",
+	".stage-view button",
+];
 const questionInputs = [
 	".history-operation[aria-readonly=false]:not(:has(.history-moment))",
 	".is-asking input:checked",

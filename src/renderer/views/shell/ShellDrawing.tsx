@@ -3,11 +3,12 @@
  * action.
  */
 
-import { type ReactElement, useState } from "react";
+import { type ReactElement, useEffect, useState } from "react";
 import { logLimits } from "../../../application/lesson/progress/action-log.ts";
 import { withOnlyStoredFiles } from "../../../os/shell/view/shelves.ts";
 import type { Captions } from "../../../shared/view/view.ts";
 import { emptyInput } from "../../features/run/state/terminal-controller.ts";
+import { isTextField } from "../../keys.ts";
 import { Store } from "../../state/store.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import type { DrawingProps } from "../service-view.ts";
@@ -19,10 +20,25 @@ import "./shell-drawing.css";
 /** Roles are left out, because they are invisible to the system's user. */
 const captions: Captions = { byNode: new Map(), leaders: new Set() };
 
+/** A letter would otherwise be a shortcut of the window. Those of the drawing, of menus and of Help stay. */
+function sendLetterToPrompt(event: KeyboardEvent): void {
+	const { key, ctrlKey, metaKey, altKey, target } = event;
+	if (!/^[a-z]$/i.test(key) || ctrlKey || metaKey || altKey || !(target instanceof Element)) return;
+	if (isTextField(target) || target.closest(".stage-view, .help, [role=menu], [role=dialog], .cm-editor") !== null)
+		return;
+	document.querySelector<HTMLElement>(".shell-drawing textarea")?.focus({ preventScroll: true });
+	event.stopPropagation();
+}
+
 export function ShellDrawing(props: DrawingProps): ReactElement {
 	const { run, acceptsCommands, command } = props;
 	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
 	const [input] = useState(() => new Store(emptyInput));
+	useEffect(() => {
+		if (!acceptsCommands) return;
+		window.addEventListener("keydown", sendLetterToPrompt, true);
+		return () => window.removeEventListener("keydown", sendLetterToPrompt, true);
+	}, [acceptsCommands]);
 	const send: SendCommands = async (lines) => {
 		if (lines.some((line) => line.length > logLimits.lineChars)) return terminalStrings.tooLongForLesson;
 		// Without commands, the student's turn would only let time pass.
