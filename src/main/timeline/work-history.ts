@@ -38,11 +38,13 @@ export function workHistory(units: readonly Unit[], range: TimeSpan, reachedUs: 
 	const kinds = new Set<WorkKind>();
 	const waits: TimeSpan[] = [];
 	let voidText: string | undefined;
-	for (const { kind, beganUs, dueUs, endUs, outcome, isDemand } of units) {
+	for (const { kind, beganUs, dueUs, endUs, outcome, isDemand, reopenedUs } of units) {
 		kinds.add(kind);
 		if (dueUs < Math.min(endUs, reachedUs) && beganUs < range.toUs && endUs > range.fromUs)
 			waits.push({ fromUs: beganUs, toUs: endUs });
 		if (outcome === "waiting" || isDemand || endUs < range.fromUs || endUs > range.toUs) continue;
+		// Work that stalled and then advanced is counted when it really ends.
+		if (outcome === "served" && reopenedUs !== undefined) continue;
 		if (outcome === "void") {
 			voidText ??= kind.voidText;
 			if (voidText === undefined || kind.voidText !== voidText) continue;

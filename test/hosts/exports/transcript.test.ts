@@ -61,3 +61,10 @@ test("an older shell has a folded transcript, and a lab without a shell has none
 	expect(html).toContain("<details>\n<summary>What was typed and answered");
 	expect(await reportOf(await saveRun("ping", ["--until", "1s"]))).not.toContain("What was typed");
 });
+
+test("a command that was held up counts once, in the summary and in the chart", async () => {
+	const commands = ['4s ask laptop "echo a > a"', "6s cut laptop hall for 8s", '7s ask laptop "cat a"'];
+	const html = await reportOf(await saveRun("one-computer", ["--free-play", "--until", "20s"], commands));
+	expect(html).toContain("2 of 2 commands were answered");
+	expect(/\d+ served/.exec(html)?.[0]).toBe("2 served");
+});
