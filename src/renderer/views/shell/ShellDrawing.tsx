@@ -8,7 +8,6 @@ import { logLimits } from "../../../application/lesson/progress/action-log.ts";
 import { withOnlyStoredFiles } from "../../../os/shell/view/shelves.ts";
 import type { Captions } from "../../../shared/view/view.ts";
 import { emptyInput } from "../../features/run/state/terminal-controller.ts";
-import { isTextField } from "../../keys.ts";
 import { Store } from "../../state/store.ts";
 import { ClusterDrawing } from "../drawing/ClusterDrawing.tsx";
 import type { DrawingProps } from "../service-view.ts";
@@ -20,12 +19,15 @@ import "./shell-drawing.css";
 /** Roles are left out, because they are invisible to the system's user. */
 const captions: Captions = { byNode: new Map(), leaders: new Set() };
 
-/** A letter would otherwise be a shortcut of the window. Those of the drawing, of menus and of Help stay. */
+/** Where a letter is text, or has a meaning of its own. */
+const letterKeepers =
+	"input:not([type=range], [type=radio]), textarea, select, .stage-view, .help, [role=menu], [role=dialog]";
+
+/** Anywhere else, it would be a shortcut of the window. */
 function sendLetterToPrompt(event: KeyboardEvent): void {
 	const { key, ctrlKey, metaKey, altKey, target } = event;
 	if (!/^[a-z]$/i.test(key) || ctrlKey || metaKey || altKey || !(target instanceof Element)) return;
-	if (isTextField(target) || target.closest(".stage-view, .help, [role=menu], [role=dialog], .cm-editor") !== null)
-		return;
+	if (target.closest(letterKeepers) !== null) return;
 	document.querySelector<HTMLElement>(".shell-drawing textarea")?.focus({ preventScroll: true });
 	event.stopPropagation();
 }
