@@ -7,9 +7,10 @@ import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
+let sessionCount = 0;
 
 async function saveRun(lab: string, options: readonly string[], commands: readonly string[] = []): Promise<string> {
-	const session = folder.file(`${lab}.quorate`);
+	const session = folder.file(`${lab}-${++sessionCount}.quorate`);
 	const timed = commands.flatMap((command) => ["--at", command]);
 	await runCli(["run", lab, "--seed", "1", "--executor", "inline", "--save", session, ...options, ...timed]);
 	return session;
@@ -65,6 +66,8 @@ test("an older shell has a folded transcript, and a lab without a shell has none
 test("a command that was held up counts once, in the summary and in the chart", async () => {
 	const commands = ['4s ask laptop "echo a > a"', "6s cut laptop hall for 8s", '7s ask laptop "cat a"'];
 	const html = await reportOf(await saveRun("one-computer", ["--free-play", "--until", "20s"], commands));
-	expect(html).toContain("2 of 2 commands were answered");
-	expect(/\d+ served/.exec(html)?.[0]).toBe("2 served");
+	expect(html.match(/\d+ (of \d+ commands were answered|served)/g)?.slice(0, 2)).toEqual([
+		"2 of 2 commands were answered",
+		"2 served",
+	]);
 });
