@@ -60,8 +60,8 @@ export class Processes {
 		});
 		run.onFact(lineTyped, ({ pid, state, isResult }, { node }) => {
 			const process = this.find(node, pid);
-			const goesOn = state === "done" && isResult !== true && process !== undefined && process.tasks.size > 0;
-			if (process !== undefined && !goesOn) this.#remove(process);
+			const isDetached = state === "done" && isResult !== true && process !== undefined && process.tasks.size > 0;
+			if (process !== undefined && !isDetached) this.#remove(process);
 		});
 		run.onEvent("nodeCrashed", (_event, { node }) => {
 			for (const process of this.running) if (process.laptop === node) this.#remove(process);

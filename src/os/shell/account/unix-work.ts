@@ -123,10 +123,10 @@ class UnixWork {
 		const command = this.#foreground.get(node);
 		if (command?.lineKey !== line.key) return;
 		this.#foreground.delete(node);
-		const goesOn = command.process !== undefined && this.#processes.find(node, line.pid) === command.process;
-		if (goesOn) this.#detached.set(node, { command, title: titleOf(line.line) });
+		const isDetached = command.process !== undefined && this.#processes.find(node, line.pid) === command.process;
+		if (isDetached) this.#detached.set(node, { command, title: titleOf(line.line) });
 		// `wait` also ends when its processes have failed, and they are units of their own.
-		const outcome = goesOn || line.word === "wait" ? "void" : outcomeOf(line, command);
+		const outcome = isDetached || line.word === "wait" ? "void" : outcomeOf(line, command);
 		this.#book.end(command.id, outcome, { key: command.key });
 	}
 
