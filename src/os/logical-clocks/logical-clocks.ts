@@ -34,6 +34,8 @@ const discardedMeasure = "clock.discarded";
 /** Members start at the same time; no messages are sent before all have started. */
 const startUs = 10_000;
 const textMax = 1_000;
+/** By member, so that a user who writes at two members sees whose text has survived. */
+const greetings = ["hello", "bonjour", "hola", "ciao", "hallo", "ahoj", "olá", "hej"];
 
 class NoteWriter {
 	readonly #ctx: NodeContext;
@@ -134,6 +136,8 @@ class NoteWriter {
 	ask(line: string): string {
 		const [word = "", ...rest] = line.trim().split(/\s+/);
 		const text = rest.join(" ");
+		if (word === "greet" && text === "" && this.#config.endless)
+			return this.ask(`write ${greetings[this.#group.me] ?? `hello ${this.#group.me + 1}`}`);
 		if (word === "show" && text === "")
 			return this.#note === null
 				? "there is no note yet"
@@ -199,7 +203,7 @@ export const logicalClocksDefinition: ServiceDefinition = {
 	],
 	invariants: clockInvariants,
 	bodies,
-	freePlay: { config: endlessConfig, actions: [{ title: "Write the note", request: "write hello" }] },
+	freePlay: { config: endlessConfig, actions: [{ title: "Write the note", request: "greet" }] },
 	settings: clocksSettings,
 	needs: { isCluster: true, sendsTo: [{ service: serviceName }] },
 	configure: readClocksConfig,
@@ -208,7 +212,7 @@ export const logicalClocksDefinition: ServiceDefinition = {
 		return {
 			boot: () => writer.run(),
 			on: { [noteMessage]: (message: Message) => writer.receive(message) },
-			commands: ["write", "show"],
+			commands: config.endless ? ["write", "show", "greet"] : ["write", "show"],
 			ask: (line) => writer.ask(line),
 			inspect: () => writer.inspect(),
 		};

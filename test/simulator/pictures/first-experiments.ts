@@ -261,7 +261,7 @@ export const firstExperiments: { readonly [lab: string]: FirstExperiment } = {
 		doneSeconds: 9,
 	},
 	"which-came-first": {
-		commands: ['2s ask B "write hello"', '3s ask A "write hello"'],
+		commands: ["2s ask B greet", "3s ask A greet"],
 		seconds: [2.9, 4],
 		effects: ["not holds clock.noUpdateLost"],
 	},
