@@ -168,8 +168,8 @@ export function captionScene(scene: TopologyScene, captions: RunCaptions): Topol
 		isFilled: look.state === "down" ? undefined : fill?.nodes.includes(node),
 	}));
 	const links = scene.links.map((look, link) => {
-		const text = captions.linkNames?.get(link);
-		return look.state === "up" && text !== undefined ? { ...look, text, isNamed: true } : look;
+		const name = captions.linkNames?.get(link);
+		return look.state === "up" && name !== undefined ? { ...look, ...name, isNamed: true } : look;
 	});
 	return {
 		...scene,

@@ -56,6 +56,12 @@ export interface LegendEntry {
 	readonly text: string;
 }
 
+export interface LinkName {
+	readonly text: string;
+	/** The link works, but fails its purpose. A `detail` that is not empty is a second line, if there is room for it. */
+	readonly problem?: { readonly detail: string } | undefined;
+}
+
 export interface Captions {
 	/** Keyed by node index. */
 	readonly byNode: ReadonlyMap<number, Caption>;
@@ -68,7 +74,7 @@ export interface Captions {
 	/** What follows the state of a node that is not up, as in "down, was the leader". */
 	readonly whileStopped?: ReadonlyMap<number, Caption>;
 	/** What a link is for, by link index. Replaces its latency while it is unchanged. */
-	readonly linkNames?: ReadonlyMap<number, string>;
+	readonly linkNames?: ReadonlyMap<number, LinkName>;
 	/** For nodes that are too small for a caption: the ones drawn solid, and what that means. */
 	readonly fill?: { readonly nodes: readonly number[]; readonly legend: readonly LegendEntry[] } | undefined;
 	readonly conclusion?: ServiceConclusion | undefined;

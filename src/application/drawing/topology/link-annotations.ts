@@ -58,6 +58,7 @@ export function placeLinkMarks(layout: TopologyLayout, lines: readonly LinkLine[
 }
 
 const smallLabelPx = 12;
+export const labelRowGapPx = 3;
 const labelRatios = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
 
 /**
@@ -65,7 +66,9 @@ const labelRatios = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
  * @param gapPx their distance from the line; undefined centres them on it
  */
 function* labelSpots({ points, text }: LinkLine, sizePx: number, gapPx: number | undefined): Generator<Box> {
-	const size = { width: estimateWidth(text, sizePx), height: sizePx };
+	const rows = text.split("\n");
+	const width = Math.max(...rows.map((row) => estimateWidth(row, sizePx)));
+	const size = { width, height: sizePx + (rows.length - 1) * (sizePx + labelRowGapPx) };
 	for (const ratio of labelRatios) {
 		const [before, at, after] = [-0.02, 0, 0.02].map((offset) => pointAlong(points, ratio + offset)) as [
 			Point,
@@ -84,8 +87,20 @@ function* labelSpots({ points, text }: LinkLine, sizePx: number, gapPx: number |
 
 export interface LinkLabel {
 	readonly box: Box;
+	/** Can have several rows. */
 	readonly text: string;
 	readonly state: DirectionState;
+	readonly isProblem: boolean;
+}
+
+/** The longest first. */
+function wordingsOf(line: LinkLine): Iterable<string> {
+	const { text, problem } = line;
+	if (problem !== undefined) {
+		const stacked = text.replaceAll(" ", "\n");
+		return problem.detail === "" ? [text, stacked] : [`${text}:\n${problem.detail}`, text, stacked];
+	}
+	return worstState(line) === "up" ? [text] : new Set([text, text.split(" · ").at(-1) ?? ""]);
 }
 
 /**
@@ -118,11 +133,11 @@ export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine
 		.sort((a, b) => Number(worstState(a) === "up") - Number(worstState(b) === "up"));
 	return labelled.flatMap((line) => {
 		const state = worstState(line);
-		const texts = state === "up" ? [line.text] : new Set([line.text, line.text.split(" · ").at(-1) ?? ""]);
-		for (const text of texts) {
+		const isProblem = line.problem !== undefined;
+		for (const text of wordingsOf(line)) {
 			const own = { ...line, text };
 			const beside = findSpot(own, messageSizePx(layout.style) + 4) ?? findSpot(own, 7);
-			const mayCoverLine = state !== "up" && state !== "cut";
+			const mayCoverLine = isProblem || (state !== "up" && state !== "cut");
 			const box =
 				beside ??
 				(!mayCoverLine
@@ -130,7 +145,7 @@ export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine
 					: (findSpot(own, undefined) ?? findSpot(own, undefined, layout.style.fontPxMin ?? smallLabelPx)));
 			if (box === undefined) continue;
 			taken.push(box);
-			return [{ box, text, state }];
+			return [{ box, text, state, isProblem }];
 		}
 		return [];
 	});

@@ -30,6 +30,7 @@ export interface LinkLine extends Emphasis {
 	readonly points: readonly Point[];
 	readonly strands: readonly Strand[];
 	readonly text: string;
+	readonly problem?: LinkLook["problem"];
 	readonly isBackground: boolean;
 	/** Between two members of a mesh. */
 	readonly isInMesh?: boolean;
@@ -83,6 +84,7 @@ function createLine(kind: LinkLine["kind"], points: readonly Point[], looks: rea
 		points,
 		strands: strandsOf(kind, points, looks),
 		text: looks.every((look) => look.text === text) ? text : "",
+		problem: looks.find(({ problem }) => problem !== undefined)?.problem,
 		isBackground: looks.every(({ isBackground }) => isBackground),
 		isDimmed: looks.every(({ isDimmed }) => isDimmed),
 		isSelected: looks.some(({ isSelected, isAimedAt }) => isSelected || isAimedAt),

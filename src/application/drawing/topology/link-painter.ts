@@ -1,8 +1,8 @@
 /** Paints links with their detours, arrows, marks and labels. Pure. */
-import { areaOf, type Box, boxAround, centreOf, inflate } from "../boxes.ts";
+import { areaOf, type Box, boxAround, inflate } from "../boxes.ts";
 import type { Point } from "../message-path.ts";
 import { linkTones } from "../node-state.ts";
-import { markSizePx, placeLinkLabels, placeLinkMarks } from "./link-annotations.ts";
+import { labelRowGapPx, markSizePx, placeLinkLabels, placeLinkMarks } from "./link-annotations.ts";
 import { type LinkLine, linkLines, plainEdgesMax, sharedLines, worstState } from "./link-lines.ts";
 import { paintArrow, paintDetourBand, paintLinkMark, paintStrand, strandColour, toStroke } from "./link-symbols.ts";
 import { dimOpacity, type Painter, textRun } from "./node-painter.ts";
@@ -78,15 +78,15 @@ export function paintLinks(painter: Painter, scene: TopologyScene, paintBetween:
 		paintLinkMark(surface, state, { ...at, sizePx: markSizePx(layout) * (isSmall ? smallMarkRatio : 1) }, palette);
 	const edges = lines.filter(({ kind }) => kind === "edge");
 	const labels = placeLinkLabels(layout, edges);
-	for (const { box, text, state } of labels) {
-		if (state !== "up") surface.rect(areaOf(inflate(box, 1), 4), { fill: palette.paper });
-		const run = textRun(
-			painter,
-			text,
-			Math.floor(box.bottom - box.top + 0.01),
-			state === "up" ? "soft" : linkTones[state],
-		);
-		run.paint({ x: box.left, y: centreOf(box).y }, "middle");
+	for (const { box, text, state, isProblem } of labels) {
+		if (state !== "up" || isProblem) surface.rect(areaOf(inflate(box, 1), 4), { fill: palette.paper });
+		const rows = text.split("\n");
+		const rowPx = (box.bottom - box.top - (rows.length - 1) * labelRowGapPx) / rows.length;
+		const tone = isProblem ? "bad" : state === "up" ? "soft" : linkTones[state];
+		for (const [index, row] of rows.entries()) {
+			const y = box.top + rowPx / 2 + index * (rowPx + labelRowGapPx);
+			textRun(painter, row, Math.floor(rowPx + 0.01), tone).paint({ x: box.left, y }, "middle");
+		}
 	}
 	const markSize = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
 	return [...marks.map(({ at }) => boxAround(at, markSize)), ...labels.map(({ box }) => box)];

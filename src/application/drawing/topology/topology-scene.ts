@@ -20,7 +20,7 @@ import { skewText } from "../../../shared/time-text.ts";
 import type { ComputerState } from "../../../shared/view/computer.ts";
 import type { Gauge } from "../../../shared/view/outline.ts";
 import type { Arrow, SelectedToken, Shelf, Token } from "../../../shared/view/shelves.ts";
-import type { LegendEntry, Tone } from "../../../shared/view/view.ts";
+import type { LegendEntry, LinkName, Tone } from "../../../shared/view/view.ts";
 import { drawingLabels } from "../labels.ts";
 import {
 	estimateQueueLength,
@@ -95,6 +95,7 @@ export interface LinkLook extends Emphasis {
 	readonly text: string;
 	/** The text says what the link is for, instead of its latency. */
 	readonly isNamed?: boolean;
+	readonly problem?: LinkName["problem"];
 	/** A tool or a menu points at it. */
 	readonly isAimedAt?: boolean;
 	/** Drawn faintly while it is up. */
