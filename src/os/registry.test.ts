@@ -14,6 +14,7 @@ const services = descriptors.flatMap((descriptor) => Object.entries(descriptor.s
 
 /** Settings with which a service declares the optional names that its narrator or profile reads. */
 const optionalFeatures: { readonly [service: string]: PlainValue } = {
+	pair: { clock: "time-of-day" },
 	"web-server": { calls: "b" },
 	shell: { unix: "on" },
 	jobs: { placement: "assigned" },

@@ -55,6 +55,11 @@ parameters:
     min: 5
     max: 32
     default: 8
+  - name: clock
+    title: Clock for the age of a heartbeat (fixed, phi)
+    type: choice
+    choices: [stopwatch, time-of-day]
+    default: stopwatch
 
 nodes:
   - name: node-{n}
@@ -70,6 +75,7 @@ nodes:
           indirect: "${indirect}"
           suspicion: "${suspicion}"
           suspicionFactor: "${suspicionFactor}"
+          clock: "${clock}"
 
 links:
   - between: [node-*, node-*]
@@ -143,6 +149,12 @@ variants:
     title: Timeout of 10 seconds
     breaks: crash-noticed
     parameters: { detector: fixed, timeout: 10s }
+  - id: dated-heartbeats
+    title: Heartbeats with a time of day, and a clock that jumps
+    breaks: none-buried-alive
+    parameters: { detector: fixed, clock: time-of-day }
+    story:
+      - 5s clock node-3 +2s
   - id: hearsay
     title: Old messages end a suspicion
     breaks: own-word

@@ -30,6 +30,11 @@ parameters:
     min: 600ms
     max: 5s
     default: 600ms
+  - name: clock
+    title: Clock for heartbeats and leases
+    type: choice
+    choices: [stopwatch, time-of-day]
+    default: stopwatch
 
 nodes:
   - name: server-{n}
@@ -38,7 +43,7 @@ nodes:
     positions: { from: [0.5, 0.2], to: [0.5, 0.8] }
     services:
       - service: pair
-        config: { guard: "${guard}", timeout: "${timeout}" }
+        config: { guard: "${guard}", timeout: "${timeout}", clock: "${clock}" }
       - service: power-supply
   - name: board-{n}
     count: 2
@@ -121,9 +126,8 @@ freePlay:
       shows: Every order is confirmed.
 
 card:
-  parameters: { tokens: ignored, think: 300ms }
-  experiment: >-
-    Cut the link between the two servers. Both become active, and overwrite each other's orders in the database.
+  parameters: { tokens: ignored, think: 300ms, clock: time-of-day }
+  experiment: Cut the link between the servers, or set one clock 2 s ahead. Both become active.
 
 variants:
   - id: naive-pair
@@ -153,6 +157,12 @@ variants:
       - 5s cut server-1 server-2
       - 5s cut server-1 witness
       - 12s heal all
+  - id: lease-and-a-jump
+    title: Lease that ends at a time of day, and a clock that jumps
+    breaks: no-order-lost
+    parameters: { tokens: ignored, guard: lease, think: 100ms, clock: time-of-day }
+    story:
+      - 5s clock server-2 +2s
   - id: quorum-and-a-sleeper
     title: Quorum, and a leader that is paused
     breaks: no-order-lost

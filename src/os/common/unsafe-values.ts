@@ -10,6 +10,11 @@ export function choice(
 
 export const switchedOff = (key: string): UnsafeSetting => choice(key, { unsafe: "off", safe: "on" });
 
+export const timeOfDay: UnsafeSetting = {
+	...choice("clock", { unsafe: "time-of-day", safe: "stopwatch" }),
+	under: ["clock", "drift"],
+};
+
 export const mistake: UnsafeSetting = {
 	key: "mistake",
 	safeValue: (config) => (config.mistake === "none" ? null : "none"),

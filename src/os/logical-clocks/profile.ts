@@ -7,7 +7,7 @@ export const profiles = {
 		title: "Logical clocks",
 		category: "time",
 		workloadSettings: ["writes", "period"],
-		keywords: ["vector clocks", "happened-before", "causality", "timestamps", "last write wins"],
+		keywords: ["vector clocks", "happened-before", "causality", "timestamps", "last write wins", "clock skew"],
 		summary:
 			"A shared note that each node can overwrite. A wall clock, a Lamport clock or a hybrid clock decides which write is the last.",
 		measures: { measurements: [{ name: "clock.discarded", noun: "number of writes that a node discards" }] },

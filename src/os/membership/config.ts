@@ -3,6 +3,7 @@
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
+import { clockSetting } from "../common/config/clock-setting.ts";
 import { endlessSetting } from "../common/config/endless.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { refuseIneffectiveMistake } from "../common/mistakes.ts";
@@ -124,6 +125,7 @@ export const membershipSettings = [
 		type: { kind: "choice", choices: targetChoices },
 		default: "round-robin",
 	},
+	{ ...clockSetting, onlyWith: { key: "detector", choices: ["fixed", "phi"] } },
 	{
 		key: "mistake",
 		label: "Mistake",

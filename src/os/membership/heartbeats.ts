@@ -3,16 +3,29 @@
  * too long is suspected. The limit is a fixed time, or follows from the earlier intervals (phi).
  */
 import type { Alarm, Inspection, Message, NodeContext } from "../../core/node-api.ts";
+import { asMap, type PlainValue } from "../../shared/encoding/plain-value.ts";
 import type { Group } from "../common/group/group.ts";
 import type { MembershipConfig } from "./config.ts";
 import type { Detector } from "./detector.ts";
 import { Intervals } from "./phi.ts";
 import { Roster } from "./roster.ts";
 
-/** Body: `[life, number]`. */
+/** Body: `[life, number]`. With `clock: time-of-day`: `{ life, number, sentUs }`, with the sender's time of day. */
 export const heartbeatMessage = "membership.heartbeat";
 export const heartbeatTimer = "membership.heartbeatPeriod";
 export const silenceTimer = "membership.silence";
+
+interface Heartbeat {
+	readonly life: number;
+	readonly number: number;
+	readonly sentUs: number | null;
+}
+
+export function readHeartbeat(body: PlainValue): Heartbeat | null {
+	const { life, number, sentUs } = Array.isArray(body) ? { life: body[0], number: body[1], sentUs: null } : asMap(body);
+	if (!Number.isSafeInteger(life) || !Number.isSafeInteger(number)) return null;
+	return { life: life as number, number: number as number, sentUs: typeof sentUs === "number" ? sentUs : null };
+}
 
 /** What is known about the heartbeats of another member. */
 interface PeerMonitor {
@@ -60,9 +73,10 @@ export class Heartbeats implements Detector {
 	}
 
 	#beat(): void {
-		this.#number++;
-		for (const member of this.roster.others)
-			this.#ctx.send(this.#group.nameOf(member), heartbeatMessage, [this.#ctx.incarnation, this.#number]);
+		const life = this.#ctx.incarnation;
+		const number = ++this.#number;
+		const body = this.#config.clock === "time-of-day" ? { life, number, sentUs: this.#ctx.wallUs() } : [life, number];
+		for (const member of this.roster.others) this.#ctx.send(this.#group.nameOf(member), heartbeatMessage, body);
 		this.roster.report();
 	}
 
@@ -73,17 +87,20 @@ export class Heartbeats implements Detector {
 	#receive({ from, body }: Message): void {
 		const member = this.#group.indexOf(from);
 		const monitor = this.#monitors.get(member);
-		const [life, number] = Array.isArray(body) ? (body as readonly unknown[]) : [];
-		if (monitor === undefined || !Number.isSafeInteger(life) || !Number.isSafeInteger(number)) return;
+		const heartbeat = readHeartbeat(body);
+		if (monitor === undefined || heartbeat === null) return;
+		const { life, number, sentUs } = heartbeat;
 		// Ignore an old or duplicated heartbeat.
-		if (!this.#isNewer(member, life as number, number as number)) return;
+		if (!this.#isNewer(member, life, number)) return;
+		// To a clock that is ahead of the sender's by a timeout, every heartbeat looks too old to be a sign of life.
+		if (sentUs !== null && this.#ctx.wallUs() - sentUs >= this.#timeoutUs(monitor)) return;
 		const nowUs = this.#ctx.monoUs();
 		if (life !== monitor.life) monitor.intervals = this.#newIntervals();
 		// The time while a member was down is not an interval between heartbeats.
 		else if (this.roster.of(member).state !== "dead") monitor.intervals.add(nowUs - monitor.lastUs);
-		monitor.life = life as number;
+		monitor.life = life;
 		monitor.lastUs = nowUs;
-		this.roster.set(member, { state: "alive", life: life as number, incarnation: number as number });
+		this.roster.set(member, { state: "alive", life, incarnation: number });
 		monitor.silence.set(this.#timeoutUs(monitor));
 	}
 

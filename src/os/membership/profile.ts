@@ -7,7 +7,7 @@ export const profiles = {
 	membership: {
 		title: "Failure detector",
 		category: "groups",
-		keywords: ["group membership"],
+		keywords: ["group membership", "clock skew"],
 		summary:
 			"Detects which nodes are alive, suspected or dead. Uses heartbeats with a fixed timeout, phi-accrual, or SWIM.",
 		measures: {

@@ -3,10 +3,11 @@ import type { FactValue } from "../../shared/fact.ts";
 import type { LoggedFact, LoggedMessage } from "../../shared/story/story-log.ts";
 import type { Scene, Storyteller, Tale } from "../../shared/story/storyteller.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
+import { findDatedHeartbeat } from "../common/dated-heartbeats.ts";
 import { listIn, reasonAt, secondsBefore, settingsOf, silenceClause, upTo } from "../common/story.ts";
 import { readMembershipConfig } from "./config.ts";
 import { opinionChanged } from "./fact-names.ts";
-import { heartbeatMessage } from "./heartbeats.ts";
+import { heartbeatMessage, readHeartbeat } from "./heartbeats.ts";
 import { serviceName as service } from "./membership.ts";
 import { aliveMeasure, suspectedMeasure } from "./roster.ts";
 import { ackMessage, pingMessage, pingRequestMessage } from "./swim.ts";
@@ -17,7 +18,25 @@ type OpinionFact = LoggedFact<FactValue<typeof opinionChanged>>;
 const lookBackSeconds = 30;
 const checkSubjects = ["membership.noFalseDeath", "membership.agreement", aliveMeasure, suspectedMeasure];
 
-function tellFalseSuspicion({ node, value }: OpinionFact, all: readonly OpinionFact[], scene: Scene): Tale | null {
+/** @returns null unless a heartbeat has arrived that is newer than the last one that the observer accepted */
+function tellIgnoredHeartbeat({ node, value }: OpinionFact, headline: string, scene: Scene): Tale | null {
+	const { key, life, incarnation } = value;
+	const dated = findDatedHeartbeat(scene, { name: heartbeatMessage, from: key, to: node }, scene.stuckUs);
+	const heartbeat = dated && readHeartbeat(dated.message.body());
+	if (!dated || !heartbeat || (heartbeat.life - life || heartbeat.number - incarnation) <= 0) return null;
+	const { message, appearance, cause } = dated;
+	const text = `A heartbeat of ${key} arrives, but it looks ${appearance}, so ${node} ignores it.`;
+	return {
+		reasons: [
+			reasonAt(node, "membership.heartbeatsIgnored", headline, `its heartbeats look too old, because ${cause}.`),
+		],
+		path: [{ text, messages: [message] }],
+		atUs: scene.stuckUs,
+	};
+}
+
+function tellFalseSuspicion(opinion: OpinionFact, all: readonly OpinionFact[], scene: Scene): Tale | null {
+	const { node, value } = opinion;
 	const { log, stuckUs } = scene;
 	const { key, state, life, incarnation } = value;
 	const { detector, periodUs } = settingsOf(scene, { node, service }, readMembershipConfig);
@@ -31,6 +50,8 @@ function tellFalseSuspicion({ node, value }: OpinionFact, all: readonly OpinionF
 		{ text: `${silence === null ? `${key} is running, but` : `${silence}, and`} silence looks the same as a crash.` },
 	];
 	if (detector !== "swim") {
+		const ignored = tellIgnoredHeartbeat(opinion, headline, scene);
+		if (ignored !== null) return ignored;
 		const beats = log
 			.messages(secondsBefore(stuckUs, lookBackSeconds), heartbeatMessage)
 			.filter(({ from, to }) => from === key && to === node);

@@ -1,11 +1,11 @@
 /** Captions for the failover pair: each server's role, and the link between them. Pure. */
 
-import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import { bad, captionEach, good, plain } from "../../shared/view/captions.ts";
 import { listMembers } from "../../shared/view/members.ts";
 import { findSeparations } from "../../shared/view/reachability.ts";
 import type { CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
-import { recordWritten, roleChanged, writeRefused } from "./fact-names.ts";
+import { heartbeatsJudged, recordWritten, roleChanged, writeRefused } from "./fact-names.ts";
+import { nameServerLink } from "./view/link-name.ts";
 import { type PairServer, readPair } from "./view/model.ts";
 import { outline } from "./view/outline.ts";
 import { readDetails, readShelves } from "./view/shelves.ts";
@@ -19,7 +19,7 @@ const isActive = ({ role, status }: PairServer): boolean => role === "active" &&
 
 export const captions: CaptionSource = {
 	services: ["pair"],
-	factNames: [roleChanged, recordWritten, writeRefused],
+	factNames: [roleChanged, recordWritten, writeRefused, heartbeatsJudged],
 	outline,
 	read(props) {
 		const pair = readPair(props);
@@ -31,15 +31,11 @@ export const captions: CaptionSource = {
 			if (role !== "active") return plain(text);
 			return activeCount > 1 ? bad(text) : good(text);
 		});
-		const [first, second] = servers;
-		const link = first && second && planIndexOf(props.plan).linkBetween(first.node, second.node);
-		const isExchanging = servers.every(({ status }) => status !== "down" && status !== "paused");
-		const linkNames = new Map(link === undefined || !isExchanging ? [] : [[link, labels.heartbeats]]);
 		const boards = captionEach(listMembers(props, "bmc"), () => plain(labels.board));
 		const switches = captionEach(listMembers(props, "power-switch"), () => plain(labels.powerSwitch));
 		return {
 			byNode: new Map([...boards, ...switches, ...byNode]),
-			linkNames,
+			linkNames: nameServerLink(props, servers),
 			conclusion: conclude(servers, props),
 			shelves: readShelves(props, pair),
 			detailsOf: (node) => readDetails(props.plan, pair, node),

@@ -5,6 +5,7 @@ import type { PlainValue } from "../../shared/codec.ts";
 import { type LabContext, SettingError } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
 import { refuseTogether, settingsOfOthers } from "../common/config/agreement.ts";
+import { clockSetting } from "../common/config/clock-setting.ts";
 import { type ConfigOf, readSettings } from "../common/config/read-settings.ts";
 import { pairService, powerService, witnessService } from "./contract.ts";
 
@@ -91,6 +92,7 @@ export const pairSettings = [
 		type: { kind: "duration", from: "0us", to: "1h" },
 		default: "0us",
 	},
+	clockSetting,
 ] as const satisfies readonly Setting[];
 
 export type PairConfig = ConfigOf<typeof pairSettings>;
@@ -173,6 +175,12 @@ function checkAgreement(pair: PairConfig, lab: LabContext): void {
 				own("guard", guard),
 				{ ...own("guard", config.guard), node },
 				"one server would take over while the other is still active; both must have the same value",
+			);
+		if (config.clock !== pair.clock)
+			refuseTogether(
+				own("clock", pair.clock),
+				{ ...own("clock", config.clock), node },
+				"the servers would misread each other's times; both must have the same value",
 			);
 		if (guard === "quorum" && config.timeoutUs + config.periodUs < timeoutUs)
 			refuseTogether(

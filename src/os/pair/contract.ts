@@ -13,7 +13,7 @@ export const bmcService = "bmc";
 export const powerSupplyService = "power-supply";
 export const customerService = "pair-customer";
 
-/** Server to server, over their direct link. Body: `Heartbeat`. */
+/** Server to server, over their direct link. Body: `Heartbeat`, which can be `Dated`. */
 export const heartbeatMessage = "pair.heartbeat";
 /** Customer to server. Body: the order's text. Answer: `OrderAnswer`. */
 export const orderMessage = "pair.order";
@@ -29,7 +29,7 @@ export const renewMessage = "pair.renew";
  * From a voter that has lost its disk to the others. Body: null. Answer: the newest term that they know; null: unknown.
  */
 export const termMessage = "pair.term";
-/** Server to witness. Body: null. Answer: whether the lease is granted. */
+/** Server to witness. Body: null, or `Dated`. Answer: whether the lease is granted. */
 export const leaseMessage = "pair.lease";
 /** Server to power switch. Body: the node to switch off. Answer: whether it is off. */
 export const offMessage = "pair.switchOff";
@@ -52,6 +52,8 @@ export const powerBodies: MessageShapes = {
 	[powerOffMessage]: { body: "onBehalfOf" },
 };
 
+/** The sender's time of day. Messages carry it only with `clock: time-of-day`. */
+export type Dated = { readonly sentUs: number };
 export type Heartbeat = { readonly role: Role; readonly token: number };
 export type OrderAnswer =
 	| { readonly kind: "accepted"; readonly number: number }
@@ -84,6 +86,11 @@ export function isCountBody(body: PlainValue): body is number {
 export function readWrite(body: PlainValue): WriteRequest | null {
 	const { token, number, order } = asMap(body);
 	return isCount(token) && isCount(number) && isOrder(order ?? null) ? { token, number, order: order as string } : null;
+}
+
+export function readSentUs(body: PlainValue): number | null {
+	const { sentUs } = asMap(body);
+	return typeof sentUs === "number" ? sentUs : null;
 }
 
 export function readHeartbeat(body: PlainValue): Heartbeat | null {

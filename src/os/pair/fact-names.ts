@@ -15,6 +15,9 @@ const content = { order: is.string, by: is.string, token: is.number };
 /** What a server is from now on. `term` is 0 if there are no elections. */
 export const roleChanged = factName("pair.role", { role, token: is.number, term: is.number });
 
+/** With `clock: time-of-day`: a server has begun to ignore the other one's heartbeats for their dates, or has stopped. */
+export const heartbeatsJudged = factName("pair.heartbeats", { areIgnored: is.boolean });
+
 /** The database has written a record, which is the key. `was`: an order of another server that was overwritten. */
 export const recordWritten = factName("pair.record", { ...content, key: is.string, was: is.nullable(content) });
 

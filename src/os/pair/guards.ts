@@ -5,6 +5,7 @@
 import type { NodeContext, Task } from "../../core/node-api.ts";
 import type { PairConfig } from "./config.ts";
 import {
+	type Dated,
 	leaseMessage,
 	offMessage,
 	powerService,
@@ -104,14 +105,16 @@ export const majorityTimer = "pair.majority";
 
 /**
  * The witness grants a lease. For its holder, the lease ends a margin earlier than for the witness, measured on its own
- * clock from the time of the request. This is safe if the drift between the two clocks is less than the margin.
+ * clock from the time of the request. This is safe if the drift between the two clocks is less than the margin. With
+ * `clock: time-of-day`, it is safe only if the servers' clocks also agree to within the margin.
  * @source Gray and Cheriton, Leases (SOSP 1989), section 2
  */
 class LeaseGuard implements Guard {
 	readonly #options: GuardOptions;
 	readonly #witness: string;
 	readonly #end;
-	#untilUs = 0;
+	/** A time of day can be negative. */
+	#untilUs = Number.NEGATIVE_INFINITY;
 
 	constructor(options: GuardOptions) {
 		this.#options = options;
@@ -123,28 +126,34 @@ class LeaseGuard implements Guard {
 		return (yield* this.#ask()) ? 0 : null;
 	}
 
+	#nowUs(): number {
+		const { ctx, config } = this.#options;
+		return config.clock === "time-of-day" ? ctx.wallUs() : ctx.monoUs();
+	}
+
 	*#ask(): Task<boolean> {
 		const { ctx, config } = this.#options;
-		const askedUs = ctx.monoUs();
-		const answer = yield* ctx.call<number>(this.#witness, leaseMessage, null, { timeoutUs: config.timeoutUs });
+		const askedUs = this.#nowUs();
+		const body: Dated | null = config.clock === "time-of-day" ? { sentUs: askedUs } : null;
+		const answer = yield* ctx.call<number>(this.#witness, leaseMessage, body, { timeoutUs: config.timeoutUs });
 		if (!answer.ok || typeof answer.body !== "number" || answer.body <= 0) return false;
 		// Counted from the request, which the witness received later. Counted from the answer, a slow answer would let this
 		// server write after the witness has granted the lease to the other.
 		this.#untilUs = Math.max(this.#untilUs, askedUs + answer.body - config.marginUs);
 		if (!this.holds()) return false;
-		this.#end.set(this.#untilUs - ctx.monoUs());
+		this.#end.set(this.#untilUs - this.#nowUs());
 		return true;
 	}
 
 	holds(): boolean {
-		return this.#options.ctx.monoUs() < this.#untilUs;
+		return this.#nowUs() < this.#untilUs;
 	}
 	renew(): void {
 		this.#options.ctx.spawn(this.#ask());
 	}
 	release(): void {
 		this.#end.stop();
-		this.#untilUs = 0;
+		this.#untilUs = Number.NEGATIVE_INFINITY;
 	}
 }
 

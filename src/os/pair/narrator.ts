@@ -9,7 +9,7 @@ import { isQuorumLost, quorumText } from "../common/quorum-narration.ts";
 import { configOf } from "../common/work.ts";
 import { readPairConfig } from "./config.ts";
 import { pairService, witnessService } from "./contract.ts";
-import { recordWritten, roleChanged, writeRefused } from "./fact-names.ts";
+import { heartbeatsJudged, recordWritten, roleChanged, writeRefused } from "./fact-names.ts";
 import { takeOverSpan } from "./server.ts";
 import { isUnlinked, narrateMissingParts } from "./wiring-narration.ts";
 
@@ -88,6 +88,28 @@ class PairNarration {
 		this.#run.tell({ topic: "failed takeovers", tone: "progress", text, detail, label: `${who}: no takeover` });
 	}
 
+	onHeartbeatsJudged(areIgnored: boolean, { node }: Source): void {
+		const peer = this.#run.nameOf(this.#peerOf(node));
+		if (!areIgnored) {
+			this.#run.tell({
+				topic: "accepted heartbeats",
+				tone: "recovery",
+				text: `${who} accepted ${peer}'s heartbeats again`,
+				commonText: "the servers accepted each other's heartbeats again",
+				label: "heartbeats accepted",
+			});
+			return;
+		}
+		this.#run.tell({
+			topic: "ignored heartbeats",
+			tone: "problem",
+			text: `${who} began to ignore ${peer}'s heartbeats`,
+			commonText: "the servers began to ignore each other's heartbeats",
+			detail: ", because their time was too far from its own clock",
+			label: "heartbeats ignored",
+		});
+	}
+
 	onWritten({ key, by, token, was }: FactValue<typeof recordWritten>, { node }: Source): void {
 		this.#newestToken = Math.max(this.#newestToken, token);
 		if (was === null) {
@@ -158,6 +180,7 @@ export const pairNarrator: Narrator = {
 		run.onSpan(takeOverSpan, ({ isOk }, source) => {
 			if (!isOk) narration.onTakeoverFailed(source);
 		});
+		run.onFact(heartbeatsJudged, ({ areIgnored }, source) => narration.onHeartbeatsJudged(areIgnored, source));
 		run.onFact(recordWritten, (record, source) => narration.onWritten(record, source));
 		run.onLogEntry(pairService, (entry) => {
 			if (entry.code !== "steppedDown") return;

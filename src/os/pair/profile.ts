@@ -86,7 +86,15 @@ export const profiles = {
 		title: "Failover server",
 		category: "failover",
 		workloadSettings: ["work"],
-		keywords: ["primary-backup", "active-passive", "standby", "high availability", "split-brain", "fencing"],
+		keywords: [
+			"primary-backup",
+			"active-passive",
+			"standby",
+			"high availability",
+			"split-brain",
+			"fencing",
+			"clock skew",
+		],
 		summary: "Two servers, one of them active. They exchange heartbeats, and a guard can prevent that both are active.",
 		measures: {
 			factCounts: [

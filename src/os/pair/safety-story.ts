@@ -3,6 +3,7 @@ import type { LoggedFact, LoggedMessage } from "../../shared/story/story-log.ts"
 import type { NodeReason, Passage, Scene, Tale, Telling } from "../../shared/story/storyteller.ts";
 import { formatAccountDuration } from "../../shared/time-text.ts";
 import { fieldsOf, hasArrived, inspected, reasonAt, secondsBefore } from "../common/story.ts";
+import { explainIgnoredHeartbeats } from "./clock-story.ts";
 import {
 	cutPowerMessage,
 	databaseService,
@@ -47,12 +48,20 @@ function findLostPowerCut({ log }: Scene, recent: Written): Passage | null {
 	return { text, messages: [asked, cut] };
 }
 
+interface WriterCause {
+	readonly reason: NodeReason;
+	/** Told before the two writes. */
+	readonly prelude?: readonly Passage[];
+	/** Told after them. */
+	readonly evidence?: readonly Passage[];
+}
+
 /** Why the server with the older token still wrote. */
 function* whyStillWriting(
 	scene: Scene,
 	{ old, recent }: { old: Written; recent: Written },
 	atUs: number,
-): Telling<{ reason: NodeReason; evidence?: Passage } | null> {
+): Telling<WriterCause | null> {
 	const { log } = scene;
 	const [node, other] = [old.value.by, recent.value.by];
 	const sentUs = messagesOf(scene, old).at(-1)?.atUs ?? old.atUs;
@@ -64,14 +73,16 @@ function* whyStillWriting(
 		const detail = `a link held it for ${formatAccountDuration(old.atUs - sentUs)}, and ${other} took over.`;
 		return { reason: reasonAt(node, "pair.lateWrite", `${node}'s write arrives late:`, detail) };
 	}
+	const ignored = explainIgnoredHeartbeats(scene, { node, successor: other }, recent.atUs);
+	if (ignored !== null) return ignored;
 	const state = yield atUs;
 	const isActive = (name: string): boolean =>
 		inspected(state, { node: name, service: pairService }, serverInspection).role === "active";
 	if (!isActive(node) || !isActive(other)) return null;
-	const evidence = findLostPowerCut(scene, recent);
-	if (evidence !== null) {
+	const powerCut = findLostPowerCut(scene, recent);
+	if (powerCut !== null) {
 		const detail = `the request to cut ${node}'s power was lost, and ${other} took over anyway.`;
-		return { reason: reasonAt(node, "pair.stillOn", "Both servers are active:", detail), evidence };
+		return { reason: reasonAt(node, "pair.stillOn", "Both servers are active:", detail), evidence: [powerCut] };
 	}
 	if (log.obstacleOf({ from: other, to: node }, atUs) === null) return null;
 	const lost = log
@@ -81,7 +92,7 @@ function* whyStillWriting(
 	return {
 		reason: reasonAt(node, "pair.bothActive", "Both servers are active,", detail),
 		...(lost && {
-			evidence: { text: `A heartbeat would tell ${node} to step down, but it is lost.`, messages: [lost] },
+			evidence: [{ text: `A heartbeat would tell ${node} to step down, but it is lost.`, messages: [lost] }],
 		}),
 	};
 }
@@ -112,7 +123,7 @@ function* explainTwoWrites(scene: Scene, [first, second]: readonly [Written, Wri
 		: { code: "pair.twoWriters", headline: `${subject} accepts both writers:`, detail: tokens };
 	return {
 		reasons: [{ ...reason, node }, ...(cause ? [cause.reason] : [])],
-		path: [passageOf(first, 0), passageOf(second, 1), ...(cause?.evidence ? [cause.evidence] : [])],
+		path: [...(cause?.prelude ?? []), passageOf(first, 0), passageOf(second, 1), ...(cause?.evidence ?? [])],
 		atUs,
 	};
 }

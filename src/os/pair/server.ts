@@ -23,6 +23,7 @@ import {
 	pairBodies,
 	pairService,
 	readHeartbeat,
+	readSentUs,
 	renewMessage,
 	termMessage,
 	voteMessage,
@@ -30,7 +31,7 @@ import {
 	type WriteRequest,
 	writeMessage,
 } from "./contract.ts";
-import { type Role, roleChanged, type serverInspection } from "./fact-names.ts";
+import { heartbeatsJudged, type Role, roleChanged, type serverInspection } from "./fact-names.ts";
 import { createGuard, drainTimer, type Guard, leaseTimer, majorityTimer } from "./guards.ts";
 import { pairInvariants } from "./invariants.ts";
 import { findOutTimer, Voter } from "./votes.ts";
@@ -55,6 +56,7 @@ class Server {
 	#token = 0;
 	#term = 0;
 	#nextNumber = 0;
+	#ignoresHeartbeats = false;
 	readonly #tally = { served: 0, fenced: 0, tookOver: 0 };
 
 	constructor(ctx: NodeContext, config: PairConfig) {
@@ -89,7 +91,18 @@ class Server {
 
 	#sendHeartbeat(): void {
 		const heartbeat: Heartbeat = { role: this.#role, token: this.#token };
-		this.#ctx.send(this.#peer, heartbeatMessage, heartbeat);
+		const body = this.#config.clock === "time-of-day" ? { ...heartbeat, sentUs: this.#ctx.wallUs() } : heartbeat;
+		this.#ctx.send(this.#peer, heartbeatMessage, body);
+	}
+
+	/** A heartbeat dated a timeout away from now is no sign of life. So clocks that disagree act like a cut link. */
+	#acceptsDate({ body }: Message): boolean {
+		const sentUs = readSentUs(body);
+		if (sentUs === null) return true;
+		const areIgnored = Math.abs(this.#ctx.wallUs() - sentUs) >= this.#config.timeoutUs;
+		if (areIgnored !== this.#ignoresHeartbeats) this.#ctx.fact(heartbeatsJudged, { areIgnored });
+		this.#ignoresHeartbeats = areIgnored;
+		return !areIgnored;
 	}
 
 	/** The timeout is random, so that the two servers do not repeatedly try at the same time. */
@@ -100,7 +113,7 @@ class Server {
 
 	onHeartbeat(message: Message): Task | undefined {
 		const heartbeat = message.from === this.#peer && message.copy === 0 ? readHeartbeat(message.body) : null;
-		if (heartbeat === null) return undefined;
+		if (heartbeat === null || !this.#acceptsDate(message)) return undefined;
 		if (this.#role === "active") {
 			if (heartbeat.role === "active" && heartbeat.token > this.#token)
 				this.#stepDown("the other server is active with a newer token");
@@ -236,6 +249,7 @@ export const pairDefinition: ServiceDefinition = {
 		roleChanged,
 		...pairInvariants.map(({ name }) => name),
 	],
+	optionalNames: (config) => (readPairConfig(config).clock === "time-of-day" ? [heartbeatsJudged] : []),
 	invariants: pairInvariants,
 	bodies: pairBodies,
 	settings: pairSettings,

@@ -23,6 +23,7 @@ import {
 	settingsOf,
 	silenceClause,
 } from "../common/story.ts";
+import { ignoresHeartbeats } from "./clock-story.ts";
 import { readPairConfig } from "./config.ts";
 import {
 	cutPowerMessage,
@@ -133,6 +134,7 @@ function standbyFinding(
 		};
 	}
 	if (!isPeerActive || latest === undefined || !hasArrived(latest, atUs)) return null;
+	if (ignoresHeartbeats(scene, node, atUs)) return null;
 	const detail = `because ${peer}'s heartbeats still arrive.`;
 	return {
 		reason: reasonAt(node, "pair.heartbeatsArrive", `${node} stays standby,`, detail),

@@ -34,6 +34,6 @@ test("a node that the scenario names is used, and so is every node of a lab with
 test("the link between the servers is named for its heartbeats", () => {
 	const plan = labPlan("split-brain");
 	const { linkNames = [] } = captions.read(start(plan)(1_000_000));
-	const named = [...linkNames].map(([link, text]) => [plan.links[link]?.a, plan.links[link]?.b, text]);
+	const named = [...linkNames].map(([link, { text }]) => [plan.links[link]?.a, plan.links[link]?.b, text]);
 	expect(named).toEqual([[0, 1, "heartbeats"]]);
 });

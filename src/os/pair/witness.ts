@@ -6,7 +6,7 @@
  */
 import type { Inspection, Message, NodeContext, Service, ServiceDefinition } from "../../core/node-api.ts";
 import { readWitnessConfig, type WitnessConfig, witnessSettings } from "./config.ts";
-import { leaseMessage, renewMessage, termMessage, voteMessage, witnessService } from "./contract.ts";
+import { leaseMessage, readSentUs, renewMessage, termMessage, voteMessage, witnessService } from "./contract.ts";
 import { findOutTimer, Voter } from "./votes.ts";
 
 class Witness {
@@ -16,6 +16,8 @@ class Witness {
 	#holder = "";
 	/** End of the lease on its own clock. */
 	#untilUs: number;
+	/** End of the lease by its holder's time of day; null if the request had no date. */
+	#datedUntilUs: number | null = null;
 
 	constructor(ctx: NodeContext, config: WitnessConfig) {
 		this.#ctx = ctx;
@@ -31,12 +33,20 @@ class Witness {
 	grantLease(message: Message): void {
 		if (message.copy > 0) return;
 		const nowUs = this.#ctx.monoUs();
-		const isFree = nowUs >= this.#untilUs || this.#holder === message.from;
+		const sentUs = readSentUs(message.body);
+		const isFree = this.#hasEnded(nowUs, sentUs) || this.#holder === message.from;
 		if (isFree) {
+			this.#datedUntilUs = sentUs === null ? null : sentUs + this.#config.leaseUs;
 			this.#holder = message.from;
 			this.#untilUs = nowUs + this.#config.leaseUs;
 		}
 		this.#ctx.reply(message, isFree ? this.#config.leaseUs : 0);
+	}
+
+	/** A dated lease is like a row in a table of locks: one server's clock writes its end, and the other's judges it. */
+	#hasEnded(nowUs: number, sentUs: number | null): boolean {
+		if (sentUs === null || this.#datedUntilUs === null) return nowUs >= this.#untilUs;
+		return sentUs >= this.#datedUntilUs;
 	}
 
 	inspect(): Inspection {

@@ -43,6 +43,11 @@ test.each([
 	expect(find(query)).toContain(other);
 });
 
+test.each(["skew", "clock skew"])("a search for %s finds the labs in which a clock matters", (query) => {
+	const labs = ["split-brain", "failure-detectors", "which-came-first", "clock-sync"];
+	expect(find(query)).toEqual(expect.arrayContaining(labs.map((id) => `lab ${id}`)));
+});
+
 test("CAP in capitals does not find capacity", () => {
 	expect(find("CAP")).not.toContain("lesson fifty-servers");
 });

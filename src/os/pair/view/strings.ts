@@ -1,6 +1,6 @@
 /** UI strings for the view of two servers that share a database. */
 import { pluralise } from "../../../shared/plural.ts";
-import { formatAccountTime } from "../../../shared/time-text.ts";
+import { formatAccountTime, formatCoarseTime } from "../../../shared/time-text.ts";
 import type { Content } from "../fact-names.ts";
 import type { PairModel } from "./model.ts";
 
@@ -50,6 +50,8 @@ export const pairCaptionStrings = {
 	bothActive: "both servers are active",
 	noneActive: "no server is active",
 	heartbeats: "heartbeats",
+	heartbeatsIgnored: "heartbeats ignored",
+	clocksDiffer: (differenceUs: number) => `clocks differ by ${formatCoarseTime(differenceUs)}`,
 	board: "a server’s off switch",
 	powerSwitch: "turns a rival off",
 } as const;

@@ -5,7 +5,20 @@ import { electionWon, leaderFollowed } from "../../../../src/os/elections/fact-n
 import { rumourKnown, rumourLearned } from "../../../../src/os/gossip/fact-names.ts";
 import { opinionChanged } from "../../../../src/os/membership/fact-names.ts";
 import { arrivalUs } from "../run-truth.ts";
-import { arrived, blames, currentFact, facts, isLost, isSet, isUp, itemsOf, sent, settingOf } from "./history.ts";
+import { clocksDiffer, clocksDifferPattern, takesToArrive } from "./clocks.ts";
+import {
+	arrived,
+	blames,
+	currentFact,
+	drawn,
+	facts,
+	isLost,
+	isSet,
+	isUp,
+	itemsOf,
+	sent,
+	settingOf,
+} from "./history.ts";
 import { type Claims, counts, isDuration, numberOf, type Oracles, speaks, type Told } from "./oracle.ts";
 
 const winOf = (told: Told, node: string, round: string) =>
@@ -26,6 +39,9 @@ function hasNoLeader(told: Told, node: string, round: string): Claims {
 
 const opinionOf = (told: Told, node: string, other: string) =>
 	facts(told, opinionChanged, node).findLast(({ body }) => body.key === other);
+
+const drawnHeartbeat = (told: Told) => drawn(told, { name: "membership.heartbeat", to: told.node }).at(-1);
+const ignoredHeartbeats = "NODE (?:considers NODE dead|suspects NODE): its heartbeats look too old, because";
 
 function accuses(told: Told, node: string, dead: string, suspected: string): Claims {
 	const state = opinionOf(told, node, dead || suspected)?.body.state;
@@ -155,6 +171,16 @@ export const groupOracles: Oracles = {
 			const silentUs = told.atUs - Math.max(0, ...beats.map(arrivalUs));
 			return { ...accuses(told, node, dead, suspected), [`it is ${silentUs} µs`]: isDuration(duration, silentUs) };
 		},
+	},
+	"membership.heartbeatsIgnored": {
+		[`${ignoredHeartbeats} ${clocksDifferPattern}.`]: (told, node, dead, suspected, ...parts) => ({
+			...accuses(told, node, dead, suspected),
+			...clocksDiffer(told, drawnHeartbeat(told), parts),
+		}),
+		[`${ignoredHeartbeats} they take DURATION to arrive.`]: (told, node, dead, suspected, duration) => ({
+			...accuses(told, node, dead, suspected),
+			...takesToArrive(drawnHeartbeat(told), duration),
+		}),
 	},
 	"membership.noAck": {
 		"NODE (?:considers NODE dead|suspects NODE): a ping from NODE got no answer in time.": (

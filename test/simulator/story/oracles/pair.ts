@@ -3,6 +3,7 @@
 import { readPairConfig } from "../../../../src/os/pair/config.ts";
 import { recordWritten, roleChanged } from "../../../../src/os/pair/fact-names.ts";
 import { arrivalUs, isAnswered } from "../run-truth.ts";
+import { clocksDiffer, clocksDifferPattern, takesToArrive } from "./clocks.ts";
 import {
 	arrived,
 	blames,
@@ -74,6 +75,15 @@ const tokensOf = (told: Told): string => String(rivalWrites(told).map((write) =>
 const tookOver = (told: Told, node: string, sinceUs: number): boolean =>
 	facts(told, roleChanged, node).some(({ atUs, body }) => atUs >= sinceUs && body.role === "active");
 
+const drawnHeartbeat = (told: Told) => drawn(told, { name: "pair.heartbeat", to: told.node }).at(-1);
+
+const ignoresPeer = (told: Told, node: string, peer: string): Claims => ({
+	...speaks(told, node),
+	...isSet(told, "pair", "clock", "time-of-day"),
+	"the heartbeat is its peer's": drawnHeartbeat(told)?.from === peer,
+	"it took over after the drawn heartbeat": tookOver(told, node, drawnHeartbeat(told)?.atUs ?? told.atUs),
+});
+
 export const pairOracles: Oracles = {
 	"pair.overwritten": {
 		"TEXT overwrites an order: two orders were both given NODE(, and it ignores fencing tokens)?.": (
@@ -104,6 +114,22 @@ export const pairOracles: Oracles = {
 			"both are active": [from, to].every((one) => currentFact(told, roleChanged, one)?.body.role === "active"),
 			"no heartbeat can travel": !told.truth.hasRoute({ from, to }, told.atUs),
 		}),
+	},
+	"pair.heartbeatsIgnored": {
+		[`NODE took over by mistake: ${clocksDifferPattern}, so NODE's heartbeats were ignored.`]: (
+			told,
+			node,
+			...parts
+		) => ({
+			...clocksDiffer(told, drawnHeartbeat(told), parts),
+			...ignoresPeer(told, node, parts[4] ?? ""),
+		}),
+		"NODE took over by mistake: it ignored NODE's heartbeats, because they take DURATION to arrive.": (
+			told,
+			node,
+			peer,
+			duration,
+		) => ({ ...ignoresPeer(told, node, peer), ...takesToArrive(drawnHeartbeat(told), duration) }),
 	},
 	"pair.stillOn": {
 		"Both servers are active: the request to cut NODE's power was lost, and NODE took over anyway.": (
