@@ -37,6 +37,7 @@ import { requirePictures } from "../../application/lesson/pictures/missing-pictu
 import type { Pictures } from "../../application/lesson/pictures/pictures.ts";
 import type { Finding } from "../../engine/lesson/lesson-walk.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { withoutLaterOptions } from "../../shared/lab/later-options.ts";
 import { withoutPresentation } from "../../shared/lab/presentation-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { type ProgramLanguage, programLanguages } from "../../shared/program/language.ts";
@@ -184,12 +185,15 @@ function usedLabs({ steps }: Pick<Lesson, "steps">): ReadonlySet<string> {
  */
 export function embedLabs(lesson: Lesson): Lesson {
 	const embeddedLabs = new Map(Object.entries(lesson.labs ?? {}));
+	const steps = JSON.stringify(lesson.steps);
+	// A false match only keeps the options.
+	const isUsed = (name: string): boolean =>
+		[`"${name}":`, `"parameter":"${name}"`, `"variant":"${name}"`, `{${name}}`].some((use) => steps.includes(use));
+	// Students with an earlier release could not read what is left out of a built-in lab.
+	const builtInText = (lab: string): string => withoutLaterOptions(withoutPresentation(readLab(lab).text), isUsed);
 	return {
 		...lesson,
-		// Students with release 0.6.0 could not read the `drawing` or `card` of a built-in lab.
-		labs: Object.fromEntries(
-			[...usedLabs(lesson)].map((lab) => [lab, embeddedLabs.get(lab) ?? withoutPresentation(readLab(lab).text)]),
-		),
+		labs: Object.fromEntries([...usedLabs(lesson)].map((lab) => [lab, embeddedLabs.get(lab) ?? builtInText(lab)])),
 	};
 }
 

@@ -8,7 +8,7 @@ import type { Correction } from "../../engine/services/corrections.ts";
 import { registry } from "../../os/registry.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { type Infer, z } from "../../shared/encoding/schema.ts";
-import { withoutPresentation } from "../../shared/lab/presentation-text.ts";
+import { identityText } from "../../shared/lab/presentation-text.ts";
 import { programVersion } from "../files/program-folder.ts";
 import { rewordedLabs } from "./reworded-labs.ts";
 
@@ -67,7 +67,7 @@ export function identifyBatch(kind: string, { labText, options, corrections = []
 	// Checks and measures have no version of their own, so the program's version counts too.
 	const version = programVersion();
 	// Sandboxes 2 to 4 differ only at limits and in corners of Python's asyncio, so a batch of programs continues.
-	const lab = hashJson(withoutPresentation(labText).replace(/\n# sandbox version [34]\n/, "\n# sandbox version 2\n"));
+	const lab = hashJson(identityText(labText).replace(/\n# sandbox version [34]\n/, "\n# sandbox version 2\n"));
 	return {
 		kind,
 		lab: Object.values(rewordedLabs).find(({ present }) => present === lab)?.released ?? lab,

@@ -1,5 +1,7 @@
 /** Takes `drawing` and `card` out of a lab's text. They change no event, so they are not part of its identity. Pure. */
 
+import { withoutLaterOptions } from "./later-options.ts";
+
 const isBlank = (line: string | undefined): boolean => line?.trim() === "";
 const isIndented = (line: string | undefined): boolean => line?.startsWith(" ") === true;
 
@@ -22,5 +24,7 @@ function withoutSection(labText: string, key: string): string {
 
 export const withoutPresentation = (labText: string): string => ["card", "drawing"].reduce(withoutSection, labText);
 
-export const isSameExceptPresentation = (a: string, b: string): boolean =>
-	withoutPresentation(a) === withoutPresentation(b);
+/** The text that identifies a lab among the sessions and batches of all releases. */
+export const identityText = (labText: string): string => withoutLaterOptions(withoutPresentation(labText));
+
+export const isSameExceptPresentation = (a: string, b: string): boolean => identityText(a) === identityText(b);
