@@ -108,6 +108,14 @@ describe("the fact table", () => {
 		]);
 	});
 
+	test("a stream of one fact evicts its own entries, and not the older ones of another", () => {
+		const copies = ["a", "b", "c"].map((key) => ({ node: 0, name: 0, value: { key } }));
+		const jobs = Array.from({ length: latestFactsMax }, (_, i) => ({ node: 0, name: 1, value: { key: String(i) } }));
+		const table = buildTable([...copies, ...jobs]).clone();
+		expect(table.entries(new Set([0]), 10).map(({ key }) => key)).toEqual(["a", "b", "c"]);
+		expect(table.entries(new Set([1]), latestFactsMax)[0]?.key).toBe("3");
+	});
+
 	test("an old keyless entry outlasts newer keyed ones", () => {
 		const data = new Uint8Array(latestFactsBytesMax / 4);
 		const keyed = Array.from({ length: 5 }, (_, i) => ({ node: 0, name: 1, value: { key: `k${i}`, data } }));

@@ -3,7 +3,7 @@
  * `key` field of the value, if any; `gone: true` removes that entry. A removal that gives a reason (`why`) stays as a
  * tombstone, because it can cancel an item of another fact's list. So do the last few other removals of each name, with
  * the entry that they removed, which may have been too short-lived to be seen. Bounded: the least recently published
- * entries are evicted, those with a key first. Pure.
+ * entries are evicted, those with a key first, and from the name that has the most. Pure.
  */
 
 import type { PlainValue } from "../codec.ts";
@@ -55,14 +55,15 @@ export interface FactQueryResult {
 
 export class LatestFacts {
 	readonly kindIds: ReadonlySet<number> = new Set([factKindId]);
-	/** Ordered from least to most recently published. */
-	readonly #keyed = new Map<string, StoredFact>();
+	/** By name, so that a busy fact does not displace another. Each is ordered from least to most recently published. */
+	readonly #keyed = new Map<number, Map<string, StoredFact>>();
 	/** Ordered likewise. A node's role may be published only once, and must outlast a stream of keyed facts. */
 	readonly #keyless = new Map<string, StoredFact>();
 	/** Ordered likewise. Kept apart, so that they never displace an entry. */
 	readonly #tombstones = new Map<string, StoredFact>();
 	/** The tombstones without a reason, by name, so that a busy fact does not displace those of another. */
 	readonly #removals = new Map<number, Map<string, StoredFact>>();
+	#count = 0;
 	#bytes = 0;
 
 	onEvent(words: Int32Array, start: number, index: number): void {
@@ -72,7 +73,7 @@ export class LatestFacts {
 		const value = decodeOrNull(body) ?? null;
 		const { key, isGone, hasReason } = readKeyAndTombstone(value);
 		const id = `${node} ${name} ${key}`;
-		const table = key === "" ? this.#keyless : this.#keyed;
+		const table = key === "" ? this.#keyless : this.#keyedTable(name);
 		const previous = table.get(id);
 		this.#remove(table, id);
 		this.#removals.get(name)?.delete(id);
@@ -85,9 +86,10 @@ export class LatestFacts {
 			return;
 		}
 		table.set(id, { entry, bytes: body.length });
+		this.#count++;
 		this.#bytes += body.length;
-		while (this.#keyed.size + this.#keyless.size > latestFactsMax || this.#bytes > latestFactsBytesMax) {
-			const victims = this.#keyed.size > 0 ? this.#keyed : this.#keyless;
+		while (this.#count > latestFactsMax || this.#bytes > latestFactsBytesMax) {
+			const victims = this.#tableToEvictFrom();
 			this.#remove(victims, victims.keys().next().value as string);
 		}
 	}
@@ -101,8 +103,11 @@ export class LatestFacts {
 		const isRequested = ({ entry }: StoredFact): boolean => names.has(entry.name);
 		const removals = [...names].flatMap((name) => [...(this.#removals.get(name)?.values() ?? [])]);
 		const tombstones = [...removals, ...[...this.#tombstones.values()].filter(isRequested)];
+		const keyed = [...names]
+			.flatMap((name) => [...(this.#keyed.get(name)?.values() ?? [])])
+			.sort((a, b) => a.entry.index - b.entry.index);
 		// In the order in which they are left out.
-		const matching = [...tombstones, ...[...this.#keyed.values(), ...this.#keyless.values()].filter(isRequested)];
+		const matching = [...tombstones, ...keyed, ...[...this.#keyless.values()].filter(isRequested)];
 		let firstIndex = matching.length;
 		let bytes = 0;
 		while (firstIndex > 0 && matching.length - firstIndex < entriesMax) {
@@ -116,12 +121,25 @@ export class LatestFacts {
 
 	clone(): LatestFacts {
 		const copy = new LatestFacts();
-		for (const [id, stored] of this.#keyed) copy.#keyed.set(id, stored);
+		for (const [name, table] of this.#keyed) copy.#keyed.set(name, new Map(table));
 		for (const [id, stored] of this.#keyless) copy.#keyless.set(id, stored);
 		for (const [id, stored] of this.#tombstones) copy.#tombstones.set(id, stored);
 		for (const [name, removals] of this.#removals) copy.#removals.set(name, new Map(removals));
+		copy.#count = this.#count;
 		copy.#bytes = this.#bytes;
 		return copy;
+	}
+
+	#keyedTable(name: number): Map<string, StoredFact> {
+		const table = this.#keyed.get(name) ?? new Map<string, StoredFact>();
+		this.#keyed.set(name, table);
+		return table;
+	}
+
+	#tableToEvictFrom(): Map<string, StoredFact> {
+		let largest: Map<string, StoredFact> | undefined;
+		for (const table of this.#keyed.values()) if (table.size > (largest?.size ?? 0)) largest = table;
+		return largest ?? this.#keyless;
 	}
 
 	#keepRemoval(id: string, { entry, bytes }: StoredFact, previous: StoredFact): void {
@@ -136,6 +154,7 @@ export class LatestFacts {
 		const stored = table.get(id);
 		if (stored === undefined) return;
 		table.delete(id);
+		this.#count--;
 		this.#bytes -= stored.bytes;
 	}
 }
