@@ -43,8 +43,9 @@ export function withAddedCommands(services: ServiceTables, plan: Plan, labText: 
 
 /** Restores `drawing` in a stored plan, unless the lab no longer compiles to the same nodes. */
 export function withDrawing(services: ServiceTables, plan: Plan, labText: string): Plan {
-	// Saves compiling a lab that cannot have the section.
-	if (!/drawing/i.test(labText)) return plan;
+	// Saves compiling a lab that can neither have the section nor place a switch.
+	const mayPlaceSwitch = plan.switches.length > plan.regions.length && /position/i.test(labText);
+	if (!mayPlaceSwitch && !/drawing/i.test(labText)) return plan;
 	const lab = nullOnError(() => compileLabText(services, labText, recoverOverrides(services, plan, labText)));
 	const namesOf = ({ nodes }: Plan): string => nodes.map(({ name }) => name).join();
 	return lab?.drawing !== undefined && namesOf(lab) === namesOf(plan) ? { ...plan, drawing: lab.drawing } : plan;

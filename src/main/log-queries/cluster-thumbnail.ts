@@ -4,12 +4,11 @@ import { thumbnailLinksMax, thumbnailNodesMax } from "../../application/contract
 import type { Box } from "../../application/drawing/boxes.ts";
 import { outlineLab } from "../../application/drawing/lab-outline.ts";
 import type { Point } from "../../application/drawing/message-path.ts";
-import { type FlowLayoutRequest, layOutFlowView } from "../../application/drawing/topology/flow-layout/flow-layout.ts";
+import { type ClusterLayoutRequest, layOutCluster } from "../../application/drawing/topology/cluster-layout.ts";
 import { placedShelves, slotBox } from "../../application/drawing/topology/flow-painter/shelf-scene.ts";
 import { isGroupItem } from "../../application/drawing/topology/topology-model.ts";
 import { findUnusedNodes } from "../../application/drawing/topology/unused-nodes.ts";
 import { captionsByName } from "../../os/profiles.ts";
-import { required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { FileSummaries } from "../catalog/file-summaries.ts";
 
@@ -29,13 +28,13 @@ const roundBox = ({ left, top, right, bottom }: Box): Box => ({
 	bottom: Math.round(bottom),
 });
 
-function layOutThumbnail(request: FlowLayoutRequest): ClusterThumbnail {
-	const layout = layOutFlowView(request);
-	const { vertices, items, edges, flowView } = layout;
+function layOutThumbnail(request: ClusterLayoutRequest): ClusterThumbnail {
+	const layout = layOutCluster(request);
+	const { vertices, items, edges, regions, flowView } = layout;
 	// If there are too many nodes, the largest groups lose members.
 	const nodes = vertices
-		.slice(0, request.plan.nodes.length)
 		.filter((vertex) => vertex !== undefined)
+		.filter(({ item }) => item.kind !== "switch" || flowView === undefined)
 		.sort((a, b) => a.item.vertices.length - b.item.vertices.length)
 		.slice(0, thumbnailNodesMax)
 		.map(({ item, radius, ...centre }) => ({
@@ -43,9 +42,9 @@ function layOutThumbnail(request: FlowLayoutRequest): ClusterThumbnail {
 			role: item.role.slice(0, 64),
 			radius: Math.ceil(radius * (isGroupItem(item) || item.isBead ? symbolScales.member : symbolScales.single)),
 		}));
-	const { hiddenEdges, idleLanes, frames } = required(flowView, "the flow view");
-	const lines = [...edges.filter((_, edge) => !hiddenEdges.has(edge)), ...idleLanes];
-	const groups = [...frames.map(({ box }) => box), ...items.filter(isGroupItem).map(({ body }) => body)];
+	const { hiddenEdges, idleLanes = [], frames = [] } = flowView ?? {};
+	const lines = [...edges.filter((_, edge) => !hiddenEdges?.has(edge)), ...idleLanes];
+	const groups = [...regions, ...frames.map(({ box }) => box), ...items.filter(isGroupItem).map(({ body }) => body)];
 	const slots = placedShelves(layout).flatMap((shelf) =>
 		Array.from({ length: shelf.isBar ? 1 : shelf.place.slots }, (_, slot) => slotBox(shelf, slot)),
 	);
@@ -69,6 +68,7 @@ export function buildClusterThumbnail(plan: Plan, cache = new FileSummaries()): 
 	const outline = outlineLab(plan, captionsByName);
 	const topology = {
 		outline,
+		drawing: plan.drawing,
 		regions: plan.regions,
 		nodes: plan.nodes.map(({ name, role, region, position }) => ({ name, role, region, position })),
 		switches: plan.switches,

@@ -166,13 +166,15 @@ export function compileLab({
 	const addedCommands = splitScenario(addedLines).story;
 	const addedChecks = [...new Set(overrides.invariants)].map((name) => invariantCheck(name, draft, services));
 	const entryNames = sections.nodes.entries.map(({ value }) => value.name);
+	const switches = sections.switches.entries.map(({ value }) => value);
+	const drawing = planDrawing(source, sections.drawing, { plan: draft, entryNames, switches });
 	const plan = {
 		...draft,
 		...splitScenario([...(overrides.withoutScenario === true ? [] : scenario), ...addedLines]),
 		...(addedCommands.length > 0 && { addedCommands }),
 		checks: [...checks, ...addedChecks],
 		...(freePlay !== undefined && { freePlay }),
-		...(sections.drawing && { drawing: planDrawing(source, sections.drawing, { plan: draft, entryNames }) }),
+		...(drawing && { drawing }),
 	};
 	const fileWarnings = source.warnings.list();
 	const description = buildDescription(source, sections, head);

@@ -4,6 +4,7 @@ import { type DrawingPlan, nodesMax, type Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import { suggestionHint } from "../text/nearest.ts";
 import type { Path } from "./problems.ts";
+import { booleanSchema } from "./schema.ts";
 import { readShape } from "./shape.ts";
 import type { FileSource, LabSource } from "./source.ts";
 import { fields, target } from "./values.ts";
@@ -26,6 +27,7 @@ export const drawingSchema = fields({
 	columns: tiers.optional().describe("The nodes of each column, from left to right. Use either rows or columns."),
 	fold: frames.optional().describe("Titles, each with supporting nodes that are drawn small in one frame."),
 	groups: frames.optional().describe("Titles, each with nodes that are drawn at full size in one frame."),
+	wiring: booleanSchema.optional().describe("Whether a run starts with all switches and links, as with Show wiring."),
 }).describe("Hints for the drawing of a run.");
 export type DrawingFile = z.output<typeof drawingSchema>;
 
@@ -47,6 +49,7 @@ interface DrawnLab {
 	readonly plan: Plan;
 	/** The names of the entries of `nodes`, such as `web-{n}`. */
 	readonly entryNames: readonly string[];
+	readonly switches: readonly { readonly name: string; readonly position?: readonly [number, number] | undefined }[];
 }
 
 /** Null if other parameters could give the target a node, as for `web-5` in a group of three. */
@@ -62,7 +65,7 @@ function explainNoMatch(written: string, { plan, entryNames }: DrawnLab): string
 }
 
 /** A node stays in the first tier, and the first frame, that names it. An unknown name is only a warning. */
-export function planDrawing(source: FileSource, file: DrawingFile, lab: DrawnLab): DrawingPlan {
+function planHints(source: FileSource, file: DrawingFile, lab: DrawnLab): DrawingPlan {
 	const resolve = (written: string, path: Path): readonly number[] => {
 		const nodes = planIndexOf(lab.plan).nodesMatching(written);
 		const reason = nodes.length === 0 ? explainNoMatch(written, lab) : null;
@@ -91,5 +94,16 @@ export function planDrawing(source: FileSource, file: DrawingFile, lab: DrawnLab
 			return nodes.length === 0 ? [] : [{ title, nodes, isFolded: key === "fold" }];
 		}),
 	);
-	return { ...(tierNodes.length > 0 && { tiers: { kind, nodes: tierNodes } }), groups };
+	return {
+		...(tierNodes.length > 0 && { tiers: { kind, nodes: tierNodes } }),
+		groups,
+		...(file.wiring !== undefined && { showsWiring: file.wiring }),
+	};
+}
+
+/** Undefined if the lab has no such section, and places no switch. */
+export function planDrawing(source: FileSource, file: DrawingFile | undefined, lab: DrawnLab): DrawingPlan | undefined {
+	const switchPositions = lab.switches.flatMap(({ name, position }) => (position ? [{ name, position }] : []));
+	if (switchPositions.length === 0) return file && planHints(source, file, lab);
+	return { ...planHints(source, file ?? {}, lab), switchPositions };
 }

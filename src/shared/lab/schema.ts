@@ -128,7 +128,11 @@ const editorPosition = point
 export const regionSchema = fields({ name, ...linkSettingsShape, position: editorPosition }).describe(
 	"A region, and its switch of the same name. With a latency, every node of the region has a link to the switch.",
 );
-export const switchSchema = fields({ name, region: name.optional(), position: editorPosition });
+export const switchSchema = fields({
+	name,
+	region: name.optional(),
+	position: point.optional().describe("Position in the editor and the wiring, from [0, 0] at the top left to [1, 1]."),
+});
 
 const offset = duration({ minUs: -yearUs, maxUs: yearUs }).optional().describe("Clock skew at the start.");
 const period = duration({ minUs: 1_000 });

@@ -143,6 +143,10 @@ export interface CheckPlan {
 export interface DrawingPlan {
 	readonly tiers?: { readonly kind: "rows" | "columns"; readonly nodes: readonly (readonly number[])[] };
 	readonly groups: readonly { readonly title: string; readonly nodes: readonly number[]; readonly isFolded: boolean }[];
+	/** Whether a run starts with the wiring or with the flow view; absent if the network decides. */
+	readonly showsWiring?: boolean;
+	/** Of the named switches that have one, 0..1; absent if none has. */
+	readonly switchPositions?: readonly { readonly name: string; readonly position: readonly [number, number] }[];
 }
 
 export interface Plan {

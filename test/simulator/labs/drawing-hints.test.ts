@@ -39,6 +39,7 @@ drawing:
 
   fold: { Nodes: web-spare }
   groups: { Front: [door] }
+  wiring: false
 `;
 const hintedLab = plainLab + section;
 
@@ -80,6 +81,7 @@ test.each([
 	["{ rows: [door], columns: [door] }", 'either "rows" or "columns"'],
 	["{ fold: [door] }", "expected titles with their nodes"],
 	['{ fold: { "": door } }', "expected a title"],
+	["{ wiring: always }", "expected true or false"],
 	["{ row: [door] }", 'unknown key "row"'],
 ])("the section %s is refused", (drawing, message) => {
 	expect(() => compile(`${plainLab}drawing: ${drawing}`)).toThrow(message);

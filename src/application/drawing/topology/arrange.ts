@@ -27,8 +27,9 @@ import {
 	isClear,
 	type PlacedItem,
 	placeItems,
+	type Shape,
 } from "./placement.ts";
-import { isClientLink, type Shape, scaleShape, shapesFor } from "./shapes.ts";
+import { isClientLink, scaleShape, shapesFor } from "./shapes.ts";
 import { busyRole, type Edge, type TopologyModel } from "./topology-model.ts";
 import { rowPlaces, withOuterLabels } from "./unit-positions.ts";
 

@@ -72,6 +72,20 @@ export interface Unit extends Place {
 	readonly offset?: Point;
 }
 
+/** Where the items are relative to each other, on a canvas of any size. */
+export interface Shape {
+	/** By item. */
+	readonly units: readonly Unit[];
+	/** The items that are drawn as beads. */
+	readonly beads?: ReadonlySet<number>;
+	/** Whether it shows the lab's positions. */
+	readonly followsPositions?: boolean;
+	/** Labels stay on their sides, because one that moves away from links may push a region's frame into another. */
+	readonly keepsSides?: boolean;
+	/** In steps of `topologyStyles`: how much larger it must draw the nodes to be chosen. */
+	readonly penalty: number;
+}
+
 /** Units of 0..1 around a ring are spread over at most this multiple of the canvas, so that they stay near it. */
 const besideRingScaleMax = 1.25;
 

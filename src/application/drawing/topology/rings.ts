@@ -4,6 +4,8 @@
  */
 import { groupBy } from "../../../shared/group-by.ts";
 import { distance, interpolate, type Point } from "../message-path.ts";
+import { findCycles } from "./cycles.ts";
+import type { LabelSide } from "./item-sizes.ts";
 import { centroid, type Item, type TopologyModel } from "./topology-model.ts";
 
 export interface Ring {
@@ -32,10 +34,18 @@ export function circlePoints(count: number, firstTurn = 0): readonly Point[] {
 	});
 }
 
+/** The side on which a label is outside the ring. @param offset on the unit circle */
+export function outerSide({ x, y }: Point): LabelSide {
+	if (Math.abs(x) > 0.65) return x > 0 ? "right" : "left";
+	return y < 0 ? "above" : "below";
+}
+
 const ringSizeMin = 3;
 /** A longer row has no room for its labels. */
 const rowLengthMax = 5;
 const lineTolerance = 0.002;
+/** Of a ring among positions of 0..1, before its size is known. */
+const nominalRadius = 0.1;
 
 /** Nodes whose names differ only in their number. */
 export function families({ items }: TopologyModel): readonly (readonly number[])[] {
@@ -70,8 +80,43 @@ export function firstTurnFacing({ x, y }: Point, count: number): number {
 /** The turn of the first member of a ring that stands alone. A level top leaves more room for labels. */
 export const firstTurnAlone = (count: number): number => (count % 2 === 0 ? 1 - 0.5 / count : 0);
 
+/** Rings of neighbouring nodes, unless the lab gives each member a place of its own. */
+export function findNodeCycles(model: TopologyModel): readonly (readonly number[])[] {
+	return findCycles(model).filter((members) => {
+		const items = members.toSorted((a, b) => a - b).map((item) => model.items[item] as Item);
+		const hints = items.map(({ hint }) => hint);
+		return items[0]?.kind === "node" && (hints.includes(undefined) || isEvenLine(hints));
+	});
+}
+
+/** The members with links to other items face these. */
+function ringOfCycle({ neighbours }: TopologyModel, members: readonly number[], positions: readonly Point[]): Ring {
+	const centre = centroid(members.map((item) => positions[item] as Point));
+	const exits = members.flatMap((item, index) =>
+		(neighbours[item] ?? []).filter((other) => !members.includes(other)).map((other) => ({ index, other })),
+	);
+	const turned = members.map((_, step) =>
+		circlePoints(members.length, firstTurnAlone(members.length) + step / members.length),
+	);
+	const lengthOfExits = (offsets: readonly Point[]): number =>
+		exits.reduce((sum, { index, other }) => {
+			const { x, y } = offsets[index] as Point;
+			const member = { x: centre.x + x * nominalRadius, y: centre.y + y * nominalRadius };
+			return sum + distance(member, positions[other] as Point);
+		}, 0);
+	const offsets = turned.reduce((best, next) => (lengthOfExits(next) < lengthOfExits(best) ? next : best));
+	return { members, offsets, hub: undefined };
+}
+
 /** @param positions by item, 0..1 */
 export function findRings(model: TopologyModel, positions: readonly Point[]): readonly Ring[] {
+	const cycles = findNodeCycles(model).map((members) => ringOfCycle(model, members, positions));
+	const taken = new Set(cycles.flatMap(({ members }) => members));
+	const ofFamilies = findFamilyRings(model, positions);
+	return [...cycles, ...ofFamilies.filter(({ members }) => members.every((item) => !taken.has(item)))];
+}
+
+function findFamilyRings(model: TopologyModel, positions: readonly Point[]): readonly Ring[] {
 	const { items, neighbours } = model;
 	const middleOf = (group: readonly number[]): Point => centroid(group.map((item) => positions[item] as Point));
 	return families(model).flatMap((members): Ring[] => {

@@ -11,24 +11,20 @@ import {
 	type SizeContext,
 	type TopologyStyle,
 } from "./item-sizes.ts";
-import { type Board, chooseSides, fillCanvas, isClear, type PlacedItem, placeItems, type Unit } from "./placement.ts";
+import { networkShapes } from "./network-shapes.ts";
+import {
+	type Board,
+	chooseSides,
+	fillCanvas,
+	isClear,
+	type PlacedItem,
+	placeItems,
+	type Shape,
+	type Unit,
+} from "./placement.ts";
 import { isFullMesh } from "./rings.ts";
 import type { Edge, TopologyModel } from "./topology-model.ts";
 import { hintedPositions, ringUnits, rowPlaces, spaceEvenly, withRings } from "./unit-positions.ts";
-
-/** Where the items are relative to each other, on a canvas of any size. */
-export interface Shape {
-	/** By item. */
-	readonly units: readonly Unit[];
-	/** The items that are drawn as beads. */
-	readonly beads?: ReadonlySet<number>;
-	/** Whether it shows the lab's positions. */
-	readonly followsPositions?: boolean;
-	/** Labels stay on their sides, because one that moves away from links may push a region's frame into another. */
-	readonly keepsSides?: boolean;
-	/** In steps of `topologyStyles`: how much larger it must draw the nodes to be chosen. */
-	readonly penalty: number;
-}
 
 const beadCountMin = 13;
 const beadsPenalty = 3;
@@ -49,6 +45,10 @@ function withBeads({ items }: TopologyModel, shape: Shape): readonly Shape[] {
  * @param keepsPositions prefers the lab's positions even if they make the nodes small
  */
 export function shapesFor(model: TopologyModel, context: SizeContext, keepsPositions: boolean): readonly Shape[] {
+	return [...networkShapes(model), ...commonShapes(model, context, keepsPositions)];
+}
+
+function commonShapes(model: TopologyModel, context: SizeContext, keepsPositions: boolean): readonly Shape[] {
 	const { items, edges } = model;
 	const { canvas } = context;
 	const hinted = hintedPositions(model);

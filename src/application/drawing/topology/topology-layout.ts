@@ -159,7 +159,7 @@ function referenceShape(model: TopologyModel, plan: TopologyPlan): Arrangement["
 
 export function layOutTopology(request: LayoutRequest): TopologyLayout {
 	const { plan, size, pinned = new Map<number, Point>(), noteWidthEm = 0, hasLoad = false, radiusMax = 37 } = request;
-	const model = buildModel(plan, request);
+	const model = buildModel(plan, { ...request, switchPositions: plan.drawing?.switchPositions });
 	const canvas = { width: Math.max(40, size.width - marginPx * 2), height: Math.max(40, size.height - marginPx * 2) };
 	const pins = model.items.flatMap(({ vertices }) => pinned.get(vertices[0]) ?? []);
 	const fixed =

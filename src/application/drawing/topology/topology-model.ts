@@ -4,6 +4,7 @@
  */
 
 import { groupBy } from "../../../shared/group-by.ts";
+import type { DrawingPlan } from "../../../shared/plan/plan.ts";
 import type { NodeGroup } from "../../../shared/view/outline.ts";
 import type { Point } from "../message-path.ts";
 
@@ -18,6 +19,7 @@ export interface TopologyPlan {
 	}[];
 	readonly switches: readonly { readonly name: string; readonly region: number }[];
 	readonly links: readonly { readonly a: number; readonly b: number }[];
+	readonly drawing?: DrawingPlan;
 }
 
 export interface Item {
@@ -67,6 +69,8 @@ export interface ModelOptions {
 	readonly collapses?: boolean;
 	/** By node: the group that it is drawn in. */
 	readonly homes?: ReadonlyMap<number, NodeGroup>;
+	/** Only the wiring follows them, because the flow view hides its switches. */
+	readonly switchPositions?: DrawingPlan["switchPositions"];
 }
 
 /** Expands or collapses a group. */
@@ -130,13 +134,15 @@ export function globOf(names: readonly string[]): string {
 function createItem(
 	{ nodes, switches }: TopologyPlan,
 	vertices: Item["vertices"],
-	expanded: ReadonlySet<number> | undefined,
+	{ expanded, switchPositions }: ModelOptions,
 ): Omit<Item, "links"> {
 	const [first] = vertices;
 	const node = nodes[first];
 	if (node === undefined) {
 		const { name = "", region = -1 } = switches[first - nodes.length] ?? {};
-		return { kind: "switch", vertices, name, role: "switch", region, hint: undefined };
+		const position = switchPositions?.find((placed) => placed.name === name)?.position;
+		const hint = position && { x: position[0], y: position[1] };
+		return { kind: "switch", vertices, name, role: "switch", region, hint };
 	}
 	const members = vertices.map((vertex) => nodes[vertex] as PlanNode);
 	const hints = members.flatMap(({ position }) => (position === undefined ? [] : [{ x: position[0], y: position[1] }]));
@@ -165,7 +171,7 @@ export function buildModel(plan: TopologyPlan, options: ModelOptions): TopologyM
 	for (const [link, { a, b }] of plan.links.entries()) for (const end of [a, b]) linksOfVertex[end]?.push(link);
 	const items = groupBy(vertices, (vertex) => foldOf(vertex)?.id ?? leaderOf.get(vertex) ?? vertex).map(
 		(group): Item => ({
-			...createItem(plan, group as [number, ...number[]], expanded),
+			...createItem(plan, group as [number, ...number[]], options),
 			...(foldOf(group[0] as number) && { kind: "folded", group: foldOf(group[0] as number) }),
 			links: [...new Set(group.flatMap((vertex) => linksOfVertex[vertex] ?? []))],
 		}),

@@ -13,7 +13,7 @@ import type { Point } from "../message-path.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { element, type Heading, headingPx, headingSvg, svgDocument, wrapText } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";
-import { layOutFlowView } from "./flow-layout/flow-layout.ts";
+import { layOutCluster } from "./cluster-layout.ts";
 import { busyLanes, describeWork } from "./flow-painter/flow-scene.ts";
 import { type LegendEntry, legendOf } from "./legend.ts";
 import { commonLinkLabel } from "./link-labels.ts";
@@ -87,7 +87,7 @@ export function layOutForExport(
 	const hasStory = (nodes: readonly number[]): boolean =>
 		story?.arrows.some(({ from, to }) => nodes.includes(from) && nodes.includes(to)) === true;
 	const folded = new Set(outline.groups.flatMap(({ nodes, isFolded }) => (isFolded && !hasStory(nodes) ? nodes : [])));
-	return layOutFlowView({
+	return layOutCluster({
 		plan,
 		outline,
 		size,

@@ -4,13 +4,12 @@ import { distance, type Point } from "../message-path.ts";
 import { shapeForRole } from "../node-state.ts";
 import type { Place } from "./item-sizes.ts";
 import type { Unit } from "./placement.ts";
-import { circlePoints, findRings, firstTurnAlone } from "./rings.ts";
+import { circlePoints, findRings, firstTurnAlone, outerSide } from "./rings.ts";
 import { centroid, findHub, type TopologyModel } from "./topology-model.ts";
 
 /** Its label is outside the ring. */
 function onRing(centre: Point, offset: Point): Unit {
-	const side = Math.abs(offset.x) > 0.65 ? (offset.x > 0 ? "right" : "left") : offset.y < 0 ? "above" : "below";
-	return { ...centre, offset, side };
+	return { ...centre, offset, side: outerSide(offset) };
 }
 
 /** All items in one ring, clockwise from the top, around the hub if there is one. */
@@ -96,8 +95,10 @@ function freeSpot(neighbours: readonly Point[], placed: readonly Point[]): Point
 export function hintedPositions(model: TopologyModel): readonly Point[] {
 	const { items, neighbours } = model;
 	const positions = items.map(({ hint }) => hint);
-	const layered =
-		positions.filter((position) => position !== undefined).length * 2 < items.length ? layeredPositions(model) : [];
+	const areMostUnplaced = positions.filter((position) => position !== undefined).length * 2 < items.length;
+	// Placed switches give the network its shape, however many nodes hang on them.
+	const hasPlacedSwitches = items.filter(({ kind, hint }) => kind === "switch" && hint !== undefined).length > 1;
+	const layered = areMostUnplaced && !hasPlacedSwitches ? layeredPositions(model) : [];
 	for (const item of items.keys()) {
 		if (positions[item] !== undefined) continue;
 		const placed = positions.filter((position) => position !== undefined);

@@ -1,7 +1,7 @@
-/** The layout of the flow view, without the nodes that a lesson hides. Pure. */
+/** The layout of a run, without the nodes that a lesson hides. Pure. */
 import { type Box, boundingBox, type Size } from "../../../application/drawing/boxes.ts";
 import { outlineLab } from "../../../application/drawing/lab-outline.ts";
-import { layOutFlowView } from "../../../application/drawing/topology/flow-layout/flow-layout.ts";
+import { layOutCluster } from "../../../application/drawing/topology/cluster-layout.ts";
 import { boxesOfItem } from "../../../application/drawing/topology/placement.ts";
 import { type TopologyLayout, toCanvas } from "../../../application/drawing/topology/topology-layout.ts";
 import { findUnusedNodes } from "../../../application/drawing/topology/unused-nodes.ts";
@@ -56,7 +56,9 @@ const spreadFactorMax = 1.2;
 function spread(layout: TopologyLayout): TopologyLayout {
 	const { size, flowView } = layout;
 	const items = layout.items.filter(({ kind }) => kind !== "switch");
-	if (items.length < 2 || flowView?.frames.length || flowView?.freeShelves.length) return layout;
+	// The wiring fills its canvas already.
+	if (flowView === undefined) return layout;
+	if (items.length < 2 || flowView.frames.length > 0 || flowView.freeShelves.length > 0) return layout;
 	const whole = boundingBox(items.flatMap(boxesOfItem)) as Box;
 	const [origin, corner] = [toCanvas({ x: 0, y: 0 }, size), toCanvas({ x: 1, y: 1 }, size)];
 	const stretch = (axis: "x" | "y", [startPx, endPx]: readonly [number, number], lengthPx: number) => {
@@ -98,7 +100,7 @@ export function layOutLesson(plan: Plan, size: Size, options: LessonLayoutOption
 		places: whole.places.filter(({ node }) => isShown(node)),
 	};
 	// A question can ask the student to select a token.
-	return spread(layOutFlowView({ plan, outline, size, hidden, expanded, keepsTokens: true }));
+	return spread(layOutCluster({ plan, outline, size, hidden, expanded, keepsTokens: true }));
 }
 
 /** Draws these links even if they are healthy and lead to a switch or into a group. */

@@ -4,7 +4,7 @@ import type { Calls, LabOutline, NodeGroup } from "../../../../shared/view/outli
 import type { ShelfPlace } from "../../../../shared/view/shelves.ts";
 import type { Point } from "../../message-path.ts";
 import { shapeForRole } from "../../node-state.ts";
-import { families, findMeshes, findRings } from "../rings.ts";
+import { families, findMeshes, findNodeCycles, findRings } from "../rings.ts";
 import { centroid, globOf, type Item, isGroupItem, type TopologyModel } from "../topology-model.ts";
 import { hintedPositions } from "../unit-positions.ts";
 import { callsBetween, rankInTiers } from "./ranks.ts";
@@ -87,7 +87,7 @@ function ringsOf({ model, outline, homes }: BlockSource, positions: readonly Poi
 	);
 	const candidates =
 		positions === undefined
-			? [...peers, ...findMeshes(model).map(itemsAt)]
+			? [...findNodeCycles(model).map(itemsAt), ...peers, ...findMeshes(model).map(itemsAt)]
 			: [
 					...findRings(model, positions).map(({ members }) => itemsAt(members)),
 					...peers.filter((items) => items.every(({ hint }) => hint === undefined)),
@@ -124,9 +124,9 @@ function blocksOf(source: BlockSource, calls: readonly Calls[], positions: reado
 		(items): Block => {
 			const nodes = items.flatMap(({ vertices }) => vertices);
 			const position = positions && centroid(items.map((item) => positions[model.items.indexOf(item)] as Point));
-			return items.length > 1
-				? { kind: "ring", items, nodes, position }
-				: { kind: "item", item: items[0] as Item, nodes, position };
+			const item = items[0] as Item;
+			const ring = rings.find((members) => members.includes(item));
+			return ring ? { kind: "ring", items: ring, nodes, position } : { kind: "item", item, nodes, position };
 		},
 	);
 	const ofFamilies = positions === undefined ? familyGroups(source) : undefined;

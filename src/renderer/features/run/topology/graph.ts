@@ -7,14 +7,12 @@ import type { Core } from "cytoscape";
 import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
 import { distance } from "../../../../application/drawing/message-path.ts";
-import { layOutFlowView } from "../../../../application/drawing/topology/flow-layout/flow-layout.ts";
+import { layOutCluster } from "../../../../application/drawing/topology/cluster-layout.ts";
 import { drawnFlows, openLanes } from "../../../../application/drawing/topology/flow-painter/flow-scene.ts";
-import { stateWidthEm } from "../../../../application/drawing/topology/item-sizes.ts";
 import { sharedLines, undrawnEdges } from "../../../../application/drawing/topology/link-lines.ts";
 import { type PartitionGroups, partitionKey } from "../../../../application/drawing/topology/partition-groups.ts";
 import {
 	fromSavedPositions,
-	layOutTopology,
 	type TopologyLayout,
 	toSavedPosition,
 	toUnit,
@@ -53,7 +51,7 @@ export class TopologyGraph {
 	readonly core: Core;
 	readonly #options: GraphOptions;
 	#expanded: ReadonlySet<number>;
-	#showsWiring: boolean;
+	#showsWiring: SavedView["showsWiring"];
 	#selection: GraphSelection = { nodes: [], links: [] };
 	#positions: ReadonlyMap<number, Point>;
 	/** The stage's size above its controls, when it was last visible. */
@@ -209,7 +207,7 @@ export class TopologyGraph {
 
 	/** The flow view keeps the size of its text, but racks are of use only as a whole. */
 	get #fittedZoom(): number {
-		if (this.#showsWiring) return this.#wholeZoom;
+		if (this.#layout.flowView === undefined) return this.#wholeZoom;
 		const scale = Math.max(1, textScale());
 		const hasRacks = this.#layout.flowView?.racks !== undefined;
 		const isFull =
@@ -238,11 +236,9 @@ export class TopologyGraph {
 		const scale = Math.max(1, textScale());
 		const size = { width: this.#stage.width / scale, height: this.#stage.height / scale };
 		const hidden = new Set([...findUnusedNodes(plan)].filter((node) => !this.#expanded.has(node)));
-		const request = { plan, size, hidden, expanded: this.#expanded };
+		const request = { plan, size, hidden, expanded: this.#expanded, showsWiring: this.#showsWiring };
 		const pinned = fromSavedPositions(this.#positions);
-		const layout = this.#showsWiring
-			? layOutTopology({ ...request, hasLoad: true, noteWidthEm: stateWidthEm, sharesLines: true }).withPinned(pinned)
-			: layOutFlowView({ ...request, outline: outlineLab(plan, captionsByName), pinned });
+		const layout = layOutCluster({ ...request, outline: outlineLab(plan, captionsByName), pinned });
 		return layout.withPartition(this.#partition);
 	}
 

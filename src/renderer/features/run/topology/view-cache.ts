@@ -15,7 +15,8 @@ export interface SavedView {
 	readonly viewport: Viewport;
 	/** The members of the expanded groups, and the unused nodes that are shown. */
 	readonly expanded: ReadonlySet<number>;
-	readonly showsWiring: boolean;
+	/** Undefined until the user chooses, so that the lab decides. */
+	readonly showsWiring: boolean | undefined;
 }
 
 export const fittedViewport: Viewport = { zoomRatio: 1, centre: { x: 0.5, y: 0.5 } };
@@ -24,7 +25,7 @@ const sessionsMax = 32;
 const views = new Map<string, SavedView>();
 
 export function savedView(session: string): SavedView {
-	return views.get(session) ?? { viewport: fittedViewport, expanded: new Set(), showsWiring: false };
+	return views.get(session) ?? { viewport: fittedViewport, expanded: new Set(), showsWiring: undefined };
 }
 
 export function saveView(session: string, view: SavedView): void {
