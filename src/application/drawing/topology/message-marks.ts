@@ -6,6 +6,7 @@ import { isCopy } from "../flights.ts";
 import type { Point } from "../message-path.ts";
 import { isHousekeeping } from "./flow-painter/flow-scene.ts";
 import type { Lane } from "./flow-view.ts";
+import { type Clearance, clearOfNumbers, type StillMessage } from "./message-clearance.ts";
 import { noGroup } from "./partition-groups.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
 
@@ -28,6 +29,8 @@ export interface MessagePlacement<Flight> {
 	readonly busyLanes?: ReadonlySet<Lane>;
 	/** Whether the user has asked for a message, which is then drawn in any case. */
 	isWanted?(flight: Flight): boolean;
+	/** For a still picture. A moving message would jump around the numbers. */
+	readonly clearance?: Clearance;
 }
 
 /** The cross of a node is at the corner opposite its badge, this share of its radius from the centre. */
@@ -82,23 +85,25 @@ export function placeMessages<Flight extends FlightInfo>(
 	flights: readonly Flight[],
 	placement: MessagePlacement<Flight>,
 ): readonly MessageMark<Flight>[] {
-	const { layout, nodes, positions, pathOf, timeOf } = placement;
-	const onLinks: MessageMark<Flight>[] = [];
-	const atSpots = new Map<string, MessageMark<Flight>>();
+	const { layout, nodes, positions, pathOf, timeOf, clearance } = placement;
+	const onLinks: (MessageMark<Flight> & StillMessage)[] = [];
+	const atSpots = new Map<string, MessageMark<Flight> & StillMessage>();
 	for (const flight of flights) {
 		const style = styleOf(flight, placement);
 		if (style === undefined) continue;
 		const spot = style.form === "lost" ? lossSpot(layout, nodes, flight) : undefined;
 		if (spot !== undefined) {
-			atSpots.set(`${spot.x} ${spot.y}`, { flight, style: { ...style, isCopy: false }, at: spot });
+			atSpots.set(`${spot.x} ${spot.y}`, { flight, style: { ...style, isCopy: false }, at: spot, path: [] });
 			continue;
 		}
 		// The partition that stopped it has ended, and its link is usable again.
 		if (style.form === "lost" && flight.reason === "partition") continue;
-		const lane = pathOf(flight.link).length === 0 ? layout.flowView?.laneOf(flight.from, flight.to) : undefined;
+		const path = pathOf(flight.link);
+		const lane = path.length === 0 ? layout.flowView?.laneOf(flight.from, flight.to) : undefined;
 		const atUs = timeOf(flight);
 		const at = lane === undefined ? positions.at(flight, pathOf, atUs) : positions.onLane(flight, lane.points, atUs);
-		if (at !== undefined) onLinks.push({ flight, style, at });
+		if (at !== undefined) onLinks.push({ flight, style, at, path: lane?.points ?? path });
 	}
-	return [...onLinks, ...atSpots.values()];
+	const marks = [...onLinks, ...atSpots.values()];
+	return clearance === undefined ? marks : clearOfNumbers(marks, layout, clearance);
 }

@@ -20,6 +20,7 @@ import {
 	type StoryText,
 } from "./story-layout.ts";
 import { deadFrameOf, foldOf, foldTags, quietScene, storyTags, symbolBoxOf, toldArrows } from "./story-scene.ts";
+import { findTextBoxes } from "./text-boxes.ts";
 import { isGroupItem } from "./topology-model.ts";
 import { paintTopology } from "./topology-painter.ts";
 import type { TopologyScene } from "./topology-scene.ts";
@@ -40,21 +41,10 @@ const joinedPxMin = 19;
 
 /** The room of each text of the cluster. The layout reserves much more, for captions that a story hides. */
 function textBoxesOf(painter: Painter, scene: TopologyScene): readonly Box[] {
-	const boxes: Box[] = [];
-	const ignore = (): void => {};
-	const pass = (_: unknown, draw: () => void): void => draw();
-	const surface: Surface = {
-		...{ rect: ignore, bars: ignore, circle: ignore, lines: ignore, path: ignore },
-		...{ clipped: pass, faded: pass, withTitle: pass },
+	const texts = findTextBoxes((surface) => paintTopology({ ...painter, surface }, scene), {
 		widthOf: (text, { sizePx }) => estimateWidth(text, sizePx),
-		text: (text, { x, y, sizePx, anchor = "start" }) => {
-			const width = estimateWidth(text, sizePx);
-			const centreX = x + { start: width / 2, middle: 0, end: -width / 2 }[anchor];
-			boxes.push(boxAround({ x: centreX, y: y - sizePx * 0.35 }, { width, height: sizePx * 1.1 }));
-		},
-	};
-	paintTopology({ ...painter, surface }, scene);
-	return boxes;
+	});
+	return texts.map(({ box }) => box);
 }
 
 /** The part of a folded group's frame above and below one bead. */

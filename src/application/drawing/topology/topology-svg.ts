@@ -11,6 +11,7 @@ import { type FlightInfo, InFlightPositions } from "../flights.ts";
 import { drawingLabels } from "../labels.ts";
 import type { Point } from "../message-path.ts";
 import type { DrawingPalette } from "../palette.ts";
+import type { Surface } from "../surface.ts";
 import { element, type Heading, headingPx, headingSvg, svgDocument, wrapText } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";
 import { layOutCluster } from "./cluster-layout.ts";
@@ -24,6 +25,7 @@ import { paintBoundaryLabel } from "./partition-painter.ts";
 import { messageSizePx, paintMessage } from "./small-symbols.ts";
 import { paintStoryCaption } from "./story-caption.ts";
 import { paintStory, type StoryPicture } from "./story-painter.ts";
+import { findNumberBoxes } from "./text-boxes.ts";
 import { fromSavedPositions, layOutTopology, type TopologyLayout } from "./topology-layout.ts";
 import { paintTopology } from "./topology-painter.ts";
 import { describeScene, describeStartingScene, type SceneSource, type TopologyScene } from "./topology-scene.ts";
@@ -199,10 +201,15 @@ export function planSvg(
 function paintCluster(painter: Painter, scene: TopologyScene, input: TopologySvgInput): readonly LegendEntry[] {
 	const { surface, palette, layout } = painter;
 	const { plan, view, flights, told } = input;
-	if (told === undefined) paintTopology(painter, scene);
-	else paintStory(painter, scene, told);
-	paintBoundaryLabel(painter);
+	const paintOn = (target: Surface): void => {
+		const own = { ...painter, surface: target };
+		if (told === undefined) paintTopology(own, scene);
+		else paintStory(own, scene, told);
+		paintBoundaryLabel(own);
+	};
+	paintOn(surface);
 	if (told !== undefined) return [];
+	const sizePx = messageSizePx(layout.style);
 	const messages = placeMessages(flights.slice(0, flightsDrawnMax), {
 		layout,
 		nodes: view.nodes,
@@ -210,9 +217,9 @@ function paintCluster(painter: Painter, scene: TopologyScene, input: TopologySvg
 		pathOf: linkPaths(layout, scene),
 		timeOf: () => view.virtualUs,
 		busyLanes: busyLanes(layout, scene),
+		clearance: { numbers: findNumberBoxes(paintOn, surface), sizePx },
 	});
-	for (const { at, style } of messages)
-		paintMessage(surface, style, { ...at, sizePx: messageSizePx(layout.style) }, palette);
+	for (const { at, style } of messages) paintMessage(surface, style, { ...at, sizePx }, palette);
 	const { key, notable, ordinary } = legendOf({ layout, scene, messages: messages.map(({ style }) => style) });
 	return [...key, ...notable, ...ordinary];
 }

@@ -111,7 +111,7 @@ function Picture(props: PictureProps): ReactElement {
 			>
 				<Painted paint={(surface) => paintTopology({ surface, palette: pagePalette, layout }, scene)} />
 				<Painted paint={(surface) => paintBoundaryLabel({ surface, palette: pagePalette, layout })} />
-				<ClusterTraffic run={run} layout={layout} traffic={traffic} />
+				<ClusterTraffic run={run} layout={layout} scene={scene} traffic={traffic} />
 				<NodeAnchors layout={layout} />
 				<ClusterTargets {...props} />
 			</svg>

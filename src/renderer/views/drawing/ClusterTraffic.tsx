@@ -1,17 +1,23 @@
 /** The recent messages that no flow of a lesson's drawing stands for: icons on the links, and crosses for losses. */
 import type { ReactElement } from "react";
+import type { Box } from "../../../application/drawing/boxes.ts";
 import type { MessageForm } from "../../../application/drawing/flights.ts";
 import type { Point } from "../../../application/drawing/message-path.ts";
+import { pagePalette } from "../../../application/drawing/palette.ts";
+import { SvgSurface } from "../../../application/drawing/svg-surface.ts";
 import { drawnFlows } from "../../../application/drawing/topology/flow-painter/flow-scene.ts";
+import { clearOfNumbers } from "../../../application/drawing/topology/message-clearance.ts";
 import { lossSpot } from "../../../application/drawing/topology/message-marks.ts";
+import { findNumberBoxes } from "../../../application/drawing/topology/text-boxes.ts";
 import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
+import { paintTopology } from "../../../application/drawing/topology/topology-painter.ts";
 import type { TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 import { isPlaying } from "../../features/run/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
 import { prefersReducedMotion } from "../../state/theme.ts";
 import { LinkMessages } from "./LinkMessages.tsx";
-import { MessageIcon, messageForms } from "./NodeIcon.tsx";
+import { MessageIcon, messageForms, messageIconPx } from "./NodeIcon.tsx";
 import type { LinkTraffic } from "./traffic.ts";
 import { useTraffic } from "./use-traffic.ts";
 
@@ -57,21 +63,44 @@ export function usePlacedTraffic(
 interface ClusterTrafficProps {
 	readonly run: RunController;
 	readonly layout: TopologyLayout;
+	readonly scene: TopologyScene;
 	readonly traffic: PlacedTraffic;
 }
 
-export function ClusterTraffic({ run, layout, traffic: { onLinks, crosses } }: ClusterTrafficProps): ReactElement {
-	const isAnimated = useStore(run.store, isPlaying) && !prefersReducedMotion();
+const numbersOf = (layout: TopologyLayout, scene: TopologyScene): readonly Box[] =>
+	findNumberBoxes(
+		(surface) => paintTopology({ surface, palette: pagePalette, layout }, scene),
+		new SvgSurface("measure"),
+	);
+
+export function ClusterTraffic({ run, layout, scene, traffic }: ClusterTrafficProps): ReactElement {
+	const { onLinks, crosses, forms } = traffic;
+	const isPaused = !useStore(run.store, isPlaying);
+	const isAnimated = !isPaused && !prefersReducedMotion();
+	const clearance = { numbers: isPaused && forms.length > 0 ? numbersOf(layout, scene) : [], sizePx: messageIconPx };
+	const settle = (kind: LinkTraffic["kind"], at: Point, path: readonly Point[]): Point => {
+		const icon = { at, path, style: { form: messageForms[kind], isCopy: false } };
+		return clearOfNumbers([icon], layout, clearance)[0]?.at ?? at;
+	};
 	return (
 		<>
 			{[...Map.groupBy(onLinks, ({ link }) => link)].map(([link, entries]) => (
-				<LinkMessages key={link} route={layout.routeOf(link)} traffic={entries} isAnimated={isAnimated} />
+				<LinkMessages
+					key={link}
+					route={layout.routeOf(link)}
+					traffic={entries}
+					isAnimated={isAnimated}
+					settle={settle}
+				/>
 			))}
-			{[...crosses].map(([key, { x, y }]) => (
-				<g key={key} transform={`translate(${x} ${y})`}>
-					<MessageIcon kind="lost" />
-				</g>
-			))}
+			{[...crosses].map(([key, spot]) => {
+				const { x, y } = settle("lost", spot, []);
+				return (
+					<g key={key} transform={`translate(${x} ${y})`}>
+						<MessageIcon kind="lost" />
+					</g>
+				);
+			})}
 		</>
 	);
 }

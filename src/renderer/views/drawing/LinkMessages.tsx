@@ -12,6 +12,8 @@ interface LinkMessagesProps {
 	readonly route: readonly Point[];
 	readonly traffic: readonly LinkTraffic[];
 	readonly isAnimated: boolean;
+	/** Where an icon that stands still is drawn instead of `at`. */
+	settle(kind: LinkTraffic["kind"], at: Point, route: readonly Point[]): Point;
 }
 
 /** Above this message count, a link shows several icons per direction and kind. */
@@ -26,7 +28,7 @@ const pathSteps = 12;
 /** Requests and replies are staggered so that they do not overlap. */
 const staggers = { request: 0.3, answer: 0.72, lost: 0.86 };
 
-export function LinkMessages({ route, traffic, isAnimated }: LinkMessagesProps): ReactElement {
+export function LinkMessages({ route, traffic, isAnimated, settle }: LinkMessagesProps): ReactElement {
 	const length = route.slice(1).reduce((sum, point, index) => sum + distance(route[index] as Point, point), 1);
 	const marginRatio = Math.min(0.4, endMargin / length);
 	const pointAt = (ratio: number): Point => pointAlong(route, marginRatio + ratio * (1 - 2 * marginRatio));
@@ -41,7 +43,7 @@ export function LinkMessages({ route, traffic, isAnimated }: LinkMessagesProps):
 		return Array.from({ length: iconCount }, (_, index) => {
 			const key = `${kind} ${isBackward} ${loss?.reason} ${index}`;
 			const ratio = (index + staggers[kind]) / iconCount;
-			const { x, y } = pointAt(kind === "answer" || !isBackward ? ratio : 1 - ratio);
+			const { x, y } = settle(kind, pointAt(kind === "answer" || !isBackward ? ratio : 1 - ratio), route);
 			return isAnimated && kind !== "lost" ? (
 				<g key={key}>
 					<animateMotion

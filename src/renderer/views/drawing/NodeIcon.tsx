@@ -20,12 +20,19 @@ export function NodeIcon({ nodeRole, ...symbol }: NodeIconProps): ReactElement {
 
 export const messageForms = { request: "message", answer: "reply", lost: "lost" } as const;
 
+export const messageIconPx = 9.5;
+
 /** Centred on the origin. */
 export function MessageIcon({ kind }: { readonly kind: LinkTraffic["kind"] }): ReactElement {
 	return (
 		<Painted
 			paint={(surface) =>
-				paintMessage(surface, { form: messageForms[kind], isCopy: false }, { x: 0, y: 0, sizePx: 9.5 }, pagePalette)
+				paintMessage(
+					surface,
+					{ form: messageForms[kind], isCopy: false },
+					{ x: 0, y: 0, sizePx: messageIconPx },
+					pagePalette,
+				)
 			}
 		/>
 	);

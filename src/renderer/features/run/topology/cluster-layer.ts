@@ -2,7 +2,9 @@
 
 import type { Box } from "../../../../application/drawing/boxes.ts";
 import { captionScene } from "../../../../application/drawing/run-captions.ts";
+import type { Surface } from "../../../../application/drawing/surface.ts";
 import { paintStory, type StoryPicture } from "../../../../application/drawing/topology/story-painter.ts";
+import { findNumberBoxes } from "../../../../application/drawing/topology/text-boxes.ts";
 import { paintTopology } from "../../../../application/drawing/topology/topology-painter.ts";
 import {
 	describeScene,
@@ -49,6 +51,8 @@ export class ClusterLayer {
 	scene: TopologyScene | null = null;
 	/** The room of its labels and marks that the layout does not reserve. */
 	labelBoxes: readonly Box[] = [];
+	/** The room of its numbers. Measured when first asked for, so that it costs nothing during play. */
+	numberBoxes: () => readonly Box[] = () => [];
 	timers: readonly NextTimer[] = [];
 
 	constructor(run: RunController, graph: TopologyGraph, canvas: HTMLCanvasElement) {
@@ -95,9 +99,19 @@ export class ClusterLayer {
 		const { core, layout } = this.#graph;
 		context.translate(core.pan().x, core.pan().y);
 		context.scale(core.zoom(), core.zoom());
-		const painter = { surface: new CanvasSurface(context, measureTextWidth), palette: readPalette(), layout };
-		if (picture === null) this.labelBoxes = paintTopology(painter, scene);
-		else paintStory(painter, scene, picture);
+		const paintOn = (surface: Surface): readonly Box[] => {
+			const painter = { surface, palette: readPalette(), layout };
+			if (picture === null) return paintTopology(painter, scene);
+			paintStory(painter, scene, picture);
+			return [];
+		};
+		const surface = new CanvasSurface(context, measureTextWidth);
+		this.labelBoxes = paintOn(surface);
+		let numbers: readonly Box[] | undefined;
+		this.numberBoxes = () => {
+			numbers ??= findNumberBoxes(paintOn, surface);
+			return numbers;
+		};
 	}
 
 	/** The open story, with the timers of the nodes that give its reasons. */

@@ -74,6 +74,8 @@ export class MessageLayer {
 	scene: TopologyScene | null = null;
 	/** The labels of its flows. */
 	flowLabels: readonly Box[] = [];
+	/** Its texts with numbers, which no message or label covers while the run is paused. */
+	numberBoxes: () => readonly Box[] = () => [];
 	timers: readonly NextTimer[] = [];
 
 	constructor(run: RunController, graph: TopologyGraph, canvas: HTMLCanvasElement) {
@@ -109,7 +111,8 @@ export class MessageLayer {
 			for (const message of this.drawn)
 				if ((message.style.form === "lost") === isLost) this.#paintMessage(context, message, sizePx, palette);
 		if (!isAnnotated) return;
-		const drawing = { graph: this.#graph, size, symbolPx: sizePx, linkLabels: this.#linkLabels() };
+		const linkLabels = [...this.#linkLabels(), ...(isPlaying(state) ? [] : this.numberBoxes())];
+		const drawing = { graph: this.#graph, size, symbolPx: sizePx, linkLabels };
 		paintAnnotations(context, {
 			...drawing,
 			looks: this.scene?.nodes ?? [],
@@ -180,7 +183,9 @@ export class MessageLayer {
 			positions: this.#flights,
 			pathOf: this.#pathOf(),
 			// A paused run shows every message, so that the user can step and select.
-			...(isPlaying(state) && { busyLanes: this.#busyLanes }),
+			...(isPlaying(state)
+				? { busyLanes: this.#busyLanes }
+				: { clearance: { numbers: this.numberBoxes(), sizePx: sizePx / this.#graph.core.zoom() } }),
 			isWanted: (flight) => this.#showsAll || isSelected(flight, state),
 			timeOf: (flight) => (isAnimated(flight, state) ? atUs : snapshotUs),
 		});

@@ -121,6 +121,7 @@ export class Scene implements Drawing {
 		if (this.#cluster.scene !== null) this.#graph.notePainted(this.#cluster.scene);
 		this.messages.scene = this.#cluster.scene;
 		this.messages.flowLabels = this.#cluster.labelBoxes;
+		this.messages.numberBoxes = this.#cluster.numberBoxes;
 		this.#showTimers();
 		// Their paths follow the links that were just painted.
 		this.#paintMessages(nowMs);
