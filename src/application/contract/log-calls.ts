@@ -5,6 +5,7 @@
 
 import { citedRequestsMax } from "../../shared/check/violation.ts";
 import { waitNote, waitNotesMax } from "../../shared/check/wait-note.ts";
+import { commandOwners } from "../../shared/command/command-owners.ts";
 import {
 	branchNumber,
 	bytes,
@@ -143,6 +144,7 @@ export const logCalls = {
 					node: z.int(),
 					mark: z.enum(controlMarks).nullable(),
 					isSpeedUp: z.boolean().optional(),
+					load: z.strictObject({ perSecond: z.number(), owner: z.enum(commandOwners).nullable() }).optional(),
 					text: text(1_024),
 				}),
 				1_000,

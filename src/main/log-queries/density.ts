@@ -7,10 +7,14 @@
 import type { CallReply } from "../../application/contract/calls.ts";
 import { bandsMax } from "../../application/contract/timeline-views.ts";
 import { BandFold } from "../../application/drawing/bands.ts";
+import { type CommandOwner, ownerOf } from "../../shared/command/command-owners.ts";
 import { ControlMarkFold, isSpeedUp } from "../../shared/command/control-marks.ts";
-import { decodeRecord, offsetOf } from "../../shared/events/event-record.ts";
+import { loggedCommandOf } from "../../shared/command/logged-command.ts";
+import { type DecodedEvent, decodeRecord, offsetOf } from "../../shared/events/event-record.ts";
 import { eventKindById, eventSchema } from "../../shared/events/event-schema.ts";
+import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { labVisitorRate, rateOfRequest } from "../../shared/plan/visitor-rate.ts";
 import { eventText } from "../../shared/projection/event-text.ts";
 import { atUsOf, idOf, kindOf, nodeOf, type OpenLog } from "../session-store/log-location.ts";
 import type { StoredEvent } from "../session-store/reader.ts";
@@ -45,6 +49,8 @@ export class DensityIndex {
 	#lastEvictedUs = -1;
 	readonly #bands: BandFold;
 	readonly #marks: ControlMarkFold;
+	/** Of the latest command, whose events directly follow it. */
+	#owner: CommandOwner | null = null;
 	#nextIndex = 0;
 
 	constructor(plan: Plan) {
@@ -85,6 +91,7 @@ export class DensityIndex {
 		const decoded = decodeRecord(event.words, event.start);
 		if (typeof decoded === "string") return;
 		this.#bands.take(decoded, event.index);
+		if (kindName === "commandApplied") this.#owner = ownerOf(loggedCommandOf(decoded), plan);
 		this.#faults.push({
 			index: event.index,
 			atUs,
@@ -92,9 +99,18 @@ export class DensityIndex {
 			node,
 			mark: this.#marks.take(decoded),
 			...(kindName === "nodeSlowed" && { isSpeedUp: isSpeedUp(decoded.fields) }),
+			...(kindName === "asked" && this.#markLoad(decoded, plan)),
 			text: eventText(decoded, plan).slice(0, 1_000),
 		});
 		if (this.#faults.length > 2 * faultsRetained) this.#evictOldFaults();
+	}
+
+	/** A crowd's new rate has no event of its own, so its request is marked. */
+	#markLoad(asked: DecodedEvent, plan: Plan): Pick<Fault, "mark" | "load"> | null {
+		const perSecond = rateOfRequest(asked.node, decodeOrNull(asked.body), plan);
+		if (perSecond === null) return null;
+		const mark = perSecond === labVisitorRate(plan, asked.node) ? "repair" : "fault";
+		return { mark, load: { perSecond, owner: this.#owner } };
 	}
 
 	#countLoss(receiver: number, bucket: number): void {

@@ -36,6 +36,9 @@ const nsPerSecond = 1_000_000_000;
 export class Arrivals {
 	readonly #model: ArrivalModel;
 	readonly #random: Random;
+	#ratePerSecond: number;
+	/** The time of the latest change of the rate, and the arrivals since then. */
+	#sinceUs = 0;
 	#count = 0;
 	/** Time so far at a constant rate, in nanoseconds, so that rounding does not change the rate. */
 	#uniformNs = 0;
@@ -43,13 +46,32 @@ export class Arrivals {
 	constructor(model: ArrivalModel, random: Random) {
 		this.#model = model;
 		this.#random = random;
+		this.#ratePerSecond = model.ratePerSecond;
 	}
 
-	/** @returns the time of the next arrival, in whole microseconds since the start; never earlier than the last one */
+	get ratePerSecond(): number {
+		return this.#ratePerSecond;
+	}
+
+	/**
+	 * Forgets the arrival that was drawn last, and continues with another mean rate. Waves and bursts keep their times.
+	 * @param atUs since the start
+	 */
+	setRate(ratePerSecond: number, { atUs }: { readonly atUs: number }): void {
+		this.#ratePerSecond = ratePerSecond;
+		this.#sinceUs = atUs;
+		this.#count = 0;
+		this.#uniformNs = unwarpedUs(this.#model, atUs) * 1_000;
+	}
+
+	/**
+	 * The rate must be above 0.
+	 * @returns the time of the next arrival, in whole microseconds since the start; never earlier than the last one
+	 */
 	nextUs(): number {
-		const { shape, ratePerSecond } = this.#model;
+		const ratePerSecond = this.#ratePerSecond;
 		this.#count++;
-		if (shape === "uniform") return Math.floor((this.#count * usPerSecond) / ratePerSecond);
+		if (this.#model.shape === "uniform") return this.#sinceUs + Math.floor((this.#count * usPerSecond) / ratePerSecond);
 		this.#uniformNs += this.#random.exponential(nsPerSecond / ratePerSecond);
 		return Math.floor(warpedUs(this.#model, this.#uniformNs / 1_000));
 	}
@@ -66,6 +88,18 @@ export function warpedUs(model: ArrivalModel, uniformUs: number): number {
 		case "burst":
 			return warpedByBurstUs(uniformUs, model);
 	}
+}
+
+/** The inverse of `warpedUs`, by bisection. Both times are equal at the end of every period. */
+function unwarpedUs(model: ArrivalModel, atUs: number): number {
+	let lowUs = 0;
+	let highUs = atUs + Math.max(model.wavePeriodUs, model.burstPeriodUs);
+	while (lowUs < highUs) {
+		const middleUs = Math.floor((lowUs + highUs) / 2);
+		if (warpedUs(model, middleUs) < atUs) lowUs = middleUs + 1;
+		else highUs = middleUs;
+	}
+	return lowUs;
 }
 
 /** The rate starts at its lowest, rises for half a period and falls for the other half. */

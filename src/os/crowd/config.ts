@@ -2,6 +2,7 @@
 import type { PlainValue } from "../../shared/codec.ts";
 import type { LabContext } from "../../shared/lab/lab-context.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
+import { visitorRateDefault, visitorRateMax, visitorRateMin } from "../../shared/plan/visitor-rate.ts";
 import { formatDurationUs, formatThousands, usPerSecond } from "../../shared/units.ts";
 import { endlessSetting } from "../common/config/endless.ts";
 import { type ConfigOf, type ReadSettings, readSettings } from "../common/config/read-settings.ts";
@@ -33,8 +34,8 @@ export const crowdSettings = [
 		key: "ratePerSecond",
 		label: "Arrivals per second",
 		help: "The mean number of arrivals per second, for every shape.",
-		type: { kind: "number", from: 0.001, to: 1_000_000 },
-		default: 100,
+		type: { kind: "number", from: visitorRateMin, to: visitorRateMax },
+		default: visitorRateDefault,
 		isBasic: true,
 	},
 	{

@@ -149,3 +149,53 @@ test("a web server answers 503 if its queue is full", () => {
 	expect(kernel.inspect(0)?.crowd).toMatchObject({ ok: 15, rejected: 85 });
 	expect(kernel.inspect(1)?.["web-server"]).toMatchObject({ served: 15, refused: 85, cpuUs: 150_000 });
 });
+
+const sentBetween = (requests: readonly { readonly atUs: number }[], fromUs: number, toUs: number): number =>
+	requests.filter(({ atUs }) => atUs >= fromUs && atUs < toUs).length;
+
+test.each(["uniform", "poisson", "wave", "burst"])(
+	"rate changes the mean of %s arrivals at once, up and down",
+	(shape) => {
+		const periods = { wave: { wavePeriod: "1s" }, burst: { burstPeriod: "1s", burstLength: "200ms" } }[shape];
+		const story: [number, string][] = [
+			[1_300_000, 'ask crowd "rate 1000"'],
+			[3_300_000, 'ask crowd "rate 0"'],
+			[4_300_000, 'ask crowd "rate 300"'],
+		];
+		// At this rate, the pending arrival is far beyond the end of the run.
+		const crowd = { endless: "on", ratePerSecond: 0.001, shape, ...periods };
+		const { requests, state } = runCrowd(crowd, [], { story, untilUs: 6_300_000 });
+		expect(sentBetween(requests, 1_300_000, 3_300_000) / 2_000).toBeCloseTo(1, 1);
+		expect(sentBetween(requests, 3_300_001, 4_300_000)).toBe(0);
+		expect(Math.abs(sentBetween(requests, 4_300_000, 6_300_000) - 600)).toBeLessThan(75);
+		expect(state).toMatchObject({ ratePerSecond: 300 });
+	},
+);
+
+test("bursts keep their times when the rate changes", () => {
+	const crowd = { endless: "on", shape: "burst", burstPeriod: "1s", burstLength: "200ms", burstFactor: 16 };
+	const { requests } = runCrowd(crowd, [], { story: [[1_500_000, 'ask crowd "rate 1000"']], untilUs: 3_000_000 });
+	expect(sentBetween(requests, 2_800_000, 3_000_000) / sentBetween(requests, 2_000_000, 3_000_000)).toBeCloseTo(0.8, 1);
+});
+
+test("a rate that is set before the start does not bring the start forward", () => {
+	const crowd = { endless: "on", shape: "uniform", start: "2s" };
+	const { requests } = runCrowd(crowd, [], { story: [[1_000_000, 'ask crowd "rate 100"']], untilUs: 2_100_000 });
+	expect(requests[0]?.atUs).toBe(2_010_000);
+});
+
+test("a crowd restarts with the rate of the lab", () => {
+	const story: [number, string][] = [
+		[1_000_000, 'ask crowd "rate 500"'],
+		[2_000_000, "crash crowd for 500ms"],
+	];
+	const { requests, state } = runCrowd({ endless: "on", shape: "uniform" }, [], { story, untilUs: 4_000_000 });
+	expect(sentBetween(requests, 3_000_000, 4_000_000)).toBe(10);
+	expect(state).toMatchObject({ ratePerSecond: 10 });
+});
+
+test.each(["rate", "rate -1", "rate many", "rate 1 2", "rate 1000001", "rate 0.0001"])("%s is refused", (request) => {
+	const { list, state } = runCrowd({}, [], { story: [[1_000, `ask crowd "${request}"`]], untilUs: 2_000 });
+	expect(list.of("answered")[0]?.body).toContain("rate takes a number");
+	expect(state).toMatchObject({ ratePerSecond: 10 });
+});

@@ -8,9 +8,10 @@
  * Cost: one arrival timer at a time. A visitor needs a task only while it waits.
  */
 
-import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
+import type { NodeContext, Service, ServiceDefinition, Task, Timer } from "../../core/node-api.ts";
 import { required } from "../../shared/errors.ts";
 import { listInstances } from "../../shared/plan/plan.ts";
+import { parseRateRequest, visitorRateMax } from "../../shared/plan/visitor-rate.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { endlessConfig } from "../common/config/endless.ts";
 import { drawBackoffUs } from "../common/http/backoff.ts";
@@ -55,6 +56,7 @@ class Crowd {
 	readonly #callOptions: { readonly timeoutUs: number };
 	/** Start of the arrivals, on the node's clock. */
 	#originUs = 0;
+	#nextArrival: Timer | undefined;
 	/** Visitors of the arrival process, without those of a rush. */
 	#arrived = 0;
 	#visits = 0;
@@ -91,11 +93,11 @@ class Crowd {
 
 	/** Chooses the next arrival and sets the only timer. */
 	#scheduleNextArrival(): void {
-		if (this.#haveAllArrived) return;
+		if (this.#haveAllArrived || this.#arrivals.ratePerSecond === 0) return;
 		const atUs = this.#originUs + this.#arrivals.nextUs();
 		const lateUs = this.#ctx.monoUs() - atUs;
 		if (lateUs > pauseThresholdUs) this.#originUs += lateUs;
-		this.#ctx.after(Math.max(0, -lateUs), arrivalTimer, this.#arrive);
+		this.#nextArrival = this.#ctx.after(Math.max(0, -lateUs), arrivalTimer, this.#arrive);
 	}
 
 	#arrive = (): Task => {
@@ -104,9 +106,11 @@ class Crowd {
 		return this.#visit();
 	};
 
-	/** `rush [N]` sends N extra visitors in quick succession. */
+	/** `rush [N]` sends N extra visitors in quick succession. `rate N` sets the mean rate until the node crashes. */
 	ask(line: string): string {
 		const [command, given, ...others] = line.trim().split(/\s+/);
+		if (command === "rate") return this.#setRate(line);
+		// Sessions record this text, so it cannot mention later commands.
 		if (command !== "rush") return "unknown command; use rush [N]";
 		const usual = Math.min(rushVisitorsMax, Math.ceil(this.#config.ratePerSecond * rushSeconds));
 		const count = given === undefined ? usual : Number(given);
@@ -115,6 +119,15 @@ class Crowd {
 		for (let index = 0; index < count; index++)
 			this.#ctx.after(Math.floor((index * rushDurationUs) / count), arrivalTimer, () => this.#visit());
 		return `The rush has begun, with ${pluraliseUngrouped(count, "extra visitor")}.`;
+	}
+
+	#setRate(request: string): string {
+		const perSecond = parseRateRequest(request);
+		if (perSecond === null) return `rate takes a number of visitors a second from 0 to ${visitorRateMax}`;
+		this.#nextArrival?.cancel();
+		this.#arrivals.setRate(perSecond, { atUs: Math.max(0, this.#ctx.monoUs() - this.#originUs) });
+		this.#scheduleNextArrival();
+		return `The rate is now ${perSecond} a second.`;
 	}
 
 	*#visit(): Task {
@@ -186,7 +199,14 @@ class Crowd {
 	}
 
 	inspect(): { readonly [field: string]: number } {
-		return { visitors: this.#config.visitors, come: this.#visits, waiting: this.#waiting, ...this.#tally };
+		const { ratePerSecond } = this.#arrivals;
+		return {
+			visitors: this.#config.visitors,
+			ratePerSecond,
+			come: this.#visits,
+			waiting: this.#waiting,
+			...this.#tally,
+		};
 	}
 }
 
@@ -197,6 +217,7 @@ export const crowdDefinition: ServiceDefinition = {
 	versionIn: (nodes) => (namesCaller(callPathsOf({ nodesWith: (service) => listInstances(nodes, service) })) ? 2 : 1),
 	names: [requestMessage, arrivalTimer, retryTimer, reportTimer, visitSpan, waitingMeasure],
 	freePlay: { config: endlessConfig, actions: [{ title: "Send a rush of visitors", request: "rush" }] },
+	faultRequests: [{ word: "rate" }],
 	settings: crowdSettings,
 	needs: { calls: [{ message: requestMessage }] },
 	configure: readCrowdConfig,
@@ -204,7 +225,7 @@ export const crowdDefinition: ServiceDefinition = {
 		const crowd = new Crowd(ctx, config);
 		return {
 			boot: () => crowd.boot(),
-			commands: ["rush"],
+			commands: ["rush", "rate"],
 			ask: (line) => crowd.ask(line),
 			inspect: () => crowd.inspect(),
 		};

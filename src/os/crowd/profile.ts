@@ -1,5 +1,6 @@
 /** The words, measures and recipe of `crowd`. Data only: the window loads it. */
 
+import { visitorRateDefault } from "../../shared/plan/visitor-rate.ts";
 import type { ServiceProfiles } from "../../shared/service/profile.ts";
 import type { ReadyPart } from "../../shared/service/recipe.ts";
 
@@ -57,7 +58,7 @@ export const profiles = {
 		},
 		recipe: webTier,
 		serverSetting: { key: "target", services: ["balancer", "web-server"] },
-		traffic: { calls: [{ setting: "target" }], rate: { setting: "ratePerSecond", default: 100 } },
+		traffic: { calls: [{ setting: "target" }], rate: { setting: "ratePerSecond", default: visitorRateDefault } },
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -24,6 +24,9 @@ const statusTextsWithCalls: ReadonlyMap<unknown, string> = new Map([
 /** Only some visits need a failed dependency, so a few failures in a row do not show that nothing works. */
 const mixedUs = 2 * usPerSecond;
 
+/** An overloaded balancer refuses several requests in a row, while it goes on serving others. */
+const sheddingUs = usPerSecond / 5;
+
 export const crowdWork: WorkDeclaration = (run, openBook) => {
 	const story = { firstFailureText: "the first visitor got an error" };
 	const hasCalls = run.plan.names.includes(dependencyChanged);
@@ -31,14 +34,17 @@ export const crowdWork: WorkDeclaration = (run, openBook) => {
 	let failedUs = Number.NEGATIVE_INFINITY;
 	/** The latest success of a visit that began soon after a failure. */
 	let sparedUs = Number.NEGATIVE_INFINITY;
+	let servedUs = Number.NEGATIVE_INFINITY;
 	declareSpans(run, openBook({ noun: { one: "visit", many: "visits" }, story }), visitSpan, (span, { atUs }) => {
 		if (span.isOk) {
+			servedUs = atUs;
 			if (span.startedUs > failedUs && span.startedUs < failedUs + mixedUs) sparedUs = atUs;
 			return {};
 		}
 		failedUs = atUs;
 		const { status } = span.attributes();
 		const reason = texts.get(status) ?? `status ${Number(status)}`;
-		return { reason, ...(hasCalls && atUs < sparedUs + mixedUs && { isPartial: true }) };
+		const isPartial = hasCalls ? atUs < sparedUs + mixedUs : status === 503 && atUs < servedUs + sheddingUs;
+		return { reason, ...(isPartial && { isPartial }) };
 	});
 };

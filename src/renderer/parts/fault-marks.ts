@@ -50,8 +50,20 @@ export function centredLayout(lengthUs: number, widthUsOf: (text: string) => num
 /** Leaves out commands and requests: a command is marked through the event that it causes. */
 export function toBarMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes">): readonly BarMark[] {
 	const nodeNoun = nodeNounOf(plan);
-	return marks.flatMap(({ atUs, kind, mark, isSpeedUp, node, text }) =>
-		mark === null ? [] : [{ atUs, kind, mark, isSpeedUp, subject: plan.nodes[node]?.name ?? text, nodeNoun }],
+	return marks.flatMap(({ atUs, kind, mark, isSpeedUp, load, node, text }) =>
+		mark === null
+			? []
+			: [
+					{
+						atUs,
+						kind,
+						mark,
+						isSpeedUp,
+						visitorRate: load?.perSecond,
+						subject: plan.nodes[node]?.name ?? text,
+						nodeNoun,
+					},
+				],
 	);
 }
 

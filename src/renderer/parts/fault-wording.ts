@@ -4,6 +4,7 @@ import type { CommandOwner } from "../../shared/command/command-owners.ts";
 import { faultEvents } from "../../shared/command/fault-events.ts";
 import type { ControlMark } from "../../shared/events/control-mark.ts";
 import { type NodeNoun, plainNodeNoun } from "../../shared/plan/node-noun.ts";
+import { visitorRateText } from "../../shared/plan/visitor-rate.ts";
 import { formatShortDuration } from "../../shared/time-text.ts";
 import { strings } from "../strings.ts";
 
@@ -14,6 +15,8 @@ export interface BarMark {
 	readonly kind: string;
 	readonly mark: ControlMark;
 	readonly isSpeedUp?: boolean | undefined;
+	/** Set for a crowd's new rate. */
+	readonly visitorRate?: number | undefined;
 	/** The node's name, or a text that tells links apart. */
 	readonly subject: string;
 	/** Default: node. */
@@ -36,6 +39,8 @@ export function describeKind(marks: readonly BarMark[]): string {
 	const [first] = marks;
 	if (first === undefined) return "";
 	const { kind } = first;
+	// Of several moves of the slider, the last one holds.
+	if (first.visitorRate !== undefined) return visitorRateText(marks.at(-1)?.visitorRate ?? first.visitorRate);
 	const event = faultEvents.get(kind);
 	const subjects = new Set(marks.map(({ subject }) => subject));
 	const repairText = event?.role === "fault" && endsFault(first) ? event.repairMark?.(first.subject) : undefined;

@@ -13,6 +13,7 @@ import type { Narration, Telling } from "../narration/narration.ts";
 import { RecentMap } from "../narration/recent-map.ts";
 import { who } from "../narration/turning-point.ts";
 import { quoted } from "../narration/turning-point-text.ts";
+import { labVisitorRate, rateOfRequest, visitorRateText } from "../plan/visitor-rate.ts";
 import { pluralise } from "../plural.ts";
 
 const withoutEffect = {
@@ -144,12 +145,31 @@ export class CommandNarration {
 		});
 	}
 
+	/** @returns null unless the request gives a crowd another rate */
+	#describeNewRate(node: number, request: string): Telling | null {
+		const { plan } = this.#run;
+		const perSecond = rateOfRequest(node, request, plan);
+		if (perSecond === null) return null;
+		const visitors = visitorRateText(perSecond);
+		const change = perSecond === 0 ? "stopped sending visitors" : `began to send ${visitors}`;
+		const isReset = perSecond === labVisitorRate(plan, node);
+		return {
+			topic: "changes of the load",
+			tone: isReset ? "repair" : "fault",
+			importance: "major",
+			text: `${nodeName(node, plan)} ${isReset ? `went back to ${visitors}` : change}`,
+			label: visitors,
+		};
+	}
+
 	#narrateAnswers(skippedNodes: ReadonlySet<number>): void {
 		const asks = new RecentMap<number, Pick<AppliedCommand, "line" | "owner">>();
 		this.#run.onEvent("asked", (event, { node }) => {
 			const owner = this.recordEffect();
 			this.#askOwners.set(`${node} ${bodyText(event)}`, owner);
-			if (skippedNodes.has(node)) return;
+			const newRate = this.#describeNewRate(node, bodyText(event));
+			if (newRate !== null) this.#run.tell({ ...newRate, owner });
+			if (newRate !== null || skippedNodes.has(node)) return;
 			asks.set(Number(event.fields.askSequence), { line: quoted(bodyText(event), 60), owner });
 		});
 		this.#run.onEvent("answered", (event, { name }) => {

@@ -1,8 +1,10 @@
 /** Compares the commands of two runs. Pure. */
 import type { Plan, ScheduledCommand } from "../plan/plan.ts";
+import { visitorRateText } from "../plan/visitor-rate.ts";
+import { formatPreciseTime } from "../time-text.ts";
 import { descriptors } from "./command.ts";
 import { formatTarget } from "./command-format.ts";
-import { commandAsGiven } from "./command-notices.ts";
+import { commandAsGiven, rateSetBy } from "./command-notices.ts";
 import type { FaultEvent } from "./descriptor.ts";
 import { parseLoggedRule } from "./logged-command.ts";
 import { skippedBy } from "./skipped-commands.ts";
@@ -22,6 +24,10 @@ export function subtractCommands<Given extends ScheduledCommand>(
 function nameCommand({ line }: ScheduledCommand, plan: Plan): string {
 	const template = parseLoggedRule(line, plan)?.template;
 	if (template === undefined) return `“${line}”`;
+	const rate = rateSetBy(line, plan);
+	if (rate !== null) return visitorRateText(rate);
+	if (template.kind === "setLink" && template.property === "floorUs" && template.source === undefined)
+		return template.value === null ? "the lab’s latency" : `a latency of ${formatPreciseTime(template.value)}`;
 	if (template.kind === "ask") return `“${commandAsGiven(line, plan)}”`;
 	const [event]: readonly FaultEvent[] = Object.values(descriptors[template.kind].events);
 	const subject = "nodes" in template ? ` of ${joinWithAnd(template.nodes.map(formatTarget))}` : "";

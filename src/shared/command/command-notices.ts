@@ -2,6 +2,7 @@
 import { assert } from "../errors.ts";
 import { oneLine } from "../events/preview.ts";
 import type { Plan } from "../plan/plan.ts";
+import { rateOfRequest, visitorRateText } from "../plan/visitor-rate.ts";
 import { formatPreciseTime } from "../time-text.ts";
 import { parseCommand } from "./command-grammar.ts";
 import { isImmediate } from "./command-rule.ts";
@@ -24,11 +25,19 @@ export function abridgedCommand(line: string, plan: Plan): string {
 	return oneLine(`${head} … ${tail}`, lineCharsMax);
 }
 
-/** Like `abridgedCommand`, but a line for a terminal as it was typed, and the start of a spare in its button's words. */
+/** The visitors a second that a line gives to a crowd; null for any other line. */
+export function rateSetBy(line: string, plan: Plan): number | null {
+	const command = parseLoggedCommand(line, plan, ["ask"]);
+	return command?.kind === "ask" ? rateOfRequest(command.node, command.line, plan) : null;
+}
+
+/** Like `abridgedCommand`, but a line for a terminal as it was typed, and a spare or a load in the window's words. */
 export function commandAsGiven(line: string, plan: Plan): string {
 	const command = parseLoggedCommand(line, plan, ["ask", "restart"]);
 	if (command?.kind === "ask" && plan.nodes[command.node]?.services.some(({ service }) => service === "shell"))
 		return oneLine(command.line, lineCharsMax);
+	const rate = rateSetBy(line, plan);
+	if (rate !== null) return `send ${visitorRateText(rate)}`;
 	if (command?.kind === "restart" && command.nodes.every((node) => plan.nodes[node]?.startsOff === true))
 		return oneLine(`switch on ${command.nodes.map((node) => nodeName(node, plan)).join(" ")}`, lineCharsMax);
 	return abridgedCommand(line, plan);
@@ -36,6 +45,8 @@ export function commandAsGiven(line: string, plan: Plan): string {
 
 /** Confirms the canonical line of a user's command. */
 export function commandNotice(line: string, plan: Plan): string {
+	const rate = rateSetBy(line, plan);
+	if (rate !== null) return `The crowd now sends ${visitorRateText(rate)}.`;
 	const rule = parseLoggedRule(line, plan);
 	if (rule?.template.kind === "skip") return "The lab’s planned faults are skipped. Undo brings them back.";
 	if (rule?.template.kind === "ask" && isImmediate(rule)) {

@@ -1,5 +1,6 @@
 /** Turns a command into a sentence, such as "At 2 s, web-1 pauses for 500 ms." Pure. */
 import type { Plan, ScheduledCommand } from "../plan/plan.ts";
+import { labVisitorRate, parseRateRequest, visitorRateText } from "../plan/visitor-rate.ts";
 import { formatPreciseTime } from "../time-text.ts";
 import type { Target } from "./addresses.ts";
 import { type CommandTemplate, descriptors } from "./command.ts";
@@ -39,10 +40,18 @@ function describeTarget(template: CommandTemplate, plan: Plan): string {
 	return template.isOneWay ? `${link} from ${from} to ${to}` : `${link} between ${from} and ${to}`;
 }
 
+/** Null unless the command gives crowds another rate. */
+function describeRate(template: CommandTemplate, plan: Plan): string | null {
+	if (template.kind !== "ask") return null;
+	const rate = parseRateRequest(template.line);
+	const areCrowds = template.node.vertices.every((node) => labVisitorRate(plan, node) !== undefined);
+	return rate === null || !areCrowds ? null : `${formatTarget(template.node)} sends ${visitorRateText(rate)}`;
+}
+
 function describeRule({ template, durationUs }: Rule, plan: Plan): string | null {
 	const descriptor = descriptors[template.kind];
 	const subject = describeTarget(template, plan);
-	const clause = descriptor.describe(subject, template);
+	const clause = describeRate(template, plan) ?? descriptor.describe(subject, template);
 	if (clause === null || durationUs === null) return clause;
 	const duration = formatPreciseTime(durationUs);
 	return descriptor.describeTimed?.(subject, template, duration) ?? `${clause} for ${duration}`;

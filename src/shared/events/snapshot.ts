@@ -112,8 +112,12 @@ export interface NodeView extends NodeRates {
 	/** None of its services can answer with an error. */
 	readonly ignoresErrorRate?: true;
 	readonly drain?: DrainState;
+	/** A crowd's visitors a second; absent until a command sets them. */
+	readonly visitorRate?: number;
 	/** Of a balancer, from its first verdict on a server until it crashes. */
 	readonly beliefs?: readonly ServerBelief[];
+	/** The requests in a balancer's queue; absent if there are none. */
+	readonly queued?: number;
 	/** Absent until the node makes a request as a client. */
 	readonly requests?: ClientRequests;
 	readonly messagesIn: number;

@@ -28,6 +28,7 @@ import {
 } from "../events/snapshot.ts";
 import type { Plan } from "../plan/plan.ts";
 import { BalancerBeliefs } from "./balancer-beliefs.ts";
+import { BalancerQueues } from "./balancer-queues.ts";
 import { ClientRequestFold } from "./client-requests.ts";
 import { DrainStates } from "./drain-states.ts";
 import { eventText } from "./event-text.ts";
@@ -35,6 +36,7 @@ import { HardwareChanges } from "./hardware-changes.ts";
 import { NetworkState } from "./network-state.ts";
 import { NodeRateFold } from "./node-rates.ts";
 import { isMissingProgramValue } from "./program-nodes.ts";
+import { VisitorRates } from "./visitor-rates.ts";
 
 const faultsMax = 200;
 const errorCharsMax = 160;
@@ -89,7 +91,9 @@ export class Projection {
 	#nodeFaults = new Map<number, NodeFaults>();
 	#hardware: HardwareChanges;
 	#drains: DrainStates;
+	#visitorRates: VisitorRates;
 	#beliefs: BalancerBeliefs;
+	#queues: BalancerQueues;
 	#ignoringErrorRate = new Set<number>();
 	readonly #crashes: Float64Array;
 	readonly #messagesIn: Float64Array;
@@ -112,7 +116,9 @@ export class Projection {
 		this.#factorMilli = new Int32Array(nodeCount).fill(1_000);
 		this.#hardware = new HardwareChanges(plan);
 		this.#drains = new DrainStates(plan);
+		this.#visitorRates = new VisitorRates(plan);
 		this.#beliefs = new BalancerBeliefs(plan);
+		this.#queues = new BalancerQueues(plan);
 		this.#crashes = new Float64Array(nodeCount);
 		this.#messagesIn = new Float64Array(nodeCount);
 		this.#messagesOut = new Float64Array(nodeCount);
@@ -141,7 +147,9 @@ export class Projection {
 		copy.#hardware = this.#hardware.clone();
 		copy.#ignoringErrorRate = new Set(this.#ignoringErrorRate);
 		copy.#drains = this.#drains.clone();
+		copy.#visitorRates = this.#visitorRates.clone();
 		copy.#beliefs = this.#beliefs.clone();
+		copy.#queues = this.#queues.clone();
 		copy.#crashes.set(this.#crashes);
 		copy.#messagesIn.set(this.#messagesIn);
 		copy.#messagesOut.set(this.#messagesOut);
@@ -195,9 +203,11 @@ export class Projection {
 				return;
 			case kindIds.spanStarted:
 				this.#requests.onSpanStarted(words, start, node, atUs);
+				this.#queues.onSpanStarted(words, start, node);
 				return;
 			case kindIds.spanFinished:
 				this.#requests.onSpanFinished(words, start, node, atUs);
+				this.#queues.onSpanFinished(words, start, node);
 				return;
 			case kindIds.messageDropped:
 				this.#applyDrop(words, start, node);
@@ -254,7 +264,9 @@ export class Projection {
 		const faults = this.#nodeFaults.get(node);
 		const hardware = this.#hardware.of(node);
 		const drain = this.#drains.of(node);
+		const visitorRate = this.#visitorRates.of(node);
 		const beliefs = this.#beliefs.of(node);
+		const queued = this.#queues.of(node);
 		const requests = this.#requests.of(node, this.#virtualUs);
 		return {
 			name,
@@ -268,7 +280,9 @@ export class Projection {
 			...(hardware === undefined ? {} : { hardware }),
 			...(this.#ignoringErrorRate.has(node) ? { ignoresErrorRate: true } : {}),
 			...(drain === undefined ? {} : { drain }),
+			...(visitorRate === undefined ? {} : { visitorRate }),
 			...(beliefs === undefined ? {} : { beliefs }),
+			...(queued > 0 && { queued }),
 			...(requests === undefined ? {} : { requests }),
 			...this.#rates.of(node, status),
 			messagesIn: this.#messagesIn[node] as number,
@@ -319,7 +333,9 @@ export class Projection {
 			case kindIds.nodeCrashed:
 				this.#rates.onLifecycle(node, "crashed", atUs);
 				this.#drains.onCrash(node);
+				this.#visitorRates.onCrash(node);
 				this.#beliefs.onCrash(node);
+				this.#queues.onCrash(node);
 				this.#requests.onCrash(node, atUs);
 				this.#hardware.onCrash(node);
 				this.#status[node] = statusDown;
@@ -337,6 +353,9 @@ export class Projection {
 			case kindIds.nodeResumed:
 				this.#rates.onLifecycle(node, "resumed", atUs);
 				this.#status[node] = statusUp;
+				break;
+			case kindIds.asked:
+				this.#visitorRates.onAsked(words, start, node);
 				break;
 			case kindIds.nodeSlowed:
 				this.#factorMilli[node] = words[start + offsets.factorMilli] as number;

@@ -1,6 +1,7 @@
 /** The command that sends a user's request to a node's service. Pure. */
+import { formatRateRequest, labVisitorRate, visitorRateText } from "../../plan/visitor-rate.ts";
 import { takeTarget } from "../command-targets.ts";
-import type { CommandDescriptor, MenuItem } from "../descriptor.ts";
+import type { CommandDescriptor, FaultCondition, FaultContexts, MenuItem } from "../descriptor.ts";
 
 const undrainButton = { label: "Stop draining", icon: "play" } as const;
 const undrain = { button: undrainButton, ending: { line: "undrain" } };
@@ -9,6 +10,23 @@ const drainConditions = {
 	draining: { one: "is draining: it asks for no new requests", many: "are draining", repair: undrain },
 	drained: { one: "is drained: no balancer sends it requests", many: "are drained", repair: undrain },
 };
+
+function findChanges({
+	plan,
+	node,
+	view,
+}: FaultContexts["node"]): readonly FaultCondition<{ readonly line: string }>[] {
+	const { drain, visitorRate } = view;
+	const drains = drain === undefined ? [] : [drainConditions[drain]];
+	const labRate = labVisitorRate(plan, node);
+	if (visitorRate === undefined || labRate === undefined || visitorRate === labRate) return drains;
+	const visitors = visitorRateText(visitorRate);
+	const repair = {
+		button: { label: "Reset load", icon: "heal" },
+		ending: { line: formatRateRequest(labRate) },
+	} as const;
+	return [...drains, { one: `sends ${visitors}`, many: `send ${visitors}`, repair }];
+}
 
 /** A paused server has not yet answered its last command, so the menu offers both. */
 const drainItems = (node: number): readonly MenuItem<{ readonly node: number; readonly line: string }>[] => [
@@ -42,7 +60,7 @@ export const ask: CommandDescriptor<"node", { readonly line: string }> = {
 		complete: () => [],
 	},
 	inverse: null,
-	active: { node: ({ view: { drain } }) => (drain === undefined ? [] : [drainConditions[drain]]) },
+	active: { node: findChanges },
 	precondition: {
 		statuses: ["up", "paused"],
 		reasonForOne: (name, status) => `${name} is ${status} and cannot answer`,

@@ -3,6 +3,7 @@
 import type { PagedEvent } from "../../../../application/contract/event-page.ts";
 import type { BranchSummary } from "../../../../application/contract/log-calls.ts";
 import { initialOrder, type LaneOrder } from "../../../../application/drawing/timeline/lanes.ts";
+import type { CommandOwner } from "../../../../shared/command/command-owners.ts";
 import type { ControlMark } from "../../../../shared/events/control-mark.ts";
 import type { PlannedFault } from "../../../../shared/events/planned-fault.ts";
 import { isEndless, timeScaleUs } from "../../../../shared/plan/free-play.ts";
@@ -29,8 +30,17 @@ export type Target =
 	/** A message in flight, as it was when selected. */
 	| { readonly kind: "message"; readonly flight: FlightView };
 
+/** A flow or line that stands for several links, or runs through hidden switches. */
+export interface LinksTarget {
+	readonly kind: "links";
+	readonly links: readonly number[];
+	readonly name: string;
+	readonly points?: readonly Point[];
+}
+
 export type Selection =
 	| Target
+	| LinksTarget
 	| { readonly kind: "event"; readonly index: number }
 	| { readonly kind: "check"; readonly id: string }
 	/** A link in the chain from a fault to its failure. Its nodes are marked while its time is displayed. */
@@ -190,9 +200,11 @@ export interface FaultMark {
 	readonly index: number;
 	readonly atUs: number;
 	readonly kind: string;
-	/** Null for commands and requests. */
+	/** Null for commands and other requests. */
 	readonly mark: ControlMark | null;
 	readonly isSpeedUp?: boolean | undefined;
+	/** Set for the request that gives a crowd another rate. */
+	readonly load?: { readonly perSecond: number; readonly owner: CommandOwner | null } | undefined;
 	readonly node: number;
 	readonly text: string;
 }

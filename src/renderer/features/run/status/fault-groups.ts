@@ -1,12 +1,14 @@
 /** Connects the faults of a snapshot, and those that an explanation blames, with the account's fault periods. Pure. */
 import { readableLine } from "../../../../application/batch/cause-text.ts";
 import type { FailureCauses } from "../../../../application/contract/cause-calls.ts";
+import { rateSetBy } from "../../../../shared/command/command-notices.ts";
 import { givesCommand } from "../../../../shared/command/command-source.ts";
 import { withDisplayWords } from "../../../../shared/command/command-verbs.ts";
 import { type ActiveFault, type FaultState, listActiveFaults } from "../../../../shared/health/active-faults.ts";
 import type { FaultPeriod } from "../../../../shared/health/health.ts";
 import { quoted } from "../../../../shared/narration/turning-point-text.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
+import { visitorRateText } from "../../../../shared/plan/visitor-rate.ts";
 
 /** What is left of one fault period. */
 export interface FaultGroup {
@@ -67,6 +69,8 @@ export interface BlamedFault extends TestedFault {
 export function resolveFault(fault: TestedFault, periods: readonly FaultPeriod[], plan: Plan): BlamedFault {
 	const [first, ...others] = periodsOf(fault, periods, plan);
 	const period = others.length === 0 ? (first ?? null) : null;
-	const name = period?.name ?? quoted(readableLine(withDisplayWords(fault.line, plan)));
+	const rate = rateSetBy(fault.line, plan);
+	const loadName = rate === null ? undefined : `the change to ${visitorRateText(rate)}`;
+	const name = period?.name ?? loadName ?? quoted(readableLine(withDisplayWords(fault.line, plan)));
 	return { ...fault, atUs: first?.atUs ?? fault.atUs, period, name };
 }

@@ -44,7 +44,7 @@ export function listBarMarks(
 	const periodsByTime = Map.groupBy(periods, ({ atUs }) => atUs);
 	const happened = marks.flatMap((mark) => {
 		const period = periodsByTime.get(mark.atUs)?.findLast(({ index }) => index <= mark.index);
-		const owner = mark.mark === "fault" ? (period?.owner ?? null) : null;
+		const owner = mark.mark === "fault" ? ((mark.load ?? period)?.owner ?? null) : null;
 		return toBarMarks([mark], plan).map((barMark) => ({ ...barMark, owner }));
 	});
 	const nodeNoun = nodeNounOf(plan);

@@ -4,7 +4,9 @@ import type { Fix } from "../../../../../application/batch/explanation.ts";
 import type { FailureCauses, FaultCommand } from "../../../../../application/contract/cause-calls.ts";
 import { isInvariantCheck } from "../../../../../shared/check/check.ts";
 import { capitalise } from "../../../../../shared/check/check-sentence.ts";
+import { rateSetBy } from "../../../../../shared/command/command-notices.ts";
 import type { CommandOwner } from "../../../../../shared/command/command-owners.ts";
+import { commandClause } from "../../../../../shared/command/command-sentence.ts";
 import { withDisplayWords } from "../../../../../shared/command/command-verbs.ts";
 import { joinWithAnd } from "../../../../../shared/command/wording.ts";
 import { checkLabel } from "../../../../../shared/failure-text/failure-text.ts";
@@ -159,6 +161,10 @@ function repairEffects(period: FaultPeriod, input: SectionInput): readonly Effec
 	return [{ atUs: repair.atUs, text: repair.text, nodes: repair.nodes }];
 }
 
+/** A change of the load has no period that words it. */
+const describeLoad = (line: string, plan: Plan): string | null =>
+	rateSetBy(line, plan) === null ? null : commandClause(line, plan);
+
 function toBlamedCard(fault: TestedFault, groups: readonly FaultGroup[], input: SectionInput): FaultCard {
 	const { period, atUs, line, name, owner } = resolveFault(fault, input.periods, input.plan);
 	const ownPeriods = periodsOf(fault, input.periods, input.plan);
@@ -168,7 +174,7 @@ function toBlamedCard(fault: TestedFault, groups: readonly FaultGroup[], input: 
 	if (period === null) {
 		return {
 			key: `${atUs} ${line}`,
-			title: ruleText,
+			title: describeLoad(line, input.plan) ?? ruleText,
 			atUs,
 			index: null,
 			owner,
