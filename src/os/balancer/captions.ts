@@ -8,6 +8,7 @@ import { bad, plain, warning } from "../../shared/view/captions.ts";
 import { instancesOf } from "../../shared/view/plan-nodes.ts";
 import { readNumber } from "../../shared/view/values.ts";
 import type { Caption, CaptionProps, CaptionSource, ServiceConclusion } from "../../shared/view/view.ts";
+import { placeQueues, readQueues } from "./view/queue-gauge.ts";
 import { placeChecks, readChecks } from "./view/shelves.ts";
 
 export { profiles } from "./profile.ts";
@@ -32,7 +33,7 @@ export const captions: CaptionSource = {
 	factNames: [],
 	// A row for the conclusion would only repeat the lanes.
 	readForTimeline: (props) => ({ byNode: captions.read(props).byNode }),
-	outline: (plan) => ({ shelves: placeChecks(plan) }),
+	outline: (plan) => ({ places: placeQueues(plan), shelves: placeChecks(plan) }),
 	read(props) {
 		const { plan, cluster } = props;
 		const nodes = cluster?.nodes ?? [];
@@ -54,7 +55,7 @@ export const captions: CaptionSource = {
 			// A balancer in a lower tier is also a server.
 			if (caption && byNode.get(node)?.tone !== "warning") byNode.set(node, caption);
 		}
-		return { byNode, whileStopped, shelves: readChecks(props), conclusion: conclude(props) };
+		return { byNode, whileStopped, gauges: readQueues(props), shelves: readChecks(props), conclusion: conclude(props) };
 	},
 };
 

@@ -31,6 +31,7 @@ const truths: { readonly [gauge: string]: Truth } = {
 	items: field("cache", "items"),
 	messages: field("queue", "waiting"),
 	requests: field("web-server", "waiting"),
+	queued: field("balancer", "waiting"),
 	concurrency: field("web-server", "working"),
 	repairs: field("drives-coordinator", "stripesMissingUnits"),
 	pool: (probe) =>
@@ -92,9 +93,11 @@ test.each<[lab: string, gauges: string, untilSeconds: number, faults: LabCase["f
 	],
 	[
 		"front-door",
-		"busy",
+		"busy queued",
 		6,
 		[
+			[1, 'ask crowd "rate 300"'],
+			[4, "crash balancer for 500ms"],
 			[2, "crash web-3 for 1s"],
 			[2, "slow web-2 5x"],
 		],
