@@ -153,6 +153,7 @@ export class AppController implements AppHost {
 			const isReturning = previous?.state.run.session !== run.session;
 			if (previous?.plan.labId === opened.plan.labId && this.state.isExploring) {
 				opened.selection.adoptTool(previous.selection);
+				if (!isReturning) opened.selection.adoptSliders(previous.state);
 				opened.terminal.adopt(previous.terminal, { isSameSession: !isReturning });
 			}
 			if (isReturning) this.#pauseIfEndless();

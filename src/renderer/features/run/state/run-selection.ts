@@ -2,11 +2,12 @@
  * The selected item of a run, with a selected event's causes and effects, the nodes picked for a partition, and the
  * armed tool.
  */
+import { labVisitorRate } from "../../../../shared/plan/visitor-rate.ts";
 import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { Store } from "../../../state/store.ts";
 import { partitionTool, selectTool, type Tool, type ToolState } from "./commands/tool.ts";
 import { CausalityRefresh, type CausalityRefreshDependencies, type LoadedEvent } from "./feeds/causality-refresh.ts";
-import { isSameFlight, type Selection, showsDetails } from "./run-state.ts";
+import { isSameFlight, type RunState, type Selection, showsDetails } from "./run-state.ts";
 
 export class RunSelection {
 	/** Apart from the run's store, so that moving the pointer wakes no drawing or panel. */
@@ -77,6 +78,13 @@ export class RunSelection {
 		const { plan, picked } = previous.#dependencies.store.get();
 		if (plan.nodes.length === this.#dependencies.store.get().plan.nodes.length)
 			this.#dependencies.store.set({ picked });
+	}
+
+	/** Keeps the inspector's sliders in view when a branch or an Undo replaces the run. */
+	adoptSliders({ selection, side, plan }: RunState): void {
+		const isCrowd = selection?.kind === "node" && labVisitorRate(plan, selection.node) !== undefined;
+		const hasSlider = isCrowd || selection?.kind === "link" || selection?.kind === "links";
+		if (hasSlider && side === "inspect") this.inspect(selection);
 	}
 
 	/** Sets the nodes that are selected for a partition. With none, it also disarms the tool. */

@@ -169,6 +169,16 @@ export const inspectionStrings = {
 		morePairs: (count: number) => `and ${pluralise(count, "more pair")} of nodes`,
 		endDown: (name: string) => `${name} is down. Messages cross the link and are lost there.`,
 		bothWays: "Both directions",
+		sliders: {
+			visitors: "Visitors",
+			perSecond: (rate: number) => `${rate.toLocaleString("en")} a second`,
+			startsWith: (visitors: string) => `It starts again with ${visitors}.`,
+			latency: "Latency",
+			between: (a: string, b: string) => `${a} — ${b}`,
+			allLinks: (count: number, isMixed: boolean) =>
+				`Sets all ${count} links${isMixed ? ". They differ now, and this is the slowest" : ""}.`,
+			moreLinks: "For the other links, choose “Inspect a link”.",
+		},
 		oneWay: (a: string, b: string) => `${a} → ${b}`,
 		goToTime: "Go to this time",
 		forkBefore: "New branch before this",

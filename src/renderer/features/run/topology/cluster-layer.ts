@@ -163,10 +163,11 @@ function describeCluster(run: RunController): TopologyScene | null {
 			(selection?.kind === "node" && selection.node === node) || (causality !== null && detail?.event.node === node),
 		isMarked: picked.has(node) || stepNodes.includes(node),
 	}));
+	const selectedLinks = new Set(selection?.kind === "links" ? selection.links : []);
 	const links = scene.links.map((look, link) => ({
 		...look,
 		...coneEmphasis(causality?.rings.ofLink(link)),
-		isSelected: selection?.kind === "link" && selection.link === link,
+		isSelected: (selection?.kind === "link" && selection.link === link) || selectedLinks.has(link),
 		...(link === aimedLink(run) && { isAimedAt: true }),
 	}));
 	return captionScene({ ...scene, nodes, links, selectedToken }, captionFeedOf(run).get());

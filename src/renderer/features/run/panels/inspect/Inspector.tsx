@@ -5,6 +5,7 @@ import { strings } from "../../../../strings.ts";
 import { CheckInspector } from "./CheckInspector.tsx";
 import { EventInspector } from "./EventInspector.tsx";
 import { LinkInspector } from "./LinkInspector.tsx";
+import { LinksInspector } from "./LinksInspector.tsx";
 import { MessageInspector } from "./MessageInspector.tsx";
 import { NodeInspector } from "./NodeInspector.tsx";
 
@@ -16,7 +17,9 @@ export function Inspector(): ReactElement {
 		case "node":
 			return <NodeInspector key={selection.node} node={selection.node} />;
 		case "link":
-			return <LinkInspector link={selection.link} />;
+			return <LinkInspector key={selection.link} link={selection.link} />;
+		case "links":
+			return <LinksInspector key={selection.name} target={selection} />;
 		case "message":
 			return (
 				<MessageInspector

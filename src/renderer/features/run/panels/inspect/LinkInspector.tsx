@@ -14,6 +14,7 @@ import { directionStateText } from "../cluster-texts.ts";
 import { LinkStateText } from "../Icons.tsx";
 import { ActionButtons } from "./ActionButtons.tsx";
 import { listLinkItems } from "./link-items.ts";
+import { LatencySliders } from "./ValueSliders.tsx";
 
 const labels = strings.inspect;
 
@@ -41,6 +42,7 @@ export function LinkInspector({ link }: { readonly link: number }): ReactElement
 					<h2>{targetName(run, { kind: "link", link })}</h2>
 					<LinkStateText state={linkStateOf(view)} />
 				</div>
+				<LatencySliders links={[link]} />
 				<ActionButtons target={{ kind: "link", link }} />
 				<KeyValue
 					items={[

@@ -25,6 +25,7 @@ import { buildDataRows, countChanges } from "./data-rows.ts";
 import { Holdings } from "./Holdings.tsx";
 import { NodeThread } from "./NodeThread.tsx";
 import { ReplyOrder } from "./reply-order.ts";
+import { LoadSlider } from "./ValueSliders.tsx";
 
 const labels = strings.inspect;
 const refreshIntervalMs = 500;
@@ -157,6 +158,7 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 					)}
 					<span className="chip">{view.role}</span>
 				</div>
+				<LoadSlider node={node} />
 				<ActionButtons target={{ kind: "node", node }} />
 				<Holdings node={node} />
 				<KeyValue items={summaryItems} />

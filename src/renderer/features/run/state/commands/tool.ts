@@ -3,23 +3,17 @@
 import type { MenuIcon } from "../../../../../shared/command/descriptor.ts";
 import type { NodeGroup } from "../../../../../shared/view/outline.ts";
 import { strings } from "../../../../strings.ts";
-import type { Point, Target } from "../run-state.ts";
+import type { LinksTarget, Target } from "../run-state.ts";
 
 /** One thing on the topology. The wall stands for the current partition. */
 export type DrawnTarget =
 	| Target
 	| { readonly kind: "wall" }
 	| { readonly kind: "group"; readonly group: NodeGroup }
-	/** A flow or line that stands for several links, or runs through hidden switches. */
-	| {
-			readonly kind: "links";
-			readonly links: readonly number[];
-			readonly name: string;
-			readonly points?: readonly Point[];
-	  };
+	| LinksTarget;
 
-export const isSelectable = (target: DrawnTarget): target is Target =>
-	target.kind === "node" || target.kind === "link" || target.kind === "message";
+export const isSelectable = (target: DrawnTarget): target is Target | LinksTarget =>
+	target.kind !== "group" && target.kind !== "wall";
 
 /** Tools and the actions of menus share their icons. */
 export type ActionIcon = MenuIcon | "inspect" | "events" | "pick" | "select" | "partition" | "repair";
