@@ -105,7 +105,12 @@ freePlay:
     - { title: Open the file, nodes: laptop, ask: open budget.pdf }
 
 card:
-  experiment: When the file has been saved, crash the leader. Another server takes over, and the file still opens.
+  experiment:
+    - When the file has been saved, crash the leader. Another server takes over, and the file still opens.
+    - Crash a second server. One of three is not a majority, so the file no longer opens.
+    - >-
+      Restart both servers, and the file opens again. Then cut the link from the laptop to one of them. The laptop finds
+      another way.
 
 variants:
   - id: one-machine

@@ -121,8 +121,14 @@ freePlay:
   keepChecks: [none-buried-alive]
 
 card:
-  experiment: >-
-    Crash node-3. Then right-click node-5, and pause it. The others cannot tell the difference, and consider both dead.
+  parameters: { detector: swim }
+  experiment:
+    - text: >-
+        Crash node-3. Then right-click node-5, and pause it. The others cannot tell the difference, and consider both
+        dead.
+      faults: 2
+    - Cut the link between node-1 and node-2. They ask other nodes to ping for them, so neither is considered dead.
+    - Choose Partition, and separate node-1 from all the others. Each side considers the other dead.
 
 variants:
   - id: impatient

@@ -132,8 +132,14 @@ freePlay:
     - { id: visits-succeed, expression: errors of visit == 0, shows: No visit fails. }
 
 card:
-  parameters: { ratePerSecond: 100 }
-  experiment: Crash two web servers, one after the other. The other three take over their visitors, and get much busier.
+  parameters: { ratePerSecond: 100, meanWork: 14ms }
+  speed: 0.5
+  spares:
+    - { nodes: web-*, count: 5 }
+  experiment:
+    - Click the crowd, and drag its slider to the right until the queue fills and visits fail.
+    - Click the spare servers to switch them on, until the queue drains. Then crash a server, and the others take over.
+    - Click the arrow from the crowd, and raise its latency above 1 s. The visitors give up, although the servers work.
 
 variants:
   - id: no-health-checks

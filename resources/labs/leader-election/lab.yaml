@@ -109,6 +109,13 @@ freePlay:
     - { between: [clients-*, server-*], latency: 60ms, jitter: uniform 5ms }
   keepChecks: [one-leader, logs-match, leader-has-all, same-history, no-write-lost, answered]
 
+card:
+  parameters: { servers: 5 }
+  experiment:
+    - Crash the leader, and watch the others elect a new one.
+    - When there is a new leader, crash it too. Three of five servers are still a majority, so they elect another one.
+    - Crash a third server. Two of five cannot elect a leader or commit a write, until you restart one of the others.
+
 variants:
   - id: no-sync
     title: Answers sent before data is synced, and a power failure

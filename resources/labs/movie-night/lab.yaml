@@ -211,9 +211,14 @@ freePlay:
   keepChecks: [never-stops, true-film, nobody-waits, origin-calm]
 
 card:
-  experiment: >-
-    When the film is playing, crash chicago-door. The buffer shrinks, but the laptop switches to Ohio before it runs
-    out.
+  experiment:
+    - >-
+      When the film is playing, crash chicago-door. The buffer shrinks, but the laptop switches to Ohio before it runs
+      out.
+    - Crash ohio-door too. Now the laptop gets no more of the film, which stops when the buffer is empty.
+    - >-
+      Restart both doors, and the film goes on. Then crash chicago-edge-1. Its door uses the other edge server, and the
+      film keeps playing.
 
 variants:
   - id: no-failover

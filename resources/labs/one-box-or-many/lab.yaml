@@ -116,9 +116,10 @@ freePlay:
 
 card:
   parameters: { increments: 1 }
-  experiment: >-
-    Crash worker-2, and the other workers take over its parts. Then crash box. All its threads stop at once, and nothing
-    takes over.
+  experiment:
+    - Crash worker-2, and the other workers take over its parts.
+    - Crash box. All its threads stop at once, and nothing takes over.
+    - Crash lead. The other workers are still up, but they get no more parts, so no sum finishes.
 
 variants:
   - id: no-atomics

@@ -215,6 +215,14 @@ freePlay:
     - { title: Write a text, nodes: laptop, ask: "echo milk and eggs >> notes.txt" }
   keepChecks: [one-computer, no-error]
 
+card:
+  experiment:
+    - Start 400 tasks. Then choose Crash, and click the name of a rack. Other machines take over its tasks.
+    - >-
+      Write a text, and crash names-a. The other two machines that know the file names are a majority, so cat notes.txt
+      still works.
+    - Crash names-b too. Hundreds of machines are still up, but commands fail, because the file names have no majority.
+
 variants:
   - id: no-takeover
     title: No other machine takes over a task

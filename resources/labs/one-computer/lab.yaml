@@ -135,6 +135,12 @@ freePlay:
     - { title: Start a computation, nodes: laptop, ask: "primes 1000000 &" }
   keepChecks: [one-computer, no-error]
 
+card:
+  experiment:
+    - Write a text, start a computation with &, and crash one of their machines. Can the user tell?
+    - Choose Crash, and click the name of a rack. The other two racks have copies, so cat notes.txt still works.
+    - Crash a second rack. Only one of the three machines that know the file names is left, so commands fail.
+
 variants:
   - id: one-copy
     title: Only one copy of each block

@@ -112,9 +112,10 @@ freePlay:
       shows: Every order is confirmed.
 
 card:
-  experiment: >-
-    Cut the link between the two servers, and server-1 stays active. Then cut its link to the witness too. Now server-2
-    gets the majority, and takes over.
+  experiment:
+    - Cut the link between the two servers, and server-1 stays active.
+    - Cut the link from server-1 to the witness too. Now server-2 gets the majority, and takes over.
+    - Crash the witness. Neither server has a majority now, so no order is confirmed.
 
 variants:
   - id: no-third-vote

@@ -109,8 +109,10 @@ freePlay:
   keepChecks: [no-error, right, once]
 
 card:
-  experiment: >-
-    When the job is about half done, crash the machine that runs it. Another one continues from the last checkpoint.
+  experiment:
+    - When the job is about half done, crash the machine that runs it. Another one continues from the last checkpoint.
+    - Crash one of the three database servers. The other two are a majority, so jobs still finish.
+    - Crash a second database server, and submit a job. The machines cannot record it, so it fails.
 
 variants:
   - id: dies-with-it

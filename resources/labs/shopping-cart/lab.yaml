@@ -130,9 +130,12 @@ freePlay:
 
 card:
   parameters: { carts: memory, shoppers: 6 }
-  experiment: >-
-    Crash a web server that has carts in memory, and their items are lost. Then press “Show why”, and try the
-    fix.
+  experiment:
+    - Crash a web server that has carts in memory, and their items are lost.
+    - >-
+      Press “Show why”, and try the fix. Or crash a database server. No shopper notices, because the carts are not
+      there.
+    - Crash door. The other web servers are still up, but no shopper reaches them.
 
 variants:
   - id: in-memory

@@ -72,9 +72,12 @@ freePlay:
       shows: In the first 20 seconds, at least 75% of the queries are answered within 400 ms.
 
 card:
-  experiment: >-
-    Crash server-1, and server-2 answers for it. Then crash server-2 as well. One part is now missing, so every search
-    fails.
+  experiment:
+    - Crash server-1, and server-2 answers for it.
+    - Crash server-2 as well. One part is now missing, so every search fails.
+    - text: >-
+        Restart both servers. Then crash server-1 and server-3. They are not neighbours, so the searches still succeed.
+      faults: 2
 
 variants:
   - id: no-second-request

@@ -127,7 +127,10 @@ freePlay:
 
 card:
   parameters: { tokens: ignored, think: 300ms, clock: time-of-day }
-  experiment: Cut the link between the servers, or set one clock 2 s ahead. Both become active.
+  experiment:
+    - Cut the link between the servers, or set one clock 2 s ahead. Both become active.
+    - Press “Show why”, and try the fix. Or crash server-1. Then server-2 serves all the customers alone.
+    - Crash the database. A server is still active, but it cannot confirm any order.
 
 variants:
   - id: naive-pair

@@ -336,9 +336,12 @@ freePlay:
       shows: The coordinator never has to count a stripe as lost.
 
 card:
-  experiment: >-
-    Crash a storage node. After about eight simulated minutes, the coordinator gives it up, and the others rebuild its
-    replicas.
+  experiment:
+    - >-
+      Crash a storage node. After about eight simulated minutes, the coordinator gives it up, and the others rebuild its
+      replicas.
+    - Crash all of Texas. Every piece of data has replicas in other regions, so nothing is lost.
+    - Crash the coordinator. The data stays on the drives, but no new repairs begin.
 
 variants:
   - id: one-copy

@@ -216,8 +216,12 @@ freePlay:
     - { title: Corrupt a replica, nodes: texas-*, ask: rot 1 }
 
 card:
-  experiment: >-
-    When the photo has been saved, crash Texas. The photo still opens, and the other regions replace the missing copies.
+  experiment:
+    - >-
+      When the photo has been saved, crash Texas. The photo still opens, and the other regions replace the missing
+      copies.
+    - Crash Ireland too. The photo still opens, from the copies in Tokyo.
+    - Crash Tokyo. Now no copy is left, so the photo does not open until you restart a region.
 
 variants:
   - id: one-copy

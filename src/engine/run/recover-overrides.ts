@@ -41,14 +41,16 @@ export function withAddedCommands(services: ServiceTables, plan: Plan, labText: 
 	return addedCommands.length === 0 ? plan : { ...plan, addedCommands };
 }
 
-/** Restores `drawing` in a stored plan, unless the lab no longer compiles to the same nodes. */
-export function withDrawing(services: ServiceTables, plan: Plan, labText: string): Plan {
-	// Saves compiling a lab that can neither have the section nor place a switch.
+/** Restores `drawing` and `experiments` in a stored plan, unless the lab no longer compiles to the same nodes. */
+export function withPresentation(services: ServiceTables, plan: Plan, labText: string): Plan {
+	// Saves compiling a lab that can have neither.
 	const mayPlaceSwitch = plan.switches.length > plan.regions.length && /position/i.test(labText);
-	if (!mayPlaceSwitch && !/drawing/i.test(labText)) return plan;
+	if (plan.freePlay === undefined && !mayPlaceSwitch && !/drawing/i.test(labText)) return plan;
 	const lab = nullOnError(() => compileLabText(services, labText, recoverOverrides(services, plan, labText)));
 	const namesOf = ({ nodes }: Plan): string => nodes.map(({ name }) => name).join();
-	return lab?.drawing !== undefined && namesOf(lab) === namesOf(plan) ? { ...plan, drawing: lab.drawing } : plan;
+	if (lab === null || namesOf(lab) !== namesOf(plan)) return plan;
+	const { drawing, experiments } = lab;
+	return { ...plan, ...(drawing && { drawing }), ...(experiments && { experiments }) };
 }
 
 /**

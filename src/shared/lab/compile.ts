@@ -20,7 +20,7 @@ import { suggestionHint } from "../text/nearest.ts";
 import { GrammarError } from "../text/scanner.ts";
 import { contentLines } from "../text/typed-text.ts";
 import { formatDurationUs } from "../units.ts";
-import { readCardValues } from "./card-section.ts";
+import { hasCardValues, readCardValues, withCardSpares } from "./card-section.ts";
 import { describeSections, type LabDescription } from "./describe.ts";
 import { planDrawing } from "./drawing-section.ts";
 import { planFreePlay, selectFreePlayChecks } from "./free-play-section.ts";
@@ -113,8 +113,11 @@ export function compileLab({
 		...(isFreePlay ? [{ value: sections.freePlay, path: ["freePlay"] }] : []),
 		...(variant ? [variant] : []),
 	];
+	const isFromCard = hasCardValues(values, readCardValues(source, sections, head)) && isFreePlay;
+	const nodesOfCard = withCardSpares(source, sections);
 	const topology = buildTopology(source, {
 		...sections,
+		nodes: isFromCard ? nodesOfCard : sections.nodes,
 		linkOverrides: changes.flatMap(({ value, path }) => toEntries(value.links, [...path, "links"])),
 	});
 	const programs = new LabPrograms(source, source);
@@ -147,10 +150,9 @@ export function compileLab({
 	const scenario = topology.isComplete ? parseScenario(source, lines, draft) : [];
 	const checkEntries = isFreePlay ? selectFreePlayChecks(sections, draft, services) : sections.checks.entries;
 	const checks = topology.isComplete ? readChecks(source, checkEntries, { plan: draft, services, isSaved }) : [];
-	const cardValues = readCardValues(source, sections, head);
 	const freePlay =
 		isFreePlay && topology.isComplete
-			? planFreePlay(source, sections, { plan: draft, cardValues }, services)
+			? planFreePlay(source, sections, { plan: draft, isFromCard }, services)
 			: undefined;
 	if (!isFreePlay && sections.search !== undefined && topology.isComplete && sections.checks.isComplete) {
 		const invariants = services
@@ -173,7 +175,7 @@ export function compileLab({
 		...splitScenario([...(overrides.withoutScenario === true ? [] : scenario), ...addedLines]),
 		...(addedCommands.length > 0 && { addedCommands }),
 		checks: [...checks, ...addedChecks],
-		...(freePlay !== undefined && { freePlay }),
+		...freePlay,
 		...(drawing && { drawing }),
 	};
 	const fileWarnings = source.warnings.list();

@@ -2,10 +2,10 @@
 import { allMilli, type Check } from "../check/check.ts";
 import { parseCheck } from "../check/check-grammar.ts";
 import { selectNodes } from "../check/check-nodes.ts";
-import { type FreePlayAction, type FreePlayPlan, freePlayLimits } from "../plan/free-play.ts";
+import { required } from "../errors.ts";
+import { type Experiment, type FreePlayAction, type FreePlayPlan, freePlayLimits } from "../plan/free-play.ts";
 import type { CheckPlan, Plan } from "../plan/plan.ts";
 import { GrammarError } from "../text/scanner.ts";
-import { type CardValues, matchesCard } from "./card-section.ts";
 import { type LabSections, toEntries } from "./sections.ts";
 import { runsWith } from "./service-needs.ts";
 import type { ServiceInfo } from "./services.ts";
@@ -73,19 +73,32 @@ function readActions(source: LabSource, { freePlay }: LabSections, plan: Plan): 
 	});
 }
 
+function readExperiments({ freePlay, card }: LabSections, usesCard: boolean): string | readonly Experiment[] {
+	const written = (usesCard ? card.experiment : undefined) ?? freePlay.experiment ?? defaultExperiment;
+	if (typeof written === "string") return written;
+	return written.map((item) =>
+		typeof item === "string" ? { text: item, faults: 1 } : { text: item.text, faults: item.faults ?? 1 },
+	);
+}
+
 export function planFreePlay(
 	source: LabSource,
 	sections: LabSections,
-	{ plan, cardValues }: { readonly plan: Plan; readonly cardValues: CardValues },
+	{ plan, isFromCard }: { readonly plan: Plan; readonly isFromCard: boolean },
 	services: readonly ServiceInfo[],
-): FreePlayPlan {
+): Pick<Plan, "freePlay" | "experiments"> {
 	const { freePlay, card, head } = sections;
-	const cardExperiment = matchesCard(plan, cardValues) ? card.experiment : undefined;
+	// A variant can change anything that the card's suggestions rely on.
+	const experiments = readExperiments(sections, isFromCard && plan.variant === "");
+	const isSingle = typeof experiments === "string";
 	return {
-		experiment: cardExperiment ?? freePlay.experiment ?? defaultExperiment,
-		speed: freePlaySpeed(sections),
-		pauseAfterUs: freePlay.pauseAfter ?? Math.max(defaultPauseAfterUs, head.duration),
-		scenarioUs: head.duration,
-		actions: freePlay.actions === undefined ? defaultActions(plan, services) : readActions(source, sections, plan),
+		freePlay: {
+			experiment: isSingle ? experiments : required(experiments[0], "the first experiment").text,
+			speed: (isFromCard ? card.speed : undefined) ?? freePlaySpeed(sections),
+			pauseAfterUs: freePlay.pauseAfter ?? Math.max(defaultPauseAfterUs, head.duration),
+			scenarioUs: head.duration,
+			actions: freePlay.actions === undefined ? defaultActions(plan, services) : readActions(source, sections, plan),
+		},
+		...(!isSingle && { experiments }),
 	};
 }

@@ -1,4 +1,7 @@
-/** Takes `drawing` and `card` out of a lab's text. They change no event, so they are not part of its identity. Pure. */
+/**
+ * Takes `drawing` and `card` out of a lab's text. They change no event of its scenario, so they are not part of its
+ * identity. Pure.
+ */
 
 import { withoutLaterOptions } from "./later-options.ts";
 

@@ -354,6 +354,29 @@ export const variantCheckKeys = ["breaks", "fixes"] as const;
 
 const speedError = { error: "expected a factor from 0.01 to 100, or max" };
 
+const speedSchema = z.union([z.number().min(0.01, speedError).max(100, speedError), z.literal("max")], speedError);
+
+const experimentSchema = z.union(
+	[
+		sentence,
+		fields({
+			text: sentence.describe("The suggestion."),
+			faults: withDefault(wholeNumber(1, 100).optional(), { help: "The number of faults that it takes.", text: "1" }),
+		}),
+	],
+	{ error: "expected a text, or { text, faults } with the number of faults that it takes" },
+);
+const experimentsSchema = z.union(
+	[
+		sentence,
+		z
+			.array(experimentSchema)
+			.min(1, { error: "expected at least one experiment" })
+			.max(freePlayLimits.experiments, tooManyEntriesError(freePlayLimits.experiments)),
+	],
+	{ error: "expected a text, or a list of up to three texts or { text, faults }" },
+);
+
 const actionSchema = fields({
 	title: title.describe("The label of the button."),
 	nodes: target.describe("The nodes that can take the request. The selected one gets it, or else the first that runs."),
@@ -365,14 +388,11 @@ const actionSchema = fields({
 });
 
 export const freePlaySchema = fields({
-	experiment: sentence.optional().describe("A first experiment to suggest, such as: Crash the leader."),
-	speed: withDefault(
-		z.union([z.number().min(0.01, speedError).max(100, speedError), z.literal("max")], speedError).optional(),
-		{
-			help: "The speed at which the window plays it: 0.01 to 100, or max.",
-			text: "1, or max for a lab longer than 10min",
-		},
-	),
+	experiment: experimentsSchema.optional().describe("An experiment to suggest, or a list of up to three."),
+	speed: withDefault(speedSchema.optional(), {
+		help: "The speed at which the window plays it: 0.01 to 100, or max.",
+		text: "1, or max for a lab longer than 10min",
+	}),
 	pauseAfter: withDefault(duration({ minUs: 1_000_000, maxUs: yearUs }).optional(), {
 		help: "Simulation time without an action of the user, after which the run pauses.",
 		text: "10min, or the lab's duration if that is longer",
@@ -393,8 +413,19 @@ export const freePlaySchema = fields({
 }).describe("How the lab runs without its scenario and without an end.");
 export type FreePlayFile = z.output<typeof freePlaySchema>;
 
+const sparesSchema = fields({
+	nodes: target.describe("The group, such as web-*."),
+	count: wholeNumber(1, nodesMax).describe("The number of spares to add."),
+});
+
 export const cardSchema = fields({
 	parameters: changesShape.parameters.describe("The values that the card sets, as if the user had entered them."),
-	experiment: sentence.optional().describe("The experiment to suggest in a run with these values and no variant."),
+	experiment: experimentsSchema.optional().describe("The experiments to suggest with these values and no variant."),
+	speed: speedSchema.optional().describe("The speed of free play with these values."),
+	spares: z
+		.array(sparesSchema, { error: "expected a list such as [{ nodes: web-*, count: 5 }]" })
+		.max(100, tooManyEntriesError(100))
+		.optional()
+		.describe("Spares that free play with these values adds to groups: a list of nodes and count."),
 }).describe("How a click on the lab's card starts free play.");
 export type CardFile = z.output<typeof cardSchema>;

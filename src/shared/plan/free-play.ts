@@ -6,7 +6,7 @@ import type { ConfigCondition } from "./config-condition.ts";
 export const endlessUs = 100 * 365 * 86_400_000_000;
 
 /** `unattendedEvents` pauses a busy lab before its `pauseAfterUs`, so that it does not fill the disk. */
-export const freePlayLimits = { actions: 6, requestChars: 200, unattendedEvents: 1_000_000 } as const;
+export const freePlayLimits = { actions: 6, experiments: 3, requestChars: 200, unattendedEvents: 1_000_000 } as const;
 
 /** A button that sends `ask NODE "request"`. */
 export interface FreePlayAction {
@@ -14,6 +14,13 @@ export interface FreePlayAction {
 	/** Indices of the nodes that can take the request; never empty. */
 	readonly nodes: readonly number[];
 	readonly request: string;
+}
+
+/** One of the suggestions that Try this makes in turn. */
+export interface Experiment {
+	readonly text: string;
+	/** The next one is offered when the user has caused this many more faults. */
+	readonly faults: number;
 }
 
 export interface FreePlayPlan {

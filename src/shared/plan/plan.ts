@@ -8,7 +8,7 @@
  */
 import type { PlainValue } from "../codec.ts";
 import { type Program, type ProgramConfig, programService } from "../program/program.ts";
-import type { FreePlayPlan } from "./free-play.ts";
+import type { Experiment, FreePlayPlan } from "./free-play.ts";
 
 /** How a clock deviates from simulation time. `offsetUs` is the initial offset of the wall clock. */
 export type ClockModel = { readonly offsetUs: number } & (
@@ -178,6 +178,8 @@ export interface Plan {
 	readonly addedCommands?: readonly ScheduledCommand[];
 	/** Like `addedCommands`, only for display and not stored. */
 	readonly drawing?: DrawingPlan;
+	/** Present if free play has a list of experiments; the first is `freePlay.experiment`. Not stored either. */
+	readonly experiments?: readonly Experiment[];
 	/** Absent if there are none. */
 	readonly hiddenFaults?: readonly HiddenFault[];
 	readonly checks: readonly CheckPlan[];
@@ -190,9 +192,14 @@ export interface Plan {
 	readonly programs?: readonly Program[];
 }
 
-export type StoredPlan = Omit<Plan, "addedCommands" | "drawing">;
+export type StoredPlan = Omit<Plan, "addedCommands" | "drawing" | "experiments">;
 
-export function toStoredPlan({ addedCommands: _added, drawing: _drawing, ...stored }: Plan): StoredPlan {
+export function toStoredPlan({
+	addedCommands: _added,
+	drawing: _drawing,
+	experiments: _experiments,
+	...stored
+}: Plan): StoredPlan {
 	return stored;
 }
 

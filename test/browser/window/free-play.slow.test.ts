@@ -21,9 +21,9 @@ test("an action works from the palette, is no fault, and is refused with a reaso
 	expect(Number(await page.getByRole("slider", { name: "Time in the run" }).getAttribute("max"))).toBeLessThan(600e6);
 	await driver.command("crash clients-*");
 	await expect.poll(() => driver.button("Write a value").getAttribute("aria-disabled"), eventually).toBe("true");
-	expect(await page.getByText(/^Crash the leader/).count()).toBe(1);
+	await page.getByText(/^When there is a new leader/).waitFor();
 	await driver.chooseMenuItem("Menu", "Dismiss the suggestion");
-	await page.getByText(/^Pauses after 10.min/).waitFor();
+	await page.getByText(/^When there is a new leader/).waitFor({ state: "detached" });
 	await driver.button("Write a value").press("Enter");
 	await page.getByText(/“Write a value” needs clients-.* to be running\./).waitFor();
 });

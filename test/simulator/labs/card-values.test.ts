@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
 import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
 import { recoverOverrides } from "../../../src/engine/run/recover-overrides.ts";
+import { completePlan } from "../../../src/main/run/complete-plan.ts";
 import { runArguments } from "../../../src/main/run/run-arguments.ts";
 import { serviceProfiles, serviceTables } from "../../../src/os/registry.ts";
 import { withoutCardValues } from "../../../src/renderer/features/start/state/parameter-values.ts";
@@ -67,6 +68,10 @@ test.each([
 	["{ parameters: { server: 2 } }", /unknown parameter: server.*servers/],
 	["{ parameters: { servers: 6 } }", /from 1 to 5 for servers/],
 	["{ servers: 2 }", /unknown key "servers"/],
+	["{ experiment: [A, B, C, D] }", /at most 3|up to three/],
+	["{ experiment: [] }", /at least one|up to three/],
+	["{ experiment: [{ text: A, faults: 0 }] }", /from 1 to 100/],
+	["{ spares: [{ nodes: web-* }] }", /count/],
 ])("the section %s is refused", (card, message) => {
 	expect(() => compile({}, `${plainLab}card: ${card}`)).toThrow(message);
 });
@@ -82,4 +87,37 @@ test.each<[LabEdit, object]>([
 	const result = applyEdit(cardLab.replace(/count: ".*?"/, "count: 3"), edit);
 	if (!result.isApplied) throw new Error(result.message);
 	expect(descriptionOf(result.text).cardValues).toEqual(expected);
+});
+
+const spareLab = `${plainLab}
+card:
+  parameters: { servers: 2 }
+  speed: 0.5
+  spares: [{ nodes: web-*, count: 2 }]
+  experiment:
+    - { text: Crash both servers., faults: 2 }
+    - Switch a spare on.
+`;
+const fromCard = { freePlay: true, parameters: { servers: "2" } };
+const sparesIn = (text: string) =>
+	compile(fromCard, text).nodes.flatMap(({ name, startsOff }) => (startsOff ? name : []));
+
+test("spares and the speed come only with the card's values", () => {
+	expect(sparesIn(spareLab)).toEqual(["web-3", "web-4"]);
+	expect(compile(fromCard, spareLab).freePlay?.speed).toBe(0.5);
+	expect(compile({ freePlay: true }, spareLab)).toEqual(compile({ freePlay: true }, plainLab));
+});
+
+test("a session stores only the first experiment, and gets the others from its lab", () => {
+	const plan = compile(fromCard, spareLab);
+	expect(plan.experiments?.map(({ faults }) => faults)).toEqual([2, 1]);
+	expect(JSON.stringify(toStoredPlan(plan))).not.toContain("Switch a spare on.");
+	expect(completePlan(toStoredPlan(plan), spareLab)).toEqual(plan);
+});
+
+test("the spares follow their group's new name, and the experiments stay as written", () => {
+	const result = applyEdit(spareLab, { kind: "rename", path: ["nodes", 0], name: "app-{n}" });
+	if (!result.isApplied) throw new Error(result.message);
+	expect(sparesIn(result.text)).toEqual(["app-3", "app-4"]);
+	expect(result.text).toContain(spareLab.slice(spareLab.lastIndexOf("  experiment:")));
 });

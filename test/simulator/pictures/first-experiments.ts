@@ -87,13 +87,9 @@ export const firstExperiments: { readonly [lab: string]: FirstExperiment } = {
 		effects: ["errors of visit == 0", "dropped http.request >= 1"],
 	},
 	"front-door": {
-		commands: ["3s crash web-3", "4500ms crash web-2"],
-		seconds: [2.9, 9.1],
-		effects: [
-			"maxUtilisation of web-* >= 0.5 over 1s after 4500ms",
-			"errors of visit == 0 before 3s",
-			"errors of visit == 0 after 6s",
-		],
+		commands: ['3s ask crowd "rate 300"'],
+		seconds: [2.9, 7],
+		effects: ["highest balancer.waiting >= 100", "errors of visit == 0 before 3s", "errors of visit >= 1"],
 	},
 	"github-2012": {
 		commands: ["3s cut power board-1", "6s cut server-1 server-2"],

@@ -84,7 +84,7 @@ export function findReferences(data: PlainValue, catalogue: Catalogue): readonly
 			whole(path, "setting", kind !== "node"),
 		),
 		...variants
-			.flatMap((variant) => [...mapsAt(data, [...variant, "services"]), ...mapsAt(data, [...variant, "actions"])])
+			.flatMap((variant) => ["services", "actions", "spares"].flatMap((key) => mapsAt(data, [...variant, key])))
 			.flatMap(({ path }) => whole([...path, "nodes"], "override", true)),
 		...[[], ...variants].flatMap((owner) =>
 			["scenario", "story", "addScenario", "addStory", "commands"].flatMap((key) =>

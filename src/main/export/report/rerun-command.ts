@@ -9,6 +9,7 @@ import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { nullOnError } from "../../../shared/errors.ts";
 import { isSameExceptPresentation } from "../../../shared/lab/presentation-text.ts";
 import { toStoredPlan } from "../../../shared/plan/plan.ts";
+import { runIdentity } from "../../../shared/plan/run-identity.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { labIds, readLab } from "../../catalog/lab-catalog.ts";
 import { runArguments } from "../../run/run-arguments.ts";
@@ -22,6 +23,8 @@ export function rerunCommand(source: ExportSource, branch: number): string | nul
 	return nullOnError(() => {
 		if (!labIds().includes(plan.labId) || !isSameExceptPresentation(readLab(plan.labId).text, labText)) return null;
 		const setup = recoverOverrides(serviceTables, plan, labText);
+		// The installed card can add other spares.
+		if (runIdentity(compileLabText(serviceTables, readLab(plan.labId).text, setup)) !== runIdentity(plan)) return null;
 		return canonicalJson(toStoredPlan(compileLabText(serviceTables, labText, setup))) ===
 			canonicalJson(toStoredPlan(plan))
 			? joinShellWords(["quorate", ...runArguments({ lab: plan.labId, seed: header.seed, overrides: setup })])

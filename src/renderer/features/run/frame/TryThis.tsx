@@ -1,14 +1,19 @@
-/** The invitation of free play: a first experiment, and the lab's own actions. */
-import { Play, Zap } from "lucide-react";
+/** The invitation of free play: the experiment that fits what the user has done, and the lab's own actions. */
+import { Play, X, Zap } from "lucide-react";
 import type { MouseEvent, ReactElement } from "react";
-import { type FreePlayAction, type FreePlayPlan, isEndless } from "../../../../shared/plan/free-play.ts";
+import type { FreePlayAction, FreePlayPlan } from "../../../../shared/plan/free-play.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
+import { focusWorkplace } from "../../../parts/focus.ts";
+import { IconButton } from "../../../parts/IconButton.tsx";
 import { Markdown } from "../../../parts/Markdown.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { performLabAction } from "../actions/free-play-actions.ts";
 import { resolveLabAction } from "../actions/lab-actions.ts";
 import { LabLinks } from "../panels/LabLinks.tsx";
+import { countUserFaults, experimentAfter } from "../state/experiments.ts";
+import { accountFeedOf } from "../state/feeds/turning-point-feed.ts";
+import { listedUs } from "../state/run-state.ts";
 
 const labels = strings.freePlay;
 
@@ -29,10 +34,8 @@ export function TryThis({ freePlay }: { readonly freePlay: FreePlayPlan }): Reac
 	);
 }
 
-/** Most experiments have several steps, so the suggestion stays until the user dismisses it. */
-function Advice({ freePlay: { experiment, pauseAfterUs } }: { readonly freePlay: FreePlayPlan }): ReactElement {
+function Advice({ freePlay: { experiment, pauseAfterUs } }: { readonly freePlay: FreePlayPlan }): ReactElement | null {
 	const run = useRun();
-	const lessonExperiment = useRunState((state) => state.lessonExperiment);
 	const isDismissed = useRunState((state) => state.isExperimentDismissed);
 	const isUnattended = useRunState(
 		(state) => state.run.mode === "paused" && state.unattendedUs === state.run.virtualUs,
@@ -46,14 +49,39 @@ function Advice({ freePlay: { experiment, pauseAfterUs } }: { readonly freePlay:
 				</button>
 			</>
 		);
-	if (isDismissed) return <p className="soft">{isEndless(run.plan) ? labels.limit(pauseAfterUs) : labels.about}</p>;
+	return isDismissed ? null : <Suggestion onlyExperiment={experiment} />;
+}
+
+/** A single experiment, or that of a lesson, can have several steps, so it stays until the user closes it. */
+function Suggestion({ onlyExperiment }: { readonly onlyExperiment: string }): ReactElement {
+	const run = useRun();
+	const lessonExperiment = useRunState((state) => state.lessonExperiment);
+	const faults = useStore(accountFeedOf(run), ({ health }) => health.faults);
+	const faultCount = useRunState((state) =>
+		countUserFaults({ faults, nodes: state.listed?.view.nodes ?? [], atUs: listedUs(state) }),
+	);
+	const { experiments } = run.plan;
+	const index = experiments === undefined || lessonExperiment !== null ? 0 : experimentAfter(faultCount, experiments);
+	const close = (): void => {
+		focusWorkplace();
+		run.panels.setExperimentDismissed(true);
+	};
 	return (
 		<>
-			<h2 title={labels.about}>{labels.tryThis}</h2>{" "}
-			{lessonExperiment === null ? (
-				<p>{experiment}</p>
+			<span className={faultCount === 0 ? "free-play-close is-quiet" : "free-play-close"}>
+				<IconButton icon={X} label={labels.dismiss} hasTooltip onClick={close} />
+			</span>
+			{index === null ? (
+				<p className="soft">{labels.allTried}</p>
 			) : (
-				<Markdown text={lessonExperiment} headingLevel={3} code={(name) => name} />
+				<>
+					<h2 title={labels.about}>{index === 0 ? labels.tryThis : labels.tryNext}</h2>{" "}
+					{lessonExperiment === null ? (
+						<p>{experiments?.[index]?.text ?? onlyExperiment}</p>
+					) : (
+						<Markdown text={lessonExperiment} headingLevel={3} code={(name) => name} />
+					)}
+				</>
 			)}
 		</>
 	);
