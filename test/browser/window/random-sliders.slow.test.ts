@@ -10,11 +10,11 @@ import {
 	loadSlider,
 	type RunSlider,
 } from "../../../src/renderer/features/run/panels/inspect/slider-values.ts";
+import { sliderStops } from "../../../src/renderer/features/run/panels/slider/slider-scale.ts";
 import { ActionQueue } from "../../../src/renderer/features/run/state/commands/action-queue.ts";
 import { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";
 import type { RunHost } from "../../../src/renderer/features/run/state/run-host.ts";
 import { shownUs } from "../../../src/renderer/features/run/state/run-state.ts";
-import { sliderStops } from "../../../src/renderer/parts/slider-scale.ts";
 import { asMap } from "../../../src/shared/encoding/plain-value.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { ScheduledCommand } from "../../../src/shared/plan/plan.ts";

@@ -1,7 +1,7 @@
 /** The card of `front-door`: the slider overloads its servers, and its spares cure that while the user watches. */
 import { expect, test } from "vitest";
 import { loadSlider } from "../../../src/renderer/features/run/panels/inspect/slider-values.ts";
-import { sliderStops } from "../../../src/renderer/parts/slider-scale.ts";
+import { sliderStops } from "../../../src/renderer/features/run/panels/slider/slider-scale.ts";
 import { asMap } from "../../../src/shared/encoding/plain-value.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { hasSpares, sparesOf } from "../../../src/shared/plan/spares.ts";

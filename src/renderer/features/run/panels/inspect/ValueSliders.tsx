@@ -3,9 +3,9 @@ import type { ReactElement } from "react";
 import { visitorRateText } from "../../../../../shared/plan/visitor-rate.ts";
 import { formatShortDuration } from "../../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
-import { Slider } from "../../../../parts/Slider.tsx";
 import { strings } from "../../../../strings.ts";
 import { isAtEnd } from "../../state/run-state.ts";
+import { Slider } from "../slider/Slider.tsx";
 import { type LatencySlider, latencySliders, loadSlider } from "./slider-values.ts";
 
 const labels = strings.inspect.sliders;

@@ -9,7 +9,7 @@ import type { Plan } from "../../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../../shared/plan/plan-index.ts";
 import { formatRateRequest, labVisitorRate, visitorRateMax } from "../../../../../shared/plan/visitor-rate.ts";
 import { currentLinkModel } from "../../../../../shared/projection/network-state.ts";
-import type { SliderScale } from "../../../../parts/slider-scale.ts";
+import type { SliderScale } from "../slider/slider-scale.ts";
 
 export interface RunSlider {
 	readonly value: number;

@@ -1,6 +1,6 @@
 /** A slider for a value of the run. It shows the run's value, except while it is moved, and commits once per release. */
 import { type CSSProperties, type KeyboardEvent, type ReactElement, useEffect, useId, useRef, useState } from "react";
-import { pageDirections } from "./page-keys.ts";
+import { pageDirections } from "../../../../parts/page-keys.ts";
 import { nextStop, positionOf, type SliderScale, sliderStops } from "./slider-scale.ts";
 import "./slider.css";
 

@@ -1,5 +1,5 @@
 /** The values at which a slider stops, and the position of any value among them. Pure. */
-import { required } from "../../shared/errors.ts";
+import { required } from "../../../../../shared/errors.ts";
 
 export type SliderScale =
 	| { readonly kind: "linear"; readonly min: number; readonly max: number; readonly step: number }
