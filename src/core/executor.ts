@@ -129,6 +129,8 @@ export interface PendingTimer {
 export interface NodeInspection {
 	/** By service name. */
 	readonly services: { readonly [service: string]: Inspection };
+	/** How often the services have read the time of day since the boot. Absent if the inspection failed. */
+	readonly wallReads?: number;
 	/** Earliest first; truncated, see `timersOmitted`. */
 	readonly timers: readonly PendingTimer[];
 	readonly timersOmitted: number;

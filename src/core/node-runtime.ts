@@ -199,8 +199,14 @@ export class NodeRuntime {
 
 	inspect(): NodeInspection {
 		const services: { [service: string]: Inspection } = {};
-		for (const { name, service } of this.#services) services[name] = service.inspect?.() ?? {};
-		return { services, ...this.inspectTimers() };
+		const { wallReads } = this.#machine;
+		try {
+			for (const { name, service } of this.#services) services[name] = service.inspect?.() ?? {};
+		} finally {
+			// Showing the clock to the inspector is not part of the run.
+			this.#machine.wallReads = wallReads;
+		}
+		return { services, wallReads, ...this.inspectTimers() };
 	}
 
 	/** Releases what the garbage collector cannot reuse. Call it when the node stops. */

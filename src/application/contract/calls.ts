@@ -310,6 +310,8 @@ export const calls = {
 			disks: z.unknown(),
 			wallUs: signedUs,
 			skewUs: signedUs,
+			/** How often the node has read its time of day since it started; null if it is down. */
+			wallReads: count.nullable(),
 			/**
 			 * Pending timers, earliest first. `dueUs` assumes the node's current clock rate. Null if the lab service does not
 			 * report them.

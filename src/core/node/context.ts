@@ -107,6 +107,7 @@ export class ProgramContext implements NodeContext {
 	}
 
 	wallUs(): LocalUs {
+		this.#machine.wallReads++;
 		return this.#machine.clock.wallUs(this.#machine.nowUs());
 	}
 

@@ -32,6 +32,8 @@ export class Machine {
 	readonly events = new LocalEvents();
 	readonly sequences: Mutable<NodeSequences>;
 	readonly sandboxes: OpenSandbox[] = [];
+	/** Counts the readings of the time of day since the boot. No event has it, so the digest does not either. */
+	wallReads = 0;
 	#completionSequence = 0;
 	#faults = noNodeFaults;
 

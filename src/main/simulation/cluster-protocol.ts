@@ -199,6 +199,8 @@ export interface NodeContents {
 	/** Simulation time of the inspection. `wallUs` is the node's wall clock at that time. */
 	readonly atUs: number;
 	readonly wallUs: number;
+	/** See `NodeInspection`. Null if the node is down. */
+	readonly wallReads: number | null;
 	readonly timers: readonly PendingTimer[];
 	readonly timersOmitted: number;
 	/** In arrival order. */

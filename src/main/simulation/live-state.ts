@@ -25,6 +25,7 @@ const emptyContents: NodeContents = {
 	disks: null,
 	atUs: 0,
 	wallUs: 0,
+	wallReads: null,
 	timers: [],
 	timersOmitted: 0,
 	inbox: [],
@@ -103,7 +104,7 @@ export class LiveState {
 /** @param node an invalid index gives empty contents */
 export function inspectNodeContents(kernel: Kernel, executor: Executor, node: number): NodeContents {
 	if (!Number.isInteger(node) || node < 0 || node >= kernel.plan.nodes.length) return emptyContents;
-	const { services, timers, timersOmitted } = kernel.inspectNode(node) ?? emptyContents;
+	const { services, wallReads = null, timers, timersOmitted } = kernel.inspectNode(node) ?? emptyContents;
 	const waiting = kernel.inbox(node);
 	const inbox = waiting.slice(0, reportedInboxMax).map(({ from, sequence, name, atUs, body }) => {
 		const isFromProgram = kernel.plan.names[name] === programMessageName;
@@ -122,6 +123,7 @@ export function inspectNodeContents(kernel: Kernel, executor: Executor, node: nu
 		disks: kernel.inspectDisks(node),
 		atUs,
 		wallUs: kernel.wallUs(node),
+		wallReads,
 		timers,
 		timersOmitted,
 		inbox,

@@ -19,6 +19,7 @@ export const profiles = {
 		recipe: webTier,
 		timers: [{ name: "balancer.health", label: "health check" }],
 		traffic: { calls: [{ setting: "servers", default: "role:web" }], routineNames: ["http.health"] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -20,6 +20,7 @@ export const profiles = {
 			holds("all-delivered", "broadcast.everyoneIsTold"),
 		]),
 		traffic: { members: "peers", routineNames: ["broadcast.status"] },
+		readsTimeOfDay: false,
 		view: "broadcast",
 	},
 } satisfies ServiceProfiles;

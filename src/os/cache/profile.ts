@@ -45,6 +45,7 @@ export const profiles = {
 			},
 		},
 		recipe: cachedDatabase,
+		readsTimeOfDay: false,
 		view: "cache",
 	},
 } satisfies ServiceProfiles;

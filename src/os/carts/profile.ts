@@ -23,6 +23,7 @@ export const profiles = {
 		measures: {},
 		recipe,
 		traffic: { calls: [{ service: "store", orElse: "db-server", unless: { key: "carts", choices: ["memory"] } }] },
+		readsTimeOfDay: false,
 		view: "carts",
 	},
 	shoppers: {
@@ -44,6 +45,7 @@ export const profiles = {
 		recipe,
 		serverSetting: { key: "target", services: ["balancer", "cart-server"] },
 		traffic: { calls: [{ setting: "target" }] },
+		readsTimeOfDay: false,
 		view: "carts",
 	},
 } satisfies ServiceProfiles;

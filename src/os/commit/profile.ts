@@ -27,6 +27,7 @@ export const profiles = {
 		recipe: fourPeers("commit", [holds("atomic", "commit.atomic"), holds("all-decide", "commit.allDecide")]),
 		timers: [{ name: "commit.prepare", label: "vote timeout" }],
 		traffic: { members: "firstCallsOthers" },
+		readsTimeOfDay: false,
 		view: "commit",
 	},
 } satisfies ServiceProfiles;

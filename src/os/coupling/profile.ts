@@ -34,6 +34,7 @@ export const profiles = {
 			"coupling.littleRedone": "more work was done again than the crashes had destroyed",
 		},
 		recipe: oneBox,
+		readsTimeOfDay: false,
 		view: "coupling",
 	},
 	"coupling-lead": {
@@ -46,6 +47,7 @@ export const profiles = {
 		measures: {},
 		recipe: leadWithWorkers,
 		traffic: { calls: [{ service: "coupling-worker" }] },
+		readsTimeOfDay: false,
 		view: "coupling",
 	},
 	"coupling-worker": {
@@ -56,6 +58,7 @@ export const profiles = {
 		measures: {},
 		recipe: leadWithWorkers,
 		serverSetting: { key: "lead", services: ["coupling-lead"] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -59,6 +59,7 @@ export const profiles = {
 		recipe: webTier,
 		serverSetting: { key: "target", services: ["balancer", "web-server"] },
 		traffic: { calls: [{ setting: "target" }], rate: { setting: "ratePerSecond", default: visitorRateDefault } },
+		readsTimeOfDay: false,
 		view: null,
 	},
 } satisfies ServiceProfiles;

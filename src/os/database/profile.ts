@@ -78,6 +78,7 @@ export const profiles = {
 		recipe: oneServer,
 		roleFacts: { roles: [roleChanged] },
 		traffic: { routineNames: ["db.append", "db.ack"] },
+		readsTimeOfDay: false,
 		view: "database",
 	},
 	"db-monitor": {
@@ -89,6 +90,7 @@ export const profiles = {
 		measures: {},
 		recipe: shardedDatabase,
 		traffic: { calls: [{ service: "db-server" }], routineNames: ["db.probe"] },
+		readsTimeOfDay: false,
 		view: "keys",
 	},
 	"db-client": {
@@ -119,6 +121,7 @@ export const profiles = {
 		},
 		recipe: primaryWithReplicas,
 		traffic: { calls: [{ service: "db-server" }], rate: { setting: "period", default: "100ms" } },
+		readsTimeOfDay: false,
 		view: null,
 	},
 } satisfies ServiceProfiles;

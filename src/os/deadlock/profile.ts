@@ -21,6 +21,7 @@ export const profiles = {
 		recipe: fourPeers("deadlock", [holds("no-deadlock-left", "deadlock.noneLeft")]),
 		timers: [{ name: "deadlock.patience", label: "deadlock check" }],
 		traffic: { members: "peers" },
+		readsTimeOfDay: false,
 		view: "deadlock",
 	},
 } satisfies ServiceProfiles;

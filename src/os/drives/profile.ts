@@ -27,6 +27,7 @@ export const profiles = {
 		recipe,
 		serverSetting: { key: "coordinator", services: ["drives-coordinator"] },
 		traffic: { routineNames: ["drives.heartbeat"] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"drives-coordinator": {

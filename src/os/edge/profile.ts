@@ -1,6 +1,7 @@
 /** The words, measures and recipes of this folder's services. Data only: the window loads it. */
 
 import type { ServiceSpan } from "../../shared/check/service-measures.ts";
+import { asMap } from "../../shared/encoding/plain-value.ts";
 import type { ServiceProfiles } from "../../shared/service/profile.ts";
 import { holds, type Member, noErrors, type ReadyPart, type Recipe, singleNode } from "../../shared/service/recipe.ts";
 
@@ -81,6 +82,7 @@ export const profiles = {
 		},
 		recipe: cdn,
 		traffic: { calls: [{ service: "name-service" }, { setting: "servers", of: "name-service", default: "role:door" }] },
+		readsTimeOfDay: false,
 		view: "streaming",
 	},
 	edge: {
@@ -105,6 +107,7 @@ export const profiles = {
 		measures: {},
 		recipe: cdn,
 		timers: [{ name: "names.health", label: "health check" }],
+		readsTimeOfDay: false,
 		view: "streaming",
 	},
 	origin: {
@@ -115,6 +118,7 @@ export const profiles = {
 		summary: "Stores all films on its drive and sends them segment by segment.",
 		measures: {},
 		recipe: cdn,
+		readsTimeOfDay: (config) => asMap(config).changeEvery !== undefined,
 		view: null,
 	},
 	player: {
@@ -135,6 +139,7 @@ export const profiles = {
 		},
 		recipe: laptopWithCdn,
 		traffic: { calls: [{ service: "name-service" }, { setting: "servers", of: "name-service", default: "role:door" }] },
+		readsTimeOfDay: false,
 		view: "streaming",
 	},
 } satisfies ServiceProfiles;

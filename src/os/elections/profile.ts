@@ -21,6 +21,7 @@ export const profiles = {
 		roleFacts: { elected: [electionWon] },
 		timers: [{ name: "election.wait", label: "election timeout" }],
 		traffic: { members: "peers", routineNames: ["election.alive"] },
+		readsTimeOfDay: false,
 		view: "elections",
 	},
 } satisfies ServiceProfiles;

@@ -10,6 +10,7 @@ export const profiles = {
 		measures: {},
 		recipe: null,
 		traffic: { isCalledByPrograms: true },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"exercise-balancing-judge": {
@@ -25,6 +26,7 @@ export const profiles = {
 		},
 		recipe: null,
 		traffic: { calls: [{ setting: "balancer" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"exercise-bank": {
@@ -35,6 +37,7 @@ export const profiles = {
 		measures: {},
 		recipe: null,
 		traffic: { isCalledByPrograms: true },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"exercise-broadcast-judge": {
@@ -49,6 +52,7 @@ export const profiles = {
 		},
 		recipe: null,
 		traffic: { calls: [{ setting: "nodes" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"exercise-customer": {
@@ -63,6 +67,7 @@ export const profiles = {
 		},
 		recipe: null,
 		traffic: { calls: [{ setting: "shop" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"exercise-election-judge": {
@@ -77,6 +82,7 @@ export const profiles = {
 		},
 		recipe: null,
 		traffic: { calls: [{ setting: "nodes" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"exercise-lamport-judge": {
@@ -91,6 +97,7 @@ export const profiles = {
 		},
 		recipe: null,
 		traffic: { calls: [{ setting: "nodes" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"exercise-leader-judge": {
@@ -104,6 +111,7 @@ export const profiles = {
 		},
 		recipe: null,
 		traffic: { calls: [{ setting: "nodes" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"exercise-plain-values": {
@@ -117,6 +125,7 @@ export const profiles = {
 		},
 		recipe: null,
 		traffic: { calls: [{ setting: "nodes" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"exercise-register-judge": {
@@ -131,6 +140,7 @@ export const profiles = {
 		},
 		recipe: null,
 		traffic: { calls: [{ setting: "nodes" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"exercise-register-probe": {
@@ -144,6 +154,7 @@ export const profiles = {
 		},
 		recipe: null,
 		traffic: { calls: [{ setting: "nodes" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"exercise-visitor": {
@@ -154,6 +165,7 @@ export const profiles = {
 		measures: {},
 		recipe: null,
 		traffic: { calls: [{ setting: "balancer" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -48,6 +48,7 @@ export const profiles = {
 		measures: {},
 		recipe: fileSystem,
 		traffic: { calls: [{ service: "files-steward" }], routineNames: ["files.beat"] },
+		readsTimeOfDay: false,
 		view: "files",
 	},
 	"files-steward": {
@@ -76,6 +77,7 @@ export const profiles = {
 		},
 		recipe: fileSystem,
 		traffic: { calls: [{ service: "store" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"files-user": {

@@ -1,4 +1,5 @@
 /** The words, measures and recipe of `gossip`. Data only: the window loads it. */
+import { asMap } from "../../shared/encoding/plain-value.ts";
 import type { ServiceProfiles } from "../../shared/service/profile.ts";
 import { holds, type ReadyPart } from "../../shared/service/recipe.ts";
 
@@ -31,6 +32,7 @@ export const profiles = {
 		},
 		recipe: gossipGroup,
 		traffic: { members: "peers" },
+		readsTimeOfDay: (config) => asMap(config).endless === "on",
 		view: "gossip",
 	},
 } satisfies ServiceProfiles;

@@ -26,6 +26,7 @@ export const profiles = {
 		measures: {},
 		recipe: programStore("lin-kv"),
 		traffic: { isCalledByPrograms: true },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"lin-tso": {
@@ -36,6 +37,7 @@ export const profiles = {
 		measures: {},
 		recipe: programStore("lin-tso"),
 		traffic: { isCalledByPrograms: true },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"lww-kv": {
@@ -46,6 +48,7 @@ export const profiles = {
 		measures: {},
 		recipe: programStore("lww-kv"),
 		traffic: { isCalledByPrograms: true },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"maelstrom-client": {
@@ -66,6 +69,7 @@ export const profiles = {
 		},
 		recipe: workloadWithStore,
 		traffic: { calls: [{ setting: "servers", default: "role:server" }], rate: { setting: "rate", default: 5 } },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"seq-kv": {
@@ -76,6 +80,7 @@ export const profiles = {
 		measures: {},
 		recipe: programStore("seq-kv"),
 		traffic: { isCalledByPrograms: true },
+		readsTimeOfDay: false,
 		view: null,
 	},
 } satisfies ServiceProfiles;

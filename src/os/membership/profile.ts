@@ -1,4 +1,5 @@
 /** The words, measures and recipe of `membership`. Data only: the window loads it. */
+import { asMap } from "../../shared/encoding/plain-value.ts";
 import type { ServiceProfiles } from "../../shared/service/profile.ts";
 import { fourPeers, holds } from "../../shared/service/recipe.ts";
 import { opinionChanged } from "./fact-names.ts";
@@ -31,6 +32,7 @@ export const profiles = {
 			{ name: "membership.silence", label: "heartbeat timeout" },
 		],
 		traffic: { members: "peers", routineNames: ["membership.heartbeat", "membership.ping", "membership.ack"] },
+		readsTimeOfDay: (config) => asMap(config).clock === "time-of-day",
 		view: "membership",
 	},
 } satisfies ServiceProfiles;

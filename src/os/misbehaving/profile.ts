@@ -10,6 +10,7 @@ export const profiles = {
 			"A faulty program: it loops forever, uses all memory, throws an error, or sends a message that is too large.",
 		measures: {},
 		recipe: null,
+		readsTimeOfDay: false,
 		view: null,
 	},
 } satisfies ServiceProfiles;

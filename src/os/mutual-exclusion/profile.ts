@@ -29,6 +29,7 @@ export const profiles = {
 			holds("everyone-enters", "mutex.everyoneEnters"),
 		]),
 		traffic: { members: "peers" },
+		readsTimeOfDay: false,
 		view: "mutual-exclusion",
 	},
 } satisfies ServiceProfiles;

@@ -1,4 +1,5 @@
 /** The words, measures and recipes of this folder's services. Data only: the window loads it. */
+import { asMap } from "../../shared/encoding/plain-value.ts";
 import type { ServiceProfiles } from "../../shared/service/profile.ts";
 import { holds, type Member, noErrors, type ReadyPart, type Recipe, singleNode } from "../../shared/service/recipe.ts";
 import { roleChanged } from "./fact-names.ts";
@@ -80,6 +81,7 @@ export const profiles = {
 		summary: "Controls the power of one server, and switches it off when the power switch requests it.",
 		measures: {},
 		recipe: fencedPair,
+		readsTimeOfDay: false,
 		view: null,
 	},
 	pair: {
@@ -133,6 +135,7 @@ export const profiles = {
 			members: "peers",
 			routineNames: ["pair.heartbeat", "pair.renew", "pair.lease"],
 		},
+		readsTimeOfDay: (config) => asMap(config).clock === "time-of-day",
 		view: "pair",
 	},
 	"pair-customer": {
@@ -146,6 +149,7 @@ export const profiles = {
 		},
 		recipe: failoverPair,
 		traffic: { calls: [{ service: "pair" }], rate: { setting: "think", default: "400ms" } },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"pair-database": {
@@ -155,6 +159,7 @@ export const profiles = {
 		summary: "The database of two servers. It can check fencing tokens.",
 		measures: {},
 		recipe: failoverPair,
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"pair-witness": {
@@ -164,6 +169,7 @@ export const profiles = {
 		summary: "The third voter of a pair. It can also grant a lease.",
 		measures: {},
 		recipe: failoverPair,
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"power-supply": {
@@ -173,6 +179,7 @@ export const profiles = {
 		summary: "The power supply of a server. The server crashes when its BMC switches it off.",
 		measures: {},
 		recipe: fencedPair,
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"power-switch": {
@@ -183,6 +190,7 @@ export const profiles = {
 		measures: {},
 		recipe: fencedPair,
 		traffic: { calls: [{ service: "bmc" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -27,6 +27,7 @@ export const profiles = {
 			{ name: "paxos.pause", label: "pause" },
 		],
 		traffic: { calls: [{ service: "paxos-acceptor" }] },
+		readsTimeOfDay: false,
 		view: "paxos",
 	},
 	"paxos-acceptor": {
@@ -37,6 +38,7 @@ export const profiles = {
 		measures: {},
 		violations: { "paxos.agreement": "two different values were chosen" },
 		recipe,
+		readsTimeOfDay: false,
 		view: "paxos",
 	},
 } satisfies ServiceProfiles;

@@ -18,6 +18,7 @@ export const profiles = {
 		summary: "Answers pings.",
 		measures: {},
 		recipe,
+		readsTimeOfDay: false,
 		view: null,
 	},
 	ping: {
@@ -33,6 +34,7 @@ export const profiles = {
 			{ name: "ping.period", label: "next ping" },
 		],
 		traffic: { calls: [{ setting: "peer" }, { setting: "peers" }], rate: { setting: "period", default: "1s" } },
+		readsTimeOfDay: false,
 		view: null,
 	},
 } satisfies ServiceProfiles;

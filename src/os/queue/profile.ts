@@ -44,6 +44,7 @@ export const profiles = {
 		recipe: queueWithWorkers,
 		timers: [{ name: "queue.visibility", label: "visibility timeout" }],
 		traffic: { calls: [{ service: "db-server" }] },
+		readsTimeOfDay: false,
 		view: "queues",
 	},
 	"queue-worker": {
@@ -56,6 +57,7 @@ export const profiles = {
 		recipe: queueWithWorkers,
 		serverSetting: { key: "queue", services: ["queue"] },
 		traffic: { calls: [{ setting: "queue" }, { setting: "calls" }, { service: "db-server" }] },
+		readsTimeOfDay: false,
 		view: "queues",
 	},
 } satisfies ServiceProfiles;

@@ -40,6 +40,7 @@ export const profiles = {
 		},
 		recipe: quorumStore,
 		traffic: { calls: [{ service: "quorum-store" }], rate: { setting: "think", default: "200ms" } },
+		readsTimeOfDay: false,
 		view: null,
 	},
 	"quorum-store": {
@@ -82,6 +83,7 @@ export const profiles = {
 		violations: { "history.linearizable": "the clients got answers that a single copy could not have given" },
 		recipe: null,
 		traffic: { calls: [{ setting: "server" }, { service: "store", orElse: "db-server", unlessGiven: "server" }] },
+		readsTimeOfDay: false,
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -26,6 +26,7 @@ export const profiles = {
 		},
 		recipe,
 		traffic: { calls: [{ setting: "servers", default: "role:search" }], rate: { setting: "period", default: "100ms" } },
+		readsTimeOfDay: false,
 		view: "search",
 	},
 	"search-server": {
@@ -36,6 +37,7 @@ export const profiles = {
 		summary: "Has a part of an index, and answers a few requests late.",
 		measures: {},
 		recipe,
+		readsTimeOfDay: false,
 		view: "search",
 	},
 } satisfies ServiceProfiles;

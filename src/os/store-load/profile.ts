@@ -16,6 +16,7 @@ export const profiles = {
 		},
 		recipe: raftCluster,
 		traffic: { calls: [{ service: "store", orElse: "db-server" }], rate: { setting: "think", default: "20ms" } },
+		readsTimeOfDay: false,
 		view: null,
 	},
 } satisfies ServiceProfiles;

@@ -64,6 +64,7 @@ export const profiles = {
 		roleFacts: { elected: [leaderElected], roles: [serverState] },
 		timers: [{ name: "raft.clock", label: "election timeout", leaderLabel: "heartbeat" }],
 		traffic: { members: "peers", routineNames: ["raft.append", "raft.appendReply"] },
+		readsTimeOfDay: false,
 		view: "raft",
 	},
 } satisfies ServiceProfiles;

@@ -28,6 +28,7 @@ export const profiles = {
 		recipe,
 		serverSetting: { key: "server", services: ["ticket-server"] },
 		traffic: { calls: [{ setting: "server" }], rate: { setting: "period", default: "1s" } },
+		readsTimeOfDay: false,
 		view: "tickets",
 	},
 	"ticket-server": {
@@ -37,6 +38,7 @@ export const profiles = {
 		summary: "Gives tickets to clients, and never the same one twice.",
 		measures: {},
 		recipe,
+		readsTimeOfDay: false,
 		view: null,
 	},
 } satisfies ServiceProfiles;

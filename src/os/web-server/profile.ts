@@ -39,6 +39,7 @@ export const profiles = {
 				{ service: "db-server", onlyWith: { key: "database", choices: ["primary", "replica"] } },
 			],
 		},
+		readsTimeOfDay: false,
 		view: "calls",
 	},
 } satisfies ServiceProfiles;

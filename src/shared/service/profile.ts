@@ -3,6 +3,7 @@
  * run depends on it. Pure.
  */
 import type { ServiceMeasures, ViolationWords } from "../check/service-measures.ts";
+import type { PlainValue } from "../codec.ts";
 import type { ServiceCategory } from "../lab/service-categories.ts";
 import type { RoleFacts } from "../projection/node-roles.ts";
 import type { TrafficProfile } from "../view/traffic-outline.ts";
@@ -51,6 +52,11 @@ export interface ServiceProfile {
 	readonly timers?: readonly TimerName[];
 	/** Whom the service calls, which decides where the drawing puts its nodes. */
 	readonly traffic?: TrafficProfile;
+	/**
+	 * Whether it can ever call `ctx.wallUs`, with its config as the lab gives it. Default: true. If no service of a node
+	 * can, the Clock tool says that a jump changes nothing.
+	 */
+	readonly readsTimeOfDay?: boolean | ((config: PlainValue) => boolean);
 	/** The folder in src/renderer/views whose view a lab with this service shows. */
 	readonly view: string | null;
 }

@@ -5,7 +5,7 @@ import type { Plan } from "../../../shared/plan/plan.ts";
 import type { NodeContents } from "../../simulation/cluster-protocol.ts";
 
 export function toInspectReply(
-	{ atUs, services, disks, wallUs, timers, timersOmitted, inbox, inboxOmitted, thread }: NodeContents,
+	{ atUs, services, disks, wallUs, wallReads, timers, timersOmitted, inbox, inboxOmitted, thread }: NodeContents,
 	{ names }: Plan,
 ): CallReply<"nodes.inspect"> {
 	return {
@@ -14,6 +14,7 @@ export function toInspectReply(
 		disks,
 		wallUs,
 		skewUs: wallUs - atUs,
+		wallReads,
 		timers: timers.map(({ name, dueUs }) => ({ name: names[name] ?? "", dueUs })),
 		timersOmitted,
 		inbox,
