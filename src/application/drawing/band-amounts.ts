@@ -1,5 +1,6 @@
 /** Short labels for the magnitude of a fault, shown on fault bands. Pure. */
 import type { LinkProperty } from "../../shared/command/link-properties.ts";
+import { driftAmountText } from "../../shared/command/wording.ts";
 import { formatBitsPerSecond } from "../../shared/text/quantities.ts";
 import { formatShortDuration } from "../../shared/time-text.ts";
 
@@ -9,7 +10,11 @@ export function factorText(factorMilli: number): string {
 }
 
 export function driftText(driftPpm: number): string {
-	return `${driftPpm < 0 ? "−" : "+"}${Math.abs(driftPpm)} ppm`;
+	return `${driftPpm < 0 ? "−" : "+"}${driftAmountText(driftPpm)}`;
+}
+
+export function jumpText(deltaUs: number): string {
+	return `${deltaUs < 0 ? "−" : "+"}${formatShortDuration(Math.abs(deltaUs))}`;
 }
 
 function percentText(ratio: number): string {

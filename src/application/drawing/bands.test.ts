@@ -70,6 +70,18 @@ test("a crash ends a pause, and a slow band lasts until normal speed is restored
 	).toEqual(["slow node 0 20× 1..13", "paused node 0 10..12", "down node 0 12..", "slow node 0 2.5× 13..20"]);
 });
 
+test("a jump band shows the sum of the steps, until they are undone or have made up for a drift", () => {
+	const step = (atUs: number, deltaUs: number): EventSpec => [atUs, "clockStepped", { node: 1, deltaUs }];
+	expect(summariseBands(step(3, 2_000_000), step(5, -3_000_000), step(9, 1_000_000))).toEqual([
+		"jump node 1 +2 s 3..5",
+		"jump node 1 −1 s 5..9",
+	]);
+	const drift = (atUs: number, driftPpm: number): EventSpec => [atUs, "clockDriftChanged", { node: 1, driftPpm }];
+	expect(summariseBands(drift(0, 500_020), drift(4_000, 20), step(5_000, -2_000))).toEqual([
+		"drift node 1 +50.002% 0..4000",
+	]);
+});
+
 test("a drift band lasts until the planned drift is restored", () => {
 	const drift = (atUs: number, driftPpm: number): EventSpec => [atUs, "clockDriftChanged", { node: 1, driftPpm }];
 	expect(summariseBands(drift(3, -500), drift(5, 300), drift(9, 20))).toEqual([

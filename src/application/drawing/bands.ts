@@ -1,19 +1,20 @@
 /**
- * Bands are the time intervals during which a fault is active: a node that is down, paused, slow, drifting or otherwise
- * changed; a partition; a link that is cut, clogged (holding its messages) or changed in one or both directions. They
- * are built from the whole log, so a band is known however early it began. Pure.
+ * Bands are the time intervals during which a fault is active: a node that is down, paused, slow or otherwise
+ * changed; a clock that drifts or has jumped; a partition; a link that is cut, clogged (holding its messages) or changed
+ * in one or both directions. They are built from the whole log, so a band is known however early it began. Pure.
  */
 import type { LinkDirection } from "../../shared/command/addresses.ts";
 import { describeFaults } from "../../shared/command/fault-events.ts";
 import { isPlannedValue, parseLinkProperty } from "../../shared/command/link-properties.ts";
+import { ClockSteps, labDriftPpm } from "../../shared/events/clock-steps.ts";
 import type { DecodedEvent } from "../../shared/events/event-record.ts";
 import type { EventKind } from "../../shared/events/event-schema.ts";
 import { faultChangeOf } from "../../shared/events/node-faults.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { changeText, driftText, factorText } from "./band-amounts.ts";
+import { changeText, driftText, factorText, jumpText } from "./band-amounts.ts";
 
-export const bandKinds = ["down", "paused", "slow", "drift", "partition", "cut", "clogged", "changed"] as const;
+export const bandKinds = ["down", "paused", "slow", "drift", "jump", "partition", "cut", "clogged", "changed"] as const;
 export type BandKind = (typeof bandKinds)[number];
 
 export interface Band {
@@ -77,10 +78,12 @@ export class BandFold {
 	 */
 	readonly #linkStates = new Map<string, { forward: string; backward: string }>();
 	readonly #switchedOnUs = new Map<number, number>();
+	readonly #clockSteps: ClockSteps;
 	#sortedCache: readonly Band[] | null = [];
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
+		this.#clockSteps = new ClockSteps(plan);
 	}
 
 	take(
@@ -95,6 +98,7 @@ export class BandFold {
 
 	#applyNodeEvent(kind: EventKind, node: number, fields: DecodedEvent["fields"], position: LogPosition): void {
 		if (this.#plan.nodes[node] === undefined) return;
+		this.#clockSteps.take({ kind, node, atUs: position.atUs, fields });
 		const change = faultChangeOf({ kind, fields });
 		if (change !== null)
 			this.#setBand(
@@ -126,9 +130,13 @@ export class BandFold {
 			case "nodeSlowed":
 				setBand("slow", Number(fields.factorMilli) === 1_000 ? null : factorText(Number(fields.factorMilli)));
 				break;
+			case "clockStepped": {
+				const totalUs = this.#clockSteps.totalUs(node);
+				setBand("jump", totalUs === 0 ? null : jumpText(totalUs));
+				break;
+			}
 			case "clockDriftChanged": {
-				const { clock } = this.#plan.nodes[node];
-				const plannedPpm = clock.kind === "linear" ? clock.driftPpm : 0;
+				const plannedPpm = labDriftPpm(node, this.#plan);
 				setBand("drift", Number(fields.driftPpm) === plannedPpm ? null : driftText(Number(fields.driftPpm)));
 			}
 		}

@@ -67,7 +67,7 @@ function isCommanded(event: DecodedEvent): boolean {
 export function narrateFaults(run: Narration, commands: CommandNarration, periods: FaultPeriods): void {
 	const settings = new FaultSettings(run.plan);
 	const restartOwners = new Map<number, CommandOwner | null>();
-	const clockSteps = new ClockSteps();
+	const clockSteps = new ClockSteps(run.plan);
 	const partitions = new PartitionChanges();
 	for (const [kind, wording] of faultEvents)
 		run.onEvent(kind as EventKind, (event, source) => {

@@ -1,6 +1,6 @@
 /** Tells faults, repairs and starts apart. One kind of event can be either: `slow web-1 1x` is a repair. Pure. */
 
-import { ClockSteps } from "../events/clock-steps.ts";
+import { ClockSteps, labDriftPpm } from "../events/clock-steps.ts";
 import type { ControlMark } from "../events/control-mark.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import { faultChangeOf, type NodeFaults, noNodeFaults } from "../events/node-faults.ts";
@@ -23,14 +23,15 @@ interface Change extends Omit<ControlEvent, "body"> {
 /** Marks the events of a log, which must be fed in order. Unlike `controlMarkOf`, it knows the earlier faults. */
 export class ControlMarkFold {
 	readonly #plan: Plan;
-	readonly #clockSteps = new ClockSteps();
+	readonly #clockSteps: ClockSteps;
 	readonly #partitions = new PartitionChanges();
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
+		this.#clockSteps = new ClockSteps(plan);
 	}
 
-	take(event: Required<ControlEvent>): ControlMark | null {
+	take(event: Required<ControlEvent> & Pick<DecodedEvent, "atUs">): ControlMark | null {
 		const isUndoing = this.#clockSteps.take(event) || this.#partitions.take(event);
 		return isUndoing ? "repair" : controlMarkOf(event, this.#plan);
 	}
@@ -71,10 +72,7 @@ function markOf(event: Change, plan: Plan): ControlMark | null {
 function restoresPlannedValue({ kind, node, fields, linkChange }: Change, plan: Plan): boolean {
 	if (fields === undefined) return false;
 	if (kind === "nodeSlowed") return fields.factorMilli === 1_000;
-	if (kind === "clockDriftChanged") {
-		const clock = plan.nodes[node]?.clock;
-		return fields.driftPpm === (clock?.kind === "linear" ? clock.driftPpm : 0);
-	}
+	if (kind === "clockDriftChanged") return fields.driftPpm === labDriftPpm(node, plan);
 	if (kind === "linkChanged") return restoresLink(fields, linkChange, plan);
 	const change = faultChangeOf({ kind, fields });
 	return (

@@ -1,4 +1,6 @@
 /** Lists, quantities and verbs as the sentences about commands write them. Pure. */
+import { ppmPerPercent } from "../text/quantities.ts";
+import { formatThousands } from "../units.ts";
 import type { TypedTargets } from "./descriptor.ts";
 
 export function joinWithAnd(parts: readonly string[]): string {
@@ -6,6 +8,12 @@ export function joinWithAnd(parts: readonly string[]): string {
 }
 
 export const percentText = (ratio: number): string => `${Number((ratio * 100).toFixed(2))}%`;
+
+/** Without its sign: `200 ppm`, or from one percent `12.5%`. */
+export function driftAmountText(driftPpm: number): string {
+	const amountPpm = Math.abs(driftPpm);
+	return amountPpm < ppmPerPercent ? `${formatThousands(amountPpm)} ppm` : `${amountPpm / ppmPerPercent}%`;
+}
 
 /** A `describe` function whose verb agrees with the number of targets. */
 export function agreeing(singular: string, plural: string): (subject: string, typed: TypedTargets["nodes"]) => string {

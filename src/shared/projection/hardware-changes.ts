@@ -2,7 +2,7 @@
 
 import { verticesOf } from "../command/command-targets.ts";
 import { loggedCommandOf, parseLoggedRule } from "../command/logged-command.ts";
-import { correctionMeasure } from "../events/clock-steps.ts";
+import { ClockSteps, correctionMeasure } from "../events/clock-steps.ts";
 import { type DecodedEvent, decodeRecord, offsetOf, readUs } from "../events/event-record.ts";
 import { type HardwareView, unchangedHardware, uncorrectedStepUs } from "../events/snapshot.ts";
 import type { Plan } from "../plan/plan.ts";
@@ -30,12 +30,14 @@ export class HardwareChanges {
 	/** By node, the latest value of `correctionMeasure`. */
 	#correctionsUs = new Map<number, number>();
 	#byNode = new Map<number, HardwareView>();
+	#steps: ClockSteps;
 	#timedRules: readonly TimedStepRule[] = [];
 	/** Whether the kernel derived the latest command from a rule. */
 	#isDerived = false;
 
 	constructor(plan: Plan) {
 		this.#plan = plan;
+		this.#steps = new ClockSteps(plan);
 		this.#correctionName = plan.names.indexOf(correctionMeasure);
 	}
 
@@ -43,6 +45,7 @@ export class HardwareChanges {
 		const copy = new HardwareChanges(this.#plan);
 		copy.#byNode = new Map(this.#byNode);
 		copy.#correctionsUs = new Map(this.#correctionsUs);
+		copy.#steps = this.#steps.clone();
 		copy.#timedRules = this.#timedRules;
 		copy.#isDerived = this.#isDerived;
 		return copy;
@@ -59,6 +62,7 @@ export class HardwareChanges {
 		if (typeof event === "string") return;
 		if (event.kind === "commandApplied") this.#applyCommand(event);
 		if (this.#plan.nodes[event.node] === undefined) return;
+		this.#steps.take(event);
 		const before = this.#byNode.get(event.node) ?? unchangedHardware;
 		const change = this.#changeOf(event, before);
 		if (change !== null) this.#byNode.set(event.node, { ...before, ...change });
@@ -104,7 +108,9 @@ export class HardwareChanges {
 	#stepClock({ node, atUs, fields }: DecodedEvent, before: HardwareView): Partial<HardwareView> {
 		const deltaUs = Number(fields.deltaUs);
 		const pending = before.timedClockSteps.filter((step) => step.untilUs >= atUs);
-		const lasting = { clockStepUs: before.clockStepUs + deltaUs, timedClockSteps: pending };
+		// A step that makes up for a drift is no fault.
+		const isCleared = pending.length === 0 && before.correctedStepUs === 0 && this.#steps.totalUs(node) === 0;
+		const lasting = { clockStepUs: isCleared ? 0 : before.clockStepUs + deltaUs, timedClockSteps: pending };
 		if (!this.#isDerived) return lasting;
 		const ended = pending.findIndex((step) => step.untilUs === atUs && step.deltaUs === -deltaUs);
 		if (ended >= 0) return { timedClockSteps: pending.toSpliced(ended, 1) };

@@ -9,6 +9,7 @@ import { normaliseNumber, normaliseQuantity } from "./typed-text.ts";
 const decimal = "\\d+(?:\\.\\d+)?(?:e[+-]?\\d+)?";
 const ratioPattern = new RegExp(`^(${decimal})(%?)$`);
 const ppmPattern = /^([+-]?)(\d+)ppm$/;
+const signedPercentPattern = /^([+-]?\d+(?:\.\d{1,4})?)%$/;
 const factorPattern = /^(\d+(?:\.\d+)?)x$/;
 const bitRatePattern = /^(\d+(?:\.\d+)?)(bit|kbit|Mbit|Gbit)\/s$/;
 const bytesPattern = /^(\d+(?:\.\d+)?)(B|kB|MB|GB|KiB|MiB|GiB)$/;
@@ -60,6 +61,14 @@ export function tryParsePpm(text: string): number | undefined {
 	if (!match) return undefined;
 	const value = Number(match[2]) * (match[1] === "-" ? -1 : 1);
 	return Number.isSafeInteger(value) ? value + 0 : undefined;
+}
+
+export const ppmPerPercent = 10_000;
+
+/** Parses `200ppm`, `-50%` or `0.02%` into whole parts per million. */
+export function tryParseDriftPpm(text: string): number | undefined {
+	const match = signedPercentPattern.exec(normalise(text));
+	return match ? Math.round(Number(match[1]) * ppmPerPercent) + 0 : tryParsePpm(text);
 }
 
 /** A clock must go forward, and no lab needs one that runs more than twice as fast. */

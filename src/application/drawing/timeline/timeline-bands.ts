@@ -32,6 +32,7 @@ const symbolsByKind: { readonly [kind in BandKind]: BandSymbol } = {
 	clogged: "waiting",
 	slow: "degraded",
 	drift: "degraded",
+	jump: "degraded",
 	changed: "degraded",
 };
 
