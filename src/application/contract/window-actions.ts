@@ -78,6 +78,7 @@ export const windowActions = [
 	{ id: "thirdAction", text: "Node: slow down, or normal speed", group: "selection", keys: ["s"], needsRun: true },
 	{ id: "selectForPartition", text: "Select for partition", group: "selection", keys: ["p"], needsRun: true },
 	{ id: "partition", text: "Partition the selected nodes", group: "selection", keys: ["P"], needsRun: true },
+	{ id: "clockTool", text: "Clock tool: clock skew and drift", group: "selection", needsRun: true },
 	{
 		id: "palette",
 		text: "Command",

@@ -134,6 +134,9 @@ test("parses factors, clock steps and drifts with signs and bounds", () => {
 	expect(parse("clock web-3 +2s")).toEqual({ kind: "clockStep", nodes: [4], deltaUs: 2_000_000 });
 	expect(parse("clock web-3 -1.5ms")).toEqual({ kind: "clockStep", nodes: [4], deltaUs: -1_500 });
 	expect(parse("drift web-3 -999999ppm")).toEqual({ kind: "clockDrift", nodes: [4], driftPpm: -999_999 });
+	expect(parse("drift web-3 -12.5%")).toEqual(parse("drift web-3 -125000ppm"));
+	expect(parse("drift web-3 +0.02%")).toEqual(parse("drift web-3 200ppm"));
+	expect(parseError("drift web-3 -100%").message).toContain("at which a clock stops");
 	expect(parseError("drift web-3 -1000000ppm").message).toContain("more than -1000000ppm");
 	expect(parseError("slow web-3 0x").message).toContain("out of range");
 	expect(parseError("slow web-3").message).toContain("a factor such as 4x");

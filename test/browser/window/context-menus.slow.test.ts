@@ -42,8 +42,16 @@ test("a node's context menu pauses, slows, crashes and restarts it, and sets its
 	await expectStateAfter(/^(up|starting)$/, "Restart");
 	await driver.runUntil("1s");
 	await driver.waitForRowState("web-1", "up");
-	await clickMenuItem(position, "Clock and drift", "Set clock 2 s ahead");
-	await clickMenuItem(otherPosition, "Clock and drift", "Drift 200 ppm fast");
+	const moveSlider = async (name: string, key: string, count: number, text: string): Promise<void> => {
+		const slider = driver.page.getByRole("slider", { name });
+		for (let press = 0; press < count; press++) await slider.press(key);
+		await slider.press("Enter");
+		await driver.page.locator(".topology [role=log]").getByText(text).waitFor({ state: "attached" });
+	};
+	await clickMenuItem(position, "Change clock…");
+	await moveSlider("Offset", "ArrowRight", 8, "2 s ahead");
+	await clickMenuItem(otherPosition, "Change clock…");
+	await moveSlider("Rate", "ArrowRight", 1, "too fast");
 	await clickMenuItem(position, "Inspect");
 	await expect.poll(() => fieldValue("Node clock").textContent(), eventually).toMatch(/^00:03\.0.* \(skew 2 s\)$/);
 	await expect.poll(() => fieldValue("Starts").textContent(), eventually).toBe("2");

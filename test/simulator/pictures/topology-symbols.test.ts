@@ -82,14 +82,15 @@ function draw({ lab = "front-door", commands = [], time = "1ms", skewsUs = {} }:
 }
 
 test("each node is drawn with its name, state, clock offset and state icon", () => {
-	const { labelOf, count } = draw({
+	const { labelOf, count, texts } = draw({
 		commands: ["crash web-1", "pause web-2", "slow web-3 4x"],
 		skewsUs: { "web-4": 2_000_000 },
 	});
 	expect(labelOf("web-1")).toEqual(["web-1", "down"]);
 	expect(labelOf("web-2")).toEqual(["web-2", "paused"]);
 	expect(labelOf("web-3")).toEqual(["web-3", "slow"]);
-	expect(labelOf("web-4")).toEqual(["web-4", "+2 s"]);
+	expect(labelOf("web-4")).toEqual(["web-4"]);
+	expect(texts.join(" ")).toContain("12:00:02.0 +2 s");
 	expect(labelOf("web-5")).toEqual(["web-5"]);
 	const icons = [crossIcon, nodeIcons.paused, nodeIcons.slow, nodeIcons.up];
 	expect(icons.map((icon) => count({ d: icon }))).toEqual([1, 1, 1, 0]);

@@ -10,6 +10,7 @@ import { type NodeState, nodeStates } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { closed, cornersOf } from "../polygons.ts";
 import type { Surface } from "../surface.ts";
+import { hasWrongClock } from "./clocks/clock-reading.ts";
 import { flowKey } from "./flow-painter/flow-key.ts";
 import { sceneForLayout } from "./flow-painter/flow-scene.ts";
 import { paintGroupIcon, paintTile } from "./group-painter.ts";
@@ -133,7 +134,7 @@ const entries = {
 		paintGroupIcon({ surface, palette }, "grid", { ...origin, sizePx: 14 }),
 	),
 	queue: icon(labels.queue, (surface, palette) => paintQueueBadge(surface, "3", { ...origin, sizePx: 11 }, palette)),
-	clock: icon(labels.clock, (surface, palette) => paintClock(surface, { ...origin, sizePx: 14 }, palette)),
+	clock: icon(labels.clock, (surface, palette) => paintClock(surface, { ...origin, sizePx: 14 }, palette.warning)),
 	selected: ringEntry(labels.selected, { isSelected: true }),
 	marked: ringEntry(labels.marked, { isMarked: true }),
 };
@@ -214,10 +215,7 @@ export function legendOf(source: LegendSource): TopologyLegend {
 			entries.load,
 		),
 		...when(layout.flowView === undefined && nodes.some(({ queueLength }) => queueLength > 0), entries.queue),
-		...when(
-			nodes.some(({ skew }) => skew !== ""),
-			entries.clock,
-		),
+		...when(nodes.some(hasWrongClock), entries.clock),
 	];
 	const ordinary = [
 		...when(hasKind("folded"), { ...entries.expand, text: labels.foldedGroup }),

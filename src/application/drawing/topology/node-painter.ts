@@ -56,10 +56,11 @@ export function textRun({ surface, palette }: Painter, text: string, sizePx: num
 	};
 }
 
+/** For a wrong clock that has no tag. */
 function skewRun(painter: Painter, skew: string, sizePx: number): Run {
 	const text = textRun(painter, skew, sizePx, "warning");
 	const paint = ({ x, y }: Point): void => {
-		paintClock(painter.surface, { x: x + sizePx * 0.45, y, sizePx: sizePx * 0.9 }, painter.palette);
+		paintClock(painter.surface, { x: x + sizePx * 0.45, y, sizePx: sizePx * 0.9 }, painter.palette.warning);
 		text.paint({ x: x + sizePx * 1.05, y });
 	};
 	return { widthPx: text.widthPx + sizePx * 1.05, paint };
@@ -199,7 +200,7 @@ export function fillLabel(painter: Painter, { label, side, item }: PlacedVertex,
 	const isStumpUseful = item.card === undefined || caption?.tone === "bad" || caption?.tone === "warning";
 	// Beside a skew, too little of a shortened caption would be left.
 	const variantsOf = (text: string): readonly string[] => (skew === "" ? abbreviations(text, isStumpUseful) : [text]);
-	if (skew === "" && state !== "down") for (const fault of look.faults ?? []) notes.addText([fault], "bad");
+	if (state !== "down") for (const fault of look.faults ?? []) notes.addText([fault], "bad");
 	if (isDoubted) notes.addText([...suspicions, stateWord], "warning");
 	else if (look.offersSwitchOn)
 		notes.addText([drawingLabels.switchOnHint, drawingLabels.shortSwitchOnHint, stateWord], "quiet");

@@ -98,9 +98,9 @@ export function paintQueueBadge(
 	surface.text(text, { x, y: y + sizePx * 0.36, sizePx, weight: 700, anchor: "middle", fill: palette.paper });
 }
 
-export function paintClock(surface: Surface, at: SizedPoint, palette: DrawingPalette): void {
+export function paintClock(surface: Surface, at: SizedPoint, stroke: string): void {
 	paintIcon(surface, "M2 12a10 10 0 1 0 20 0a10 10 0 1 0-20 0M12 6.500V12l4 2.5", at, {
-		stroke: palette.warning,
+		stroke,
 		widthPx: Math.max(1.3, at.sizePx * 0.11),
 	});
 }

@@ -4,18 +4,22 @@
  */
 
 import { areaOf, type Box, centreOf } from "../boxes.ts";
+import type { Point } from "../message-path.ts";
 import { paintBeads } from "./bead-painter.ts";
+import { paintClocks } from "./clocks/clock-painter.ts";
+import { besideTag, type ClockTag, placeClocks } from "./clocks/clock-placement.ts";
 import { paintArrow } from "./flow-painter/arrow-painter.ts";
 import { drawnArrows } from "./flow-painter/arrow-routes.ts";
 import { paintCardLabel, paintQueue } from "./flow-painter/card-painter.ts";
 import { paintFlowLabels } from "./flow-painter/flow-labels.ts";
 import { paintFlows, paintIdleLanes } from "./flow-painter/flow-painter.ts";
-import { drawnFlows, sceneForLayout } from "./flow-painter/flow-scene.ts";
+import { drawnFlows, openLanes, sceneForLayout } from "./flow-painter/flow-scene.ts";
 import { paintFrame, paintRevealedSwitches } from "./flow-painter/frame-painter.ts";
 import { paintShelves } from "./flow-painter/shelf-painter.ts";
 import { drawnShelves } from "./flow-painter/shelf-scene.ts";
 import { paintGroup, paintGroupFrame } from "./group-painter.ts";
 import { displayName, notePx } from "./item-sizes.ts";
+import { linkLines } from "./link-lines.ts";
 import { paintLinks } from "./link-painter.ts";
 import { dimOpacity, type Painter, paintNode } from "./node-painter.ts";
 import { paintNodeSymbol } from "./node-symbol.ts";
@@ -44,12 +48,13 @@ function paintSwitch({ surface, palette, layout }: Painter, item: PlacedItem): v
 	});
 }
 
-function paintSingleNode(painter: Painter, item: PlacedItem, scene: TopologyScene): void {
-	const vertex = painter.layout.vertices[item.vertices[0]];
+function paintSingleNode(painter: Painter, item: PlacedItem, scene: TopologyScene, tag?: ClockTag): void {
+	const placed = painter.layout.vertices[item.vertices[0]];
 	const given = scene.nodes[item.vertices[0]];
-	if (vertex === undefined || given === undefined || item.isBead) return;
+	if (placed === undefined || given === undefined || item.isBead) return;
+	const vertex = tag === undefined ? placed : besideTag(placed, tag);
 	const isFaded = scene.isQuiet === true && given.isDimmed === true;
-	const look = isFaded ? { ...given, isDimmed: false } : given;
+	const look = { ...given, ...(isFaded && { isDimmed: false }), ...(tag && { skew: "" }) };
 	const gauges = scene.gauges ?? [];
 	painter.surface.faded(isFaded ? dimOpacity : 1, () => {
 		if (!scene.isQuiet) paintQueue(painter, item, gauges);
@@ -80,18 +85,27 @@ export function paintTopology(painter: Painter, given: TopologyScene): readonly 
 	paintIdleLanes(painter, scene);
 	const linkBoxes = paintLinks(painter, scene, () => paintFlows(painter, flows));
 	if (layout.boundary !== undefined) paintBoundary(painter, layout.boundary);
+	const readLines = (): readonly (readonly Point[])[] =>
+		[...flows, ...openLanes(layout, scene), ...linkLines(layout, scene)].map(({ points }) => points);
+	const clocks = placeClocks(layout, { scene, items, taken: linkBoxes, readLines });
 	for (const item of items) {
+		const tag = clocks.find((clock) => clock.item === item);
 		if (isGroupItem(item)) paintGroup(painter, item, scene);
-		else if (item.kind === "node") paintSingleNode(painter, item, scene);
+		else if (item.kind === "node") paintSingleNode(painter, item, scene, tag);
 		else if (layout.flowView === undefined)
 			surface.faded(scene.isQuiet ? dimOpacity : 1, () => paintSwitch(painter, item));
 	}
-	const taken = [...linkBoxes, ...paintBeads(painter, scene, linkBoxes)];
-	if (layout.flowView === undefined) return [];
+	const taken = [...linkBoxes, ...clocks.map(({ box }) => box)];
+	taken.push(...paintBeads(painter, scene, taken));
+	if (layout.flowView === undefined) {
+		paintClocks(painter, clocks, scene);
+		return [];
+	}
 	const shelves = drawnShelves(layout, scene);
 	const arrows = drawnArrows(layout, scene, shelves);
 	paintShelves(painter, shelves, scene);
 	for (const arrow of arrows) paintArrow(painter, arrow);
+	paintClocks(painter, clocks, scene);
 	taken.push(...paintRevealedSwitches(painter, scene, taken));
 	return [...taken, ...paintFlowLabels(painter, { scene, flows, arrows, taken })];
 }

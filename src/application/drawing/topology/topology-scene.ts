@@ -1,6 +1,7 @@
 /** What a topology shows at one time: the state of each node and link, independent of the layout. Plain data. Pure. */
 
 import { commandKinds, descriptors } from "../../../shared/command/command.ts";
+import { labDriftPpm } from "../../../shared/events/clock-steps.ts";
 import type { LinkSide, LinkView, NodeView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import type { Backlog, Flow } from "../../../shared/events/traffic.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
@@ -60,6 +61,8 @@ export interface NodeLook extends Emphasis {
 	readonly isConsideredDead?: boolean;
 	/** Offset of its clock, after any synchronisation; empty if there is none. */
 	readonly skew: string;
+	/** Its time of day in whole tenths of a second, while the drawing shows the clocks. */
+	readonly clock?: { readonly timeUs: number; readonly drift?: "fast" | "slow" } | undefined;
 	/** Of a node that is too small for a caption: solid or hollow. The scene's legend says what that means. */
 	readonly isFilled?: boolean | undefined;
 	/** Of a node that is drawn as a tile. */
@@ -137,6 +140,8 @@ export interface SceneSource {
 	readonly skewsUs: readonly number[];
 	/** False if `view` comes from a log without CPU events, where every load reads 0. */
 	readonly isLoadKnown?: boolean;
+	/** Shows the time of every node even if all clocks are right. */
+	readonly showsClocks?: boolean;
 }
 
 /** A role shows load bars while one of its nodes has this much. */
@@ -144,6 +149,7 @@ const shownLoadRatioMin = 0.02;
 /** With more faulty links, only their marks are drawn. */
 const namedFaultsMax = 3;
 const denseLinksMin = 24;
+const clockTickUs = 100_000;
 const restartShownUs = 10_000_000;
 
 /** A fault of the link itself. The boundary explains the links that a partition blocks. */
@@ -195,7 +201,33 @@ function otherFaults(plan: Plan, node: number, view: NodeView, state: NodeState)
 	return faults.length === 0 ? {} : { faults };
 }
 
-export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = true }: SceneSource): TopologyScene {
+/** How far the time that a node uses is from simulation time. */
+export const clockErrorUs = (node: number, skewUs: number, { clockCorrectionsUs }: NodeRoles): number =>
+	skewUs + (clockCorrectionsUs?.get(node) ?? 0);
+
+/** Gives every running node its time, if that is asked for or any clock is wrong. */
+function withClocks(looks: readonly NodeLook[], source: SceneSource): readonly NodeLook[] {
+	const { plan, view, nodeRoles, skewsUs, showsClocks } = source;
+	const driftOf = (node: number): "fast" | "slow" | undefined => {
+		const driftPpm = view.nodes[node]?.hardware?.driftPpm ?? 0;
+		if (driftPpm === 0 || driftPpm === labDriftPpm(node, plan)) return undefined;
+		return driftPpm > 0 ? "fast" : "slow";
+	};
+	const isRunning = ({ state }: NodeLook): boolean => state !== "down" && state !== "off";
+	const isWrong = (look: NodeLook, node: number): boolean =>
+		isRunning(look) && (look.skew !== "" || driftOf(node) !== undefined);
+	if (!showsClocks && !looks.some(isWrong)) return looks;
+	return looks.map((look, node) => {
+		const skewUs = skewsUs[node];
+		if (skewUs === undefined || !isRunning(look)) return look;
+		const exactUs = view.virtualUs + clockErrorUs(node, skewUs, nodeRoles);
+		const drift = driftOf(node);
+		return { ...look, clock: { timeUs: Math.floor(exactUs / clockTickUs) * clockTickUs, ...(drift && { drift }) } };
+	});
+}
+
+export function describeScene(source: SceneSource): TopologyScene {
+	const { plan, view, nodeRoles, skewsUs, isLoadKnown = true } = source;
 	const busyRoles = new Set([
 		busyRole,
 		...view.nodes.flatMap(({ role, utilisationRatio }) => (utilisationRatio >= shownLoadRatioMin ? [role] : [])),
@@ -207,7 +239,7 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 		const suspicion = suspicionCount === 0 ? undefined : nodeRoles.suspicions?.get(node);
 		const isDead = isConsideredDead(nodeRoles, node);
 		const skewUs = skewsUs[node];
-		const errorUs = skewUs === undefined ? 0 : skewUs + (nodeRoles.clockCorrectionsUs?.get(node) ?? 0);
+		const errorUs = skewUs === undefined ? 0 : clockErrorUs(node, skewUs, nodeRoles);
 		const state = nodeStateOf(nodeView, {
 			isLeader: nodeRoles.leaders.has(node),
 			isSuspected: isSuspectedByMost(nodeRoles, node),
@@ -254,7 +286,8 @@ export function describeScene({ plan, view, nodeRoles, skewsUs, isLoadKnown = tr
 			? { ...look, text: "", isBackground: true }
 			: look;
 	});
-	return { nodes, links, detours: detourHops(plan, view.links), partition: view.partition };
+	const detours = detourHops(plan, view.links);
+	return { nodes: withClocks(nodes, source), links, detours, partition: view.partition };
 }
 
 /** The cluster before its first event: by default, every node but the spares is about to boot. */

@@ -12,6 +12,7 @@ import { SidePanel } from "./frame/SidePanel.tsx";
 import { SideTerminal } from "./frame/SideTerminal.tsx";
 import { TryThis } from "./frame/TryThis.tsx";
 import { PlaybackControls } from "./PlaybackControls.tsx";
+import { FloatingClock } from "./panels/clock/FloatingClock.tsx";
 import type { RunController } from "./state/run-controller.ts";
 import { type RunState, shownUs, showsDetails } from "./state/run-state.ts";
 import { StatusLine } from "./status/StatusLine.tsx";
@@ -39,6 +40,7 @@ export function RunScreen({ run }: { readonly run: RunController }): ReactElemen
 				{comparison === null && <StatusLine />}
 				<main className="stage" tabIndex={-1}>
 					{comparison === null ? <RunStage /> : <ComparisonStage comparison={comparison} />}
+					{comparison !== null && <FloatingClock />}
 				</main>
 				{run.plan.freePlay !== undefined && <TryThis freePlay={run.plan.freePlay} />}
 				{hasTerminal && <SideTerminal />}

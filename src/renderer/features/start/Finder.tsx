@@ -1,11 +1,23 @@
 /** The start page's search field, and the list that replaces the lesson path while it shows results or one kind. */
-import { BookOpen, Check, Code, DraftingCompass, FlaskConical, ListChecks, Search, Siren, X } from "lucide-react";
+import {
+	BookOpen,
+	Check,
+	Clock,
+	Code,
+	DraftingCompass,
+	FlaskConical,
+	ListChecks,
+	Search,
+	Siren,
+	X,
+} from "lucide-react";
 import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useRef } from "react";
 import { correctQuery, type SearchHit, searchItems } from "../../../shared/text/keyword-search.ts";
 import type { AppController } from "../../app/app-controller.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { clockTool } from "../run/state/commands/tool.ts";
 import { findClosedItem } from "./state/course-path.ts";
 import { type Entry, listEntries } from "./state/finder.ts";
 import { lessonStatus } from "./state/lesson-status.ts";
@@ -19,6 +31,7 @@ export const entryIcons = {
 	practice: ListChecks,
 	lab: FlaskConical,
 	outage: Siren,
+	tool: Clock,
 };
 
 export type ListKind = keyof typeof labels.lists;
@@ -29,9 +42,15 @@ export interface Filter {
 }
 export const noFilter: Filter = { query: "" };
 
+async function openClockTool(app: AppController, lab: string): Promise<void> {
+	const run = await app.freePlay.openCard(lab);
+	if (run !== undefined && app.state.current?.id === run.id) app.state.current.selection.arm(clockTool);
+}
+
 function openEntry(app: AppController, { kind, id, lesson }: Entry): void {
 	const outage = kind === "outage" ? app.state.labs.find((lab) => lab.id === id) : undefined;
 	if (lesson !== undefined) app.lessons.choose(id, kind === "practice" ? "extra" : "required");
+	else if (kind === "tool") void openClockTool(app, id);
 	else void (outage === undefined ? app.freePlay.openCard(id) : app.watchOutage(outage));
 }
 

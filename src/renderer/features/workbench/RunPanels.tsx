@@ -5,12 +5,14 @@ import { RunContext, useRun, useRunState } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { Checks } from "../run/panels/Checks.tsx";
+import { ClockPanel } from "../run/panels/clock/ClockPanel.tsx";
 import { Events } from "../run/panels/Events.tsx";
 import { Inspector } from "../run/panels/inspect/Inspector.tsx";
 import type { OpenSource } from "../run/panels/program/CrashError.tsx";
 import { ProgramLog } from "../run/panels/program/ProgramLog.tsx";
 import { ProgramStates } from "../run/panels/program/ProgramStates.tsx";
 import { ProgramSteps } from "../run/panels/program/ProgramSteps.tsx";
+import { useClockNode } from "../run/tools/use-tool.ts";
 import { useHasCode, useWorkbench, useWorkbenchState } from "./context.ts";
 import { ScenarioRow } from "./ScenarioRow.tsx";
 import { type WorkbenchPanel, workbenchPanels } from "./state/workbench-controller.ts";
@@ -31,8 +33,10 @@ export function RunPanels(): ReactElement {
 		if (panel !== "inspect") run.panels.setSide("nodes");
 		run.panels.showInDrawer(null);
 		return run.store.subscribe(() => {
-			if (run.state.stage === "steps") workbench.store.set({ panel: "steps" });
-			else if (run.state.side === "inspect" || run.state.side === "events") workbench.store.set({ panel: "inspect" });
+			const { stage, side } = run.state;
+			const asksForClock = side === "overview" && run.selection.tool.kind === "clock";
+			if (stage === "steps") workbench.store.set({ panel: "steps" });
+			else if (side === "inspect" || side === "events" || asksForClock) workbench.store.set({ panel: "inspect" });
 		});
 	}, [workbench, run, panel]);
 	return (
@@ -71,6 +75,7 @@ function RunPanel({ panel }: { readonly panel: Exclude<WorkbenchPanel, "test"> }
 	const runError = useStore(workbench.runs.store, (state) => state.runError);
 	const failedCheck = useStore(workbench.runs.store, (state) => state.outcome?.violation?.check);
 	const { id } = useRun();
+	const clockNode = useClockNode();
 	const openSource: OpenSource = ({ file, line }) => workbench.goTo(file, line);
 	switch (panel) {
 		case "checks":
@@ -87,6 +92,7 @@ function RunPanel({ panel }: { readonly panel: Exclude<WorkbenchPanel, "test"> }
 		case "log":
 			return <ProgramLog key={id} onOpenSource={openSource} />;
 		case "inspect":
-			return showsEvents ? <Events key={id} /> : <Inspector />;
+			if (showsEvents) return <Events key={id} />;
+			return clockNode === null ? <Inspector /> : <ClockPanel key={clockNode} node={clockNode} />;
 	}
 }

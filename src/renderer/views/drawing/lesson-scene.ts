@@ -90,6 +90,8 @@ export function describeLessonScene(source: LessonSceneSource): TopologyScene {
 		// A lesson names these in its own words, or asks the student to find them.
 		faults: undefined,
 		hasRestarted: false,
+		// Lessons about time show the readings in their own tables.
+		clock: undefined,
 		skew: captions?.hidesSkew ? "" : look.skew,
 		caption: captionOf(look, node),
 		// A service's own caption need not explain the warning.

@@ -1,13 +1,13 @@
 /** Faults of a node's clock. Pure. */
 
+import { labDriftPpm } from "../../events/clock-steps.ts";
 import { type HardwareView, unchangedHardware, uncorrectedStepUs } from "../../events/snapshot.ts";
-import type { Plan } from "../../plan/plan.ts";
-import { driftPpmMax, driftPpmMin, tryParsePpm } from "../../text/quantities.ts";
+import { driftPpmMax, driftPpmMin, tryParseDriftPpm } from "../../text/quantities.ts";
 import { formatDurationText, formatPreciseTime } from "../../time-text.ts";
-import { formatDurationUs, formatThousands, tryParseDurationUs } from "../../units.ts";
+import { formatDurationUs, tryParseDurationUs } from "../../units.ts";
 import { checkRange, takeTargetsAndQuantity, verticesOf } from "../command-targets.ts";
 import type { CommandDescriptor, FaultCondition, MenuItem, NodesContext, ResolvedTargets } from "../descriptor.ts";
-import { percentText } from "../wording.ts";
+import { driftAmountText, percentText } from "../wording.ts";
 
 /** Fifty years: beyond any lab's clock error, yet small enough to format exactly. */
 const clockStepUsMax = 18_250 * 86_400_000_000;
@@ -19,6 +19,11 @@ const stepItems = ({ nodes, names }: NodesContext): readonly MenuItem<ResolvedTa
 	{ id: "clock", label: "Set clock 2 s ahead", icon: "clock", command: { nodes, deltaUs: 2_000_000 } },
 	{ id: "clockBack", label: "Set clock 2 s back", icon: "clock", command: { nodes, deltaUs: -2_000_000 } },
 	{ id: "clockBy", label: "Change clock by…", icon: "command", prompt: names },
+];
+
+/** In a run, the Clock tool changes the clock of a single node. */
+const groupItems = ({ names }: NodesContext): readonly MenuItem<ResolvedTargets["nodes"] & Step>[] => [
+	{ id: "clockBy", label: "Change clocks by…", icon: "clock", prompt: names },
 ];
 
 function describeStep(deltaUs: number, ending: string): { readonly one: string; readonly many: string } {
@@ -56,7 +61,6 @@ const clockStep: CommandDescriptor<"nodes", Step, "clockStepped"> = {
 	},
 	inverse: { kind: "opposite", values: ({ deltaUs }) => ({ deltaUs: 0 - deltaUs }) },
 	active: {
-		nodeLabel: "clock jumped",
 		node({ view }) {
 			const hardware = view.hardware ?? unchangedHardware;
 			const stepUs = uncorrectedStepUs(hardware);
@@ -91,7 +95,7 @@ const clockStep: CommandDescriptor<"nodes", Step, "clockStepped"> = {
 			repairMark: (name) => `${name} clock reset`,
 		},
 	},
-	menu: { section: "clock", node: stepItems, group: stepItems },
+	menu: { section: "clock", node: stepItems, group: groupItems },
 };
 
 const driftItems = ({ nodes, names }: NodesContext): readonly MenuItem<ResolvedTargets["nodes"] & Drift>[] => [
@@ -101,20 +105,15 @@ const driftItems = ({ nodes, names }: NodesContext): readonly MenuItem<ResolvedT
 	{ id: "driftBy", label: "Drift by…", icon: "command", prompt: names },
 ];
 
-function labDriftPpm(node: number, plan: Plan): number {
-	const clock = plan.nodes[node]?.clock;
-	return clock?.kind === "linear" ? clock.driftPpm : 0;
-}
-
 const clockDrift: CommandDescriptor<"nodes", Drift, "clockDriftChanged"> = {
 	target: "nodes",
-	help: "The clock of the node runs too fast or too slow.",
+	help: "The clock of the node runs too fast or too slow, by ppm or percent.",
 	grammar: {
 		verb: "drift",
 		examples: ["web-3 200ppm"],
 		parse(cursor, plan) {
-			const expected = "a drift such as 200ppm or -50ppm";
-			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParsePpm, expected);
+			const expected = "a drift such as 200ppm or -10%";
+			const { nodes, token, value } = takeTargetsAndQuantity(cursor, plan, tryParseDriftPpm, expected);
 			const rangeText = "more than -1000000ppm, at which a clock stops, and at most 1000000ppm";
 			checkRange(cursor, token, value, { min: driftPpmMin, max: driftPpmMax, rangeText });
 			return { nodes, driftPpm: value };
@@ -135,12 +134,11 @@ const clockDrift: CommandDescriptor<"nodes", Drift, "clockDriftChanged"> = {
 		},
 	},
 	active: {
-		nodeLabel: "clock drifts",
 		node({ plan, node, view }) {
 			const driftPpm = view.hardware?.driftPpm ?? null;
 			if (driftPpm === null || driftPpm === labDriftPpm(node, plan)) return [];
 			const repair = { button: { label: "Reset drift", icon: "clock" }, fault: { driftPpm } } as const;
-			const drift = `${formatThousands(Math.abs(driftPpm))} ppm${driftPpm === 0 ? "" : driftPpm < 0 ? " slow" : " fast"}`;
+			const drift = `${driftAmountText(driftPpm)}${driftPpm === 0 ? "" : driftPpm < 0 ? " slow" : " fast"}`;
 			return [{ one: `has a clock that drifts ${drift}`, many: `have clocks that drift ${drift}`, repair }];
 		},
 	},
@@ -159,15 +157,16 @@ const clockDrift: CommandDescriptor<"nodes", Drift, "clockDriftChanged"> = {
 				const change =
 					driftPpm === 0
 						? "stopped drifting"
-						: `began to run ${formatThousands(Math.abs(driftPpm))} ppm too ${driftPpm < 0 ? "slow" : "fast"}`;
+						: `began to run ${driftAmountText(driftPpm)} too ${driftPpm < 0 ? "slow" : "fast"}`;
 				const text = `the ${agree("clock", "clocks")} of ${subject} ${change}`;
-				return { topic: "drift changes", text, label: `${subject}: drift ${driftPpm} ppm`, isRepair: driftPpm === 0 };
+				const label = `${subject}: drift ${driftPpm < 0 ? "-" : ""}${driftAmountText(driftPpm)}`;
+				return { topic: "drift changes", text, label, isRepair: driftPpm === 0 };
 			},
 			mark: (name) => `${name} drift changes`,
 			repairMark: (name) => `${name} drift reset`,
 		},
 	},
-	menu: { section: "clock", node: driftItems, group: driftItems },
+	menu: { section: "clock", node: driftItems },
 };
 
 export const clockCommands = { clockStep, clockDrift };

@@ -3,6 +3,7 @@
 import type { CommandWay } from "../../../../shared/view/computer.ts";
 import { areaOf, type Box, centreOf, overlapArea, sizeOf } from "../../boxes.ts";
 import { drawingLabels } from "../../labels.ts";
+import { clockTexts, hasWrongClock, readClocks } from "../clocks/clock-reading.ts";
 import { type ArrowStyle, arrowStyles, paintStyledArrow } from "../flow-painter/arrow-painter.ts";
 import { paintFrameBox, stateOfFrame } from "../flow-painter/frame-painter.ts";
 import { paintToken } from "../flow-painter/shelf-painter.ts";
@@ -42,7 +43,17 @@ function uplinkFaultOf({ items, edges }: TopologyLayout, { group }: Frame, scene
 function noteOfRack(layout: TopologyLayout, frame: Frame, rack: Rack, scene: TopologyScene) {
 	const state = stateOfFrame(frame, scene) ?? uplinkFaultOf(layout, frame, scene);
 	if (state !== undefined) return { texts: [state], tone: "bad" } as const;
-	if (layout.flowView?.racks?.form !== "cells" || scene.computer === undefined) return undefined;
+	if (layout.flowView?.racks?.form !== "cells") return undefined;
+	const machines = rack.nodes.flatMap((node) => scene.nodes[node] ?? []);
+	const clocks = readClocks(machines);
+	if (clocks?.isWrong) {
+		const wrongCount = machines.filter(hasWrongClock).length;
+		return { texts: [...clockTexts(clocks), drawingLabels.skewedClocks(wrongCount)], tone: "warning" } as const;
+	}
+	// The tasks of a job matter more than a right time.
+	const isIdle = !scene.computer?.machines.some(({ tasks }) => tasks.length > 0);
+	if (clocks !== undefined && isIdle) return { texts: clockTexts(clocks), tone: "soft" } as const;
+	if (scene.computer === undefined) return undefined;
 	const tasks = countTasks(rack, scene);
 	return { texts: labels.tasks(tasks), tone: tasks.movedCount > 0 ? "accent" : "soft" } as const;
 }

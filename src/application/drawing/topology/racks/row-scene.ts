@@ -6,6 +6,7 @@ import type { Tone } from "../../../../shared/view/view.ts";
 import type { Box } from "../../boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { nodeTones } from "../../node-state.ts";
+import { clockTexts, hasWrongClock, readClocks } from "../clocks/clock-reading.ts";
 import { displayName, estimateWidth, notePx, type TopologyStyle } from "../item-sizes.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { NodeLook, TopologyScene } from "../topology-scene.ts";
@@ -60,13 +61,21 @@ function placeNote(note: Note | undefined, room: Box, sizePx: number): readonly 
 	return [{ text, tone: note.tone, box: { ...room, right: room.left + estimateWidth(text, sizePx) } }];
 }
 
-function noteOfLook({ state, faults, caption, skew }: NodeLook): Note | undefined {
+function noteOfClock(look: NodeLook): Note | undefined {
+	const reading = readClocks([look]);
+	if (!hasWrongClock(look)) return reading && { texts: clockTexts(reading), tone: "soft", isUrgent: false };
+	const texts = reading === undefined ? [labels.clock(look.skew), look.skew] : clockTexts(reading);
+	return { texts, tone: "warning", isUrgent: true };
+}
+
+function noteOfLook(look: NodeLook): Note | undefined {
+	const { state, faults, caption } = look;
 	const word = state === "up" ? [] : [drawingLabels.nodeStates[state]];
 	if (faults !== undefined && state !== "down") return { texts: faults, tone: "bad", isUrgent: true };
+	if (hasWrongClock(look)) return noteOfClock(look);
 	if (caption !== undefined) return { texts: [caption.text, ...word], tone: caption.tone, isUrgent: false };
 	// The symbol shows the state too.
-	if (state !== "up") return { texts: word, tone: nodeTones[state], isUrgent: false };
-	return skew === "" ? undefined : { texts: [labels.clock(skew), skew], tone: "warning", isUrgent: true };
+	return state === "up" ? undefined : { texts: word, tone: nodeTones[state], isUrgent: false };
 }
 
 /** @param followsCopy the note must then be about the copy, or name its subject */
@@ -176,9 +185,10 @@ function fillRow(place: RowPlace, look: NodeLook, { layout, scene, content }: Ro
 	const nameEndX = place.name.left + estimateWidth(displayName(look.name), style.fontPx);
 	const isStacked = layout.flowView?.racks?.form === "stacked";
 	const besideName = { ...place.name, left: nameEndX + noteGapPx };
-	const upper = isStacked ? placeNote(ofLook ?? noteOfHandover(scene, place.node, false), besideName, sizePx) : [];
+	const first = ofLook ?? noteOfHandover(scene, place.node, false) ?? noteOfClock(look);
+	const upper = isStacked ? placeNote(first, besideName, sizePx) : [];
 	const ofHandover = noteOfHandover(scene, place.node, (content?.copies.length ?? 0) > 0);
-	const lower = upper.length > 0 ? ofLook && ofHandover : (ofLook ?? ofHandover);
+	const lower = upper.length > 0 ? ofLook && ofHandover : (ofLook ?? ofHandover ?? noteOfClock(look));
 	// The captions can be a little older than the scene.
 	const isRunning = look.state !== "down" && look.state !== "booting";
 	const tasks = content?.tasks.filter(({ state }) => isRunning !== (state === "lost")) ?? [];

@@ -25,10 +25,10 @@ const parts: readonly (readonly TargetKind[])[] = [
 	["nodes", "node"],
 	["groups", "link", "none", "message"],
 ];
-/** As in the menus of a run, these sections are submenus. */
+/** These sections are submenus. */
 const submenus: { readonly [section in MenuSection]?: Omit<OfferItem, "items" | "kind" | "values"> } = {
 	disk: { id: "diskMenu", label: strings.actions.disk, icon: "drive" },
-	clock: { id: "clockMenu", label: strings.actions.clocks, icon: "clock" },
+	clock: { id: "clockMenu", label: strings.faultTools.clock, icon: "clock" },
 };
 const messageMenu = { id: "messageMenu", label: labels.oneMessage, icon: "delay" } as const;
 

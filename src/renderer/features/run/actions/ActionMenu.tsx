@@ -64,6 +64,9 @@ export async function performAction(
 			if (action.link !== undefined) run.selection.inspect({ kind: "link", link: action.link });
 			else if (isSelectable(target)) run.selection.inspect(target);
 			return;
+		case "clockTool":
+			if (target.kind === "node") run.selection.showClock(target.node);
+			return;
 		case "trace":
 			run.panels.setSearch(searchQueryFor(run, target));
 			run.panels.setSide("events");

@@ -56,27 +56,20 @@ test("every action is a valid command or a prefix of one", () => {
 });
 
 test("the menus cover every command verb and link property", () => {
-	// The Overview offers skip.
+	// The Overview offers skip, and the Clock tool drift.
 	expect(new Set(commands.map((line) => line.split(" ")[0]))).toEqual(
-		new Set(commandVerbs.filter((verb) => verb !== "hold" && verb !== "skip")),
+		new Set(commandVerbs.filter((verb) => !["hold", "skip", "drift"].includes(verb))),
 	);
 	for (const property of linkProperties) expect(commands.some((line) => line.includes(` ${property} `))).toBe(true);
-	for (const line of [
-		"fail drive a 0",
-		"cut a -> b",
-		"cut b -> a",
-		"heal a -> b",
-		"clog b -> a",
-		"heal all",
-		"drift a 0ppm",
-	])
+	for (const line of ["fail drive a 0", "cut a -> b", "cut b -> a", "heal a -> b", "clog b -> a", "heal all"])
 		expect(commands).toContain(line);
 });
 
 test("every command with menu items is in a section that a menu shows", () => {
 	const offered = actions.flatMap(({ line }) => (line === undefined ? [] : [parseCommand(line, plan).kind]));
-	// Its only item opens the palette.
-	const expected = commandKinds.filter((kind) => descriptors[kind].menu !== null && kind !== "ask");
+	// Their items open the palette or the Clock tool.
+	const indirect = ["ask", "clockStep", "clockDrift"];
+	const expected = commandKinds.filter((kind) => descriptors[kind].menu !== null && !indirect.includes(kind));
 	expect(new Set(offered)).toEqual(new Set(expected));
 });
 

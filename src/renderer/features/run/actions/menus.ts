@@ -53,13 +53,6 @@ function sectionsOf<Place extends keyof MenuContexts>(
 			.flatMap(actionsOf);
 }
 
-const clockMenu = (items: readonly Action[]): Action => ({
-	id: "clockMenu",
-	label: labels.clocks,
-	icon: "clock",
-	items,
-});
-
 /** The default action comes first: restart for a node that is down or off, otherwise crash. */
 export function nodeActions(
 	plan: Plan,
@@ -73,7 +66,7 @@ export function nodeActions(
 	return [
 		...sections("status", "load", "network", "requests"),
 		...separated({ id: "diskMenu", label: labels.disk, icon: "drive", items: sections("disk") }),
-		clockMenu(sections("clock")),
+		{ id: "clockTool", label: labels.clock, icon: "clock" },
 		...sections("ask"),
 		...separated(inspectAction),
 		{ id: "trace", label: labels.trace, icon: "events" },
@@ -91,7 +84,7 @@ export function groupActions(plan: Plan, nodes: readonly number[], views: NodeSt
 		...sections("status"),
 		...separated(...sections("network")),
 		...separated(...sections("load", "requests")),
-		clockMenu(sections("clock")),
+		...sections("clock"),
 		...sections("disk"),
 		...separated({ id: "pickAll", label: labels.pickAll, icon: "pick" }),
 	];

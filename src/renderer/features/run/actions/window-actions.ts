@@ -16,7 +16,7 @@ import { comparisonStages } from "../../../shell/app-state.ts";
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
 import { viewsForPlan } from "../../../views/registry.ts";
-import { selectTool } from "../state/commands/tool.ts";
+import { clockTool, selectTool } from "../state/commands/tool.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { nextTimeBase, type Point, type SidePanelTab, type StageView } from "../state/run-state.ts";
 import { availableActions } from "./ActionMenu.tsx";
@@ -122,6 +122,10 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 		if (run.state.selection?.kind === "node") run.selection.togglePicked(run.state.selection.node);
 	},
 	partition: partitionSelectedNodes,
+	clockTool: ({ selection, state }) => {
+		if (state.selection?.kind === "node") selection.showClock(state.selection.node);
+		else selection.arm(clockTool);
+	},
 	palette: (_, app) => app.openDialog({ kind: "palette", line: "" }),
 	previousMessage: selectMessage(-1),
 	nextMessage: selectMessage(1),
@@ -186,6 +190,7 @@ const workbenchActions: ReadonlySet<WindowActionId> = new Set([
 	"thirdAction",
 	"selectForPartition",
 	"partition",
+	"clockTool",
 	"palette",
 	"previousMessage",
 	"nextMessage",

@@ -121,6 +121,7 @@ export async function renderTopologySvg(
 		nodeRoles,
 		skewsUs: clocks.map(({ skewUs }) => skewUs),
 		isLoadKnown: isLoadKnown(run.state),
+		showsClocks: run.selection.tool.kind === "clock",
 	};
 	const svg = topologySvg({
 		...source,

@@ -16,9 +16,10 @@ import { Inspector } from "../panels/inspect/Inspector.tsx";
 import { Notes } from "../panels/Notes.tsx";
 import { Overview } from "../panels/overview/Overview.tsx";
 import { ServiceViewHost } from "../panels/ServiceViewHost.tsx";
-import { Summary, SummaryFoot } from "../panels/summary/Summary.tsx";
+import { ClockSummary, Summary, SummaryFoot } from "../panels/summary/Summary.tsx";
 import { NodesPanel } from "../panels/workspace/NodesPanel.tsx";
 import { type SidePanelTab, showsDetails } from "../state/run-state.ts";
+import { useClockNode } from "../tools/use-tool.ts";
 import { WhatIfPanel } from "./WhatIfPanel.tsx";
 import { WindowActionItem } from "./WindowActionItem.tsx";
 
@@ -53,7 +54,9 @@ export function SidePanel(): ReactElement {
 	const isInChain = useStore(causes.store, ({ held }) => held !== null);
 	const showsCauses = hasStory || isInChain;
 	const hasTerminal = useStore(terminal.store, ({ isOpen }) => isOpen);
-	if (!hasTabs && side === "overview" && !showsCauses && hasTerminal)
+	const clockNode = useClockNode();
+	const clock = clockNode !== null && side === "overview" && !showsCauses ? <ClockSummary node={clockNode} /> : null;
+	if (!hasTabs && side === "overview" && !showsCauses && hasTerminal && clock === null)
 		return (
 			<div className="side is-brief">
 				<SummaryFoot />
@@ -61,9 +64,9 @@ export function SidePanel(): ReactElement {
 		);
 	if (!hasTabs && side === "overview")
 		return (
-			<div className={showsCauses ? "side" : "side is-summary"}>
+			<div className={showsCauses || hasTerminal ? "side" : "side is-summary"}>
 				<div className="panel" data-state="active">
-					{showsCauses ? <Overview isCausesOnly /> : <Summary />}
+					{showsCauses ? <Overview isCausesOnly /> : (clock ?? <Summary />)}
 				</div>
 			</div>
 		);
@@ -84,9 +87,7 @@ export function SidePanel(): ReactElement {
 			)}
 			{Panel !== null && (
 				<Tabs.Content key={side} value={side} className="panel" tabIndex={-1}>
-					<Suspense fallback={null}>
-						<Panel />
-					</Suspense>
+					<Suspense fallback={null}>{clock ?? <Panel />}</Suspense>
 				</Tabs.Content>
 			)}
 			{side === "service" && service !== undefined && (

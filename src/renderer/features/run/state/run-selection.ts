@@ -5,7 +5,7 @@
 import { labVisitorRate } from "../../../../shared/plan/visitor-rate.ts";
 import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { Store } from "../../../state/store.ts";
-import { partitionTool, selectTool, type Tool, type ToolState } from "./commands/tool.ts";
+import { clockTool, partitionTool, selectTool, type Tool, type ToolState } from "./commands/tool.ts";
 import { CausalityRefresh, type CausalityRefreshDependencies, type LoadedEvent } from "./feeds/causality-refresh.ts";
 import { isSameFlight, type RunState, type Selection, showsDetails } from "./run-state.ts";
 
@@ -51,6 +51,13 @@ export class RunSelection {
 		void this.select(selection, token);
 	}
 
+	/** Arms the Clock tool and selects a node, whose sliders then take the place of the overview. */
+	showClock(node: number): void {
+		this.arm(clockTool);
+		this.#dependencies.store.set({ side: "overview" });
+		void this.select({ kind: "node", node });
+	}
+
 	/** Cycles the selection through the messages in flight. */
 	selectNextMessage(step: 1 | -1): void {
 		const { selection, shown } = this.#dependencies.store.get();
@@ -75,9 +82,10 @@ export class RunSelection {
 	/** Keeps the tool when another run of the lab replaces the displayed one, which can be well after the user's click. */
 	adoptTool(previous: RunSelection): void {
 		this.tools.set(previous.tools.get());
-		const { plan, picked } = previous.#dependencies.store.get();
-		if (plan.nodes.length === this.#dependencies.store.get().plan.nodes.length)
-			this.#dependencies.store.set({ picked });
+		const { plan, picked, selection } = previous.#dependencies.store.get();
+		if (plan.nodes.length !== this.#dependencies.store.get().plan.nodes.length) return;
+		this.#dependencies.store.set({ picked });
+		if (previous.tool === clockTool && selection?.kind === "node") void this.select(selection);
 	}
 
 	/** Keeps the inspector's sliders in view when a branch or an Undo replaces the run. */

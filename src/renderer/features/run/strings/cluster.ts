@@ -1,6 +1,7 @@
 /** UI strings for nodes, links and messages: states, properties and actions. */
 import { drawingLabels } from "../../../../application/drawing/labels.ts";
 import { pluralise } from "../../../../shared/plural.ts";
+import { clockStrings } from "./clock.ts";
 import { toolStrings } from "./tools.ts";
 
 export const clusterStrings = {
@@ -31,6 +32,7 @@ export const clusterStrings = {
 		commonDelay: drawingLabels.commonLatency,
 	},
 	faultTools: toolStrings,
+	clock: clockStrings,
 	/** Shared with the exported drawings. */
 	nodeStates: drawingLabels.nodeStates,
 	linkStates: drawingLabels.linkStates,
@@ -79,7 +81,7 @@ export const clusterStrings = {
 	/** The labels of commands are in their descriptors, in src/shared/command/descriptors. */
 	actions: {
 		disk: "Disk",
-		clocks: "Clock and drift",
+		clock: "Change clock…",
 		oneWay: "One way",
 		healPartition: "Heal partition",
 		inspect: "Inspect",

@@ -10,6 +10,7 @@ export const toolStrings = {
 	crash: "Crash",
 	cut: "Cut",
 	partition: "Partition",
+	clock: "Clock",
 	repair: "Repair",
 	reconnect: "Reconnect",
 	repairOwnLink: "Repair link",
@@ -33,6 +34,7 @@ export const toolStrings = {
 		crash: { title: "Click a node to crash it", text: "It loses its memory." },
 		cut: { title: "Click a link to cut it", text: "A node or a group lists its links." },
 		partition: { title: "Click nodes, or draw around them", text: "Then confirm." },
+		clock: { title: "Click a node to change its clock", text: "Then drag its offset or its rate." },
 		repair: { title: "Click what is broken", text: "A node, a group, a link or a partition." },
 		other: (label: string, target: TargetKind) => ({
 			title: `${label.replace(/…$/, "")}: click ${targetNouns[target]}`,
@@ -46,6 +48,7 @@ export const toolStrings = {
 		crash: (name: string) => `Crash ${name}`,
 		cut: (name: string) => `Cut ${name}`,
 		other: (label: string, name: string) => `${label.replace(/…$/, "")}: ${name}`,
+		clock: (name: string) => `Clock of ${name}`,
 		repair: (name: string) => `Repair ${name}`,
 		switchOn: (name: string) => `Switch ${name} on`,
 		links: (name: string) => `${name}: select a link`,

@@ -10,23 +10,23 @@ import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
 import { clusterStateOf, cutOffCommand } from "../actions/actions.ts";
 import { rejectAtEnd } from "../actions/free-play-actions.ts";
-import { crashTool, cutTool, type Tool } from "../state/commands/tool.ts";
+import { crashTool, cutTool, type FaultTool } from "../state/commands/tool.ts";
 import { isAtEnd } from "../state/run-state.ts";
 
 const labels = strings.faultTools;
 /** The hint fades when the pointer comes this close, because it may cover a target. */
 const fadeDistancePx = 4;
 
-function hintOf(tool: Tool): { readonly title: string; readonly text: string } {
+function hintOf(tool: FaultTool): { readonly title: string; readonly text: string } {
 	const { hints } = labels;
 	if (tool === crashTool) return hints.crash;
 	if (tool === cutTool) return hints.cut;
 	if (tool.kind === "action") return hints.other(tool.label, tool.target);
-	return tool.kind === "repair" ? hints.repair : hints.partition;
+	return hints[tool.kind];
 }
 
 /** @param id for the drawing's `aria-describedby` */
-export function ToolHint({ tool, id }: { readonly tool: Tool; readonly id: string }): ReactElement {
+export function ToolHint({ tool, id }: { readonly tool: FaultTool; readonly id: string }): ReactElement {
 	const hintRef = useRef<HTMLParagraphElement>(null);
 	const [isFaded, setFaded] = useState(false);
 	useEffect(() => {

@@ -31,7 +31,7 @@ export interface ToolUse {
 export async function applyTool({ app, run, openMenu }: ToolHost, { target, at, keepsTool }: ToolUse): Promise<void> {
 	const { tool } = run.selection;
 	if (tool.kind === "select") return;
-	if (isAtEnd(run.state)) return rejectAtEnd(app, run, at);
+	if (isAtEnd(run.state) && tool.kind !== "clock") return rejectAtEnd(app, run, at);
 	const effect = effectOf(tool, target, toolContextOf(run.state));
 	app.messages.clearRejection();
 	const use = async (perform: () => unknown): Promise<void> => {
@@ -48,6 +48,8 @@ export async function applyTool({ app, run, openMenu }: ToolHost, { target, at, 
 		case "pick":
 			for (const node of effect.toggled) run.selection.togglePicked(node);
 			return;
+		case "clock":
+			return run.selection.showClock(effect.node);
 		case "repair":
 			return use(() => run.command(effect.lines, at));
 		case "linkMenu": {

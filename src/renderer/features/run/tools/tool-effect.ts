@@ -39,6 +39,7 @@ export type ToolEffect = { readonly text: string } & (
 	| { readonly kind: "pick"; readonly toggled: readonly number[] }
 	/** The list can be long, and is not needed for aiming. */
 	| { readonly kind: "linkMenu"; readonly target: LinkOwner; listActions(): readonly Action[] }
+	| { readonly kind: "clock"; readonly node: number }
 	| { readonly kind: "repair"; readonly lines: readonly string[] }
 	| { readonly kind: "action"; readonly action: Action; readonly target: DrawnTarget }
 );
@@ -133,8 +134,12 @@ function linkMenu(tool: ActionTool, target: LinkOwner, context: ToolContext): re
 
 /** @param target null for a click on nothing */
 export function effectOf(tool: FaultTool, target: DrawnTarget | null, context: ToolContext): ToolEffect {
-	if (context.hasEnded) return refusal(refusals.ended);
+	// A clock can still be read at the end.
+	if (context.hasEnded && tool.kind !== "clock") return refusal(refusals.ended);
 	switch (tool.kind) {
+		case "clock":
+			if (target?.kind !== "node") return refusal(refusals.needsTarget(tool.label, "node"));
+			return { kind: "clock", node: target.node, text: preview.clock(nameInSentence(context, target)) };
 		case "partition": {
 			if (target?.kind !== "node" && target?.kind !== "group") return refusal(refusals.needsTarget(tool.label, "node"));
 			const unpicked = nodesOf(target).filter((node) => !context.picked.has(node));

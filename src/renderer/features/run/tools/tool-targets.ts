@@ -22,8 +22,9 @@ export function targetsOf(tool: Tool, context: ToolContext, flights: readonly Fl
 		const broken = groups.filter((group) => repairsAt(group, context).length > 0);
 		return [...new Map(targets.map((target) => [JSON.stringify(target), target])).values(), ...broken];
 	}
-	if (tool.kind !== "action" || tool.target === "node")
-		return [...context.plan.nodes.map((_, node): DrawnTarget => ({ kind: "node", node })), ...groups];
+	const nodes = context.plan.nodes.map((_, node): DrawnTarget => ({ kind: "node", node }));
+	if (tool.kind === "clock") return nodes;
+	if (tool.kind !== "action" || tool.target === "node") return [...nodes, ...groups];
 	if (tool.target === "link") return [...linksInOrder(context.plan), ...groups];
 	return flights.filter((flight) => !isLost(flight)).map((flight) => ({ kind: "message", flight }));
 }

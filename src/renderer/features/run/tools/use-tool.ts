@@ -8,3 +8,10 @@ export function useTool(): Tool {
 	useRunState((state) => state.picked.size > 0);
 	return useStore(selection.tools, () => selection.tool);
 }
+
+/** The node whose clock the Clock tool shows; null with another tool, or while no node is selected. */
+export function useClockNode(): number | null {
+	const tool = useTool();
+	const node = useRunState(({ selection }) => (selection?.kind === "node" ? selection.node : null));
+	return tool.kind === "clock" ? node : null;
+}

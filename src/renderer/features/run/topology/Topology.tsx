@@ -24,7 +24,7 @@ import { ActionMenu, type MenuAnchor } from "../actions/ActionMenu.tsx";
 import { TimerFeed } from "../state/feeds/timer-feed.ts";
 import { ToolBar } from "../tools/ToolBar.tsx";
 import { PartitionPrompt, ToolHint } from "../tools/ToolHint.tsx";
-import { useTool } from "../tools/use-tool.ts";
+import { useClockNode, useTool } from "../tools/use-tool.ts";
 import { AimMarker } from "./AimMarker.tsx";
 import { TopologyGraph } from "./graph.ts";
 import { Key } from "./Key.tsx";
@@ -53,6 +53,8 @@ export function Topology(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const tool = useTool();
+	const clockNode = useClockNode();
+	const hasHint = tool.kind !== "select" && clockNode === null;
 	const hintId = useId();
 	const containerRef = useRef<HTMLDivElement>(null);
 	const staticCanvas = useRef<HTMLCanvasElement>(null);
@@ -160,7 +162,7 @@ export function Topology(): ReactElement {
 				tabIndex={0}
 				role="application"
 				aria-label={strings.topology.label}
-				aria-describedby={tool.kind === "select" ? undefined : hintId}
+				aria-describedby={hasHint ? hintId : undefined}
 				onKeyDown={onKeyDown}
 				onPointerDownCapture={onPointerDown}
 				onTouchStartCapture={onTouchStart}
@@ -169,7 +171,7 @@ export function Topology(): ReactElement {
 			/>
 			<canvas ref={staticCanvas} className="topology-canvas" />
 			<canvas ref={messageCanvas} className="topology-canvas" />
-			{tool.kind !== "select" && <ToolHint tool={tool} id={hintId} />}
+			{hasHint && <ToolHint tool={tool} id={hintId} />}
 			<PartitionPrompt onDone={() => containerRef.current?.focus()} />
 			{view !== null && (
 				<>

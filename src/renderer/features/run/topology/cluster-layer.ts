@@ -82,6 +82,7 @@ export class ClusterLayer {
 				captions,
 				readPalette(),
 				aimedLink(this.#run),
+				this.#run.selection.tool,
 				...story,
 			)
 		)
@@ -139,6 +140,7 @@ function describeCluster(run: RunController): TopologyScene | null {
 		nodeRoles,
 		skewsUs: shown.clocks.map(({ skewUs }) => skewUs),
 		isLoadKnown: isLoadKnown(run.state),
+		showsClocks: run.selection.tool.kind === "clock",
 	});
 	const { reply, isStale } = run.programSteps.store.get();
 	const { plan } = run;

@@ -94,12 +94,16 @@ function move(view: TopologyView, direction: Point): void {
 const isCollapsed = (vertex: PlacedVertex | undefined): boolean =>
 	hasNamelessMembers(vertex?.item) && canExpand(vertex);
 
+const focusClockSlider = (): void => document.querySelector<HTMLElement>(".clock-panel input")?.focus();
+
 function activate(view: TopologyView, keepsTool: boolean): void {
 	const { run, graph } = view;
 	const { selection } = run.state;
 	const target = currentAim(view);
-	if (target !== null) void applyTool(view, { target, at: toScreen(view, stagePositionOf(view, target)), keepsTool });
-	else if (run.selection.tool.kind !== "select") stepAim(view, 0);
+	if (target !== null) {
+		void applyTool(view, { target, at: toScreen(view, stagePositionOf(view, target)), keepsTool });
+		if (run.selection.tool.kind === "clock") requestAnimationFrame(focusClockSlider);
+	} else if (run.selection.tool.kind !== "select") stepAim(view, 0);
 	else if (selection?.kind === "node" && isCollapsed(graph.layout.vertices[selection.node]))
 		toggleGroupOf(view, selection.node);
 	else if (selection !== null) run.selection.inspect(selection);

@@ -11,11 +11,11 @@ import type { LabSummary } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
 import { coursePath } from "./course-path.ts";
 
-export type EntryKind = "lesson" | "exercise" | "design" | "practice" | "lab" | "outage";
+export type EntryKind = "lesson" | "exercise" | "design" | "practice" | "lab" | "outage" | "tool";
 
 export interface Entry extends Searchable {
 	readonly kind: EntryKind;
-	/** Of the lesson or lab. */
+	/** Of the lesson or lab. A tool has that of the lab in which it opens. */
 	readonly id: string;
 	/** The number of the lesson that it is, or that it follows; 0 if there is none. */
 	readonly position: number;
@@ -37,6 +37,16 @@ export const labEntry = ({ id, title, shows, topic, keywords, isOwn }: LabSummar
 	// A service's keywords also describe the labs that use it only in passing.
 	mentions: [...keywords, id, strings.start.topics[topic ?? "others"].title],
 });
+
+/** One jump of a clock breaks this lab's card. */
+const clockToolLab = "split-brain";
+
+function toolEntries(labs: readonly LabSummary[]): readonly Entry[] {
+	const lab = labs.find(({ id }) => id === clockToolLab);
+	return lab === undefined
+		? []
+		: [{ kind: "tool", id: lab.id, position: 0, ...strings.startPage.clockTool(lab.title) }];
+}
 
 type ListedLesson = CallReply<"lessons.list">["lessons"][number];
 
@@ -63,7 +73,7 @@ function lessonEntries(listings: Listings, lesson: Omit<ListedLesson, "lab">): r
 	];
 }
 
-/** Lessons in their order, then labs. Leaves out the items that a course has not opened yet. */
+/** Lessons in their order, then labs and tools. Leaves out the items that a course has not opened yet. */
 export function listEntries(
 	listings: Listings,
 	isOpen: (item: Pick<CourseItem, "kind" | "id">) => boolean,
@@ -78,5 +88,6 @@ export function listEntries(
 		...lessons.flatMap((lesson) => lessonEntries(listings, lesson)),
 		...courseLabs,
 		...groupByTopic(labs).flatMap((group) => group.labs.map(labEntry)),
+		...toolEntries(labs),
 	].filter(({ id, lesson }) => isOpen({ kind: lesson === undefined ? "lab" : "lesson", id }));
 }

@@ -27,7 +27,13 @@ export const startPageStrings = {
 			practice: "Extra part",
 			lab: "Lab",
 			outage: "Real outage",
+			tool: "Tool",
 		},
+		clockTool: (lab: string) => ({
+			title: "Clock",
+			summary: `Set a node's clock ahead or back, or change its rate. Every lab has this tool. Try it in “${lab}”.`,
+			keywords: ["clock skew", "drift", "time of day"],
+		}),
 		optional: { exercise: "Optional program", design: "Optional design", practice: "Optional" },
 		questions: (count: number) => pluralise(count, "question"),
 		practiceAbout: (count: number, lesson: string) => `${pluralise(count, "question")} at the end of “${lesson}”.`,

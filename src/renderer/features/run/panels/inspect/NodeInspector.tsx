@@ -50,7 +50,10 @@ function swapLastInspection(run: RunController, node: number, current: NodeInspe
 }
 
 /** Inspects the node again when the displayed state changes, at most twice a second. */
-function useInspection(node: number): { readonly inspections: InspectionPair | null; readonly isFailed: boolean } {
+export function useInspection(node: number): {
+	readonly inspections: InspectionPair | null;
+	readonly isFailed: boolean;
+} {
 	const run = useRun();
 	const [inspections, setInspections] = useState<InspectionPair | null>(null);
 	const [isFailed, setFailed] = useState(false);

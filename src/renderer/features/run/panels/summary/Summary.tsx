@@ -10,6 +10,8 @@ import { commandDestination } from "../../state/commands/run-commands.ts";
 import { accountFeedOf } from "../../state/feeds/turning-point-feed.ts";
 import { isAtEnd, listedUs } from "../../state/run-state.ts";
 import { listFaultRows } from "../../status/fault-rows.ts";
+import { ClockPanel } from "../clock/ClockPanel.tsx";
+import { isClockFault } from "../clock/clock-commands.ts";
 import { LabLinks } from "../LabLinks.tsx";
 import { FaultRows, useCanRepair } from "../overview/FaultCardView.tsx";
 import { PlannedFaults } from "../overview/PlannedFaults.tsx";
@@ -41,6 +43,21 @@ export function Summary(): ReactElement {
 	);
 }
 
+/** The summary while the Clock tool has a node: its panel takes the place of the chart and of that clock's faults. */
+export function ClockSummary({ node }: { readonly node: number }): ReactElement {
+	return (
+		<div className="run-summary" tabIndex={-1}>
+			<Scroll label={labels.summary.label}>
+				<ClockPanel key={node} node={node} />
+				<div className="run-summary-part run-summary-faults">
+					<ActiveFaults clockNode={node} />
+				</div>
+			</Scroll>
+			<SummaryFoot />
+		</div>
+	);
+}
+
 /** What has gone wrong. It stays in view when the terminal takes the summary's place. */
 export function SummaryFoot(): ReactElement {
 	return (
@@ -51,16 +68,18 @@ export function SummaryFoot(): ReactElement {
 	);
 }
 
-function ActiveFaults(): ReactElement | null {
+/** @param clockNode leaves out the faults of its clock */
+function ActiveFaults({ clockNode }: { readonly clockNode?: number }): ReactElement | null {
 	const run = useRun();
 	const { plan } = run;
 	const hasSecrets = plan.hiddenFaults !== undefined;
 	const periods = useStore(accountFeedOf(run), ({ health }) => health.faults);
-	const faults = useDerived(
+	const allFaults = useDerived(
 		run.store,
 		(state) => state.listed?.view,
 		(view) => (view === undefined ? [] : listFaultRows(view, periods, plan)),
 	);
+	const faults = allFaults.filter((fault) => clockNode === undefined || !isClockFault(fault, clockNode));
 	const latest = useRunState((state) => periods.findLast(({ atUs }) => atUs <= listedUs(state)));
 	const startsBranch = useRunState((state) => commandDestination(state) === "branch");
 	const canRepair = useCanRepair() && faults.some(({ repair }) => repair !== null);
@@ -68,10 +87,10 @@ function ActiveFaults(): ReactElement | null {
 		return (
 			<>
 				<FaultRows faults={faults} />
-				{startsBranch && canRepair && <p className="soft">{labels.faults.startsBranch}</p>}
+				{startsBranch && canRepair && clockNode === undefined && <p className="soft">{labels.faults.startsBranch}</p>}
 			</>
 		);
-	if (latest?.endUs == null || hasSecrets) return null;
+	if (latest?.endUs == null || hasSecrets || clockNode !== undefined) return null;
 	return <Sentence text={labels.summary.faultOver(formatAccountTime(latest.atUs), latest.text)} />;
 }
 

@@ -1,4 +1,4 @@
-/** The tools of the topology: the five on the tool bar, and the type of those under "More". Pure. */
+/** The tools of the topology: the six on the tool bar, and the type of those under "More". Pure. */
 
 import type { MenuIcon } from "../../../../../shared/command/descriptor.ts";
 import type { NodeGroup } from "../../../../../shared/view/outline.ts";
@@ -33,7 +33,7 @@ export interface ActionTool extends ToolLook {
 }
 
 /** A tool that changes the cluster. */
-export type FaultTool = ActionTool | (ToolLook & { readonly kind: "partition" | "repair" });
+export type FaultTool = ActionTool | (ToolLook & { readonly kind: "partition" | "repair" | "clock" });
 
 export type Tool = FaultTool | (ToolLook & { readonly kind: "select" });
 
@@ -55,9 +55,11 @@ export const crashTool: FaultTool = {
 };
 export const cutTool: FaultTool = { kind: "action", target: "link", actionId: "cut", label: labels.cut, icon: "cut" };
 export const partitionTool: FaultTool = { kind: "partition", label: labels.partition, icon: "partition" };
+/** Shows the time of every node, and the sliders for the clock of the selected one. */
+export const clockTool: FaultTool = { kind: "clock", label: labels.clock, icon: "clock" };
 export const repairTool: FaultTool = { kind: "repair", label: labels.repair, icon: "repair" };
 
-export const barTools: readonly Tool[] = [selectTool, crashTool, cutTool, partitionTool, repairTool];
+export const barTools: readonly Tool[] = [selectTool, crashTool, cutTool, partitionTool, clockTool, repairTool];
 
 /** A tool for links lists those of the other targets in a menu. */
 const acceptedKinds: { readonly [kind in Target["kind"]]: readonly DrawnTarget["kind"][] } = {
@@ -72,6 +74,8 @@ export function acceptsTarget(tool: Tool, { kind }: DrawnTarget): boolean {
 			return true;
 		case "partition":
 			return kind === "node" || kind === "group";
+		case "clock":
+			return kind === "node";
 		case "repair":
 			return kind !== "message";
 		case "action":
