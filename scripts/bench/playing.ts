@@ -63,7 +63,7 @@ export function benchOwnThreads({ labs: only }: BenchOptions): Promise<BenchResu
 				while ((await ended.count()) === 0) await page.waitForTimeout(4 * pollMs);
 			});
 			metrics[`${id}: frame p95 ms`] = p95Ms;
-			if ((await page.locator(".executor-fallback").count()) > 0) fallbacks.push(id);
+			if ((await page.locator(".run-threads.is-shared").count()) > 0) fallbacks.push(id);
 			await endRun(page);
 		}
 		return {

@@ -46,7 +46,7 @@ export async function measureLab(
 		if (speed !== "max" && end.seconds < durationUs / 1e6)
 			paceRatio = rounded(((end.seconds - start.seconds) * 1_000) / (end.wallMs - start.wallMs) / speed);
 	});
-	const isFallback = (await page.locator(".executor-fallback").count()) > 0;
+	const isFallback = (await page.locator(".run-threads.is-shared").count()) > 0;
 	await endRun(page);
 	return { paceRatio, frameP95Ms: p95Ms, isFallback };
 }

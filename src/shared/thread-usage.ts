@@ -19,3 +19,15 @@ export const threadUsage = z.strictObject({
 	rings: z.strictObject({ inbox: ringUsage, outbox: ringUsage }).nullable(),
 });
 export type ThreadUsage = Infer<typeof threadUsage>;
+
+/**
+ * Why all nodes of a run share one thread.
+ * - `chosen`: the user or the host asked for the executor `inline`
+ * - `fullSpeed`: the run began at full speed
+ * - `manyNodes`: there are too many nodes for this computer's cores
+ * - `memory`: the nodes' programs cannot all have a memory of their own
+ * - `longReplay`: the run began by repeating many events
+ * - `behind`: the node threads did not keep up with the run's speed
+ */
+export const inlineReason = z.enum(["chosen", "fullSpeed", "manyNodes", "memory", "longReplay", "behind"]);
+export type InlineReason = Infer<typeof inlineReason>;

@@ -5,9 +5,10 @@ const lab = testLab(undefined, {}, {});
 afterAll(() => lab.close());
 
 test.each([
-	[2, "threads", undefined],
-	[129, "inline", true],
-])("a paced run of %i nodes reports the executor %s and its fallback flag", async (count, executor, isFallback) => {
+	[2, 1, "threads", undefined],
+	[129, 1, "inline", "manyNodes"],
+	[2, "max", "inline", "fullSpeed"],
+] as const)("a run of %i nodes at speed %s reports the executor %s and why", async (count, speed, executor, reason) => {
 	const services = [{ service: "echo" }];
 	const nodes = [
 		{ name: "hub", services },
@@ -17,6 +18,6 @@ test.each([
 	const labText = JSON.stringify({ id: "many", title: "Many", shows: "A test.", duration: "1s", nodes, links });
 	const { run } = await lab
 		.connectClient()
-		.call("runs.start", startRequest("many", { labText, speed: 1, startPaused: true }));
-	expect([run.executor, run.isExecutorFallback]).toEqual([executor, isFallback]);
+		.call("runs.start", startRequest("many", { labText, speed, startPaused: true }));
+	expect([run.executor, run.inlineReason]).toEqual([executor, reason]);
 });

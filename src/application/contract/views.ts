@@ -32,6 +32,7 @@ import {
 import { type MessageShapes, shapeDepthMax } from "../../shared/plan/body-shape.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactEntry } from "../../shared/projection/latest-facts.ts";
+import { inlineReason } from "../../shared/thread-usage.ts";
 import { sessionDetails } from "../session/session.ts";
 import { anomalyView } from "./anomaly-view.ts";
 import { capability } from "./capabilities.ts";
@@ -125,8 +126,8 @@ export const runView = z.strictObject({
 	needs: z.array(capability).optional(),
 	detail,
 	executor: z.enum(["threads", "inline"]),
-	/** Quorate chose the executor because one thread per node is too slow. */
-	isExecutorFallback: z.literal(true).optional(),
+	/** Set for a live run with the executor `inline`. */
+	inlineReason: inlineReason.optional(),
 	/** The simulation time reached so far. */
 	virtualUs: timeUs,
 	/** See `scratch` of `runs.start`. */

@@ -90,17 +90,17 @@ function chooseExecutor(plan: Plan, speed: Speed, given: ExecutorOverrides): Exe
 	if (overrides.name !== undefined) return executorOptionsFor(overrides.name, overrides);
 	const needsThreads = services.some((service) => registry.get(service)?.needsOwnThread === true);
 	if (needsThreads) return executorOptionsFor("threads", overrides);
-	if (speed === "max") return executorOptionsFor("inline", overrides);
+	if (speed === "max") return executorOptionsFor("inline", { ...overrides, inlineReason: "fullSpeed" });
 	// A heap limit that was meant for one node would be too small for all of them.
 	const fallback = executorOptionsFor("inline", {
 		...overrides,
 		heapMb: Math.max(heapMbDefault.inline, overrides.heapMb ?? 0),
-		isFallback: true,
+		inlineReason: "behind",
 	});
 	const isTooLarge = plan.nodes.length > Math.min(nodeThreadsMax, nodeThreadsPerCoreMax * availableParallelism());
-	return isTooLarge || !hasMemoriesForThreads(plan)
-		? fallback
-		: executorOptionsFor("threads", { ...overrides, fallback });
+	if (isTooLarge) return { ...fallback, inlineReason: "manyNodes" };
+	if (!hasMemoriesForThreads(plan)) return { ...fallback, inlineReason: "memory" };
+	return executorOptionsFor("threads", { ...overrides, fallback });
 }
 
 export interface LabOptions extends LabOverrides {

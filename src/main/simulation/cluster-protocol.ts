@@ -18,7 +18,7 @@ import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { Traffic } from "../../shared/events/traffic.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { FactQueryResult } from "../../shared/projection/latest-facts.ts";
-import type { ThreadUsage } from "../../shared/thread-usage.ts";
+import type { InlineReason, ThreadUsage } from "../../shared/thread-usage.ts";
 import type { RecordingTarget } from "../session-store/recording.ts";
 import { type TaskNeeds, withFiles, withoutFiles } from "../threads/task-needs.ts";
 import type { LostMessage } from "./recent-losses.ts";
@@ -50,8 +50,8 @@ export interface ExecutorOptions {
 	readonly heapMb: number;
 	/** The executor to switch to if this one cannot keep up with the run's speed. */
 	readonly fallback?: ExecutorOptions;
-	/** Set if Quorate chose this executor because one thread per node is too slow. */
-	readonly isFallback?: true;
+	/** Set for `inline`, unless it was asked for by name. */
+	readonly inlineReason?: Exclude<InlineReason, "chosen">;
 }
 
 /** The branch point in a recorded run. Everything before `atUs` is replayed and must match the recording. */

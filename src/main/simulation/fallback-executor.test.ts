@@ -36,7 +36,7 @@ class TimedExecutor extends InlineExecutor {
 	}
 }
 
-const fallback = { ...driverTask.executor, isFallback: true } as const;
+const fallback = { ...driverTask.executor, inlineReason: "behind" } as const;
 
 /** Runs two simulated seconds of about 300 windows each, in real time. */
 async function runWithFallback(windowMs: number, onSleep?: (harness: DriverHarness, executorCount: number) => void) {
@@ -121,12 +121,15 @@ test("a paced run starts with threads and may fall back, unless the user chose t
 	const options = { plan: driverPlan, seed: 1, speed: 1 };
 	expect(defaultTask(options).executor).toMatchObject({
 		name: "threads",
-		fallback: { name: "inline", isFallback: true },
+		fallback: { name: "inline", inlineReason: "behind" },
 	});
 	expect(defaultTask({ ...options, executor: { name: "threads" } }).executor.fallback).toBeUndefined();
 });
 
 test("a paced run with too many nodes for threads starts on the fallback", () => {
 	const plan = { ...driverPlan, nodes: Array(129).fill(driverPlan.nodes[0]) };
-	expect(defaultTask({ plan, seed: 1, speed: 1 }).executor).toMatchObject({ name: "inline", isFallback: true });
+	expect(defaultTask({ plan, seed: 1, speed: 1 }).executor).toMatchObject({
+		name: "inline",
+		inlineReason: "manyNodes",
+	});
 });

@@ -109,6 +109,7 @@ test("the inspector shows that a crash clears memory but not the disk, and a wip
 	await driver.row("server-1").getByRole("button", { name: "server-1", exact: true }).press("Enter");
 	const memorySection = driver.page.locator(".block.ram");
 	const diskSection = driver.page.locator(".block.disk");
+	for (const section of [memorySection, diskSection]) await section.getByRole("button", { expanded: false }).click();
 	await memorySection.locator(".tree-row").first().waitFor();
 	await diskSection.locator("summary").first().waitFor();
 	const files = await diskSection.locator("summary .mono").allTextContents();

@@ -36,6 +36,7 @@ test("the inspected node stays selected across steps, and changed state is marke
 	await driver.showNodes();
 	await driver.row("server-2").getByRole("button", { name: "server-2", exact: true }).dblclick();
 	const memorySection = driver.page.locator(".block.ram");
+	await memorySection.getByRole("button", { expanded: false }).click();
 	await memorySection.locator(".tree-row").first().waitFor();
 	expect(await driver.page.locator(".tree-mark").count()).toBe(0);
 	for (let steps = 0; steps < 3; steps++) {
@@ -149,3 +150,20 @@ async function readEventIndexes(view: Locator, highlightSelector = ""): Promise<
 		);
 	return [-1, ...texts.flatMap((text) => text.split(" ").map(Number))];
 }
+
+test("the label beside the clock leads to a node's thread, and opened memory stays open for the next node", async () => {
+	const { page } = driver;
+	await openRun({ lab: "leader-election", freePlay: true, time: "1s" });
+	await driver.button("one thread").click();
+	const note = page.locator(".node-thread").getByText(/^All nodes share one thread, because/);
+	await page.locator(".node-thread").getByText("Runs on").waitFor();
+	const [noteBox, sideBox] = [await note.boundingBox(), await page.locator(".side").boundingBox()];
+	expect(noteBox!.y + noteBox!.height).toBeLessThanOrEqual(sideBox!.y + sideBox!.height);
+	expect(await page.locator(".tree-row").count()).toBe(0);
+
+	await page.locator(".block.ram").getByRole("button", { expanded: false }).click();
+	await driver.showPanel("Nodes");
+	await driver.row("server-2").getByRole("button", { name: "server-2", exact: true }).dblclick();
+	await page.locator(".inspect-head", { hasText: "server-2" }).waitFor();
+	await page.locator(".block.ram .tree-row").first().waitFor();
+});

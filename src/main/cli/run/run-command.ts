@@ -108,7 +108,8 @@ async function runCommand(lab: string | undefined, flags: RunFlags, terminal: Te
 		for (const line of incidentLines(description, terminal.columns)) terminal.line(line);
 	view.begin(title);
 	for (const warning of warnings) view.note(`Note: ${warning}`);
-	if (task.executor.isFallback === true) view.note(fallbackNote);
+	const { inlineReason } = task.executor;
+	if (inlineReason !== undefined && inlineReason !== "fullSpeed") view.note(fallbackNote);
 	const run = new LabRun(
 		{ ...task, statusEveryMs: view.statusEveryMs, reportsLines: view.wantsLines },
 		{

@@ -85,7 +85,7 @@ export function toRunView({
 			mode: live.mode,
 			forkUs: live.task.fork?.atUs ?? 0,
 			executor: live.executor.name,
-			...(live.executor.isFallback === true ? { isExecutorFallback: true } : {}),
+			...(live.executor.name === "inline" && { inlineReason: live.executor.inlineReason ?? "chosen" }),
 			virtualUs: live.virtualUs,
 			...(scratch === undefined
 				? { untilUs: live.task.untilUs }

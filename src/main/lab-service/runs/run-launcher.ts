@@ -24,7 +24,8 @@ const threadReplayEventsMax = 10_000;
  */
 export function withFastReplay(task: RunTask, replayedEvents: number): RunTask {
 	const { fallback } = task.executor;
-	return fallback === undefined || replayedEvents <= threadReplayEventsMax ? task : { ...task, executor: fallback };
+	if (fallback === undefined || replayedEvents <= threadReplayEventsMax) return task;
+	return { ...task, executor: { ...fallback, inlineReason: "longReplay" } };
 }
 
 export class RunLauncher {

@@ -10,6 +10,7 @@ import { Menu, MenuHeading, MenuItem, MenuLine } from "../../parts/Menu.tsx";
 import type { WaitFor } from "../../state/contract-types.ts";
 import { strings } from "../../strings.ts";
 import { RunClock } from "./frame/RunClock.tsx";
+import { ThreadsLabel } from "./frame/ThreadsLabel.tsx";
 import { WindowActionItem } from "./frame/WindowActionItem.tsx";
 import { canAdvance, canBeResumed } from "./state/commands/run-commands.ts";
 import { isPlaying, isRunningAhead, type RunState } from "./state/run-state.ts";
@@ -46,6 +47,7 @@ export function PlaybackControls(): ReactElement {
 				renderStep(labels.stepEvent, ".", StepForward, () => void run.stepEvent())
 			)}
 			<RunClock />
+			<ThreadsLabel />
 			<SpeedMenu />
 			<Scrubber />
 			<Menu button={labels.goTo} side="top">

@@ -48,10 +48,6 @@ function Mode(): ReactElement {
 		if (isDamaged) return labels.damage.text;
 		return run.mode === "ended" ? (run.error?.message ?? null) : null;
 	});
-	const threadsText = useRunState(({ run }) => (run.kind === "live" ? labels.threads[run.executor] : undefined));
-	const isFallback = useRunState(
-		({ run, cursorUs }) => cursorUs === null && run.isExecutorFallback === true && !canBeResumed(run),
-	);
 	const busyOperation = useRunState((state) => state.busy ?? (state.readRatio === null ? null : "reading"));
 	const isAhead = useRunState(isRunningAhead);
 	if (busyOperation !== null) return <Busy operation={busyOperation} />;
@@ -64,12 +60,7 @@ function Mode(): ReactElement {
 		);
 	return (
 		<span className="run-mode">
-			<span title={threadsText}>{text}</span>
-			{isFallback && (
-				<span className="executor-fallback" title={labels.oneThreadReason}>
-					{labels.oneThread}
-				</span>
-			)}
+			<span>{text}</span>
 		</span>
 	);
 }

@@ -47,14 +47,6 @@ export const labStrings = {
 		recorded: "Replay",
 		paused: "Paused",
 		playing: "Running",
-		/** Describes each executor's threading model. */
-		threads: {
-			inline: "All nodes run on one thread, which takes the least time.",
-			threads: "Each node runs on its own thread.",
-		},
-		oneThread: "one thread",
-		oneThreadReason:
-			"A thread for each node is too slow on this computer, so all nodes share one. The events are the same.",
 		endedShort: "Ended",
 		endedEarly: "Ended early",
 		failed: "Failed",

@@ -1,4 +1,4 @@
-/** Inspector for a node: memory and drives with changes marked, timers, inbox and thread. */
+/** Inspector for a node: its summary and thread, then memory and drives with changes marked, timers and inbox. */
 
 import { type ReactElement, useEffect, useRef, useState } from "react";
 import { factorText } from "../../../../../application/drawing/band-amounts.ts";
@@ -22,6 +22,7 @@ import { ActionButtons } from "./ActionButtons.tsx";
 import { DataTree } from "./DataTree.tsx";
 import { Drives } from "./Drives.tsx";
 import { buildDataRows, countChanges } from "./data-rows.ts";
+import { FoldedBlock } from "./FoldedBlock.tsx";
 import { Holdings } from "./Holdings.tsx";
 import { NodeThread } from "./NodeThread.tsx";
 import { ReplyOrder } from "./reply-order.ts";
@@ -163,43 +164,38 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 				</div>
 				<LoadSlider node={node} />
 				<ActionButtons target={{ kind: "node", node }} />
-				<Holdings node={node} />
 				<KeyValue items={summaryItems} />
-				<section className="block ram">
-					<header>
-						<h3>{labels.ram}</h3>
-						<span className="soft">{labels.ramHint}</span>
-						{changeCount > 0 && <span className="tree-mark">{labels.changes(changeCount)}</span>}
-					</header>
-					<div>
-						{services === null || view.status === "down" ? (
-							<p className="soft">{labels.down}</p>
-						) : services === undefined ? (
-							<p className="soft" role="status">
-								{isFailed ? labels.failed : labels.loading}
-							</p>
-						) : (
-							Object.entries(services ?? {}).map(([service, value]) => (
-								<div key={service}>
-									<p className="label">{service}</p>
-									<DataTree
-										value={value}
-										before={before === undefined ? undefined : (before.services?.[service] ?? {})}
-									/>
-								</div>
-							))
-						)}
-					</div>
-				</section>
-				<section className="block disk">
-					<header>
-						<h3>{labels.disk}</h3>
-						<span className="soft">{labels.diskHint}</span>
-					</header>
-					<div>{inspections !== null && <Drives disks={inspections.current.disks} before={before?.disks} />}</div>
-				</section>
-				{inspections !== null && <TimersAndInbox inspection={inspections.current} />}
 				<NodeThread usage={inspections?.isPresent === true ? inspections.current.thread : undefined} />
+				<Holdings node={node} />
+				<FoldedBlock
+					flag="isMemoryOpen"
+					className="ram"
+					title={labels.ram}
+					hint={labels.ramHint}
+					mark={changeCount > 0 && <span className="tree-mark">{labels.changes(changeCount)}</span>}
+				>
+					{services === null || view.status === "down" ? (
+						<p className="soft">{labels.down}</p>
+					) : services === undefined ? (
+						<p className="soft" role="status">
+							{isFailed ? labels.failed : labels.loading}
+						</p>
+					) : (
+						Object.entries(services ?? {}).map(([service, value]) => (
+							<div key={service}>
+								<p className="label">{service}</p>
+								<DataTree
+									value={value}
+									before={before === undefined ? undefined : (before.services?.[service] ?? {})}
+								/>
+							</div>
+						))
+					)}
+				</FoldedBlock>
+				<FoldedBlock flag="isDiskOpen" className="disk" title={labels.disk} hint={labels.diskHint}>
+					{inspections !== null && <Drives disks={inspections.current.disks} before={before?.disks} />}
+				</FoldedBlock>
+				{inspections !== null && <TimersAndInbox inspection={inspections.current} />}
 			</div>
 		</Scroll>
 	);

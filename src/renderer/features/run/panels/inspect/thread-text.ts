@@ -1,5 +1,6 @@
 /** Describes the real thread of a node, or says why it has none. Pure. */
 
+import type { NodeView } from "../../../../../shared/events/snapshot.ts";
 import type { RingUsage, ThreadUsage } from "../../../../../shared/thread-usage.ts";
 import { formatShortDuration } from "../../../../../shared/time-text.ts";
 import { strings } from "../../../../strings.ts";
@@ -8,20 +9,43 @@ import type { RunState } from "../../state/run-state.ts";
 const labels = strings.inspect.thread;
 const kibBytes = 1_024;
 
-/** Whether the displayed time has threads, and who decided how the nodes share them. */
-export type ThreadSituation = "branching" | "notRunning" | "past" | "fallback" | "present";
+export interface ThreadSituation {
+	/** Whether the displayed time has threads. */
+	readonly phase: "branching" | "notRunning" | "past" | "present";
+	/** Why all nodes share one thread; null if each has its own. */
+	readonly sharingText: string | null;
+}
 
-export function threadSituationOf({
-	run,
-	cursorUs,
-	busy,
-}: Pick<RunState, "run" | "cursorUs" | "busy">): ThreadSituation {
+type ThreadState = Pick<RunState, "run" | "cursorUs" | "busy">;
+
+function phaseOf({ run, cursorUs, busy }: ThreadState): ThreadSituation["phase"] {
 	// Branching ends this run before the window has the new one, which is live.
 	if (busy !== null && busy !== "reading") return "branching";
 	if (run.kind !== "live" || (run.mode !== "running" && run.mode !== "paused")) return "notRunning";
-	if (cursorUs !== null) return "past";
-	return run.isExecutorFallback === true ? "fallback" : "present";
+	return cursorUs === null ? "present" : "past";
 }
+
+export function threadSituationOf(state: ThreadState, host: { readonly hasNodeThreads: boolean }): ThreadSituation {
+	const phase = phaseOf(state);
+	const { inlineReason } = state.run;
+	if (!host.hasNodeThreads) return { phase, sharingText: strings.host.oneThread };
+	return { phase, sharingText: inlineReason === undefined ? null : labels.inlineReasons[inlineReason] };
+}
+
+/**
+ * The label beside the clock. A crash ends a node's thread, and one waits for each node that is starting.
+ * @param nodes in the present
+ */
+export function summariseThreads(
+	{ phase, sharingText }: ThreadSituation,
+	nodes: readonly Pick<NodeView, "status">[],
+): { readonly text: string; readonly reason: string } {
+	if (phase === "notRunning") return { text: labels.count(0), reason: labels.notRunning };
+	if (sharingText !== null) return { text: labels.one, reason: sharingText };
+	return { text: labels.count(nodes.filter(hasThread).length), reason: labels.ownThreads };
+}
+
+export const hasThread = ({ status }: Pick<NodeView, "status">): boolean => status !== "down" && status !== "off";
 
 export interface ThreadText {
 	readonly rows: readonly { readonly key: string; readonly value: string }[];
@@ -44,10 +68,12 @@ function ringText({ usedBytes, peakBytes, capacityBytes }: RingUsage): string {
 
 /** @param usage as last measured in the present; null if the node had no thread, undefined while it is loading */
 export function describeThread(situation: ThreadSituation, usage: ThreadUsage | null | undefined): ThreadText {
-	if (situation === "branching") return { rows: [], note: strings.run.forking };
-	if (situation === "notRunning" || situation === "past") return { rows: [], note: labels[situation] };
-	if (usage === undefined) return { rows: [], note: labels.loading };
-	if (usage === null) return { rows: [], note: labels.none };
+	const { phase, sharingText } = situation;
+	if (phase === "branching") return { rows: [], note: strings.run.forking };
+	if (phase === "notRunning") return { rows: [], note: labels.notRunning };
+	if (phase === "past") return { rows: [], note: sharingText ?? labels.past };
+	if (usage === undefined) return { rows: [], note: sharingText ?? labels.loading };
+	if (usage === null) return { rows: [], note: sharingText ?? labels.none };
 	const { threadId, cpuUs, rings } = usage;
 	const cpuText = cpuUs === null ? labels.cpuUnknown : formatShortDuration(cpuUs);
 	if (rings === null)
@@ -57,7 +83,7 @@ export function describeThread(situation: ThreadSituation, usage: ThreadUsage | 
 				{ key: labels.cpu, value: cpuUs === null ? cpuText : labels.sharedCpu(cpuText) },
 				{ key: labels.rings, value: labels.noRings },
 			],
-			note: situation === "fallback" ? strings.run.oneThreadReason : labels.inlineReason,
+			note: sharingText ?? "",
 		};
 	return {
 		rows: [
