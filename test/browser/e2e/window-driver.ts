@@ -133,6 +133,7 @@ export class WindowDriver {
 	async showView(name: string): Promise<void> {
 		const tab = this.page.locator(".stage .line-tabs").getByRole("button", { name, exact: true });
 		await this.showDetails();
+		if ((await this.page.locator(".comparison").count()) > 0) return this.chooseMenuItem("View", name);
 		// A second click would close the drawer.
 		if ((await tab.getAttribute("aria-expanded")) === "false") await tab.click();
 	}

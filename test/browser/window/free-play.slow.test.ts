@@ -122,7 +122,8 @@ test("What if gives the drawings the whole height, and the scenario says that it
 	await driver.showPanel("What if?");
 	await page.locator("#parameter-shoppers").fill("9");
 	await driver.button("Repeat and compare").click();
-	await page.getByRole("button", { name: "Topology", expanded: true }).waitFor();
+	await page.locator(".beside-pane .topology").first().waitFor();
+	expect(await page.locator(".beside-pane .timeline").count()).toBe(0);
 	await driver.button("Keep the new run").click();
 	await page.getByText(/^The other run is saved in/).waitFor();
 	await driver.chooseMenuItem("Menu", "Play the scenario");

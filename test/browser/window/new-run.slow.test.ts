@@ -50,11 +50,11 @@ test("a card that names a failure plays both runs side by side, and only one of 
 	await page.locator(".card", { hasText: "which-came-first ·" }).getByRole("button", { name: "Start both" }).dblclick();
 	await page
 		.getByRole("region", { name: "This run: Physical clocks" })
-		.getByRole("button", { name: /checks? failed/ })
+		.locator(".beside-checks", { hasText: /checks? failed/ })
 		.waitFor();
 	await page
 		.getByRole("region", { name: "Other run: Logical clocks" })
-		.getByRole("button", { name: /OK so far/ })
+		.locator(".beside-checks", { hasText: /OK so far/ })
 		.waitFor();
 	await driver.showView("Differences");
 	await driver.button("Run both to the end").click();

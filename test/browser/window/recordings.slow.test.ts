@@ -73,7 +73,7 @@ async function compareWith(name: string): Promise<void> {
 
 test("a compared session shows its end time only while the viewed time is past that end", async () => {
 	await compareWith("short");
-	await driver.button("Topology").click();
+	await driver.showView("Topology");
 	await driver.keyboard.press("End");
 	await driver.clock.filter({ hasText: /^00:03\.000000$/ }).waitFor();
 	const endedLabel = driver.page

@@ -93,6 +93,8 @@ export interface Lane {
 
 export interface FlowView {
 	readonly outline: LabOutline;
+	/** Along which the tiers follow each other. Racks have none. */
+	readonly axis?: "x" | "y";
 	readonly frames: readonly Frame[];
 	/** The shelves that belong to no item or frame. */
 	readonly freeShelves: readonly PlacedShelf[];

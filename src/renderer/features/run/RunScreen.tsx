@@ -42,7 +42,7 @@ export function RunScreen({ run }: { readonly run: RunController }): ReactElemen
 					{comparison === null ? <RunStage /> : <ComparisonStage comparison={comparison} />}
 					{comparison !== null && <FloatingClock />}
 				</main>
-				{run.plan.freePlay !== undefined && <TryThis freePlay={run.plan.freePlay} />}
+				{comparison === null && run.plan.freePlay !== undefined && <TryThis freePlay={run.plan.freePlay} />}
 				{hasTerminal && <SideTerminal />}
 				{comparison === null && <SidePanel />}
 				<div className="lab-notices">

@@ -29,11 +29,13 @@ interface ComparisonProps {
 
 export function SideBySide({ comparison, children }: ComparisonProps & { readonly children: ReactNode }): ReactElement {
 	const isJoint = useRunState((state) => jointViews.includes(state.stage));
+	const showsWork = useRunState(({ stage }) => stage === "charts");
 	return (
 		<div className="side-by-side">
 			<div>
 				{isJoint && <Headline comparison={comparison} />}
 				{comparison.whatIf !== null && <Remarks whatIf={comparison.whatIf} />}
+				{showsWork && <Work comparison={comparison} />}
 			</div>
 			{isJoint ? (
 				children
@@ -66,6 +68,18 @@ function Headline({ comparison }: ComparisonProps): ReactElement {
 				<NoWrapUnits text={comparison.whatIf === null ? comparisonHeadline(input, events) : whatIfHeadline(input)} />
 			)}
 		</p>
+	);
+}
+
+function Work({ comparison: { runs, names } }: ComparisonProps): ReactElement {
+	return (
+		<div className="beside-works">
+			{runs.map((run, side) => (
+				<RunContext value={run} key={run.id}>
+					<ComparedWork runs={runs} name={names[side] ?? ""} />
+				</RunContext>
+			))}
+		</div>
 	);
 }
 
@@ -103,22 +117,14 @@ function BehindWarning({ comparison }: ComparisonProps): ReactElement {
 	);
 }
 
-/** The state of a run's checks at the displayed time. A click shows them all. */
-function PaneChecks({ comparison }: ComparisonProps): ReactElement | null {
+/** The state of a run's checks at the displayed time. */
+function PaneChecks(): ReactElement | null {
 	const checks = useRunState((state) => state.listed?.checks);
 	const summary = summariseChecks(checks ?? [], useRunState(isAtEnd));
 	const isInOutage = useIsInOutage(useRun());
 	// A tick would contradict the sentence below it.
 	if (summary === null || (isInOutage && summary.tone === "good")) return null;
-	return (
-		<button
-			type="button"
-			className={`button quiet tone-${summary.tone}`}
-			onClick={() => comparison.current.panels.setStage("changes")}
-		>
-			<summary.Icon size={16} aria-hidden="true" /> {summary.text}
-		</button>
-	);
+	return <span className={`beside-checks tone-${summary.tone}`}>{summary.text}</span>;
 }
 
 function Pane({
@@ -128,22 +134,20 @@ function Pane({
 }: ComparisonProps & { readonly isCurrent: boolean; readonly children: ReactNode }): ReactElement {
 	const session = useRunState((state) => state.run.session);
 	const name = comparison.names[isCurrent ? 0 : 1];
-	const settings = comparison.whatIf?.settings.fix?.[isCurrent ? "before" : "after"];
-	const showsWork = useStore(comparison.current.store, ({ stage }) => stage === "topology");
+	const fix = comparison.whatIf?.settings.fix;
 	return (
 		<section
 			className={`beside-pane ${isCurrent ? "is-here" : ""}`}
 			aria-label={isCurrent ? labels.thisRun(name) : labels.otherRun(name)}
 		>
-			<StatusLine />
 			<header>
 				<strong title={session}>{name}</strong>
-				<span className="beside-settings soft">{settings}</span>
+				<span className="beside-settings" title={isCurrent ? undefined : fix?.after}>{isCurrent ? fix?.before : fix?.name}</span>
 				{!isCurrent && <BehindWarning comparison={comparison} />}
-				<PaneChecks comparison={comparison} />
+				<PaneChecks />
 			</header>
+			<StatusLine />
 			{children}
-			{showsWork && <ComparedWork runs={comparison.runs} />}
 		</section>
 	);
 }

@@ -12,6 +12,13 @@ import { type Composition, joinTester } from "./compose.ts";
 import type { Axis } from "./pieces.ts";
 import { type ShelfForm, shelfRoom } from "./shelf-rooms.ts";
 
+/** What two drawings have in common if they are to be compared. */
+export interface Manner {
+	readonly axis: Axis;
+	readonly followsPositions: boolean;
+	readonly style: TopologyStyle;
+}
+
 export interface FitRequest extends BlockSource {
 	readonly plan: Plan;
 	readonly size: Size;
@@ -19,6 +26,8 @@ export interface FitRequest extends BlockSource {
 	readonly keepsTokens?: boolean | undefined;
 	/** No symbol is larger, even if the canvas has room. */
 	readonly radiusMax?: number | undefined;
+	/** That of another drawing. The style becomes smaller, or the positions are given up, only if the lab does not fit. */
+	readonly manner?: Manner | undefined;
 }
 
 /** From the largest. */
@@ -118,9 +127,9 @@ function shelfChoicesFor({ outline: { shelves }, keepsTokens }: FitRequest): rea
 
 /** Those that make a difference to this lab. One of each list is taken. */
 function choicesFor(structure: Structure, request: FitRequest): readonly (readonly Choice[])[] {
-	const { outline } = request;
+	const { outline, manner } = request;
 	const { tiers, asides, followsPositions } = structure;
-	const axis = followsPositions ? "x" : preferredAxis(structure, outline);
+	const axis = followsPositions ? "x" : (manner?.axis ?? preferredAxis(structure, outline));
 	const along = (each: Axis): Choice[1] =>
 		each === "x" ? { axis: each, hasQueues: true, crowd: crowdOf(request) } : { axis: each, hasQueues: false };
 	const turned: Choice = [outline.tiers ? costs.againstHint : costs.otherAxis, along(axis === "x" ? "y" : "x")];
@@ -134,13 +143,17 @@ function choicesFor(structure: Structure, request: FitRequest): readonly (readon
 	// So many items need panning in any case, and a search would take too long.
 	if (request.model.items.length > searchedItemsMax)
 		return [[[0, { ...along(axis), tierLengthMax: lengths.at(-1) ?? Number.POSITIVE_INFINITY }]]];
+	const axisChoices: readonly Choice[] = [
+		[0, along(axis)],
+		followsPositions ? [costs.nudge, { ...along(axis), mayNudge: true }] : turned,
+	];
 	const hasGrids = outline.places.some(({ kind }) => kind !== "bar");
 	return [
 		outline.isBare && followsPositions ? bareLabelChoices : labelChoices,
 		hasGrids ? gaugeChoices : gaugeChoices.slice(0, 1),
 		shelfChoicesFor(request),
 		hasFrames ? [...(axis === "x" ? [uprightMembers] : []), ...memberChoices] : memberChoices.slice(0, 1),
-		[[0, along(axis)], followsPositions ? [costs.nudge, { ...along(axis), mayNudge: true }] : turned],
+		manner === undefined ? axisChoices : axisChoices.filter(([, values]) => values.axis === axis),
 		[
 			[0, { isLow: false }],
 			[costs.low, { isLow: true }],

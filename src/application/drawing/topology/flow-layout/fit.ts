@@ -136,6 +136,19 @@ function search(attempts: readonly Attempt[], size: Size, radiusMax = Number.POS
 	return best && spreadOut(best.fit);
 }
 
+/** The clearest attempt that fits in this style, or else in the largest smaller one. */
+function searchInStyle(attempts: readonly Attempt[], size: Size, largest: TopologyStyle): Fit | undefined {
+	const smaller = styles
+		.filter(({ radius }) => radius < largest.radius)
+		.map((style) => ({ ...style, fontPx: Math.min(style.fontPx, largest.fontPx) }));
+	for (const style of [largest, ...smaller])
+		for (const attempt of attempts) {
+			const fit = place(varied(attempt, { style }), size);
+			if (fit !== undefined) return spreadOut(fit);
+		}
+	return undefined;
+}
+
 /** In steps of `styles`, for each further canvas that the drawing needs. */
 const oversizeCost = 30;
 /** Tokens cannot be read in a drawing that is scaled down by more than this, so bars are better. */
@@ -171,14 +184,17 @@ function hasLongLine({ model }: FitRequest): boolean {
 
 /** A lab's `drawing` hints come first, and then its positions. */
 export function fitToCanvas(request: FitRequest): Fit {
-	const { model, outline, size, radiusMax } = request;
-	if (outline.tiers === undefined && model.items.some(({ hint }) => hint !== undefined)) {
+	const { model, outline, size, radiusMax, manner } = request;
+	const searchOn = (attempts: readonly Attempt[], canvas: Size): Fit | undefined =>
+		manner === undefined ? search(attempts, canvas, radiusMax) : searchInStyle(attempts, canvas, manner.style);
+	const hasPositions = outline.tiers === undefined && model.items.some(({ hint }) => hint !== undefined);
+	if (hasPositions && manner?.followsPositions !== false) {
 		const attempts = attemptsFor(findStructure(request, true), request);
 		for (const growth of hasLongLine(request) ? [1] : [1, ...positionGrowths]) {
-			const fit = search(attempts, { width: size.width * growth, height: size.height * growth }, radiusMax);
+			const fit = searchOn(attempts, { width: size.width * growth, height: size.height * growth });
 			if (fit !== undefined) return fit;
 		}
 	}
 	const attempts = attemptsFor(findStructure(request, false), request);
-	return search(attempts, size, radiusMax) ?? oversized(attempts, size);
+	return searchOn(attempts, size) ?? oversized(attempts, size);
 }

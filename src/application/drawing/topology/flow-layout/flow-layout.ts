@@ -29,7 +29,7 @@ import { boundsOf, moveItem, type Piece, solidBoxes } from "./pieces.ts";
 
 export interface FlowLayoutRequest
 	extends Pick<ModelOptions, "hidden" | "expanded">,
-		Pick<FitRequest, "keepsTokens" | "radiusMax"> {
+		Pick<FitRequest, "keepsTokens" | "radiusMax" | "manner"> {
 	readonly plan: Plan;
 	readonly outline: LabOutline;
 	readonly size: Size;
@@ -145,7 +145,7 @@ export function layOutFlowView(request: FlowLayoutRequest): TopologyLayout {
 			style,
 			items,
 			edges,
-			flowView,
+			flowView: { ...flowView, axis },
 			followsPositions,
 			...placeVerticesAndLinks(model, { items, edges }, composition),
 			regions: [],

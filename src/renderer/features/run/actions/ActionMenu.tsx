@@ -32,7 +32,19 @@ export interface MenuAnchor {
 }
 
 export function availableActions(run: RunController, target: DrawnTarget): readonly Action[] {
-	return menuOf(target, clusterStateOf(run.state));
+	const actions = menuOf(target, clusterStateOf(run.state));
+	return run.sharedRange === null ? actions : withoutPanels(run, actions);
+}
+
+/** A comparison has no side panel. An item that would inspect a link lists that link's actions instead. */
+function withoutPanels(run: RunController, actions: readonly Action[]): readonly Action[] {
+	return actions.flatMap((action) => {
+		const { id, link, items } = action;
+		if (id === "inspect" && link !== undefined)
+			return { ...action, items: availableActions(run, { kind: "link", link }) };
+		if (id === "inspect" || id === "trace") return [];
+		return items === undefined ? action : { ...action, items: withoutPanels(run, items) };
+	});
 }
 
 /** Search query for the target's events. */

@@ -37,7 +37,7 @@ export function BranchMenu(): ReactElement {
 	);
 }
 
-function BranchItems(): ReactElement {
+export function BranchItems(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const { session, branch: shownBranch } = run.state.run;

@@ -1,18 +1,19 @@
-/** The main area while two runs are compared: one row of tabs selects the view of both. */
+/** The main area while two runs are compared: one menu selects the view of both. */
 import { type ReactElement, useEffect, useMemo } from "react";
 import { useRun, useRunState } from "../../../parts/context.ts";
-import { NoteLine } from "../../../parts/Notices.tsx";
 import { Scroll } from "../../../parts/Scroll.tsx";
 import { strings } from "../../../strings.ts";
 import { viewsForPlan } from "../../../views/registry.ts";
 import { terminalStrings } from "../../../views/shell/strings.ts";
 import { Terminal } from "../../../views/shell/Terminal.tsx";
-import { ComparisonButtons } from "../panels/comparison/ComparisonButtons.tsx";
 import { ServiceViewHost } from "../panels/ServiceViewHost.tsx";
 import { SideBySide } from "../SideBySide.tsx";
 import type { RunComparison } from "../state/comparison/run-comparison.ts";
 import { drawerViewOf, type StageView } from "../state/run-state.ts";
+import { drawingPairOf } from "../topology/drawing-pair.ts";
 import { Topology } from "../topology/Topology.tsx";
+import { ViewButton } from "../topology/ViewMenu.tsx";
+import { ComparisonViewItems, type ViewChoice } from "./ComparisonMenus.tsx";
 import { DrawerContent } from "./DrawerContent.tsx";
 
 export function ComparisonStage({ comparison }: { readonly comparison: RunComparison }): ReactElement {
@@ -28,33 +29,31 @@ export function ComparisonStage({ comparison }: { readonly comparison: RunCompar
 		stage === "services" && !showsTerminal
 			? (services.find(({ title }) => title === serviceTitle) ?? services[0])
 			: undefined;
-	const renderTab = (name: string, isShown: boolean, onClick: () => void): ReactElement => (
-		<button key={name} type="button" className="tab" aria-expanded={isShown} onClick={onClick}>
-			{name}
-		</button>
-	);
-	const renderStageTab = (view: StageView): ReactElement =>
-		renderTab(strings.stage.names[view], view === stage, () => panels.setStage(view));
-	const showService = (title: string): void => {
-		panels.setServiceView(title);
-		panels.setStage("services");
-	};
+	const pair = drawingPairOf(comparison);
+	const stageChoice = (view: StageView): ViewChoice => ({
+		name: strings.stage.names[view],
+		isShown: view === stage,
+		show: () => panels.setStage(view),
+	});
+	const serviceChoice = (name: string, isShown: boolean): ViewChoice => ({
+		name,
+		isShown,
+		show: () => {
+			panels.setServiceView(name);
+			panels.setStage("services");
+		},
+	});
+	const choices = [
+		...(["topology", "split", "timeline"] as const).map(stageChoice),
+		...(terminal.isAvailable ? [serviceChoice(terminalStrings.tab, showsTerminal)] : []),
+		...services.map(({ title }) => serviceChoice(title, title === service?.title)),
+		...(["charts", "changes"] as const).map(stageChoice),
+	];
 	return (
-		<>
-			<div className="stage-bar">
-				<nav className="line-tabs" aria-label={strings.stage.label}>
-					{(["topology", "split", "timeline"] as const).map(renderStageTab)}
-					{terminal.isAvailable &&
-						renderTab(terminalStrings.tab, showsTerminal, () => showService(terminalStrings.tab))}
-					{services.map(({ title }) => renderTab(title, title === service?.title, () => showService(title)))}
-					{(["charts", "changes"] as const).map(renderStageTab)}
-				</nav>
-				<NoteLine />
-				<ComparisonButtons />
-			</div>
+		<div className={stage === "topology" ? "comparison" : "comparison has-foot"}>
 			<SideBySide comparison={comparison}>
 				<div className="stage-body">
-					{(stage === "topology" || stage === "split") && <Topology />}
+					{(stage === "topology" || stage === "split") && <Topology pair={pair} />}
 					{drawerView !== null && <DrawerContent view={drawerView} />}
 					{showsTerminal && <ComparedTerminal />}
 					{service !== undefined && (
@@ -64,7 +63,10 @@ export function ComparisonStage({ comparison }: { readonly comparison: RunCompar
 					)}
 				</div>
 			</SideBySide>
-		</>
+			<ViewButton>
+				<ComparisonViewItems choices={choices} pair={pair} />
+			</ViewButton>
+		</div>
 	);
 }
 

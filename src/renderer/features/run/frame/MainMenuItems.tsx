@@ -8,6 +8,7 @@ import { strings } from "../../../strings.ts";
 import { canPlayFreely } from "../actions/free-play-actions.ts";
 import { canAdvance } from "../state/commands/run-commands.ts";
 import { BranchActions } from "./BranchMenu.tsx";
+import { ComparisonActionItems } from "./ComparisonMenus.tsx";
 import { WindowActionItem } from "./WindowActionItem.tsx";
 
 const labels = strings.explore;
@@ -16,10 +17,12 @@ export function MainMenuItems(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const isLive = useRunState((state) => canAdvance(state.run));
+	const isComparing = useStore(app.store, ({ beside }) => beside !== null);
 	// The editor would close a lesson or the marking.
 	const canEdit = useStore(app.store, ({ lesson, page }) => lesson === null && page !== "marking");
 	return (
 		<>
+			{isComparing && <ComparisonActionItems />}
 			<MenuColumn>
 				<ModeItems />
 				<SeedItems />
@@ -58,7 +61,7 @@ function ModeItems(): ReactElement | null {
 	return (
 		<>
 			<WindowActionItem id="switchMode" label={isFreePlay ? freePlay.playScenario : freePlay.title} />
-			{isFreePlay && (
+			{isFreePlay && run.sharedRange === null && (
 				<MenuItem
 					label={isDismissed ? freePlay.showSuggestion : freePlay.dismiss}
 					onSelect={() => run.panels.setExperimentDismissed(!isDismissed)}

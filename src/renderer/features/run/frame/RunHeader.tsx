@@ -6,11 +6,13 @@ import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { FullScreenButton } from "../../../parts/FullScreenButton.tsx";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { Menu } from "../../../parts/Menu.tsx";
+import { NoteLine } from "../../../parts/Notices.tsx";
 import { useWindowTitle } from "../../../parts/window-title.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { showsDesign } from "../../lessons/state/step-view.ts";
 import { variantName } from "../../start/state/contrasts.ts";
+import { ComparisonButtons } from "../panels/comparison/ComparisonButtons.tsx";
 import { showsDetails } from "../state/run-state.ts";
 import { BranchMenu } from "./BranchMenu.tsx";
 import { MainMenuItems } from "./MainMenuItems.tsx";
@@ -23,7 +25,6 @@ export function RunHeader(): ReactElement {
 	const variant = useRunState((state) => state.run.variant);
 	const file = useStore(app.sessionFile.store, (state) => state.file);
 	const isComparing = useStore(app.store, ({ beside }) => beside !== null);
-	const namesBranch = useRunState((state) => state.run.branch > 0 || showsDetails(state)) || isComparing;
 	useWindowTitle(
 		file?.hasUnsavedChanges === true ? strings.sessionFile.unsavedTitle(file.name) : file?.name,
 		run.plan.title,
@@ -37,6 +38,36 @@ export function RunHeader(): ReactElement {
 					{variantName(run.plan)}
 				</span>
 			)}
+			{isComparing ? (
+				<>
+					<NoteLine />
+					<ComparisonButtons />
+				</>
+			) : (
+				<RunButtons />
+			)}
+			<Menu
+				button={
+					<>
+						<MenuIcon aria-hidden="true" /> {labels.menu}
+					</>
+				}
+				hasChevron={false}
+			>
+				<MainMenuItems />
+			</Menu>
+			<FullScreenButton />
+		</header>
+	);
+}
+
+/** A comparison has these in its menus. */
+function RunButtons(): ReactElement {
+	const app = useApp();
+	const run = useRun();
+	const namesBranch = useRunState((state) => state.run.branch > 0 || showsDetails(state));
+	return (
+		<>
 			{namesBranch && <BranchMenu />}
 			<span className="lab-head-gap" />
 			<RedoButton />
@@ -51,18 +82,7 @@ export function RunHeader(): ReactElement {
 			<button type="button" className="button quiet export-button" onClick={() => app.openDialog({ kind: "export" })}>
 				<Download aria-hidden="true" /> {strings.export.button}
 			</button>
-			<Menu
-				button={
-					<>
-						<MenuIcon aria-hidden="true" /> {labels.menu}
-					</>
-				}
-				hasChevron={false}
-			>
-				<MainMenuItems />
-			</Menu>
-			<FullScreenButton />
-		</header>
+		</>
 	);
 }
 

@@ -11,11 +11,10 @@ export function LabLinks(): ReactElement {
 	const { plan, panels, terminal } = useRun();
 	const offersTerminal = useStore(terminal.store, ({ isOpen }) => !isOpen) && terminal.isAvailable;
 	const isOutage = useStore(store, ({ labs }) => labs.find(({ id }) => id === plan.labId)?.topic === "real-outages");
-	const isComparing = useStore(store, ({ beside }) => beside !== null);
-	const hasTabs = useRunState(showsDetails) || isComparing;
+	const hasTabs = useRunState(showsDetails);
 	return (
 		<>
-			{offersTerminal && !isComparing && (
+			{offersTerminal && (
 				<button type="button" className="button" onClick={() => terminal.open()}>
 					<SquareTerminal aria-hidden="true" /> {strings.explore.openTerminal}
 				</button>

@@ -84,7 +84,7 @@ export class TerminalController {
 		this.store.set({ focusOffers: this.store.get().focusOffers + 1 });
 	}
 
-	/** A comparison has no side column, but a tab for the terminal. @returns a function to call when that tab closes */
+	/** A comparison has no side column, but a view for the terminal. @returns a function to call when that view closes */
 	showInComparison(): () => void {
 		this.#isInComparison = true;
 		return () => {

@@ -8,6 +8,7 @@ export const comparisonStrings = {
 		compareBranches: "Compare branches",
 		swap: "Swap sides",
 		close: "Close comparison",
+		actOnLeft: "Do this in the run on the left.",
 		thisRun: (name: string) => `This run: ${name}`,
 		otherRun: (name: string) => `Other run: ${name}`,
 		withAndWithout: (fault: string): readonly [string, string] => [`With ${fault}`, `Without ${fault}`],

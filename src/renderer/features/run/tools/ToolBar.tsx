@@ -54,7 +54,7 @@ export function ToolBar(): ReactElement {
 }
 
 /** The key makes a screen reader repeat the same text after another click. */
-function Announcement(): ReactElement {
+export function Announcement(): ReactElement {
 	const { text, count } = useStore(useRun().commands.announcement, (state) => state);
 	return (
 		<div className="hidden-visually" role="log">
@@ -63,7 +63,7 @@ function Announcement(): ReactElement {
 	);
 }
 
-function MoreItems(): ReactElement {
+export function MoreItems(): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const tools = useMemo(() => moreTools(run.plan), [run]);

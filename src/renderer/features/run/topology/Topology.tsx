@@ -22,10 +22,12 @@ import { strings } from "../../../strings.ts";
 import { captionFeedOf } from "../../../views/caption-feed.ts";
 import { ActionMenu, type MenuAnchor } from "../actions/ActionMenu.tsx";
 import { TimerFeed } from "../state/feeds/timer-feed.ts";
-import { ToolBar } from "../tools/ToolBar.tsx";
+import { Announcement, ToolBar } from "../tools/ToolBar.tsx";
 import { PartitionPrompt, ToolHint } from "../tools/ToolHint.tsx";
 import { useClockNode, useTool } from "../tools/use-tool.ts";
 import { AimMarker } from "./AimMarker.tsx";
+import { ComparedOverlay } from "./ComparedOverlay.tsx";
+import type { DrawingPair } from "./drawing-pair.ts";
 import { TopologyGraph } from "./graph.ts";
 import { Key } from "./Key.tsx";
 import { handleKey, stepAim } from "./keyboard-input.ts";
@@ -49,12 +51,18 @@ const emptyOverlay: Overlay = {
 	work: [],
 };
 
-export function Topology(): ReactElement {
+interface TopologyProps {
+	/** Set for the two drawings of a comparison, which have no controls of their own. */
+	readonly pair?: DrawingPair;
+}
+
+export function Topology({ pair }: TopologyProps): ReactElement {
 	const app = useApp();
 	const run = useRun();
 	const tool = useTool();
 	const clockNode = useClockNode();
 	const hasHint = tool.kind !== "select" && clockNode === null;
+	const side = run.sharedRange?.isLeading === false ? 1 : 0;
 	const hintId = useId();
 	const containerRef = useRef<HTMLDivElement>(null);
 	const staticCanvas = useRef<HTMLCanvasElement>(null);
@@ -72,10 +80,13 @@ export function Topology(): ReactElement {
 		const topology = new TopologyGraph({
 			container,
 			plan: run.plan,
-			view: savedView(run.state.run.session),
-			positions: run.state.positions,
+			...(pair?.startOf(side) ?? { view: savedView(run.state.run.session), positions: run.state.positions }),
+			layOutCompared: pair && ((shown, size) => pair.layOut(side, shown, size)),
 			onMoved,
-			onChange: frameScheduler.wake,
+			onChange: () => {
+				frameScheduler.wake();
+				pair?.mirror(side);
+			},
 		});
 		const painter = new Scene(run, topology, {
 			staticLayer: staticCanvas.current,
@@ -84,7 +95,10 @@ export function Topology(): ReactElement {
 		});
 		// The observer reports too late for the first frame.
 		painter.resize();
-		const mounted = { app, run, container, graph: topology, scene: painter, openMenu: setMenu };
+		const openMenu =
+			pair !== undefined && side === 1 ? (anchor: MenuAnchor) => pair.openMenuFromRight(anchor) : setMenu;
+		const mounted = { app, run, container, graph: topology, scene: painter, openMenu };
+		const leavePair = pair?.mount(side, mounted);
 		listenToPointer(mounted);
 		setView(mounted);
 		const unregisterLayout = layoutRegistry.register(run.id, () => topology.layout);
@@ -113,11 +127,12 @@ export function Topology(): ReactElement {
 			unregisterDrawing();
 			for (const unsubscribe of unsubscribes) unsubscribe();
 			resizeObserver.disconnect();
-			saveView(run.state.run.session, topology.view);
+			leavePair?.();
+			if (pair === undefined) saveView(run.state.run.session, topology.view);
 			unregisterLayout();
 			topology.core.destroy();
 		};
-	}, [app, run]);
+	}, [app, run, pair, side]);
 
 	// The scene shows each program's state at its node.
 	useEffect(() => (run.programNodes.length > 0 ? run.programSteps.watch() : undefined), [run]);
@@ -141,7 +156,7 @@ export function Topology(): ReactElement {
 		armed.kind === "partition" || (isShiftDown && armed.kind === "select");
 	/** Runs in the capture phase. Preventing the default suppresses the mouse events that the graph listens to. */
 	const onPointerDown = (event: PointerEvent<HTMLElement>): void => {
-		if (event.button !== 0 || !event.isPrimary || !startsLasso(event.shiftKey)) return;
+		if (event.button !== 0 || !event.isPrimary || side === 1 || !startsLasso(event.shiftKey)) return;
 		const box = event.currentTarget.getBoundingClientRect();
 		setLassoStart({ x: event.clientX - box.x, y: event.clientY - box.y });
 		event.stopPropagation();
@@ -153,7 +168,7 @@ export function Topology(): ReactElement {
 
 	return (
 		<section className="topology" aria-label={strings.stage.names.topology}>
-			<ToolBar />
+			{pair === undefined ? <ToolBar /> : <Announcement />}
 			<div
 				ref={containerRef}
 				className="topology-graph"
@@ -178,8 +193,14 @@ export function Topology(): ReactElement {
 					{overlay.healAt !== null && <WallLabel view={view} tool={tool} at={overlay.healAt} />}
 					<AimMarker view={view} tool={tool} />
 					{lassoStart !== null && <Lasso view={view} from={lassoStart} onDone={endLasso} />}
-					<Key overlay={overlay} />
-					<ViewMenu view={view} overlay={overlay} />
+					{pair === undefined ? (
+						<>
+							<Key overlay={overlay} />
+							<ViewMenu view={view} overlay={overlay} />
+						</>
+					) : (
+						<ComparedOverlay pair={pair} side={side} view={view} overlay={overlay} />
+					)}
 				</>
 			)}
 			<ActionMenu app={app} run={run} menu={menu} onClose={() => setMenu(null)} />

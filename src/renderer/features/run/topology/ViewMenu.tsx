@@ -1,6 +1,6 @@
 /** The menu in the corner of the topology: the legend, the wiring, zoom and arrangement. */
 import { Scan } from "lucide-react";
-import { type ReactElement, useState } from "react";
+import { type ReactElement, type ReactNode, useState } from "react";
 import { toggleExpanded } from "../../../../application/drawing/topology/topology-model.ts";
 import { findUnusedNodes } from "../../../../application/drawing/topology/unused-nodes.ts";
 import { Menu, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
@@ -17,51 +17,74 @@ interface ViewMenuProps {
 	readonly overlay: Overlay;
 }
 
-export function ViewMenu({
-	view,
-	overlay: { legend, groups, hasHiddenNodes, showsWiring },
-}: ViewMenuProps): ReactElement {
-	const { graph, run, container } = view;
+export function ViewMenu({ view, overlay }: ViewMenuProps): ReactElement {
 	const [hasLegend, setHasLegend] = useState(false);
-	const unusedNodes = [...findUnusedNodes(run.plan)];
 	const closeLegend = (): void => {
 		setHasLegend(false);
-		container.focus();
+		view.container.focus();
 	};
-	const expandGroups = (isExpanded: boolean): void => {
-		const isShown = (node: number): boolean => (unusedNodes.includes(node) ? !hasHiddenNodes : isExpanded);
-		graph.expand(new Set([...run.plan.nodes.keys()].filter(isShown)));
-	};
+	return (
+		<>
+			{hasLegend && <Legend legend={overlay.legend} showsWiring={overlay.showsWiring} onClose={closeLegend} />}
+			<ViewButton>
+				<DrawingItems view={view} overlay={overlay} hasLegend={hasLegend} setHasLegend={setHasLegend} />
+			</ViewButton>
+		</>
+	);
+}
+
+export function ViewButton({ children }: { readonly children: ReactNode }): ReactElement {
 	const button = (
 		<>
 			<Scan size={17} aria-hidden="true" /> <span>{labels.view}</span>
 		</>
 	);
 	return (
+		<Menu button={button} label={labels.view} className="button quiet topology-view-button" side="top">
+			{children}
+		</Menu>
+	);
+}
+
+interface DrawingItemsProps extends ViewMenuProps {
+	readonly hasLegend: boolean;
+	setHasLegend(hasLegend: boolean): void;
+}
+
+export function DrawingItems({
+	view: { graph, run },
+	overlay,
+	hasLegend,
+	setHasLegend,
+}: DrawingItemsProps): ReactElement {
+	const { groups, hasHiddenNodes, showsWiring } = overlay;
+	const unusedNodes = [...findUnusedNodes(run.plan)];
+	const expandGroups = (isExpanded: boolean): void => {
+		const isShown = (node: number): boolean => (unusedNodes.includes(node) ? !hasHiddenNodes : isExpanded);
+		graph.expand(new Set([...run.plan.nodes.keys()].filter(isShown)));
+	};
+	return (
 		<>
-			{hasLegend && <Legend legend={legend} showsWiring={showsWiring} onClose={closeLegend} />}
-			<Menu button={button} label={labels.view} className="button quiet topology-view-button" side="top">
-				<MenuItem label={labels.showLegend} isOn={hasLegend} onSelect={() => setHasLegend(!hasLegend)} />
-				<MenuItem label={labels.showWiring} isOn={showsWiring} onSelect={() => graph.showWiring(!showsWiring)} />
-				{unusedNodes.length > 0 && (
-					<MenuItem
-						label={labels.showUnused}
-						isOn={!hasHiddenNodes}
-						onSelect={() => graph.expand(toggleExpanded(graph.view.expanded, unusedNodes))}
-					/>
-				)}
-				<MenuLine />
-				<MenuItem label={labels.zoomIn} shortcut="+" onSelect={() => graph.zoomBy(zoomStepRatio)} />
-				<MenuItem label={labels.zoomOut} shortcut="-" onSelect={() => graph.zoomBy(1 / zoomStepRatio)} />
-				<MenuItem label={labels.fit} onSelect={() => graph.fit()} />
-				<MenuItem label={labels.layOut} onSelect={() => graph.arrange()} />
-				{groups !== "none" && (
-					<MenuItem
-						label={groups === "expanded" ? labels.collapseGroups : labels.expandGroups}
-						onSelect={() => expandGroups(groups !== "expanded")}
-					/>
-				)}
-			</Menu>
+			<MenuItem label={labels.showLegend} isOn={hasLegend} onSelect={() => setHasLegend(!hasLegend)} />
+			<MenuItem label={labels.showWiring} isOn={showsWiring} onSelect={() => graph.showWiring(!showsWiring)} />
+			{unusedNodes.length > 0 && (
+				<MenuItem
+					label={labels.showUnused}
+					isOn={!hasHiddenNodes}
+					onSelect={() => graph.expand(toggleExpanded(graph.view.expanded, unusedNodes))}
+				/>
+			)}
+			<MenuLine />
+			<MenuItem label={labels.zoomIn} shortcut="+" onSelect={() => graph.zoomBy(zoomStepRatio)} />
+			<MenuItem label={labels.zoomOut} shortcut="-" onSelect={() => graph.zoomBy(1 / zoomStepRatio)} />
+			<MenuItem label={labels.fit} onSelect={() => graph.fit()} />
+			<MenuItem label={labels.layOut} onSelect={() => graph.arrange()} />
+			{groups !== "none" && (
+				<MenuItem
+					label={groups === "expanded" ? labels.collapseGroups : labels.expandGroups}
+					onSelect={() => expandGroups(groups !== "expanded")}
+				/>
+			)}
 		</>
 	);
 }

@@ -4,10 +4,12 @@
  */
 
 import type { Core } from "cytoscape";
+import type { Size } from "../../../../application/drawing/boxes.ts";
 import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
 import { distance } from "../../../../application/drawing/message-path.ts";
 import { layOutCluster } from "../../../../application/drawing/topology/cluster-layout.ts";
+import type { LayOutSide } from "../../../../application/drawing/topology/compared-layouts.ts";
 import { drawnFlows, openLanes } from "../../../../application/drawing/topology/flow-painter/flow-scene.ts";
 import { sharedLines, undrawnEdges } from "../../../../application/drawing/topology/link-lines.ts";
 import { type PartitionGroups, partitionKey } from "../../../../application/drawing/topology/partition-groups.ts";
@@ -36,12 +38,23 @@ const controlsPx = 30;
 const fullStage = { width: 640, height: 440 };
 const smallStageZoomMin = 0.5;
 
+export type LayoutView = Pick<SavedView, "expanded" | "showsWiring">;
+
+/** @returns a function that lays the lab out as the user has chosen to see it */
+export function layOutView(plan: Plan, { expanded, showsWiring }: LayoutView): LayOutSide {
+	const hidden = new Set([...findUnusedNodes(plan)].filter((node) => !expanded.has(node)));
+	const outline = outlineLab(plan, captionsByName);
+	return (options) => layOutCluster({ ...options, plan, outline, hidden, expanded, showsWiring });
+}
+
 export interface GraphOptions {
 	readonly container: HTMLElement;
 	readonly plan: Plan;
 	readonly view: SavedView;
 	/** Of the nodes that the user has moved, as saved with the session. */
 	readonly positions: ReadonlyMap<number, Point>;
+	/** Set in a comparison, whose two drawings are laid out together. */
+	readonly layOutCompared?: ((view: LayoutView, size: Size) => TopologyLayout) | undefined;
 	onMoved(positions: ReadonlyMap<number, Point>): void;
 	/** The layout or the viewport has changed. */
 	onChange(): void;
@@ -108,6 +121,21 @@ export class TopologyGraph {
 			expanded: this.#expanded,
 			showsWiring: this.#showsWiring,
 		};
+	}
+
+	get positions(): ReadonlyMap<number, Point> {
+		return this.#positions;
+	}
+
+	/** Takes over what the user has done to the other drawing of a comparison. */
+	follow({ view, positions }: Pick<GraphOptions, "view" | "positions">): void {
+		const { expanded, showsWiring, viewport } = view;
+		const isSame = expanded === this.#expanded && showsWiring === this.#showsWiring && positions === this.#positions;
+		this.#expanded = expanded;
+		this.#showsWiring = showsWiring;
+		this.#positions = positions;
+		if (!isSame) this.#layout = this.#layOut();
+		this.#show(viewport);
 	}
 
 	/** Converts from layout coordinates to the stage's pixels. */
@@ -205,13 +233,14 @@ export class TopologyGraph {
 		this.#options.onChange();
 	}
 
-	/** The flow view keeps the size of its text, but racks are of use only as a whole. */
+	/** The flow view keeps the size of its text, but racks and compared drawings are of use only as a whole. */
 	get #fittedZoom(): number {
 		if (this.#layout.flowView === undefined) return this.#wholeZoom;
 		const scale = Math.max(1, textScale());
 		const hasRacks = this.#layout.flowView?.racks !== undefined;
+		const isWhole = hasRacks || this.#options.layOutCompared !== undefined;
 		const isFull =
-			!hasRacks && this.#stage.width >= fullStage.width * scale && this.#stage.height >= fullStage.height * scale;
+			!isWhole && this.#stage.width >= fullStage.width * scale && this.#stage.height >= fullStage.height * scale;
 		return Math.max(this.#wholeZoom, isFull ? scale : smallStageZoomMin);
 	}
 
@@ -226,19 +255,19 @@ export class TopologyGraph {
 
 	#layOut(): TopologyLayout {
 		this.#laidOutSizeKey = this.#sizeKey;
-		const { container, plan } = this.#options;
+		const { container, plan, layOutCompared } = this.#options;
 		if (container.clientWidth > 0 && container.clientHeight > 0)
 			this.#stage = {
-				width: container.clientWidth,
+				// Two halves of an odd width round to different client widths.
+				width: layOutCompared ? Math.floor(container.getBoundingClientRect().width) : container.clientWidth,
 				height: Math.max(1, container.clientHeight - controlsPx * textScale()),
 			};
 		// The smallest style is already at the limit of legibility.
 		const scale = Math.max(1, textScale());
 		const size = { width: this.#stage.width / scale, height: this.#stage.height / scale };
-		const hidden = new Set([...findUnusedNodes(plan)].filter((node) => !this.#expanded.has(node)));
-		const request = { plan, size, hidden, expanded: this.#expanded, showsWiring: this.#showsWiring };
+		const view = { expanded: this.#expanded, showsWiring: this.#showsWiring };
 		const pinned = fromSavedPositions(this.#positions);
-		const layout = layOutCluster({ ...request, outline: outlineLab(plan, captionsByName), pinned });
+		const layout = layOutCompared?.(view, size).withPinned(pinned) ?? layOutView(plan, view)({ size, pinned });
 		return layout.withPartition(this.#partition);
 	}
 

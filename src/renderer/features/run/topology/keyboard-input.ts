@@ -106,7 +106,13 @@ function activate(view: TopologyView, keepsTool: boolean): void {
 	} else if (run.selection.tool.kind !== "select") stepAim(view, 0);
 	else if (selection?.kind === "node" && isCollapsed(graph.layout.vertices[selection.node]))
 		toggleGroupOf(view, selection.node);
+	else if (run.sharedRange !== null) openMenuOfSelection(view);
 	else if (selection !== null) run.selection.inspect(selection);
+}
+
+function openMenuOfSelection(view: TopologyView): void {
+	const target = selectedTarget(view);
+	if (target !== null) view.openMenu({ target, ...toScreen(view, stagePositionOf(view, target)) });
 }
 
 /** @returns whether the key was handled */
@@ -120,8 +126,7 @@ export function handleKey(view: TopologyView, { key, shiftKey, ctrlKey, metaKey,
 	else if (zoomRatio !== undefined) view.graph.zoomBy(zoomRatio);
 	// The Enter that armed a tool may still be held down.
 	else if (key === "Enter" && !repeat) activate(view, shiftKey);
-	else if ((key === "ContextMenu" || (key === "F10" && shiftKey)) && target !== null)
-		view.openMenu({ target, ...toScreen(view, stagePositionOf(view, target)) });
+	else if ((key === "ContextMenu" || (key === "F10" && shiftKey)) && target !== null) openMenuOfSelection(view);
 	else return false;
 	return true;
 }

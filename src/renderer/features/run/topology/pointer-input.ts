@@ -37,6 +37,7 @@ function hitOf(view: TopologyView, event: EventObject): Hit | Target | undefined
 const tokenOf = ({ run, scene }: TopologyView, { position }: EventObject): SelectedToken | undefined =>
 	run.selection.tool.kind === "select" ? scene.tokenAt(position) : undefined;
 
+/** A comparison has no inspector, so a tap there opens the menu. */
 function onTap(view: TopologyView, event: EventObject): void {
 	const { selection } = view.run;
 	const hit = hitOf(view, event);
@@ -45,7 +46,8 @@ function onTap(view: TopologyView, event: EventObject): void {
 	pointAt(view, target);
 	const token = tokenOf(view, event);
 	const switchOn = switchOnAction(target, toolContextOf(view.run.state));
-	if (token?.event !== undefined) selection.inspect({ kind: "event", index: token.event }, token);
+	const isCompared = view.run.sharedRange !== null;
+	if (token?.event !== undefined && !isCompared) selection.inspect({ kind: "event", index: token.event }, token);
 	else if (hit?.kind === "toggle") toggleGroupOf(view, hit.first);
 	else if (selection.tool.kind !== "select") {
 		// A finger does not hover, so its last aim would stay.
@@ -53,6 +55,7 @@ function onTap(view: TopologyView, event: EventObject): void {
 		void applyTool(view, { target, at, keepsTool: event.originalEvent.shiftKey });
 	} else if (hit?.kind === "group" && hit.first !== undefined) toggleGroupOf(view, hit.first);
 	else if (target === null || target.kind === "group") void selection.select(null);
+	else if (isCompared) onContextTap(view, event);
 	else if (switchOn !== undefined) void performAction(view.app, view.run, target, switchOn, at);
 	else if (isSelectable(target)) selection.inspect(target);
 	else view.openMenu({ target, ...at });

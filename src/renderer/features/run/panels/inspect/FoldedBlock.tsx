@@ -21,7 +21,12 @@ export function FoldedBlock({ flag, className, title, hint, mark, children }: Fo
 		<section className={`block is-foldable ${className}`}>
 			<header>
 				<h3>
-					<button type="button" className="block-toggle" aria-expanded={isOpen} onClick={() => inspectorView.set({ [flag]: !isOpen })}>
+					<button
+						type="button"
+						className="block-toggle"
+						aria-expanded={isOpen}
+						onClick={() => inspectorView.set({ [flag]: !isOpen })}
+					>
 						<Chevron className="block-chevron" aria-hidden="true" /> {title}
 					</button>
 				</h3>

@@ -28,7 +28,7 @@ interface FaultCardProps {
 	readonly kind: FaultSection["kind"];
 	/** Beside a story, which tells the effects. */
 	readonly isBrief: boolean;
-	/** Brief cards then take one line each, so that the cure stays in view. */
+	/** Brief cards then have their buttons in one row, so that the cure stays in view. */
 	readonly isOneOfSeveral: boolean;
 }
 
@@ -45,13 +45,11 @@ export function FaultCardView({ card, kind, isBrief, isOneOfSeveral }: FaultCard
 	const without = command !== null && canOmit && kind !== "notNeeded" && (
 		<button
 			type="button"
-			className={isOneLine ? "button" : "overview-link fault-without"}
-			title={isOneLine ? withoutLabel : undefined}
-			aria-label={withoutLabel}
+			className={isOneLine ? "button fault-without-brief" : "overview-link fault-without"}
 			aria-description={title}
 			onClick={() => void app.beside.openWithout(command, command.name)}
 		>
-			<GitCompareArrows aria-hidden="true" /> {!isOneLine && withoutLabel}
+			{!isOneLine && <GitCompareArrows aria-hidden="true" />} {withoutLabel}
 		</button>
 	);
 	return (

@@ -27,8 +27,13 @@ export function WorkSummary(): ReactElement | null {
 	);
 }
 
+interface ComparedWorkProps {
+	readonly runs: Pair<RunController>;
+	readonly name: string;
+}
+
 /** The work of one of two compared runs, on the scale of both. */
-export function ComparedWork({ runs }: { readonly runs: Pair<RunController> }): ReactElement | null {
+export function ComparedWork({ runs, name }: ComparedWorkProps): ReactElement | null {
 	const { rows, stepUs } = useStore(accountFeedOf(useRun()), ({ health }) => health.work);
 	const left = useStore(accountFeedOf(runs[0]), ({ health }) => health.work.rows);
 	const right = useStore(accountFeedOf(runs[1]), ({ health }) => health.work.rows);
@@ -37,6 +42,7 @@ export function ComparedWork({ runs }: { readonly runs: Pair<RunController> }): 
 	const countMax = Math.max(...[left, right].map((own) => highestStack(totalWork(own) ?? row, stepsPerBar)));
 	return (
 		<div className="beside-work">
+			<strong>{name}</strong>
 			<Counts row={row} />
 			<Chart row={row} stepUs={stepUs} countMax={countMax} />
 		</div>

@@ -32,7 +32,7 @@ export interface WhatIfSettings {
 	/** Of the original and the new run. */
 	readonly names: Pair<string>;
 	/** Set if the new run tries a cure. */
-	readonly fix?: Pick<Fix, "labText" | "before" | "after">;
+	readonly fix?: Pick<Fix, "labText" | "before" | "after" | "name">;
 }
 
 /** Says how a command acts differently in the new run. */
