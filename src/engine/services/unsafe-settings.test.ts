@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { databasePlan, nodeWith } from "../../../test/support/services/database-run.ts";
 import { serviceTables } from "../../os/registry.ts";
 import type { ConfigMap } from "../../shared/lab/settings.ts";
-import { configWithDefaults } from "./unsafe-settings.ts";
+import { actionOf, configWithDefaults } from "./unsafe-settings.ts";
 
 const { faultModels, protectiveSettings, registry, unsafeSettings } = serviceTables;
 const declared = [...unsafeSettings].flatMap(([service, settings]) =>
@@ -50,6 +50,18 @@ test.each(protections)("$key of $service has a protective value to try", ({ serv
 		...(value !== undefined && { [key]: value }),
 	});
 	expect(values.flatMap((value) => safeValue(configWith(value), 3, plan) ?? [])).not.toEqual([]);
+});
+
+test.each([...declared, ...protections])("$key of $service names its fix as an action", (setting) => {
+	const { service, key, safeValue, onlyWith } = setting;
+	const others = onlyWith?.service === service ? { [onlyWith.key]: onlyWith.value } : contexts[service];
+	const values = sampleValues(service, key);
+	const unsafeConfigs = [...values, ...(key === "mistake" ? [] : ["off", 1_000, undefined])]
+		.map((value): ConfigMap => ({ ...others, ...(value !== undefined && { [key]: value }) }))
+		.filter((config) => safeValue(config, 3, plan) !== null);
+	expect(unsafeConfigs).not.toEqual([]);
+	// Short enough for the heading of half a comparison, and not a "label: value".
+	for (const config of unsafeConfigs) expect(actionOf(setting, config)).toMatch(/^[A-Z][a-z]+ [^:.]{3,42}$/);
 });
 
 test("every deliberate mistake and every switch for syncing is declared unsafe", () => {

@@ -21,6 +21,8 @@ export interface SettingUse extends Pick<ProtectiveSetting, "togetherWith"> {
 	readonly key: string;
 	readonly safeValue: string | number;
 	readonly meaning: string | undefined;
+	/** Names the change to the safe value. */
+	readonly action: string | undefined;
 }
 
 export interface UnsafeUse extends SettingUse {
@@ -31,12 +33,18 @@ export interface UnsafeUse extends SettingUse {
 const instancesOf = (name: string, { nodes }: Plan): readonly ServicePlan[] =>
 	nodes.flatMap((node) => node.services.filter(({ service }) => service === name));
 
+export const actionOf = ({ action }: ProtectiveSetting, config: ConfigMap): string | undefined =>
+	typeof action === "function" ? action(config) : action;
+
 function usesOf(services: ServiceTables, setting: ProtectiveSetting, name: string, plan: Plan): readonly SettingUse[] {
 	const { key, meaning, togetherWith = {} } = setting;
 	const targets = instancesOf(name, plan);
 	return targets.flatMap((target) => {
-		const safeValue = setting.safeValue(configWithDefaults(services, target), targets.length, plan);
-		return safeValue === null ? [] : [{ target, key, safeValue, meaning, togetherWith }];
+		const config = configWithDefaults(services, target);
+		const safeValue = setting.safeValue(config, targets.length, plan);
+		return safeValue === null
+			? []
+			: [{ target, key, safeValue, meaning, togetherWith, action: actionOf(setting, config) }];
 	});
 }
 

@@ -13,6 +13,7 @@ import { attachedSourceCharsMax, withoutFiles } from "../../shared/program/attac
 import type { ServiceTables } from "../context.ts";
 import { compileLabText, recoverOverrides } from "../run/recover-overrides.ts";
 import { configWithDefaults } from "../services/unsafe-settings.ts";
+import { joinActions, nameEdits } from "./fix-actions.ts";
 import { editsTowards, type LabChange, type SettingEdit, serviceEdits, settingValueText } from "./lab-changes.ts";
 
 interface Lab {
@@ -52,6 +53,20 @@ function parameterOptions({ plan, labText }: Lab, goal: Plan): readonly Option[]
 
 const listOptions = (options: readonly Option[], side: 0 | 1): string =>
 	options.map(({ label, values }) => `${label}: ${values[side]}`).join("; ");
+
+const setAction = ({ label, values }: Option): string => `Set ‘${label}’ to ${values[1]}`;
+
+/** The services' actions. What they do not cover is set by its label, preferably that of the lab's own parameter. */
+function nameOf(
+	services: ServiceTables,
+	plan: Plan,
+	edits: readonly SettingEdit[],
+	parameters: readonly Option[],
+): string {
+	const { actions, unnamed } = nameEdits(services, plan, edits);
+	if (actions.length === 0 && parameters.length > 0) return joinActions(parameters.map(setAction));
+	return joinActions([...actions, ...settingOptions(services, unnamed).map(setAction)]);
+}
 
 /** A variant's entries for the edits of one service: one for all its nodes if they get the same, else one for each. */
 function overridesOf(edits: readonly SettingEdit[], { nodes }: Plan): readonly PlainMap[] {
@@ -123,10 +138,11 @@ export function fixOf(services: ServiceTables, lab: Lab, change: LabChange): Fix
 			describeLab(lab.labText).variants.find((variant) => variant.id === id)?.title;
 		const title = start.variant === plan.variant ? undefined : titleOf(start.variant);
 		const after = listOptions(options, 1) || (title ?? change.setting);
-		return { ...start, before: listOptions(options, 0) || (titleOf(plan.variant) ?? ""), after, name: title ?? after };
+		const name = title ?? (nameOf(services, plan, edits, parameters) || "Run without the variant");
+		return { ...start, before: listOptions(options, 0) || (titleOf(plan.variant) ?? ""), after, name };
 	}
 	const words = { before: listOptions(settings, 0), after: listOptions(settings, 1) };
 	const start = { ...withFixVariant(lab, edits, words.after), parameters: overrides.parameters ?? {} };
 	const isUsable = edits.length > 0 && start.labText.length <= attachedSourceCharsMax && compile(start) !== null;
-	return isUsable ? { ...start, ...words, name: words.after } : null;
+	return isUsable ? { ...start, ...words, name: nameOf(services, plan, edits, []) } : null;
 }

@@ -195,7 +195,7 @@ export function needsMissingService(
 		.some((need) => !isRun(providerOf(need, isRun)));
 }
 
-function editsOf({ target, key, safeValue, meaning, togetherWith = {} }: SettingUse): readonly SettingEdit[] {
+export function editsOf({ target, key, safeValue, meaning, togetherWith = {} }: SettingUse): readonly SettingEdit[] {
 	const others = Object.entries(togetherWith).map(([key, value]) => ({ target, key, value }));
 	return [{ target, key, value: safeValue, meaning }, ...others];
 }

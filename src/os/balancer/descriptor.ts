@@ -19,9 +19,17 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [],
 			protectiveSettings: [
-				{ key: "retries", safeValue: ({ retries }) => (retries === 0 ? 2 : null) },
-				{ key: "maxUtilisation", safeValue: ({ maxUtilisation }) => (maxUtilisation === "off" ? 0.8 : null) },
-				choice("algorithm", { unsafe: "round-robin", safe: "least-connections" }),
+				{ key: "retries", action: "Retry on another server", safeValue: ({ retries }) => (retries === 0 ? 2 : null) },
+				{
+					key: "maxUtilisation",
+					action: "Limit the load on each server",
+					safeValue: ({ maxUtilisation }) => (maxUtilisation === "off" ? 0.8 : null),
+				},
+				choice("algorithm", {
+					unsafe: "round-robin",
+					safe: "least-connections",
+					action: "Choose the least busy server",
+				}),
 			],
 		},
 	},

@@ -20,6 +20,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			unsafeSettings: [
 				{
 					key: "order",
+					action: "Deliver messages in causal order",
 					safeValue: ({ order }) => (order === "causal" ? null : "causal"),
 					givesUp: ["broadcast.causalOrder"],
 				},

@@ -12,6 +12,7 @@ import { cacheStoryteller } from "./story.ts";
 
 const longTtl: UnsafeSetting = {
 	key: "ttl",
+	action: "Let cached copies expire sooner",
 	safeValue({ ttl, staleLimit }) {
 		const limitUs = tryParseDurationUs(String(staleLimit)) ?? Number.POSITIVE_INFINITY;
 		return (tryParseDurationUs(String(ttl)) ?? 0) > limitUs ? String(staleLimit) : null;
@@ -27,7 +28,10 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			definition: cacheDefinition,
 			narrator: cacheNarrator,
 			work: servesOthers,
-			unsafeSettings: [{ ...switchedOff("leases"), givesUp: ["cache.freshReads"] }, longTtl],
+			unsafeSettings: [
+				{ ...switchedOff("leases", "Protect the cache with leases"), givesUp: ["cache.freshReads"] },
+				longTtl,
+			],
 			protectiveSettings: [],
 		},
 	},

@@ -22,11 +22,18 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: servesOthers,
 			unsafeSettings: [
 				{
-					...choice("carts", { unsafe: "memory", safe: "database" }),
+					...choice("carts", { unsafe: "memory", safe: "database", action: "Keep the carts in the database" }),
 					givesUp: ["carts.nothingLost"],
 					under: memoryLosses,
 				},
-				{ ...choice("write", { unsafe: "last-writer-wins", safe: "compare-and-set" }), givesUp: ["carts.nothingLost"] },
+				{
+					...choice("write", {
+						unsafe: "last-writer-wins",
+						safe: "compare-and-set",
+						action: "Write carts with compare-and-set",
+					}),
+					givesUp: ["carts.nothingLost"],
+				},
 			],
 			protectiveSettings: [],
 		},

@@ -3,7 +3,7 @@
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, disksSurvive, lateMessages, losses } from "../common/fault-groups.ts";
-import { choice, mistake } from "../common/unsafe-values.ts";
+import { choice, mistakes } from "../common/unsafe-values.ts";
 import { commitDefinition } from "./commit.ts";
 import { commitNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
@@ -18,14 +18,18 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: commitNarrator,
 			work: commitWork,
 			unsafeSettings: [
-				mistake,
+				mistakes({
+					"unsynced-vote": "Sync each vote before sending it",
+					"ignore-votes": "Commit only if all vote yes",
+					"hasty-leader": "Ask what was accepted before",
+				}),
 				{
-					...choice("protocol", { unsafe: "three-phase", safe: "two-phase" }),
+					...choice("protocol", { unsafe: "three-phase", safe: "two-phase", action: "Use two-phase commit" }),
 					givesUp: ["commit.atomic"],
 					under: [...losses, ...lateMessages],
 				},
 			],
-			protectiveSettings: [choice("protocol", { unsafe: "two-phase", safe: "paxos" })],
+			protectiveSettings: [choice("protocol", { unsafe: "two-phase", safe: "paxos", action: "Use Paxos Commit" })],
 		},
 	},
 	storyteller: commitStoryteller,

@@ -26,7 +26,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			definition: boxDefinition,
 			narrator: couplingNarrator,
 			work: couplingWork,
-			unsafeSettings: [{ ...switchedOff("atomics"), givesUp: ["coupling.rightAnswer"] }],
+			unsafeSettings: [{ ...switchedOff("atomics", "Use atomic operations"), givesUp: ["coupling.rightAnswer"] }],
 			protectiveSettings: [],
 		},
 		"coupling-lead": {
@@ -35,11 +35,25 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: couplingWork,
 			unsafeSettings: [
 				{
-					...choice("steps", { unsafe: "counted-each-time", safe: "counted-once" }),
+					...choice("steps", {
+						unsafe: "counted-each-time",
+						safe: "counted-once",
+						action: "Count a repeated request only once",
+					}),
 					givesUp: ["coupling.rightAnswer"],
 				},
-				{ ...choice("onSilence", { unsafe: "wait", safe: "give-again" }), givesUp: ["coupling.finishes"] },
-				{ ...choice("onSilence", { unsafe: "start-over", safe: "give-again" }), givesUp: ["coupling.littleRedone"] },
+				{
+					...choice("onSilence", { unsafe: "wait", safe: "give-again", action: "Hand out unanswered work again" }),
+					givesUp: ["coupling.finishes"],
+				},
+				{
+					...choice("onSilence", {
+						unsafe: "start-over",
+						safe: "give-again",
+						action: "Hand out unanswered work again",
+					}),
+					givesUp: ["coupling.littleRedone"],
+				},
 			],
 			protectiveSettings: [],
 		},

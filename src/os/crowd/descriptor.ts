@@ -16,9 +16,14 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			unsafeSettings: [],
 			protectiveSettings: [
 				// Retries hide a short fault, but can also keep a server overloaded.
-				{ key: "retries", safeValue: ({ retries }) => (retries === 0 ? 2 : 0) },
+				{
+					key: "retries",
+					action: ({ retries }) => (retries === 0 ? "Retry failed requests" : "Stop retrying failed requests"),
+					safeValue: ({ retries }) => (retries === 0 ? 2 : 0),
+				},
 				{
 					key: "callIds",
+					action: "Give each request an id",
 					safeValue: ({ callIds, retries }) => (callIds === "off" && retries !== 0 ? "on" : null),
 					meaning: "call ids, by which a server recognises a retry",
 				},

@@ -19,16 +19,18 @@ const readGuarantees = ["db.readOwnWrites", "db.monotonicReads", "db.linearizabl
 /** Those of the services that rely on the primary's answers. */
 const usersGuarantees = [...cacheGuarantees, "queue.noLostMessage"];
 
-const notInSync = (key: string): UnsafeSetting => ({
+const notInSync = (key: string, action: string): UnsafeSetting => ({
 	key,
+	action,
 	safeValue: (config) => (config[key] === "in-sync" ? null : "in-sync"),
 	givesUp: ["db.noLostWrite", ...readGuarantees, ...usersGuarantees, "queue.noDuplicate"],
 	onlyIn: hasReplicas,
 });
 
 /** A client that reads from the primary has the guarantee without asking for it. */
-const unrequested = (key: string): UnsafeSetting => ({
+const unrequested = (key: string, action: string): UnsafeSetting => ({
 	key,
+	action,
 	safeValue: (config) => (config.readFrom === "replica" && config[key] === "off" ? "on" : null),
 	givesUp: [`db.${key}`],
 	onlyWith: { service: clientService, key: "readFrom", value: "replica" },
@@ -48,9 +50,13 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: databaseNarrator,
 			work: servesOthers,
 			unsafeSettings: [
-				notInSync("acknowledge"),
-				{ ...switchedOff("confirmReads"), givesUp: [...readGuarantees, ...usersGuarantees], onlyIn: hasReplicas },
-				{ ...switchedOff("deduplicate"), givesUp: readGuarantees },
+				notInSync("acknowledge", "Wait for the replicas that are in sync"),
+				{
+					...switchedOff("confirmReads", "Confirm reads with the replicas"),
+					givesUp: [...readGuarantees, ...usersGuarantees],
+					onlyIn: hasReplicas,
+				},
+				{ ...switchedOff("deduplicate", "Execute a repeated write only once"), givesUp: readGuarantees },
 			],
 			protectiveSettings: [],
 		},
@@ -58,7 +64,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			definition: monitorDefinition,
 			narrator: databaseNarrator,
 			work: servesOthers,
-			unsafeSettings: [notInSync("promote")],
+			unsafeSettings: [notInSync("promote", "Promote only a replica that is in sync")],
 			protectiveSettings: [],
 		},
 		"db-client": {
@@ -66,10 +72,10 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: { silentBecause: "its work tells how its requests fare" },
 			work: clientWork,
 			unsafeSettings: [
-				unrequested("readOwnWrites"),
-				unrequested("monotonicReads"),
+				unrequested("readOwnWrites", "Let clients read their own writes"),
+				unrequested("monotonicReads", "Keep reads from going back in time"),
 				{
-					...choice("readFrom", { unsafe: "replica", safe: "primary" }),
+					...choice("readFrom", { unsafe: "replica", safe: "primary", action: "Read from the primary" }),
 					givesUp: ["db.linearizable"],
 					onlyIn: hasReplicas,
 				},

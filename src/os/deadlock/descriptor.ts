@@ -18,10 +18,18 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: deadlockNarrator,
 			work: deadlockWork,
 			unsafeSettings: [
-				{ ...choice("detector", { unsafe: "off", safe: "probes" }), givesUp: ["deadlock.noneLeft"] },
-				{ ...choice("detector", { unsafe: "timeout", safe: "probes" }), givesUp: ["deadlock.noneImagined"] },
+				{
+					...choice("detector", { unsafe: "off", safe: "probes", action: "Detect deadlocks with probes" }),
+					givesUp: ["deadlock.noneLeft"],
+				},
+				{
+					...choice("detector", { unsafe: "timeout", safe: "probes", action: "Detect deadlocks with probes" }),
+					givesUp: ["deadlock.noneImagined"],
+				},
 			],
-			protectiveSettings: [choice("lockOrder", { unsafe: "random", safe: "ascending" })],
+			protectiveSettings: [
+				choice("lockOrder", { unsafe: "random", safe: "ascending", action: "Take locks in a fixed order" }),
+			],
 		},
 	},
 	storyteller: deadlockStoryteller,

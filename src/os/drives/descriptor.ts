@@ -27,7 +27,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			definition: coordinatorDefinition,
 			narrator: drivesNarrator,
 			work: drivesWork,
-			unsafeSettings: [switchedOff("repair")],
+			unsafeSettings: [switchedOff("repair", "Restore lost data")],
 			protectiveSettings: [],
 		},
 	},

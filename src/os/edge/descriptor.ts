@@ -24,21 +24,27 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: edgeNarrator,
 			work: viewerWork,
 			unsafeSettings: [],
-			protectiveSettings: [switchedOff("failover"), switchedOff("adapt")],
+			protectiveSettings: [
+				switchedOff("failover", "Fail over to another server"),
+				switchedOff("adapt", "Adapt the bit rate to the link"),
+			],
 		},
 		edge: {
 			definition: edgeDefinition,
 			narrator: edgeNarrator,
 			work: servesOthers,
 			unsafeSettings: [],
-			protectiveSettings: [switchedOff("coalesce"), choice("serveStale", { unsafe: "off", safe: "on-error" })],
+			protectiveSettings: [
+				switchedOff("coalesce", "Share requests to the origin"),
+				choice("serveStale", { unsafe: "off", safe: "on-error", action: "Serve stale data when the origin fails" }),
+			],
 		},
 		"name-service": {
 			definition: nameServiceDefinition,
 			narrator: edgeNarrator,
 			work: servesOthers,
 			unsafeSettings: [],
-			protectiveSettings: [switchedOff("healthChecks")],
+			protectiveSettings: [switchedOff("healthChecks", "Check the servers' health")],
 		},
 		origin: {
 			definition: originDefinition,
@@ -52,7 +58,10 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: edgeNarrator,
 			work: viewerWork,
 			unsafeSettings: [],
-			protectiveSettings: [switchedOff("failover"), switchedOff("adapt")],
+			protectiveSettings: [
+				switchedOff("failover", "Fail over to another server"),
+				switchedOff("adapt", "Adapt the bit rate to the link"),
+			],
 		},
 	},
 	faultModels: {

@@ -3,7 +3,7 @@
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { FaultModel, ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { crashes } from "../common/fault-groups.ts";
-import { mistake } from "../common/unsafe-values.ts";
+import { mistakes } from "../common/unsafe-values.ts";
 import { electionsDefinition } from "./elections.ts";
 import { electionsNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
@@ -19,7 +19,12 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			definition: electionsDefinition,
 			narrator: electionsNarrator,
 			work: electionsWork,
-			unsafeSettings: [mistake],
+			unsafeSettings: [
+				mistakes({
+					impatient: "Wait for answers before winning",
+					"same-identity": "Give each member its own identity",
+				}),
+			],
 			protectiveSettings: [],
 		},
 	},

@@ -25,8 +25,12 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: filesNarrator,
 			work: servesOthers,
 			unsafeSettings: [
-				{ ...switchedOff("sync"), givesUp: ["files.acknowledgedStands", "files.noneLost"], under: memoryLosses },
-				{ ...switchedOff("checksums"), givesUp: ["files.rightBytes"] },
+				{
+					...switchedOff("sync", "Sync to disk before answering"),
+					givesUp: ["files.acknowledgedStands", "files.noneLost"],
+					under: memoryLosses,
+				},
+				{ ...switchedOff("checksums", "Check stored copies with checksums"), givesUp: ["files.rightBytes"] },
 			],
 			protectiveSettings: [],
 		},
@@ -35,8 +39,8 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: filesNarrator,
 			work: servesOthers,
 			unsafeSettings: [
-				{ ...switchedOff("checksums"), givesUp: ["files.rightBytes"] },
-				{ ...switchedOff("repairs"), givesUp: ["files.noneLost"] },
+				{ ...switchedOff("checksums", "Check received data with checksums"), givesUp: ["files.rightBytes"] },
+				{ ...switchedOff("repairs", "Replace lost copies"), givesUp: ["files.noneLost"] },
 			],
 			protectiveSettings: [],
 		},

@@ -18,9 +18,20 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: gossipNarrator,
 			work: gossipWork,
 			unsafeSettings: [
-				{ key: "interest", meaning: "members never stop", safeValue: ({ interest }) => (interest === 0 ? null : 0) },
+				{
+					key: "interest",
+					action: "Keep spreading the rumour",
+					meaning: "members never stop",
+					safeValue: ({ interest }) => (interest === 0 ? null : 0),
+				},
 			],
-			protectiveSettings: [{ key: "mode", safeValue: ({ mode }) => (mode !== "push-pull" ? "push-pull" : null) }],
+			protectiveSettings: [
+				{
+					key: "mode",
+					action: "Both push and pull",
+					safeValue: ({ mode }) => (mode !== "push-pull" ? "push-pull" : null),
+				},
+			],
 		},
 	},
 	faultModels: {

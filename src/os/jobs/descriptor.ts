@@ -22,10 +22,10 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: jobsNarrator,
 			work: jobsWork,
 			unsafeSettings: [
-				{ ...switchedOff("fencing"), givesUp: ["jobs.effectsOnce"] },
-				{ ...switchedOff("atomicEffects"), givesUp: ["jobs.effectsOnce"] },
+				{ ...switchedOff("fencing", "Fence off outdated workers"), givesUp: ["jobs.effectsOnce"] },
+				{ ...switchedOff("atomicEffects", "Save a step and its effect together"), givesUp: ["jobs.effectsOnce"] },
 			],
-			protectiveSettings: [switchedOff("takeOver")],
+			protectiveSettings: [switchedOff("takeOver", "Take over the jobs of crashed workers")],
 		},
 	},
 	faultModels: {

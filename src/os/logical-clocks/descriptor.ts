@@ -20,7 +20,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			work: logicalClocksWork,
 			unsafeSettings: [
 				{
-					...choice("stamp", { unsafe: "wall", safe: "hybrid" }),
+					...choice("stamp", { unsafe: "wall", safe: "hybrid", action: "Order writes with a hybrid clock" }),
 					givesUp: ["clock.stampsFollowCauses", "clock.noUpdateLost"],
 				},
 			],

@@ -3,7 +3,7 @@
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { anyFault, reliableFifoLinks } from "../common/fault-groups.ts";
-import { mistake } from "../common/unsafe-values.ts";
+import { mistakes } from "../common/unsafe-values.ts";
 import { mutualExclusionDefinition } from "./mutual-exclusion.ts";
 import { mutualExclusionNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
@@ -17,7 +17,15 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			definition: mutualExclusionDefinition,
 			narrator: mutualExclusionNarrator,
 			work: mutualExclusionWork,
-			unsafeSettings: [mistake],
+			unsafeSettings: [
+				mistakes({
+					"never-defer": "Defer replies to later requests",
+					"split-quorums": "Make all quorums overlap",
+					"no-inquiry": "Ask for votes back to avoid deadlock",
+					"unnumbered-token": "Number the token",
+					"two-tokens": "Start with only one token",
+				}),
+			],
 			protectiveSettings: [],
 		},
 	},

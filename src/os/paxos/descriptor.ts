@@ -3,7 +3,7 @@
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { crashes, disksSurvive } from "../common/fault-groups.ts";
-import { choice, mistake } from "../common/unsafe-values.ts";
+import { choice, mistakes } from "../common/unsafe-values.ts";
 import { servesOthers } from "../common/work.ts";
 import { paxosNarrator } from "./narrator.ts";
 import { acceptorDefinition, proposerDefinition } from "./paxos.ts";
@@ -18,14 +18,16 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			definition: proposerDefinition,
 			narrator: paxosNarrator,
 			work: paxosWork,
-			unsafeSettings: [mistake],
+			unsafeSettings: [mistakes({ "own-value": "Adopt the value in the promises" })],
 			protectiveSettings: [],
 		},
 		"paxos-acceptor": {
 			definition: acceptorDefinition,
 			narrator: paxosNarrator,
 			work: servesOthers,
-			unsafeSettings: [{ ...choice("promises", { unsafe: "memory", safe: "disk" }), under: crashes }],
+			unsafeSettings: [
+				{ ...choice("promises", { unsafe: "memory", safe: "disk", action: "Keep promises on disk" }), under: crashes },
+			],
 			protectiveSettings: [],
 		},
 	},

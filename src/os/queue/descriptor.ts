@@ -17,6 +17,7 @@ import { longestWorkUs, queueWork } from "./work.ts";
 /** Only as long as the work needs: a longer one would hide a duplicate by delaying it beyond the end of the run. */
 const longerVisibility: ProtectiveSetting = {
 	key: "visibility",
+	action: "Wait longer before delivering again",
 	safeValue({ visibility }, _nodeCount, plan) {
 		const neededUs = 2 * longestWorkUs({ plan });
 		return (tryParseDurationUs(String(visibility)) ?? 0) < neededUs ? formatDurationUs(neededUs) : null;
@@ -40,8 +41,11 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: queueNarrator,
 			work: servesOthers,
 			unsafeSettings: [
-				{ ...switchedOff("idempotent"), givesUp: ["queue.noDuplicate"] },
-				{ ...choice("acknowledge", { unsafe: "before", safe: "after" }), givesUp: ["queue.noLostMessage"] },
+				{ ...switchedOff("idempotent", "Skip messages that were already handled"), givesUp: ["queue.noDuplicate"] },
+				{
+					...choice("acknowledge", { unsafe: "before", safe: "after", action: "Acknowledge only after the work" }),
+					givesUp: ["queue.noLostMessage"],
+				},
 			],
 			protectiveSettings: [],
 		},

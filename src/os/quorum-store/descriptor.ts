@@ -43,17 +43,28 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: quorumStoreNarrator,
 			work: servesOthers,
 			unsafeSettings: [
-				{ ...switchedOff("sync"), givesUp: quorumWrites, under: memoryLosses },
-				{ ...choice("versions", { unsafe: "clock", safe: "vector" }), givesUp: quorumWrites },
+				{ ...switchedOff("sync", "Sync to disk before answering"), givesUp: quorumWrites, under: memoryLosses },
 				{
-					...choice("sloppy", { unsafe: "on", safe: "off" }),
+					...choice("versions", { unsafe: "clock", safe: "vector", action: "Keep concurrent versions" }),
+					givesUp: quorumWrites,
+				},
+				{
+					...choice("sloppy", { unsafe: "on", safe: "off", action: "Use strict quorums" }),
 					givesUp: ["quorum.readsSeeWrites"],
 					under: [...crashes, ...diskFaults, ...losses, ...lateMessages],
 				},
-				{ key: "read", safeValue: overlappingReadQuorum, givesUp: ["quorum.readsSeeWrites"] },
-				{ ...choice("antiEntropy", { unsafe: "0us", safe: "1s" }), givesUp: ["quorum.converges"] },
+				{
+					key: "read",
+					action: "Make read and write quorums overlap",
+					safeValue: overlappingReadQuorum,
+					givesUp: ["quorum.readsSeeWrites"],
+				},
+				{
+					...choice("antiEntropy", { unsafe: "0us", safe: "1s", action: "Compare the replicas regularly" }),
+					givesUp: ["quorum.converges"],
+				},
 			],
-			protectiveSettings: [switchedOff("readRepair")],
+			protectiveSettings: [switchedOff("readRepair", "Repair old replicas when reading")],
 		},
 		"register-client": {
 			definition: registerClientDefinition,

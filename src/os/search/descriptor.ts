@@ -20,7 +20,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: searchNarrator,
 			work: searchWork,
 			unsafeSettings: [],
-			protectiveSettings: [choice("repeatAfter", { unsafe: "off", safe: "p95" })],
+			protectiveSettings: [choice("repeatAfter", { unsafe: "off", safe: "p95", action: "Repeat slow requests" })],
 		},
 		"search-server": {
 			definition: searchServerDefinition,

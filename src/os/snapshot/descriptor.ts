@@ -3,7 +3,7 @@
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { reliableFifoLinks } from "../common/fault-groups.ts";
-import { mistake } from "../common/unsafe-values.ts";
+import { mistakes } from "../common/unsafe-values.ts";
 import { snapshotNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { snapshotDefinition } from "./snapshot.ts";
@@ -17,7 +17,9 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			definition: snapshotDefinition,
 			narrator: snapshotNarrator,
 			work: snapshotWork,
-			unsafeSettings: [mistake],
+			unsafeSettings: [
+				mistakes({ "no-markers": "Take the snapshot with markers", "forget-channels": "Count the money in transit" }),
+			],
 			protectiveSettings: [],
 		},
 	},

@@ -26,13 +26,24 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: raftNarrator,
 			work: servesOthers,
 			unsafeSettings: [
-				{ ...switchedOff("sync"), under: memoryLosses },
+				{ ...switchedOff("sync", "Sync to disk before answering"), under: memoryLosses },
 				minority("quorum"),
-				choice("commitOldTerms", { unsafe: "yes", safe: "no" }),
-				{ ...choice("reads", { unsafe: "unchecked", safe: "index" }), givesUp: ["store.linearizable"] },
-				{ ...choice("reads", { unsafe: "lease", safe: "index" }), givesUp: ["store.linearizable"], under: ["drift"] },
+				choice("commitOldTerms", { unsafe: "yes", safe: "no", action: "Count copies only for the current term" }),
+				{
+					...choice("reads", { unsafe: "unchecked", safe: "index", action: "Confirm each read with a majority" }),
+					givesUp: ["store.linearizable"],
+				},
+				{
+					...choice("reads", { unsafe: "lease", safe: "index", action: "Confirm each read with a majority" }),
+					givesUp: ["store.linearizable"],
+					under: ["drift"],
+				},
 			],
-			protectiveSettings: [switchedOff("preVote"), switchedOff("stickiness"), switchedOff("checkQuorum")],
+			protectiveSettings: [
+				switchedOff("preVote", "Ask before starting an election"),
+				switchedOff("stickiness", "Stay with a working leader"),
+				switchedOff("checkQuorum", "Step down without a majority"),
+			],
 		},
 	},
 	faultModels: {

@@ -26,7 +26,11 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			narrator: ticketsNarrator,
 			work: servesOthers,
 			unsafeSettings: [
-				{ ...choice("storage", { unsafe: "memory", safe: "disk" }), givesUp: ["tickets.unique"], under: memoryLosses },
+				{
+					...choice("storage", { unsafe: "memory", safe: "disk", action: "Keep the counter on disk" }),
+					givesUp: ["tickets.unique"],
+					under: memoryLosses,
+				},
 			],
 			protectiveSettings: [],
 		},

@@ -3,7 +3,7 @@
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { crashes, diskFaults, networkFaults } from "../common/fault-groups.ts";
-import { mistake } from "../common/unsafe-values.ts";
+import { mistakes } from "../common/unsafe-values.ts";
 import { timeSyncNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
 import { timeSyncStoryteller } from "./story.ts";
@@ -19,7 +19,13 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			definition: timeSyncDefinition,
 			narrator: timeSyncNarrator,
 			work: timeSyncWork,
-			unsafeSettings: [mistake],
+			unsafeSettings: [
+				mistakes({
+					"ignore-travel": "Allow for the latency",
+					"no-filter": "Use only the best samples",
+					"no-tolerance": "Leave very wrong clocks out of the mean",
+				}),
+			],
 			protectiveSettings: [],
 		},
 	},

@@ -26,11 +26,13 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 			unsafeSettings: [
 				{
 					key: "invalidation",
+					action: "Invalidate the cache on each write",
 					safeValue: ({ cache, invalidation }) => (cache !== undefined && invalidation === "off" ? "on" : null),
 					givesUp: ["cache.freshReads"],
 				},
 				{
 					key: "database",
+					action: "Fill the cache from the primary",
 					safeValue: ({ cache, database }) => (cache !== undefined && database === "replica" ? "primary" : null),
 					givesUp: cacheGuarantees,
 					onlyIn: hasReplicas,
@@ -40,6 +42,7 @@ export const descriptor: ServiceDescriptor<typeof profiles, ServiceDefinition> =
 				// A short queue sheds load, instead of working for clients that have given up.
 				{
 					key: "queueLimit",
+					action: "Keep the queue short",
 					safeValue: ({ queueLimit }) => (Number(queueLimit) > shortQueueLimit ? shortQueueLimit : null),
 				},
 				...callProtections,

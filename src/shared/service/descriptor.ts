@@ -23,6 +23,9 @@ export interface FaultModel {
 	readonly exceptAt?: { readonly nodes: (plan: Plan) => readonly NodePlan[]; readonly kinds: readonly FaultKind[] };
 }
 
+/** An imperative that names a fix, such as "Require a majority". A function gets the settings before the fix. */
+export type FixAction = string | ((config: ConfigMap) => string | undefined);
+
 /** A setting that can protect against a failure. `quorate why` tries its safe value. */
 export interface ProtectiveSetting {
 	readonly key: string;
@@ -32,6 +35,8 @@ export interface ProtectiveSetting {
 	 * @returns null if the setting is safe as it is
 	 */
 	safeValue(config: ConfigMap, nodeCount: number, plan: Plan): string | number | null;
+	/** Every built-in service has one. Without it, the fix is named by the setting's label and the safe value. */
+	readonly action?: FixAction | undefined;
 	/** What the safe value stands for, if that is not obvious. */
 	readonly meaning?: string;
 	/** Values of other settings, without which the safe one may not help. They are tried as one change. */

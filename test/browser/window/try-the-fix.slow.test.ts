@@ -18,11 +18,11 @@ test("the fix repeats the user's fault beside the original, and keeping it goes 
 	await openRun(brokenPair);
 	await driver.button("Show why").click();
 	// Checking the tokens is found first, but it refuses orders, which a quorum does not.
-	await driver.page.getByText(`“${guard}: quorum” would prevent it`).waitFor();
+	await driver.page.getByText("“Require a majority” would prevent it").waitFor();
 	await driver.button("Try the fix").dblclick();
 	await pane("This run: Your run").getByText(`${guard}: none`).waitFor();
 	const fixed = pane("Other run: With the fix");
-	await fixed.getByText(`${guard}: quorum`).waitFor();
+	await fixed.getByText("Require a majority").waitFor();
 	await fixed.locator(".status-sentence", { hasText: /is cut/ }).waitFor();
 	await fixed.getByText("3 checks OK so far").waitFor();
 	await pane("This run: Your run").getByText("2 checks failed").waitFor();

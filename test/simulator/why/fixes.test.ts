@@ -65,13 +65,13 @@ test("the default of a timeout is a cure, which runs as a variant that is added 
 	const { name, fix } = shownCure(saveRun(frozenCache, { triesOtherValues }));
 	expect([fix!.before, name]).toEqual([
 		expect.stringMatching(/^[A-Z][a-z ]+: 1min$/),
-		expect.stringMatching(/: 100ms$/),
+		expect.stringMatching(/^Set ‘[A-Z][a-z ]+’ to 100ms$/),
 	]);
 	expect(new ToldRun(labPlan("lab", fix!, fix!.labText!)).failedChecks).toEqual([]);
 	expect(new ToldRun(labPlan("lab", {}, fix!.labText!)).failedChecks).toEqual(["up"]);
 });
 
-test("a cure that is a parameter of the lab is started and named as that", () => {
+test("a cure that is a parameter of the lab is started as that, and named as an action", () => {
 	const options = { freePlay: true, seed: 42, parameters: { tokens: "ignored", think: "300ms" }, untilUs: 7_000_000 };
 	const { fix } = shownCure(saveRun(labText("split-brain"), { ...options, typed: ["2s cut server-1 server-2"] }));
 	expect(fix).toEqual({
@@ -80,7 +80,7 @@ test("a cure that is a parameter of the lab is started and named as that", () =>
 		labText: null,
 		before: "Condition for a takeover, besides silence: none",
 		after: "Condition for a takeover, besides silence: quorum",
-		name: "Condition for a takeover, besides silence: quorum",
+		name: "Require a majority",
 	});
 });
 
