@@ -142,7 +142,9 @@ function Pane({
 		>
 			<header>
 				<strong title={session}>{name}</strong>
-				<span className="beside-settings" title={isCurrent ? undefined : fix?.after}>{isCurrent ? fix?.before : fix?.name}</span>
+				<span className="beside-settings" title={isCurrent ? undefined : fix?.after}>
+					{isCurrent ? fix?.before : fix?.name}
+				</span>
 				{!isCurrent && <BehindWarning comparison={comparison} />}
 				<PaneChecks />
 			</header>
