@@ -58,6 +58,7 @@ test.each([...declared, ...protections])("$key of $service names its fix as an a
 	const values = sampleValues(service, key);
 	const unsafeConfigs = [...values, ...(key === "mistake" ? [] : ["off", 1_000, undefined])]
 		.map((value): ConfigMap => ({ ...others, ...(value !== undefined && { [key]: value }) }))
+		.map((config) => configWithDefaults(serviceTables, { service, config }))
 		.filter((config) => safeValue(config, 3, plan) !== null);
 	expect(unsafeConfigs).not.toEqual([]);
 	// Short enough for the heading of half a comparison, and not a "label: value".

@@ -1,5 +1,7 @@
 /** From a failure to its story and its fix, by mouse alone. */
+import type { Core } from "cytoscape";
 import { expect, test } from "vitest";
+import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver, openRun } = setUpWindow();
@@ -54,4 +56,67 @@ test("Show why opens its story while a replay plays", async () => {
 	await driver.clock.filter({ hasNotText: "00:07.000000" }).waitFor();
 	await driver.button("Show why").click();
 	await driver.page.locator(".story h2").waitFor();
+});
+
+/** The zoom of a pane's drawing, and where it has a node. Cytoscape stores its instance on the container. */
+function readDrawing(name: string, node: number): Promise<{ zoom: number; position: { x: number; y: number } }> {
+	return pane(name)
+		.locator(".topology-graph")
+		.evaluate((element, id) => {
+			const { cy } = (element as unknown as { _cyreg: { cy: Core } })._cyreg;
+			return { zoom: cy.zoom(), position: cy.getElementById(id).renderedPosition() };
+		}, `n${node}`);
+}
+
+test("a comparison has few buttons and one scale, and takes faults by tap, right click and keyboard", async () => {
+	const { page, keyboard } = driver;
+	const [left, right] = ["This run: Web servers: 4", "Other run: Web servers: 5"];
+	await openRun({ lab: "front-door", parameters: { servers: "4" }, time: "200ms" });
+	const names = await driver.nodeNames();
+	await driver.showPanel("What if?");
+	await page.locator("#parameter-servers").fill("5");
+	await driver.button("Repeat and compare").click();
+	await pane(right).locator(".topology-key").waitFor();
+	expect(await page.getByRole("button").count()).toBe(10);
+
+	const before = await readDrawing(left, 0);
+	await driver.chooseMenuItem("View", "Zoom out");
+	const { zoom } = await readDrawing(left, 0);
+	expect(zoom).toBeLessThan(before.zoom);
+	expect((await readDrawing(right, 0)).zoom).toBeCloseTo(zoom);
+
+	const crash = async (side: string, node: string, button: "left" | "right"): Promise<void> => {
+		const { position } = await readDrawing(side, names.indexOf(node));
+		await pane(side).locator(".topology-graph").click({ position, button });
+		await page.getByRole("menu", { name: node }).getByRole("menuitem", { name: "Crash", exact: true }).click();
+	};
+	const expectInBoth = async (text: RegExp): Promise<void> => {
+		for (const side of [left, right]) await pane(side).locator(".status-sentence", { hasText: text }).waitFor();
+	};
+	await crash(left, "web-1", "left");
+	await crash(right, "web-2", "right");
+	await driver.runUntil("300ms");
+	await expectInBoth(/web-1 and web-2 are down|2 (web )?servers are down/);
+
+	await pane(left).locator(".topology-graph").focus();
+	await keyboard.press("ArrowDown");
+	await keyboard.press("Enter");
+	await page.getByRole("menu").getByRole("menuitem", { name: "Crash", exact: true }).waitFor();
+	await keyboard.press("Escape");
+	await driver.chooseMenuItem("Menu", "Undo");
+	await expectInBoth(/web-1 is down/);
+});
+
+test("the terminal of the one computer takes commands for both runs of a comparison", async () => {
+	await openRun({ lab: "one-computer", freePlay: true, time: "2s" });
+	await driver.showPanel("What if?");
+	await driver.page.locator(".what-if h3 ~ .button").first().click();
+	await driver.button("Close comparison").waitFor();
+	await driver.showView("Terminal");
+	await driver.page.getByLabel("Command, laptop").fill("echo answer | tr a-z A-Z");
+	await driver.keyboard.press("Enter");
+	await driver.runUntil("3s");
+	await expect
+		.poll(() => driver.page.locator(".beside-pane .terminal", { hasText: "ANSWER" }).count(), eventually)
+		.toBe(2);
 });
