@@ -16,6 +16,7 @@ const protections = [...protectiveSettings].flatMap(([service, settings]) =>
 const contexts: { readonly [service: string]: ConfigMap } = {
 	"web-server": { database: "primary", cache: "cache", retries: 1, pool: 8, concurrency: 0 },
 	cache: { staleLimit: "0us" },
+	crowd: { retries: 1 },
 	membership: { detector: "fixed" },
 };
 const otherNodes = { q: nodeWith("queue"), worker: nodeWith("queue-worker", { queue: "q" }) };

@@ -101,7 +101,7 @@ test("a comparison has few buttons and one scale, and takes faults by tap, right
 	await pane(left).locator(".topology-graph").focus();
 	await keyboard.press("ArrowDown");
 	await keyboard.press("Enter");
-	await page.getByRole("menu").getByRole("menuitem", { name: "Crash", exact: true }).waitFor();
+	await page.getByRole("menuitem", { name: /^(Crash|Restart)$/ }).waitFor();
 	await keyboard.press("Escape");
 	await driver.chooseMenuItem("Menu", "Undo");
 	await expectInBoth(/web-1 is down/);

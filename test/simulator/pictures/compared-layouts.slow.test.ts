@@ -3,12 +3,12 @@ import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
 import type { Size } from "../../../src/application/drawing/boxes.ts";
 import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
+import { layOutCluster } from "../../../src/application/drawing/topology/cluster-layout.ts";
 import {
 	findDifferingFolds,
 	type LayOutSide,
 	layOutCompared,
 } from "../../../src/application/drawing/topology/compared-layouts.ts";
-import { layOutFlowView } from "../../../src/application/drawing/topology/flow-layout/flow-layout.ts";
 import { placedShelves } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
 import type { TopologyLayout } from "../../../src/application/drawing/topology/topology-layout.ts";
 import { findUnusedNodes } from "../../../src/application/drawing/topology/unused-nodes.ts";
@@ -28,7 +28,7 @@ const stages: readonly Size[] = [
 function sideOf(plan: Plan, other: Plan): LayOutSide {
 	const outline = outlineLab(plan, captionsByName);
 	const expanded = new Set(findDifferingFolds(plan, outline, other));
-	return (options) => layOutFlowView({ ...options, plan, outline, expanded, hidden: findUnusedNodes(plan) });
+	return (options) => layOutCluster({ ...options, plan, outline, expanded, hidden: findUnusedNodes(plan) });
 }
 
 function foldedDifferences(layout: TopologyLayout, plan: Plan, other: Plan): readonly string[] {
@@ -74,4 +74,16 @@ test.each(labIds)("%s: each fix is drawn at the lab's scale and orientation, and
 			expect(mannerOf(right), context).toEqual(mannerOf(left));
 			expect([...foldedDifferences(left, plan, fixed), ...foldedDifferences(right, fixed, plan)], context).toEqual([]);
 		}
+});
+
+test("the wirings of a small and a large cluster are drawn at one scale", () => {
+	const wiringOf = (servers: string): LayOutSide => {
+		const plan = labPlan("front-door", { parameters: { servers } });
+		return (options) =>
+			layOutCluster({ ...options, plan, outline: outlineLab(plan, captionsByName), showsWiring: true });
+	};
+	for (const stage of stages) {
+		const [left, right] = layOutCompared([wiringOf("3"), wiringOf("8")], stage);
+		expect([right.size, right.style.radius]).toEqual([left.size, left.style.radius]);
+	}
 });

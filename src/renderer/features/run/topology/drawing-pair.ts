@@ -5,12 +5,12 @@
 import type { Size } from "../../../../application/drawing/boxes.ts";
 import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
+import { startsWithWiring } from "../../../../application/drawing/topology/cluster-layout.ts";
 import {
 	counterpartOf,
 	findDifferingFolds,
 	layOutCompared,
 } from "../../../../application/drawing/topology/compared-layouts.ts";
-import { startsWithWiring } from "../../../../application/drawing/topology/cluster-layout.ts";
 import type { TopologyLayout } from "../../../../application/drawing/topology/topology-layout.ts";
 import { captionsByName } from "../../../../os/profiles.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
