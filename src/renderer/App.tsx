@@ -20,6 +20,7 @@ import { CommandPalette } from "./features/run/CommandPalette.tsx";
 import { ExportDialog } from "./features/run/export/ExportDialog.tsx";
 import { RunScreen } from "./features/run/RunScreen.tsx";
 import { RunUntilDialog } from "./features/run/RunUntilDialog.tsx";
+import { EarlierWorkDialog } from "./features/start/EarlierWorkDialog.tsx";
 import { EmptyTrashDialog } from "./features/start/EmptyTrashDialog.tsx";
 import { LabsScreen } from "./features/start/LabsScreen.tsx";
 import { NewRunDialog } from "./features/start/NewRunDialog.tsx";
@@ -130,6 +131,7 @@ function Dialogs(): ReactElement | null {
 	if (dialog.kind === "rename") return <RenameSessionDialog session={dialog.session} />;
 	if (dialog.kind === "learner") return <LearnerDialog {...dialog} />;
 	if (dialog.kind === "handIn") return <HandInDialog {...dialog} />;
+	if (dialog.kind === "earlierWork") return <EarlierWorkDialog {...dialog} />;
 	if (dialog.kind === "resetProgress") return <ResetProgressDialog />;
 	if (dialog.kind === "finish") return <SaveAndRemoveLearnerDialog />;
 	if (dialog.kind === "markingRules") return <RulesDialog />;

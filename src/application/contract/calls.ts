@@ -72,6 +72,7 @@ const saveOutcome = z.discriminatedUnion("kind", [
 ]);
 
 export const errorStackCharsMax = 16_384;
+export const earlierWorkMax = 8;
 export const uploadPartBytesMax = 1_048_576;
 export const uploadBytesMax = 4_294_967_296;
 
@@ -432,6 +433,21 @@ export const calls = {
 	"files.save": { request: z.strictObject({ ticket }), reply: saveOutcome },
 	/** Writes a session to its file, on the desktop. Shows the save dialog if it has none that may be replaced. */
 	"files.saveSession": { request: z.strictObject({ session: sessionId, isSaveAs: z.boolean() }), reply: saveOutcome },
+	/** The working copies with unsaved changes whose file is gone or unknown, and may be the one that was just opened. */
+	"files.earlierWork": {
+		request: z.strictObject({ session: sessionId }),
+		reply: z.strictObject({
+			copies: list(
+				z.strictObject({ session: sessionId, fileName: text(255), path: filePath.nullable(), changedMs: count }),
+				earlierWorkMax,
+			),
+		}),
+	},
+	/** Makes one of them the working copy of the session's file, or with null none. */
+	"files.decideOnEarlierWork": {
+		request: z.strictObject({ session: sessionId, earlier: sessionId.nullable() }),
+		reply: emptyObject,
+	},
 	/** The file that a session was opened from or saved to, if any, and whether the session has changed since. */
 	"files.ofSession": {
 		request: z.strictObject({ session: sessionId }),

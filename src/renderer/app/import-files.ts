@@ -65,9 +65,28 @@ async function openKey(app: AppController, file: File): Promise<void> {
 	await app.teaching.openKey(file);
 }
 
-/** A teacher may only want to look at a hand-in, so its answers are restored only on request. */
 async function showSessionFile(app: AppController, session: string): Promise<void> {
 	await app.openSession(session);
+	const copies = (await app.attempt(app.client.call("files.earlierWork", { session })))?.copies ?? [];
+	if (copies.length === 0) return introduceSessionFile(app, session);
+	const decide = (earlier: string | null): void => void app.attempt(decideOnEarlierWork(app, session, earlier));
+	if (app.state.current?.state.run.session === session) app.openDialog({ kind: "earlierWork", copies, decide });
+}
+
+/** @throws QuorateError */
+async function decideOnEarlierWork(app: AppController, session: string, earlier: string | null): Promise<void> {
+	app.openDialog(null);
+	await app.client.call("files.decideOnEarlierWork", { session, earlier });
+	if (earlier !== null) {
+		await app.openSession(earlier);
+		// It has nothing but the content of the file.
+		await app.client.call("sessions.trash", { session });
+	}
+	await introduceSessionFile(app, earlier ?? session);
+}
+
+/** A teacher may only want to look at a hand-in, so its answers are restored only on request. */
+async function introduceSessionFile(app: AppController, session: string): Promise<void> {
 	if (app.state.current?.state.run.session !== session) return;
 	await app.sessionFile.announce(app.state.current);
 	const reply = await app.attempt(app.client.call("progress.readHandIn", { session }));

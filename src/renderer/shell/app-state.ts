@@ -51,7 +51,13 @@ export type Dialog =
 			readonly isChange?: boolean;
 	  }
 	| { readonly kind: "handIn"; readonly session: string; readonly handIn: HandInView }
+	| ({ readonly kind: "earlierWork" } & EarlierWorkQuestion)
 	| { readonly kind: "resetProgress" | "finish" };
+
+export interface EarlierWorkQuestion extends CallReply<"files.earlierWork"> {
+	/** @param earlier the session to continue; null for none */
+	decide(earlier: string | null): void;
+}
 
 /** Each new object brings Help to the front. Without a target, Help chooses the page. */
 export interface HelpRequest {

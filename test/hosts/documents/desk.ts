@@ -67,6 +67,17 @@ export class Desk {
 		return uploadFile(this.client, new File([readFileSync(path)], basename(path)));
 	}
 
+	async listEarlierWork(session: string): Promise<readonly string[]> {
+		return (await this.client.call("files.earlierWork", { session })).copies.map((copy) => copy.session);
+	}
+
+	/** Answers the window's question as the window does. @returns the session that the user then sees */
+	async decide(session: string, earlier: string | null): Promise<string> {
+		await this.client.call("files.decideOnEarlierWork", { session, earlier });
+		if (earlier !== null) await this.client.call("sessions.trash", { session });
+		return earlier ?? session;
+	}
+
 	async startPaused(): Promise<CallReply<"runs.start">["run"]> {
 		const { run } = await this.client.call("runs.start", startRequest("ping", { startPaused: true }));
 		await this.runUntil(run.id, 100_000);

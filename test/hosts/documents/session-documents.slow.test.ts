@@ -39,7 +39,10 @@ describe("opening", () => {
 			await desk.client.call("sessions.rename", { session: "week", to: "renamed" });
 			await desk.client.call("sessions.duplicate", { session: "renamed" });
 			await desk.restart();
-			expect(await desk[way](path)).toBe("renamed");
+			// Only a path shows that it is the same file.
+			const reopened = await desk[way](path);
+			expect(await desk.listEarlierWork(reopened)).toEqual(way === "upload" ? ["renamed"] : []);
+			expect(way === "upload" ? await desk.decide(reopened, "renamed") : reopened).toBe("renamed");
 			expect(await desk.hasUnsavedChanges("renamed")).toBe(true);
 			expect(await desk.hasUnsavedChanges("renamed copy")).toBeUndefined();
 			expect(desk.libraryFiles).toHaveLength(2);

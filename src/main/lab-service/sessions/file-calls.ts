@@ -32,6 +32,11 @@ export function fileCalls({ host, files, saver, documents, openFile }: FileCalls
 			});
 		},
 		"files.ofSession": async ({ session }) => ({ file: await documents.fileOf(session) }),
+		"files.earlierWork": async ({ session }) => ({ copies: await documents.listEarlierWork(session) }),
+		"files.decideOnEarlierWork": async ({ session, earlier }) => {
+			await documents.decideOnEarlierWork(session, earlier);
+			return {};
+		},
 		"files.session": async ({ session }) => {
 			// Copy the file: the download may happen much later and must not block its writer or readers.
 			const { ticket, name, bytes } = files.addDownload({

@@ -14,8 +14,17 @@ import { hashFile } from "../../files/hash.ts";
 import type { SessionRevision } from "../../session-store/revision.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { requireDesktop, type SaveProposal } from "../transfers/host-capabilities.ts";
+import { EarlierWork, nullIfUnreadable } from "./earlier-work.ts";
 import { type FileSaver, type FileSaverDependencies, isReadOnly, type SaveOutcome } from "./file-saver.ts";
-import { listWorkingCopies, type OriginFile, readOrigin, writeOrigin } from "./session-origin.ts";
+import {
+	type FileIdentity,
+	isSameFile,
+	isStillInPlace,
+	listWorkingCopies,
+	readCreatedMs,
+	readOrigin,
+	writeOrigin,
+} from "./session-origin.ts";
 import { savePosition } from "./viewed-position.ts";
 
 export interface SessionDocumentsDependencies extends FileSaverDependencies {
@@ -28,6 +37,7 @@ const obstacleTexts = {
 	missing: (name: string) => `${name} was moved or deleted`,
 	damaged: (name: string) => `${name} is damaged`,
 	changed: (name: string) => `${name} has changed since you opened it`,
+	replaced: (name: string) => `${name} is not the file that you opened, but a copy of it`,
 	handIn: (name: string) => `${name} is a hand-in`,
 	readOnly: (name: string) => `${name} is read-only`,
 	inUse: (name: string) => `${name} is open as another session`,
@@ -41,18 +51,15 @@ interface Snapshot extends SessionRevision {
 	readonly path: string;
 }
 
-function nullIfUnreadable(error: unknown): null {
-	if (error instanceof QuorateError && error.code !== "internal") return null;
-	throw error;
-}
-
 export class SessionDocuments {
 	readonly #dependencies: SessionDocumentsDependencies;
 	/** Keeps a double click from making two working copies. No task waits for a dialog. */
 	readonly #queue = new SerialQueue();
+	readonly #earlierWork: EarlierWork;
 
 	constructor(dependencies: SessionDocumentsDependencies) {
 		this.#dependencies = dependencies;
+		this.#earlierWork = new EarlierWork(dependencies);
 	}
 
 	/** Resolves when the opens and saves that have begun are complete. */
@@ -70,7 +77,8 @@ export class SessionDocuments {
 			const librarySession = library.nameOf(path);
 			if (librarySession !== null) return this.#openInLibrary(librarySession, { ...revision, path });
 			const content = revision.seal ?? (await hashFile(path));
-			return this.#findOrImport({ name, path, content }, revision, () => library.importFile(path, name));
+			const file = { name, path, content, createdMs: readCreatedMs(path) };
+			return this.#findOrImport(file, revision, () => library.importFile(path, name));
 		});
 	}
 
@@ -83,6 +91,14 @@ export class SessionDocuments {
 			return this.#findOrImport({ name, path: null, content }, revision, async () => library.adopt(path, name));
 		});
 		return opened.finally(() => files.discard(path));
+	}
+
+	listEarlierWork(session: string): ReturnType<EarlierWork["list"]> {
+		return this.#queue.add(() => this.#earlierWork.list(session));
+	}
+
+	decideOnEarlierWork(session: string, earlier: string | null): Promise<void> {
+		return this.#queue.add(() => this.#earlierWork.decide(session, earlier));
 	}
 
 	async fileOf(session: string): Promise<CallReply<"files.ofSession">["file"]> {
@@ -157,17 +173,20 @@ export class SessionDocuments {
 	}
 
 	async #findOrImport(
-		opened: Omit<OriginFile, "work">,
+		opened: FileIdentity,
 		{ fingerprint, seal }: SessionRevision,
 		importFile: () => Promise<string>,
 	): Promise<string> {
 		const { library, runs, fileReader, onChange } = this.#dependencies;
 		for (const { session, file } of await listWorkingCopies(library, opened)) {
+			await runs.flush(session);
 			const copy = await fileReader.query("check", { path: library.pathOf(session) }).catch(nullIfUnreadable);
 			// A working copy that has become damaged must not hide its intact file.
 			if (copy?.fingerprint !== fingerprint || (copy.seal === null && seal !== null)) continue;
-			if (opened.path !== null && opened.path !== file.path)
-				writeOrigin(library, session, { fingerprint, file: { ...file, ...opened } });
+			if (isSameFile(file, opened)) return session;
+			// Its changes may be another user's, so the window asks about them.
+			if (copy.work !== file.work) continue;
+			if (opened.path !== null) writeOrigin(library, session, { fingerprint, file: { ...file, ...opened } });
 			return session;
 		}
 		const session = await importFile();
@@ -189,12 +208,13 @@ export class SessionDocuments {
 			await runs.flush(session);
 			return { path: library.requirePath(session), obstacle: null };
 		}
-		const { path, name, content } = origin.file;
+		const { file } = origin;
+		const { path, name, content } = file;
 		if (path === null) return null;
 		return this.#withSnapshot(session, async (snapshot) => {
 			if (snapshot.fingerprint !== origin.fingerprint) return null;
 			const stamp = await fileStamp(path);
-			const obstacle = await this.#findObstacle({ path, content }, snapshot);
+			const obstacle = await this.#findObstacle({ ...file, path }, snapshot);
 			if (obstacle !== null || snapshot.seal === content) return { path, obstacle };
 			await saver.write(snapshot, path, async () => {
 				if ((await fileStamp(path)) === stamp) return;
@@ -208,15 +228,14 @@ export class SessionDocuments {
 		});
 	}
 
-	async #findObstacle(
-		{ path, content }: { readonly path: string; readonly content: string },
-		snapshot: Snapshot,
-	): Promise<Obstacle | null> {
+	async #findObstacle(opened: FileIdentity & { readonly path: string }, snapshot: Snapshot): Promise<Obstacle | null> {
+		const { path, content } = opened;
 		const { fileReader, saver } = this.#dependencies;
 		if (!existsSync(path)) return "missing";
 		const file = await fileReader.query("check", { path }).catch(nullIfUnreadable);
 		if (file?.seal === null) return "damaged";
 		if (file?.seal !== content) return "changed";
+		if (!isStillInPlace(opened)) return "replaced";
 		if (file.isHandIn) return "handIn";
 		if (await isReadOnly(path)) return "readOnly";
 		if (saver.isOpenSession(path)) return "inUse";
@@ -237,7 +256,8 @@ export class SessionDocuments {
 	async #recordSave(session: string, snapshot: Snapshot, path: string): Promise<void> {
 		const { library, onChange } = this.#dependencies;
 		const { fingerprint, seal, work } = snapshot;
-		const file = { name: basename(path), path, content: seal ?? (await hashFile(snapshot.path)), work };
+		const content = seal ?? (await hashFile(snapshot.path));
+		const file = { name: basename(path), path, createdMs: readCreatedMs(path), content, work };
 		// A duplicate of this session may have had the same file.
 		for (const other of await listWorkingCopies(library, file))
 			if (other.file.path === path && other.session !== session) library.deleteViewFile("origin", other.session);

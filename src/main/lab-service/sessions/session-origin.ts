@@ -1,5 +1,5 @@
 /** Stores which file a session of the library is the working copy of. */
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { filePath } from "../../../application/contract/desktop-calls.ts";
 import { type Infer, text, z } from "../../../shared/encoding/schema.ts";
 import type { Library } from "../library/library.ts";
@@ -11,12 +11,15 @@ const originFile = z.object({
 	name: text(255),
 	/** Null for an upload. */
 	path: filePath.nullable(),
+	/** Tells apart two files that had the same path, as on two USB sticks. Absent for an upload, and up to 0.7.0. */
+	createdMs: z.number().optional(),
 	/** Its seal, or the hash of its bytes if it is damaged. */
 	content: text(64),
 	/** See `SessionRevision`. */
 	work: text(64),
 });
 export type OriginFile = Infer<typeof originFile>;
+export type FileIdentity = Omit<OriginFile, "work">;
 
 const storedOrigin = z.object({
 	version: z.literal(originVersion),
@@ -24,6 +27,8 @@ const storedOrigin = z.object({
 	fingerprint: text(1_024),
 	/** Null if the user opened or chose the library's own file, which is always up to date. */
 	file: originFile.nullable(),
+	/** The user has said that the changes in other working copies do not belong to this file. */
+	isSeparate: z.literal(true).optional(),
 });
 export type Origin = Omit<Infer<typeof storedOrigin>, "version">;
 
@@ -39,29 +44,39 @@ export function writeOrigin(library: Library, session: string, origin: Origin): 
 	library.writeViewFile("origin", session, JSON.stringify({ version: originVersion, ...origin }));
 }
 
+export const readCreatedMs = (path: string): number => statSync(path).birthtimeMs;
+
+/** False for an upload, because a browser gives no path. */
+export function isSameFile(known: FileIdentity, opened: FileIdentity): boolean {
+	if (known.path === null || known.path !== opened.path) return false;
+	return known.createdMs === undefined || known.createdMs === opened.createdMs;
+}
+
+export function isStillInPlace(file: FileIdentity): boolean {
+	const { path } = file;
+	return path !== null && existsSync(path) && isSameFile(file, { ...file, createdMs: readCreatedMs(path) });
+}
+
 export interface WorkingCopy {
 	readonly session: string;
 	readonly file: OriginFile;
 }
 
 /**
- * The sessions that may be the working copy of a file, the likeliest first. A file keeps its session when it is moved,
- * but a copy of it is another document. A browser gives no path, so there the content decides.
+ * The sessions that may be the working copy of a file, the likeliest first. Those of another file that is still in its
+ * place are left out. A file that is gone may have been moved here, or may be on somebody else's USB stick.
  */
-export async function listWorkingCopies(
-	library: Library,
-	{ name, path, content }: Omit<OriginFile, "work">,
-): Promise<readonly WorkingCopy[]> {
+export async function listWorkingCopies(library: Library, opened: FileIdentity): Promise<readonly WorkingCopy[]> {
 	const copies: WorkingCopy[] = [];
 	for (const session of await library.listViewFiles("origin")) {
 		const file = readOrigin(library, session)?.file;
-		if (file?.content !== content) continue;
-		const isOtherFile = path !== null && file.path !== null && file.path !== path && existsSync(file.path);
+		if (file?.content !== opened.content) continue;
+		const isOtherFile = opened.path !== null && file.path !== opened.path && isStillInPlace(file);
 		if (!isOtherFile) copies.push({ session, file });
 	}
 	const rank = ({ file }: WorkingCopy): number => {
-		if (path !== null && file.path === path) return 0;
-		return file.name === name ? 1 : 2;
+		if (isSameFile(file, opened)) return 0;
+		return file.name === opened.name ? 1 : 2;
 	};
 	return copies.toSorted((a, b) => rank(a) - rank(b));
 }

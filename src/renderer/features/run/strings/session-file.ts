@@ -9,6 +9,16 @@ export const sessionFileStrings = {
 		hasNotes: (count: number) => `This session has ${pluralise(count, "note")}.`,
 		showNotes: "Show notes",
 		save: "Save",
+		earlierWork: {
+			title: "Is this your unsaved work?",
+			text: (count: number) =>
+				count === 1
+					? "Someone worked on a file like this one on this computer, and did not save the changes to it."
+					: "Files like this one were changed on this computer, and the changes were not saved to them.",
+			changed: (date: string) => `Last changed ${date}`,
+			continue: "Yes, continue it",
+			decline: "No, use the file as it is",
+		},
 		draftLeftOut: "The note that you are still writing is not in the file.",
 		draftAdvice: "Finish it under Notes, then save again.",
 	},
