@@ -147,3 +147,20 @@ describe("cancellation", () => {
 		expect(await reader.finalTrace()).toEqual(["1 dropped", "2.1", "2 answered"]);
 	});
 });
+
+describe("the timers", () => {
+	test("are resumed only when the other queries are answered", async () => {
+		const reader = new FakeReader({ 1: 3, 2: 4 });
+		reader.enqueue(1, "log.timers");
+		reader.enqueue(2, "log.timeline");
+		const trace = await reader.finalTrace();
+		expect(trace).toEqual(["1.1", "2.1", "2.2", "2.3", "2.4", "2 answered", "1.2", "1.3", "1 answered"]);
+	});
+
+	test("do not delay the search for a cause", async () => {
+		const reader = new FakeReader({ 1: 100 });
+		reader.enqueue(1, "log.timers");
+		reader.enqueue(2, "shownRun");
+		expect((await reader.finalTrace()).slice(0, 3)).toEqual(["1.1", "2.1", "2 answered"]);
+	});
+});

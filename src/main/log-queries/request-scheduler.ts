@@ -4,7 +4,7 @@
  * Log queries are interleaved: each runs until its next yield, and a new one waits for at most one such step. Other
  * requests may change files, so they wait for all running queries and then run exclusively. Queries that overtake a
  * waiting exclusive request run without interleaving, so that it does not starve. A cancelled request is dropped from
- * the queue or stopped at its next yield.
+ * the queue or stopped at its next yield. A background query is resumed only while no other one runs.
  */
 import { cancelledError, type WorkerRequest } from "../threads/worker-protocol.ts";
 
@@ -23,8 +23,12 @@ export interface RequestSchedulerDependencies {
 
 /** Whether the request may run while others are in progress. */
 function canInterleave({ name }: WorkerRequest): boolean {
-	return name.startsWith("log.");
+	return name.startsWith("log.") || name === "shownRun";
 }
+
+/** The dials of the timers need a rerun of the whole branch, and no user waits for them. */
+const isBackground = ({ request, isCancelled }: RunningRequest): boolean =>
+	request.name === "log.timers" && !isCancelled;
 
 /** A started request. */
 class RunningRequest {
@@ -116,7 +120,8 @@ export class RequestScheduler {
 		const started = this.#didStartRequest && this.#running.length > 1 ? undefined : this.#startNext();
 		this.#didStartRequest = started !== undefined;
 		if (started !== undefined) return started;
-		const running = this.#running.shift();
+		const index = this.#running.findIndex((candidate) => !isBackground(candidate));
+		const [running] = this.#running.splice(Math.max(0, index), 1);
 		if (running !== undefined) this.#running.push(running);
 		return running;
 	}
