@@ -119,6 +119,17 @@ test("rewinding shows the timers of the live run from one rerun, also after cras
 	expect(rerunCount()).toBe(1);
 });
 
+test("a later command of a live run continues the rerun", async () => {
+	const recording = record(raftLab, 3_000_000);
+	const { past, rerunCount } = countingReruns();
+	await past.inspectNodesAt(sourceOf(recording.advance(1_000_000)), 900_000);
+	recording.kernel.command("crash server-2", 1_500_000);
+	recording.advance(2_500_001);
+	const live = inspectLive(recording);
+	expect(await past.inspectNodesAt(sourceOf(recording.finish()), 2_500_000)).toEqual(live);
+	expect([live[1], rerunCount()]).toEqual([null, 1]);
+});
+
 test("a command at the time that was last shown changes the timers of that time", async () => {
 	const recording = record(raftLab, 3_000_000);
 	const past = new PastNodes(registry);

@@ -143,6 +143,7 @@ export class PastNodes {
 		const { toUs } = this.#clampToLog(source, atUs);
 		const { session, branch, eventCount } = source.log();
 		const nodes = [...timerNamesOf(session.plan).keys()];
+		if (nodes.length === 0) return [];
 		this.#resetAfterCommand(source.log());
 		if (toUs > this.#checkedUs || !this.#timers.covers(toUs)) {
 			const lookBackUs = Math.floor((session.head(branch).untilUs * lookBackEvents) / Math.max(1, eventCount));
@@ -176,11 +177,13 @@ export class PastNodes {
 		return { toUs: Math.min(atUs, lastUs), clockUs: Math.min(atUs, endUs) };
 	}
 
-	/** A live run's new command may precede events that the rerun has applied or recorded. */
+	/** A live run's new command may precede events that the rerun has applied or recorded. If not, the rerun goes on. */
 	#resetAfterCommand({ session, branch }: OpenLog): void {
-		const commandCount = externalCommands(session, branch).length;
-		if (commandCount === this.#commandCount) return;
-		this.#commandCount = commandCount;
+		const commands = externalCommands(session, branch);
+		if (commands.length === this.#commandCount) return;
+		const areAhead = commands.slice(this.#commandCount).every(({ atUs }) => atUs > this.#checkedUs);
+		this.#commandCount = commands.length;
+		if (areAhead && this.#replay?.adoptCommands(commands) === true) return;
 		this.#dropReplay();
 		this.#timers = new StateHistory(historyCharsMaxDefault);
 		this.#checkedUs = -1;
