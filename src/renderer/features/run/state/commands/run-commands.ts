@@ -313,7 +313,7 @@ export class RunCommands {
 	}
 
 	async #undo(): Promise<void> {
-		const { host } = this.#dependencies;
+		const { host, seekNow } = this.#dependencies;
 		const withdrawn = this.#deferred.withdraw();
 		if (withdrawn !== undefined) {
 			host.notify("note", labels.withdrawn(this.#worded(withdrawn)), { runId: this.#id });
@@ -332,11 +332,14 @@ export class RunCommands {
 		}
 		const lines = past.slice(start).map(({ line }) => line);
 		const step = { branch: run.branch, cursorUs, wasLive: canAdvance(run), lines };
-		await this.#handOver("undoing", async () => ({
+		// The log has the earlier frame long before the new branch has repeated the run.
+		if (first.atUs > 0) seekNow(first.atUs - 1);
+		const handover = await this.#handOver("undoing", async () => ({
 			...(await this.#branch(first.atUs, past.slice(0, start))),
 			message: labels.undone(this.#worded(lines)),
 			undone: [...undone, step],
 		}));
+		if (handover === undefined && !this.#isClosed) seekNow(cursorUs ?? this.#state.run.virtualUs);
 	}
 
 	async #redo(): Promise<void> {
