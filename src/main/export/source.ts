@@ -14,7 +14,7 @@ import { decodeStoredEvent } from "../session-store/stored-event.ts";
 /** The part of a session that exports need. */
 export interface ExportSource extends LogSource {
 	readonly branches: readonly SessionBranch[];
-	/** Absent for an in-memory source. */
+	/** Exports show only its last part. Absent for an in-memory source. */
 	readonly path?: string;
 	/** The lab file stored in the session. */
 	readonly labText?: string;
@@ -23,6 +23,10 @@ export interface ExportSource extends LogSource {
 	/** Null or absent for an intact file. */
 	readonly damage?: SessionDamage | null;
 	notes(): Iterable<SessionNote>;
+}
+
+export function withFileName(source: ExportSource, fileName: string | undefined): ExportSource {
+	return fileName === undefined ? source : { ...plainSource(source), path: fileName };
 }
 
 /** A copy that can be spread, unlike a session with its methods. */

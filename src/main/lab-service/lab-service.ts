@@ -322,6 +322,7 @@ export class LabService {
 				jobs: this.#jobs,
 				causes: this.#causes,
 				reader: this.#reader,
+				documents: this.documents,
 			}),
 			...sessionCalls({ ...common, summaries: this.#summaries, trashFile: this.#host.trashFile }),
 			...fileCalls({

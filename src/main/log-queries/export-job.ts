@@ -6,7 +6,7 @@ import { explainFailures } from "../batch/why/explain-session.ts";
 import { type DrawingOptions, type ExportOptions, exportSession } from "../export/export.ts";
 import { progressSource } from "../export/progress-source.ts";
 import { makeReplay } from "../export/replay.ts";
-import type { ExportFilter } from "../export/source.ts";
+import { type ExportFilter, withFileName } from "../export/source.ts";
 import { partialPathOf, writeOutputFile } from "../files/output-file.ts";
 import type { LogLocation, OpenLog } from "../session-store/log-location.ts";
 import type { ProgressListener } from "../threads/worker-protocol.ts";
@@ -23,6 +23,8 @@ function parseOptionalSearch(line: string | null, log: OpenLog): SearchQuery | u
 export interface ExportParams {
 	readonly location: LogLocation;
 	readonly request: Omit<CallRequest<"jobs.export">, "runId">;
+	/** That of the saved file, which an export names instead of its working copy. */
+	readonly fileName?: string | undefined;
 	readonly target: string;
 }
 
@@ -59,7 +61,7 @@ export function toExportOptions({ location, request }: Omit<ExportParams, "targe
 /** @throws QuorateError `usage` for an invalid search; other codes for an unreadable log or a full disk */
 export async function exportLog(
 	log: OpenLog,
-	{ location, request, target }: ExportParams,
+	{ location, request, fileName, target }: ExportParams,
 	onProgress: ProgressListener,
 ): Promise<{ readonly bytes: number }> {
 	const { format, drawing } = request;
@@ -88,7 +90,7 @@ export async function exportLog(
 	});
 	const bytes = await writeOutputFile(
 		target,
-		(sink) => exportSession(source, format, sink, { ...options, explanation }),
+		(sink) => exportSession(withFileName(source, fileName), format, sink, { ...options, explanation }),
 		fileOptions,
 	);
 	onProgress(log.eventCount, log.eventCount);

@@ -6,6 +6,7 @@ import type { CallReply, CallRequest } from "../../application/contract/calls.ts
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { explainFailures } from "../batch/why/explain-session.ts";
 import { exportSession } from "../export/export.ts";
+import { withFileName } from "../export/source.ts";
 import type { LogLocation, OpenLog } from "../session-store/log-location.ts";
 import { toExportOptions } from "./export-job.ts";
 import { OpenLogs } from "./open-logs.ts";
@@ -18,6 +19,8 @@ const sliceMs = 15;
 export interface PreviewParams {
 	readonly location: LogLocation;
 	readonly request: Omit<CallRequest<"exports.preview">, "runId">;
+	/** See `ExportParams.fileName`. */
+	readonly fileName?: string | undefined;
 	readonly explanation: Explanation | null;
 }
 
@@ -25,7 +28,7 @@ export interface PreviewParams {
 class PreviewFull extends Error {}
 
 export async function previewExport(
-	{ location, request, explanation }: PreviewParams,
+	{ location, request, fileName, explanation }: PreviewParams,
 	{ registry, yieldControl }: { readonly registry: ServiceRegistry } & Pick<QueryHooks, "yieldControl">,
 ): Promise<CallReply<"exports.preview">> {
 	const chunks: Uint8Array[] = [];
@@ -46,7 +49,7 @@ export async function previewExport(
 	try {
 		const log = logs.open(location);
 		await exportSession(
-			log.session,
+			withFileName(log.session, fileName),
 			request.format,
 			{ write, onYield },
 			{ ...toExportOptions({ location, request }, log), explanation },

@@ -18,6 +18,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Database } from "../../../src/main/database/database.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
+import { nextPush } from "../../support/hosts/lab-window.ts";
 import { Desk, fixturePath, notesIn, readTables } from "./desk.ts";
 
 const otherSession = "sessions/892db54/commit.quorate";
@@ -218,4 +219,21 @@ describe("Save", () => {
 		await desk.save(session);
 		expect(notesIn(path)).toEqual(["mine"]);
 	});
+});
+
+test("a report and its default name follow the saved file, not the working copy", async () => {
+	const desk = await Desk.forTest();
+	const run = await desk.startPaused();
+	await desk.client.call("runs.command", { runId: run.id, line: "crash server-1", atUs: null });
+	await desk.runUntil(run.id, 200_000);
+	await desk.saveAs(run.session, desk.home.file("outage.quorate"));
+	const filters = { fromUs: null, toUs: null, kinds: null, nodes: null, search: null, drawing: null };
+	const request = { ...filters, runId: run.id, format: "html", omitsCauses: true } as const;
+	const { bytes } = await desk.client.call("exports.preview", { ...request, bytesMax: 10_000_000 });
+	const report = new TextDecoder().decode(bytes);
+	expect(report).toContain("quorate verify outage.quorate");
+	expect(report).not.toContain(run.session);
+	const finished = nextPush(desk.client, "job", ({ job }) => job.state === "done");
+	await desk.client.call("jobs.export", request);
+	expect(JSON.stringify(await finished)).toContain('"name":"outage.html"');
 });

@@ -1,6 +1,7 @@
 /** Handlers of the calls that export a run, and preview an export. */
 import { readFile } from "node:fs/promises";
 import { exportFormatInfo } from "../../../application/session/export-formats.ts";
+import { exportFileName, traitsOf } from "../../../application/session/export-name.ts";
 import { partialPathOf, writeOutputFile } from "../../files/output-file.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
@@ -8,6 +9,7 @@ import type { Jobs } from "../jobs/jobs.ts";
 import type { CauseFinder } from "../runs/cause-finder.ts";
 import type { Runs } from "../runs/runs.ts";
 import { type HostCapabilities, requireDesktop } from "../transfers/host-capabilities.ts";
+import type { SessionDocuments } from "./session-documents.ts";
 
 export interface ExportCallsDependencies {
 	readonly host: HostCapabilities;
@@ -15,6 +17,7 @@ export interface ExportCallsDependencies {
 	readonly jobs: Jobs;
 	readonly causes: CauseFinder;
 	readonly reader: ReaderClient;
+	readonly documents: SessionDocuments;
 }
 
 const pdfInfo = { extension: "pdf", mediaType: "application/pdf" };
@@ -34,20 +37,26 @@ export function exportCalls({
 	jobs,
 	causes,
 	reader,
+	documents,
 }: ExportCallsDependencies): CallHandlers<"jobs.export" | "exports.preview"> {
+	const fileNameOf = async (runId: string): Promise<string | undefined> =>
+		(await documents.fileOf(runs.get(runId).session))?.name;
 	return {
 		"jobs.export": async ({ runId, isPdf = false, ...request }) => {
 			const { extension, mediaType } = isPdf ? pdfInfo : exportFormatInfo[request.format];
-			const name = `${runs.get(runId).session}.${extension}`;
+			const { session, branch } = runs.get(runId);
+			const fileName = await fileNameOf(runId);
+			const name = exportFileName({ documentName: fileName ?? session, branch }, traitsOf(request), extension);
 			const convert = isPdf ? pdfConverter(host) : undefined;
 			const location = await runs.locateLog(runId);
-			return { job: jobs.export({ request: { location, request }, name, mediaType, convert }) };
+			return { job: jobs.export({ request: { location, request, fileName }, name, mediaType, convert }) };
 		},
 		"exports.preview": async ({ runId, ...request }, _, signal) => {
 			const hasCauses = request.format === "html" && request.omitsCauses !== true;
 			const explanation = hasCauses ? await causes.explain(runId, signal) : null;
+			const fileName = await fileNameOf(runId);
 			const location = await runs.locateLog(runId);
-			return reader.query("log.exportPreview", { location, request, explanation }, { signal });
+			return reader.query("log.exportPreview", { location, request, fileName, explanation }, { signal });
 		},
 	};
 }

@@ -1,4 +1,5 @@
 /** Saves a previewed picture, or copies it to the clipboard. */
+import { type ExportTraits, exportFileName } from "../../../../application/session/export-name.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { isDesktop } from "../../../connection/transport.ts";
 import { strings } from "../../../strings.ts";
@@ -12,6 +13,7 @@ export interface Picture {
 	/** Names the file and the format. */
 	readonly subject: "topology" | "timeline";
 	readonly svg: string;
+	readonly traits: ExportTraits;
 	/** Makes the same SVG in the lab service, which has no limit on its size. */
 	readonly request?: ExportRequest;
 }
@@ -29,7 +31,9 @@ export async function savePicture(
 	if (bytes === null) return app.notify("warning", labels.renderFailed);
 	if (bytes.length > storedBytesMax)
 		return picture.request === undefined ? app.notify("warning", labels.tooLarge) : app.jobs.export(picture.request);
-	const name = `${run.state.run.session}.${picture.subject}.${extension}`;
+	const { session, branch } = run.state.run;
+	const documentName = app.sessionFile.store.get().file?.name ?? session;
+	const name = exportFileName({ documentName, branch }, picture.traits, `${picture.subject}.${extension}`);
 	const mediaType = isPng ? "image/png" : "image/svg+xml";
 	const stored = await app.attempt(app.client.call("files.store", { name, mediaType, bytes }));
 	if (stored !== undefined) await app.save(stored.ticket);

@@ -1,6 +1,7 @@
 /** Draws the timeline of the export dialog: by the lab service, like the command line, unless only the window can. */
 
 import { chosenLanes } from "../../../../application/drawing/timeline/lanes.ts";
+import { traitsOf } from "../../../../application/session/export-name.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { Story } from "../../../../shared/story/story.ts";
 import { strings } from "../../../strings.ts";
@@ -58,13 +59,17 @@ export async function drawTimeline(
 ): Promise<Picture> {
 	const subject = "timeline";
 	const isLikeScreen = isEveryEvent && scope !== fullScope && scope.search === null;
-	if (isLikeScreen && hasOwnAxis(run)) return { subject, svg: await renderTimelineSvg(run, theme) };
+	if (isLikeScreen && hasOwnAxis(run)) {
+		const traits = { ...scope, theme, isEveryEvent, selections: [scope.nodes, run.state.timeBase] };
+		return { subject, svg: await renderTimelineSvg(run, theme), traits };
+	}
 	const story = storyChoice === null ? null : await loadRequest(run, storyChoice);
 	const drawing = { theme, isEveryEvent, ...(story !== null && { story }) };
 	const request = buildExportRequest(run, "svg-timeline", { scope, drawing });
 	const svg = await readExportText(run, request, signal);
-	if (!isLikeScreen || !hasMarkedEvents(run)) return { subject, svg, request };
+	const traits = traitsOf(request);
+	if (!isLikeScreen || !hasMarkedEvents(run)) return { subject, svg, traits, request };
 	// The window adds the selection. It keeps the lab service's metadata, which also has the session's versions.
 	const marked = await renderTimelineSvg(run, theme);
-	return { subject, svg: marked.replace(metadataElement, (own) => metadataElement.exec(svg)?.[0] ?? own) };
+	return { subject, traits, svg: marked.replace(metadataElement, (own) => metadataElement.exec(svg)?.[0] ?? own) };
 }

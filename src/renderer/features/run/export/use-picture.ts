@@ -36,5 +36,10 @@ export function useClusterPicture(moment: ClusterMoment): ReloadablePreview<Pict
 	return usePreview<Picture>([moment.theme, moment.sentence, moment.storyChoice?.subject], async () => ({
 		subject: "topology",
 		svg: await renderTopologySvg(run, moment),
+		traits: {
+			atUs: moment.shown?.view.virtualUs,
+			theme: moment.theme,
+			selections: [moment.storyChoice?.subject ?? null],
+		},
 	}));
 }
