@@ -80,6 +80,7 @@ export const timelineReply = z.strictObject({
 	problems: list(z.strictObject({ ...span, text: sentence }), timelineItemsMax),
 	bands: list(bandView, bandsMax),
 	bandsOmitted: count,
+	omitsProgramStates: z.literal(true).exactOptional(),
 	work: workHistory.nullable(),
 	outages: list(period, timelineItemsMax),
 	failedChecks: list(z.strictObject({ atUs: timeUs, text: sentence }), timelineItemsMax),

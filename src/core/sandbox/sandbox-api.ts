@@ -41,7 +41,7 @@ export interface SandboxResult {
 	/** The texts passed to `emit`, in order, including those before a stop. */
 	readonly output: readonly string[];
 	readonly stop: SandboxStop | null;
-	/** The fuel of a call and the size of the memory after it. Absent for a peek, and if no code ran. */
+	/** The fuel of a call or a peek, and the size of the memory after it. Absent if no code ran. */
 	readonly fuel?: number;
 	readonly memoryBytes?: number;
 	/** A feature of real processes that a module has missed in this call. It may have handled the refusal. */

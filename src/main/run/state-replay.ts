@@ -6,6 +6,7 @@ import type { NodeInspection } from "../../core/executor.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../core/kernel.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
+import { installedEngines, type SandboxEngines } from "../../core/sandbox/sandbox-engine.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import {
 	RecordBuffer,
@@ -50,6 +51,8 @@ export interface ReplayOptions<History extends StateRecorder> {
 	readonly history: History;
 	/** Real time. It affects which states are recorded, never their values. */
 	readonly nowMs: () => number;
+	/** Default: those of this thread. */
+	readonly sandbox?: SandboxEngines;
 }
 
 /**
@@ -92,9 +95,11 @@ export class StateReplay<History extends StateRecorder> {
 	#repeatedStarts: number[] = [];
 	#divergedUs = Number.POSITIVE_INFINITY;
 
-	constructor({ session, branch }: ReplayedLog, { registry, nodes, subject, history, nowMs }: ReplayOptions<History>) {
+	constructor({ session, branch }: ReplayedLog, options: ReplayOptions<History>) {
+		const { registry, nodes, subject, history, nowMs, sandbox = installedEngines } = options;
 		const commands = externalCommands(session, branch);
 		const executor = new InlineExecutor(registry, {
+			sandbox,
 			onHandlerStart: (node, _step, atUs) => this.#onHandlerStart(node, atUs),
 		});
 		this.history = history;

@@ -62,8 +62,9 @@ class QuickJsSandbox implements OpenSandbox {
 		const instance = this.#instance();
 		const snapshot = instance.save();
 		try {
-			const { output, stop } = new GuestCall(instance, this.#guest, this.#limits).run(input, this.#limits.peekFuel);
-			return { output, stop };
+			const call = new GuestCall(instance, this.#guest, this.#limits);
+			const { output, stop, fuel } = call.run(input, this.#limits.peekFuel);
+			return { output, stop, fuel, memoryBytes: instance.heapBytes };
 		} finally {
 			instance.restore(snapshot);
 		}

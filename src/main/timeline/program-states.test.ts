@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { drain, TimelineRun } from "../../../test/support/drawing/timeline-run.ts";
 import type { StateTimelineData } from "../../application/drawing/state-timeline/timeline-data.ts";
 import { compileLabText } from "../../engine/run/recover-overrides.ts";
@@ -54,7 +54,7 @@ test("the drawer follows a live program through a user's crash", async () => {
 });
 
 describe("there are no words", () => {
-	function countLanes(change: (source: LogSource) => Partial<LogSource>, nowMs?: () => number): number {
+	function countLanes(change: (source: LogSource) => Partial<LogSource>, fuelMax?: number): number {
 		const { session } = new TimelineRun(planOf(script)).finish();
 		const source: LogSource = {
 			plan: session.plan,
@@ -64,7 +64,7 @@ describe("there are no words", () => {
 			commands: () => session.commands(),
 			...change(session),
 		};
-		const programs = new ProgramStates(source.plan, nowMs);
+		const programs = new ProgramStates(source.plan, fuelMax);
 		drain(programs.catchUp({ source, branch: 0 }));
 		return programs.wordsDuring({ fromUs: 0, toUs: source.plan.untilUs }).size;
 	}
@@ -78,13 +78,32 @@ describe("there are no words", () => {
 		expect(countLanes((source) => ({ head: () => ({ ...source.head(), eventCount: replayedEventsMax + 1 }) }))).toBe(0);
 	});
 
-	test("if the replay is too slow", () => {
-		let readCount = 0;
-		expect(
-			countLanes(
-				() => ({}),
-				() => 5_000 * readCount++,
-			),
-		).toBe(0);
+	test("if the programs compute too much", () => {
+		expect(countLanes(() => ({}), 1_000)).toBe(0);
 	});
+});
+
+test("the words do not depend on the computer's speed", () => {
+	const run = new TimelineRun(planOf(script)).finish();
+	const usual = run.exported();
+	let readCount = 0;
+	const clock = vi.spyOn(performance, "now").mockImplementation(() => 30_000 * readCount++);
+	onTestFinished(() => clock.mockRestore());
+	expect(run.exported()).toEqual(usual);
+	expect(readCount).toBeGreaterThan(0);
+});
+
+test.each([
+	["light.js", script.replace("({ ticks,", "({ sum: Array.from({ length: 100_000 }, (_, i) => i * i).length,")],
+	["light.py", python.replace('"ticks": ticks', '"sum": sum(range(100_000))')],
+])("the work of node.show in %s counts towards the limit", (file, text) => {
+	const isOverLimit = (source: string, fuelMax: number): boolean => {
+		const { session } = new TimelineRun(planOf(source, file)).finish();
+		const programs = new ProgramStates(session.plan, fuelMax);
+		drain(programs.catchUp({ source: session, branch: 0 }));
+		return programs.isOverLimit;
+	};
+	const plain = file.endsWith(".py") ? python : script;
+	const fuelMax = [1e6, 2e6, 4e6, 8e6, 16e6, 32e6].find((limit) => !isOverLimit(plain, limit)) ?? 0;
+	expect([isOverLimit(plain, fuelMax), isOverLimit(text, fuelMax)]).toEqual([false, true]);
 });

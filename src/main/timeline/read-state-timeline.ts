@@ -48,6 +48,7 @@ export function assembleTimeline(
 		),
 		bands,
 		bandsOmitted: omitted,
+		...(parts.programs.isOverLimit && { omitsProgramStates: true }),
 		...readOutcomes(log, parts.account, frame),
 		closeUp,
 	};

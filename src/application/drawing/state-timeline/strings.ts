@@ -25,6 +25,7 @@ export const stateTimelineStrings = {
 	cluster: "cluster",
 	someOf: (count: number, total: number, state: string) => `${count} of ${total} ${state}`,
 	nodeCount: (count: number, plan: Plan) => pluralise(count, nodeNounOf(plan).one),
+	withoutProgramStates: "The states that the programs show are left out, because this run computes too much.",
 	cutOff: (names: string) => `${names} cut off`,
 	partition: (detail: string) => `partition: ${detail}`,
 	groupCount: (count: number) => pluralise(count, "group"),

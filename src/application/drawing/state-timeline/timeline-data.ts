@@ -110,6 +110,8 @@ export interface StateTimelineData extends TimeSpan {
 	/** The faults that overlap the range. */
 	readonly bands: readonly Band[];
 	readonly bandsOmitted: number;
+	/** Repeating the run for what its programs show would take too much. */
+	readonly omitsProgramStates?: true;
 	/** Null if the run has had no work. */
 	readonly work: WorkHistory | null;
 	/** Those that overlap the range. */

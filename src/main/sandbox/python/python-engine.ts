@@ -89,8 +89,7 @@ class PythonSandbox implements OpenSandbox {
 		if (this.#place.kind !== "inline") return { output: [], stop: this.#stop };
 		const { limits } = this.#job;
 		const job = { image: this.#place.process.image, limits };
-		const { output, stop } = withProcess(this.#pools.instances, job, (copy) => copy.step(input, limits.peekFuel));
-		return { output, stop };
+		return withProcess(this.#pools.instances, job, (copy) => copy.step(input, limits.peekFuel));
 	}
 
 	close(): void {
