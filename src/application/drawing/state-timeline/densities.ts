@@ -9,7 +9,6 @@ export interface Density {
 	readonly arrowGapPx: number;
 	readonly workRowPx: number;
 	readonly pointsMax: number;
-	readonly checkRowsMax: number;
 	readonly networkRowsMax: number;
 	readonly lanesMax: number;
 	readonly dropsPlainLanes: boolean;
@@ -21,7 +20,6 @@ const roomy: Density = {
 	arrowGapPx: 39,
 	workRowPx: 17,
 	pointsMax: 8,
-	checkRowsMax: 2,
 	networkRowsMax: 4,
 	lanesMax: 12,
 	dropsPlainLanes: false,
@@ -45,13 +43,13 @@ export const densities: { readonly [style in TimelineStyle]: readonly Density[] 
 		{ arrowGapPx: 39 },
 		{ gapPx: 4, arrowGapPx: 32, workRowPx: 15 },
 		thin,
-		{ pointsMax: 6, checkRowsMax: 1, arrowGapPx: 22 },
+		{ pointsMax: 6, arrowGapPx: 22 },
 		...lastResorts,
 	]),
-	report: accumulate([{ ...thin, pointsMax: 6, checkRowsMax: 1 }, ...lastResorts]),
+	report: accumulate([{ ...thin, pointsMax: 6 }, ...lastResorts]),
 	// It scrolls, and so drops nothing.
 	drawer: accumulate([
-		{ pointsMax: 0, checkRowsMax: 1, lanePx: 36, arrowGapPx: 60, workRowPx: 26 },
+		{ pointsMax: 0, lanePx: 36, arrowGapPx: 60, workRowPx: 26 },
 		{ lanePx: 24, arrowGapPx: 39, workRowPx: 17 },
 		thin,
 		{ lanePx: 13, gapPx: 2, arrowGapPx: 15, workRowPx: 13 },

@@ -1,6 +1,7 @@
 /** Chooses the few turning points that a timeline numbers. Pure. */
 import { groupBy } from "../../../shared/group-by.ts";
 import { importances } from "../../../shared/narration/turning-point.ts";
+import { findDecisivePoints } from "./decisive-points.ts";
 import type { StateTimelineData, TimelinePoint } from "./timeline-data.ts";
 
 /** These are added to a point's importance. */
@@ -30,12 +31,20 @@ export function distinctPoints(all: readonly TimelinePoint[]): readonly Timeline
 	return simultaneous.flatMap((same) => mostImportantOf(same) ?? []);
 }
 
-/** In their order. A close-up also takes minor ones, and needs no ending. */
+interface PointChoice {
+	/** The decisive points of a whole run are kept even beyond it, unless it is 0. */
+	readonly countMax: number;
+	/** A close-up also takes minor points, and needs no ending. */
+	readonly isCloseUp?: boolean;
+	readonly causesUs?: readonly number[] | undefined;
+}
+
+/** In their order. */
 export function choosePoints(
-	{ points: all, failedChecks }: Pick<StateTimelineData, "points" | "failedChecks">,
-	countMax: number,
-	isCloseUp = false,
+	data: Pick<StateTimelineData, "points" | "failedChecks" | "outages" | "bands">,
+	{ countMax, isCloseUp = false, causesUs = [] }: PointChoice,
 ): readonly TimelinePoint[] {
+	const { points: all, failedChecks } = data;
 	const hasOwnRow = ({ atUs, tone, nodes }: TimelinePoint): boolean =>
 		tone === "problem" && nodes.length === 0 && atUs === failedChecks[0]?.atUs;
 	const points = distinctPoints(
@@ -55,6 +64,8 @@ export function choosePoints(
 		}),
 	);
 	const best = ranked.filter(({ merit }) => isCloseUp || merit > meritMin).sort((a, b) => b.merit - a.merit);
-	const kept = new Set(best.slice(0, countMax).map(({ point }) => point));
+	const decisive = isCloseUp || countMax === 0 ? [] : findDecisivePoints({ ...data, points }, causesUs);
+	const byPriority = [...new Set([...decisive, ...best.map(({ point }) => point)])];
+	const kept = new Set(byPriority.slice(0, Math.max(countMax, decisive.length)));
 	return points.filter((point) => kept.has(point));
 }

@@ -19,7 +19,7 @@ import { paintMarks, paintStateTimeline } from "./timeline-painter.ts";
 import { linePx, textPx, truncate, wrapWords } from "./timeline-style.ts";
 import { describeTimeline } from "./timeline-text.ts";
 
-export interface StateTimelineSvgInput extends Pick<StateTimelineInput, "plan" | "data" | "nodes"> {
+export interface StateTimelineSvgInput extends Pick<StateTimelineInput, "plan" | "data" | "nodes" | "causesUs"> {
 	/** A report does not draw it. */
 	readonly heading: Heading;
 	readonly palette: DrawingPalette;
@@ -102,7 +102,7 @@ const markedUs = ({ shownUs, data }: StateTimelineSvgInput): number | null =>
 
 /** What `stateTimelineSvg` draws below its heading. */
 function layOutForPrint(input: StateTimelineSvgInput): StateTimelineLayout {
-	const { plan, nodes, heading, style = "export", heightPxMax = heightsPxMax[style] } = input;
+	const { plan, nodes, causesUs, heading, style = "export", heightPxMax = heightsPxMax[style] } = input;
 	const shownUs = markedUs(input);
 	const data = shownUs === null ? withoutQuietEnd(input.data) : input.data;
 	const isAfterEnd = data.fromUs > data.headUs;
@@ -124,6 +124,7 @@ function layOutForPrint(input: StateTimelineSvgInput): StateTimelineLayout {
 		measure,
 		topPx,
 		remarks,
+		causesUs,
 	});
 }
 

@@ -43,6 +43,8 @@ export interface StateTimelineInput {
 	readonly topPx?: number;
 	/** Further sentences of the note. */
 	readonly remarks?: readonly string[];
+	/** The times of the faults that are known to have caused a failure. They are always numbered. */
+	readonly causesUs?: readonly number[] | undefined;
 }
 
 export interface StateTimelineLayout extends Pick<StateTimelineInput, "plan" | "data"> {
@@ -156,6 +158,7 @@ function writeNote(
 			(isComplete ? strings.upThroughout(names) : strings.withoutLane(names)),
 		unlistedCount > 0 && strings.unlistedFaults(unlistedCount),
 		undrawnFaultCount > 0 && strings.undrawnFaults(undrawnFaultCount),
+		data.omitsProgramStates === true && strings.withoutProgramStates,
 		...remarks,
 	];
 	return sentences.filter(Boolean).join(" ");
@@ -176,10 +179,10 @@ function findLane(
 }
 
 function prepareAttempt(input: StateTimelineInput, density: Density): Attempt {
-	const { data, style, widthPx, range = data } = input;
+	const { data, style, widthPx, range = data, causesUs } = input;
 	const isCloseUp = data.closeUp !== null;
 	const pointsMax = isCloseUp ? Math.min(density.pointsMax, closeUpPointsMax) : density.pointsMax;
-	const points = numberPoints(choosePoints(data, pointsMax, isCloseUp), style === "report");
+	const points = numberPoints(choosePoints(data, { countMax: pointsMax, isCloseUp, causesUs }), style === "report");
 	const edges = { leftPx: plotMarginsPx.left, rightPx: widthPx - plotMarginsPx.right };
 	const momentsUs = points.map(({ atUs }) => atUs);
 	const axis = isCloseUp && style !== "drawer" ? stretchedAxis(data, edges, momentsUs) : linearAxis(range, edges);
@@ -194,7 +197,7 @@ function layOut(attempt: Attempt): StateTimelineLayout {
 	const work = layOutWork(attempt, showsWork(data) ? data : { ...data, work: null }, {
 		topPx: section.bottomPx,
 		rowPx: density.workRowPx,
-		checkRowsMax: density.checkRowsMax,
+		checkRowsMax: isDrawer ? 1 : data.failedChecks.length,
 		hasTotals: !isDrawer,
 	});
 	const axisTopPx = work.bottomPx + (axis.silences.length > 0 ? linePx + 1 : 0);

@@ -87,7 +87,9 @@ export function buildTimelineScene(input: TimelineSvgInput): ExportedScene {
 	const leftMarginUs = (spanUs * leftMarginPx) / (axisWidthPx - leftMarginPx);
 	const scale = { fromUs: fromUs - leftMarginUs, toUs: fromUs + spanUs, widthPx: axisWidthPx };
 	const points =
-		input.timeBase === "true" && account !== undefined ? numberPoints(choosePoints(account, pointsMax, true)) : [];
+		input.timeBase === "true" && account !== undefined
+			? numberPoints(choosePoints({ ...account, outages: [], bands: [] }, { countMax: pointsMax, isCloseUp: true }))
+			: [];
 	const axisTopPx = headingPx + (points.length > 0 ? badgeRowPx : 0);
 	const strip = buildStrip(input);
 	const topPx = axisTopPx + axisPx + stripHeightPx(strip);
@@ -148,7 +150,12 @@ function layOutAccount(input: TimelineSvgInput, { scale, points, widthPx, topPx,
 	const axis = linearAxis(scale, { leftPx: nameColumnPx, rightPx: nameColumnPx + scale.widthPx });
 	const sheet: Sheet = { plan, axis, widthPx, measure: measurePrintText };
 	const data = { ...account, fromUs, toUs: scale.toUs, headUs };
-	const work = layOutWork(sheet, data, { topPx: bottomPx, rowPx: workRowPx, hasTotals: true, checkRowsMax: 2 });
+	const work = layOutWork(sheet, data, {
+		topPx: bottomPx,
+		rowPx: workRowPx,
+		hasTotals: true,
+		checkRowsMax: data.failedChecks.length,
+	});
 	const { leaders, badges } = placeBadges(sheet, points, { topPx: headingPx, bottomPx, targetOf: () => topPx });
 	const list = layOutPointList(sheet, points, data, work.bottomPx + listGapPx);
 	return { marks: [leaders, ...badges, ...work.marks, ...list.marks], bottomPx: list.bottomPx };

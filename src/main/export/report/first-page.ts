@@ -9,7 +9,7 @@ import type { Story } from "../../../shared/story/story.ts";
 import { formatAccountTime, formatTimeRange } from "../../../shared/time-text.ts";
 import { buildHeading, filteredNodes } from "../drawings.ts";
 import { actionsSection } from "./report-actions.ts";
-import { causeText, fixText } from "./report-cause.ts";
+import { causeText, causeTimesUs, fixText } from "./report-cause.ts";
 import type { ReportData } from "./report-data.ts";
 import { damageLine, factsLine, resultLine, titleRow } from "./report-headline.ts";
 import { htmlElement, section, text } from "./report-html.ts";
@@ -91,7 +91,8 @@ function causeAndFixPart({ source }: ReportData, { incident }: ToldFailure): Par
 	};
 }
 
-function timelineSection({ source, filter, states, shownUs, atUs }: ReportData, roomPx: number): string {
+function timelineSection(data: ReportData, told: ToldFailure | undefined, roomPx: number): string {
+	const { source, filter, states, shownUs, atUs } = data;
 	const svg = stateTimelineSvg({
 		plan: source.plan,
 		data: states,
@@ -101,6 +102,7 @@ function timelineSection({ source, filter, states, shownUs, atUs }: ReportData, 
 		heightPxMax: Math.min(timelineHeightPx.max, Math.max(timelineHeightPx.min, roomPx)) / timelineScale,
 		...(filter.nodes && { nodes: filteredNodes(source, filter) }),
 		...(shownUs < atUs && shownUs >= states.fromUs && shownUs <= states.toUs && { shownUs }),
+		causesUs: told && causeTimesUs(told.incident),
 		id: "states",
 		isInline: true,
 	});
@@ -118,7 +120,7 @@ export function firstPage(data: ReportData, told: ToldFailure | undefined, figur
 	const roomPx = sheet.heightPx - sheet.headingPx - heightOf([...above, ...failure, rerun]);
 	// Notes that need a second page anyway come last, and take nothing from the timeline.
 	const doNotesFit = roomPx - heightOf(written) >= timelineHeightPx.min;
-	const timeline = { html: timelineSection(data, doNotesFit ? roomPx - heightOf(written) : roomPx) };
+	const timeline = { html: timelineSection(data, told, doNotesFit ? roomPx - heightOf(written) : roomPx) };
 	const parts = [...above, timeline, ...failure, ...(doNotesFit ? [...written, rerun] : [rerun, ...written])];
 	return htmlElement("article", parts.map(({ html }) => html).join("\n"), "sheet");
 }

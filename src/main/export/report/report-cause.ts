@@ -36,6 +36,12 @@ function faultList(faults: readonly ExplainedFault[], plan: Plan): string {
 	return clauses.join("; ");
 }
 
+/** The times of the faults that `causeText` names. */
+export function causeTimesUs([failure]: Incident): readonly number[] {
+	const cause = failure && blamedFaults(failure).find((faults) => faults.length > 0);
+	return (cause ?? []).flatMap(effectsOf).map(({ atUs }) => atUs);
+}
+
 export function causeText(incident: Incident, plan: Plan): string {
 	const failure = incident[0] as ExplainedFailure;
 	const causes = blamedFaults(failure).filter((faults) => faults.length > 0);
