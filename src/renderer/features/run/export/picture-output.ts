@@ -1,5 +1,5 @@
 /** Saves a previewed picture, or copies it to the clipboard. */
-import { type ExportTraits, exportFileName } from "../../../../application/session/export-name.ts";
+import { type ExportTraits, exportFileName } from "../../../../application/contract/export-name.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { isDesktop } from "../../../connection/transport.ts";
 import { strings } from "../../../strings.ts";

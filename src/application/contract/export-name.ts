@@ -3,7 +3,7 @@ import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { textHash } from "../../shared/hashing/hash.ts";
 import { branchLabel } from "../../shared/projection/common-labels.ts";
 import { formatAccountTime } from "../../shared/time-text.ts";
-import type { CallRequest } from "../contract/calls.ts";
+import type { CallRequest } from "./calls.ts";
 
 type ExportRequest = Omit<CallRequest<"jobs.export">, "runId">;
 
