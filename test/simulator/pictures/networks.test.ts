@@ -6,6 +6,7 @@ import { distance, type Point } from "../../../src/application/drawing/message-p
 import { layOutCluster, startsWithWiring } from "../../../src/application/drawing/topology/cluster-layout.ts";
 import type { TopologyLayout } from "../../../src/application/drawing/topology/topology-layout.ts";
 import { centroid } from "../../../src/application/drawing/topology/topology-model.ts";
+import { describeStartingScene } from "../../../src/application/drawing/topology/topology-scene.ts";
 import { layOutForExport } from "../../../src/application/drawing/topology/topology-svg.ts";
 import { buildClusterThumbnail } from "../../../src/main/log-queries/cluster-thumbnail.ts";
 import { completePlan } from "../../../src/main/run/complete-plan.ts";
@@ -13,7 +14,7 @@ import { captionsByName } from "../../../src/os/profiles.ts";
 import { layOutLesson } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { type Plan, toStoredPlan } from "../../../src/shared/plan/plan.ts";
-import { flowCanvases } from "../../support/drawing/flow-picture.ts";
+import { flowCanvases, paintScene } from "../../support/drawing/flow-picture.ts";
 import {
 	type Link,
 	lineOf,
@@ -26,6 +27,7 @@ import {
 } from "../../support/drawing/network-labs.ts";
 import { layoutProblems } from "../../support/drawing/topology-geometry.ts";
 import { labIds, labPlan } from "../../support/runs/lab-run.ts";
+import { outlinesOf, parseMarkup } from "./markup.ts";
 
 const size = flowCanvases["1024x768"];
 
@@ -100,6 +102,12 @@ test("the wiring keeps the switches where the lab places them, also in a reopene
 	expect(first.y).toBeCloseTo(third.y);
 	expect(second.y).toBeGreaterThan(first.y + 100);
 	expect(second.x).toBeCloseTo((first.x + third.x) / 2);
+});
+
+test("the links of the wiring stay under a story", () => {
+	const plan = networkPlan({ links: routers });
+	const { markup } = paintScene(layOut(plan), { ...describeStartingScene(plan, "up"), isQuiet: true });
+	expect(outlinesOf(parseMarkup(`<svg>${markup}</svg>`, "image/svg+xml"))).toHaveLength(routers.length);
 });
 
 /** The angle from one point to the next, seen from the centre, in turns. */

@@ -59,7 +59,12 @@ export function detourPaths(
 export function paintLinks(painter: Painter, scene: TopologyScene, paintBetween: () => void): readonly Box[] {
 	const { surface, palette, layout } = painter;
 	const hasFault = (line: LinkLine): boolean => line.strands.some(({ state }) => state !== "up" && state !== "blocked");
-	const lines = linkLines(layout, scene).filter((line) => !scene.isQuiet || hasFault(line));
+	const allLines = linkLines(layout, scene);
+	const lines = allLines.filter((line) => !scene.isQuiet || hasFault(line));
+	// Under a story, the wiring stays as a backdrop. The links of a mesh would only hide the story's arrows.
+	const backdrop =
+		scene.isQuiet && layout.flowView === undefined ? allLines.filter((line) => !hasFault(line) && !line.isInMesh) : [];
+	for (const line of backdrop) paintLine(painter, { ...line, isDimmed: true });
 	const detours = detourPaths(layout, scene);
 	// Beside flows, a full band would look like one of them.
 	const bandOpacity = layout.flowView === undefined ? 1 : dimOpacity;
