@@ -6,7 +6,7 @@ import { searchedItemsMax } from "./arrange.ts";
 import { findCycles } from "./cycles.ts";
 import { type FlowLayoutRequest, layOutFlowView } from "./flow-layout/flow-layout.ts";
 import { stateWidthEm } from "./item-sizes.ts";
-import { layOutTopology, type TopologyLayout } from "./topology-layout.ts";
+import { type LayoutRequest, layOutTopology, type TopologyLayout } from "./topology-layout.ts";
 import { buildModel } from "./topology-model.ts";
 
 /** Whether a message can pass from one named switch to another, be it through the switches of regions. */
@@ -42,7 +42,7 @@ export function startsWithWiring(plan: Plan, outline: LabOutline): boolean {
 	return switchPositions.length > 1 || linksNamedSwitches(plan) || findCycles(model).length > 0;
 }
 
-export interface ClusterLayoutRequest extends FlowLayoutRequest {
+export interface ClusterLayoutRequest extends FlowLayoutRequest, Pick<LayoutRequest, "sharesLines"> {
 	/** The user's choice. Default: `startsWithWiring`. */
 	readonly showsWiring?: boolean | undefined;
 }
@@ -50,7 +50,7 @@ export interface ClusterLayoutRequest extends FlowLayoutRequest {
 export function layOutCluster(request: ClusterLayoutRequest): TopologyLayout {
 	const { showsWiring = startsWithWiring(request.plan, request.outline), ...flowRequest } = request;
 	if (!showsWiring) return layOutFlowView(flowRequest);
-	const { pinned = new Map(), radiusMax, ...wiring } = flowRequest;
-	const labels = { hasLoad: true, noteWidthEm: stateWidthEm, sharesLines: true };
+	const { pinned = new Map(), radiusMax, sharesLines = true, ...wiring } = flowRequest;
+	const labels = { hasLoad: true, noteWidthEm: stateWidthEm, sharesLines };
 	return layOutTopology({ ...wiring, ...labels, ...(radiusMax !== undefined && { radiusMax }) }).withPinned(pinned);
 }

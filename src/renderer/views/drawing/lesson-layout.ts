@@ -99,8 +99,8 @@ export function layOutLesson(plan: Plan, size: Size, options: LessonLayoutOption
 		markedNames: [],
 		places: whole.places.filter(({ node }) => isShown(node)),
 	};
-	// A question can ask the student to select a token.
-	return spread(layOutCluster({ plan, outline, size, hidden, expanded, keepsTokens: true }));
+	// A question can ask the student to select a token, or any single link.
+	return spread(layOutCluster({ plan, outline, size, hidden, expanded, keepsTokens: true, sharesLines: false }));
 }
 
 /** Draws these links even if they are healthy and lead to a switch or into a group. */
