@@ -13,6 +13,7 @@ import { completePlan } from "../../../src/main/run/complete-plan.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { layOutLesson } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import { required } from "../../../src/shared/errors.ts";
+import { withoutPresentation } from "../../../src/shared/lab/presentation-text.ts";
 import { type Plan, toStoredPlan } from "../../../src/shared/plan/plan.ts";
 import { flowCanvases, paintScene } from "../../support/drawing/flow-picture.ts";
 import {
@@ -26,7 +27,7 @@ import {
 	starOf,
 } from "../../support/drawing/network-labs.ts";
 import { layoutProblems } from "../../support/drawing/topology-geometry.ts";
-import { labIds, labPlan } from "../../support/runs/lab-run.ts";
+import { labIds, labPlan, labText } from "../../support/runs/lab-run.ts";
 import { outlinesOf, parseMarkup } from "./markup.ts";
 
 const size = flowCanvases["1024x768"];
@@ -88,8 +89,8 @@ describe("the first drawing", () => {
 		expect(layOut(networkPlan({ links: routers, more: "drawing: { wiring: false }" }), true).flowView).toBeUndefined();
 	});
 
-	test("of every built-in lab is the flow view", () => {
-		const plans = labIds.map((lab) => labPlan(lab));
+	test("of every built-in lab is the flow view, also without its hints, as an assignment holds it", () => {
+		const plans = labIds.map((lab) => labPlan(lab, {}, withoutPresentation(labText(lab))));
 		const wired = plans.filter((plan) => startsWithWiring(plan, outlineLab(plan, captionsByName)));
 		expect(wired.map(({ labId }) => labId)).toEqual([]);
 	});
