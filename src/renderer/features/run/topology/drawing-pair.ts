@@ -18,7 +18,7 @@ import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { MenuAnchor } from "../actions/ActionMenu.tsx";
-import type { DrawnTarget } from "../state/commands/tool.ts";
+import { type DrawnTarget, isSelectable } from "../state/commands/tool.ts";
 import type { RunComparison } from "../state/comparison/run-comparison.ts";
 import { mapPair, type Pair } from "../state/comparison/run-differences.ts";
 import { type LayoutView, layOutView } from "./graph.ts";
@@ -123,8 +123,13 @@ export class DrawingPair {
 	openMenuFromRight(menu: MenuAnchor): void {
 		const left = this.#mounted.get(0);
 		const target = this.#sharesCommands ? this.#leftTargetOf(menu.target) : undefined;
-		if (target !== undefined) left?.openMenu({ ...menu, target });
-		else left?.app.showRejection(strings.comparison.actOnLeft, menu);
+		if (target === undefined) {
+			left?.app.showRejection(strings.comparison.actOnLeft, menu);
+			return;
+		}
+		// Keys and the lab's actions apply to the left run's selection.
+		if (isSelectable(target)) void left?.run.selection.select(target);
+		left?.openMenu({ ...menu, target });
 	}
 
 	#leftTargetOf(target: DrawnTarget): DrawnTarget | undefined {
