@@ -159,6 +159,7 @@ async function verifyAndCompare(driver: WindowDriver): Promise<void> {
 	await driver.page.getByRole("status").getByRole("button", { name: "Dismiss" }).click();
 	await driver.page.getByRole("button", { name: /^Compare .+ with this$/ }).click();
 	await driver.page.getByText(/^The runs are the same until /).waitFor();
+	await driver.button("Close comparison").click();
 }
 
 async function copyTimeline(app: DesktopApp): Promise<void> {
