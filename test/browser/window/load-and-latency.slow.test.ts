@@ -18,10 +18,10 @@ async function pointOf(node: number): Promise<{ readonly x: number; readonly y: 
 	}, `n${node}`);
 }
 
-/** Clicks a node, or halfway between two. */
+/** Clicks a node, or its arrow to another one, short of that one's queue. */
 async function click(node: number, other = node): Promise<void> {
 	const [from, to] = [await pointOf(node), await pointOf(other)];
-	await driver.page.mouse.click((from.x + to.x) / 2, (from.y + to.y) / 2);
+	await driver.page.mouse.click((2 * from.x + to.x) / 3, (2 * from.y + to.y) / 3);
 }
 
 async function dragToEnd(slider: Locator): Promise<void> {
@@ -56,7 +56,7 @@ test("the card of front-door is overloaded with the slider, and cured with its s
 
 test("several key presses are one command, and Undo takes back the value and the suggestion", async () => {
 	const parameters = { ratePerSecond: "100", meanWork: "14ms" };
-	await openRun({ lab: "front-door", freePlay: true, parameters, time: "1s" });
+	await openRun({ lab: "front-door", freePlay: true, parameters, time: "1ms" });
 	await click(0);
 	await sliderOf("Visitors").focus();
 	for (const key of ["End", "ArrowLeft", "ArrowLeft", "Enter"]) await driver.page.keyboard.press(key);

@@ -18,7 +18,7 @@ const labels = {
 	],
 } as const;
 
-const queueSlots = 60;
+const queueSlots = 24;
 
 /** Without a limit on its servers' load, a balancer passes every request on at once. */
 function listBalancers(plan: Plan): readonly number[] {
