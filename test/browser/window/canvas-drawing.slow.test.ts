@@ -44,7 +44,7 @@ test("the wiring shows the states, clocks and loads of a run, and is repainted a
 	const cutLineCount = async (): Promise<number> => countOccurrences((await staticLayer()).lines, `${colours.bad} 9,6`);
 	await expect.poll(() => readNodeLabels("web-2"), eventually).toContain("slow");
 	expect(await readNodeLabels("web-2")).toContainEqual(expect.stringMatching(/^queue [1-9]/));
-	await expect.poll(() => readNodeLabels("web-4"), eventually).toContain("+2 s");
+	await expect.poll(async () => textsOf(await staticLayer()).join(" "), eventually).toContain("12:00:04.0 +2 s");
 	await expect.poll(async () => (await staticLayer()).fills, eventually).toContain(colours.bad);
 	await expect.poll(cutLineCount, eventually).toBe(1);
 	await driver.command("heal all");

@@ -49,9 +49,9 @@ test("a node's context menu pauses, slows, crashes and restarts it, and sets its
 		await driver.page.locator(".topology [role=log]").getByText(text).waitFor({ state: "attached" });
 	};
 	await clickMenuItem(position, "Change clock…");
-	await moveSlider("Offset", "ArrowRight", 8, "2 s ahead");
+	await moveSlider("Offset", "ArrowRight", 8, "clock web-1 +2s");
 	await clickMenuItem(otherPosition, "Change clock…");
-	await moveSlider("Rate", "ArrowRight", 1, "too fast");
+	await moveSlider("Rate", "ArrowRight", 1, "drift web-2 200ppm");
 	await clickMenuItem(position, "Inspect");
 	await expect.poll(() => fieldValue("Node clock").textContent(), eventually).toMatch(/^00:03\.0.* \(skew 2 s\)$/);
 	await expect.poll(() => fieldValue("Starts").textContent(), eventually).toBe("2");

@@ -14,6 +14,9 @@ const commandKindIds = new Set([kindId("commandApplied"), kindId("clockStepped")
 /** Neighbours jump differently, so that comparing their clocks would show. */
 const jumpsUs = [3_000_000, -7_000_000, 3_600_000_000];
 
+/** Only a watchdog ends these handlers of `misbehaving`, and this run has none. */
+const runawayRequests = ["loop", "allocate"];
+
 /** Presses each of the lab's buttons once, spread over the run. */
 function run(plan: Plan, jumps: readonly string[], nodes: readonly number[]) {
 	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
@@ -30,7 +33,7 @@ function run(plan: Plan, jumps: readonly string[], nodes: readonly number[]) {
 		},
 	});
 	for (const line of jumps) kernel.command(line);
-	const actions = plan.freePlay?.actions ?? [];
+	const actions = (plan.freePlay?.actions ?? []).filter(({ request }) => !runawayRequests.includes(request));
 	for (const [
 		index,
 		{
