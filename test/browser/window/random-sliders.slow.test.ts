@@ -6,6 +6,12 @@ import { Kernel } from "../../../src/core/kernel.ts";
 import { Philox, wordToIntBelow } from "../../../src/core/random.ts";
 import { registry } from "../../../src/os/registry.ts";
 import {
+	driftLine,
+	driftPpmOf,
+	jumpLine,
+	offsetUsOf,
+} from "../../../src/renderer/features/run/panels/clock/clock-commands.ts";
+import {
 	latencySliders,
 	loadSlider,
 	type RunSlider,
@@ -38,9 +44,11 @@ beforeAll(() => {
 afterAll(() => vi.unstubAllGlobals());
 
 const crowd = 0;
+/** The node whose clock is moved. */
+const server = 2;
 /** The crowd's link, and those of the five servers, which share a slider. */
 const lines = [[0], [1], [1, 2, 3, 4, 5]];
-const stepCount = 24;
+const stepCount = 30;
 
 async function openWindow(problems: unknown[]): Promise<() => RunController> {
 	let shown: RunController | null = null;
@@ -67,10 +75,24 @@ async function openWindow(problems: unknown[]): Promise<() => RunController> {
 }
 
 function slidersOf({ plan, state }: RunController): readonly RunSlider[] {
-	const view = state.listed?.view;
-	if (view === undefined) return [];
+	const { listed: snapshot, nodeRoles } = state;
+	if (snapshot === null) return [];
+	const { view } = snapshot;
+	const clock = { plan, node: server, snapshot, nodeRoles };
+	const offset: RunSlider = {
+		value: offsetUsOf(clock),
+		normal: 0,
+		scale: { kind: "linear", min: -5_000_000, max: 5_000_000, step: 250_000 },
+		lineFor: (us) => jumpLine(clock, us - offsetUsOf(clock)),
+	};
+	const rate: RunSlider = {
+		value: driftPpmOf(clock) ?? Number.NaN,
+		normal: 0,
+		scale: { kind: "steps", values: [-500_000, -10_000, 200, 250_000, 1_000_000] },
+		lineFor: (ppm) => driftLine(clock, ppm),
+	};
 	const load = required(loadSlider(crowd, plan, view), "the crowd's slider");
-	return [load, ...lines.flatMap((links) => latencySliders(links, plan, view))];
+	return [offset, rate, load, ...lines.flatMap((links) => latencySliders(links, plan, view))];
 }
 
 /** The travel times of messages that enter each link after all earlier ones have left it. */
@@ -91,11 +113,21 @@ function trueValues({ plan, state }: RunController, commands: readonly Scheduled
 	const atUs = shownUs(state);
 	const kernel = new Kernel({ plan, seed: state.run.seed, executor: new InlineExecutor(registry) });
 	for (const command of commands) if (command.atUs <= atUs) kernel.command(command.line, command.atUs);
-	kernel.advance({ untilUs: atUs + 1 });
+	kernel.advance({ untilUs: atUs });
+	kernel.applyDueCommands();
+	const offsetUs = kernel.wallUs(server) - atUs;
+	const secondLaterUs = atUs + 1_000_000;
+	kernel.advance({ untilUs: secondLaterUs });
+	const driftPpm = kernel.wallUs(server) - secondLaterUs - offsetUs;
 	const rate = Number(asMap(kernel.inspect(crowd)?.crowd).ratePerSecond);
 	const latenciesUs = measureLatenciesUs(kernel);
 	kernel.close();
-	return [rate, ...lines.map((links) => Math.max(...latenciesUs.filter((_, link) => links.includes(link))))];
+	return [
+		offsetUs,
+		driftPpm,
+		rate,
+		...lines.map((links) => Math.max(...latenciesUs.filter((_, link) => links.includes(link)))),
+	];
 }
 
 test.each(firstSeeds(2, 20))("the sliders show the kernel's values after random steps, seed %i", async (seed) => {
