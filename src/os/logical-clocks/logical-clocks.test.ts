@@ -209,6 +209,20 @@ test("the answer to an unknown command lists the known ones", () => {
 	]);
 });
 
+test.each([
+	["wall", /^n1 wrote “hello” at 12:00:01\.\d+ by its own clock\.$/, /^n2 wrote “bonjour” at 12:00:04\.\d+ by its/],
+	["lamport", /^n1 wrote “hello” at Lamport time 1\.$/, /^n2 wrote “bonjour” at Lamport time 3\.$/],
+])("each member greets with its own word, and tells the time that decides with the stamp %s", (stamp, ...answers) => {
+	const story: ServiceRunOptions["story"] = [
+		[1_000_000, "ask n1 greet"],
+		[2_000_000, "ask n2 greet"],
+	];
+	const result = run({ config: { stamp, endless: "on", period: "1h" }, story });
+	expect(result.list.of("answered").map(({ body }) => body)).toEqual(
+		answers.map((answer) => expect.stringMatching(answer)),
+	);
+});
+
 test("an invalid write is refused", () => {
 	for (const body of [null, 3, [], [[1], [1, 2, 3], [0], "x"], [[1, 2, 3, 4, 5, 6], [1, 2, 3], [0, 0], "x"]])
 		expect(readWrite(body, 3)).toBeUndefined();

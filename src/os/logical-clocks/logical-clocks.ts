@@ -136,8 +136,7 @@ class NoteWriter {
 	ask(line: string): string {
 		const [word = "", ...rest] = line.trim().split(/\s+/);
 		const text = rest.join(" ");
-		if (word === "greet" && text === "" && this.#config.endless)
-			return this.ask(`write ${greetings[this.#group.me] ?? `hello ${this.#group.me + 1}`}`);
+		if (word === "greet" && text === "" && this.#config.endless) return this.#greet();
 		if (word === "show" && text === "")
 			return this.#note === null
 				? "there is no note yet"
@@ -151,6 +150,17 @@ class NoteWriter {
 		return isKept
 			? `written at ${formatTimeOfDay(write.wallUs)}`
 			: `not written: the present note has a later time than ${formatTimeOfDay(write.wallUs)}`;
+	}
+
+	#greet(): string {
+		const { me } = this.#group;
+		const write = this.#write(greetings[me] ?? `hello ${me + 1}`);
+		const time =
+			this.#config.stamp === "lamport"
+				? `at Lamport time ${write.lamport}`
+				: `at ${formatTimeOfDay(write.wallUs)} by its own clock`;
+		const outcome = this.#note === write ? "" : ", but the present note has a later timestamp";
+		return `${this.#ctx.self.name} wrote “${write.text}” ${time}${outcome}.`;
 	}
 
 	inspect(): Inspection {
