@@ -103,10 +103,17 @@ function* explainTwoWrites(scene: Scene, [first, second]: readonly [Written, Wri
 	const [old, recent] = value.token < first.value.token ? [second, first] : [first, second];
 	const cause = value.by === first.value.by ? null : yield* whyStillWriting(scene, { old, recent }, atUs);
 	const isIgnored = inspected(yield atUs, { node, service: databaseService }, databaseInspection).tokens === "ignored";
+	const customerOf = (written: Written): string | undefined => {
+		const [request] = messagesOf(scene, written);
+		return request?.name === orderMessage ? request.from : undefined;
+	};
 	const passageOf = (written: Written, strand: 0 | 1): Passage => {
 		const { by, key, token } = written.value;
 		const messages = messagesOf(scene, written);
-		const order = messages[0]?.name === orderMessage ? `${messages[0].from}'s order` : "an order";
+		const customer = customerOf(written);
+		const isAnother = written.value.order !== first.value.order && customer === customerOf(first);
+		const order =
+			customer === undefined ? "an order" : isAnother ? `another order of ${customer}` : `${customer}'s order`;
 		return { text: `${by} writes ${order} to ${key}, with token ${token}.`, messages, strand };
 	};
 	const subject = node === "database" ? "The database" : node;

@@ -72,6 +72,18 @@ test.each<[Case, string, string]>([
 	run.close();
 });
 
+test("a story never tells two orders of one customer as one", () => {
+	const customers = firstSeeds(8, 40).map((seed) => {
+		const run = play(pair, ["3s clock server-2 +2s"], seed);
+		const text = JSON.stringify(trueStoryOf(run, pair.check));
+		run.close();
+		const named = [...text.matchAll(/writes (\S+)'s order/g)].map(([, customer]) => customer);
+		expect(new Set(named).size, `seed ${seed}`).toBe(named.length);
+		return named.length;
+	});
+	expect(customers).toContain(1);
+});
+
 test.each([{ guard: "quorum" }, { guard: "stonith" }, { tokens: "checked" }])(
 	"with %j, a jump loses no order",
 	(own) => {
