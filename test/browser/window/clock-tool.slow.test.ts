@@ -87,6 +87,15 @@ test.each(["paused", "playing"])("Repair takes back what a drift has gained, in 
 	await panel().getByRole("button", { name: "Repair" }).waitFor({ state: "detached" });
 });
 
+test("setting a lab's wrong clock right is not offered for repair, but can be reset", async () => {
+	await openRun({ lab: "which-came-first", commands: ["1s clock B -2s"], time: "2s" });
+	await showClock("B");
+	await expectValue("Offset", "none");
+	expect(await panel().getByRole("button", { name: "Repair" }).count()).toBe(0);
+	await panel().getByRole("button", { name: "Reset" }).click();
+	await expectValue("Offset", "2 s ahead");
+});
+
 test("the sentence follows the node's services and the shown time", async () => {
 	await openRun({ ...splitBrain, commands: ["1s crash server-2"], time: "2s" });
 	await showClock("database");

@@ -6,6 +6,7 @@ import { formatShortDuration, skewText } from "../../../../shared/time-text.ts";
 export const clockStrings = {
 	titleStart: "Clock of",
 	close: "Close clock",
+	reset: "Reset",
 	offset: "Offset",
 	offsetHelp: "Moves only the time of day.",
 	offsetValue: (offsetUs: number) =>

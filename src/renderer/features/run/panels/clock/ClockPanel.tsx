@@ -18,6 +18,7 @@ import {
 	type ClockSource,
 	driftLine,
 	driftPpmOf,
+	isWrongInLab,
 	jumpLine,
 	offsetRepair,
 	offsetUsOf,
@@ -102,7 +103,7 @@ export function ClockPanel({ node, hasCloseButton = false }: ClockPanelProps): R
 				</h2>
 				{canRepair && (
 					<button type="button" className="button" disabled={isDisabled} onClick={() => void repair()}>
-						<Wrench aria-hidden="true" /> {strings.faultTools.repair}
+						<Wrench aria-hidden="true" /> {isWrongInLab(listed) ? labels.reset : strings.faultTools.repair}
 					</button>
 				)}
 				{hasCloseButton && <IconButton icon={X} label={labels.close} onClick={() => run.selection.arm(selectTool)} />}

@@ -32,6 +32,12 @@ export function driftPpmOf({ plan, node, snapshot }: ClockSource): number | null
 
 type Subject = Pick<ClockSource, "plan" | "node">;
 
+/** Going back to such a clock is no repair. */
+export function isWrongInLab({ plan, node }: Subject): boolean {
+	const clock = plan.nodes[node]?.clock;
+	return clock !== undefined && (clock.offsetUs !== 0 || labDriftPpm(node, plan) !== 0);
+}
+
 export const jumpLine = ({ plan, node }: Subject, deltaUs: number): string =>
 	formatCommand({ kind: "clockStep", nodes: [node], deltaUs }, plan);
 
