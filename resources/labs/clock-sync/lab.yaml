@@ -84,7 +84,7 @@ freePlay:
 
 card:
   experiment: >-
-    Cut the link to the node fast. Then right-click that node, and set its clock 2 s ahead. It stays wrong until you
+    Cut the link to the node fast. Then choose Clock, and set that node 2 s ahead. It stays wrong until you
     repair the link.
 
 variants:

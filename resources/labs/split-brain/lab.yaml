@@ -129,7 +129,7 @@ card:
   parameters: { tokens: ignored, think: 300ms, clock: time-of-day }
   experiment:
     - Cut the link between the servers, or set one clock 2 s ahead. Both become active.
-    - Press “Show why”, and try the fix. Or crash server-1. Then server-2 serves all the customers alone.
+    - When an order is lost, press “Show why”, and try the fix. Or crash server-1, and server-2 serves everyone alone.
     - Crash the database. A server is still active, but it cannot confirm any order.
 
 variants:
