@@ -111,3 +111,29 @@ test("the workbench repeats its run once for a click", async () => {
 	await (await openWindow({ repeatWith })).run().command(click);
 	expect(repeatWith.mock.calls).toEqual([[click.map((line) => ({ atUs: 300_000, line }))]]);
 });
+
+test("Undo shows the earlier frame before its branch is ready, and the present again if that fails", async () => {
+	const fork = Promise.withResolvers<never>();
+	const failures: unknown[] = [];
+	const call: LabClient["call"] = (name, request) => (name === "runs.fork" ? fork.promise : client.call(name, request));
+	const { run } = await openWindow({
+		client: { call, on: (name, listener) => client.on(name, listener) } as LabClient,
+		fail: (error) => failures.push(error),
+	});
+	await run().command("crash web-1");
+	await client.call("runs.runUntil", { runId: run().id, untilUs: 400_000, waitFor: null, isFullSpeed: true });
+	const downCount = (): number | undefined =>
+		run().state.shown?.view.nodes.filter(({ status }) => status === "down").length;
+	await until([run().store], () => run().state.run.mode === "paused" && run().state.shown?.view.virtualUs === 400_000);
+	expect(downCount()).toBe(1);
+
+	const undone = run().commands.undo();
+	await until([run().store], () => downCount() === 0);
+	expect(run().state.shown?.view.virtualUs).toBe(299_999);
+
+	const error = new Error("The disk is full");
+	fork.reject(error);
+	await undone;
+	await until([run().store], () => downCount() === 1);
+	expect(failures).toEqual([error]);
+});
