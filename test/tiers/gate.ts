@@ -82,6 +82,7 @@ const savedWork = [
 	"test/hosts/disk-full.slow.test.ts",
 	"test/hosts/documents/file-saver.slow.test.ts",
 	"test/hosts/documents/session-documents.slow.test.ts",
+	"test/hosts/documents/two-users.slow.test.ts",
 	"test/hosts/editor-killed.slow.test.ts",
 	"test/hosts/error-handling.slow.test.ts",
 	"test/hosts/exports/cancellation.slow.test.ts",

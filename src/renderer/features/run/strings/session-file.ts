@@ -13,7 +13,7 @@ export const sessionFileStrings = {
 			title: "Is this your unsaved work?",
 			text: (count: number) =>
 				count === 1
-					? "Someone worked on a file like this one on this computer, and did not save the changes to it."
+					? "Someone worked on a file like this one on this computer, and did not save the changes."
 					: "Files like this one were changed on this computer, and the changes were not saved to them.",
 			changed: (date: string) => `Last changed ${date}`,
 			continue: "Yes, continue it",
