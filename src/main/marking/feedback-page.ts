@@ -45,10 +45,12 @@ const stateLabels: { readonly [state in MarkState]: readonly [label: string, cla
 
 function renderMarkdown(source: string, { lesson }: Mark, key: TaskSource): string {
 	const pictures = picturesByLesson(key)[lesson];
-	return serialiseFragment(new RichText(new XmlTree(), { medium: "screen", pictures }).blocks(source));
+	const html = serialiseFragment(new RichText(new XmlTree(), { medium: "screen", pictures }).blocks(source));
+	return `<div dir="auto">${html}</div>`;
 }
 
-const renderPlainText = (source: string): string => `<p class="lines" style="white-space:pre-wrap">${text(source)}</p>`;
+const renderPlainText = (source: string): string =>
+	`<p dir="auto" class="lines" style="white-space:pre-wrap">${text(source)}</p>`;
 const renderCode = (source: string): string => `<pre style="white-space:pre-wrap;tab-size:2">${text(source)}</pre>`;
 
 function renderAnswer(mark: Mark, key: TaskSource): readonly string[] {

@@ -67,6 +67,7 @@ function Item({ place, name, text, fileName = labels.textFile }: UnsavedItem): R
 					<textarea
 						ref={field}
 						className="input mono"
+						dir="auto"
 						aria-labelledby={titleId}
 						readOnly
 						rows={Math.min(10, text.split("\n").length + 1)}

@@ -76,7 +76,7 @@ export const lessonStrings = {
 				replaced: "This question has changed since you answered it.",
 			},
 			answerAgain: "Please answer again.",
-			formerText: (text: string) => `Your earlier answer: ${text}`,
+			formerText: (text: string) => `Your earlier answer: \u2068${text}\u2069`,
 			pending: {
 				outdated: (step: string) => `A question in ${step} has changed since you answered it.`,
 				missed: (step: string) => `The lesson has changed, and you have not done ${step} yet.`,

@@ -259,7 +259,7 @@ const isMarkdown = (mark: Mark): boolean => findKind(mark)?.answerForm === "mark
 function StudentAnswer({ mark, answerId }: Pick<AnswerProps, "mark" | "answerId">): ReactElement {
 	const answer = mark.kind === "program" ? "" : mark.answer;
 	return (
-		<blockquote id={answerId} className="marking-answer">
+		<blockquote id={answerId} className="marking-answer" dir="auto">
 			{answer === "" ? labels.noAnswer : isMarkdown(mark) ? <PlainText text={answer} /> : answer}
 		</blockquote>
 	);

@@ -42,6 +42,7 @@ export function CommentField({ comment, suggestions, change }: CommentFieldProps
 				<span>{labels.comment}</span>
 				<input
 					className="input"
+					dir="auto"
 					role="combobox"
 					autoComplete="off"
 					aria-autocomplete="list"
@@ -65,6 +66,7 @@ export function CommentField({ comment, suggestions, change }: CommentFieldProps
 					<div
 						key={suggestion}
 						id={`${listId}-${index}`}
+						dir="auto"
 						role="option"
 						tabIndex={-1}
 						title={suggestion}

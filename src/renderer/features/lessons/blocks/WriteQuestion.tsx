@@ -32,6 +32,7 @@ export function WriteQuestion({ block, progress, index }: BlockProps<"write">): 
 			<textarea
 				id={inputId}
 				className="input"
+				dir="auto"
 				rows={3}
 				maxLength={lessonLimits.textChars}
 				placeholder={start}
