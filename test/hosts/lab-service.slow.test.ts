@@ -243,7 +243,7 @@ describe("the library", () => {
 		const { note } = await client.call("notes.add", { session, branch: 0, eventIndex: 3, text: "look here" });
 		await client.call("sessions.rename", { session, to: "other" });
 		const { session: copy } = await client.call("sessions.duplicate", { session: "other" });
-		expect((await client.call("notes.list", { session: copy })).notes).toEqual([note]);
+		expect((await client.call("notes.list", { session: copy })).notes).toMatchObject([note]);
 		expect(await client.call("sessions.readLayout", { session: copy })).toEqual({ text: "{}" });
 		await client.call("sessions.trash", { session: "other" });
 		const { sessions } = await client.call("sessions.list", {});

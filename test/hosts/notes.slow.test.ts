@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { openSession } from "../../src/main/session-store/reader.ts";
+import { readRevision } from "../../src/main/session-store/revision.ts";
 import { nextPush, startRequest, type TestLab } from "../support/hosts/lab-window.ts";
 import { shareLab } from "../support/hosts/shared-lab.ts";
 
@@ -58,6 +59,35 @@ test("a note on a live run is stored at once, and survives a fork and the end of
 	const session = openSession(lab.service.library.pathOf("noted"), { depth: "full" });
 	expect(session.damage).toBeNull();
 	session.close();
+});
+
+test("a pin is stored and moved during and after a run, and one that is out of range loses only its place", async () => {
+	const session = "pinned";
+	const { run } = await client.call("runs.start", startRequest("ping", { session, startPaused: true }));
+	const add = async (text: string, pin: { atUs: number; node: number }) => {
+		const { id: _, ...note } = (await client.call("notes.add", { session, branch: 0, eventIndex: -1, text, pin })).note;
+		return note;
+	};
+	const moved = await add("moved", { atUs: 5, node: 0 });
+	await add("on no such node", { atUs: 5, node: 999 });
+	await client.call("notes.change", { session, note: moved, newText: "moved", newPin: { atUs: 7, node: 1 } });
+	await client.call("runs.stop", { runId: run.id });
+	await client.call("notes.change", { session, note: await add("edited", { atUs: 0, node: -1 }), newText: "better" });
+	const { notes } = await client.call("notes.list", { session });
+	expect(notes.map(({ text, pin }) => [text, pin])).toEqual([
+		["moved", { atUs: 7, node: 1 }],
+		["on no such node", undefined],
+		["better", { atUs: 0, node: -1 }],
+	]);
+	const readWork = (): string => {
+		const opened = openSession(lab.service.library.pathOf(session), { depth: "full" });
+		const { work } = readRevision(opened);
+		opened.close();
+		return work;
+	};
+	const before = readWork();
+	await client.call("notes.change", { session, note: moved, newText: "moved", newPin: { atUs: 8, node: 1 } });
+	expect(readWork()).not.toBe(before);
 });
 
 test("notes can be changed and deleted during and after a run", async () => {

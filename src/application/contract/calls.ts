@@ -36,7 +36,7 @@ import { desktopCalls, filePath } from "./desktop-calls.ts";
 import { editorCalls, guideCharsMax } from "./editor-calls.ts";
 import { exportCalls } from "./export-calls.ts";
 import { lessonCalls } from "./lesson-calls.ts";
-import { branchView, jobView, labDescription, labSummary, noteView, sessionView } from "./library-views.ts";
+import { branchView, jobView, labDescription, labSummary, notePin, noteView, sessionView } from "./library-views.ts";
 import { logCalls } from "./log-calls.ts";
 import { openedFile } from "./opened-file.ts";
 import { ownLabCalls, ownLabId } from "./own-lab-calls.ts";
@@ -375,19 +375,30 @@ export const calls = {
 		request: z.strictObject({ session: sessionId, text: text(1_048_576) }),
 		reply: emptyObject,
 	},
-	/** Where the session was last viewed; null if that is unknown, no longer valid, or not in `branch`. */
+	/**
+	 * Where the session was last viewed; null if that is unknown, no longer valid, or not in `branch`. `isUnseen` marks a
+	 * file that was opened, but that no window has shown yet.
+	 */
 	"sessions.readPosition": {
 		request: z.strictObject({ session: sessionId, branch: branchNumber.nullable() }),
-		reply: z.strictObject({ position: z.strictObject({ branch: branchNumber, atUs: timeUs.nullable() }).nullable() }),
+		reply: z.strictObject({
+			position: z
+				.strictObject({ branch: branchNumber, atUs: timeUs.nullable(), isUnseen: z.boolean().optional() })
+				.nullable(),
+		}),
 	},
 	/** `atUs` is null for the latest time of the run. A read-only library saves nothing. */
 	"sessions.writePosition": {
 		request: z.strictObject({ runId, atUs: timeUs.nullable() }),
 		reply: z.strictObject({ isSaved: z.boolean() }),
 	},
+	/** `branches` tells which notes a branch inherits. */
 	"notes.list": {
 		request: z.strictObject({ session: sessionId }),
-		reply: z.strictObject({ notes: list(noteView, 100_000) }),
+		reply: z.strictObject({
+			notes: list(noteView, 100_000),
+			branches: list(z.strictObject({ branch: branchNumber, parent: z.int().min(-1), forkUs: timeUs }), 100_000),
+		}),
 	},
 	/**
 	 * `eventIndex` is -1 for a general note. While the session is being recorded, the note gets a temporary negative id.
@@ -398,6 +409,7 @@ export const calls = {
 			branch: branchNumber,
 			eventIndex: z.int().min(-1),
 			text: z.string().min(1).max(16_384),
+			pin: notePin.optional(),
 		}),
 		reply: z.strictObject({ note: noteView }),
 	},
@@ -407,6 +419,7 @@ export const calls = {
 			session: sessionId,
 			note: noteView.omit({ id: true }),
 			newText: z.string().min(1).max(16_384).nullable(),
+			newPin: notePin.optional(),
 		}),
 		reply: emptyObject,
 	},

@@ -132,12 +132,15 @@ export const sessionView = z.strictObject({
 	problem: errorView.nullable(),
 });
 
+export const notePin = z.strictObject({ atUs: timeUs, node: z.int().min(-1) });
+
 export const noteView = z.strictObject({
 	id: z.int(),
 	branch: branchNumber,
 	eventIndex: z.int().min(-1),
 	wallMs: z.number(),
 	text: text(65_536),
+	pin: notePin.optional(),
 });
 
 const jobStates = ["running", "done", "failed", "cancelled"] as const;

@@ -123,6 +123,13 @@ export interface SessionBranch {
 	readonly head: SessionHead;
 }
 
+/** The time that a note is about. */
+export interface NotePin {
+	readonly atUs: number;
+	/** -1 for none. */
+	readonly node: number;
+}
+
 /** A user's note, attached to an event or to none (`eventIndex` -1). */
 export interface SessionNote {
 	readonly id: number;
@@ -130,12 +137,16 @@ export interface SessionNote {
 	readonly eventIndex: number;
 	readonly wallMs: number;
 	readonly text: string;
+	/** Stored as a field, so that releases without pins still show the text. */
+	readonly pin?: NotePin | undefined;
 }
 
-/** Adds, edits or removes a note. The note is identified by its content, because ids are only assigned in the file. */
+/** Adds, changes or removes a note. The note is identified by its content, because ids are only assigned in the file. */
 export interface NoteChange extends Omit<SessionNote, "id"> {
 	/** Undefined adds the note; null removes it. */
 	readonly newText?: string | null;
+	/** With `newText`: moves the note, which detaches it from its event. */
+	readonly newPin?: NotePin | undefined;
 }
 
 /** A user's answer to a question in the lab's guide. */

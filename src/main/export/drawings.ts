@@ -16,6 +16,7 @@ import { formatAccountTime, formatTimeRange } from "../../shared/time-text.ts";
 import { readStateTimeline } from "../timeline/read-state-timeline.ts";
 import { outlineOf, snapshotAt } from "./cluster-snapshots.ts";
 import { buildMetadata, describeOmissions } from "./metadata.ts";
+import { readPins } from "./note-pins.ts";
 import { type ExportFilter, type ExportSource, plainSource } from "./source.ts";
 import { readTimelineData } from "./timeline-data.ts";
 
@@ -122,6 +123,7 @@ function* drawEveryEvent(request: TimelineExport): Generator<"", string> {
 		nodes,
 		timeBase: timeline.density === null ? (options.timeBase ?? "true") : "true",
 		clocks: null,
+		pins: readPins(source, filter.branch),
 	});
 }
 
@@ -137,7 +139,8 @@ function* drawStates(request: TimelineExport): Generator<"", string> {
 		story: options.story,
 		markedUs: options.atUs,
 	});
-	return stateTimelineSvg({ ...timelineSetting(request, data), plan: source.plan, data, nodes });
+	const pins = readPins(source, branch);
+	return stateTimelineSvg({ ...timelineSetting(request, data), plan: source.plan, data, nodes, pins });
 }
 
 function extendedTo(source: ExportSource, reachedUs = 0): ExportSource {

@@ -1,7 +1,7 @@
 /** The queries about a session file as a whole. They run on a reader thread, so they may block. */
 
 import type { FaultCommand } from "../../application/contract/cause-calls.ts";
-import type { NoteChange } from "../../application/session/session.ts";
+import type { NoteChange, SessionNote } from "../../application/session/session.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { omitFault } from "../../engine/faults/omitted-faults.ts";
 import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
@@ -10,6 +10,7 @@ import { readHandInBackup } from "../assignment/hand-in-backup.ts";
 import { extractRun } from "../assignment/save-hand-in.ts";
 import { readSavedBatch } from "../batch/saved-batch.ts";
 import type { FileSummaries } from "../catalog/file-summaries.ts";
+import { placedNotes } from "../export/note-pins.ts";
 import { withFileName } from "../files/file-error.ts";
 import { completePlan } from "../run/complete-plan.ts";
 import { externalCommands } from "../run/external-commands.ts";
@@ -37,13 +38,6 @@ interface InFile {
 
 interface InBranch extends InFile {
 	readonly branch: number;
-}
-
-interface NewNote {
-	readonly branch: number;
-	readonly eventIndex: number;
-	readonly wallMs: number;
-	readonly text: string;
 }
 
 export interface SessionQueryDependencies {
@@ -78,8 +72,11 @@ export function createSessionQueries({ logs, registry, summaries }: SessionQuery
 			})),
 		describe: ({ path }: InFile) => withSession(path, "structure", describeSession),
 		notes: ({ path }: InFile) =>
-			withSession(path, "structure", (session) => ({ notes: [...session.notes()].slice(0, notesReturnedMax) })),
-		addNote: ({ path, note }: InFile & { readonly note: NewNote }) => {
+			withSession(path, "structure", (session) => ({
+				notes: [...placedNotes(session)].slice(0, notesReturnedMax),
+				branches: session.branches.map(({ branch, parent, forkUs }) => ({ branch, parent, forkUs })),
+			})),
+		addNote: ({ path, note }: InFile & { readonly note: Omit<SessionNote, "id"> }) => {
 			logs.forget(path);
 			const writer = SessionWriter.open(path);
 			try {

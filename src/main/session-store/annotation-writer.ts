@@ -10,7 +10,7 @@ import {
 import { canonicalJson, type JsonValue } from "../../shared/encoding/canonical-json.ts";
 import { assert } from "../../shared/errors.ts";
 import type { Database } from "../database/database.ts";
-import { deleteNote, findNoteId, insertAnswer, insertNote, putField } from "./annotations.ts";
+import { deleteNote, findNoteId, insertAnswer, insertNote, putField, putPin } from "./annotations.ts";
 
 /**
  * Runs a change inside the writer's transaction.
@@ -36,8 +36,8 @@ export class AnnotationWriter {
 		return this.#annotate(note.branch, (database) => insertNote(database, this.#runId, note));
 	}
 
-	/** Adds, edits or removes a note. Editing a note that was already removed has no effect. */
-	changeNote({ newText, ...note }: NoteChange): void {
+	/** Adds, edits, moves or removes a note. Editing a note that was already removed has no effect. */
+	changeNote({ newText, newPin, ...note }: NoteChange): void {
 		if (newText === undefined) {
 			this.addNote(note);
 			return;
@@ -46,8 +46,10 @@ export class AnnotationWriter {
 		this.#annotate(note.branch, (database) => {
 			const id = findNoteId(database, this.#runId, note);
 			if (id === undefined) return;
-			if (newText === null) deleteNote(database, id);
-			else database.prepare("UPDATE notes SET text = ? WHERE id = ?").run(newText, id);
+			if (newText === null) return deleteNote(database, id);
+			const eventIndex = newPin === undefined ? note.eventIndex : -1;
+			database.prepare("UPDATE notes SET text = ?, event_index = ? WHERE id = ?").run(newText, eventIndex, id);
+			if (newPin !== undefined) putPin(database, this.#runId, id, newPin);
 		});
 	}
 

@@ -5,6 +5,7 @@
 
 import {
 	type LabFile,
+	type NotePin,
 	type SessionAnswer,
 	type SessionFieldKey,
 	type SessionNote,
@@ -25,7 +26,26 @@ const labFolder = "lab/";
 export function insertNote(database: Database, run: number, note: Omit<SessionNote, "id">): number {
 	const sql = "INSERT INTO notes (branch, event_index, wall_ms, text) VALUES (?, ?, ?, ?)";
 	database.prepare(sql).run(storedBranch(run, note.branch), note.eventIndex, note.wallMs, note.text);
-	return lastInsertId(database);
+	const id = lastInsertId(database);
+	if (note.pin !== undefined) putPin(database, run, id, note.pin);
+	return id;
+}
+
+export const pinField = (noteId: number): SessionFieldKey => ({ subject: "note", of: noteId, name: "pin" });
+
+export function putPin(database: Database, run: number, noteId: number, { atUs, node }: NotePin): void {
+	putField(database, run, pinField(noteId), { atUs, node });
+}
+
+/** @returns undefined if the field is missing, malformed or out of range */
+export function readPin(
+	value: JsonValue | undefined,
+	limits: { readonly atUsMax: number; readonly nodeCount: number },
+): NotePin | undefined {
+	if (typeof value !== "object" || value === null || !("atUs" in value)) return undefined;
+	const { atUs, node } = value;
+	const isValid = isIntegerInRange(atUs, 0, limits.atUsMax) && isIntegerInRange(node, -1, limits.nodeCount - 1);
+	return isValid ? { atUs, node } : undefined;
 }
 
 /** @returns the id of a note with exactly this content, or undefined */

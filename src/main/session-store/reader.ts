@@ -32,7 +32,7 @@ import {
 } from "../database/readable-file.ts";
 import { FileError, type FileProblem } from "../files/file-error.ts";
 import { statIfExists } from "../files/stat.ts";
-import { answerRow, fieldValue, labFilePaths, labFileRow, noteRow } from "./annotations.ts";
+import { answerRow, fieldValue, labFilePaths, labFileRow, noteRow, pinField, readPin } from "./annotations.ts";
 import { type BranchView, createBranchView } from "./branch-view.ts";
 import { type CopiedAnnotations, copyRun } from "./copy-run.ts";
 import { type EventQuery, EventScanner, type StoredBlock } from "./event-scanner.ts";
@@ -167,8 +167,15 @@ export class Session {
 		}
 	}
 
-	notes(): Generator<SessionNote> {
-		return this.#annotationRows(noteRow);
+	/** A note whose pin is out of range is read without it. */
+	*notes(): Generator<SessionNote> {
+		for (const note of this.#annotationRows(noteRow)) {
+			const head = this.branches.find(({ branch }) => branch === note.branch)?.head;
+			// An unfinished run can have been paused after its last event.
+			const atUsMax = head?.finished === true ? head.untilUs : Number.MAX_SAFE_INTEGER;
+			const pin = readPin(this.field(pinField(note.id)), { atUsMax, nodeCount: this.plan.nodes.length });
+			yield pin === undefined ? note : { ...note, pin };
+		}
 	}
 
 	/** Answers to the lab guide's questions. Format 1 stores them as notes. */

@@ -19,7 +19,10 @@ export interface SessionRevision {
 export function readRevision(session: Session): SessionRevision {
 	const seal = session.readSeal();
 	const branches = session.branches.map(({ head }) => [head.eventCount, head.digest, head.finished]);
-	const notes = [...session.notes()].map(({ branch, eventIndex, text }) => [branch, eventIndex, text]);
+	// Libraries have stored the digests of notes without pins, which must stay the same.
+	const notes = [...session.notes()].map(({ branch, eventIndex, text, pin }) =>
+		pin === undefined ? [branch, eventIndex, text] : [branch, eventIndex, text, pin.atUs, pin.node],
+	);
 	return {
 		fingerprint: fingerprintOf(session.header),
 		seal: seal === null ? null : Buffer.from(seal).toString("hex"),

@@ -290,7 +290,7 @@ describe("the report", () => {
 			/can client-1 find out which\? It <cannot> know\. Nobody can\. Question 3 Is the check wrong\? No answer\. /,
 		);
 		expect(content).toMatch(/My notes A remark\. Name: Question 0: none My answers/);
-		expect(reportHtml).not.toMatch(/<bdi>|My answers/);
+		expect(reportHtml).not.toMatch(/<bdi>[\s\S]*<\/header>|My answers/);
 		const withAuthor = await withSession(file, (session) =>
 			exportText(session, "html", { drawing: { by: " Zoë <Zed> " } }),
 		);

@@ -75,11 +75,11 @@ describe("opening", () => {
 			untilUs: null,
 			separate: false,
 		});
-		expect(await positionOfCopy("undone.quorate")).toEqual({ branch: 1, atUs: null });
+		expect(await positionOfCopy("undone.quorate")).toEqual({ branch: 1, atUs: null, isUnseen: true });
 		await client.call("runs.stop", { runId: fork.run.id });
 		const continued = await client.call("runs.continue", { ...paused, session, branch: 0 });
 		await desk.runUntil(continued.run.id, 2_500_000);
-		expect(await positionOfCopy("redone.quorate")).toEqual({ branch: 0, atUs: null });
+		expect(await positionOfCopy("redone.quorate")).toEqual({ branch: 0, atUs: null, isUnseen: true });
 	});
 
 	test("an origin in format 1 still ties a file to its unchanged session", async () => {

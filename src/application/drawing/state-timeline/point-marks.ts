@@ -38,7 +38,7 @@ function placeBadge(sheet: Sheet, { tone, symbol }: NumberedPoint, centre: Point
 }
 
 /** Moves ascending positions apart, evenly to both sides, but not beyond `rightPx`. */
-function spread(positionsPx: readonly number[], rightPx: number): readonly number[] {
+export function spread(positionsPx: readonly number[], rightPx: number): readonly number[] {
 	return positionsPx.map((_, i) => {
 		const implied = positionsPx.map((x, other) => x + (i - other) * badgePitchPx);
 		const balancedPx = (Math.max(...implied.slice(0, i + 1)) + Math.min(...implied.slice(i))) / 2;

@@ -19,7 +19,8 @@ import { paintMarks, paintStateTimeline } from "./timeline-painter.ts";
 import { linePx, textPx, truncate, wrapWords } from "./timeline-style.ts";
 import { describeTimeline } from "./timeline-text.ts";
 
-export interface StateTimelineSvgInput extends Pick<StateTimelineInput, "plan" | "data" | "nodes" | "causesUs"> {
+export interface StateTimelineSvgInput
+	extends Pick<StateTimelineInput, "plan" | "data" | "nodes" | "causesUs" | "pins"> {
 	/** A report does not draw it. */
 	readonly heading: Heading;
 	readonly palette: DrawingPalette;
@@ -89,9 +90,9 @@ function lastChangeUs({
 	);
 }
 
-function withoutQuietEnd(data: StateTimelineData): StateTimelineData {
+function withoutQuietEnd({ data, pins }: StateTimelineSvgInput): StateTimelineData {
 	if (data.closeUp !== null || data.fromUs > 0 || data.toUs < data.headUs) return data;
-	const lastUs = lastChangeUs(data);
+	const lastUs = Math.max(lastChangeUs(data), pins?.at(-1)?.atUs ?? 0);
 	const hasNews = data.work !== null || data.bands.length > 0;
 	if (!hasNews || lastUs === 0 || data.toUs - lastUs <= data.toUs * quietRatioMax) return data;
 	return { ...data, toUs: Math.ceil(lastUs * (1 + tailRatio)) };
@@ -102,9 +103,9 @@ const markedUs = ({ shownUs, data }: StateTimelineSvgInput): number | null =>
 
 /** What `stateTimelineSvg` draws below its heading. */
 function layOutForPrint(input: StateTimelineSvgInput): StateTimelineLayout {
-	const { plan, nodes, causesUs, heading, style = "export", heightPxMax = heightsPxMax[style] } = input;
+	const { plan, nodes, causesUs, pins, heading, style = "export", heightPxMax = heightsPxMax[style] } = input;
 	const shownUs = markedUs(input);
-	const data = shownUs === null ? withoutQuietEnd(input.data) : input.data;
+	const data = shownUs === null ? withoutQuietEnd(input) : input.data;
 	const isAfterEnd = data.fromUs > data.headUs;
 	const remarks = [
 		...(isAfterEnd ? [strings.afterEnd(data.headUs)] : []),
@@ -118,6 +119,7 @@ function layOutForPrint(input: StateTimelineSvgInput): StateTimelineLayout {
 		data: simulated,
 		range: data,
 		nodes,
+		pins,
 		style,
 		widthPx,
 		heightPxMax,

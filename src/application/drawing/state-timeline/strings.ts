@@ -45,6 +45,7 @@ export const stateTimelineStrings = {
 	narrowBands: "Narrow bands:",
 	upThroughout: (names: string) => `Up throughout: ${names}.`,
 	withoutLane: (names: string) => `No lane for ${names}.`,
+	pins: "The numbered pins mark the session's notes.",
 	unlistedFaults: (count: number) => `${pluralise(count, "more fault is", "more faults are")} not listed.`,
 	undrawnFaults: (count: number) => `${pluralise(count, "fault is", "faults are")} not drawn.`,
 	quietEnd: (endUs: number) => `Nothing more changes until the end at ${formatAccountTime(endUs)}.`,

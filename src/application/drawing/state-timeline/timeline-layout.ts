@@ -6,6 +6,7 @@
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { isNodeBand } from "../bands.ts";
 import type { Box } from "../boxes.ts";
+import type { DiagramPin } from "../note-pin.ts";
 import { clipData } from "./clip-data.ts";
 import { type ArrowLayout, layOutArrows } from "./close-up/arrow-layout.ts";
 import { closeUpNote } from "./close-up/close-up-note.ts";
@@ -17,6 +18,7 @@ import { chooseLanes, groupCloseUpLanes, groupLanes, type LaneGroup } from "./la
 import { type MarkedLane, markLane } from "./lane-marks.ts";
 import { type Mark, marginPx, type PlacedLane, type Section, type Sheet } from "./marks.ts";
 import { nameNodes } from "./node-names.ts";
+import { pinRowPx } from "./pin-row.ts";
 import { choosePoints, distinctPoints } from "./point-choice.ts";
 import { badgeRowPx, layOutPointList, type NumberedPoint, numberPoints, placeBadges } from "./point-marks.ts";
 import { segmentNodes } from "./segments.ts";
@@ -39,6 +41,8 @@ export interface StateTimelineInput {
 	readonly nodes?: readonly number[] | undefined;
 	/** Those of an earlier layout. They are kept, and only split or added to. */
 	readonly groups?: readonly LaneGroup[] | undefined;
+	/** Of the user's notes, ascending. */
+	readonly pins?: readonly DiagramPin[] | undefined;
 	/** Leaves room for a heading. */
 	readonly topPx?: number;
 	/** Further sentences of the note. */
@@ -57,6 +61,8 @@ export interface StateTimelineLayout extends Pick<StateTimelineInput, "plan" | "
 	readonly lanes: readonly PlacedLane[];
 	readonly arrows: ArrowLayout;
 	readonly points: readonly NumberedPoint[];
+	/** Those in the range. */
+	readonly pins: readonly DiagramPin[];
 	/** Says what is left out. The drawer's style does not draw it. */
 	readonly note: string;
 	/** Everything but the arrows, from back to front. */
@@ -73,6 +79,7 @@ const noteNamesCharsMax = 70;
 
 interface Attempt extends StateTimelineInput, Sheet {
 	readonly density: Density;
+	readonly pins: readonly DiagramPin[];
 	readonly points: readonly NumberedPoint[];
 }
 
@@ -140,7 +147,7 @@ function layOutLanes(attempt: Attempt, topPx: number): LaneSection {
 }
 
 function writeNote(
-	{ plan, data, nodes, points, style, remarks = [] }: Attempt,
+	{ plan, data, nodes, points, pins, style, remarks = [] }: Attempt,
 	{ rows, arrows, undrawnFaultCount }: LaneSection,
 ): string {
 	const drawn = new Set(rows.flatMap(({ lane }) => lane.nodes));
@@ -159,6 +166,7 @@ function writeNote(
 		unlistedCount > 0 && strings.unlistedFaults(unlistedCount),
 		undrawnFaultCount > 0 && strings.undrawnFaults(undrawnFaultCount),
 		data.omitsProgramStates === true && strings.withoutProgramStates,
+		pins.length > 0 && style === "export" && strings.pins,
 		...remarks,
 	];
 	return sentences.filter(Boolean).join(" ");
@@ -182,15 +190,18 @@ function prepareAttempt(input: StateTimelineInput, density: Density): Attempt {
 	const { data, style, widthPx, range = data, causesUs } = input;
 	const isCloseUp = data.closeUp !== null;
 	const pointsMax = isCloseUp ? Math.min(density.pointsMax, closeUpPointsMax) : density.pointsMax;
-	const points = numberPoints(choosePoints(data, { countMax: pointsMax, isCloseUp, causesUs }), style === "report");
+	const pins = (input.pins ?? []).filter(({ atUs }) => atUs >= range.fromUs && atUs <= range.toUs);
+	// The numbers belong to the notes, if there are any.
+	const isLettered = style === "report" || (input.pins ?? []).length > 0;
+	const points = numberPoints(choosePoints(data, { countMax: pointsMax, isCloseUp, causesUs }), isLettered);
 	const edges = { leftPx: plotMarginsPx.left, rightPx: widthPx - plotMarginsPx.right };
 	const momentsUs = points.map(({ atUs }) => atUs);
 	const axis = isCloseUp && style !== "drawer" ? stretchedAxis(data, edges, momentsUs) : linearAxis(range, edges);
-	return { ...input, density, points, axis };
+	return { ...input, density, points, pins, axis };
 }
 
 function layOut(attempt: Attempt): StateTimelineLayout {
-	const { plan, data, axis, points, density, topPx = 0 } = attempt;
+	const { plan, data, axis, points, pins, density, topPx = 0 } = attempt;
 	const isDrawer = attempt.style === "drawer";
 	const section = layOutLanes(attempt, topPx + (points.length > 0 ? badgeRowPx : 2 * marginPx));
 	const lanes = section.rows.map(({ lane }) => lane);
@@ -200,7 +211,7 @@ function layOut(attempt: Attempt): StateTimelineLayout {
 		checkRowsMax: isDrawer ? 1 : data.failedChecks.length,
 		hasTotals: !isDrawer,
 	});
-	const axisTopPx = work.bottomPx + (axis.silences.length > 0 ? linePx + 1 : 0);
+	const axisTopPx = work.bottomPx + (axis.silences.length > 0 ? linePx + 1 : 0) + (pins.length > 0 ? pinRowPx : 0);
 	const scale = layOutAxis(attempt, axisTopPx);
 	const { leaders, badges } = placeBadges(attempt, points, {
 		topPx,
@@ -222,6 +233,7 @@ function layOut(attempt: Attempt): StateTimelineLayout {
 		lanes,
 		arrows,
 		points,
+		pins,
 		note,
 		marks,
 		heightPx: Math.ceil(footnote.bottomPx),

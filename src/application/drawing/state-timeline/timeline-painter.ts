@@ -1,9 +1,11 @@
 /** Paints a laid-out state timeline, on the window's canvas and in exports alike. Pure. */
+
 import { areaOf, type Box, centreOf } from "../boxes.ts";
 import type { DrawingColour, DrawingPalette } from "../palette.ts";
 import { hatchStrokes, type Stroke, type Surface } from "../surface.ts";
 import { paintArrows } from "./close-up/arrow-painter.ts";
 import type { Look, Mark, TextMark } from "./marks.ts";
+import { paintPins } from "./pin-row.ts";
 import type { StateTimelineLayout } from "./timeline-layout.ts";
 import { textPx } from "./timeline-style.ts";
 
@@ -146,4 +148,5 @@ export function paintMarks(surface: Surface, marks: readonly Mark[], palette: Dr
 export function paintStateTimeline(surface: Surface, layout: StateTimelineLayout, palette: DrawingPalette): void {
 	paintMarks(surface, layout.marks, palette);
 	paintArrows(surface, layout.arrows, palette);
+	paintPins(surface, layout, palette);
 }

@@ -4,13 +4,14 @@
  */
 
 import { drawingLabels } from "../labels.ts";
+import { drawPin } from "../note-pin.ts";
 import { fitText, type Surface, type TextStyle, textWithBackground } from "../surface.ts";
 import { computeTicks } from "../time-scale.ts";
 import { stripHeightPx } from "./band-strip.ts";
 import { timelineLabels } from "./timeline-labels.ts";
 import type { TimelineLayout } from "./timeline-layout.ts";
 import { axisPx, isLaneVisible, nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
-import { drawPin, type TimelineSymbol } from "./timeline-symbols.ts";
+import type { TimelineSymbol } from "./timeline-symbols.ts";
 
 const nameSizePxMin = 10;
 const nameTailChars = 4;
@@ -160,7 +161,7 @@ export function drawDivergence(surface: Surface, scene: TimelineScene, layout: T
 	);
 }
 
-/** Draws a pin for each event with a note: on its lane or, for a network event, in the strip. */
+/** Draws a pin for each note: on the lane of its node or, without a node, in the strip. */
 export function drawPins(surface: Surface, scene: TimelineScene, layout: TimelineLayout): readonly TimelineSymbol[] {
 	const { pins, palette, lanes, topPx } = scene;
 	const placed = layout.isLogicalTime ? [] : pins.filter(({ node }) => node < 0 || lanes.yOf(node) !== undefined);

@@ -1,6 +1,7 @@
 /** The timeline's legend: a sample and a label for each symbol that was drawn, for the window and for exports. Pure. */
 
 import type { NodeNoun } from "../../../shared/plan/node-noun.ts";
+import { drawPin } from "../note-pin.ts";
 import { timelineLabels } from "./timeline-labels.ts";
 import type { TimelineScene } from "./timeline-scene.ts";
 import {
@@ -12,7 +13,6 @@ import {
 	drawDensityCrosses,
 	drawMark,
 	drawPartitionTint,
-	drawPin,
 	type Pen,
 	type TimelineSymbol,
 } from "./timeline-symbols.ts";

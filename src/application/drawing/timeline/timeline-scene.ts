@@ -1,6 +1,8 @@
 /** The surface-independent description of a timeline to draw, and the dimensions that its parts share. */
+
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { Band } from "../bands.ts";
+import type { DiagramPin } from "../note-pin.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { TimeScale } from "../time-scale.ts";
 import type { BandStrip } from "./band-strip.ts";
@@ -13,7 +15,6 @@ import type {
 	DiagramDensity,
 	DiagramEvent,
 	DiagramFault,
-	DiagramPin,
 	TimelineTimeBase,
 } from "./timeline-types.ts";
 

@@ -80,16 +80,19 @@ export interface ExportedScene extends TimelineScene {
 
 /** What `timelineSvg` draws. */
 export function buildTimelineScene(input: TimelineSvgInput): ExportedScene {
-	const { nodes, fromUs, divergesAt = null, pins = [], selected = null, cone = null, account } = input;
+	const { nodes, fromUs, divergesAt = null, selected = null, cone = null, account } = input;
+	const pins = (input.pins ?? []).filter(({ atUs }) => atUs >= fromUs && atUs <= input.toUs);
 	const widthPx = Math.max(widthPxMin, input.widthPx ?? timelineWidthPx);
 	const axisWidthPx = widthPx - nameColumnPx - rightMarginPx;
 	const spanUs = Math.max(1, (quietFromUs(input) ?? input.toUs) - fromUs);
 	const leftMarginUs = (spanUs * leftMarginPx) / (axisWidthPx - leftMarginPx);
 	const scale = { fromUs: fromUs - leftMarginUs, toUs: fromUs + spanUs, widthPx: axisWidthPx };
-	const points =
+	const chosen =
 		input.timeBase === "true" && account !== undefined
-			? numberPoints(choosePoints({ ...account, outages: [], bands: [] }, { countMax: pointsMax, isCloseUp: true }))
+			? choosePoints({ ...account, outages: [], bands: [] }, { countMax: pointsMax, isCloseUp: true })
 			: [];
+	// The numbers belong to the notes, if there are any.
+	const points = numberPoints(chosen, pins.length > 0);
 	const axisTopPx = headingPx + (points.length > 0 ? badgeRowPx : 0);
 	const strip = buildStrip(input);
 	const topPx = axisTopPx + axisPx + stripHeightPx(strip);

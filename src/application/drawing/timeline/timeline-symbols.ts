@@ -232,10 +232,3 @@ export function drawDensityCrosses({ surface, palette }: Pen, xs: readonly numbe
 	const crosses = xs.flatMap((x) => crossStrokes(x, y, 2.5));
 	surface.lines(crosses, { stroke: palette.bad, widthPx: 1.6 });
 }
-
-/** A numbered pin whose tip is at `x`, `y`. */
-export function drawPin({ surface, palette }: Pen, x: number, y: number, label: string): void {
-	surface.lines([[x, y, x - 5, y - 7, x + 5, y - 7]], { fill: palette.accent }, true);
-	surface.circle(x, y - 12, 8, { fill: palette.accent });
-	surface.text(label, { x, y: y - 8.4, sizePx: 10, weight: 700, anchor: "middle", fill: palette.raised });
-}

@@ -5,6 +5,7 @@ import type { DecodedEvent } from "../../../shared/events/event-record.ts";
 import type { DropReason, EventKind } from "../../../shared/events/event-schema.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { Band } from "../bands.ts";
+import type { DiagramPin } from "../note-pin.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { StateTimelineData } from "../state-timeline/timeline-data.ts";
 import type { Heading } from "../svg.ts";
@@ -74,13 +75,6 @@ export interface DiagramCausality {
 	readonly index: number;
 	readonly past: ReadonlySet<number>;
 	readonly future: ReadonlySet<number>;
-}
-
-/** Marks an event that has a note; `label` is the note's number. */
-export interface DiagramPin {
-	readonly atUs: number;
-	readonly node: number;
-	readonly label: string;
 }
 
 /** Everything needed to render a standalone timeline. */

@@ -92,10 +92,11 @@ function causeAndFixPart({ source }: ReportData, { incident }: ToldFailure): Par
 }
 
 function timelineSection(data: ReportData, told: ToldFailure | undefined, roomPx: number): string {
-	const { source, filter, states, shownUs, atUs } = data;
+	const { source, filter, states, pins, shownUs, atUs } = data;
 	const svg = stateTimelineSvg({
 		plan: source.plan,
 		data: states,
+		pins,
 		heading: buildHeading(source, formatTimeRange(states)),
 		palette: pagePalette,
 		style: "report",

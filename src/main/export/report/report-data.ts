@@ -1,6 +1,8 @@
 /** Reads the report's data from a session: snapshots, timelines, check results and notes. */
 
+import { type DiagramPin, toDiagramPins } from "../../../application/drawing/note-pin.ts";
 import type { StateTimelineData } from "../../../application/drawing/state-timeline/timeline-data.ts";
+import type { NumberedNote } from "../../../application/session/note-pins.ts";
 import type { RecordedCheckResult, SessionBranch, SessionNote } from "../../../application/session/session.ts";
 import { CheckSet } from "../../../core/checks/check-set.ts";
 import { registry, serviceProfiles } from "../../../os/registry.ts";
@@ -16,6 +18,7 @@ import { readStateTimeline } from "../../timeline/read-state-timeline.ts";
 import { type ClusterSnapshot, snapshotsAt } from "../cluster-snapshots.ts";
 import { type DrawingOptions, filteredNodes, rangeEndUs } from "../drawings.ts";
 import { MessageTable } from "../message-table.ts";
+import { readNumberedNotes } from "../note-pins.ts";
 import { type RunOverview, readRunOverview } from "../run-overview.ts";
 import { decodeEvent, type ExportFilter, type ExportSource, filteredEvents, toEventQuery } from "../source.ts";
 import { readTimelineData, type TimelineData } from "../timeline-data.ts";
@@ -48,11 +51,12 @@ export interface ReportData {
 	readonly runOverview: RunOverview;
 	readonly history: RunHistory;
 	readonly transcript: Transcript;
-	/** All notes, in the order of their numbers in the drawings. */
-	readonly notes: readonly PinnedNote[];
+	/** The branch's own notes and those that it inherits, in the order of writing. */
+	readonly notes: readonly ReportedNote[];
+	readonly pins: readonly DiagramPin[];
 	/** Those of other branches, and those beyond `noteCharsMax`. */
 	readonly otherNoteCount: number;
-	readonly classifiedNotes: ClassifiedNotes<PinnedNote>;
+	readonly classifiedNotes: ClassifiedNotes<ReportedNote>;
 	/** Questions of the lab's guide. */
 	readonly questions: readonly string[];
 	readonly messages: MessageTable;
@@ -69,9 +73,11 @@ interface Violation {
 	readonly text: string;
 }
 
-export interface PinnedNote extends SessionNote {
+export interface ReportedNote extends SessionNote {
+	/** Null if it has no pin. */
+	readonly place: Omit<NumberedNote<SessionNote>, "note"> | null;
 	/** Null if the note is not attached to an event, or the event is not stored. Only `rowsMax` events are read. */
-	readonly event: { readonly atUs: number; readonly node: number; readonly text: string } | null;
+	readonly eventText: string | null;
 }
 
 export interface Evidence {
@@ -85,28 +91,30 @@ export function evidenceOf(checkResult: RecordedCheckResult): readonly Evidence[
 	return Array.isArray(evidence) ? evidence.filter((item) => typeof item === "object" && item !== null) : [];
 }
 
-function* readPinnedNotes(
+function* readNotes(
 	source: ExportSource,
 	branch: number,
-): Generator<"", Pick<ReportData, "notes" | "otherNoteCount">> {
-	const pinned: PinnedNote[] = [];
+): Generator<"", Pick<ReportData, "notes" | "otherNoteCount" | "pins">> {
+	const numbered = readNumberedNotes(source, branch);
+	const pinsById = new Map(numbered.map((each) => [each.note.id, each]));
+	const notes: ReportedNote[] = [];
 	let noteCount = 0;
 	let charCount = 0;
 	for (const note of source.notes()) {
 		noteCount++;
-		if (note.branch !== branch || charCount > noteCharsMax) continue;
+		const place = pinsById.get(note.id) ?? null;
+		if ((note.branch !== branch && place === null) || charCount > noteCharsMax) continue;
 		charCount += note.text.length;
 		yield "";
-		let event: PinnedNote["event"] = null;
-		if (note.eventIndex >= 0 && pinned.length < rowsMax) {
-			for (const stored of source.events({ branch, fromIndex: note.eventIndex, toIndex: note.eventIndex })) {
-				const decoded = decodeEvent(stored);
-				event = { atUs: decoded.atUs, node: decoded.node, text: eventText(decoded, source.plan) };
-			}
-		}
-		pinned.push({ ...note, event });
+		const query = { branch: note.branch, fromIndex: note.eventIndex, toIndex: note.eventIndex };
+		const [stored] = note.eventIndex >= 0 && notes.length < rowsMax ? source.events(query) : [];
+		notes.push({
+			...note,
+			place,
+			eventText: stored === undefined ? null : eventText(decodeEvent(stored), source.plan),
+		});
 	}
-	return { notes: pinned, otherNoteCount: noteCount - pinned.length };
+	return { notes, otherNoteCount: noteCount - notes.length, pins: toDiagramPins(numbered) };
 }
 
 /** Returns the recorded results. For an unfinished run, evaluates the checks over the log so far. */
@@ -189,7 +197,7 @@ export function* readReportData(
 		if (event === null) yield "";
 		else messages.add(event);
 	}
-	const { notes, otherNoteCount } = yield* readPinnedNotes(source, branch.branch);
+	const { notes, otherNoteCount, pins } = yield* readNotes(source, branch.branch);
 	const questions = readGuideQuestions(source);
 	const { history, transcript } = yield* readHistory(source, filter);
 	const { atUs: selectedUs = atUs } = options;
@@ -223,6 +231,7 @@ export function* readReportData(
 		history,
 		transcript,
 		notes,
+		pins,
 		otherNoteCount,
 		classifiedNotes: classifyNotes(notes, questions.length, options.by),
 		questions,

@@ -17,12 +17,7 @@ import { hasMessageEvents } from "./report-statistics.ts";
 const chartPoints = 120;
 
 function timelineFigure(data: ReportData): string {
-	const { source, lanes, notes, overview: timeline } = data;
-	const pins = notes.flatMap(({ event }, i) =>
-		event === null || event.atUs < timeline.fromUs || event.atUs > timeline.toUs
-			? []
-			: [{ atUs: event.atUs, node: event.node, label: String(i + 1) }],
-	);
+	const { source, lanes, pins, overview: timeline } = data;
 	const range = formatTimeRange(timeline);
 	return timelineSvg({
 		...timeline,

@@ -1,23 +1,31 @@
 /** The student's notes and answers, which are never shortened or folded. */
 
+import type { Plan } from "../../../shared/plan/plan.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
-import type { PinnedNote, ReportData } from "./report-data.ts";
+import type { ReportData, ReportedNote } from "./report-data.ts";
 import { htmlElement, section, text } from "./report-html.ts";
 
-/** A pinned note has its event, and the number of its pin in the drawing of every event. */
-function noteHtml(content: string, note: PinnedNote, allNotes: readonly PinnedNote[]): string {
-	const { event, eventIndex } = note;
-	const remark = (words: string): string => ` ${htmlElement("span", `(${text(words)})`, "shows")}`;
-	if (event === null)
-		return htmlElement("p", text(content) + (eventIndex < 0 ? "" : remark(`about event ${eventIndex}`)), "lines");
-	const time = htmlElement("b", `${formatAccountTime(event.atUs)}:`);
-	const pin = remark(`note ${allNotes.indexOf(note) + 1}, about event ${eventIndex}: ${event.text}`);
-	return htmlElement("p", `${time} ${text(content)}${pin}`, "lines");
+function describeSubject({ place, eventIndex, eventText }: ReportedNote, { nodes }: Plan): readonly string[] {
+	if (eventIndex >= 0) return [`about event ${eventIndex}${eventText === null ? "" : `: ${eventText}`}`];
+	const node = nodes[place?.node ?? -1];
+	return node === undefined ? [] : [`on ${node.name}`];
 }
 
-export function notesSection({ notes, otherNoteCount, classifiedNotes: { remarks } }: ReportData): string {
-	const entries = remarks.map((note) => noteHtml(note.text, note, notes));
+/** A pinned note has its time, and the number of its pin in the timelines. Its text has a direction of its own. */
+function noteHtml(content: string, note: ReportedNote, plan: Plan): string {
+	const { place } = note;
+	const time = place === null ? "" : `${htmlElement("b", `${formatAccountTime(place.atUs)}:`)} `;
+	const details = [...(place === null ? [] : [`note ${place.number}`]), ...describeSubject(note, plan)].join(", ");
+	const remark = details === "" ? "" : ` ${htmlElement("span", `(${text(details)})`, "shows")}`;
+	return htmlElement("p", time + htmlElement("bdi", text(content)) + remark, "lines");
+}
+
+export function notesSection({ source, otherNoteCount, classifiedNotes: { remarks } }: ReportData): string {
+	const rankOf = ({ place }: ReportedNote): number => place?.number ?? Number.MAX_SAFE_INTEGER;
+	const entries = remarks
+		.toSorted((a, b) => rankOf(a) - rankOf(b))
+		.map((note) => noteHtml(note.text, note, source.plan));
 	if (otherNoteCount > 0) {
 		const others = `The session has ${pluralise(otherNoteCount, "other note")}. Each branch has its own report.`;
 		entries.push(htmlElement("p", others, "shows"));
@@ -26,14 +34,14 @@ export function notesSection({ notes, otherNoteCount, classifiedNotes: { remarks
 	return section("My notes", entries.map((entry) => htmlElement("div", entry, "entry")).join("\n"));
 }
 
-export function answersSection({ notes, questions, classifiedNotes: { answers } }: ReportData): string {
+export function answersSection({ source, questions, classifiedNotes: { answers } }: ReportData): string {
 	if (answers.length === 0) return "";
 	const entries = answers.map(({ question, text: content, note }, i) => {
 		// Inline code is the only Markdown that is supported.
 		const wording = text(questions[question - 1] ?? "").replace(/`([^`]+)`/g, "<code>$1</code>");
 		const isRepeat = answers[i - 1]?.question === question;
 		const asked = isRepeat ? "" : htmlElement("p", `<b>Question ${question}</b> ${wording}`, "asked");
-		const answer = note === null ? htmlElement("p", "No answer.", "shows") : noteHtml(content, note, notes);
+		const answer = note === null ? htmlElement("p", "No answer.", "shows") : noteHtml(content, note, source.plan);
 		return htmlElement("div", asked + answer, "entry");
 	});
 	return section("My answers", entries.join("\n"));

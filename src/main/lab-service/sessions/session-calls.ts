@@ -110,11 +110,11 @@ export function sessionCalls({
 			return fileReader.query("addNote", { path, note });
 		},
 
-		"notes.change": async ({ session, note, newText }) => {
-			if (runs.changeNote(session, { ...note, newText })) return {};
+		"notes.change": async ({ session, note, ...change }) => {
+			if (runs.changeNote(session, { ...note, ...change })) return {};
 			const path = library.requirePath(session);
 			await access.release(session, "leave");
-			await fileReader.query("changeNote", { path, note: { ...note, newText } });
+			await fileReader.query("changeNote", { path, note: { ...note, ...change } });
 			return {};
 		},
 	};

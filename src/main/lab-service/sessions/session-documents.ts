@@ -195,7 +195,7 @@ export class SessionDocuments {
 		const { work, latestBranch } = await fileReader.query("revision", { path: library.pathOf(session) });
 		writeOrigin(library, session, { fingerprint, file: { ...opened, work } });
 		// After an Undo, the main branch is the one that the author has abandoned.
-		savePosition(library, { session, fingerprint, branch: latestBranch }, null);
+		savePosition(library, { session, fingerprint, branch: latestBranch }, null, { isUnseen: true });
 		return session;
 	}
 

@@ -7,16 +7,22 @@ import { type RunEntry, toRunView } from "../runs/run-entry.ts";
 import type { Runs } from "../runs/runs.ts";
 
 /** `fingerprint` identifies the file, which another one with the same name may replace. */
-const storedPosition = z.object({ fingerprint: text(1_024), branch: branchNumber, atUs: timeUs.nullable() });
+const storedPosition = z.object({
+	fingerprint: text(1_024),
+	branch: branchNumber,
+	atUs: timeUs.nullable(),
+	isUnseen: z.boolean().optional(),
+});
 
 /** @returns false if the library cannot be written, which must not disturb viewing */
 export function savePosition(
 	library: Library,
 	{ session, branch, fingerprint }: Pick<RunEntry, "session" | "branch" | "fingerprint">,
 	atUs: number | null,
+	mark: { readonly isUnseen?: true } = {},
 ): boolean {
 	try {
-		library.writeViewFile("position", session, JSON.stringify({ fingerprint, branch, atUs }));
+		library.writeViewFile("position", session, JSON.stringify({ fingerprint, branch, atUs, ...mark }));
 		return true;
 	} catch (error) {
 		if (error instanceof Error && "code" in error) return false;
@@ -39,10 +45,11 @@ export async function loadPosition(
 ): Promise<CallReply<"sessions.readPosition">["position"]> {
 	const stored = readStored(library, session);
 	if (stored === undefined || (requiredBranch ?? stored.branch) !== stored.branch) return null;
-	const { fingerprint, branch, atUs } = stored;
+	const { fingerprint, ...position } = stored;
+	const { branch, atUs } = position;
 	try {
 		const entry = await runs.open({ session, branch, salvage: true });
-		return entry.fingerprint === fingerprint && (atUs ?? 0) <= toRunView(entry).virtualUs ? { branch, atUs } : null;
+		return entry.fingerprint === fingerprint && (atUs ?? 0) <= toRunView(entry).virtualUs ? position : null;
 	} catch (error) {
 		// If the whole file is at fault, opening the main branch reports it.
 		if (error instanceof QuorateError) return null;
