@@ -58,10 +58,15 @@ function movesSlider(target: EventTarget | null, key: string): boolean {
 	return target instanceof HTMLInputElement && target.type === "range" && sliderKeys.includes(key);
 }
 
-/** A clicker cannot move the focus, so its keys also work in fields, and in the Overview, which follows the time. */
+/** A clicker cannot move the focus, so its keys also work in fields, and in the lists that follow the time. */
 function onPageKey(app: AppController, event: KeyboardEvent): void {
 	const action = actionByKey.get(event.key);
-	if (action === undefined || event.repeat || pageStepOf(event, ".overview, .overview *") === null) return;
+	if (
+		action === undefined ||
+		event.repeat ||
+		pageStepOf(event, ".overview, .overview *, .watch-panel, .watch-stops") === null
+	)
+		return;
 	if (runWindowAction(app, action)) event.preventDefault();
 }
 

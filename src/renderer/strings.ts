@@ -31,6 +31,7 @@ import { labStrings } from "./features/run/strings/lab.ts";
 import { noteChangeStrings } from "./features/run/strings/note-changes.ts";
 import { overviewStrings } from "./features/run/strings/overview.ts";
 import { sessionFileStrings } from "./features/run/strings/session-file.ts";
+import { watchStrings } from "./features/run/strings/watch.ts";
 import { ownLabFileStrings } from "./features/start/strings/own-lab-files.ts";
 import { ownLabStrings } from "./features/start/strings/own-labs.ts";
 import { parameterStrings } from "./features/start/strings/parameters.ts";
@@ -67,6 +68,7 @@ export const strings = {
 	...exploreStrings,
 	...overviewStrings,
 	...noteChangeStrings,
+	...watchStrings,
 	...ownLabFileStrings,
 	...lessonStrings,
 	...lessonTextStrings,

@@ -23,7 +23,7 @@ async function dropFile({ page }: DesktopApp, path: string): Promise<void> {
 	await session.detach();
 }
 
-test("a dropped session opens at its end, keeps its note over a restart, and gets it with Ctrl+S", async () => {
+test("a dropped session opens at its start, keeps its note over a restart, and gets it with Ctrl+S", async () => {
 	const computer = await Computer.forTest();
 	const path = computer.file("week.quorate");
 	await record(path, ["ping", "--until", "2s"]);
@@ -31,7 +31,8 @@ test("a dropped session opens at its end, keeps its note over a restart, and get
 	await first.driver.button("Open a file…").waitFor();
 	await dropFile(first, path);
 	await expectTitle(first, "week.quorate · Ping · Quorate");
-	await expect.poll(() => first.driver.clock.innerText()).toBe("00:02.000000");
+	await first.driver.button("Watch from the start").waitFor();
+	expect(await first.driver.clock.innerText()).toBe("00:00.000000");
 	await first.driver.showPanel("Notes");
 	await first.page.getByRole("textbox", { name: "Add note" }).fill("mine");
 	await first.driver.button(/^Add note/).click();
@@ -123,7 +124,7 @@ test("marking opens its key and a folder of hand-ins in the native dialog, which
 	expect(await app.page.locator(".notice.warning, .notice.fault").count()).toBe(0);
 });
 
-test("an unfinished run opens at its end, and one click replays it without changing the session", async () => {
+test("a received run that is unfinished can be watched to its end without changing the session", async () => {
 	const computer = await Computer.forTest();
 	const path = computer.file("week.quorate");
 	const author = await Desk.forTest();
@@ -131,11 +132,13 @@ test("an unfinished run opens at its end, and one click replays it without chang
 	await author.runUntil(id, 2_500_000);
 	await author.saveAs(session, path);
 	const app = await computer.start({ args: [path] });
+	await app.driver.button("Watch from the start").waitFor();
+	await computer.pressKeys("Next");
+	await app.page.getByText("Paused at point 1").waitFor();
+	await computer.pressKeys("End");
+	await app.driver.clock.filter({ hasText: "00:02." }).waitFor();
+	await app.driver.button("Watch from the start").waitFor();
+	await app.driver.button("Stop watching").click();
 	await app.driver.button("Continue").waitFor();
-	const end = await app.driver.clock.innerText();
-	await app.driver.chooseMenuItem("Speed", "0.01×");
-	await app.driver.button("Replay from the start").click();
-	await app.driver.button("Pause").click();
-	expect((await app.driver.clock.innerText()) < end).toBe(true);
 	expect(await app.page.title()).toMatch(/^week\.quorate · /);
 });

@@ -177,6 +177,7 @@ const workflows = [
 	"test/browser/window/terminal.slow.test.ts",
 	"test/browser/window/timeline-states.slow.test.ts",
 	"test/browser/window/try-the-fix.slow.test.ts",
+	"test/browser/window/watching.slow.test.ts",
 ];
 
 export const gateFiles: readonly string[] = [

@@ -38,6 +38,7 @@ export const windowActions = [
 	{ id: "stepMessage", text: "Next delivery", group: "time", keys: ["m"], needsRun: true },
 	{ id: "nextTurningPoint", text: "Next turning point", group: "time", keys: ["PgDn"], needsRun: true },
 	{ id: "previousTurningPoint", text: "Previous turning point", group: "time", keys: ["PgUp"], needsRun: true },
+	{ id: "watch", text: "Watch from the start", group: "time", needsRun: true },
 	{ id: "toStart", text: "Go to start", group: "time", keys: ["Home"], needsRun: true },
 	{ id: "toEnd", text: "Go to live, or to the end", group: "time", keys: ["End"], needsRun: true },
 	{ id: "faster", text: "Faster", group: "time", keys: [">"], needsRun: true },
@@ -126,7 +127,7 @@ export const windowActions = [
 	{ id: "showEvents", text: "Show events", group: "views", keys: ["e"], line: "side", needsRun: true },
 	{ id: "showInspector", text: "Inspect", group: "views", keys: ["i"], line: "side", needsRun: true },
 	{ id: "showChecks", text: "Show checks", group: "views", keys: ["c"], line: "side", needsRun: true },
-	{ id: "showNotes", text: "Show notes", group: "views", keys: ["o"], line: "side", needsRun: true },
+	{ id: "showNotes", text: "Write a note", group: "views", keys: ["o"], line: "side", needsRun: true },
 	{ id: "showGuide", text: "Show guide", group: "views", keys: ["g"], line: "side", needsRun: true },
 	{ id: "showWhatIf", text: "What if?", group: "views", keys: ["w"], line: "side", needsRun: true },
 	{

@@ -136,7 +136,7 @@ export class AppController implements AppHost {
 	}
 
 	/** @param atUs the time to show; by default the present of a live run, or the start of a recorded one */
-	async openRun(run: RunView, atUs?: number): Promise<void> {
+	async openRun(run: RunView, atUs?: number, { offersWatching = false } = {}): Promise<void> {
 		this.store.set({ isOpening: true });
 		// The new-run dialog closes together with its page, whose repaint would only delay the run's screen.
 		const isFromNewRun = this.state.dialog?.kind === "newRun";
@@ -145,13 +145,21 @@ export class AppController implements AppHost {
 			const opened = await RunController.open(this, run, this.actions).finally(
 				() => isFromNewRun && this.openDialog(null),
 			);
-			if (atUs !== undefined) opened.seek(atUs);
+			if (offersWatching) {
+				await opened.notes.refresh();
+				opened.watch.offer(opened.state.pinnedNotes.length > 0 ? 0 : (atUs ?? 0));
+			} else {
+				if (atUs !== undefined) opened.seek(atUs);
+				// A new run has no notes, and perhaps no file yet.
+				if (run.events > 0 || run.kind !== "live") void opened.notes.refresh();
+			}
 			const previous = this.state.current;
 			// Before the previous view is read, because one view exists only in a comparison.
 			this.beside.close();
 			if (previous !== null) opened.panels.adopt(previous.state);
 			const isReturning = previous?.state.run.session !== run.session;
-			if (previous?.plan.labId === opened.plan.labId && this.state.isExploring) {
+			if (offersWatching) opened.panels.closeDetails();
+			else if (previous?.plan.labId === opened.plan.labId && this.state.isExploring) {
 				opened.selection.adoptTool(previous.selection);
 				if (!isReturning) opened.selection.adoptSliders(previous.state);
 				opened.terminal.adopt(previous.terminal, { isSameSession: !isReturning });
@@ -273,11 +281,20 @@ export class AppController implements AppHost {
 		await this.actions.add(() => this.#openSession(session, branch));
 	}
 
-	async #openSession(session: string, branch?: number): Promise<void> {
+	/** Like `openSession`, but offers to watch a file that this library has not shown before, or that of a replay. */
+	async openSessionFile(session: string): Promise<void> {
+		await this.actions.add(() => this.#openSession(session, undefined, { isFile: true }));
+	}
+
+	async #openSession(session: string, branch?: number, { isFile = false } = {}): Promise<void> {
 		const reply = await this.attempt(this.client.call("sessions.readPosition", { session, branch: branch ?? null }));
 		const position = reply?.position ?? null;
 		const run = await this.storedRuns.open(session, position?.branch ?? branch);
 		if (run === undefined) return;
+		// Only a replay has no storage. Its position is the one that its author chose.
+		const isNew = position === null || position.isUnseen === true || this.state.lacks.includes("storage");
+		if (isFile && isNew && run.kind !== "live" && run.virtualUs > 0)
+			return this.openRun(run, position?.atUs ?? 0, { offersWatching: true });
 		// A live run that was left at its present keeps playing.
 		const latestUs = run.kind === "live" ? undefined : run.virtualUs;
 		const isOtherBranch = position === null && branch !== undefined;

@@ -66,7 +66,7 @@ async function openKey(app: AppController, file: File): Promise<void> {
 }
 
 async function showSessionFile(app: AppController, session: string): Promise<void> {
-	await app.openSession(session);
+	await app.openSessionFile(session);
 	const copies = (await app.attempt(app.client.call("files.earlierWork", { session })))?.copies ?? [];
 	if (copies.length === 0) return introduceSessionFile(app, session);
 	const decide = (earlier: string | null): void => void app.attempt(decideOnEarlierWork(app, session, earlier));
@@ -88,7 +88,7 @@ async function decideOnEarlierWork(app: AppController, session: string, earlier:
 /** A teacher may only want to look at a hand-in, so its answers are restored only on request. */
 async function introduceSessionFile(app: AppController, session: string): Promise<void> {
 	if (app.state.current?.state.run.session !== session) return;
-	await app.sessionFile.announce(app.state.current);
+	await app.sessionFile.announceUnsavedChanges(session);
 	const reply = await app.attempt(app.client.call("progress.readHandIn", { session }));
 	if (reply?.handIn != null) app.openDialog({ kind: "handIn", session, handIn: reply.handIn });
 }

@@ -306,6 +306,7 @@ export class ComparisonController {
 		}
 		// No sooner, or the second click of a double click would hit whatever was behind the story's button.
 		current.story.close({ resumes: false });
+		current.watch.leave();
 		this.close();
 		this.#app.store.set({ beside: new RunComparison([current, other], names, settings), dialog: null });
 		if (!comparisonStages.includes(current.state.stage)) current.panels.setStage("topology");

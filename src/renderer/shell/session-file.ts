@@ -58,24 +58,14 @@ export class SessionFile {
 		});
 	}
 
-	/** Says what the screen does not show about a file that was just opened. */
-	async announce(run: RunController): Promise<void> {
-		await run.notes.refresh();
-		const { notes, side } = run.state;
-		if (notes.length > 0 && side !== "notes") {
-			const action = { label: labels.showNotes, perform: () => run.panels.setSide("notes") };
-			this.#app.messages.notify("note", labels.hasNotes(notes.length), { action, runId: run.id });
-		}
-		await this.#announceUnsavedChanges(run.state.run.session);
-	}
-
 	#showFailure(error: unknown): undefined {
 		const earlier = this.#app.state.notices;
 		this.#app.fail(error);
 		for (const notice of this.#app.state.notices) if (!earlier.includes(notice)) this.#noticeIds.push(notice.id);
 	}
 
-	async #announceUnsavedChanges(session: string): Promise<void> {
+	/** For a file that was just opened. */
+	async announceUnsavedChanges(session: string): Promise<void> {
 		const app = this.#app;
 		const file = (await app.attempt(app.client.call("files.ofSession", { session })))?.file;
 		if (file?.hasUnsavedChanges !== true) return;

@@ -94,11 +94,10 @@ test("a note is pinned to the selected event and links back to it after a reload
 	await title.waitFor();
 	const eventTitle = (await title.textContent()) ?? "nothing";
 	await driver.keyboard.press("o");
-	const addButton = driver.button(/^Add note · event \d+$/);
-	await addButton.waitFor();
-	const eventLabel = /event \d+/.exec((await addButton.textContent()) ?? "")?.[0] ?? "";
+	const place = await driver.page.getByText(/At .*, on event \d+/).innerText();
+	const eventLabel = /event \d+/.exec(place)?.[0] ?? "";
 	await driver.page.getByRole("textbox", { name: "Add note" }).fill("Here it began");
-	await addButton.click();
+	await driver.button("Add note").click();
 	await driver.page.locator(".pinned-note", { hasText: "Here it began" }).getByText(eventLabel).waitFor();
 	await fixture.lab.reload();
 	await driver.page.locator(".lab").waitFor();

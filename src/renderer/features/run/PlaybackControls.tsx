@@ -1,4 +1,5 @@
 /** The bottom bar of the run screen: stepping and playing, clock, speed, time bar and the "Go to" menu. */
+
 import { type LucideIcon, Pause, Play, RotateCcw, SkipForward, Square, StepBack, StepForward } from "lucide-react";
 import type { ReactElement } from "react";
 import { roleResolver } from "../../../os/profiles.ts";
@@ -9,8 +10,10 @@ import { IconButton } from "../../parts/IconButton.tsx";
 import { Menu, MenuHeading, MenuItem, MenuLine } from "../../parts/Menu.tsx";
 import type { WaitFor } from "../../state/contract-types.ts";
 import { strings } from "../../strings.ts";
+import { runWindowAction } from "./actions/window-actions.ts";
 import { RunClock } from "./frame/RunClock.tsx";
 import { ThreadsLabel } from "./frame/ThreadsLabel.tsx";
+import { WatchButton } from "./frame/WatchButtons.tsx";
 import { WindowActionItem } from "./frame/WindowActionItem.tsx";
 import { canAdvance, canBeResumed } from "./state/commands/run-commands.ts";
 import { isPlaying, isRunningAhead, type RunState } from "./state/run-state.ts";
@@ -22,32 +25,35 @@ const menuSpeeds: readonly Speed[] = [0.01, 0.1, 1, 10, 100, "max"];
 const paceRatioMin = 0.8;
 
 /** The end of a run that can be continued. Before that time, there is still something to replay. */
-function showsEarlyEnd({ run, cursorUs }: RunState): boolean {
-	return canBeResumed(run) && (cursorUs === null || cursorUs >= run.virtualUs);
+function showsEarlyEnd({ run, cursorUs, isWatching }: RunState): boolean {
+	return !isWatching && canBeResumed(run) && (cursorUs === null || cursorUs >= run.virtualUs);
 }
 
 export function PlaybackControls(): ReactElement {
 	const run = useRun();
 	// There is no next event then, and Continue has taken the place of Play.
 	const offersReplay = useRunState(showsEarlyEnd);
-	const replay = (): void => {
-		run.toStart();
-		void run.play();
-	};
+	const isWatching = useRunState((state) => state.isWatching);
+	const app = useApp();
 	const renderStep = (label: string, key: string, Icon: LucideIcon, onClick: () => void): ReactElement => (
 		<IconButton icon={Icon} label={label} title={`${label} (${key})`} onClick={onClick} />
 	);
 	return (
 		<section className="transport" aria-label={labels.label}>
 			{renderStep(labels.stepBack, ",", StepBack, () => void run.stepBack())}
-			<PlayButton />
+			{isWatching ? <WatchButton /> : <PlayButton />}
 			{offersReplay ? (
-				<IconButton icon={RotateCcw} label={labels.replayFromStart} title={labels.replayFromStart} onClick={replay} />
+				<IconButton
+					icon={RotateCcw}
+					label={strings.watch.start}
+					hasTooltip
+					onClick={() => runWindowAction(app, "watch")}
+				/>
 			) : (
 				renderStep(labels.stepEvent, ".", StepForward, () => void run.stepEvent())
 			)}
 			<RunClock />
-			<ThreadsLabel />
+			{!isWatching && <ThreadsLabel />}
 			<SpeedMenu />
 			<Scrubber />
 			<Menu button={labels.goTo} side="top">
@@ -109,7 +115,9 @@ function ActualSpeed(): ReactElement | null {
 
 function GoToItems(): ReactElement {
 	const run = useRun();
-	const isLive = useRunState((state) => canAdvance(state.run));
+	const isWatching = useRunState((state) => state.isWatching);
+	const hasNoteStops = useRunState((state) => state.pinnedNotes.length > 0) && isWatching;
+	const isLive = useRunState((state) => canAdvance(state.run)) && !isWatching;
 	const isBeforeLive = useRunState((state) => state.cursorUs !== null) && isLive;
 	const hasEnd = !isLive || !isEndless(run.state.run);
 	const hasEndedEarly = useRunState((state) => canBeResumed(state.run));
@@ -123,8 +131,10 @@ function GoToItems(): ReactElement {
 				<MenuItem label={labels.toEnd} onSelect={() => void run.goTo(run.state.run.untilUs)} />
 			)}
 			<WindowActionItem id="stepMessage" />
-			<WindowActionItem id="nextTurningPoint" />
-			<WindowActionItem id="previousTurningPoint" />
+			<WindowActionItem id="nextTurningPoint" label={hasNoteStops ? strings.watch.nextNote : undefined} />
+			<WindowActionItem id="previousTurningPoint" label={hasNoteStops ? strings.watch.previousNote : undefined} />
+			<WindowActionItem id="watch" />
+			{isWatching && <MenuItem label={strings.watch.stop} onSelect={() => run.watch.stop()} />}
 			{hasEndedEarly && <MenuItem label={strings.run.continue} onSelect={() => void run.commands.resume()} />}
 			{isLive && <RunUntilItems />}
 		</>

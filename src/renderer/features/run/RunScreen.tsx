@@ -18,19 +18,21 @@ import { type RunState, shownUs, showsDetails } from "./state/run-state.ts";
 import { StatusLine } from "./status/StatusLine.tsx";
 
 function layoutClassOf(state: RunState): string {
-	if (!showsDetails(state)) return "lab is-calm";
-	return state.isSideWide ? "lab has-wide-side" : "lab";
+	const base = state.isWatching ? "lab is-watching" : "lab";
+	if (!showsDetails(state)) return `${base} is-calm`;
+	return state.isSideWide ? `${base} has-wide-side` : base;
 }
 
 export function RunScreen({ run }: { readonly run: RunController }): ReactElement {
 	const comparison = useStore(useApp().store, (state) => state.beside);
 	const singleRunClass = useStore(run.store, layoutClassOf);
 	const hasTerminal = useStore(run.terminal.store, ({ isOpen }) => isOpen) && comparison === null;
-	// Focus the panel once the run has loaded, so that the keyboard works at once.
-	const hasSnapshot = useStore(run.store, (state) => state.shown !== null);
+	// Focus the panel once the run has loaded, so that the keyboard works at once. Watching needs no focus.
+	const wantsFocus = useStore(run.store, (state) => state.shown !== null && !state.isWatching);
 	useEffect(() => {
-		if (hasSnapshot && isFocusLost()) focusPanel();
-	}, [hasSnapshot]);
+		if (wantsFocus && isFocusLost()) focusPanel();
+	}, [wantsFocus]);
+	const isWatching = useStore(run.store, (state) => state.isWatching);
 	const layoutClass = comparison === null ? singleRunClass : "lab has-beside";
 	return (
 		<RunContext value={run}>
@@ -42,7 +44,9 @@ export function RunScreen({ run }: { readonly run: RunController }): ReactElemen
 					{comparison === null ? <RunStage /> : <ComparisonStage comparison={comparison} />}
 					{comparison !== null && <FloatingClock />}
 				</main>
-				{comparison === null && run.plan.freePlay !== undefined && <TryThis freePlay={run.plan.freePlay} />}
+				{comparison === null && run.plan.freePlay !== undefined && !isWatching && (
+					<TryThis freePlay={run.plan.freePlay} />
+				)}
 				{hasTerminal && <SideTerminal />}
 				{comparison === null && <SidePanel />}
 				<div className="lab-notices">

@@ -4,6 +4,7 @@
  */
 
 import * as Menu from "@radix-ui/react-dropdown-menu";
+import { MessageSquarePlus } from "lucide-react";
 import { Fragment, type ReactElement, useRef } from "react";
 import { createPortal } from "react-dom";
 import type { AppController } from "../../../app/app-controller.ts";
@@ -11,6 +12,7 @@ import { returnFocus } from "../../../parts/focus.ts";
 import { MenuItem, MenuLine, Submenu } from "../../../parts/Menu.tsx";
 import { useStore } from "../../../state/store.ts";
 import { sentence } from "../../../strings/words.ts";
+import { strings } from "../../../strings.ts";
 import { type DrawnTarget, isSelectable } from "../state/commands/tool.ts";
 import type { RunController } from "../state/run-controller.ts";
 import type { Point } from "../state/run-state.ts";
@@ -19,6 +21,7 @@ import { type Action, clusterStateOf } from "./actions.ts";
 import { commandOrOffer } from "./free-play-actions.ts";
 import { menuOf } from "./target-menus.ts";
 import { targetName } from "./targets.ts";
+import { writeNote } from "./write-note.ts";
 
 /** The target of an open menu and the menu's screen position. */
 export interface MenuAnchor {
@@ -105,6 +108,8 @@ interface ActionMenuProps {
 export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactElement {
 	// Re-render while open: a state change can enable or disable actions.
 	useStore(run.store, (state) => (menu === null ? null : state.listed));
+	// A lesson, the workbench and a comparison have no panel for notes.
+	const noteTarget = app.state.current === run && run.sharedRange === null ? menu?.target : undefined;
 	const hasAimed = useRef(false);
 	const aimAtLink = (link: number | undefined): void => {
 		if (link === undefined && !hasAimed.current) return;
@@ -144,6 +149,17 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 							onChoose={menu.onChoose ?? ((action) => void performAction(app, run, menu.target, action, menu))}
 							onPoint={aimAtLink}
 						/>
+						{noteTarget?.kind === "node" && (
+							<MenuItem
+								label={strings.notes.newHere}
+								icon={<MessageSquarePlus size={16} aria-hidden="true" />}
+								shortcut="o"
+								onSelect={() => {
+									void run.selection.select(noteTarget);
+									writeNote(run);
+								}}
+							/>
+						)}
 					</Menu.Content>
 				</Menu.Portal>
 			)}

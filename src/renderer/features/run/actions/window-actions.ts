@@ -22,6 +22,7 @@ import { nextTimeBase, type Point, type SidePanelTab, type StageView } from "../
 import { availableActions } from "./ActionMenu.tsx";
 import { clusterStateOf, cutOffCommand, flattenActions } from "./actions.ts";
 import { commandOrOffer } from "./free-play-actions.ts";
+import { writeNote } from "./write-note.ts";
 
 type RunHandler = (run: RunController, app: AppController) => void;
 
@@ -105,8 +106,12 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	stepEvent: (run) => void run.stepEvent(),
 	stepBack: (run) => void run.stepBack(),
 	stepMessage: (run) => void run.stepMessage(),
-	nextTurningPoint: (run) => void run.turningPoints.next(),
-	previousTurningPoint: (run) => void run.turningPoints.previous(),
+	nextTurningPoint: (run) => void (run.state.isWatching ? run.watch.forward() : run.turningPoints.next()),
+	previousTurningPoint: (run) => void (run.state.isWatching ? run.watch.back() : run.turningPoints.previous()),
+	watch: (run, app) => {
+		app.beside.close();
+		void run.watch.start();
+	},
 	toStart: (run) => run.toStart(),
 	toEnd: (run) => void run.toEnd(),
 	faster: (run) => void run.setSpeed(nextSpeed(run.state.speed, 1)),
@@ -153,7 +158,7 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	showEvents: showSide("events"),
 	showInspector: showSide("inspect"),
 	showChecks: showSide("checks"),
-	showNotes: showSide("notes"),
+	showNotes: writeNote,
 	showGuide: showSide("guide"),
 	showWhatIf: showSide("whatIf"),
 	changeTimeBase: (run) => run.panels.setTimeBase(nextTimeBase(run.state.timeBase)),

@@ -6,6 +6,7 @@
 import type { CallReply } from "../../../../application/contract/calls.ts";
 import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
 import { drawingLabels } from "../../../../application/drawing/labels.ts";
+import { toDiagramPins } from "../../../../application/drawing/note-pin.ts";
 import { type DrawingTheme, palettes } from "../../../../application/drawing/palette.ts";
 import { captionFactNames, captionScene, readCaptions } from "../../../../application/drawing/run-captions.ts";
 import { type Heading, runModeLabels, withMetadata } from "../../../../application/drawing/svg.ts";
@@ -164,6 +165,7 @@ export async function renderTimelineSvg(run: RunController, theme: DrawingTheme)
 		...data,
 		account: { ...outcomes, points: points.map((point) => ({ ...point, topic: point.label, sentence: point.label })) },
 		isOpenEnded: viewport === null,
+		pins: toDiagramPins(state.pinnedNotes),
 		plan,
 		nodes,
 		fromUs,

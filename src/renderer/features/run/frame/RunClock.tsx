@@ -1,14 +1,18 @@
 /** The displayed time, and below it the state of the run. */
+
 import { LoaderCircle } from "lucide-react";
 import type { ReactElement } from "react";
 import { isEndless } from "../../../../shared/plan/free-play.ts";
 import { formatShortDuration, formatStopwatch } from "../../../../shared/time-text.ts";
-import { useRunState } from "../../../parts/context.ts";
+import { useRun, useRunState } from "../../../parts/context.ts";
+import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { canAdvance, canBeResumed } from "../state/commands/run-commands.ts";
 import { horizonUs, isPlaying, isRunningAhead, type RunState, shownUs } from "../state/run-state.ts";
 
 const labels = strings.run;
+/** From this multiple of the selected speed on, a quiet stretch is visibly hurried. */
+const skippingRatioMin = 1.5;
 const hourUs = 3_600_000_000;
 
 export function RunClock(): ReactElement {
@@ -35,6 +39,8 @@ function Time(): ReactElement {
 
 function modeText(state: RunState): string {
 	const { run, cursorUs } = state;
+	if (state.isWatching && isPlaying(state) && state.speed !== "max" && state.paceRatio > state.speed * skippingRatioMin)
+		return strings.watch.skipping;
 	if (cursorUs !== null) return canAdvance(run) ? labels.past : labels.recorded;
 	if (canBeResumed(run) && isEndless(state.plan)) return strings.freePlay.stopped;
 	if (run.mode === "ended") return canBeResumed(run) ? labels.endedEarly : labels.endedShort;
@@ -42,7 +48,8 @@ function modeText(state: RunState): string {
 }
 
 function Mode(): ReactElement {
-	const text = useRunState(modeText);
+	const stop = useStore(useRun().watch.store, ({ current }) => current);
+	const text = useRunState((state) => (stop === null ? modeText(state) : strings.watch.pausedAt(stop)));
 	const hasFailed = useRunState((state) => state.run.mode === "failed");
 	const errorMessage = useRunState(({ run, isDamaged }) => {
 		if (isDamaged) return labels.damage.text;

@@ -16,6 +16,7 @@ import { ComparisonButtons } from "../panels/comparison/ComparisonButtons.tsx";
 import { showsDetails } from "../state/run-state.ts";
 import { BranchMenu } from "./BranchMenu.tsx";
 import { MainMenuItems } from "./MainMenuItems.tsx";
+import { NewNoteButton } from "./WatchButtons.tsx";
 
 const labels = strings.explore;
 
@@ -65,20 +66,28 @@ export function RunHeader(): ReactElement {
 function RunButtons(): ReactElement {
 	const app = useApp();
 	const run = useRun();
+	const isWatching = useRunState((state) => state.isWatching);
+	const fileName = useStore(app.sessionFile.store, ({ file }) => file?.name);
 	const namesBranch = useRunState((state) => state.run.branch > 0 || showsDetails(state));
 	return (
 		<>
+			{isWatching && <span className="watched-file">{fileName}</span>}
 			{namesBranch && <BranchMenu />}
 			<span className="lab-head-gap" />
-			<RedoButton />
-			<button
-				type="button"
-				className="button quiet"
-				title={`${strings.run.undoHint} (u)`}
-				onClick={() => void run.commands.undo()}
-			>
-				<Undo2 aria-hidden="true" /> {strings.run.undo}
-			</button>
+			{!isWatching && (
+				<>
+					<RedoButton />
+					<button
+						type="button"
+						className="button quiet"
+						title={`${strings.run.undoHint} (u)`}
+						onClick={() => void run.commands.undo()}
+					>
+						<Undo2 aria-hidden="true" /> {strings.run.undo}
+					</button>
+					<NewNoteButton />
+				</>
+			)}
 			<button type="button" className="button quiet export-button" onClick={() => app.openDialog({ kind: "export" })}>
 				<Download aria-hidden="true" /> {strings.export.button}
 			</button>

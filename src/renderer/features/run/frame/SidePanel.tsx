@@ -13,7 +13,8 @@ import { viewsForPlan } from "../../../views/registry.ts";
 import { Checks } from "../panels/Checks.tsx";
 import { Events } from "../panels/Events.tsx";
 import { Inspector } from "../panels/inspect/Inspector.tsx";
-import { Notes } from "../panels/Notes.tsx";
+import { Notes } from "../panels/notes/Notes.tsx";
+import { WatchPanel } from "../panels/notes/WatchPanel.tsx";
 import { Overview } from "../panels/overview/Overview.tsx";
 import { ServiceViewHost } from "../panels/ServiceViewHost.tsx";
 import { ClockSummary, Summary, SummaryFoot } from "../panels/summary/Summary.tsx";
@@ -39,7 +40,7 @@ const components: { readonly [tab in Exclude<SidePanelTab, "service">]: Componen
 };
 
 /** The others need more than the narrow column, and lie over the edge of the drawing instead of resizing it. */
-const narrowPanels: readonly SidePanelTab[] = ["overview", "inspect", "guide"];
+const narrowPanels: readonly SidePanelTab[] = ["overview", "inspect", "guide", "notes"];
 
 export function SidePanel(): ReactElement {
 	const { plan, panels, story, causes, terminal } = useRun();
@@ -56,6 +57,8 @@ export function SidePanel(): ReactElement {
 	const hasTerminal = useStore(terminal.store, ({ isOpen }) => isOpen);
 	const clockNode = useClockNode();
 	const clock = clockNode !== null && side === "overview" && !showsCauses ? <ClockSummary node={clockNode} /> : null;
+	const isWatching = useRunState((state) => state.isWatching);
+	if (isWatching && !hasTabs && side === "overview" && !showsCauses) return <WatchPanel />;
 	if (!hasTabs && side === "overview" && !showsCauses && hasTerminal && clock === null)
 		return (
 			<div className="side is-brief">

@@ -12,7 +12,7 @@ import { runWindowAction } from "../actions/window-actions.ts";
 interface WindowActionItemProps {
 	readonly id: WindowActionId;
 	/** Default: the action's text in the list of shortcuts. */
-	readonly label?: string;
+	readonly label?: string | undefined;
 }
 
 export function WindowActionItem({ id, label }: WindowActionItemProps): ReactElement {

@@ -6,7 +6,18 @@ import type { RunState } from "./run-state.ts";
 /** Playback speed for "max", in simulated seconds per wall-clock second. */
 const speedRatioMax = 100;
 
+/** Where playback stops, and how it gets there. */
+export interface PlaybackRoute {
+	readonly stopUs: number;
+	/** The step to take from `atUs`, given that of the selected speed. */
+	lengthen(atUs: number, stepUs: number): number;
+	/** Called instead of `onEnd`, to show the stop. */
+	arrive(): void;
+}
+
 export interface PlaybackHost {
+	/** Without one, playback goes evenly to the end. */
+	route?(): PlaybackRoute | null;
 	requestSnapshot(atUs: number): void;
 	/** Called when the cursor reaches the end of the recording. */
 	onEnd(): void;
@@ -24,6 +35,7 @@ export class Playback {
 	}
 
 	start(): void {
+		this.cancelFrame();
 		this.#store.set({ isReplaying: true });
 		this.#lastMs = performance.now();
 		this.#frameId = requestAnimationFrame(this.#onFrame);
@@ -45,14 +57,18 @@ export class Playback {
 		const { cursorUs, isReplaying, speed, run } = this.#store.get();
 		if (!isReplaying || cursorUs === null) return;
 		const ratio = speed === "max" ? speedRatioMax : speed;
-		const nextUs = cursorUs + Math.max(0, nowMs - this.#lastMs) * 1_000 * ratio;
+		const route = this.#host.route?.() ?? null;
+		const evenStepUs = Math.max(0, nowMs - this.#lastMs) * 1_000 * ratio;
+		const stepUs = route?.lengthen(cursorUs, evenStepUs) ?? evenStepUs;
+		const nextUs = cursorUs + stepUs;
 		this.#lastMs = nowMs;
-		if (nextUs >= run.virtualUs) {
+		if (nextUs >= (route?.stopUs ?? run.virtualUs)) {
 			this.stop();
-			this.#host.onEnd();
+			if (route === null) this.#host.onEnd();
+			else route.arrive();
 			return;
 		}
-		this.#store.set({ cursorUs: nextUs, paceRatio: ratio });
+		this.#store.set({ cursorUs: nextUs, paceRatio: stepUs > evenStepUs ? (ratio * stepUs) / evenStepUs : ratio });
 		this.#host.requestSnapshot(Math.floor(nextUs));
 		this.#frameId = requestAnimationFrame(this.#onFrame);
 	};

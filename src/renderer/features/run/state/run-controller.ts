@@ -5,9 +5,7 @@
 
 import type { CallName, CallReply, CallRequest } from "../../../../application/contract/calls.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
-import { readEventPage } from "../../../../application/contract/event-page.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
-import type { EventKind } from "../../../../shared/events/event-schema.ts";
 import type { MessageShapes } from "../../../../shared/plan/body-shape.ts";
 import { isEndless } from "../../../../shared/plan/free-play.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
@@ -30,12 +28,14 @@ import { accountFeedOf } from "./feeds/turning-point-feed.ts";
 import { LayoutController } from "./layout/layout-controller.ts";
 import { PanelController } from "./layout/panel-controller.ts";
 import { RunNotes } from "./notes/run-notes.ts";
+import { WatchController } from "./notes/watch.ts";
 import { Playback } from "./playback.ts";
 import { ProgramStepFeed } from "./programs/program-step-feed.ts";
 import { ProgramStepper } from "./programs/program-stepper.ts";
+import { type RecordedStep, stepRecorded } from "./recorded-steps.ts";
 import type { RunHost } from "./run-host.ts";
 import { RunSelection } from "./run-selection.ts";
-import { initialRunState, type Point, type RunState, shownUs, type ZoomMode } from "./run-state.ts";
+import { initialRunState, type Point, type RunState, type ZoomMode } from "./run-state.ts";
 import { StoryController } from "./story-controller.ts";
 import { TerminalController } from "./terminal-controller.ts";
 import { TurningPointStepper } from "./turning-point-stepper.ts";
@@ -71,6 +71,7 @@ export class RunController {
 	readonly selection: RunSelection;
 	readonly story: StoryController;
 	readonly terminal: TerminalController;
+	readonly watch: WatchController;
 	/** The nodes that run users' programs. */
 	readonly programNodes: readonly number[];
 	readonly programSteps: ProgramStepFeed = new ProgramStepFeed(this);
@@ -132,8 +133,11 @@ export class RunController {
 		this.#marksThrottle = createMarksFeed(this, this.#lifetime.signal);
 		this.#playback = new Playback(this.store, {
 			requestSnapshot: (atUs) => this.#snapshots.request(atUs),
+			route: () => this.watch.route,
 			onEnd: () => (this.canAdvance ? this.showPresent() : this.#seek(this.state.run.virtualUs)),
 		});
+		this.watch = new WatchController({ run: this, playback: this.#playback, account: () => accountFeedOf(this).get() });
+		this.selection.tools.subscribe(() => this.selection.tool.kind !== "select" && this.watch.leave());
 		const attempt = <Reply>(reply: Promise<Reply>): Promise<Reply | undefined> => this.#attempt(reply);
 		this.notes = new RunNotes({ client: host.client, store: this.store, attempt });
 		this.panels = new PanelController({
@@ -147,7 +151,10 @@ export class RunController {
 			host,
 			store: this.store,
 			busyIndicator: this.busyIndicator,
-			closeStory: () => this.story.close(),
+			leaveGuidance: () => {
+				this.story.close();
+				this.watch.leave();
+			},
 			onClick: () => this.terminal.offerFocus(),
 			// Play would start a finished run from its beginning.
 			playIfLive: () => this.#inTurn((run) => (run.canAdvance && !run.#isPlaying ? run.#play() : undefined)),
@@ -270,7 +277,8 @@ export class RunController {
 	}
 
 	async togglePlay(): Promise<void> {
-		await this.#inTurn((run) => (run.#isPlaying ? run.#pause() : run.#play()));
+		if (this.state.isWatching) await this.watch.toggle();
+		else await this.#inTurn((run) => (run.#isPlaying ? run.#pause() : run.#play()));
 	}
 
 	async play(): Promise<void> {
@@ -319,7 +327,8 @@ export class RunController {
 
 	toStart(): void {
 		this.#playback.stop();
-		this.seek(0);
+		if (this.state.isWatching) this.watch.show({ number: 1, atUs: 0 });
+		else this.seek(0);
 	}
 
 	/** Returns to the present or, if already there, runs to the end, provided that the run has one. */
@@ -425,7 +434,7 @@ export class RunController {
 
 	/** Whether `goTo` can go past the present. Lessons and the workbench decide themselves how far their runs go. */
 	get canRunAhead(): boolean {
-		return this.canAdvance && this.state.run.isScratch !== true;
+		return this.canAdvance && this.state.run.isScratch !== true && !this.state.isWatching;
 	}
 
 	async #goTo(atUs: number): Promise<void> {
@@ -464,8 +473,8 @@ export class RunController {
 
 	/** Shows the latest state of a live run, and follows it. */
 	showPresent(): void {
-		const { present } = this.state;
-		this.store.set({ cursorUs: null, isReplaying: false });
+		const { present, isWatching, run } = this.state;
+		this.store.set({ cursorUs: isWatching ? run.virtualUs : null, isReplaying: false });
 		if (present !== null) this.#snapshots.show(present);
 	}
 
@@ -483,7 +492,6 @@ export class RunController {
 	}
 
 	async #stepBack(): Promise<void> {
-		this.#playback.stop();
 		if (this.state.cursorUs === null && this.#isPlaying) await this.#pause();
 		await this.#stepRecorded({ kinds: null, backwards: true });
 	}
@@ -494,43 +502,15 @@ export class RunController {
 			else this.#host.notify("warning", strings.run.notLive);
 			return;
 		}
+		this.watch.leave();
 		this.showPresent();
 		this.#waitLabel = label;
 		await this.#control(() => this.client.call("runs.runUntil", { runId: this.id, ...until }));
 	}
 
-	/** Seeks to the next or previous event time and selects that event, unless a node is being inspected. */
-	async #stepRecorded({
-		kinds,
-		backwards,
-	}: {
-		readonly kinds: readonly EventKind[] | null;
-		readonly backwards: boolean;
-	}): Promise<void> {
-		const atUs = shownUs(this.state);
-		const bounds = backwards ? { fromUs: null, toUs: Math.max(0, atUs - 1) } : { fromUs: atUs + 1, toUs: null };
-		const page = await this.#attempt(
-			this.client.call("log.events", {
-				runId: this.id,
-				fromIndex: null,
-				toIndex: null,
-				...bounds,
-				kinds,
-				nodes: null,
-				text: null,
-				limit: 1,
-				backwards,
-			}),
-		);
-		const event = page === undefined ? undefined : readEventPage(page)[0];
-		if (event !== undefined) {
-			this.#seek(event.atUs);
-			// Keep an inspected node selected, so that the user sees what the step changes.
-			const { selection, side } = this.state;
-			if (selection?.kind !== "node" || side !== "inspect")
-				void this.selection.select({ kind: "event", index: event.index });
-		} else if (backwards) this.#seek(0);
-		else if (this.canAdvance) this.showPresent();
+	#stepRecorded(step: RecordedStep): Promise<void> {
+		this.#playback.stop();
+		return stepRecorded(this, step, (atUs) => this.#seek(atUs));
 	}
 
 	// --- queries and errors

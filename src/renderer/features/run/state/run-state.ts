@@ -3,6 +3,7 @@
 import type { PagedEvent } from "../../../../application/contract/event-page.ts";
 import type { BranchSummary } from "../../../../application/contract/log-calls.ts";
 import { initialOrder, type LaneOrder } from "../../../../application/drawing/timeline/lanes.ts";
+import type { BranchOrigin, NumberedNote } from "../../../../application/session/note-pins.ts";
 import type { CommandOwner } from "../../../../shared/command/command-owners.ts";
 import type { ControlMark } from "../../../../shared/events/control-mark.ts";
 import type { PlannedFault } from "../../../../shared/events/planned-fault.ts";
@@ -179,7 +180,14 @@ export interface RunState {
 	readonly plannedFaults: readonly PlannedFault[];
 	readonly branches: readonly BranchView[];
 	readonly branchSummaries: readonly BranchSummary[];
+	/** Of the whole session. */
 	readonly notes: readonly NoteView[];
+	/** They tell which notes this branch inherits. */
+	readonly branchOrigins: readonly BranchOrigin[];
+	/** The notes that have a time in this branch, ascending. */
+	readonly pinnedNotes: readonly NumberedNote<NoteView>[];
+	/** Set only by `WatchController`. The cursor then stays in the record, even at the present of a live run. */
+	readonly isWatching: boolean;
 	/** Leaders and suspected nodes, as published by the services. */
 	readonly nodeRoles: NodeRoles;
 	/** The slow operation in progress. Set only by `BusyIndicator`. */
@@ -249,6 +257,9 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		plannedFaults: [],
 		branches: [],
 		notes: [],
+		branchOrigins: [],
+		pinnedNotes: [],
+		isWatching: false,
 		nodeRoles: noNodeRoles,
 		busy: null,
 		replayRatio: null,

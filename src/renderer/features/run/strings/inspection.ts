@@ -367,12 +367,4 @@ export const inspectionStrings = {
 			stay: "at the node",
 		},
 	},
-	notes: {
-		label: "Notes",
-		none: "No notes yet.",
-		add: "Add note",
-		placeholder: "What did you see? The note is attached to the selected event.",
-		pinnedTo: (index: number) => `event ${index}`,
-		pinnedToSession: "the session",
-	},
 } as const;

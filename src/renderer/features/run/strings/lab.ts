@@ -119,7 +119,6 @@ export const labStrings = {
 		moreMarks: (count: number) => `and ${count} more`,
 		nextFault: (text: string) => `Planned next, at ${text}`,
 		runningTo: (time: string) => `Running to ${time}`,
-		replayFromStart: "Replay from the start",
 		stopRunning: "Stop here",
 		runUntil: "Run until…",
 		run: "Run",

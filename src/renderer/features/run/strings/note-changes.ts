@@ -1,6 +1,25 @@
-/** UI strings for editing and deleting notes. */
+/** UI strings for writing, editing, moving and deleting notes. */
+import { formatAccountTime } from "../../../../shared/time-text.ts";
+
 export const noteChangeStrings = {
+	notes: {
+		label: "Notes",
+		none: "No notes yet.",
+		new: "New note",
+		newHere: "Write a note here",
+		newHint: "Pause, and write a note about this time",
+		add: "Add note",
+		placeholder: "What do you see?",
+		newPlace: (atUs: number, subject?: string) =>
+			`At ${formatAccountTime(atUs)}${subject === undefined ? "" : `, on ${subject}`}`,
+		pinHint: "Untick this for a note about the whole session",
+		pinLabel: (number: number, time: string) => `Note ${number}, at ${time}`,
+		event: (index: number) => `event ${index}`,
+		session: "About the whole session",
+	},
 	noteChanges: {
+		move: "Move to the displayed time and the selected node",
+		moveNote: (text: string) => `Move note here: ${text}`,
 		edit: "Edit",
 		editNote: (text: string) => `Edit note: ${text}`,
 		delete: "Delete",

@@ -2,6 +2,7 @@
  * The scrubber: a slider over the whole run, drawn on a canvas and backed by a native range input. Moving it back shows
  * the past; moving it ahead runs to that time.
  */
+
 import { type KeyboardEvent, type PointerEvent, type ReactElement, useEffect, useRef, useState } from "react";
 import { formatStopwatch } from "../../../../shared/time-text.ts";
 import { frameScheduler } from "../../../drawing/page-frames.ts";
@@ -10,6 +11,7 @@ import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { accountFeedOf } from "../state/feeds/turning-point-feed.ts";
 import { horizonUs, listedUs } from "../state/run-state.ts";
+import { NotePins } from "./NotePins.tsx";
 import { describeMarks, describePeriods, snapSliderMove } from "./scrubber-model.ts";
 import { ScrubberPainter } from "./scrubber-painter.ts";
 import "./scrubber-bar.css";
@@ -111,6 +113,7 @@ export function Scrubber(): ReactElement {
 				onPointerCancel={endDrag}
 				onPointerMove={({ nativeEvent }) => setHoverText(painter.current?.describeAt(nativeEvent).join("\n") ?? "")}
 			/>
+			<NotePins />
 		</div>
 	);
 }

@@ -137,7 +137,7 @@ export class Diagram implements Drawing, PictureHost {
 		const { state } = this.#run;
 		const { run, timeBase, lanes, selection, detail, causality, search, divergence } = state;
 		const inputs = [run, shownUs(state), isPlaying(state), timeBase, lanes, selection, detail, causality, search];
-		if (!this.#stateInputs.hasChanged(...inputs, divergence)) return;
+		if (!this.#stateInputs.hasChanged(...inputs, divergence, state.pinnedNotes)) return;
 		this.invalidate();
 		if (this.#hasUnshownData) this.#showData();
 	};

@@ -1,7 +1,9 @@
 /** The timeline's picture of every event, or of their density, in any time base: its scene and hit testing. No React. */
+
 import type { PagedEvent } from "../../../../application/contract/event-page.ts";
 import type { Band } from "../../../../application/drawing/bands.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
+import { toDiagramPins } from "../../../../application/drawing/note-pin.ts";
 import type { PlotEdges } from "../../../../application/drawing/state-timeline/time-axis.ts";
 import { type TimeScale, usAt } from "../../../../application/drawing/time-scale.ts";
 import { arrowSentence } from "../../../../application/drawing/timeline/arrow-labels.ts";
@@ -214,7 +216,7 @@ export class EventPicture implements Picture {
 			bands: visible?.bands ?? [],
 			strip: this.strip,
 			faults: visible?.faults ?? [],
-			pins: [],
+			pins: toDiagramPins(state.pinnedNotes),
 			headUs: state.run.virtualUs,
 			loadedUntilUs: Math.max(visible?.headUs ?? 0, visible?.events.at(-1)?.atUs ?? 0),
 			shownUs: shownUs(state),

@@ -2,7 +2,10 @@
  * The timeline's picture of the nodes' states, with a few messages in a short range. It is laid out only when its data,
  * range or size change, so that moving the time cursor costs only a repaint. No React.
  */
+
 import type { Point } from "../../../../application/drawing/message-path.ts";
+import { toDiagramPins } from "../../../../application/drawing/note-pin.ts";
+import { pinRowPx } from "../../../../application/drawing/state-timeline/pin-row.ts";
 import type { PlotEdges } from "../../../../application/drawing/state-timeline/time-axis.ts";
 import {
 	layOutStateTimeline,
@@ -61,13 +64,14 @@ export class StatePicture implements Picture {
 		return this.layout?.axis ?? { leftPx: 0, rightPx: this.#host.size.width };
 	}
 
-	/** The axis stays at the bottom, and the rows above it scroll. */
+	/** The axis and its pins stay at the bottom, and the rows above them scroll. */
 	get #viewport(): LaneViewport {
 		const { layout } = this;
 		const { height } = this.#host.size;
 		if (layout === null) return { rows: [], topPx: 0, bottomPx: height, overflowPx: 0 };
 		const overflowPx = Math.max(0, Math.floor(layout.heightPx - height));
-		return { rows: this.#rows, topPx: 0, bottomPx: layout.axisTopPx - overflowPx, overflowPx };
+		const pinsPx = layout.pins.length > 0 ? pinRowPx : 0;
+		return { rows: this.#rows, topPx: 0, bottomPx: layout.axisTopPx - pinsPx - overflowPx, overflowPx };
 	}
 
 	requestData(): void {
@@ -85,7 +89,7 @@ export class StatePicture implements Picture {
 		// Until the next response, the messages of a much wider range would choose the wrong lanes and note.
 		const isOutdated = data.toUs - data.fromUs > (scale.toUs - scale.fromUs) * outdatedSpanRatio;
 		const closeUp = isSteady && !isOutdated && !isWholeRun && zoomMode !== "wholeRun" ? data.closeUp : null;
-		const hasNewContent = this.#contentInputs.hasChanged(data, closeUp, size);
+		const hasNewContent = this.#contentInputs.hasChanged(data, closeUp, size, state.pinnedNotes);
 		const hasNewRange = this.#rangeInputs.hasChanged(scale.fromUs, scale.toUs);
 		if (!hasNewContent && !hasNewRange) return;
 		const isSameView = !this.#foldInputs.hasChanged(isWholeRun, request.lanes);
@@ -98,6 +102,7 @@ export class StatePicture implements Picture {
 			heightPxMax: size.height,
 			measure: (text, isBold) => surface.widthOf(text, { sizePx: textPx, weight: isBold ? 700 : 400 }),
 			range: scale,
+			pins: toDiagramPins(state.pinnedNotes),
 			nodes: chosenLanes(request.lanes) ?? undefined,
 			groups: keepsLanes ? this.layout?.groups : undefined,
 		});

@@ -34,6 +34,7 @@ import { handleKey, stepAim } from "./keyboard-input.ts";
 import { Lasso } from "./Lasso.tsx";
 import { layoutRegistry } from "./layout-registry.ts";
 import { listenToPointer, onPointerLeft } from "./pointer-input.ts";
+import { StopBubble } from "./StopBubble.tsx";
 import { type Overlay, Scene } from "./scene.ts";
 import type { TopologyView } from "./topology-view.ts";
 import { ViewMenu } from "./ViewMenu.tsx";
@@ -192,6 +193,7 @@ export function Topology({ pair }: TopologyProps): ReactElement {
 				<>
 					{overlay.healAt !== null && <WallLabel view={view} tool={tool} at={overlay.healAt} />}
 					<AimMarker view={view} tool={tool} />
+					<StopBubble view={view} />
 					{lassoStart !== null && <Lasso view={view} from={lassoStart} onDone={endLasso} />}
 					{pair === undefined ? (
 						<>

@@ -32,8 +32,8 @@ export interface RunCommandsDependencies {
 	readonly host: RunHost;
 	readonly store: Store<RunState>;
 	readonly busyIndicator: BusyIndicator;
-	/** Returns from a story, whose time the user has not chosen. */
-	closeStory(): void;
+	/** Returns from a story, whose time the user has not chosen, and ends the watching of the session. */
+	leaveGuidance(): void;
 	/** A click or a key is about to send its commands. */
 	onClick(): void;
 	playIfLive(): Promise<void>;
@@ -140,8 +140,8 @@ export class RunCommands {
 
 	/** Applies commands at the displayed time, or at the time that the run is on its way to; see `commandDestination`. */
 	async #enqueue(lines: Lines, { isClick = true } = {}): Promise<CommandResult> {
-		const { host, inTurn, closeStory } = this.#dependencies;
-		closeStory();
+		const { host, inTurn, leaveGuidance } = this.#dependencies;
+		leaveGuidance();
 		if (host.repeatWith !== undefined) {
 			const atUs = Math.round(shownUs(this.#state));
 			return { isAccepted: true, rejection: await host.repeatWith(lines.map((line) => ({ atUs, line }))) };

@@ -1,8 +1,10 @@
 /** Tells the lab service which branch and time the window shows, so that the session reopens there. No rendering. */
+
 import type { LabClient } from "../../../../../application/contract/client.ts";
 import { ignoreEndedRun } from "../../../../state/ignore-rejection.ts";
 import type { Store } from "../../../../state/store.ts";
 import { Throttle } from "../feeds/throttle.ts";
+import type { WatchController } from "../notes/watch.ts";
 import type { RunState } from "../run-state.ts";
 import type { StoryController } from "../story-controller.ts";
 
@@ -12,30 +14,33 @@ interface ShownRun {
 	readonly client: LabClient;
 	readonly store: Store<RunState>;
 	readonly story: Pick<StoryController, "store">;
+	readonly watch: Pick<WatchController, "store">;
 }
 
 export class PositionKeeper {
 	readonly #client: LabClient;
 	readonly #store: Store<RunState>;
 	readonly #story: ShownRun["story"];
+	readonly #watch: ShownRun["watch"];
 	readonly #throttle = new Throttle({ action: () => this.flush(), intervalMs });
 	readonly #subscriptions: readonly (() => void)[];
 	#savedUs: number | null | undefined;
 
-	constructor({ client, store, story }: ShownRun) {
+	constructor({ client, store, story, watch }: ShownRun) {
+		this.#watch = watch;
 		this.#story = story;
 		this.#client = client;
 		this.#store = store;
 		const onChange = (): void => {
 			if (this.#atUs !== this.#savedUs) this.#throttle.trigger();
 		};
-		this.#subscriptions = [store.subscribe(onChange), story.store.subscribe(onChange)];
+		this.#subscriptions = [store, story.store, watch.store].map((each) => each.subscribe(onChange));
 		this.flush();
 	}
 
-	/** A story only borrows the clock. */
+	/** A story only borrows the clock, and so does watching one's own session. */
 	get #atUs(): number | null {
-		const { cursorUs } = this.#story.store.get().origin?.state ?? this.#store.get();
+		const { cursorUs } = this.#watch.store.get().origin ?? this.#story.store.get().origin?.state ?? this.#store.get();
 		return cursorUs === null ? null : Math.floor(cursorUs);
 	}
 

@@ -1,8 +1,11 @@
-/** Lists, adds, edits and deletes the notes in the current run's session. */
+/** Lists, adds, edits, moves and deletes the notes in the current run's session. */
 import type { LabClient } from "../../../../../application/contract/client.ts";
+import { type NumberedNote, numberNotes } from "../../../../../application/session/note-pins.ts";
+import type { NotePin } from "../../../../../application/session/session.ts";
+import { QuorateError } from "../../../../../shared/errors.ts";
 import type { NoteView } from "../../../../state/contract-types.ts";
 import type { Store } from "../../../../state/store.ts";
-import type { RunState } from "../run-state.ts";
+import { type RunState, type Selection, shownUs } from "../run-state.ts";
 
 interface RunNotesDependencies {
 	readonly client: LabClient;
@@ -11,39 +14,90 @@ interface RunNotesDependencies {
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
 }
 
+export type NotePlace = Pick<NoteView, "eventIndex" | "pin">;
+export type PinnedNote = NumberedNote<NoteView>;
+
+/** The place of a note about the whole session. */
+export const noPlace: NotePlace = { eventIndex: -1 };
+
+/** The views that read the damaged part report it. A damaged file has no notes. */
+function ignoreDamage(error: unknown): undefined {
+	if (error instanceof QuorateError && error.code === "session-damaged") return undefined;
+	throw error;
+}
+
+/** The displayed time and the selected node. The cursor is fractional during playback. */
+function shownPin(state: RunState): NotePin {
+	const { selection } = state;
+	return { atUs: Math.floor(shownUs(state)), node: selection?.kind === "node" ? selection.node : -1 };
+}
+
 export class RunNotes {
 	readonly #dependencies: RunNotesDependencies;
+	/** The latest selection, and the time that was displayed when it was made. */
+	#selected: { readonly selection: Selection; readonly atUs: number } = { selection: null, atUs: 0 };
 
 	constructor(dependencies: RunNotesDependencies) {
 		this.#dependencies = dependencies;
+		const { store } = dependencies;
+		store.subscribe(() => {
+			const { selection } = store.get();
+			if (selection !== this.#selected.selection) this.#selected = { selection, atUs: shownUs(store.get()) };
+		});
+	}
+
+	/** Where a new note goes: to the selected event, unless the clock has moved on since, or else to the displayed time. */
+	get nextPlace(): NotePlace & { readonly pin: NotePin } {
+		const state = this.#dependencies.store.get();
+		const event = state.detail?.event;
+		if (event === undefined || this.#selected.atUs !== shownUs(state)) return { eventIndex: -1, pin: shownPin(state) };
+		return { eventIndex: event.index, pin: { atUs: event.atUs, node: event.node } };
 	}
 
 	async refresh(): Promise<void> {
 		const { client, store, attempt } = this.#dependencies;
-		const reply = await attempt(client.call("notes.list", { session: store.get().run.session }));
-		if (reply !== undefined) store.set({ notes: reply.notes });
+		const reply = await attempt(client.call("notes.list", { session: store.get().run.session }).catch(ignoreDamage));
+		if (reply !== undefined) this.#publish(reply.notes, reply.branches);
 	}
 
-	async add(eventIndex: number, text: string): Promise<boolean> {
+	async add(place: NotePlace, text: string): Promise<boolean> {
 		const { client, store, attempt } = this.#dependencies;
 		const { session, branch } = store.get().run;
-		const added = await attempt(client.call("notes.add", { session, branch, eventIndex, text }));
+		const added = await attempt(client.call("notes.add", { session, branch, ...place, text }));
 		if (added === undefined) return false;
-		store.set({ notes: [...store.get().notes, added.note] });
+		this.#publish([...store.get().notes, added.note]);
 		return true;
 	}
 
 	/** @param newText null deletes the note */
-	async change(changed: NoteView, newText: string | null): Promise<boolean> {
+	change(note: NoteView, newText: string | null): Promise<boolean> {
+		return this.#change(note, { newText }, newText === null ? [] : [{ ...note, text: newText }]);
+	}
+
+	/** Pins a note of the displayed branch to the displayed time and the selected node. */
+	moveHere(note: NoteView): Promise<boolean> {
+		const pin = shownPin(this.#dependencies.store.get());
+		return this.#change(note, { newText: note.text, newPin: pin }, [{ ...note, eventIndex: -1, pin }]);
+	}
+
+	async #change(
+		{ id, ...note }: NoteView,
+		change: { readonly newText: string | null; readonly newPin?: NotePin },
+		replacements: readonly NoteView[],
+	): Promise<boolean> {
 		const { client, store, attempt } = this.#dependencies;
-		const { id, ...note } = changed;
-		const reply = await attempt(client.call("notes.change", { session: store.get().run.session, note, newText }));
+		const reply = await attempt(client.call("notes.change", { session: store.get().run.session, note, ...change }));
 		if (reply === undefined) return false;
-		store.set({
-			notes: store
-				.get()
-				.notes.flatMap((other) => (other.id !== id ? [other] : newText === null ? [] : [{ ...other, text: newText }])),
-		});
+		this.#publish(store.get().notes.flatMap((other) => (other.id === id ? replacements : [other])));
 		return true;
+	}
+
+	#publish(notes: readonly NoteView[], branchOrigins = this.#dependencies.store.get().branchOrigins): void {
+		const { store } = this.#dependencies;
+		const { run } = store.get();
+		// A live run's status can lag behind its file, and no note of it lies ahead.
+		const endUs = run.kind === "live" ? Number.POSITIVE_INFINITY : run.virtualUs;
+		const pinnedNotes = numberNotes(notes, { branch: run.branch, branches: branchOrigins, endUs });
+		store.set({ notes, branchOrigins, pinnedNotes });
 	}
 }

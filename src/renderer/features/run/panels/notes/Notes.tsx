@@ -1,0 +1,85 @@
+/** The notes panel: the form for a new note, the pinned notes in the order of time, and then all others. */
+import { Play } from "lucide-react";
+import { type FormEvent, type ReactElement, useEffect, useRef, useState } from "react";
+import { useRun, useRunState } from "../../../../parts/context.ts";
+import { focusWorkplace } from "../../../../parts/focus.ts";
+import { Scroll } from "../../../../parts/Scroll.tsx";
+import { strings } from "../../../../strings.ts";
+import { noteFieldId } from "../../actions/write-note.ts";
+import { noPlace } from "../../state/notes/run-notes.ts";
+import { NoteCard } from "./NoteCard.tsx";
+import { NoteField } from "./NoteField.tsx";
+import { useNoteDraft } from "./use-note-draft.ts";
+import "./notes.css";
+
+const labels = strings.notes;
+
+export function Notes(): ReactElement {
+	const run = useRun();
+	const notes = useRunState((state) => state.notes);
+	const pinnedNotes = useRunState((state) => state.pinnedNotes);
+	const pinned = new Set(pinnedNotes.map(({ note }) => note));
+	const cards = [
+		...pinnedNotes.map(({ note, ...place }) => ({ note, place })),
+		...notes.flatMap((note) => (pinned.has(note) ? [] : [{ note, place: null }])),
+	];
+	useEffect(() => {
+		void run.notes.refresh();
+	}, [run]);
+	return (
+		<Scroll label={labels.label}>
+			<div className="panel-body">
+				<NewNote />
+				{notes.length === 0 && <p className="soft">{labels.none}</p>}
+				{cards.map(({ note, place }) => (
+					<NoteCard key={note.id} note={note} place={place} />
+				))}
+				{pinnedNotes.length > 0 && (
+					<button type="button" className="button" onClick={() => void run.watch.start()}>
+						<Play aria-hidden="true" /> {strings.watch.start}
+					</button>
+				)}
+			</div>
+		</Scroll>
+	);
+}
+
+function NewNote(): ReactElement {
+	const run = useRun();
+	const { draft, setDraft, clearSaved } = useNoteDraft(null);
+	const [isPinned, setPinned] = useState(true);
+	const isSaving = useRef(false);
+	const placeText = useRunState(({ plan }) => {
+		const { eventIndex, pin } = run.notes.nextPlace;
+		return labels.newPlace(pin.atUs, eventIndex < 0 ? plan.nodes[pin.node]?.name : labels.event(eventIndex));
+	});
+	const text = draft?.trim() ?? "";
+	const add = async (event: FormEvent): Promise<void> => {
+		event.preventDefault();
+		if (text === "" || isSaving.current) return;
+		isSaving.current = true;
+		focusWorkplace();
+		if (await run.notes.add(isPinned ? run.notes.nextPlace : noPlace, text)) {
+			clearSaved();
+			setPinned(true);
+		}
+		isSaving.current = false;
+	};
+	return (
+		<form className="note-form" onSubmit={(event) => void add(event)}>
+			<label className="note-place" title={labels.pinHint}>
+				<input type="checkbox" checked={isPinned} onChange={({ target }) => setPinned(target.checked)} /> {placeText}
+			</label>
+			<NoteField
+				id={noteFieldId}
+				aria-label={labels.add}
+				placeholder={labels.placeholder}
+				value={draft ?? ""}
+				onChange={({ target }) => setDraft(target.value)}
+			/>
+			<button type="submit" className="button" title={`${labels.add} (Enter)`} disabled={text === ""}>
+				{labels.add}
+			</button>
+		</form>
+	);
+}
