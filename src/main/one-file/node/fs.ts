@@ -24,7 +24,7 @@ interface EntryKind {
 	isSymbolicLink(): boolean;
 }
 export type Dirent = EntryKind & { readonly name: string; readonly parentPath: string };
-export type Stats = EntryKind & Readonly<Record<"dev" | "ino" | "size" | "mode" | "mtimeMs", number>>;
+export type Stats = EntryKind & Readonly<Record<"dev" | "ino" | "size" | "mode" | "mtimeMs" | "birthtimeMs", number>>;
 export type BigIntStats = EntryKind & Readonly<Record<"dev" | "ino" | "size" | "mtimeNs" | "birthtimeNs", bigint>>;
 
 interface OpenFile {
@@ -46,7 +46,9 @@ function kindOf({ isFolder }: Inode): EntryKind {
 }
 
 function statsOf(inode: Inode): Stats {
-	return { ...kindOf(inode), dev: 1, ino: inode.id, size: inode.bytes.length, mode: 0o644, mtimeMs: inode.changedMs };
+	// Node also gives 0 on a file system that does not record when a file was created.
+	const times = { mtimeMs: inode.changedMs, birthtimeMs: 0 };
+	return { ...kindOf(inode), dev: 1, ino: inode.id, size: inode.bytes.length, mode: 0o644, ...times };
 }
 
 function openInode(givenPath: Path, flag: OpenFlag): Inode {
