@@ -265,6 +265,7 @@ export const bundledPackages = new Set([
 	"cytoscape",
 	"electron",
 	"fflate",
+	"gifenc",
 	"image-meta",
 	"lru-cache",
 	"lucide-react",

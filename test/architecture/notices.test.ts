@@ -18,6 +18,7 @@ test.each([
 	"msgpackr",
 	"react",
 	"cytoscape",
+	"gifenc",
 	"@fontsource/ibm-plex-mono",
 	"@fontsource-variable/ibm-plex-sans",
 	"better-sqlite3",

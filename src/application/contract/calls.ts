@@ -484,7 +484,7 @@ export const calls = {
 	"files.store": {
 		request: z.strictObject({
 			name: text(255),
-			mediaType: z.enum(["image/svg+xml", "image/png", "text/html", "text/plain"]),
+			mediaType: z.enum(["image/svg+xml", "image/png", "image/gif", "text/html", "text/plain"]),
 			bytes: bytes(4_000_000),
 		}),
 		reply: z.strictObject({ ticket }),

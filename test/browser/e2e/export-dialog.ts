@@ -2,7 +2,7 @@
 import type { Locator, Page } from "playwright-core";
 import type { ExportChoice } from "../../../src/application/session/export-formats.ts";
 
-export type DialogFormat = ExportChoice | "png-topology" | "png-timeline" | "pdf" | "session";
+export type DialogFormat = ExportChoice | "png-topology" | "png-timeline" | "pdf" | "gif" | "session";
 /** A page or a frame. */
 type Root = Pick<Page, "locator" | "getByRole">;
 
@@ -13,6 +13,7 @@ const places: { readonly [Format in DialogFormat]?: readonly [choice: string, bu
 	"png-timeline": ["Timeline", "Save as PNG"],
 	"svg-topology": ["Cluster", "Save as SVG"],
 	"png-topology": ["Cluster", "Save as PNG"],
+	gif: ["Clip", "Save as GIF"],
 	replay: ["Replay", "Save replay"],
 };
 

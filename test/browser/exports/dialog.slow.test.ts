@@ -95,6 +95,7 @@ test("every choice has a preview, is accessible, and fits a 1280 by 720 screen",
 		["html", "h1"],
 		["svg-timeline", "img"],
 		["svg-topology", "img"],
+		["gif", "img"],
 		["replay", "img"],
 		["session", "ul"],
 	] as const;

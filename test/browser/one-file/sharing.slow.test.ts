@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 import { makeCoursePage } from "../../../src/main/course/course-page.ts";
 import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { recogniseFile } from "../../../src/shared/text/file-kind.ts";
+import { decodeGif } from "../../support/exports/gif.ts";
 import { record, runCli } from "../../support/hosts/command-line.ts";
 import { CourseAuthor, quizLesson } from "../../support/teaching/course.ts";
 import { chooseExport, exportAs } from "../e2e/export-dialog.ts";
@@ -42,6 +43,14 @@ test("the page has Help, hides the lab that it cannot run, and says what an open
 		.getByRole("dialog")
 		.getByText(/This run needs Python/)
 		.waitFor();
+});
+
+test("the page saves a clip of a live run", async () => {
+	const lab = await open();
+	await driver.start("ping", "Start paused");
+	await driver.runUntil("1s");
+	const { frames } = decodeGif(readFileSync(await lab.saveFile(() => exportAs(lab.page, "gif"))));
+	expect(frames.length).toBeGreaterThan(30);
 });
 
 test("the replay of a live run explains and branches in a sandboxed frame, and stores nothing", async () => {

@@ -16,7 +16,7 @@ import { element, type Heading, headingPx, headingSvg, svgDocument, wrapText } f
 import { SvgSurface } from "../svg-surface.ts";
 import { layOutCluster } from "./cluster-layout.ts";
 import { busyLanes, describeWork } from "./flow-painter/flow-scene.ts";
-import { type LegendEntry, legendOf } from "./legend.ts";
+import { type LegendEntry, legendOf, type TopologyLegend } from "./legend.ts";
 import { commonLinkLabel } from "./link-labels.ts";
 import { linkPaths } from "./link-lines.ts";
 import { placeMessages } from "./message-marks.ts";
@@ -38,13 +38,16 @@ export interface PictureSentence {
 	readonly text: string;
 }
 
-export interface TopologySvgInput extends SceneSource {
-	readonly layout: TopologyLayout;
-	/** Replaces the scene that the source describes, e.g. to add captions. */
-	readonly scene?: TopologyScene;
+export interface ClusterInput extends SceneSource {
 	readonly flights: readonly TopologyMessage[];
 	/** Replaces the messages in flight. An inline drawing leaves the story's sentences to its page. */
 	readonly told?: StoryPicture | undefined;
+}
+
+export interface TopologySvgInput extends ClusterInput {
+	readonly layout: TopologyLayout;
+	/** Replaces the scene that the source describes, e.g. to add captions. */
+	readonly scene?: TopologyScene;
 	readonly heading: Heading;
 	/** Says below the heading whether the cluster works. */
 	readonly sentence?: PictureSentence | undefined;
@@ -198,7 +201,7 @@ export function planSvg(
 }
 
 /** @returns the legend of what it has painted */
-function paintCluster(painter: Painter, scene: TopologyScene, input: TopologySvgInput): readonly LegendEntry[] {
+export function paintCluster(painter: Painter, scene: TopologyScene, input: ClusterInput): TopologyLegend {
 	const { surface, palette, layout } = painter;
 	const { plan, view, flights, told } = input;
 	const paintOn = (target: Surface): void => {
@@ -208,7 +211,7 @@ function paintCluster(painter: Painter, scene: TopologyScene, input: TopologySvg
 		paintBoundaryLabel(own);
 	};
 	paintOn(surface);
-	if (told !== undefined) return [];
+	if (told !== undefined) return { key: [], notable: [], ordinary: [] };
 	const sizePx = messageSizePx(layout.style);
 	const messages = placeMessages(flights.slice(0, flightsDrawnMax), {
 		layout,
@@ -220,8 +223,7 @@ function paintCluster(painter: Painter, scene: TopologyScene, input: TopologySvg
 		clearance: { numbers: findNumberBoxes(paintOn, surface), sizePx },
 	});
 	for (const { at, style } of messages) paintMessage(surface, style, { ...at, sizePx }, palette);
-	const { key, notable, ordinary } = legendOf({ layout, scene, messages: messages.map(({ style }) => style) });
-	return [...key, ...notable, ...ordinary];
+	return legendOf({ layout, scene, messages: messages.map(({ style }) => style) });
 }
 
 /** A rule, and below it the legend or the story's sentences. */
@@ -252,7 +254,8 @@ export function topologySvg(input: TopologySvgInput): string {
 	const topPx = paintSentence(surface, input, widthPx);
 	const sentenceMarkup = surface.take();
 	const scene = input.scene ?? describeScene(input);
-	const entries = paintCluster({ surface, palette, layout }, scene, input);
+	const { key, notable, ordinary } = paintCluster({ surface, palette, layout }, scene, input);
+	const entries = [...key, ...notable, ...ordinary];
 	const drawing = element(
 		"g",
 		{

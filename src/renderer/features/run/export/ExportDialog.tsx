@@ -1,8 +1,9 @@
-/** The export dialog: five choices, each with a pane that previews and saves it. */
+/** The export dialog: six choices, each with a pane that previews and saves it. */
 import { type ReactElement, useState } from "react";
 import { useApp, useRun } from "../../../parts/context.ts";
 import { Dialog } from "../../../parts/Dialog.tsx";
 import { strings } from "../../../strings.ts";
+import { ClipPane } from "./clip/ClipPane.tsx";
 import { DataPane } from "./DataPane.tsx";
 import { type ExportSettings, initialSettings } from "./export-settings.ts";
 import { paneFormId } from "./PaneParts.tsx";
@@ -13,7 +14,14 @@ import { visibleScope } from "./scope.ts";
 import { useClusterMoment, useStoryChoice } from "./use-picture.ts";
 
 const labels = strings.export;
-const panes = { report: ReportPane, timeline: TimelinePane, cluster: ClusterPane, replay: ReplayPane, data: DataPane };
+const panes = {
+	report: ReportPane,
+	timeline: TimelinePane,
+	cluster: ClusterPane,
+	clip: ClipPane,
+	replay: ReplayPane,
+	data: DataPane,
+};
 type Choice = keyof typeof panes;
 const choices = Object.keys(panes) as readonly Choice[];
 

@@ -14,11 +14,13 @@ export const paneFormId = "export-pane";
 
 interface SaveAction {
 	readonly label: string;
+	/** The pane shows the progress, and closes the dialog itself. */
+	readonly keepsDialog?: boolean;
 	perform(): Promise<unknown>;
 }
 
 interface PaneLayout {
-	/** The last one is the default, for Enter. Each closes the dialog. */
+	/** The last one is the default, for Enter. */
 	readonly actions: readonly SaveAction[];
 	readonly isDisabled?: boolean;
 	/** Shown before the buttons. */
@@ -30,7 +32,7 @@ export function Pane({ actions, isDisabled = false, aside, children }: PaneLayou
 	const app = useApp();
 	const main = actions.at(-1);
 	const start = (action: SaveAction): void => {
-		app.openDialog(null);
+		if (action.keepsDialog !== true) app.openDialog(null);
 		void app.attempt(action.perform());
 	};
 	return (

@@ -2,6 +2,7 @@
 import type { DrawingTheme } from "../../../../application/drawing/palette.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
+import type { TypedRange } from "./clip/clip-range.ts";
 import { fullScope, type Scope } from "./scope.ts";
 import type { StoryChoice } from "./screen-svg.ts";
 import type { ShownMoment } from "./use-picture.ts";
@@ -19,6 +20,9 @@ export interface ExportSettings {
 	readonly hasStory: boolean;
 	readonly hasCauses: boolean;
 	readonly hasNotes: boolean;
+	/** Null for the whole run. */
+	readonly clipRange: TypedRange | null;
+	readonly hasClipNotes: boolean;
 	readonly data: DataChoice;
 }
 
@@ -40,6 +44,8 @@ export function initialSettings(run: RunController, storyChoice: StoryChoice | n
 		hasStory: storyChoice !== null && "story" in storyChoice,
 		hasCauses: true,
 		hasNotes: false,
+		clipRange: null,
+		hasClipNotes: true,
 		data: "session",
 	};
 }

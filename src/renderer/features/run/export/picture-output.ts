@@ -1,4 +1,5 @@
 /** Saves a previewed picture, or copies it to the clipboard. */
+import type { CallRequest } from "../../../../application/contract/calls.ts";
 import { type ExportTraits, exportFileName } from "../../../../application/contract/export-name.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { isDesktop } from "../../../connection/transport.ts";
@@ -31,10 +32,21 @@ export async function savePicture(
 	if (bytes === null) return app.notify("warning", labels.renderFailed);
 	if (bytes.length > storedBytesMax)
 		return picture.request === undefined ? app.notify("warning", labels.tooLarge) : app.jobs.export(picture.request);
+	const mediaType = isPng ? "image/png" : "image/svg+xml";
+	await saveImage(app, run, { bytes, mediaType, traits: picture.traits, extension: `${picture.subject}.${extension}` });
+}
+
+interface ImageFile extends Pick<CallRequest<"files.store">, "bytes" | "mediaType"> {
+	readonly traits: ExportTraits;
+	readonly extension: string;
+}
+
+/** Offers the image under a name that tells it from the session's other exports. */
+export async function saveImage(app: AppController, run: RunController, image: ImageFile): Promise<void> {
+	const { bytes, mediaType, traits, extension } = image;
 	const { session, branch } = run.state.run;
 	const documentName = app.sessionFile.store.get().file?.name ?? session;
-	const name = exportFileName({ documentName, branch }, picture.traits, `${picture.subject}.${extension}`);
-	const mediaType = isPng ? "image/png" : "image/svg+xml";
+	const name = exportFileName({ documentName, branch }, traits, extension);
 	const stored = await app.attempt(app.client.call("files.store", { name, mediaType, bytes }));
 	if (stored !== undefined) await app.save(stored.ticket);
 }

@@ -3,27 +3,18 @@
  * report. Loads its own data, so the view need not be open.
  */
 
-import type { CallReply } from "../../../../application/contract/calls.ts";
-import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
 import { drawingLabels } from "../../../../application/drawing/labels.ts";
 import { toDiagramPins } from "../../../../application/drawing/note-pin.ts";
 import { type DrawingTheme, palettes } from "../../../../application/drawing/palette.ts";
-import { captionFactNames, captionScene, readCaptions } from "../../../../application/drawing/run-captions.ts";
 import { type Heading, runModeLabels, withMetadata } from "../../../../application/drawing/svg.ts";
 import { timelineSvg, timelineWidthPx } from "../../../../application/drawing/timeline/timeline-svg.ts";
 import type { StoryPicture } from "../../../../application/drawing/topology/story-painter.ts";
-import { describeScene } from "../../../../application/drawing/topology/topology-scene.ts";
-import {
-	layOutForExport,
-	type PictureSentence,
-	topologySvg,
-} from "../../../../application/drawing/topology/topology-svg.ts";
+import { type PictureSentence, topologySvg } from "../../../../application/drawing/topology/topology-svg.ts";
 import {
 	buildExportMetadata,
 	type ExportScope,
 	serialiseMetadataAscii,
 } from "../../../../application/session/export-metadata.ts";
-import { captionsByName, roleResolver } from "../../../../os/profiles.ts";
 import { branchLabel } from "../../../../shared/projection/common-labels.ts";
 import { formatAccountTime, formatTimeRange } from "../../../../shared/time-text.ts";
 import type { RunController } from "../state/run-controller.ts";
@@ -31,9 +22,7 @@ import { isLoadKnown, type RunState, shownUs } from "../state/run-state.ts";
 import type { Failure, OpenStory } from "../state/story-controller.ts";
 import { TimelineLoader } from "../timeline/timeline-loader.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
-import { layoutRegistry } from "../topology/layout-registry.ts";
-
-type FactEntries = CallReply<"log.facts">["entries"];
+import { layoutOf, loadClusterScene, loadNodeRoles } from "./cluster-scene.ts";
 
 function buildHeading({ plan, state }: RunController, timeLabel: string): Heading {
 	const { run, branches } = state;
@@ -86,52 +75,23 @@ export async function loadStory(
 	return story === null ? undefined : { story };
 }
 
-async function loadFacts(run: RunController, names: readonly number[], atUs: number): Promise<FactEntries> {
-	if (names.length === 0) return [];
-	return (await run.client.call("log.facts", { runId: run.id, atUs, names: [...names] })).entries;
-}
-
 /** The cluster as the screen shows it, or with a story. @throws QuorateError if the log cannot be read */
 export async function renderTopologySvg(
 	run: RunController,
 	{ theme, shown: loaded, sentence, storyChoice }: ClusterMoment,
 ): Promise<string> {
-	const { plan, state } = run;
-	const layout =
-		layoutRegistry.read(run.id) ??
-		layOutForExport(plan, outlineLab(plan, captionsByName), { positions: state.positions });
+	const { state } = run;
+	const layout = layoutOf(run);
 	const screenUs = loaded?.view.virtualUs ?? Math.floor(shownUs(state));
 	const told = storyChoice === null ? undefined : await loadStory(run, storyChoice, screenUs);
 	// While the user steps through a story, the clock is at the latest arrow.
 	const atUs = told === undefined || told.untilNumber != null ? screenUs : told.story.atUs;
 	const isScreenTime = atUs === screenUs;
 	const shown = (isScreenTime ? loaded : null) ?? (await run.client.call("log.view", { runId: run.id, atUs }));
-	const { view, flights, clocks } = shown;
-	const { entries: facts, traffic } = await run.client.call("log.facts", {
-		runId: run.id,
-		atUs: view.virtualUs,
-		names: [...captionFactNames(plan, captionsByName)],
-		withTraffic: true,
-	});
-	const nodeRoles = isScreenTime
-		? state.nodeRoles
-		: roleResolver.resolve(plan, await loadFacts(run, roleResolver.factNameIndexes(plan), atUs), view.nodes);
-	const source = {
-		plan,
-		view,
-		nodeRoles,
-		skewsUs: clocks.map(({ skewUs }) => skewUs),
-		isLoadKnown: isLoadKnown(run.state),
-		showsClocks: run.selection.tool.kind === "clock",
-	};
+	const nodeRoles = isScreenTime ? state.nodeRoles : await loadNodeRoles(run, shown);
 	const svg = topologySvg({
-		...source,
-		scene: captionScene(
-			describeScene(source),
-			readCaptions({ ...source, facts, cluster: view, traffic }, captionsByName),
-		),
+		...(await loadClusterScene(run, shown, { nodeRoles, isLoadKnown: isLoadKnown(run.state) })),
 		layout,
-		flights,
 		told,
 		sentence: isScreenTime ? sentence : undefined,
 		heading: buildHeading(run, drawingLabels.at(formatAccountTime(shown.view.virtualUs))),

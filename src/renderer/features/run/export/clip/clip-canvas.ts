@@ -1,0 +1,178 @@
+/** Paints the frames of a clip: the status sentence, the cluster with its legend and a note, the terminal and the time. */
+import type { Size } from "../../../../../application/drawing/boxes.ts";
+import type { DrawingPalette } from "../../../../../application/drawing/palette.ts";
+import type { LegendEntry } from "../../../../../application/drawing/topology/legend.ts";
+import type { TopologyLayout } from "../../../../../application/drawing/topology/topology-layout.ts";
+import { paintCluster } from "../../../../../application/drawing/topology/topology-svg.ts";
+import { wrapUserText } from "../../../../../application/drawing/user-text.ts";
+import { required } from "../../../../../shared/errors.ts";
+import { formatListedTime } from "../../../../../shared/time-text.ts";
+import { measureTextWidth } from "../../../../drawing/canvas.ts";
+import { CanvasSurface } from "../../../../drawing/canvas-surface.ts";
+import type { Stop } from "../../state/notes/stops.ts";
+import type { StatusSentence } from "../../status/status-sentence.ts";
+import { paintStopBubble } from "../../topology/stop-bubble.ts";
+import type { ClipFrame, ClipRange } from "./clip-frames.ts";
+import type { ClipMoment } from "./clip-moment.ts";
+import { paintTerminal } from "./terminal-painter.ts";
+
+const marginPx = 12;
+const statusBar = { heightPx: 48, fontPx: 21, washOpacity: 0.12 };
+const legend = { heightPx: 30, fontPx: 14, symbolGapPx: 6, entryGapPx: 16 };
+const timeBar = { heightPx: 40, fontPx: 16, titlePx: 240, clockPx: 96, trackPx: 6, pinPx: 10, pinFontPx: 12 };
+const terminalPx = 380;
+/** A smaller drawing is centred, and a larger one is scaled down. */
+const stageMin = { width: 720, height: 400 };
+const stageMax = { width: 1_280, height: 800 };
+/** The status sentence needs this. */
+const widthPxMin = 960;
+
+export interface ClipLook {
+	readonly title: string;
+	readonly range: ClipRange;
+	readonly layout: TopologyLayout;
+	readonly palette: DrawingPalette;
+	readonly hasTerminal: boolean;
+	/** Those within the range. */
+	readonly stops: readonly Stop[];
+	/** Of the whole run, by which the notes are numbered. */
+	readonly stopCount: number;
+}
+
+export class ClipCanvas {
+	readonly size: Size;
+	readonly #look: ClipLook;
+	readonly #stage: Size;
+	readonly #scale: number;
+	readonly #context: CanvasRenderingContext2D;
+	readonly #surface: CanvasSurface;
+	/** Entries stay while there is room, or the legend would flicker as messages come and go. */
+	#legend: readonly LegendEntry[] = [];
+
+	constructor(look: ClipLook) {
+		const { width, height } = look.layout.size;
+		const besidePx = marginPx * 2 + (look.hasTerminal ? terminalPx + marginPx : 0);
+		this.#look = look;
+		this.#scale = Math.min(1, stageMax.width / width, stageMax.height / height);
+		this.#stage = {
+			width: Math.max(stageMin.width, widthPxMin - besidePx, Math.ceil(width * this.#scale)),
+			height: Math.max(stageMin.height, Math.ceil(height * this.#scale)),
+		};
+		this.size = {
+			width: this.#stage.width + besidePx,
+			height: statusBar.heightPx + marginPx + this.#stage.height + legend.heightPx + timeBar.heightPx,
+		};
+		const canvas = Object.assign(document.createElement("canvas"), this.size);
+		this.#context = required(canvas.getContext("2d", { willReadFrequently: true }), "a canvas for the clip");
+		this.#surface = new CanvasSurface(this.#context, measureTextWidth);
+	}
+
+	paint({ atUs, stop }: ClipFrame, { cluster, sentence, terminal }: ClipMoment): void {
+		const { palette, stopCount } = this.#look;
+		const [surface, stage, scale] = [this.#surface, this.#stage, this.#scale];
+		const layout = { ...this.#look.layout.withPartition(cluster.view.partition), spreadClient: undefined };
+		const top = statusBar.heightPx + marginPx;
+		const insetX = Math.round((stage.width - layout.size.width * scale) / 2);
+		const insetY = Math.round((stage.height - layout.size.height * scale) / 2);
+		surface.rect({ x: 0, y: 0, ...this.size }, { fill: palette.paper });
+		const { key, notable } = this.#paintAt(marginPx + insetX, top + insetY, () => {
+			this.#context.scale(scale, scale);
+			return paintCluster({ surface, palette, layout }, cluster.scene, cluster);
+		});
+		this.#paintStatus(sentence);
+		this.#paintLegend([...key, ...notable], top + stage.height + legend.heightPx / 2);
+		this.#paintTime(atUs);
+		if (terminal !== null) {
+			const right = this.size.width - marginPx;
+			const bottom = this.size.height - timeBar.heightPx - marginPx / 2;
+			paintTerminal(surface, terminal, { box: { left: right - terminalPx, top, right, bottom }, atUs });
+		}
+		if (stop === null) return;
+		const graph: Parameters<typeof paintStopBubble>[1]["graph"] = {
+			layout,
+			toStage: ({ x, y }) => ({ x: insetX + x * scale, y: insetY + y * scale }),
+		};
+		const size = { width: stage.width, height: stage.height + legend.heightPx };
+		this.#paintAt(marginPx, top, () => paintStopBubble(surface, { stop, stopCount, graph, size, palette }));
+	}
+
+	readPixels(): Uint8ClampedArray {
+		return this.#context.getImageData(0, 0, this.size.width, this.size.height).data;
+	}
+
+	toDataUrl(): string {
+		return this.#context.canvas.toDataURL();
+	}
+
+	#paintAt<Result>(x: number, y: number, paint: () => Result): Result {
+		this.#context.save();
+		this.#context.translate(x, y);
+		const result = paint();
+		this.#context.restore();
+		return result;
+	}
+
+	#paintStatus({ tone, headline, text }: StatusSentence): void {
+		const { palette } = this.#look;
+		const surface = this.#surface;
+		const band = { x: 0, y: 0, width: this.size.width, height: statusBar.heightPx };
+		surface.rect(band, { fill: palette.paper });
+		surface.rect(band, { fill: palette[tone], fillOpacity: statusBar.washOpacity });
+		surface.rect({ ...band, y: band.height - 2, height: 2 }, { fill: palette[tone] });
+		const heading = text === "" ? headline : `${headline}: `;
+		const headingPx = (sizePx: number): number => surface.widthOf(heading, { sizePx, weight: 700 });
+		const neededPx = headingPx(statusBar.fontPx) + surface.widthOf(text, { sizePx: statusBar.fontPx });
+		const x = marginPx * 1.5;
+		const sizePx = Math.floor(statusBar.fontPx * Math.min(1, (band.width - 2 * x) / neededPx));
+		const y = Math.round(band.height / 2 + sizePx * 0.3);
+		surface.text(heading, { x, y, sizePx, weight: 700, fill: palette[tone] });
+		surface.text(text, { x: x + headingPx(sizePx), y, sizePx, fill: palette.ink });
+	}
+
+	#paintLegend(current: readonly LegendEntry[], y: number): void {
+		const { palette } = this.#look;
+		const surface = this.#surface;
+		const font = { sizePx: legend.fontPx };
+		const widthOf = ({ widthPx, text }: LegendEntry): number =>
+			widthPx + legend.symbolGapPx + surface.widthOf(text, font) + legend.entryGapPx;
+		const all = [...this.#legend, ...current.filter(({ text }) => !this.#legend.some((old) => old.text === text))];
+		this.#legend = all.reduce((sum, entry) => sum + widthOf(entry), 0) <= this.#stage.width ? all : current;
+		let x = 0;
+		for (const entry of this.#legend) {
+			if (x + widthOf(entry) > this.#stage.width) break;
+			this.#paintAt(Math.round(marginPx * 1.5 + x + entry.widthPx / 2), y, () => {
+				entry.paint(surface, palette);
+				const textX = entry.widthPx / 2 + legend.symbolGapPx;
+				surface.text(entry.text, { ...font, x: textX, y: legend.fontPx * 0.35, fill: palette.soft });
+			});
+			x += widthOf(entry);
+		}
+	}
+
+	#paintTime(atUs: number): void {
+		const { title, range, palette, stops } = this.#look;
+		const surface = this.#surface;
+		const top = this.size.height - timeBar.heightPx;
+		const y = top + timeBar.heightPx / 2;
+		const font = { sizePx: timeBar.fontPx, weight: 600, y: y + timeBar.fontPx * 0.35, fill: palette.ink };
+		surface.rect({ x: 0, y: top, width: this.size.width, height: timeBar.heightPx }, { fill: palette.surface });
+		const measure = (text: string): number => surface.widthOf(text, font);
+		const [name = ""] = wrapUserText(title, { widthPx: timeBar.titlePx, linesMax: 1, measure }).lines;
+		surface.text(name, { ...font, x: marginPx * 1.5 });
+		const clockX = Math.round(marginPx * 1.5 + measure(name) + timeBar.clockPx);
+		const lengthUs = range.toUs - range.fromUs;
+		surface.text(formatListedTime(atUs, lengthUs), { ...font, x: clockX, anchor: "end" });
+		const left = clockX + marginPx * 2;
+		const width = this.size.width - marginPx * 2 - left;
+		const offsetOf = (us: number): number => Math.round((width * (us - range.fromUs)) / lengthUs);
+		const track = { x: left, y: y - timeBar.trackPx / 2, height: timeBar.trackPx, cornerRadiusPx: timeBar.trackPx / 2 };
+		surface.rect({ ...track, width }, { fill: palette.line });
+		surface.rect({ ...track, width: offsetOf(atUs) }, { fill: palette.ink });
+		const pinFont = { sizePx: timeBar.pinFontPx, weight: 700, y: y + timeBar.pinFontPx * 0.35, fill: palette.raised };
+		for (const stop of stops) {
+			const x = left + offsetOf(stop.atUs);
+			surface.circle(x, y, timeBar.pinPx, { fill: palette.accent });
+			surface.text(String(stop.number), { ...pinFont, x, anchor: "middle" });
+		}
+	}
+}

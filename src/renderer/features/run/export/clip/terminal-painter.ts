@@ -1,0 +1,108 @@
+/** Paints the last lines of a terminal, which the window shows as HTML. Pure. */
+import { areaOf, type Box } from "../../../../../application/drawing/boxes.ts";
+import { palettes } from "../../../../../application/drawing/palette.ts";
+import type { Surface } from "../../../../../application/drawing/surface.ts";
+import { rootDirectory, type TerminalLine } from "../../../../../os/shell/view/transcript.ts";
+import { formatRunningTime } from "../../../../../shared/time-text.ts";
+import { terminalStrings as labels } from "../../../../views/shell/strings.ts";
+import type { TerminalMoment } from "./clip-moment.ts";
+
+/** As in the window, whatever the theme. */
+const palette = palettes.dark;
+const font = { sizePx: 15, isMono: true };
+const asideFont = { sizePx: 13 };
+const rowPx = 21;
+const barPx = 36;
+const paddingPx = 12;
+const cornerPx = 10;
+/** "0.0 s" would claim that a command took no time. */
+const durationUsMin = 50_000;
+const tabColumns = 8;
+
+interface Row {
+	readonly text: string;
+	readonly fill: string;
+	readonly isTyped?: boolean;
+	/** The length of the prompt at its start. */
+	readonly signLength?: number;
+	readonly aside?: { readonly text: string; readonly fill: string } | undefined;
+}
+
+/** Breaks at any character, so that the columns of a table stay aligned. */
+function breakText(text: string, columns: number): readonly string[] {
+	return text.split("\n").flatMap((line) => {
+		const characters = [...line.replace(/([^\t]*)\t/g, (_, cell: string) => padToTab(cell))];
+		const rowCount = Math.max(1, Math.ceil(characters.length / columns));
+		return Array.from({ length: rowCount }, (_, row) => characters.slice(row * columns, (row + 1) * columns).join(""));
+	});
+}
+
+const padToTab = (cell: string): string => cell + " ".repeat(tabColumns - (cell.length % tabColumns));
+const signOf = (directory: string): string => (directory === rootDirectory ? "" : `${directory} `) + labels.prompt;
+
+function asideOf({ phase, atUs: sinceUs, durationUs }: TerminalLine, atUs: number): Row["aside"] {
+	if (phase === "queued") return { text: labels.queued, fill: palette.quiet };
+	if (phase === "running")
+		return { text: `${labels.waiting} ${formatRunningTime(Math.max(0, atUs - sinceUs))}`, fill: palette.warning };
+	if (phase === "lost" || durationUs === 0) return undefined;
+	return { text: formatRunningTime(Math.max(durationUs, durationUsMin)), fill: palette.quiet };
+}
+
+/** @param columns the number of characters that fit in a row */
+function terminalRows(
+	{ laptop, transcript, notice }: TerminalMoment,
+	{ atUs, columns }: { readonly atUs: number; readonly columns: number },
+): readonly Row[] {
+	const plain = (text: string, fill: string): readonly Row[] =>
+		text === "" ? [] : breakText(text.replace(/\n$/, ""), columns).map((row) => ({ text: row, fill }));
+	const typed = (sign: string, line: string, aside?: Row["aside"]): readonly Row[] => {
+		const rows = breakText(`${sign} ${line}`, columns).map((text) => ({ text, fill: palette.ink, isTyped: true }));
+		const hasRoom = aside === undefined || (rows.at(-1)?.text.length ?? 0) + aside.text.length <= columns;
+		const all = hasRoom ? rows : [...rows, { text: "", fill: palette.ink }];
+		return all.map((row, index) => ({
+			...row,
+			signLength: index === 0 ? sign.length : 0,
+			aside: index === all.length - 1 ? aside : undefined,
+		}));
+	};
+	const rowsOf = (line: TerminalLine): readonly Row[] => {
+		const isFailed = line.phase === "lost" || (!line.ok && line.state !== "interrupted");
+		return [
+			...(line.isResult === true ? [] : typed(signOf(line.typedIn), line.line, asideOf(line, atUs))),
+			...plain(
+				line.phase === "lost" ? labels.lost(laptop) : (line.output ?? ""),
+				isFailed ? palette.bad : palette.soft,
+			),
+		];
+	};
+	const history = transcript.rows.flatMap((row) =>
+		row.kind === "line"
+			? rowsOf(row.line)
+			: [...plain(labels.script(row.lines.length), palette.quiet), ...row.lines.slice(-1).flatMap(rowsOf)],
+	);
+	const prompt = notice === "" && !transcript.isBusy ? typed(signOf(transcript.directory), "") : [];
+	return [...history, ...plain(notice, palette.warning), ...prompt];
+}
+
+export function paintTerminal(
+	surface: Surface,
+	terminal: TerminalMoment,
+	{ box, atUs }: { readonly box: Box; readonly atUs: number },
+): void {
+	const [left, right] = [box.left + paddingPx, box.right - paddingPx];
+	surface.rect(areaOf(box, cornerPx), { fill: palette.surface, stroke: palette.line });
+	surface.text(labels.title, { x: left, y: box.top + barPx * 0.66, sizePx: 16, weight: 650, fill: palette.ink });
+	surface.lines([[box.left, box.top + barPx, box.right, box.top + barPx]], { stroke: palette.line });
+	const columns = Math.floor((right - left) / surface.widthOf("0", font));
+	const rowCount = Math.floor((box.bottom - box.top - barPx - paddingPx) / rowPx);
+	surface.clipped(areaOf(box, cornerPx), () => {
+		for (const [index, row] of terminalRows(terminal, { atUs, columns }).slice(-rowCount).entries()) {
+			const { text, fill, isTyped, signLength = 0, aside } = row;
+			const style = { ...font, weight: isTyped ? 600 : 400, y: box.top + barPx + (index + 1) * rowPx };
+			const sign = text.slice(0, signLength);
+			surface.text(sign, { ...style, x: left, fill: palette.good });
+			surface.text(text.slice(signLength), { ...style, x: left + surface.widthOf(sign, style), fill });
+			if (aside) surface.text(aside.text, { ...asideFont, x: right, y: style.y, anchor: "end", fill: aside.fill });
+		}
+	});
+}

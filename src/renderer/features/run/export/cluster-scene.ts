@@ -1,0 +1,52 @@
+/** Loads what an exported drawing of the cluster shows at one time. It does not move the time cursor. */
+import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
+import { captionFactNames, captionScene, readCaptions } from "../../../../application/drawing/run-captions.ts";
+import type { TopologyLayout } from "../../../../application/drawing/topology/topology-layout.ts";
+import { describeScene } from "../../../../application/drawing/topology/topology-scene.ts";
+import { type ClusterInput, layOutForExport } from "../../../../application/drawing/topology/topology-svg.ts";
+import { captionsByName, roleResolver } from "../../../../os/profiles.ts";
+import type { NodeRoles } from "../../../../shared/projection/node-roles.ts";
+import type { ServiceConclusion } from "../../../../shared/view/view.ts";
+import type { StateSnapshot } from "../../../state/contract-types.ts";
+import type { RunController } from "../state/run-controller.ts";
+import { layoutRegistry } from "../topology/layout-registry.ts";
+
+export interface ClusterScene extends ClusterInput {
+	readonly scene: ReturnType<typeof describeScene>;
+	readonly conclusion: ServiceConclusion | undefined;
+}
+
+/** That of the screen, if the topology is open. */
+export function layoutOf({ id, plan, state: { positions } }: RunController): TopologyLayout {
+	return layoutRegistry.read(id) ?? layOutForExport(plan, outlineLab(plan, captionsByName), { positions });
+}
+
+export async function loadNodeRoles({ id, plan, client }: RunController, { view }: StateSnapshot): Promise<NodeRoles> {
+	const names = [...roleResolver.factNameIndexes(plan)];
+	const facts = names.length === 0 ? null : await client.call("log.facts", { runId: id, atUs: view.virtualUs, names });
+	return roleResolver.resolve(plan, facts?.entries ?? [], view.nodes);
+}
+
+/** @throws QuorateError if the log cannot be read */
+export async function loadClusterScene(
+	run: RunController,
+	{ view, flights, clocks }: StateSnapshot,
+	known: { readonly nodeRoles: NodeRoles; readonly isLoadKnown: boolean },
+): Promise<ClusterScene> {
+	const { plan } = run;
+	const { entries: facts, traffic } = await run.client.call("log.facts", {
+		runId: run.id,
+		atUs: view.virtualUs,
+		names: [...captionFactNames(plan, captionsByName)],
+		withTraffic: true,
+	});
+	const source = {
+		...known,
+		plan,
+		view,
+		skewsUs: clocks.map(({ skewUs }) => skewUs),
+		showsClocks: run.selection.tool.kind === "clock",
+	};
+	const captions = readCaptions({ ...source, facts, cluster: view, traffic }, captionsByName);
+	return { ...source, flights, scene: captionScene(describeScene(source), captions), conclusion: captions.conclusion };
+}
