@@ -2,6 +2,8 @@
 import { join } from "node:path";
 
 export const screenshotFolder = join(import.meta.dirname, "..", "docs", "screenshots");
+/** Outside the manual, which every package contains. */
+export const readmeFolder = join(screenshotFolder, "..", "readme");
 export const colourSchemes = ["light", "dark"] as const;
 export type ColourScheme = (typeof colourSchemes)[number];
 
@@ -34,22 +36,46 @@ export interface Screenshot {
 	readonly scene: Scene | LessonScene | null;
 }
 
-/** For the README. */
-export const oneComputerInUse: Scene = {
-	lab: "one-computer",
-	isFreePlay: true,
-	seed: 42,
-	until: "20s",
-	commands: [
-		'4s ask laptop "echo milk and eggs > notes.txt"',
-		'5s ask laptop "primes 1000000 &"',
-		'6s ask laptop "collatz 80000 &"',
-		'10s ask laptop "top"',
-		"12s crash a1",
-		'18s ask laptop "cat notes.txt"',
+export interface ClipNote {
+	/** As typed into the dialog. */
+	readonly at: string;
+	readonly node: string;
+	readonly text: string;
+}
+
+export interface Clip {
+	/** The clip ends where the scene does. */
+	readonly scene: Scene;
+	readonly from: string;
+	readonly notes: readonly ClipNote[];
+	readonly bytesMax: number;
+}
+
+export const readmeClip: Clip = {
+	scene: {
+		lab: "one-computer",
+		isFreePlay: true,
+		seed: 42,
+		until: "22s",
+		commands: [
+			'4s ask laptop "echo milk and eggs > notes.txt"',
+			'6s ask laptop "primes 1000000 &"',
+			"13s crash a1",
+			'18500ms ask laptop "top"',
+			'20s ask laptop "cat notes.txt"',
+		],
+		readyText: "^milk and eggs$",
+	},
+	from: "3.5s",
+	notes: [
+		{ at: "5500ms", node: "a4", text: "The user writes one text. Three machines keep a copy." },
+		{ at: "13200ms", node: "a1", text: "We crash the machine that runs the computation." },
+		{ at: "19500ms", node: "laptop", text: "It continues on another machine. The user notices nothing." },
 	],
-	readyText: "^milk and eggs$",
+	bytesMax: 1_500_000,
 };
+
+export const clipFileName = (colour: ColourScheme): string => `one-computer-${colour}.gif`;
 
 const raftFailure: Scene = {
 	lab: "leader-election",

@@ -1,26 +1,26 @@
 /**
  * `npm run screenshots` captures the documentation's screenshots in a browser and writes them to docs/screenshots. Each
- * is reproducible from a lab, a seed and a time. The README's show the desktop window, and need Linux, ImageMagick
- * and what the desktop tests need; `-- --desktop` captures only those. Run it before a release.
+ * is reproducible from a lab, a seed and a time. The README's pictures are Quorate's own exports, and go to
+ * docs/readme; `-- --readme` makes only those. Run it before a release.
  */
 
-import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
+import { chooseExport } from "../test/browser/e2e/export-dialog.ts";
 import { openWeb } from "../test/browser/e2e/targets.ts";
 import { WindowDriver } from "../test/browser/e2e/window-driver.ts";
 import { openBrowser } from "../test/support/browser/browser.ts";
-import { Computer } from "../test/support/desktop/computer.ts";
-import { waitUntil } from "../test/support/desktop/wait-until.ts";
 import { quorate } from "../test/support/hosts/cli-process.ts";
 import { ensureBuilt } from "./ensure-built.mjs";
 import {
-	type ColourScheme,
+	type ClipNote,
+	clipFileName,
 	colourSchemes,
 	type LessonScene,
-	oneComputerInUse,
+	readmeClip,
+	readmeFolder,
 	type Scene,
 	type Screenshot,
 	screenshotFileName,
@@ -111,40 +111,42 @@ async function capture(browser: Browser, screenshot: Screenshot): Promise<void> 
 	}
 }
 
-/** With the window's frame and menu bar. These are outside the manual's folder, which every package contains. */
-async function captureDesktop(colour: ColourScheme): Promise<void> {
-	const folder = join(screenshotFolder, "../readme");
-	mkdirSync(folder, { recursive: true });
-	const computer = await Computer.create();
+async function pinNote(driver: WindowDriver, { at, node, text }: ClipNote, nodeIndex: number): Promise<void> {
+	await driver.runUntil(at);
+	const { x, y } = await driver.positionOfIndex(nodeIndex);
+	await driver.page.mouse.click(x, y);
+	await driver.page.evaluate("document.activeElement?.blur()");
+	await driver.keyboard.press("o");
+	await driver.page.getByText(`, on ${node}`).waitFor();
+	await driver.keyboard.type(text);
+	await driver.keyboard.press("Enter");
+	await driver.button(`Edit note: ${text}`).waitFor();
+}
+
+async function exportReadmeClips(browser: Browser): Promise<void> {
+	const folder = mkdtempSync(join(tmpdir(), "quorate-clip-"));
+	const { page, saveFile, close } = await openWeb(browser, { folder, colours: "light" });
 	try {
-		if (colour === "dark") {
-			// The menu bar follows from the next start.
-			const first = await computer.start();
-			await first.clickMenu("View", "Light or Dark");
-			await waitUntil(() => first.evaluate(({ nativeTheme }) => nativeTheme.shouldUseDarkColors));
-			await first.quit();
+		const driver = new WindowDriver(page);
+		await page.locator(".card").first().waitFor();
+		await setScene(driver, readmeClip.scene);
+		await driver.showDetails();
+		await driver.showPanel("Nodes");
+		await driver.row("laptop").first().waitFor();
+		const names = await page.locator(".row-name").allTextContents();
+		await driver.button("Hide the details").click();
+		for (const note of readmeClip.notes) await pinNote(driver, note, names.indexOf(note.node));
+		for (const colour of colourSchemes) {
+			const save = await chooseExport(page, "gif");
+			await page.getByRole("textbox", { name: "From" }).fill(readmeClip.from);
+			await page.getByRole("checkbox", { name: "Dark" }).setChecked(colour === "dark");
+			const clip = readFileSync(await saveFile(() => save.click()));
+			if (clip.length > readmeClip.bytesMax) throw new Error(`the README's clip has ${clip.length} bytes`);
+			writeFileSync(join(readmeFolder, clipFileName(colour)), clip);
 		}
-		const app = await computer.start();
-		await setScene(app.driver, oneComputerInUse);
-		await app.answerSave(computer.file("A machine fails"));
-		await app.clickMenu("File", "Save");
-		await app.page.locator(".notice", { hasText: "Saved as" }).getByRole("button", { name: "Dismiss" }).click();
-		await app.page.evaluate("document.activeElement?.blur()");
-		await computer.xdotool("mousemove", "0", "0");
-		const display = await app.evaluate(() => String(process.env.DISPLAY));
-		const window = await computer.xdotool("getactivewindow");
-		await stableScreenshot(app.page);
-		execFileSync("import", [
-			"-display",
-			display,
-			"-frame",
-			"-window",
-			window,
-			"-strip",
-			join(folder, `desktop-${colour}.png`),
-		]);
 	} finally {
-		await computer.dispose();
+		await close();
+		rmSync(folder, { recursive: true, force: true });
 	}
 }
 
@@ -156,7 +158,7 @@ async function exportReadmeTimelines(): Promise<void> {
 		for (const colour of colourSchemes) {
 			const { code, out, err } = await quorate(["export", session, "--format", "svg-timeline", "--theme", colour]);
 			if (code !== 0) throw new Error(err);
-			writeFileSync(join(screenshotFolder, `../readme/timeline-${colour}.svg`), out);
+			writeFileSync(join(readmeFolder, `timeline-${colour}.svg`), out);
 		}
 	} finally {
 		rmSync(folder, { recursive: true, force: true });
@@ -167,10 +169,10 @@ async function main(): Promise<void> {
 	if (!ensureBuilt()) throw new Error("the window could not be built");
 	mkdirSync(screenshotFolder, { recursive: true });
 	await exportReadmeTimelines();
-	for (const colour of colourSchemes) await captureDesktop(colour);
-	if (process.argv.includes("--desktop")) return;
 	const browser = await openBrowser();
 	try {
+		await exportReadmeClips(browser);
+		if (process.argv.includes("--readme")) return;
 		for (const screenshot of screenshots) await capture(browser, screenshot);
 	} finally {
 		await browser.close();

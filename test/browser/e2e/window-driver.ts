@@ -315,9 +315,14 @@ export class WindowDriver {
 		await this.showDetails();
 		const names = await this.nodeNames();
 		const index = names.indexOf(node);
+		if (index < 0) throw new Error(`no node is called ${node}: ${names.join(" ")}`);
+		return this.positionOfIndex(index);
+	}
+
+	/** Like `positionOf`, but it opens no panel. */
+	async positionOfIndex(index: number): Promise<Point> {
 		// The graph is fitted to its container in the frame after a resize.
 		await this.waitForFrames(2);
-		if (index < 0) throw new Error(`no node is called ${node}: ${names.join(" ")}`);
 		return this.page.locator(".topology-graph").evaluate((element, id) => {
 			// Cytoscape stores its instance on the container element.
 			interface GraphContainer {
