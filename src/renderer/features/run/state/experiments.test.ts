@@ -21,7 +21,7 @@ test("several moves of a slider count once", () => {
 	expect(countUserFaults({ faults, nodes: [{ visitorRate: 0 }, {}], atUs: 10 })).toBe(5);
 });
 
-test("each experiment stays until it has had its faults, and the last for one more", () => {
+test("each experiment stays until it has had its faults", () => {
 	const experiments = [2, 1].map((faults) => ({ text: "", faults }));
-	expect([0, 1, 2, 3, 4].map((count) => experimentAfter(count, experiments))).toEqual([0, 0, 1, 1, null]);
+	expect([0, 1, 2, 3, 4].map((count) => experimentAfter(count, experiments))).toEqual([0, 0, 1, null, null]);
 });

@@ -26,15 +26,12 @@ export function countUserFaults({ faults, nodes, atUs }: UserHistory): number {
 	return distinct.length + (nodes.some(({ visitorRate }) => visitorRate !== undefined) ? 1 : 0);
 }
 
-/**
- * The last experiment stays for one more fault, so that the user can still read what to watch.
- * @returns an index into `experiments`; null when they are all over
- */
+/** @returns an index into `experiments`; null when they are all over */
 export function experimentAfter(faultCount: number, experiments: readonly Experiment[]): number | null {
 	let needed = 0;
 	for (const [index, { faults }] of experiments.entries()) {
 		needed += faults;
 		if (faultCount < needed) return index;
 	}
-	return faultCount === needed ? experiments.length - 1 : null;
+	return null;
 }

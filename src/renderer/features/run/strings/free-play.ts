@@ -23,7 +23,7 @@ export const freePlayStrings = {
 	onlyScenario: "This variant changes only the scenario, so it makes no difference in free play.",
 	tryThis: "Try this",
 	tryNext: "Try this next",
-	allTried: "That was the last suggestion. Now try faults of your own.",
+	allTried: "That was the last suggestion. Watch what happens, then repair the faults or try your own.",
 	dismiss: "Dismiss the suggestion",
 	showSuggestion: "Show the suggestion",
 	paused: (us: number) => `Paused, because you have done nothing for ${formatShortDuration(us)} of simulation time.`,
