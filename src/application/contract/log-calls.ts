@@ -144,6 +144,7 @@ export const logCalls = {
 					node: z.int(),
 					mark: z.enum(controlMarks).nullable(),
 					isSpeedUp: z.boolean().optional(),
+					link: z.int().optional(),
 					load: z.strictObject({ perSecond: z.number(), owner: z.enum(commandOwners).nullable() }).optional(),
 					text: text(1_024),
 				}),

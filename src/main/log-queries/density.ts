@@ -99,6 +99,7 @@ export class DensityIndex {
 			node,
 			mark: this.#marks.take(decoded),
 			...(kindName === "nodeSlowed" && { isSpeedUp: isSpeedUp(decoded.fields) }),
+			...(kindName === "linkChanged" && { link: Number(decoded.fields.link) }),
 			...(kindName === "asked" && this.#markLoad(decoded, plan)),
 			text: eventText(decoded, plan).slice(0, 1_000),
 		});

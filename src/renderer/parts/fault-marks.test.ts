@@ -37,6 +37,13 @@ test("faults get labels; initial boots and commands do not", () => {
 	]);
 });
 
+test("a label counts the links that changed, however often each did", () => {
+	const changes = (...links: readonly number[]) =>
+		links.map((link, index) => ({ ...mark(index + 1, "linkCut", -1), kind: "linkChanged", link, text: `${index} ms` }));
+	expect(labelTexts(changes(0, 0), 5)).toEqual(["link changed 2 times"]);
+	expect(labelTexts(changes(0, 1, 0), 5)).toEqual(["2 changed links"]);
+});
+
 test("marks whose labels would overlap share one label", () => {
 	const crashes = [mark(6, "nodeCrashed"), mark(7, "nodeCrashed", 1)];
 	expect(labelTexts([...crashes, mark(8, "linkCut")], 5)).toEqual(["2 nodes crash, link cut"]);

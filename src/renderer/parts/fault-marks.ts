@@ -50,7 +50,7 @@ export function centredLayout(lengthUs: number, widthUsOf: (text: string) => num
 /** Leaves out commands and requests: a command is marked through the event that it causes. */
 export function toBarMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes">): readonly BarMark[] {
 	const nodeNoun = nodeNounOf(plan);
-	return marks.flatMap(({ atUs, kind, mark, isSpeedUp, load, node, text }) =>
+	return marks.flatMap(({ atUs, kind, mark, isSpeedUp, link, load, node, text }) =>
 		mark === null
 			? []
 			: [
@@ -60,7 +60,7 @@ export function toBarMarks(marks: readonly FaultMark[], plan: Pick<Plan, "nodes"
 						mark,
 						isSpeedUp,
 						visitorRate: load?.perSecond,
-						subject: plan.nodes[node]?.name ?? text,
+						subject: link === undefined ? (plan.nodes[node]?.name ?? text) : `link ${link}`,
 						nodeNoun,
 					},
 				],

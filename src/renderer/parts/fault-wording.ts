@@ -51,7 +51,9 @@ export function describeKind(marks: readonly BarMark[]): string {
 	const several = labels.several(first.nodeNoun ?? plainNodeNoun)[kind];
 	if (several !== undefined && subjects.size === marks.length) return `${marks.length} ${several}`;
 	if (endsFault(first)) return labels.repairs(marks.length);
-	return event?.role === "fault" ? `${marks.length} ${event.noun[1]}` : labels.faults(marks.length);
+	// Its noun counts links, where the others count events.
+	const count = kind === "linkChanged" ? subjects.size : marks.length;
+	return event?.role === "fault" ? `${count} ${event.noun[1]}` : labels.faults(marks.length);
 }
 
 /** Lost writes belong to their crash, so they get words only on their own. */

@@ -211,6 +211,8 @@ export interface FaultMark {
 	/** Null for commands and other requests. */
 	readonly mark: ControlMark | null;
 	readonly isSpeedUp?: boolean | undefined;
+	/** Set for a change of a link's settings. */
+	readonly link?: number | undefined;
 	/** Set for the request that gives a crowd another rate. */
 	readonly load?: { readonly perSecond: number; readonly owner: CommandOwner | null } | undefined;
 	readonly node: number;
