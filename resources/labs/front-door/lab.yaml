@@ -132,14 +132,18 @@ freePlay:
     - { id: visits-succeed, expression: errors of visit == 0, shows: No visit fails. }
 
 card:
-  parameters: { ratePerSecond: 100, meanWork: 14ms }
+  parameters: { ratePerSecond: 100, meanWork: 18ms }
+  # The balancer keeps a reserve for the largest request and for a burst. With both small, it fills servers to its limit.
+  services:
+    - { nodes: balancer, service: balancer, config: { burst: 5ms, jitterAllowance: 1ms, expectedWork: 18ms } }
+    - { nodes: web-*, service: web-server, config: { shape: constant } }
   speed: 0.5
   spares:
     - { nodes: web-*, count: 5 }
   experiment:
-    - Click the crowd, and drag its slider to the right until the queue fills and visits fail.
-    - Click the spare servers to switch them on, until the queue drains. Then crash a server, and the others take over.
-    - Click the arrow from the crowd, and raise its latency above 1 s. The visitors give up, although the servers work.
+    - Click the crowd, and drag its slider all the way to the right. The queue fills, and visits fail.
+    - If a queue builds up, click spare servers to switch them on. With no queue, crash a server. The others take over.
+    - Click the arrow from the crowd, and drag its slider all the way to the right. The visitors give up waiting.
 
 variants:
   - id: no-health-checks

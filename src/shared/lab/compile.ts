@@ -109,11 +109,12 @@ export function compileLab({
 	if (head.invalidParameters.length > 0) source.problems.throwIfAny();
 	const variant = sections.variants.entries.find(({ value }) => value.id === overrides.variant);
 	const isFreePlay = overrides.freePlay === true;
+	const isFromCard = hasCardValues(values, readCardValues(source, sections, head)) && isFreePlay;
 	const changes = [
 		...(isFreePlay ? [{ value: sections.freePlay, path: ["freePlay"] }] : []),
+		...(isFromCard ? [{ value: { services: sections.card.services, links: [] }, path: ["card"] }] : []),
 		...(variant ? [variant] : []),
 	];
-	const isFromCard = hasCardValues(values, readCardValues(source, sections, head)) && isFreePlay;
 	const nodesOfCard = withCardSpares(source, sections);
 	const topology = buildTopology(source, {
 		...sections,

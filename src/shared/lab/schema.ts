@@ -420,6 +420,7 @@ const sparesSchema = fields({
 
 export const cardSchema = fields({
 	parameters: changesShape.parameters.describe("The values that the card sets, as if the user had entered them."),
+	services: changesShape.services.describe("Changes to the settings of services in free play with these values."),
 	experiment: experimentsSchema.optional().describe("The experiments to suggest with these values and no variant."),
 	speed: speedSchema.optional().describe("The speed of free play with these values."),
 	spares: z

@@ -46,7 +46,7 @@ test("the card of front-door is overloaded with the slider, and cured with its s
 	await click(0);
 	await dragToEnd(sliderOf("Visitors"));
 	await expectValue("Visitors", /^300 a second$/);
-	await suggestion(/Click the spare servers/).waitFor();
+	await suggestion(/click spare servers/).waitFor();
 	await status(/^Partly working/).waitFor();
 	for (const spare of [7, 8, 9, 10, 11]) await click(spare);
 	await status(/^Working/).waitFor();
@@ -55,12 +55,12 @@ test("the card of front-door is overloaded with the slider, and cured with its s
 });
 
 test("several key presses are one command, and Undo takes back the value and the suggestion", async () => {
-	const parameters = { ratePerSecond: "100", meanWork: "14ms" };
+	const parameters = { ratePerSecond: "100", meanWork: "18ms" };
 	await openRun({ lab: "front-door", freePlay: true, parameters, time: "1ms" });
 	await click(0);
 	await sliderOf("Visitors").focus();
 	for (const key of ["End", "ArrowLeft", "ArrowLeft", "Enter"]) await driver.page.keyboard.press(key);
-	await suggestion(/Click the spare servers/).waitFor();
+	await suggestion(/click spare servers/).waitFor();
 	await expectValue("Visitors", /^260 /);
 	await driver.button("Undo").click();
 	await suggestion(/Click the crowd/).waitFor();

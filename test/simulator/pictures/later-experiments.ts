@@ -68,7 +68,7 @@ export const experimentSeries: { readonly [lab: string]: ExperimentSeries } = {
 				"lowest balancer.waiting == 0 between 5s and 8s",
 				"errors of visit == 0 after 7s",
 			),
-			step(["12s set link crowd balancer latency 1500ms"], 16, "throughput of visit == 0 after 14s"),
+			step(["12s set link crowd balancer latency 2s"], 16, "throughput of visit == 0 after 14s"),
 		],
 	},
 	"leader-election": {
