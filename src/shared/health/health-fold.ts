@@ -113,7 +113,7 @@ export class HealthFold {
 			noticedUs,
 			endUs,
 			state,
-			symptom: describeSymptom(outage, state, lastUs),
+			symptom: describeSymptom(outage, this.work.units, { state, atUs: lastUs }),
 			lastBadUs,
 			counts,
 			text: why === "" ? counts : `${why}, and ${counts}`,

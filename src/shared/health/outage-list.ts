@@ -96,18 +96,29 @@ function describeLatestNamed(noticed: readonly Unit[], atUs: number): string | n
 	return `${latest.title} ${latest.endUs <= atUs ? failure : (overdue?.one ?? "is overdue")}`;
 }
 
+/** In hindsight, an outage begins before its first unit fails or is late. That unit need not wait alone. */
+function describeWait({ kind, title }: Unit, allUnits: readonly Unit[], atUs: number): string {
+	if (title !== undefined) return `${title} is still waiting`;
+	const waiting = allUnits.filter(
+		(unit) => unit.kind === kind && !unit.isDemand && unit.beganUs <= atUs && atUs < unit.endUs,
+	);
+	return waiting.length > 1 ? `some ${kind.noun.many} are still waiting` : `one ${kind.noun.one} is still waiting`;
+}
+
 /** See `Outage.symptom`. It is about the kind of work that suffers most at a time. */
-export function describeSymptom({ badUnits }: RecordedOutage, state: Outage["state"], atUs: number): string {
+export function describeSymptom(
+	{ badUnits }: RecordedOutage,
+	allUnits: readonly Unit[],
+	{ state, atUs }: { readonly state: Outage["state"]; readonly atUs: number },
+): string {
 	const noticed = badUnits.filter((unit) => noticedUsOf(unit) <= atUs);
-	const { kind, title } = badUnits[0] as Unit;
-	const { one } = kind.noun;
-	// In hindsight, an outage begins before its first unit fails or is late.
-	if (noticed.length === 0) return `${title ?? `one ${one}`} is still waiting`;
+	const first = badUnits[0] as Unit;
+	if (noticed.length === 0) return describeWait(first, allUnits, atUs);
 	const named = describeLatestNamed(noticed, atUs);
 	if (named !== null) return named;
 	const recent = noticed.filter(({ endUs }) => atUs - endUs <= recentUs);
 	const [units] = [...groupByNoun(recent).values()].sort((a, b) => b.length - a.length);
-	if (units === undefined) return `an earlier ${one} failed`;
+	if (units === undefined) return `an earlier ${first.kind.noun.one} failed`;
 	const { noun, overdue } = (units[0] as Unit).kind;
 	if (units.every(({ isDemand }) => isDemand))
 		return `${state === "partlyWorking" ? "some nodes start" : "there are"} no new ${noun.many}`;

@@ -31,6 +31,8 @@ const quietUs = usPerSecond;
 /** Only the latest units of a stream show that it is served. */
 const evidenceUnitCount = 3;
 const evidenceAgeUsMin = 5 * usPerSecond;
+/** A stream flows while all its latest units were served this recently. */
+const flowUs = usPerSecond / 4;
 
 /** When the log shows that a unit is bad; infinite if it is not. A waiting unit can still end before this time. */
 export function noticedUsOf({ outcome, dueUs, endUs }: Unit): number {
@@ -224,7 +226,7 @@ function latestUnits({ units }: Stream, atUs: number): readonly Unit[] {
 
 /**
  * An outage is partial if one of the last three units of some stream was served, and began after the outage and after
- * the overdue units of its asker. A stream that has long been idle shows nothing.
+ * the overdue units of its asker, or if the stream still flows, however late. One that has long been idle shows nothing.
  */
 export function stateAt(ledger: WorkLedger, { fromUs, troubles }: JoinedTroubles, atUs: number): Outage["state"] {
 	const noticed = troubles.flatMap(({ units }) => units).filter((unit) => noticedUsOf(unit) <= atUs);
@@ -240,6 +242,8 @@ export function stateAt(ledger: WorkLedger, { fromUs, troubles }: JoinedTroubles
 		const { kind, asker, key } = last;
 		const stuck = overdue.get(asker) ?? [];
 		if (kind.isLasting) return last.outcome === "served" && !stuck.some((unit) => unit.key === key);
+		const flowing = latest.filter((unit) => unit.outcome === "served" && atUs - unit.endUs <= flowUs);
+		if (flowing.length === evidenceUnitCount && flowing.every(({ beganUs }) => beganUs >= fromUs)) return true;
 		const sinceUs = stuck.reduce((us, { beganUs }) => Math.max(us, beganUs), fromUs);
 		const ageUsMax = Math.max(evidenceAgeUsMin, kind.patienceUs ?? 0, last.endUs - (latest.at(-1) ?? last).beganUs);
 		return latest.some(

@@ -12,7 +12,7 @@ import { visitorRateText } from "../../../../shared/plan/visitor-rate.ts";
 
 /** What is left of one fault period. */
 export interface FaultGroup {
-	/** Null if the account has none: for a worn drive, or for a fault that it has yet to read. */
+	/** Null if the account has none: for a worn drive, a request to a service, or a fault that it has yet to read. */
 	readonly period: FaultPeriod | null;
 	readonly active: readonly ActiveFault[];
 }

@@ -110,8 +110,8 @@ function failedChecksOf({ plan, snapshot, health }: SituationInput): readonly Fa
 function circumstancesOf({ plan, snapshot, health, account }: SituationInput): Circumstances {
 	if (snapshot === null || account !== "current") return {};
 	const { virtualUs: atUs, events } = snapshot.view;
-	// A node that is starting again has been repaired.
-	const faults = activeFaultsOf(snapshot.view, plan).filter(({ kind }) => kind !== "restart");
+	// A node that is starting again has been repaired. A request, such as a crowd's new rate, never gets a period.
+	const faults = activeFaultsOf(snapshot.view, plan).filter(({ kind }) => kind !== "restart" && kind !== "ask");
 	const hasUnreadEvents = health.eventCount < events;
 	return {
 		reason: health.reasons.find((reason) => !reason.isShortage && isActiveAt(reason, atUs)),
