@@ -142,7 +142,7 @@ card:
     - { nodes: web-*, count: 5 }
   experiment:
     - Click the crowd, and drag its slider all the way to the right. The queue fills, and visits fail.
-    - If a queue builds up, click spare servers to switch them on. With no queue, crash a server. The others take over.
+    - If a long queue forms, click spare servers to switch them on. Once it is short again, crash a server.
     - Click the arrow from the crowd, and drag its slider all the way to the right. The visitors give up waiting.
 
 variants:
