@@ -8,6 +8,19 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 
 const { driver, openRun } = setUpWindow();
 
+/** The driver's way to a node opens the details. */
+async function selectLowestNode(): Promise<void> {
+	const graph = driver.page.locator(".topology-graph");
+	const position = await graph.evaluate((element) => {
+		const { cy } = (element as unknown as { readonly _cyreg: { readonly cy: Core } })._cyreg;
+		return cy
+			.nodes(":childless")
+			.max((node) => node.position().y)
+			.ele.renderedPosition();
+	});
+	await graph.click({ position });
+}
+
 test("an action works from the palette, is no fault, and is refused with a reason once its nodes are down", async () => {
 	const { page } = driver;
 	await driver.playFreely("leader-election");
@@ -26,6 +39,17 @@ test("an action works from the palette, is no fault, and is refused with a reaso
 	await page.getByText(/^When there is a new leader/).waitFor({ state: "detached" });
 	await driver.button("Write a value").press("Enter");
 	await page.getByText(/“Write a value” needs clients-.* to be running\./).waitFor();
+});
+
+test("in a small window, Inspect leaves room for the suggestion and the lab's action", async () => {
+	await driver.page.setViewportSize({ width: 1024, height: 668 });
+	await driver.playFreely("which-came-first");
+	await driver.page.locator(".topology-key").waitFor({ state: "attached" });
+	await driver.waitForFrames(2);
+	await selectLowestNode();
+	await driver.page.getByRole("tab", { name: "Inspect" }).waitFor();
+	const suggestion = driver.page.locator(".free-play", { has: driver.button("Write the note") });
+	expect(await suggestion.evaluate((element) => element.scrollHeight - element.clientHeight)).toBe(0);
 });
 
 test("the timeline of a paused run is previewed in the export dialog", async () => {
@@ -102,16 +126,7 @@ test("the narrow column has room for a selected node, and for closing a long ans
 	await close.click();
 	await page.setViewportSize({ width: 1280, height: 720 });
 	await driver.waitForFrames(2);
-	// The driver's way to a node opens the details.
-	const graph = page.locator(".topology-graph");
-	const position = await graph.evaluate((element) => {
-		const { cy } = (element as unknown as { readonly _cyreg: { readonly cy: Core } })._cyreg;
-		return cy
-			.nodes(":childless")
-			.max((node) => node.position().y)
-			.ele.renderedPosition();
-	});
-	await graph.click({ position });
+	await selectLowestNode();
 	expect((await page.locator(".side.has-bar").boundingBox())?.height).toBeGreaterThan(320);
 });
 
