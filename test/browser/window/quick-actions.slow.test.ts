@@ -241,7 +241,7 @@ test("a crash of the leader is reported if another node leads in the new run", a
 	const { leaders } = (await untilState(other.store, (state) => state.nodeRoles.leaders.size === 1)).nodeRoles;
 	const otherLeader = other.plan.nodes[[...leaders][0] as number]?.name;
 	expect(otherLeader).not.toBe(leader);
-	expect(await remarksOf(app, 1)).toEqual([`${leader} was the leader, but in the new run ${otherLeader} is.`]);
+	expect(await remarksOf(app, 1)).toEqual([`${leader} was the leader then, but in the new run ${otherLeader} was.`]);
 	app.leaveRun();
 });
 

@@ -9,7 +9,7 @@ const list = (names: Names): string =>
 const agree = (names: Names, singular: string, plural: string): string =>
 	`${list(names)} ${names.length === 1 ? singular : plural}`;
 const leaderNow = (names: Names): string =>
-	names.length === 0 ? "the new run has no leader then" : `in the new run ${agree(names, "is", "are")}`;
+	names.length === 0 ? "the new run had none" : `in the new run ${agree(names, "was", "were")}`;
 
 export const whatIfStrings = {
 	intro: "Change a setting to repeat this run with the same seed and your faults.",
@@ -40,7 +40,8 @@ export const whatIfStrings = {
 		joined: (names: Names, member: string) =>
 			`It does not name ${list(names)}, so ${names.length === 1 ? "that node joins" : "they join"} the side of ${member}.`,
 		refused: (reason: string) => `No effect in the new run: ${reason}.`,
-		notLeader: (before: Names, now: Names) => `${agree(before, "was", "were")} the leader, but ${leaderNow(now)}.`,
+		notLeader: (before: Names, now: Names) => `${agree(before, "was", "were")} the leader then, but ${leaderNow(now)}.`,
+		notAmongLeaders: (names: Names) => `${agree(names, "was", "were")} among the leaders then, but not in the new run.`,
 		otherLeader: (before: Names, now: Names) =>
 			`“The leader” is ${list(now) || "no node"} in the new run, but was ${list(before) || "no node"}.`,
 	},

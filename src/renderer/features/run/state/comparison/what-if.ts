@@ -139,8 +139,10 @@ export class WhatIf {
 		const groups = "groups" in template ? template.groups : [targetsOf(template)];
 		const [aimedAt = []] = groups.map((group) => targetNames(group, from)).sort((a, b) => a.length - b.length);
 		if (targetsOf(template).some(({ standing }) => standing !== null)) return [labels.otherLeader(before, now)];
-		const formerLeaders = before.filter((name) => aimedAt.includes(name) && !now.includes(name));
-		return formerLeaders.length === 0 ? [] : [labels.notLeader(formerLeaders, now)];
+		const hitLeaders = before.filter((name) => aimedAt.includes(name));
+		// For example, a cut link has a leader at one of its ends in both runs.
+		if (hitLeaders.length === 0 || now.some((name) => aimedAt.includes(name))) return [];
+		return [before.length === 1 ? labels.notLeader(hitLeaders, now) : labels.notAmongLeaders(hitLeaders)];
 	}
 
 	async #readRefusals(side: 0 | 1, signal: AbortSignal): Promise<readonly Remark[]> {
