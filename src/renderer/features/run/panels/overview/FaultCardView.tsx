@@ -26,13 +26,11 @@ export function useCanRepair(): boolean {
 interface FaultCardProps {
 	readonly card: FaultCard;
 	readonly kind: FaultSection["kind"];
-	/** Beside a story, which tells the effects. */
+	/** Beside a story, which tells the effects. The buttons then share a row, so that they stay in view. */
 	readonly isBrief: boolean;
-	/** Brief cards then have their buttons in one row, so that the cure stays in view. */
-	readonly isOneOfSeveral: boolean;
 }
 
-export function FaultCardView({ card, kind, isBrief, isOneOfSeveral }: FaultCardProps): ReactElement {
+export function FaultCardView({ card, kind, isBrief }: FaultCardProps): ReactElement {
 	const run = useRun();
 	const app = useApp();
 	const canOmit = useRunState(canOmitFaults) && run.plan.hiddenFaults === undefined;
@@ -40,16 +38,15 @@ export function FaultCardView({ card, kind, isBrief, isOneOfSeveral }: FaultCard
 	const nodes = useRunState((state) => state.listed?.view.nodes);
 	const active = mergeWholeGroups(card.active, run.plan, nodes ?? []);
 	const [only] = active.length === 1 ? active : [];
-	const isOneLine = isBrief && isOneOfSeveral;
 	const withoutLabel = isBrief ? labels.runWithoutIt : labels.runWithout;
 	const without = command !== null && canOmit && kind !== "notNeeded" && (
 		<button
 			type="button"
-			className={isOneLine ? "button fault-without-brief" : "overview-link fault-without"}
+			className={isBrief ? "button fault-without-brief" : "overview-link fault-without"}
 			aria-description={title}
 			onClick={() => void app.beside.openWithout(command, command.name)}
 		>
-			{!isOneLine && <GitCompareArrows aria-hidden="true" />} {withoutLabel}
+			{!isBrief && <GitCompareArrows aria-hidden="true" />} {withoutLabel}
 		</button>
 	);
 	return (
@@ -69,7 +66,7 @@ export function FaultCardView({ card, kind, isBrief, isOneOfSeveral }: FaultCard
 					<Sentence text={title} />
 				</h3>
 				{only !== undefined && <RepairButton fault={only} />}
-				{isOneLine && without}
+				{isBrief && without}
 			</div>
 			{only === undefined ? (
 				<FaultRows faults={active} />
@@ -78,7 +75,7 @@ export function FaultCardView({ card, kind, isBrief, isOneOfSeveral }: FaultCard
 			)}
 			{verdict !== "" && !isBrief && <p className="fault-verdict">{verdict}</p>}
 			{!isBrief && <Effects effects={effects} />}
-			{!isOneLine && without}
+			{!isBrief && without}
 		</li>
 	);
 }

@@ -51,13 +51,7 @@ export function Faults({
 						<FaultRows faults={folded} />
 						<ul>
 							{own.slice(0, rowsMax).map((card) => (
-								<FaultCardView
-									key={card.key}
-									card={card}
-									kind={kind}
-									isBrief={story !== undefined}
-									isOneOfSeveral={own.length > 1}
-								/>
+								<FaultCardView key={card.key} card={card} kind={kind} isBrief={story !== undefined} />
 							))}
 							{own.length > rowsMax && <li className="overview-note">{labels.more(own.length - rowsMax)}</li>}
 						</ul>
