@@ -59,6 +59,7 @@ export function placeLinkMarks(layout: TopologyLayout, lines: readonly LinkLine[
 
 const smallLabelPx = 12;
 export const labelRowGapPx = 3;
+const laneGapPx = 5;
 const labelRatios = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
 
 /**
@@ -103,16 +104,32 @@ function wordingsOf(line: LinkLine): Iterable<string> {
 	return worstState(line) === "up" ? [text] : new Set([text, text.split(" · ").at(-1) ?? ""]);
 }
 
+/** A line with one wording of its label. */
+interface Candidate extends LinkLine {
+	readonly avoided: readonly Pick<LinkLine, "points">[];
+}
+
+/** On a flow, a problem would seem to be that flow's. It covers one only if it would otherwise be omitted. */
+function candidatesOf({ flowView }: TopologyLayout, line: LinkLine): readonly Candidate[] {
+	const choices = line.problem === undefined || flowView === undefined ? [[]] : [flowView.idleLanes, []];
+	return choices.flatMap((avoided) => [...wordingsOf(line)].map((text) => ({ ...line, text, avoided })));
+}
+
+function rankOf(line: LinkLine): number {
+	if (line.problem !== undefined) return 0;
+	return worstState(line) === "up" ? 2 : 1;
+}
+
 /**
- * Places labels where they touch no node, label or other link, those of changed links first. A label without such a
- * place is omitted. It stands beside its link, clear of passing messages; that of a changed link that is not cut may also
- * cover its own line, be smaller, or show only the loss.
+ * Places labels where they touch no node, label or other link, those of problems and changed links first. A label
+ * without such a place is omitted. It stands beside its link, clear of passing messages; that of a problem, or of a
+ * changed link that is not cut, may also cover its own line, be smaller, or be shortened.
  */
 export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine[]): readonly LinkLabel[] {
 	const markSize = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
 	const marks = placeLinkMarks(layout, lines).map(({ at }) => boxAround(at, markSize));
 	const taken = [...occupiedBoxes(layout), ...marks, ...boundaryBoxes(layout)];
-	const findSpot = (own: LinkLine, gapPx: number | undefined, sizePx = notePx(layout.style)): Box | undefined => {
+	const findSpot = (own: Candidate, gapPx: number | undefined, sizePx = notePx(layout.style)): Box | undefined => {
 		for (const spot of labelSpots(own, sizePx, gapPx)) {
 			// A wide margin to other links keeps it clear which link the label belongs to.
 			const near = inflate(spot, 1);
@@ -124,18 +141,16 @@ export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine
 					? gapPx !== undefined && polylineCrosses(line.points, near)
 					: polylineCrosses(line.points, far);
 			const isFree = isOnCanvas && taken.every((box) => overlapArea(box, near) === 0) && !touchesWall(layout, near);
-			if (isFree && !touchesRim(layout, near) && !lines.some(isCrossed)) return spot;
+			const isOnLane = own.avoided.some(({ points }) => polylineCrosses(points, inflate(spot, laneGapPx)));
+			if (isFree && !isOnLane && !touchesRim(layout, near) && !lines.some(isCrossed)) return spot;
 		}
 		return undefined;
 	};
-	const labelled = lines
-		.filter(({ text }) => text !== "")
-		.sort((a, b) => Number(worstState(a) === "up") - Number(worstState(b) === "up"));
+	const labelled = lines.filter(({ text }) => text !== "").sort((a, b) => rankOf(a) - rankOf(b));
 	return labelled.flatMap((line) => {
 		const state = worstState(line);
 		const isProblem = line.problem !== undefined;
-		for (const text of wordingsOf(line)) {
-			const own = { ...line, text };
+		for (const own of candidatesOf(layout, line)) {
 			const beside = findSpot(own, messageSizePx(layout.style) + 4) ?? findSpot(own, 7);
 			const mayCoverLine = isProblem || (state !== "up" && state !== "cut");
 			const box =
@@ -145,7 +160,7 @@ export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine
 					: (findSpot(own, undefined) ?? findSpot(own, undefined, layout.style.fontPxMin ?? smallLabelPx)));
 			if (box === undefined) continue;
 			taken.push(box);
-			return [{ box, text, state, isProblem }];
+			return [{ box, text: own.text, state, isProblem }];
 		}
 		return [];
 	});

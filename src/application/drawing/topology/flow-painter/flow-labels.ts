@@ -136,7 +136,9 @@ export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken 
 		...boundaryBoxes(layout),
 		...taken,
 	];
-	const faultyLines = linkLines(layout, scene).filter((line) => !["up", "blocked"].includes(worstState(line)));
+	const notableLines = linkLines(layout, scene).filter(
+		(line) => line.text !== "" || !["up", "blocked"].includes(worstState(line)),
+	);
 	const placed: Box[] = [];
 	const isOnFrame = (box: Box): boolean =>
 		layout.flowView?.frames.some((frame) => {
@@ -162,7 +164,7 @@ export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken 
 		) &&
 		(isPill || placed.every((other) => overlapArea(inflate(box, labelGapPx), other) === 0)) &&
 		(isPill || isNearestTo(points, box)) &&
-		(isPill || !(isOnFrame(box) || faultyLines.some((line) => polylineCrosses(line.points, box)))) &&
+		(isPill || !(isOnFrame(box) || notableLines.some((line) => polylineCrosses(line.points, inflate(box, 1))))) &&
 		flows.every(
 			(flow) =>
 				(isPill && (flow.points === points || isFading(flow))) ||
