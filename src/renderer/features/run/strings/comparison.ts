@@ -9,6 +9,8 @@ export const comparisonStrings = {
 		swap: "Swap sides",
 		close: "Close comparison",
 		actOnLeft: "Do this in the run on the left.",
+		faultInBoth: (noun: string) => `Click a ${noun} or link for a fault in both runs.`,
+		faultOnLeft: (noun: string) => `Click a ${noun} or link on the left for a fault.`,
 		thisRun: (name: string) => `This run: ${name}`,
 		otherRun: (name: string) => `Other run: ${name}`,
 		withAndWithout: (fault: string): readonly [string, string] => [`With ${fault}`, `Without ${fault}`],

@@ -4,7 +4,13 @@ import { LegendSymbol } from "../../../drawing/LegendSymbol.tsx";
 import { strings } from "../../../strings.ts";
 import type { Overlay } from "./scene.ts";
 
-export function Key({ overlay }: { readonly overlay: Overlay }): ReactElement {
+interface KeyProps {
+	readonly overlay: Overlay;
+	/** Comes last, and is hidden if there is no room. */
+	readonly hint?: string | undefined;
+}
+
+export function Key({ overlay, hint }: KeyProps): ReactElement {
 	return (
 		<>
 			<div className="topology-key" aria-hidden="true">
@@ -15,6 +21,7 @@ export function Key({ overlay }: { readonly overlay: Overlay }): ReactElement {
 						{entry.text}
 					</span>
 				))}
+				{hint !== undefined && <span>{hint}</span>}
 			</div>
 			{overlay.work.length > 0 && (
 				<div className="hidden-visually topology-work" role="img" aria-label={overlay.work.join(". ")} />

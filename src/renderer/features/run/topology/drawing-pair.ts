@@ -45,8 +45,8 @@ export function drawingPairOf(comparison: RunComparison): DrawingPair {
 
 export class DrawingPair {
 	readonly store = new Store<DrawingPairState>({ leading: null, hasLegend: false });
+	readonly sharesCommands: boolean;
 	readonly #plans: Pair<Plan>;
-	readonly #sharesCommands: boolean;
 	readonly #mounted = new Map<Side, TopologyView>();
 	#view: Omit<SavedView, "expanded">;
 	readonly #expanded: [ReadonlySet<number>, ReadonlySet<number>];
@@ -57,7 +57,7 @@ export class DrawingPair {
 	constructor({ runs, current, whatIf }: RunComparison) {
 		const plans = mapPair(runs, ({ plan }) => plan);
 		this.#plans = plans;
-		this.#sharesCommands = whatIf !== null;
+		this.sharesCommands = whatIf !== null;
 		const { expanded, showsWiring } = savedView(current.state.run.session);
 		const isAboutWiring = plans.some((plan) => startsWithWiring(plan, outlineLab(plan, captionsByName)));
 		this.#view = { viewport: fittedViewport, showsWiring: showsWiring ?? isAboutWiring };
@@ -122,7 +122,7 @@ export class DrawingPair {
 	/** Commands go to the left run. So a menu on the right is that of its counterpart, if both runs get its commands. */
 	openMenuFromRight(menu: MenuAnchor): void {
 		const left = this.#mounted.get(0);
-		const target = this.#sharesCommands ? this.#leftTargetOf(menu.target) : undefined;
+		const target = this.sharesCommands ? this.#leftTargetOf(menu.target) : undefined;
 		if (target === undefined) {
 			left?.app.showRejection(strings.comparison.actOnLeft, menu);
 			return;
