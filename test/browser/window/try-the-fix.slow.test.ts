@@ -1,6 +1,7 @@
 /** From a failure to its story and its fix, by mouse alone. */
 import type { Core } from "cytoscape";
 import { expect, test } from "vitest";
+import { required } from "../../../src/shared/errors.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
@@ -105,6 +106,25 @@ test("a comparison has few buttons and one scale, and takes faults by tap, right
 	await keyboard.press("Escape");
 	await driver.chooseMenuItem("Menu", "Undo");
 	await expectInBoth(/web-1 is down/);
+});
+
+test("the clock panel of a comparison covers neither run, and changes both", async () => {
+	await openRun(brokenPair);
+	const names = await driver.nodeNames();
+	await driver.button("Show why").click();
+	await driver.button("Try the fix").click();
+	const right = pane("Other run: With the fix");
+	await right.getByText("Click a node or link for a fault in both runs.").waitFor();
+	const { position } = await readDrawing("Other run: With the fix", names.indexOf("server-1"));
+	await right.locator(".topology-graph").click({ position });
+	await driver.page.getByRole("menuitem", { name: "Change clock…" }).click();
+	const panel = pane("Clock of server-1 in both runs");
+	const { y: panelTop } = required(await panel.boundingBox(), "the panel");
+	const { y, height } = required(await right.boundingBox(), "the pane");
+	expect(y + height).toBeLessThanOrEqual(panelTop);
+	await panel.getByRole("slider", { name: "Offset" }).press("End");
+	await driver.runUntil("7100ms");
+	await right.locator(".status-sentence", { hasText: /clock|2 faults/ }).waitFor();
 });
 
 test("the terminal of the one computer takes commands for both runs of a comparison", async () => {

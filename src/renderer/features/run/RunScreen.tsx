@@ -12,7 +12,7 @@ import { SidePanel } from "./frame/SidePanel.tsx";
 import { SideTerminal } from "./frame/SideTerminal.tsx";
 import { TryThis } from "./frame/TryThis.tsx";
 import { PlaybackControls } from "./PlaybackControls.tsx";
-import { FloatingClock } from "./panels/clock/FloatingClock.tsx";
+import { ClockStrip } from "./panels/clock/ClockStrip.tsx";
 import type { RunController } from "./state/run-controller.ts";
 import { type RunState, shownUs, showsDetails } from "./state/run-state.ts";
 import { StatusLine } from "./status/StatusLine.tsx";
@@ -42,7 +42,7 @@ export function RunScreen({ run }: { readonly run: RunController }): ReactElemen
 				{comparison === null && <StatusLine />}
 				<main className="stage" tabIndex={-1}>
 					{comparison === null ? <RunStage /> : <ComparisonStage comparison={comparison} />}
-					{comparison !== null && <FloatingClock />}
+					{comparison !== null && <ClockStrip comparison={comparison} />}
 				</main>
 				{comparison === null && run.plan.freePlay !== undefined && !isWatching && (
 					<TryThis freePlay={run.plan.freePlay} />

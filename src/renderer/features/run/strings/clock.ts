@@ -5,6 +5,8 @@ import { formatShortDuration, skewText } from "../../../../shared/time-text.ts";
 
 export const clockStrings = {
 	titleStart: "Clock of",
+	inBothRuns: "in both runs",
+	inLeftRun: "in the left run",
 	close: "Close clock",
 	reset: "Reset",
 	offset: "Offset",

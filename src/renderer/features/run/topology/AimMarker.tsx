@@ -10,6 +10,7 @@ import { targetName } from "../actions/targets.ts";
 import type { DrawnTarget } from "../state/commands/tool.ts";
 import { acceptsTarget, type FaultTool, type Tool } from "../state/commands/tool.ts";
 import { effectOf, toolContextOf } from "../tools/tool-effect.ts";
+import { useClockNode } from "../tools/use-tool.ts";
 import { boxesOfGroup, lineOf, stagePositionOf, type TopologyView } from "./topology-view.ts";
 
 /** The frame around a node lies between its symbol and its label. */
@@ -65,7 +66,9 @@ function Marker({ view, tool, aim }: MarkerProps): ReactElement {
 	useRunState((state) => state.picked);
 	const effect = effectOf(tool, aim, toolContextOf(run.state));
 	const at = stagePositionOf(view, aim);
-	if (at === undefined) return <span className="hidden-visually">{effect.text}</span>;
+	// The node is highlighted already, and the panel has its name.
+	const isClockShown = useClockNode() === (aim.kind === "node" ? aim.node : undefined);
+	if (at === undefined || isClockShown) return <span className="hidden-visually">{effect.text}</span>;
 	const nodeRadius = aim.kind === "node" ? (graph.layout.vertices[aim.node]?.radius ?? 0) * graph.core.zoom() : 0;
 	const radius = aim.kind === "node" ? nodeRadius * ringRatio : messageRingPx;
 	const route = lineOf(view, aim).map((point) => graph.toStage(point));

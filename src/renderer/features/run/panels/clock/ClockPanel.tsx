@@ -34,11 +34,13 @@ const rateScale: SliderScale = { kind: "steps", values: ratePercents.map((percen
 
 interface ClockPanelProps {
 	readonly node: number;
+	/** In a comparison, which runs a change applies to. */
+	readonly scope?: string;
 	/** Where no tool bar can end the tool. */
 	readonly hasCloseButton?: boolean;
 }
 
-export function ClockPanel({ node, hasCloseButton = false }: ClockPanelProps): ReactElement | null {
+export function ClockPanel({ node, scope, hasCloseButton = false }: ClockPanelProps): ReactElement | null {
 	const app = useApp();
 	const run = useRun();
 	const { plan } = run;
@@ -99,7 +101,7 @@ export function ClockPanel({ node, hasCloseButton = false }: ClockPanelProps): R
 		<section ref={panelRef} className="clock-panel" aria-labelledby={titleId}>
 			<header>
 				<h2 id={titleId}>
-					{labels.titleStart} <span>{plan.nodes[node]?.name}</span>
+					{labels.titleStart} <span>{plan.nodes[node]?.name}</span> {scope !== undefined && <small>{scope}</small>}
 				</h2>
 				{canRepair && (
 					<button type="button" className="button" disabled={isDisabled} onClick={() => void repair()}>
