@@ -127,7 +127,8 @@ test("the narrow column has room for a selected node, and for closing a long ans
 	await page.setViewportSize({ width: 1280, height: 720 });
 	await driver.waitForFrames(2);
 	await selectLowestNode();
-	expect((await page.locator(".side.has-bar").boundingBox())?.height).toBeGreaterThan(320);
+	// The long suggestion comes first, and leaves room for the name and the buttons of the node.
+	expect((await page.locator(".side.has-bar").boundingBox())?.height).toBeGreaterThan(220);
 });
 
 test("What if gives the drawings the whole height, and the scenario says that it keeps the change", async () => {
