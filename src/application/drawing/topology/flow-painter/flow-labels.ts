@@ -137,7 +137,7 @@ export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken 
 		...taken,
 	];
 	const notableLines = linkLines(layout, scene).filter(
-		(line) => line.text !== "" || !["up", "blocked"].includes(worstState(line)),
+		(line) => line.problem !== undefined || !["up", "blocked"].includes(worstState(line)),
 	);
 	const placed: Box[] = [];
 	const isOnFrame = (box: Box): boolean =>
@@ -164,7 +164,7 @@ export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken 
 		) &&
 		(isPill || placed.every((other) => overlapArea(inflate(box, labelGapPx), other) === 0)) &&
 		(isPill || isNearestTo(points, box)) &&
-		(isPill || !(isOnFrame(box) || notableLines.some((line) => polylineCrosses(line.points, inflate(box, 1))))) &&
+		(isPill || !(isOnFrame(box) || notableLines.some((line) => polylineCrosses(line.points, box)))) &&
 		flows.every(
 			(flow) =>
 				(isPill && (flow.points === points || isFading(flow))) ||
