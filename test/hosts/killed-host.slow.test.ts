@@ -138,3 +138,35 @@ test("a session of a killed host is listed, continued to its end and verified", 
 	child.kill("SIGINT");
 	expect(await exited).toBe(0);
 });
+
+test("a command right after continuing a killed recording comes after all its stored events", async () => {
+	const killedHost = await startHost({ library: folder });
+	const request = startRequest("ping", { startPaused: true, session: "lesson" });
+	const { run } = await killedHost.client.call("runs.start", request);
+	await killedHost.client.call("runs.watch", { runId: run.id });
+	const committed = nextPush(
+		killedHost.client,
+		"status",
+		(status) => status.run.virtualUs === 1_500_000 && status.run.committedEvents === status.run.events,
+	);
+	await killedHost.client.call("runs.runUntil", {
+		runId: run.id,
+		untilUs: 1_500_000,
+		waitFor: null,
+		isFullSpeed: true,
+	});
+	await committed;
+	killedHost.child.kill("SIGKILL");
+	await killedHost.ended;
+
+	const { client } = await startHost({ library: folder });
+	const continued = await client.call("runs.continue", { session: "lesson", branch: 0, speed: 1, startPaused: true });
+	const runId = continued.run.id;
+	expect(await client.call("runs.command", { runId, line: "crash server-1", atUs: null })).toMatchObject({
+		refusal: "",
+	});
+	await client.call("runs.stop", { runId });
+	await client.call("jobs.verify", { session: "lesson", branch: null });
+	const { job } = await nextPush(client, "job", (push) => push.job.state !== "running");
+	expect(job.verdict).toMatchObject({ same: true });
+});

@@ -162,7 +162,7 @@ async function prepareContinue({ path, branch, executor, speed }: Continuation):
 			throw new QuorateError("session-damaged", "A damaged session can be viewed, but not continued", {
 				kept: "The file was not changed.",
 			});
-		const { finished, untilUs } = session.head(branch);
+		const { finished, untilUs, eventCount } = session.head(branch);
 		if (finished)
 			throw new QuorateError("usage", "This run has ended", { advice: "To try something else, create a branch." });
 		await requireReproducible(session, branch);
@@ -172,6 +172,7 @@ async function prepareContinue({ path, branch, executor, speed }: Continuation):
 			commands: externalCommands(session, branch),
 			untilUs: Math.max(plan.untilUs, untilUs),
 			catchUpUs: untilUs,
+			stored: { eventCount, lastBranch: session.branches.length - 1 },
 			recording: { kind: "at-once", target: { kind: "continue", path, branch } },
 		};
 	} finally {

@@ -82,6 +82,8 @@ export interface RunTask {
 	readonly startPaused: boolean;
 	/** Replay unpaced up to this time, which the user has already seen. */
 	readonly catchUpUs: number;
+	/** What a continued file holds. The last events of an interrupted recording are at `catchUpUs` itself. */
+	readonly stored?: { readonly eventCount: number; readonly lastBranch: number };
 	/** Index of the first event to report as a line. */
 	readonly linesFromIndex: number;
 	readonly fork: ForkPoint | null;

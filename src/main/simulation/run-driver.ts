@@ -191,7 +191,7 @@ export class RunDriver {
 
 	/** Replays the recorded or already seen part unpaced, then submits the initial commands. */
 	async #replay(): Promise<void> {
-		const { fork, catchUpUs, initialCommands } = this.#task;
+		const { fork, catchUpUs, stored, initialCommands } = this.#task;
 		const replayUntilUs = Math.min(this.#goalUs, Math.max(fork?.atUs ?? 0, catchUpUs));
 		let progressDueMs = this.#startMs + replayProgressIntervalMs;
 		while (this.#kernel.nowUs < replayUntilUs && !this.#isStopped) {
@@ -208,6 +208,10 @@ export class RunDriver {
 		if (fork !== null && !this.#isStopped) this.#recording.startBranch(this.#kernel, fork.atUs);
 		// Commands given while the run was paused at this time are already in its file, so apply them.
 		if (fork === null) this.#applyDueCommands(this.#task.commands.filter(({ atUs }) => atUs === replayUntilUs));
+		// A new command precedes the events of its time, so it must not get the time of a stored one.
+		const afterStoredUs = Math.min(this.#goalUs, replayUntilUs + 1);
+		const hasStoredEventsLeft = this.events < (stored?.eventCount ?? 0);
+		while (hasStoredEventsLeft && this.#kernel.nowUs < afterStoredUs) this.#advance(afterStoredUs);
 		if (initialCommands.length > 0)
 			this.#pendingCommands.submitInitial(
 				initialCommands,
