@@ -303,8 +303,10 @@ export class Runs {
 	changeNote(session: string, note: NoteChange): boolean {
 		const writer = this.#registry.writerOf(session);
 		if (writer === undefined) return false;
-		if (note.branch > writer.branch) throw new QuorateError("usage", `Branch not found: ${note.branch}`);
-		requireLive(writer).changeNote(note);
+		const live = requireLive(writer);
+		const lastBranch = live.task.stored?.lastBranch ?? writer.branch;
+		if (note.branch > lastBranch) throw new QuorateError("usage", `Branch not found: ${note.branch}`);
+		live.changeNote(note);
 		return true;
 	}
 
