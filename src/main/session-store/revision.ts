@@ -1,5 +1,7 @@
 /** Identifies the content of a session file. Its bytes cannot, because a copy through SQLite changes some of them. */
 import { handInField } from "../../application/assignment/hand-in.ts";
+import { numberNotes } from "../../application/session/note-pins.ts";
+import type { SessionNote } from "../../application/session/session.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { fingerprintOf } from "./log-location.ts";
 import type { Session } from "./reader.ts";
@@ -11,23 +13,39 @@ export interface SessionRevision {
 	readonly seal: string | null;
 	/** A digest of the branches, events and notes. Unlike the seal, it stays when a paused run is merely closed. */
 	readonly work: string;
-	readonly latestBranch: number;
+	/** Where a reader who has not seen the file begins. */
+	readonly openingBranch: number;
 	readonly formatVersion: number;
 	readonly isHandIn: boolean;
+}
+
+/**
+ * The branch that was recorded last, because after an Undo the author has abandoned the main branch. But the branch
+ * with the most pinned notes of its own wins if it shows more of them.
+ */
+function chooseOpeningBranch(session: Session, notes: readonly SessionNote[]): number {
+	const latest = session.readLatestBranch();
+	const pinned = notes.filter(({ pin }) => pin !== undefined);
+	const groups = [...Map.groupBy(pinned, ({ branch }) => branch)];
+	const [annotated = latest] = groups.sort(([, a], [, b]) => b.length - a.length)[0] ?? [];
+	const countShown = (branch: number): number =>
+		numberNotes(pinned, { branch, branches: session.branches, endUs: Number.POSITIVE_INFINITY }).length;
+	return countShown(annotated) > countShown(latest) ? annotated : latest;
 }
 
 export function readRevision(session: Session): SessionRevision {
 	const seal = session.readSeal();
 	const branches = session.branches.map(({ head }) => [head.eventCount, head.digest, head.finished]);
+	const notes = [...session.notes()];
 	// Libraries have stored the digests of notes without pins, which must stay the same.
-	const notes = [...session.notes()].map(({ branch, eventIndex, text, pin }) =>
+	const noteRows = notes.map(({ branch, eventIndex, text, pin }) =>
 		pin === undefined ? [branch, eventIndex, text] : [branch, eventIndex, text, pin.atUs, pin.node],
 	);
 	return {
 		fingerprint: fingerprintOf(session.header),
 		seal: seal === null ? null : Buffer.from(seal).toString("hex"),
-		work: sha256Hex(JSON.stringify([branches, notes])),
-		latestBranch: session.readLatestBranch(),
+		work: sha256Hex(JSON.stringify([branches, noteRows])),
+		openingBranch: chooseOpeningBranch(session, notes),
 		formatVersion: session.formatVersion,
 		isHandIn: session.field(handInField) !== undefined,
 	};

@@ -57,7 +57,7 @@ describe("opening", () => {
 		},
 	);
 
-	test("a recipient gets the end of the branch that the author worked on last", async () => {
+	test("a recipient gets the end of the branch that the author worked on last, or pinned notes to", async () => {
 		const desk = await Desk.forTest();
 		const { client } = desk;
 		const { id, session } = await desk.startPaused();
@@ -80,6 +80,9 @@ describe("opening", () => {
 		const continued = await client.call("runs.continue", { ...paused, session, branch: 0 });
 		await desk.runUntil(continued.run.id, 2_500_000);
 		expect(await positionOfCopy("redone.quorate")).toEqual({ branch: 0, atUs: null, isUnseen: true });
+		const pin = { atUs: fork.run.forkUs, node: -1 };
+		await client.call("notes.add", { session, branch: 1, eventIndex: -1, text: "Look here", pin });
+		expect(await positionOfCopy("annotated.quorate")).toEqual({ branch: 1, atUs: null, isUnseen: true });
 	});
 
 	test("an origin in format 1 still ties a file to its unchanged session", async () => {

@@ -192,10 +192,9 @@ export class SessionDocuments {
 		const session = await importFile();
 		runs.forgetSession(session);
 		onChange();
-		const { work, latestBranch } = await fileReader.query("revision", { path: library.pathOf(session) });
+		const { work, openingBranch } = await fileReader.query("revision", { path: library.pathOf(session) });
 		writeOrigin(library, session, { fingerprint, file: { ...opened, work } });
-		// After an Undo, the main branch is the one that the author has abandoned.
-		savePosition(library, { session, fingerprint, branch: latestBranch }, null, { isUnseen: true });
+		savePosition(library, { session, fingerprint, branch: openingBranch }, null, { isUnseen: true });
 		return session;
 	}
 
