@@ -61,7 +61,8 @@ test("an overload does not look calm: its flows fail, its nodes are marked, and 
 test("each flow shows its count, its width grows with the count's square root, and a dead server gets none", () => {
 	const { flows, words, failing } = draw("front-door", 9, "4s crash web-3");
 	const all = required(flows.get("balancer"), "the crowd's flow");
-	expect(words).toEqual(expect.arrayContaining([`${all.count} a second`, "gets none"]));
+	expect(words).toContain(`${all.count} a second`);
+	expect(words.join(" ")).toContain("gets none");
 	expect([flows.has("web-3"), failing]).toEqual([false, []]);
 	for (const name of ["web-1", "web-2", "web-4", "web-5"]) {
 		const { count, widthPx } = required(flows.get(name), name);
@@ -159,9 +160,12 @@ test.each(sampledLabs)("in %s, a fault of any node or link adds a mark in a warn
 		.map((line) => ({ line, ...required(snapshotsOf(plan, [`1s ${line}`], [1_000_000])[0], line) }))
 		.filter(({ view }) => listActiveFaults(view, plan).length > 0);
 	expect(faulty.length).toBeGreaterThan(lines.length / 2);
-	const unseen = faulty.filter(
-		(snapshot) => alarmCount(paintScene(layout, describeScene({ ...snapshot, plan, skewsUs: [] })).markup) <= calmCount,
-	);
+	// A skew that the lab itself sets must not count as a mark.
+	const labSkewsUs = required(snapshotsOf(plan, [], [1_000_000])[0], "the run without faults").skewsUs;
+	const unseen = faulty.filter((snapshot) => {
+		const skewsUs = snapshot.skewsUs.map((skewUs, node) => skewUs - (labSkewsUs[node] ?? 0));
+		return alarmCount(paintScene(layout, describeScene({ ...snapshot, plan, skewsUs })).markup) <= calmCount;
+	});
 	expect(unseen.map(({ line }) => line)).toEqual([]);
 });
 

@@ -85,7 +85,8 @@ function starvedRequests({ flowView }: TopologyLayout, scene: TopologyScene, flo
 		const busyCount = fan.filter((lane) => (counts.get(lane) ?? 0) >= sharedRateMin).length;
 		return busyCount > fan.length / 2 ? fan.filter((lane) => !counts.has(lane) && lane.routes.length > 0) : [];
 	});
-	const wordings = [{ lines: [drawingLabels.flows.none], isPill: true }];
+	const { none } = drawingLabels.flows;
+	const wordings = [[none], none.split(" ")].map((lines) => ({ lines, isPill: true }));
 	return [...new Set(lanes)].map(({ points }) => ({ points, widthPx: 0, wordings, ratios: nearEnd, colour: "soft" }));
 }
 
