@@ -18,7 +18,7 @@ const tool = (name: string, { page } = driver): Locator =>
 const waitUntilArmed = (name: string): Promise<void> =>
 	tool(name).and(driver.page.locator("[aria-pressed=true]")).waitFor();
 /** What a screen reader announces. */
-const announcement = (): Promise<string> => driver.page.locator(".topology [aria-live]").innerText();
+const announcement = (): Promise<string> => driver.page.locator(".topology-overlay[aria-live]").innerText();
 const midpoint = (a: Point, b: Point): Point => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
 const click = ({ x, y }: Point): Promise<void> => driver.page.mouse.click(x, y);
 
