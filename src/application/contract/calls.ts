@@ -397,7 +397,16 @@ export const calls = {
 		request: z.strictObject({ session: sessionId }),
 		reply: z.strictObject({
 			notes: list(noteView, 100_000),
-			branches: list(z.strictObject({ branch: branchNumber, parent: z.int().min(-1), forkUs: timeUs }), 100_000),
+			branches: list(
+				z.strictObject({
+					branch: branchNumber,
+					parent: z.int().min(-1),
+					forkUs: timeUs,
+					forkIndex: z.int().min(0),
+					endUs: timeUs,
+				}),
+				100_000,
+			),
 		}),
 	},
 	/**

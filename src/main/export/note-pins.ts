@@ -1,6 +1,6 @@
 /** Reads a session's notes with their pins. A note on an event is pinned to that event, also in older files. */
 import { type DiagramPin, toDiagramPins } from "../../application/drawing/note-pin.ts";
-import { type NumberedNote, numberNotes } from "../../application/session/note-pins.ts";
+import { type NumberedNote, numberNotes, toBranchOrigin } from "../../application/session/note-pins.ts";
 import type { SessionNote } from "../../application/session/session.ts";
 import { decodeEvent, type ExportSource } from "./source.ts";
 
@@ -24,8 +24,9 @@ export function* placedNotes(source: Pick<ExportSource, "notes" | "events" | "br
 
 export function readNumberedNotes(source: ExportSource, branch = 0): readonly NumberedNote<Pick<SessionNote, "id">>[] {
 	// Without the texts, which can be far too many to keep.
-	const places = Array.from(placedNotes(source), ({ id, branch: own, pin }) => ({ id, branch: own, pin }));
-	return numberNotes(places, { branch, branches: source.branches, endUs: source.head(branch).untilUs });
+	const places = Array.from(placedNotes(source), ({ text: _text, ...place }) => place);
+	const branches = source.branches.map(toBranchOrigin);
+	return numberNotes(places, { branch, branches, endUs: source.head(branch).untilUs });
 }
 
 export const readPins = (source: ExportSource, branch?: number): readonly DiagramPin[] =>

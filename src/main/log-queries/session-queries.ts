@@ -1,6 +1,7 @@
 /** The queries about a session file as a whole. They run on a reader thread, so they may block. */
 
 import type { FaultCommand } from "../../application/contract/cause-calls.ts";
+import { toBranchOrigin } from "../../application/session/note-pins.ts";
 import type { NoteChange, SessionNote } from "../../application/session/session.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { omitFault } from "../../engine/faults/omitted-faults.ts";
@@ -74,7 +75,7 @@ export function createSessionQueries({ logs, registry, summaries }: SessionQuery
 		notes: ({ path }: InFile) =>
 			withSession(path, "structure", (session) => ({
 				notes: [...placedNotes(session)].slice(0, notesReturnedMax),
-				branches: session.branches.map(({ branch, parent, forkUs }) => ({ branch, parent, forkUs })),
+				branches: session.branches.map(toBranchOrigin),
 			})),
 		addNote: ({ path, note }: InFile & { readonly note: Omit<SessionNote, "id"> }) => {
 			logs.forget(path);

@@ -1,6 +1,6 @@
 /** Identifies the content of a session file. Its bytes cannot, because a copy through SQLite changes some of them. */
 import { handInField } from "../../application/assignment/hand-in.ts";
-import { numberNotes } from "../../application/session/note-pins.ts";
+import { numberNotes, toBranchOrigin } from "../../application/session/note-pins.ts";
 import type { SessionNote } from "../../application/session/session.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { fingerprintOf } from "./log-location.ts";
@@ -28,8 +28,9 @@ function chooseOpeningBranch(session: Session, notes: readonly SessionNote[]): n
 	const pinned = notes.filter(({ pin }) => pin !== undefined);
 	const groups = [...Map.groupBy(pinned, ({ branch }) => branch)];
 	const [annotated = latest] = groups.sort(([, a], [, b]) => b.length - a.length)[0] ?? [];
+	const branches = session.branches.map(toBranchOrigin);
 	const countShown = (branch: number): number =>
-		numberNotes(pinned, { branch, branches: session.branches, endUs: Number.POSITIVE_INFINITY }).length;
+		numberNotes(pinned, { branch, branches, endUs: Number.POSITIVE_INFINITY }).length;
 	return countShown(annotated) > countShown(latest) ? annotated : latest;
 }
 
