@@ -67,7 +67,51 @@ test("a received file is watched with a clicker, stays unchanged, and branches o
 	await driver.button("Try it yourself from here").click();
 	await driver.button("Undo").waitFor();
 	await expectClock("00:01.200001");
-	await expect.poll(() => driver.page.locator(".note-pins button").allTextContents(), eventually).toEqual(["1"]);
+	await expect
+		.poll(() => driver.page.locator(".note-pins button").allTextContents(), eventually)
+		.toEqual(["1", "2", "3"]);
+
+	await driver.chooseMenuItem("Go to", "Watch from the start");
+	await driver.button("Stop watching").waitFor();
+	await driver.page.locator(".branch-menu").click();
+	await driver.page.locator("[role^=menuitem]", { hasText: /main branch/i }).click();
+	await driver.button("Watch from the start").waitFor();
+	await driver.button(/^Note 4, at/).waitFor();
+	await press("Escape");
+	await driver.button("New note").waitFor();
+});
+
+test("a click on a node keeps the note that is being written, and a deleted note can be restored", async () => {
+	await openRun({ lab: "front-door", time: "600ms" });
+	const { x, y } = await driver.positionOf("web-2");
+	const field = driver.page.getByRole("textbox", { name: "Add note" });
+	await driver.button("New note").click();
+	await driver.keyboard.type("first");
+	await driver.page.mouse.click(x, y);
+	await driver.page.getByText("At 0.6 s, on web-2").waitFor();
+	await driver.keyboard.type(" of");
+	await press("Escape");
+	await press("i");
+	await field.waitFor({ state: "detached" });
+	await press("o");
+	await driver.keyboard.type(" two");
+	expect(await field.inputValue()).toBe("first of two");
+	await press("Enter");
+	await driver.button("Delete note: first of two").waitFor();
+	await press("o");
+	await driver.keyboard.type("second");
+	await press("Enter");
+	await driver.button("Delete note: second").waitFor();
+
+	await driver.button("Delete note: first of two").click();
+	await driver.button("Restore note").waitFor();
+	// The second click of a double click, once the next note has moved up.
+	await driver.button("Delete note: second").dispatchEvent("click", { detail: 2 });
+	await driver.button("Restore note").click();
+	const cards = driver.page.locator(".pinned-note");
+	await expect
+		.poll(() => cards.allTextContents(), eventually)
+		.toEqual(["1 0.6 s, web-2second", "2 0.6 s, web-2first of two"]);
 });
 
 test("a note is pinned with one key, and can be moved, edited and deleted. Watching returns to the present", async () => {

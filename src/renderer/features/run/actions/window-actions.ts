@@ -18,7 +18,7 @@ import { strings } from "../../../strings.ts";
 import { viewsForPlan } from "../../../views/registry.ts";
 import { clockTool, selectTool } from "../state/commands/tool.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { nextTimeBase, type Point, type SidePanelTab, type StageView } from "../state/run-state.ts";
+import { nextTimeBase, type Point, type SidePanelTab, type StageView, showsDetails } from "../state/run-state.ts";
 import { availableActions } from "./ActionMenu.tsx";
 import { clusterStateOf, cutOffCommand, flattenActions } from "./actions.ts";
 import { commandOrOffer } from "./free-play-actions.ts";
@@ -136,7 +136,11 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	nextMessage: selectMessage(1),
 	clearSelection: (run) => {
 		// One press ends one thing, so the panel stays while there is a selection or a tool to drop.
-		if (run.state.selection === null && run.selection.tool === selectTool) run.panels.closePanel();
+		if (run.state.selection === null && run.selection.tool === selectTool) {
+			const hasPanel = run.state.side !== "overview" && !showsDetails(run.state);
+			if (run.state.isWatching && !hasPanel && run.story.store.get().open === null) run.watch.stop();
+			else run.panels.closePanel();
+		}
 		run.story.close();
 		run.selection.pick([]);
 		void run.selection.select(null);

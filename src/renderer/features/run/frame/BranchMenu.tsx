@@ -4,6 +4,7 @@ import { type ReactElement, useEffect } from "react";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { Menu, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
 import { strings } from "../../../strings.ts";
+import { openBranch } from "../actions/open-branch.ts";
 import { nameBranch } from "../state/comparison/comparison-text.ts";
 import { WindowActionItem } from "./WindowActionItem.tsx";
 
@@ -40,7 +41,7 @@ export function BranchMenu(): ReactElement {
 export function BranchItems(): ReactElement {
 	const app = useApp();
 	const run = useRun();
-	const { session, branch: shownBranch } = run.state.run;
+	const shownBranch = run.state.run.branch;
 	const branches = useRunState((state) => state.branches).map(({ branch }) => branch);
 	const summaries = useRunState((state) => state.branchSummaries);
 	useEffect(() => void run.panels.refreshBranches(), [run]);
@@ -54,7 +55,7 @@ export function BranchItems(): ReactElement {
 					key={branch}
 					label={nameBranch(branch, summaries)}
 					isChosen={branch === shownBranch}
-					onSelect={() => branch !== shownBranch && void app.openSession(session, branch)}
+					onSelect={() => branch !== shownBranch && void openBranch(app, run, branch)}
 				/>
 			))}
 		</>

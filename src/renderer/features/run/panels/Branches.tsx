@@ -8,6 +8,7 @@ import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import type { BranchView } from "../../../state/contract-types.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
+import { openBranch } from "../actions/open-branch.ts";
 import { nameBranch } from "../state/comparison/comparison-text.ts";
 import { layOutBranches } from "./branch-layout.ts";
 
@@ -54,7 +55,7 @@ export function Branches(): ReactElement {
 				<BranchTree
 					branches={branches}
 					currentBranch={currentBranch}
-					onShow={(branch) => void app.openSession(session, branch)}
+					onShow={(branch) => void openBranch(app, run, branch)}
 					onCompare={(branch) => void app.beside.open(session, branch)}
 				/>
 			)}

@@ -139,7 +139,12 @@ export class RunController {
 		this.watch = new WatchController({ run: this, playback: this.#playback, account: () => accountFeedOf(this).get() });
 		this.selection.tools.subscribe(() => this.selection.tool.kind !== "select" && this.watch.leave());
 		const attempt = <Reply>(reply: Promise<Reply>): Promise<Reply | undefined> => this.#attempt(reply);
-		this.notes = new RunNotes({ client: host.client, store: this.store, attempt });
+		this.notes = new RunNotes({
+			client: host.client,
+			store: this.store,
+			notify: (...args) => host.notify(...args),
+			attempt,
+		});
 		this.panels = new PanelController({
 			client: host.client,
 			store: this.store,

@@ -1,6 +1,15 @@
 /** UI strings for writing, editing, moving and deleting notes. */
 import { formatAccountTime } from "../../../../shared/time-text.ts";
 
+const excerptCharsMax = 32;
+
+/** The start of a text on one line, isolated so that it keeps its own direction. */
+function excerptOf(text: string): string {
+	const characters = [...text.replace(/\s+/g, " ")];
+	const ellipsis = characters.length > excerptCharsMax ? "…" : "";
+	return `\u2068${characters.slice(0, excerptCharsMax).join("")}${ellipsis}\u2069`;
+}
+
 export const noteChangeStrings = {
 	notes: {
 		label: "Notes",
@@ -24,6 +33,8 @@ export const noteChangeStrings = {
 		editNote: (text: string) => `Edit note: ${text}`,
 		delete: "Delete",
 		deleteNote: (text: string) => `Delete note: ${text}`,
+		deleted: (text: string) => `Deleted “${excerptOf(text)}”.`,
+		restore: "Restore note",
 		text: "Text of the note",
 		draftKept: (session: string) => `Your note is not saved yet. Open “${session}” to finish it.`,
 		save: "Save",

@@ -5,6 +5,7 @@ import { hasNamelessMembers } from "../../../../application/drawing/topology/top
 import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { strings } from "../../../strings.ts";
 import { performAction } from "../actions/ActionMenu.tsx";
+import { focusedNoteField } from "../actions/write-note.ts";
 import { acceptsTarget, isSelectable } from "../state/commands/tool.ts";
 import { isPlaying, type Target } from "../state/run-state.ts";
 import { applyTool } from "../tools/apply-tool.ts";
@@ -37,8 +38,11 @@ function hitOf(view: TopologyView, event: EventObject): Hit | Target | undefined
 const tokenOf = ({ run, scene }: TopologyView, { position }: EventObject): SelectedToken | undefined =>
 	run.selection.tool.kind === "select" ? scene.tokenAt(position) : undefined;
 
-/** A comparison has no inspector, so a tap there opens the menu. */
-function onTap(view: TopologyView, event: EventObject): void {
+/**
+ * A comparison has no inspector, so a tap there opens the menu.
+ * @param noteField the text box of a note, if the tap took the focus from it
+ */
+function onTap(view: TopologyView, event: EventObject, noteField: HTMLElement | null): void {
 	const { selection } = view.run;
 	const hit = hitOf(view, event);
 	const target = targetOf(view, hit);
@@ -47,7 +51,12 @@ function onTap(view: TopologyView, event: EventObject): void {
 	const token = tokenOf(view, event);
 	const switchOn = switchOnAction(target, toolContextOf(view.run.state));
 	const isCompared = view.run.sharedRange !== null;
-	if (token?.event !== undefined && !isCompared) selection.inspect({ kind: "event", index: token.event }, token);
+	// The tap chooses a note's node. While the user writes, one that misses must not replace the panel either.
+	const isForNote =
+		view.run.state.side === "notes" && !isCompared && selection.tool.kind === "select" && hit?.kind !== "toggle";
+	if (isForNote && target?.kind === "node") void selection.select(target);
+	else if (isForNote && noteField !== null && hit?.kind !== "group") void selection.select(null);
+	else if (token?.event !== undefined && !isCompared) selection.inspect({ kind: "event", index: token.event }, token);
 	else if (hit?.kind === "toggle") toggleGroupOf(view, hit.first);
 	else if (selection.tool.kind !== "select") {
 		// A finger does not hover, so its last aim would stay.
@@ -59,6 +68,8 @@ function onTap(view: TopologyView, event: EventObject): void {
 	else if (switchOn !== undefined) void performAction(view.app, view.run, target, switchOn, at);
 	else if (isSelectable(target)) selection.inspect(target);
 	else view.openMenu({ target, ...at });
+	// Otherwise the next letters would be shortcuts.
+	if (isForNote) noteField?.focus();
 }
 
 function onContextTap(view: TopologyView, event: EventObject): void {
@@ -103,7 +114,14 @@ export function onPointerLeft(view: TopologyView): void {
 
 export function listenToPointer(view: TopologyView): void {
 	const { core } = view.graph;
-	core.on("tap", (event) => onTap(view, event));
+	let noteField: HTMLElement | null = null;
+	// Before the press moves the focus.
+	const onPress = (): void => {
+		noteField = focusedNoteField();
+	};
+	view.container.addEventListener("pointerdown", onPress, { capture: true });
+	core.on("destroy", () => view.container.removeEventListener("pointerdown", onPress, { capture: true }));
+	core.on("tap", (event) => onTap(view, event, noteField));
 	core.on("cxttap", (event) => onContextTap(view, event));
 	core.on("mousemove", (event) => onMove(view, event));
 }

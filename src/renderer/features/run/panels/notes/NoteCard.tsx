@@ -1,7 +1,8 @@
 /** One note in the notes panel, with its place and the buttons that edit, move and delete it. */
 import { MapPin, Pencil, Trash2 } from "lucide-react";
-import { type FormEvent, type ReactElement, useRef } from "react";
+import { type FormEvent, type MouseEvent, type ReactElement, useRef } from "react";
 import { flushSync } from "react-dom";
+import { pinTimeUs } from "../../../../../application/session/note-pins.ts";
 import { branchLabel } from "../../../../../shared/projection/common-labels.ts";
 import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
@@ -22,6 +23,13 @@ interface NoteCardProps {
 	readonly place: Omit<PinnedNote, "note"> | null;
 }
 
+/** The first click of a double click can bring another note's button under the pointer. */
+function ignoreRepeatedClick(event: MouseEvent): void {
+	if (event.detail <= 1) return;
+	event.preventDefault();
+	event.stopPropagation();
+}
+
 export function NoteCard({ note, place }: NoteCardProps): ReactElement {
 	const run = useRun();
 	const { text } = note;
@@ -39,10 +47,10 @@ export function NoteCard({ note, place }: NoteCardProps): ReactElement {
 		const newText = draft?.trim() ?? "";
 		if (newText === "") return;
 		focusWorkplace();
-		if (newText === text || (await run.notes.change(note, newText))) clearSaved();
+		if (newText === text || (await run.notes.edit(note, newText))) clearSaved();
 	};
 	return (
-		<article className="pinned-note">
+		<article className="pinned-note" onClickCapture={ignoreRepeatedClick}>
 			<Place note={note} place={place} />
 			{draft === null ? (
 				<>
@@ -61,7 +69,7 @@ export function NoteCard({ note, place }: NoteCardProps): ReactElement {
 							icon={Trash2}
 							label={editLabels.deleteNote(text)}
 							title={editLabels.delete}
-							onClick={() => void run.notes.change(note, null)}
+							onClick={() => void run.notes.delete(note)}
 						/>
 					</div>
 				</>
@@ -89,9 +97,10 @@ export function NoteCard({ note, place }: NoteCardProps): ReactElement {
 
 function Place({ note: { eventIndex, branch, pin }, place }: NoteCardProps): ReactElement {
 	const run = useRun();
+	const branches = useRunState((state) => state.branchOrigins);
 	const isElsewhere = place === null && branch !== run.state.run.branch;
 	if (isElsewhere && pin !== undefined)
-		return <small>{`${formatAccountTime(pin.atUs)}, ${branchLabel(branch)}`}</small>;
+		return <small>{`${formatAccountTime(pinTimeUs(pin, branch, branches))}, ${branchLabel(branch)}`}</small>;
 	if (place === null && eventIndex < 0) return <small>{labels.session}</small>;
 	const subject = eventIndex < 0 ? run.plan.nodes[place?.node ?? -1]?.name : labels.event(eventIndex);
 	const show = (): void => {

@@ -1,9 +1,11 @@
-/** The notes panel: the form for a new note, the pinned notes in the order of time, and then all others. */
+/** The notes panel: the form for a new note, this branch's pinned notes, and then all others, each by time. */
 import { Play } from "lucide-react";
 import { type FormEvent, type ReactElement, useEffect, useRef, useState } from "react";
+import { pinTimeUs } from "../../../../../application/session/note-pins.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { focusWorkplace } from "../../../../parts/focus.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
+import type { NoteView } from "../../../../state/contract-types.ts";
 import { strings } from "../../../../strings.ts";
 import { noteFieldId } from "../../actions/write-note.ts";
 import { noPlace } from "../../state/notes/run-notes.ts";
@@ -19,9 +21,13 @@ export function Notes(): ReactElement {
 	const notes = useRunState((state) => state.notes);
 	const pinnedNotes = useRunState((state) => state.pinnedNotes);
 	const pinned = new Set(pinnedNotes.map(({ note }) => note));
+	const branches = useRunState((state) => state.branchOrigins);
+	const timeOf = ({ pin, branch }: NoteView): number =>
+		pin === undefined ? Number.MAX_SAFE_INTEGER : pinTimeUs(pin, branch, branches);
+	const others = notes.filter((note) => !pinned.has(note)).sort((a, b) => timeOf(a) - timeOf(b));
 	const cards = [
 		...pinnedNotes.map(({ note, ...place }) => ({ note, place })),
-		...notes.flatMap((note) => (pinned.has(note) ? [] : [{ note, place: null }])),
+		...others.map((note) => ({ note, place: null })),
 	];
 	useEffect(() => {
 		void run.notes.refresh();

@@ -5,11 +5,14 @@ import type { NotePin } from "../../../../../application/session/session.ts";
 import { QuorateError } from "../../../../../shared/errors.ts";
 import type { NoteView } from "../../../../state/contract-types.ts";
 import type { Store } from "../../../../state/store.ts";
+import { strings } from "../../../../strings.ts";
+import type { RunHost } from "../run-host.ts";
 import { type RunState, type Selection, shownUs } from "../run-state.ts";
 
 interface RunNotesDependencies {
 	readonly client: LabClient;
 	readonly store: Store<RunState>;
+	readonly notify: RunHost["notify"];
 	/** Awaits `reply`. On failure, reports the error and returns undefined. */
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
 }
@@ -60,7 +63,8 @@ export class RunNotes {
 		if (reply !== undefined) this.#publish(reply.notes, reply.branches);
 	}
 
-	async add(place: NotePlace, text: string): Promise<boolean> {
+	/** @param place by default in the displayed branch */
+	async add(place: NotePlace & { readonly branch?: number }, text: string): Promise<boolean> {
 		const { client, store, attempt } = this.#dependencies;
 		const { session, branch } = store.get().run;
 		const added = await attempt(client.call("notes.add", { session, branch, ...place, text }));
@@ -69,9 +73,17 @@ export class RunNotes {
 		return true;
 	}
 
-	/** @param newText null deletes the note */
-	change(note: NoteView, newText: string | null): Promise<boolean> {
-		return this.#change(note, { newText }, newText === null ? [] : [{ ...note, text: newText }]);
+	edit(note: NoteView, newText: string): Promise<boolean> {
+		return this.#change(note, { newText }, [{ ...note, text: newText }]);
+	}
+
+	/** Deletes a note, and offers to restore it. */
+	async delete(note: NoteView): Promise<void> {
+		if (!(await this.#change(note, { newText: null }, []))) return;
+		const { store, notify } = this.#dependencies;
+		const { id: _id, wallMs: _wallMs, text, ...place } = note;
+		const action = { label: strings.noteChanges.restore, perform: () => void this.add(place, text) };
+		notify("note", strings.noteChanges.deleted(text), { runId: store.get().run.id, action });
 	}
 
 	/** Pins a note of the displayed branch to the displayed time and the selected node. */
