@@ -40,7 +40,7 @@ test.each<[lab: string, answer: RegExp, name: string, addedMin: number, seconds:
 	["failure-detectors", /^node-1 considers all nodes alive\.$/, "membership.state", 0, 2],
 	["mutual-exclusion", /^node-1 is asking for the resource\.$/, "mutex.wanted", 1, 1.101],
 	["two-phase-commit", /^Transaction 2 has started\.$/, "commit.done", 1, 1.9],
-	["which-came-first", /^A has written the note at Lamport time \d+\.$/, "clock.write", 1, 1.2],
+	["which-came-first", /^A wrote “hello” at 12:00:\d\d\.\d+ by its own clock\.$/, "clock.write", 1, 1.2],
 	["tickets", /^client-1 got ticket 1-4\.$/, "tickets.received", 1, 1.9],
 	["ping", /^server-1 answered in 8[\d.]+ ms\.$/, "ping", 1, 2],
 	["slowest-answer", /^Query 2 has been sent to all servers\.$/, "search.answered", 1, 2],
