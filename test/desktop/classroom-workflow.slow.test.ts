@@ -143,7 +143,8 @@ async function saveSession(app: DesktopApp, path: string): Promise<void> {
 }
 
 async function replay(driver: WindowDriver): Promise<void> {
-	await driver.clock.waitFor();
+	await driver.button("Watch from the start").waitFor();
+	await driver.button("Stop watching").click();
 	await driver.keyboard.press("Home");
 	await driver.waitForRowState("web-3", "up");
 	await driver.waitForRowState("balancer – web-1", "up");
@@ -213,7 +214,7 @@ async function cancelAndSavePdf(desktop: DesktopApp, path: string): Promise<void
 	await desktop.answerSave(path);
 	await performAndWait(desktop.page, { action: () => startPdf(desktop), result: `Saved as ${basename(path)}` });
 	expect(desktop.dialogs.slice(dialogCount)).toMatchObject([
-		{ options: { defaultPath: expect.stringMatching(/week 3\.pdf$/) } },
+		{ options: { defaultPath: expect.stringMatching(/week 3, branch 1\.pdf$/) } },
 	]);
 	const pdf = readFileSync(path, "latin1");
 	expect(pdf).toMatch(/^%PDF-[\s\S]*\/Title \(Load balancing.*Student A\)[\s\S]*%%EOF\s*$/);
