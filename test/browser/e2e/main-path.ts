@@ -24,7 +24,10 @@ export async function walkMainPath({ driver, lab }: Pick<SuiteWindow, "driver" |
 	await driver.home();
 
 	await lab.chooseFile(sessionPath, () => page.getByRole("button", { name: "Open a file…" }).click());
+	await driver.button("Watch from the start").waitFor();
+	await driver.button("Stop watching").click();
 	await page.getByText("Replay", { exact: true }).waitFor();
+	await driver.chooseMenuItem("Go to", "Go to end");
 	await driver.waitForRowState("server-1", "down");
 	await driver.chooseMenuItem("Go to", "Go to start");
 	await driver.waitForRowState("server-1", "up");
