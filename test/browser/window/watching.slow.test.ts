@@ -111,7 +111,7 @@ test("a click on a node keeps the note that is being written, and a deleted note
 	const cards = driver.page.locator(".pinned-note");
 	await expect
 		.poll(() => cards.allTextContents(), eventually)
-		.toEqual(["1 0.6 s, web-2second", "2 0.6 s, web-2first of two"]);
+		.toEqual(["1 0.6 s, web-2first of two", "2 0.6 s, web-2second"]);
 });
 
 test("a note is pinned with one key, and can be moved, edited and deleted. Watching returns to the present", async () => {
@@ -133,7 +133,7 @@ test("a note is pinned with one key, and can be moved, edited and deleted. Watch
 	await driver.button("Edit note: six questions more").waitFor();
 
 	await press("End");
-	await expectClock("00:00.600000");
+	await expectClock("00:00.600001");
 	await driver.button("Watch from the start").click();
 	await expectStop("Note 1 of 1: six questions more", "00:00.000000");
 	await press("PageDown");
@@ -143,11 +143,26 @@ test("a note is pinned with one key, and can be moved, edited and deleted. Watch
 	await expectStop("Note 1 of 1", "00:00.000000");
 	await driver.button("Stop watching").click();
 	await driver.page.getByText("Paused", { exact: true }).waitFor();
-	await expectClock("00:00.600000");
+	await expectClock("00:00.600001");
 
 	await driver.button("New note").click();
 	await driver.button(/^Delete note/).click();
 	await driver.page.locator(".note-pins").waitFor({ state: "detached" });
+});
+
+test("a note keeps its picture when the user repairs the fault in the same pause", async () => {
+	await openRun({ lab: "ping", commands: ["200ms crash server-1"], time: "600ms" });
+	await driver.button("New note").click();
+	await driver.keyboard.type("The server is down.");
+	await press("Enter");
+	await expectClock("00:00.600001");
+	const isDown = driver.page.locator(".status-line").getByText("server-1 is down").first();
+	await isDown.waitFor();
+	await driver.command("restart server-1");
+	await isDown.waitFor({ state: "detached" });
+	await driver.button(/^Note 1, at/).click();
+	await expectClock("00:00.600000");
+	await isDown.waitFor();
 });
 
 test("without notes, watching stops at the turning points", async () => {

@@ -143,6 +143,7 @@ export class RunController {
 			client: host.client,
 			store: this.store,
 			notify: (...args) => host.notify(...args),
+			goTo: (atUs) => this.goTo(atUs),
 			attempt,
 		});
 		this.panels = new PanelController({

@@ -13,6 +13,7 @@ interface RunNotesDependencies {
 	readonly client: LabClient;
 	readonly store: Store<RunState>;
 	readonly notify: RunHost["notify"];
+	goTo(atUs: number): Promise<void>;
 	/** Awaits `reply`. On failure, reports the error and returns undefined. */
 	attempt<Reply>(reply: Promise<Reply>): Promise<Reply | undefined>;
 }
@@ -69,6 +70,7 @@ export class RunNotes {
 		const { session, branch } = store.get().run;
 		const added = await attempt(client.call("notes.add", { session, branch, ...place, text }));
 		if (added === undefined) return false;
+		await this.#leaveTimeOf(place.pin);
 		this.#publish([...store.get().notes, added.note]);
 		return true;
 	}
@@ -100,8 +102,17 @@ export class RunNotes {
 		const { client, store, attempt } = this.#dependencies;
 		const reply = await attempt(client.call("notes.change", { session: store.get().run.session, note, ...change }));
 		if (reply === undefined) return false;
+		await this.#leaveTimeOf(change.newPin);
 		this.#publish(store.get().notes.flatMap((other) => (other.id === id ? replacements : [other])));
 		return true;
+	}
+
+	/** A pin shows all commands of its time. A paused run moves on by 1 µs, so that later ones do not change its picture. */
+	async #leaveTimeOf(pin: NotePin | undefined): Promise<void> {
+		const { store, goTo } = this.#dependencies;
+		const { run, cursorUs } = store.get();
+		const isAtPin = run.mode === "paused" && cursorUs === null && run.virtualUs === pin?.atUs;
+		if (isAtPin && run.virtualUs + 1 < run.untilUs) await goTo(run.virtualUs + 1);
 	}
 
 	#publish(notes: readonly NoteView[], branchOrigins = this.#dependencies.store.get().branchOrigins): void {
