@@ -81,7 +81,8 @@ test("the documented commands are those that services declare, and each one is a
 		freePlay: true,
 		parameters: reducedParameters["ten-thousand-drives"],
 	});
-	for (const plan of [...Object.values(fixedPlans).map((create) => create()), shopWithShell(), drivesInFreePlay]) {
+	const inFreePlay = [drivesInFreePlay, labPlan("which-came-first", { freePlay: true })];
+	for (const plan of [...Object.values(fixedPlans).map((create) => create()), shopWithShell(), ...inFreePlay]) {
 		const asks = [...declaredCommands(plan)].flatMap(([service, { node, words }]) => {
 			expect(
 				words.filter((word) => !documented.some((usage) => wordOf(usage) === word)),
