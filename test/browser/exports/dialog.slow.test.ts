@@ -45,7 +45,7 @@ test("the timeline and the data are previewed and saved as the command line writ
 	await page.getByLabel("Every event").check();
 	await page.getByLabel("Dark", { exact: true }).check();
 	const path = await fixture.lab.saveFile(() => save.click());
-	expect(basename(path)).toMatch(/crash\.timeline\.svg$/);
+	expect(basename(path)).toMatch(/crash, every event, dark\.timeline\.svg$/);
 	expect(readFileSync(path, "utf8")).toBe(await exportedByCli("svg-timeline", "--every-event", "--theme", "dark"));
 });
 
