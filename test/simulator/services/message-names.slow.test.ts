@@ -31,7 +31,9 @@ function isNamed(value: PlainValue, shape: BodyShape | undefined, hasNamedParent
 	if (typeof shape === "object" && "words" in shape) return typeof value === "number" && value < shape.words.length;
 	if (typeof shape === "object" && "each" in shape)
 		return isList(value) && value.every((item) => isNamed(item, shape.each, true));
-	if (typeof shape === "object" && "parts" in shape) {
+	// A setting can replace a tuple with an object, whose fields have names of their own.
+	const isObject = typeof value === "object" && !isList(value);
+	if (typeof shape === "object" && "parts" in shape && !isObject) {
 		return (
 			isList(value) &&
 			value.length === shape.parts.length &&
