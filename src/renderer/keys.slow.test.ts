@@ -28,6 +28,7 @@ beforeAll(async () => {
 	for (const [name, value] of Object.entries({
 		HTMLElement: Element,
 		HTMLInputElement: Element,
+		HTMLTextAreaElement: Element,
 		document: {
 			querySelector: () => null,
 			getElementById: () => null,
