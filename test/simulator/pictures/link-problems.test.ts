@@ -14,18 +14,21 @@ const halves = [
 	{ width: 639, height: 450 },
 ];
 
-test.each([...halves, ...Object.values(flowCanvases)])("ignored heartbeats are told at $width by $height", (size) => {
-	const { layout, texts } = paintScene(layOutRun(plan, size), scene);
-	const link = required(
-		linkLines(layout, scene).find(({ problem }) => problem !== undefined),
-		"the link",
-	);
-	const lanes = required(layout.flowView, "the flow view").idleLanes;
-	const rows = texts.filter(({ text }) => /^(heartbeats|ignored|clocks differ)/.test(text));
-	expect(rows.map(({ text }) => text).join(" ")).toMatch(/^heartbeats ignored/);
-	expect(lanes.length).toBeGreaterThan(0);
-	expect(rows.filter(({ box }) => lanes.some(({ points }) => polylineCrosses(points, box)))).toEqual([]);
-	expect(rows.some(({ box }) => polylineCrosses(link.points, inflate(box, 30)))).toBe(true);
-	const rates = texts.filter(({ text }) => text.endsWith("a second"));
-	expect(rates.filter(({ box }) => polylineCrosses(link.points, box))).toEqual([]);
-});
+test.each([...halves, ...Object.values(flowCanvases)])(
+	"ignored heartbeats are labelled at $width by $height",
+	(size) => {
+		const { layout, texts } = paintScene(layOutRun(plan, size), scene);
+		const link = required(
+			linkLines(layout, scene).find(({ problem }) => problem !== undefined),
+			"the link",
+		);
+		const lanes = required(layout.flowView, "the flow view").idleLanes;
+		const rows = texts.filter(({ text }) => /^(heartbeats|ignored|clocks differ)/.test(text));
+		expect(rows.map(({ text }) => text).join(" ")).toMatch(/^heartbeats ignored/);
+		expect(lanes.length).toBeGreaterThan(0);
+		expect(rows.filter(({ box }) => lanes.some(({ points }) => polylineCrosses(points, box)))).toEqual([]);
+		expect(rows.some(({ box }) => polylineCrosses(link.points, inflate(box, 30)))).toBe(true);
+		const rates = texts.filter(({ text }) => text.endsWith("a second"));
+		expect(rates.filter(({ box }) => polylineCrosses(link.points, box))).toEqual([]);
+	},
+);
