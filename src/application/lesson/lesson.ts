@@ -45,8 +45,13 @@ const label = text(200);
 
 export const eventBreakpoint = z.strictObject({ kind: z.literal("event"), event: kind, node: text(63).nullable() });
 
-/** The run stops at `untilUs`, or at the `waitFor` event if that comes first. */
-const stopFields = { untilUs: timeUs, waitFor: eventBreakpoint.nullable() };
+const conditionBreakpoint = z.strictObject({ kind: z.literal("condition"), condition: line });
+
+/** The run stops at `untilUs`, or earlier at the event of `waitFor`, or once its condition is true. */
+const stopFields = {
+	untilUs: timeUs,
+	waitFor: z.discriminatedUnion("kind", [eventBreakpoint, conditionBreakpoint]).nullable(),
+};
 
 export const labSetup = {
 	lab: id,
@@ -297,8 +302,13 @@ export type LessonSummary = Infer<typeof lessonSummary>;
 export type LessonStep = Lesson["steps"][number];
 export type LessonBlock = LessonStep["blocks"][number];
 export type BlockOf<Kind extends LessonBlock["kind"]> = Extract<LessonBlock, { readonly kind: Kind }>;
+export type EventBreakpoint = Infer<typeof eventBreakpoint>;
 export type Remark = Infer<typeof remark>;
 export type Question = Infer<(typeof questions)[number]>;
 export type EarlierQuestion = Infer<typeof earlierQuestion>;
 
 export const remarksOf = (block: LessonBlock): readonly Remark[] => ("remarks" in block ? (block.remarks ?? []) : []);
+
+/** The condition at which the block's run pauses, if it has one. */
+export const pauseConditionOf = (block: LessonBlock): string | null =>
+	"waitFor" in block && block.waitFor?.kind === "condition" ? block.waitFor.condition : null;

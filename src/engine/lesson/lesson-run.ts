@@ -3,7 +3,7 @@
  * commands and time, which together determine the state. It only moves forward. All nodes run on the calling thread.
  */
 
-import type { BlockOf } from "../../application/lesson/lesson.ts";
+import type { EventBreakpoint } from "../../application/lesson/lesson.ts";
 import type { RunPoint, RunValue } from "../../application/lesson/progress/simulation.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import { Kernel } from "../../core/kernel.ts";
@@ -105,7 +105,7 @@ export class LessonRun {
 	}
 
 	/** Advances until just after the first matching event, or to `untilUs`. */
-	advanceToEvent({ event, node }: NonNullable<BlockOf<"run">["waitFor"]>, untilUs: number): void {
+	advanceToEvent({ event, node }: EventBreakpoint, untilUs: number): void {
 		const breakpoint = { event, ...(node === null ? {} : { node }) };
 		const unobserve = this.kernel.log.observe(
 			eventWatch(this.kernel.plan, breakpoint, () => this.kernel.requestStop()),

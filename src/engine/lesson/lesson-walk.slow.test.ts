@@ -7,6 +7,7 @@ import { expectedNumber } from "../../application/lesson/questions/number.ts";
 import { createPlanCache } from "../../main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../main/run/engine-context.ts";
 import { valueText } from "../../shared/check/value-text.ts";
+import { required } from "../../shared/errors.ts";
 import { LessonSimulator } from "./lesson-simulator.ts";
 import { walkLesson } from "./lesson-walk.ts";
 
@@ -109,4 +110,57 @@ How long did it take?
 	expect(simulator.run(fillPlaceholdersAt(`{${answer}}`, point), [])).toBe(valueText(electedUs, "us"));
 	const question = { kind: "number", id: "took", text: "", answer, tolerance: 1, unit: "ms", feedback: "" } as const;
 	expect(simulator.run(expectedNumber(question, point), [])?.value).toBe(Math.round(electedUs / 1_000));
+});
+
+const pausingLesson = (when: string): string => `---
+title: Pause
+summary: Pause at a condition.
+lab: front-door
+variant: no-faults
+parameters: { servers: 3 }
+---
+
+## Start
+
+::run[Start]{until=2s}
+
+## Crash
+
+::continue[Crash all]{commands="crash web-*" until=15s when="${when}"}
+
+## Result
+
+Done.
+`;
+
+function walkPausing(when: string): { readonly findings: readonly string[]; readonly end: RunPoint } {
+	const text = pausingLesson(when);
+	const parsed = parseLesson({ text, fileName: "lesson.md", id: "pause", language: "en", compilePlan });
+	const points: (RunPoint | null)[] = [];
+	const findings = walkLesson(engineContext, parsed, {
+		seed: 42,
+		planOf: compilePlan,
+		onStep: ({ before }) => void points.push(before),
+	});
+	return {
+		findings: findings.map(({ message }) => message),
+		end: required(points.at(-1) ?? undefined, "the last point"),
+	};
+}
+
+test("a run pauses within 0.1 s of the moment at which its condition becomes true", () => {
+	const { findings, end } = walkPausing("errors of visit >= 500");
+	expect(findings).toEqual([]);
+	const simulator = new LessonSimulator(engineContext, compilePlan);
+	const errorsAt = (atUs: number): number =>
+		Number(simulator.run(fillPlaceholdersAt("{errors of visit}", { ...end, atUs }), []).replaceAll(",", ""));
+	expect(end.atUs).toBeLessThan(15_000_000);
+	expect(errorsAt(end.atUs - 100_000)).toBeLessThan(500);
+	expect(errorsAt(end.atUs)).toBeGreaterThanOrEqual(500);
+});
+
+test("the check reports a condition for pausing that never becomes true, and the run stops at its limit", () => {
+	const { findings, end } = walkPausing("crashes >= 4");
+	expect(findings).toEqual(['the run should pause when "crashes >= 4", but it is not true; the value is 3 at 15s']);
+	expect(end.atUs).toBe(15_000_000);
 });

@@ -4,7 +4,7 @@
  */
 
 import type { BlockOf } from "../../application/lesson/lesson.ts";
-import { type Remark, remarksOf } from "../../application/lesson/lesson.ts";
+import { pauseConditionOf, type Remark, remarksOf } from "../../application/lesson/lesson.ts";
 import type { PlanCompiler } from "../../application/lesson/parsing/lab-validator.ts";
 import type { ParsedLesson } from "../../application/lesson/parsing/parse-lesson.ts";
 import type { LessonAction } from "../../application/lesson/progress/action-log.ts";
@@ -193,7 +193,13 @@ function* checkBlock({
 			// The engine simulates only on demand. A run that no text reads must work, too.
 			const point = compared ?? after;
 			if (point !== null) yield { kind: "values", point, expressions: [] };
-			return [];
+			const condition = pauseConditionOf(block);
+			if (condition === null) return [];
+			return yield* describeUnmet(
+				condition,
+				point,
+				(part) => `the run should pause when "${part}", but it is not true`,
+			);
 		}
 		case "show": {
 			const values = yield* valuesAt(

@@ -162,13 +162,14 @@ const languagesError = { error: 'expected javascript, python, or both: languages
 const languageList = separatedList(/[,;\s]/)
 	.transform((words) => [...new Set(words.map((word) => word.toLowerCase()))])
 	.pipe(z.array(z.enum(programLanguages, languagesError)).min(1, languagesError));
-/** When a run pauses: at time `until`, or earlier at `event` (optionally only on `node`). */
+/** When a run pauses: at time `until`, or earlier at `event` (optionally only on `node`) or `when` a condition is true. */
 const stopAttributes = {
 	until: duration({ minUs: 1, maxUs: yearUs }),
 	event: z
 		.enum(eventKinds as readonly [string, ...string[]], { error: "expected a kind of event, such as nodeCrashed" })
 		.optional(),
 	node: text("a node", 63).optional(),
+	when: text("a condition such as errors of visit >= 1", 2_000).optional(),
 };
 const setupAttributes = {
 	lab: labName.optional(),

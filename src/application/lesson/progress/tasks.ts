@@ -25,13 +25,17 @@ export const waitsMax = 60;
 /** Half of a run's command limit; the rest is left for the commands that the lesson itself issues. */
 const commandsMax = logLimits.commands / 2;
 
-/** Advances a run point to `untilUs`, or to the `waitFor` event if that comes first. */
+/** Advances a run point to `untilUs`, or to the event or condition of `waitFor` if that comes first. */
 export function* runUntil(
 	point: RunPoint,
 	{ untilUs, waitFor }: Pick<BlockOf<"run">, "untilUs" | "waitFor">,
 ): Simulated<RunPoint> {
 	if (untilUs <= point.atUs) return point;
-	return { ...point, atUs: waitFor === null ? untilUs : (yield { kind: "event", point, waitFor, untilUs }).atUs };
+	if (waitFor === null) return { ...point, atUs: untilUs };
+	const { atUs } = yield waitFor.kind === "event"
+		? { kind: "event", point, waitFor, untilUs }
+		: { kind: "goal", point, condition: waitFor.condition, untilUs };
+	return { ...point, atUs };
 }
 
 /**

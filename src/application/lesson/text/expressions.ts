@@ -3,7 +3,7 @@
  * answers. The simulator must know them before a run starts, in order to measure them. Pure.
  */
 
-import { type Lesson, type LessonBlock, remarksOf } from "../lesson.ts";
+import { type Lesson, type LessonBlock, pauseConditionOf, remarksOf } from "../lesson.ts";
 import { allOptionTexts } from "../questions/choice.ts";
 import { isQuestion, kindOf } from "../questions/question-kinds.ts";
 import { questionTexts } from "../walkthrough/walkthrough.ts";
@@ -56,9 +56,11 @@ function expressionsInBlock(block: LessonBlock): readonly string[] {
 	const { before, after } = blockTexts(block);
 	const hasGoal = block.kind === "wait" || block.kind === "task" || block.kind === "try";
 	const responses = [...("deadEnds" in block ? (block.deadEnds ?? []) : []), ...remarksOf(block)];
+	const pauseCondition = pauseConditionOf(block);
 	return [
 		...expressionsInTexts([...before, ...after, ...responses.map(({ text }) => text)]),
 		...(hasGoal ? conditionParts(block.condition) : []),
+		...(pauseCondition === null ? [] : conditionParts(pauseCondition)),
 		...responses.flatMap(({ condition }) => (condition === undefined ? [] : conditionParts(condition))),
 		...(block.kind === "number" && isExpression(block.answer) ? [block.answer] : []),
 	];

@@ -143,10 +143,22 @@ export class DirectiveReader {
 	}
 
 	/** Validates each semicolon-separated part of a goal, and expands the value names that the front matter defines. */
-	readGoalCondition(rawText: string): string {
+	readGoalCondition(rawText: string, attribute = "condition"): string {
 		const parts = conditionParts(rawText);
-		for (const part of parts) this.textReader.validateCondition(part, this.attributeReporter("condition", part));
+		for (const part of parts) this.textReader.validateCondition(part, this.attributeReporter(attribute, part));
 		return parts.map((part) => this.textReader.expandNamedValue(part)).join("; ");
+	}
+
+	/** When a run pauses. Call it after the validator knows the run, because a condition refers to its lab. */
+	readStop({ until, event, node, when }: AttributesOf<"continue">): Pick<BlockOf<"continue">, "untilUs" | "waitFor"> {
+		if (when !== undefined) {
+			if (event !== undefined) this.reportAttribute("when", "expected either event or when, not both");
+			return { untilUs: until, waitFor: { kind: "condition", condition: this.readGoalCondition(when, "when") } };
+		}
+		return {
+			untilUs: until,
+			waitFor: event === undefined ? null : { kind: "event", event: event as EventKind, node: node ?? null },
+		};
 	}
 
 	/** The lab setup for a directive that starts a run: its attributes, with defaults from the front matter. */
@@ -163,16 +175,4 @@ export class DirectiveReader {
 			commands: attributes.commands ?? [],
 		};
 	}
-}
-
-/** When a run pauses: at time `until`, or earlier at the given event. */
-export function stopCondition({
-	until,
-	event,
-	node,
-}: AttributesOf<"continue">): Pick<BlockOf<"continue">, "untilUs" | "waitFor"> {
-	return {
-		untilUs: until,
-		waitFor: event === undefined ? null : { kind: "event", event: event as EventKind, node: node ?? null },
-	};
 }

@@ -2,7 +2,7 @@
 import { suggestionHint } from "../../../../shared/text/nearest.ts";
 import type { BlockOf } from "../../lesson.ts";
 import type { AttributesOf } from "../directives.ts";
-import { type DirectiveReader, stopCondition } from "./directive-reader.ts";
+import type { DirectiveReader } from "./directive-reader.ts";
 
 export function readRun(reader: DirectiveReader): BlockOf<"run"> | undefined {
 	const button = reader.readLabel("Start");
@@ -13,7 +13,7 @@ export function readRun(reader: DirectiveReader): BlockOf<"run"> | undefined {
 	}
 	const setup = reader.resolveSetup(attributes);
 	reader.validator.startRun(setup, attributes.until, reader.reportSetup);
-	return { kind: "run", button, ...setup, ...stopCondition(attributes) };
+	return { kind: "run", button, ...setup, ...reader.readStop(attributes) };
 }
 
 export function readContinue(reader: DirectiveReader): BlockOf<"continue"> | undefined {
@@ -24,7 +24,7 @@ export function readContinue(reader: DirectiveReader): BlockOf<"continue"> | und
 	const { commands = [], until } = attributes;
 	for (const line of commands) reader.validator.validateCommand(line, reader.attributeReporter("commands", line));
 	reader.validator.advanceTo(until, reader.attributeReporter("until"));
-	return { kind: "continue", button, commands, ...stopCondition(attributes) };
+	return { kind: "continue", button, commands, ...reader.readStop(attributes) };
 }
 
 export function readCompare(reader: DirectiveReader): BlockOf<"compare"> | undefined {
@@ -34,7 +34,7 @@ export function readCompare(reader: DirectiveReader): BlockOf<"compare"> | undef
 	reader.requireRun();
 	const setup = reader.resolveSetup(attributes);
 	reader.validator.validateOtherRun(setup, reader.reportSetup);
-	return { kind: "compare", button, heading: attributes.heading ?? "", ...setup, ...stopCondition(attributes) };
+	return { kind: "compare", button, heading: attributes.heading ?? "", ...setup, ...reader.readStop(attributes) };
 }
 
 export function readShow(reader: DirectiveReader): BlockOf<"show"> | undefined {

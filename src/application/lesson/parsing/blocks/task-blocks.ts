@@ -3,7 +3,7 @@ import { parseDelayedCommand } from "../../../../shared/command/delayed-command.
 import type { BlockOf } from "../../lesson.ts";
 import { parametersWithValue } from "../../progress/parameter-value.ts";
 import { itemTexts } from "./container-parts.ts";
-import { type DirectiveReader, stopCondition } from "./directive-reader.ts";
+import type { DirectiveReader } from "./directive-reader.ts";
 
 export function readTask(reader: DirectiveReader, name: "wait" | "task"): BlockOf<"wait" | "task"> | undefined {
 	const parts = reader.readQuestion({ isTextOptional: true });
@@ -58,7 +58,7 @@ export function readTry(reader: DirectiveReader): BlockOf<"try"> | undefined {
 		text: parts.text,
 		button,
 		...setup,
-		...stopCondition(attributes),
+		...reader.readStop(attributes),
 		parameter,
 		unit,
 		condition,
