@@ -76,9 +76,7 @@ export class AccountIndex {
 	async catchUp(context: ScanContext): Promise<RunAccount> {
 		this.#account ??= new RunAccount(this.#plan, this.#registry);
 		const account = this.#account;
-		await scanInSlices(context, { fromIndex: this.#nextIndex }, ({ words, start, index }) => {
-			// An interleaved query may have read further.
-			if (index < this.#nextIndex) return false;
+		await scanInSlices(context, { firstUnvisited: () => this.#nextIndex }, ({ words, start, index }) => {
 			account.onEvent(words, start, index);
 			this.#nextIndex = index + 1;
 			return false;

@@ -19,12 +19,14 @@ export interface ScanContext {
 export interface ScanRange extends Omit<EventQuery, "branch"> {
 	/** Scans from the last event to the first. The visitor must then apply the time range itself. */
 	readonly isBackwards?: boolean;
+	/** For a forward scan that shares its progress with interleaved ones: the first event that none has visited. */
+	readonly firstUnvisited?: () => number;
 }
 
 /** @param visit called with each event; returns true to stop the scan */
 export async function scanInSlices(
 	{ log, sliceEvents, yieldControl }: ScanContext,
-	scanRange: ScanRange,
+	{ firstUnvisited, ...scanRange }: ScanRange,
 	visit: (event: StoredEvent, log: OpenLog) => boolean,
 ): Promise<void> {
 	const lastIndex = log().eventCount - 1;
@@ -35,6 +37,7 @@ export async function scanInSlices(
 	};
 	for (;;) {
 		const current = log();
+		if (firstUnvisited !== undefined) range.fromIndex = Math.max(range.fromIndex, firstUnvisited());
 		let budget = sliceEvents;
 		let next: StoredEvent | undefined;
 		for (const event of readEvents(current, range)) {

@@ -152,10 +152,9 @@ export class TraceIndex {
 	#nextIndex = 0;
 
 	async query(context: ScanContext, request: TraceRequest): Promise<CallReply<"log.traces">> {
-		await scanInSlices(context, { fromIndex: this.#nextIndex }, (event) => {
+		await scanInSlices(context, { firstUnvisited: () => this.#nextIndex }, (event) => {
 			if (atUsOf(event) >= request.fromUs) return true;
-			// An interleaved query may have read further.
-			if (event.index >= this.#nextIndex) this.#add(event);
+			this.#add(event);
 			return false;
 		});
 		const checkpoint = this.#checkpoints.findLast(({ atUs }) => atUs < request.fromUs);
