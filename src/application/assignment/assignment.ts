@@ -14,8 +14,8 @@ import { fileKinds, recogniseFile, refuseOtherKind } from "../../shared/text/fil
 import { contentId, edition } from "../lesson/editions/history.ts";
 import { isDesign, programBlocksOf } from "../lesson/exercise.ts";
 import { lesson, lessonBlock, lessonLimits } from "../lesson/lesson.ts";
+import { formatsNeededBy } from "../lesson/needed-formats.ts";
 import { picturesSchema } from "../lesson/pictures/pictures.ts";
-import { formatsNeededBy } from "../lesson/questions/question-kinds.ts";
 import { deadlineSchema } from "./deadline.ts";
 
 export const assignmentLimits = {
@@ -42,9 +42,15 @@ export const assignmentLimits = {
  * `originalCriteria`. It also adds the `criteriaPoints` of a key's written questions, and `history` blocks.
  * Version 11 adds `editionIds` and the `replacementIds` of lessons. In the key, it adds `revisions` and
  * `fullPoints`, and each part's `source`, `formerSources`, `written`, `isShuffled`, `parallel` and `decisions`.
+ * Version 12 adds runs that pause on a condition.
  */
-export const assignmentVersion = 11;
-const version = z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, assignmentVersion]);
+const assignmentVersion = 12;
+/** The first version with `editionIds` and `revisions`. Every new key and edition has at least this one. */
+export const lineageVersion = 11;
+const version = z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, lineageVersion, assignmentVersion]);
+type Version = Infer<typeof version>;
+
+export const newestVersion = (...versions: readonly Version[]): Version => Math.max(...versions) as Version;
 
 export const assignmentId = z.string().regex(/^[0-9a-f]{16}$/);
 export const groupSize = z.int().min(1).max(assignmentLimits.groupSize);
@@ -171,8 +177,8 @@ export function assignmentVersionFor(
 	{ areSolversOff = false, hasRichText = false } = {},
 ): Assignment["version"] {
 	const lessons = parts.flatMap(({ cases }) => cases.map((assigned) => assigned.lesson));
-	const ofQuestions = lessons.flatMap(formatsNeededBy).map((since) => since.assignmentVersion);
-	if (ofQuestions.length > 0) return Math.max(...new Set(ofQuestions)) as Assignment["version"];
+	const ofBlocks = lessons.flatMap(formatsNeededBy).map((since) => since.assignmentVersion as Version);
+	if (ofBlocks.length > 0) return newestVersion(...new Set(ofBlocks));
 	if (areSolversOff || hasRichText) return 9;
 	if (lessons.some(({ steps }) => programBlocksOf(steps).some(isDesign))) return 8;
 	const labs = lessons.flatMap((assigned) => Object.values(assigned.labs ?? {}));

@@ -2,7 +2,7 @@
 
 import { required } from "../../shared/errors.ts";
 import { findKind } from "../lesson/questions/question-kinds.ts";
-import { type AssignmentKey, assignmentVersion, type KeyPart } from "./assignment.ts";
+import { type AssignmentKey, type KeyPart, lineageVersion, newestVersion } from "./assignment.ts";
 import { withWritten, writtenQuestion } from "./correction/stored-part.ts";
 import { shuffleOptions } from "./option-order.ts";
 import { findQuestion, mapQuestions, withoutAnswers } from "./questions.ts";
@@ -36,7 +36,7 @@ export function copyKey(key: AssignmentKey, id: string): AssignmentKey {
 	const parts = assignment.parts.map((part, index) => copyAskedPart(part, required(key.parts[index], "a part"), id));
 	return {
 		...rest,
-		version: assignmentVersion,
+		version: newestVersion(lineageVersion, key.version),
 		assignment: { ...assignment, id, parts },
 		parts: key.parts.map(copySolvedPart),
 	};

@@ -9,8 +9,10 @@ import {
 	type AssignmentChange,
 	type AssignmentKey,
 	assignmentLimits,
-	assignmentVersion,
+	assignmentVersionFor,
 	editionOf,
+	lineageVersion,
+	newestVersion,
 } from "./assignment.ts";
 import type { HandInEdition } from "./hand-in.ts";
 
@@ -54,7 +56,7 @@ export function nextEdition(former: Assignment, { changes, title, parts, quorate
 	const id = contentIdOf({ former: editionIdIn(former, edition - 1), title, parts });
 	return {
 		...former,
-		version: assignmentVersion,
+		version: newestVersion(lineageVersion, former.version, assignmentVersionFor(parts)),
 		edition,
 		editionIds: [...(former.editionIds ?? []), id],
 		changes: [...(former.changes ?? []), ...changes.map((change) => ({ edition, ...change }))],
@@ -76,7 +78,8 @@ export function reviseKey(next: AssignmentKey, ...formerKeys: readonly Assignmen
 	const [only, ...others] = formerKeys;
 	if (only !== undefined && others.length === 0 && canonicalJson(next) === canonicalJson(only)) return only;
 	const revisions = new Set(formerKeys.flatMap((key) => [...(key.revisions ?? []), contentIdOf(key)]));
-	return { ...next, version: assignmentVersion, revisions: [...revisions].slice(-assignmentLimits.revisions) };
+	const version = newestVersion(lineageVersion, next.assignment.version, ...formerKeys.map((key) => key.version));
+	return { ...next, version, revisions: [...revisions].slice(-assignmentLimits.revisions) };
 }
 
 export function compareKeys(opened: AssignmentKey, { to: known }: { readonly to: AssignmentKey }): Relation {
@@ -86,6 +89,6 @@ export function compareKeys(opened: AssignmentKey, { to: known }: { readonly to:
 	if (known.revisions?.includes(openedId)) return "older";
 	// Keys from before format 11 have no revisions, so their editions decide.
 	const relation = compareAssignments(opened.assignment, { to: known.assignment });
-	if (relation === "older" && opened.version < assignmentVersion) return "older";
-	return relation === "newer" && known.version < assignmentVersion ? "newer" : "diverged";
+	if (relation === "older" && opened.version < lineageVersion) return "older";
+	return relation === "newer" && known.version < lineageVersion ? "newer" : "diverged";
 }

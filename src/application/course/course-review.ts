@@ -8,8 +8,9 @@ import type { Assignment } from "../assignment/assignment.ts";
 import { isGradable, questionsOf } from "../assignment/questions.ts";
 import { optionTexts } from "../lesson/editions/layout.ts";
 import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
-import type { Course } from "./course.ts";
+import type { Course, CourseContent } from "./course.ts";
 import { describeLostWork, describeMisplacedOptions, pairEditions } from "./lesson-editions.ts";
+import { describeReleaseForCourse } from "./needed-release.ts";
 
 /** An error prevents saving. */
 export const courseFinding = z.strictObject({ severity: z.enum(["error", "warning"]), message: text(65_536) });
@@ -95,15 +96,14 @@ function reviewAssignment(
 	return findings;
 }
 
-export function reviewCourse(
-	{ lessons, assignments }: Pick<Course, "lessons" | "assignments">,
-	context: ReviewContext,
-): readonly CourseFinding[] {
+export function reviewCourse(course: CourseContent, context: ReviewContext): readonly CourseFinding[] {
+	const { lessons, assignments } = course;
 	const { previous } = context;
 	const findings = [
 		...assignments.flatMap((assignment) => reviewAssignment(assignment, lessons, context)),
 		...pairEditions(lessons, previous).flatMap(describeLostWork).map(warning),
 		...describeMisplacedOptions(lessons, previous).map(warning),
+		...describeReleaseForCourse(course).map(warning),
 	];
 	return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
 }

@@ -10,7 +10,7 @@ import { deadlineSchema } from "../assignment/deadline.ts";
 import { lessonHistory } from "../lesson/editions/history.ts";
 import { codeDigest } from "../lesson/exercise.ts";
 import { lesson } from "../lesson/lesson.ts";
-import { formatsNeededBy } from "../lesson/questions/question-kinds.ts";
+import { formatsNeededBy } from "../lesson/needed-formats.ts";
 
 export const courseLimits = {
 	items: 200,
@@ -22,7 +22,7 @@ export const courseLimits = {
 	fileBytes: assignmentLimits.fileBytes,
 } as const;
 
-const courseVersion = 3;
+const courseVersion = 4;
 export const courseId = z.string().regex(/^[0-9a-f]{16}$/);
 export const courseTitle = text(courseLimits.titleChars);
 
@@ -43,7 +43,7 @@ export const hasItem = (items: readonly CourseItem[], item: Pick<CourseItem, "ki
 
 const courseFields = z.strictObject({
 	format: z.literal("quorate-course"),
-	version: z.literal([1, 2, courseVersion]),
+	version: z.literal([1, 2, 3, courseVersion]),
 	/** The same in all editions. */
 	id: courseId,
 	edition: z.int().min(1).max(1_000_000),
@@ -71,14 +71,16 @@ export type CourseContent = Pick<Course, "items" | "lessons" | "labs" | "assignm
 /** The lowest version that holds the content. */
 export function courseVersionFor(course: CourseContent & Pick<Course, "ancestors" | "firstTitle">): Course["version"] {
 	const { items, lessons, assignments, omittedLessons, ancestors, firstTitle } = course;
-	if (ancestors !== undefined || firstTitle !== undefined || assignments.some(({ version }) => version > 10)) return 3;
+	if (assignments.some(({ version }) => version > 11)) return 4;
+	const fitsVersion2 =
+		ancestors === undefined && firstTitle === undefined && assignments.every(({ version }) => version <= 10);
 	const fitsVersion1 =
 		omittedLessons === undefined &&
 		items.every(({ opens }) => opens === undefined) &&
 		assignments.every(({ version }) => version <= 9) &&
 		lessons.every((each) => each.history === undefined);
-	const ofQuestions = new Set(lessons.flatMap(formatsNeededBy).map((since) => since.courseVersion));
-	return Math.max(fitsVersion1 ? 1 : 2, ...ofQuestions) as Course["version"];
+	const ofBlocks = new Set(lessons.flatMap(formatsNeededBy).map((since) => since.courseVersion));
+	return Math.max(fitsVersion2 ? 1 : 3, fitsVersion1 ? 1 : 2, ...ofBlocks) as Course["version"];
 }
 
 /** The entries of the course that hold the item's content. Empty for a built-in lesson or lab. */

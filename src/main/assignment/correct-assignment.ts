@@ -2,6 +2,7 @@
  * Corrects an assignment that students have, from the teacher's corrected lessons. It keeps its id, labs and seeds, so
  * every student keeps their run.
  */
+
 import { type AssignmentKey, editionOf, type KeyPart } from "../../application/assignment/assignment.ts";
 import { type CorrectedPart, correctPart } from "../../application/assignment/correction/correct-part.ts";
 import {
@@ -14,6 +15,7 @@ import { formatDeadline } from "../../application/assignment/deadline.ts";
 import { keepOriginalCriteria } from "../../application/assignment/key-criteria.ts";
 import { nextEdition, reviseKey } from "../../application/assignment/lineage.ts";
 import { forAnswerKey, questionsOf } from "../../application/assignment/questions.ts";
+import { describeReleaseForAssignment } from "../../application/course/needed-release.ts";
 import { isDesign, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
 import { requirePictures } from "../../application/lesson/pictures/missing-pictures.ts";
@@ -201,6 +203,7 @@ export function planCorrection(correction: Correction): PlannedCorrection {
 		...parts.flatMap((part) => part.effects),
 		...newPoints,
 	];
+	const wasNew = describeReleaseForAssignment(key.assignment).length > 0;
 	const review: CorrectionReview = {
 		edition: editionOf(next.assignment) === editionOf(key.assignment) ? null : editionOf(next.assignment),
 		questions,
@@ -210,7 +213,10 @@ export function planCorrection(correction: Correction): PlannedCorrection {
 			effects.length === 0 && next !== key
 				? ["Only details change, such as your feedback, or parts that are not assigned. All marks stay as they are."]
 				: effects,
-		warnings: parts.flatMap((part) => part.warnings),
+		warnings: [
+			...parts.flatMap((part) => part.warnings),
+			...(wasNew ? [] : describeReleaseForAssignment(next.assignment)),
+		],
 		affectsWork: newPoints.length > 0 || parts.some((part) => part.affectsWork),
 	};
 	const verify = async (tester: SeedTester): Promise<AssignmentKey> => {

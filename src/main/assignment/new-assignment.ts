@@ -9,9 +9,10 @@ import {
 	type Assignment,
 	type AssignmentKey,
 	assignmentLimits,
-	assignmentVersion,
 	assignmentVersionFor,
 	type KeyPart,
+	lineageVersion,
+	newestVersion,
 	readKey,
 } from "../../application/assignment/assignment.ts";
 import { withSource, withWritten } from "../../application/assignment/correction/stored-part.ts";
@@ -377,7 +378,7 @@ export async function makeAssignment(
 	);
 	const answerKey: AssignmentKey = {
 		format: "quorate-key",
-		version: assignmentVersion,
+		version: newestVersion(lineageVersion, assignment.version),
 		assignment,
 		parts: solvedParts,
 		points,

@@ -35,7 +35,7 @@ export const isBuiltIn = ({ kind, id }: CourseItem): boolean =>
 	kind !== "assignment" && (kind === "lesson" ? lessonIds() : labIds()).includes(id);
 
 /** Parses the built-in lessons only if there is an assignment to compare with them. */
-export function review(course: Pick<Course, "lessons" | "assignments">, previous?: Course): readonly CourseFinding[] {
+export function review(course: CourseContent, previous?: Course): readonly CourseFinding[] {
 	return reviewCourse(course, { builtIn: course.assignments.length === 0 ? [] : shippedLessons(), previous });
 }
 
@@ -77,7 +77,7 @@ export class CourseMaterial {
 		const lessons = this.#lessons.map((lesson) => this.#withReachableOpening(lesson));
 		const continued = continueLessons(lessons, this.previous, confirmed);
 		this.content = { items: this.#items, ...continued, labs: this.#labs, assignments: this.#assignments };
-		this.findings.push(...review({ lessons: this.#lessons, assignments: this.#assignments }, this.previous));
+		this.findings.push(...review({ ...this.content, lessons: this.#lessons }, this.previous));
 	}
 
 	get rewordings(): readonly Rewording[] {

@@ -1,5 +1,5 @@
 /** The table of question kinds. Pure. */
-import type { BlockOf, Lesson, LessonBlock, Question } from "../lesson.ts";
+import type { BlockOf, LessonBlock, Question } from "../lesson.ts";
 import { choiceKind } from "./choice.ts";
 import { historyKind } from "./history.ts";
 import { numberKind } from "./number.ts";
@@ -42,10 +42,4 @@ export const isMarkedByTeacher = (question: Question): boolean =>
 export function keyAnswerOf(question: Question): KeyAnswer<Question> | undefined {
 	const { key } = kindOf(question);
 	return typeof key === "string" ? undefined : key;
-}
-
-/** The minimum format versions of the lesson's questions, for the kinds that have one. */
-export function formatsNeededBy({ earlier, steps }: Lesson): readonly NonNullable<QuestionKind<Question>["since"]>[] {
-	const blocks = [...(earlier === null ? [] : [earlier.question]), ...steps.flatMap((step) => step.blocks)];
-	return blocks.flatMap((block) => findKind(block)?.since ?? []);
 }

@@ -20,6 +20,7 @@ import {
 	fullNamesIn,
 	identityOf,
 } from "../../../application/assignment/student.ts";
+import { describeReleaseForAssignment } from "../../../application/course/needed-release.ts";
 import { lessonIdFor } from "../../../application/lesson/lesson-id.ts";
 import { LessonSimulator } from "../../../engine/lesson/lesson-simulator.ts";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -192,6 +193,7 @@ export async function newAssignmentCommand(
 		if (!flags.solvers) terminal.line("Turned off for students: Find a failure, sweeps and the search for causes");
 		terminal.line(`  ${assignmentFile}  for students; it has no answers`);
 		terminal.line(`  ${keyFile}  your key; keep it`);
+		for (const sentence of describeReleaseForAssignment(key.assignment)) terminal.line(sentence);
 		if (backups.length > 0)
 			terminal.note(
 				`quorate: this is a new assignment. Hand-ins for the old one need the old key. Kept: ${backups.join(", ")}`,

@@ -2,8 +2,10 @@
  * Creates and marks assignments for the window, and offers hand-ins for download. Marking data persists in the library
  * folder, in one subfolder per assignment.
  */
+
 import { handInFileName } from "../../../application/assignment/hand-in.ts";
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import { describeReleaseForAssignment } from "../../../application/course/needed-release.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import {
 	type AssignedLesson,
@@ -109,7 +111,8 @@ export class Assignments {
 		this.folderOf(key.assignment.id).open(key);
 		const copies = new WorkingCopies(this.#libraryFolder, key);
 		for (const [part, { lesson, text }] of request.lessons.entries()) if (text === null) copies.link(part, lesson);
-		return { assignment: key.assignment.id, warnings: listLessonWarnings(lessons) };
+		const warnings = [...listLessonWarnings(lessons), ...describeReleaseForAssignment(key.assignment)];
+		return { assignment: key.assignment.id, warnings };
 	}
 
 	/** Offers the hand-in file at `path` as a download. */

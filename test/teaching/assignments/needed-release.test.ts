@@ -1,0 +1,61 @@
+/** Only files that need it get a format that 0.7.0 refuses, and the teacher learns of it. */
+import { expect, test } from "vitest";
+import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
+import { copyKey } from "../../../src/application/assignment/copy-key.ts";
+import { courseVersionFor } from "../../../src/application/course/course.ts";
+import {
+	describeReleaseForAssignment,
+	describeReleaseForCourse,
+} from "../../../src/application/course/needed-release.ts";
+import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
+import { plan } from "../../support/teaching/corrections.ts";
+import { CourseAuthor, quizLesson } from "../../support/teaching/course.ts";
+import { temporaryFolder } from "../progress/fixtures.ts";
+
+const pausingLesson = pingLesson.replace("{until=2s}", '{until=2s when="answers >= 1"}');
+const sentence = "Students need Quorate 0.8.0 or later for this assignment.";
+
+const assign = (lesson: string): Promise<AssignmentKey> => makeTestAssignment({ lesson, seeds: 1 });
+const versionsOf = ({ assignment, version }: AssignmentKey): readonly number[] => [assignment.version, version];
+
+test("an assignment without new features keeps its formats, also when it is corrected or copied", async () => {
+	const key = await assign(pingLesson);
+	const correction = plan(key, pingLesson.replace("Who answers?", "Who replies?"));
+	expect(versionsOf(key)).toEqual([6, 11]);
+	expect(versionsOf(await correction.verify(trustingTester))).toEqual([11, 11]);
+	expect(versionsOf(copyKey(key, "0".repeat(16)))).toEqual([6, 11]);
+	expect([...describeReleaseForAssignment(key.assignment), ...correction.review.warnings]).toEqual([]);
+});
+
+test("a run that pauses on a condition needs format 12, also in corrections and copies", async () => {
+	const key = await assign(pausingLesson);
+	const corrected = await plan(key, pausingLesson.replace("Who answers?", "Who replies?")).verify(trustingTester);
+	for (const each of [key, corrected, copyKey(key, "0".repeat(16))]) expect(versionsOf(each)).toEqual([12, 12]);
+	expect(describeReleaseForAssignment(key.assignment)).toEqual([sentence]);
+});
+
+test("a lab with spares needs the new release, although its assignment has an old format", async () => {
+	const { assignment } = await assign(`${quizLesson.replace("lab: ping", "lab: one-computer")}\n::run[Go]{until=1ms}`);
+	expect([assignment.version, describeReleaseForAssignment(assignment)]).toEqual([6, [sentence]]);
+});
+
+test("a course has format 4 only with such a lesson or assignment, and names what needs the new release", async () => {
+	const author = new CourseAuthor(temporaryFolder());
+	const warning = (titles: string): string =>
+		`warning: Students need Quorate 0.8.0 or later for ${titles}. A web page or package includes it.`;
+	author.addLesson("quiz", quizLesson);
+	author.add("lab", "ping");
+	expect(author.check()).toEqual([]);
+	author.add("lab", "one-computer");
+	expect([author.publish().version, author.check()]).toEqual([1, [warning("“one-computer”")]]);
+	author.drop("lab", "one-computer");
+
+	author.addLesson("pausing", pausingLesson);
+	expect([author.publish().version, author.check()]).toEqual([4, [warning("“One link”")]]);
+
+	const { assignment } = await assign(pausingLesson);
+	const item = { kind: "assignment", id: assignment.id, title: "Homework" } as const;
+	const content = { items: [item], lessons: [], labs: [], assignments: [assignment] };
+	expect(courseVersionFor(content)).toBe(4);
+	expect(describeReleaseForCourse(content)).toEqual([expect.stringContaining("0.8.0 or later for “Homework”")]);
+});
