@@ -33,7 +33,7 @@ const releasedOutlines: { readonly [lesson: string]: string } = {
 	"files-on-cheap-drives": "- | - | fire=2 | - | - | larger=0 | # - | racks",
 	"stateless-servers": "- | crash=2 | lost | - | thief | # - | database",
 	"split-brain": "- | cut=2 | lost | - | back=0 | two-links | # - | no-cut",
-	quorum: "- | - | - | alone=1 | - | four | # - | attack",
+	quorum: "- | - | - | takeover=2 | - | alone=1 | - | four | # - | attack",
 	"film-goes-on": "- | crash=1 | - | smallest | live=1 | # - | answer",
 	review:
 		"- | device=1 principle=2 | all=2 | - | node time technique | prices=2 | # transparency | memory | split-brain | stateless | manager | cluster=1 operating-system=0 | unnoticed=2 | multiprocessor=0 | file-system=1 | silence=2 available=0 | odd=1 | delivery=2",
