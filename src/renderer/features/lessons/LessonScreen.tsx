@@ -19,8 +19,8 @@ import { PendingStepNotice } from "./Changes.tsx";
 import { LessonContext, useLesson, useLessonState } from "./context.ts";
 import { wouldRevealAnswer } from "./hidden-fault.ts";
 import { useKeptFocus } from "./input-focus.ts";
+import { InvitingStage } from "./invitation/InvitingStage.tsx";
 import { TermExplainerContext } from "./LessonText.tsx";
-import { Stage } from "./Stage.tsx";
 import { ProgramStep, Step } from "./Step.tsx";
 import { Summary } from "./Summary.tsx";
 import type { LessonController } from "./state/lesson-controller.ts";
@@ -114,7 +114,7 @@ function StepAndStage(): ReactElement {
 		<main ref={pageRef} className={`lesson ${layoutClass}`} tabIndex={-1}>
 			<Step />
 			{stageQuestion && <QuestionStage key={stageQuestion.key} progress={stageQuestion} />}
-			{hasRun && <Stage />}
+			{hasRun && <InvitingStage />}
 			{hasRun && (walk === null ? <TimeBar /> : <WalkBar walk={walk} />)}
 		</main>
 	);

@@ -4,6 +4,7 @@ import type { BlockOf } from "../../../application/lesson/lesson.ts";
 import { RunContext } from "../../parts/context.ts";
 import { CaptionedDrawing } from "../../views/drawing/CaptionedDrawing.tsx";
 import { ClusterDrawing } from "../../views/drawing/ClusterDrawing.tsx";
+import { useInvitedTargets } from "../../views/drawing/invited-targets.ts";
 import { withoutContents } from "../../views/drawing/lesson-layout.ts";
 import { noCaptions } from "../../views/drawing/lesson-scene.ts";
 import { resolveView, viewsForPlan } from "../../views/registry.ts";
@@ -36,13 +37,15 @@ export function LessonView({ block, isSelectable = false, ...props }: LessonView
 	const acceptsCommands = useLessonState(canIssueCommands) && !isWalkthrough;
 	const showsVerdicts = useLessonState(canShowVerdicts);
 	const hidesRates = useLessonState(asksForNumber);
-	const needsLinks = useLessonState(isAboutLinks) && isSelectable;
+	const invited = useInvitedTargets(run);
+	const isInteractive = isSelectable || invited !== null;
+	const needsLinks = (useLessonState(isAboutLinks) && isSelectable) || (invited?.links.length ?? 0) > 0;
 	const serviceViews = useMemo(() => viewsForPlan(run.plan), [run.plan]);
 	const drawingProps = {
 		...props,
 		highlight,
 		hide,
-		isInteractive: isSelectable,
+		isInteractive,
 		acceptsCommands,
 		showsVerdicts,
 		needsLinks,
@@ -55,7 +58,7 @@ export function LessonView({ block, isSelectable = false, ...props }: LessonView
 	// Arrows need nodes, which a chart or a tab of the run screen does not have.
 	if (drawsCluster(view) || isWalkthrough)
 		return <ClusterDrawing {...drawingProps} captions={noCaptions} outlineForLesson={withoutContents} />;
-	if (needsRowChart({ view, series })) return <RowChart run={run} series={series} isSelectable={isSelectable} />;
+	if (needsRowChart({ view, series })) return <RowChart run={run} series={series} isSelectable={isInteractive} />;
 	if (view === "chart") return <BarChart run={run} series={series} heading={heading} legendList={legendList} />;
 	const service = serviceViews.find(({ name }) => named.kind === "tab" && name === named.view.name);
 	return (

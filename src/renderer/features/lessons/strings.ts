@@ -91,7 +91,7 @@ export const lessonStrings = {
 		unsaved: "Your latest work is not saved yet. Keep this window open.",
 		repeatLesson: (title: string) => `Do “${title}” again`,
 		repeatEffect: "Do the lesson again. This clears your answers; the lesson stays done.",
-		changeUntilRun: "You can change your answer until you press the button.",
+		changeUntilRun: "You can change your answer until the run goes on.",
 		skipToResult: "Skip to the result",
 		skip: "Skip",
 		restartStep: "Restart this step",

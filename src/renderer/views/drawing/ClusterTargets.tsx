@@ -2,6 +2,7 @@
 
 import type { KeyboardEvent, ReactElement } from "react";
 import { type Box, boundingBox, boxAround, inflate } from "../../../application/drawing/boxes.ts";
+import { pointAlong } from "../../../application/drawing/message-path.ts";
 import { polylinePath } from "../../../application/drawing/svg.ts";
 import { drawnTokens, placedShelves } from "../../../application/drawing/topology/flow-painter/shelf-scene.ts";
 import { summariseGroup } from "../../../application/drawing/topology/group-painter.ts";
@@ -13,6 +14,7 @@ import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { isSameToken } from "../../../shared/view/shelves.ts";
 import { strings } from "../../strings.ts";
 import type { DrawingProps } from "../service-view.ts";
+import { useInvitedTargets } from "./invited-targets.ts";
 
 const labels = strings.lesson.drawing;
 
@@ -74,9 +76,32 @@ function GroupToggles({ layout, scene, onToggleGroup }: TargetsProps): ReactElem
 	return <>{[...items, ...unfolded.map(({ group, nodes, heading }) => toggle(group.title, nodes, heading, true))]}</>;
 }
 
+/** A mouse pointer with its tip at the origin. */
+const pointerPath = "M0 0V24L6 18.5L10 27.5L14.5 25.5L10.5 16.8H18.5Z";
+
+/** Points at the first node or link that the student is asked to click. */
+function InvitedPointer({ run, layout, scene }: TargetsProps): ReactElement | null {
+	const invited = useInvitedTargets(run);
+	if (invited === null) return null;
+	const { nodes, links } = invited;
+	const undrawn = undrawnEdges(layout, scene);
+	const onNodes = nodes.flatMap((node) => {
+		const vertex = layout.vertices[node];
+		return vertex === undefined ? [] : { x: vertex.x + vertex.radius * 0.6, y: vertex.y + vertex.radius * 0.1 };
+	});
+	const onLinks = layout.edges
+		.filter((edge, index) => edge.links.length === 1 && links.includes(edge.links[0] ?? -1) && !undrawn.has(index))
+		.map(({ points }) => pointAlong(points, 0.5));
+	const [tip] = [...onNodes, ...onLinks];
+	return tip === undefined ? null : (
+		<path className="invited-pointer" d={pointerPath} transform={`translate(${tip.x} ${tip.y})`} />
+	);
+}
+
 export function ClusterTargets(props: TargetsProps): ReactElement {
 	const { run, isInteractive, acceptsCommands, layout, scene } = props;
 	const names = planIndexOf(run.plan).vertexNames;
+	const invited = useInvitedTargets(run);
 	const targetProps = (
 		className: string,
 		label: string,
@@ -93,11 +118,12 @@ export function ClusterTargets(props: TargetsProps): ReactElement {
 		if (ends === undefined || look === undefined || others.length > 0) return null;
 		if (undrawn.has(edge)) return null;
 		const label = labels.link(names[ends.a] ?? "", names[ends.b] ?? "", strings.linkStates[look.state]);
+		const className = invited?.links.includes(link) ? "link-hit is-invited" : "link-hit";
 		return (
 			<path
 				key={link}
 				d={polylinePath(points)}
-				{...targetProps("link-hit", label, look.isSelected, () => run.selection.select({ kind: "link", link }))}
+				{...targetProps(className, label, look.isSelected, () => run.selection.select({ kind: "link", link }))}
 			/>
 		);
 	});
@@ -118,16 +144,17 @@ export function ClusterTargets(props: TargetsProps): ReactElement {
 			labels.node(name, strings.nodeStates[state], loadRatio === null ? "" : `${Math.round(loadRatio * 100)}%`),
 			...notes,
 		].join(", ");
+		const className = invited?.nodes.includes(node) ? "spot-hit is-invited" : "spot-hit";
 		return (
 			<rect
 				key={name}
 				{...rectProps(box)}
-				{...targetProps("spot-hit", label, isSelected, () => run.selection.select({ kind: "node", node }))}
+				{...targetProps(className, label, isSelected, () => run.selection.select({ kind: "node", node }))}
 			/>
 		);
 	});
-	// In a task, a click on a token selects its node.
-	const tokens = (isInteractive && !acceptsCommands ? drawnTokens(layout, scene) : []).map(
+	// While the student acts on nodes, a click on a token selects its node.
+	const tokens = (isInteractive && !acceptsCommands && invited === null ? drawnTokens(layout, scene) : []).map(
 		({ box, description, event: index }) =>
 			index === undefined ? null : (
 				<rect
@@ -148,6 +175,7 @@ export function ClusterTargets(props: TargetsProps): ReactElement {
 			<GroupToggles {...props} />
 			{nodes}
 			{tokens}
+			<InvitedPointer {...props} />
 		</>
 	);
 }

@@ -3,6 +3,7 @@ import type { ReactElement } from "react";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { useInvitedClass } from "./invited-targets.ts";
 import { NodeIcon } from "./NodeIcon.tsx";
 import type { NodeModel } from "./node-models.ts";
 import "./node-button.css";
@@ -21,6 +22,7 @@ export function NodeButton({
 	isInteractive,
 }: NodeButtonProps): ReactElement {
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
+	const invitedClass = useInvitedClass(run, { kind: "node", node });
 	const content = (
 		<>
 			<svg viewBox="0 0 64 64" className="lesson-drawing node-button-face" aria-hidden="true">
@@ -45,7 +47,7 @@ export function NodeButton({
 	return (
 		<button
 			type="button"
-			className="node-button"
+			className={`node-button ${invitedClass}`}
 			aria-pressed={isSelected}
 			onClick={() => void run.selection.select({ kind: "node", node })}
 		>

@@ -7,6 +7,7 @@ import type { BlockOf } from "../../../../application/lesson/lesson.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { formatAxisTime } from "../../../../shared/time-text.ts";
 import { useStore } from "../../../state/store.ts";
+import { useInvitedClass } from "../../../views/drawing/invited-targets.ts";
 import type { RunController } from "../../run/state/run-controller.ts";
 import { ChartTable } from "./BarChart.tsx";
 import { EmptyChart } from "./EmptyChart.tsx";
@@ -74,11 +75,12 @@ function RowName({
 }): ReactElement {
 	const node = planIndexOf(run.plan).nodeNames.indexOf(label);
 	const isSelected = useStore(run.store, ({ selection }) => selection?.kind === "node" && selection.node === node);
+	const invitedClass = useInvitedClass(run, { kind: "node", node });
 	if (!isSelectable || node < 0) return <strong className="row-chart-name">{label}</strong>;
 	return (
 		<button
 			type="button"
-			className="button row-chart-name"
+			className={`button row-chart-name ${invitedClass}`}
 			aria-pressed={isSelected}
 			onClick={() => void run.selection.select({ kind: "node", node })}
 		>
