@@ -35,7 +35,7 @@ test("a click on the marked node or link runs the step, but not before the predi
 	const { driver } = fixture;
 	const { page } = driver;
 	await driver.openLesson("By hand");
-	await driver.button("Start").click();
+	await page.locator(".lesson-foot").getByRole("button", { name: "Start" }).click();
 	await expectLine(driver, "Answer the question, then click server-1 to crash it.");
 	await target(driver, "server-1").click();
 	await expectLine(driver, "Not yet: answer the question first. Then click server-1 to crash it.");
@@ -46,7 +46,8 @@ test("a click on the marked node or link runs the step, but not before the predi
 	expect(await driver.axe()).toEqual([]);
 	await target(driver, "server-1").click();
 	await page.getByText("You expected").waitFor();
-	expect(await target(driver, "server-1").getAttribute("aria-label")).toMatch(/^server-1, down/);
+	await target(driver, "client-1").press("ArrowRight");
+	expect(await page.locator(":focus").getAttribute("aria-label")).toMatch(/^server-1, down/);
 
 	await expectLine(driver, "Click the link between client-1 and server-1 to cut it in a new run.");
 	await page.mouse.click(...(await centreOf(page.locator(".link-hit.is-invited"))));
@@ -74,7 +75,7 @@ test("a finger crashes the node in the class view of an assignment", async () =>
 	await driver.button("Begin").tap();
 	await driver.button(/^By hand/).tap();
 	await driver.chooseMenuItem("More", "Class view");
-	await driver.button("Start").tap();
+	await page.locator(".lesson-foot").getByRole("button", { name: "Start" }).tap();
 	await page.getByRole("radio", { name: "Yes" }).tap();
 	await expectLine(driver, "Click server-1 to crash it.");
 	await target(driver, "server-1").tap();

@@ -128,3 +128,15 @@ test("a finger crashes a node, cuts a link, makes a partition and repairs it", a
 	await window.waitForRowState("balancer – web-1", "cut");
 	expect(window.pageErrors).toEqual([]);
 });
+
+test("the arrow keys announce a node's state with its name", async () => {
+	await tool("Crash").click();
+	await click(await driver.positionOf("web-2"));
+	await driver.waitForRowState("web-2", "down");
+	await waitUntilArmed("Select");
+	await click(await driver.positionOf("web-1"));
+	await driver.page.getByRole("application").press("ArrowDown");
+	await expect.poll(announcement, eventually).toBe("web-2, down");
+	await driver.keyboard.press("ArrowDown");
+	await expect.poll(announcement, eventually).toBe("web-3, up");
+});

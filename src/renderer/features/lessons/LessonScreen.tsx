@@ -14,6 +14,7 @@ import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { coursePath } from "../start/state/course-path.ts";
+import { moveFocusInDrawing } from "./arrow-focus.ts";
 import { viewOf } from "./blocks/question-views.ts";
 import { PendingStepNotice } from "./Changes.tsx";
 import { LessonContext, useLesson, useLessonState } from "./context.ts";
@@ -111,7 +112,7 @@ function StepAndStage(): ReactElement {
 	const isTextOnly = !hasRun && stageQuestion === undefined;
 	const layoutClass = `${isClassView ? "is-class" : ""} ${isTextOnly ? "is-alone" : ""}`;
 	return (
-		<main ref={pageRef} className={`lesson ${layoutClass}`} tabIndex={-1}>
+		<main ref={pageRef} className={`lesson ${layoutClass}`} tabIndex={-1} onKeyDown={moveFocusInDrawing}>
 			<Step />
 			{stageQuestion && <QuestionStage key={stageQuestion.key} progress={stageQuestion} />}
 			{hasRun && <InvitingStage />}

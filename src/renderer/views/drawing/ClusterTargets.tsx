@@ -127,7 +127,7 @@ export function ClusterTargets(props: TargetsProps): ReactElement {
 			/>
 		);
 	});
-	const nodes = scene.nodes.map(({ name, state, loadRatio, caption, skew, isSelected }, node) => {
+	const nodes = scene.nodes.map(({ name, state, loadRatio, caption, skew, faults = [], isSelected }, node) => {
 		const vertex = layout.vertices[node];
 		const isTile = vertex?.item.kind === "summary";
 		if (vertex === undefined || (isTile && !isInteractive)) return null;
@@ -137,6 +137,7 @@ export function ClusterTargets(props: TargetsProps): ReactElement {
 			vertex.label,
 		]) as Box;
 		const notes = [
+			...faults,
 			state === "up" || state === "leader" ? (caption?.text ?? "") : "",
 			skew === "" ? "" : strings.workspace.skew(skew),
 		].filter((note) => note !== "");

@@ -5,6 +5,7 @@ import { inflate } from "../../../../application/drawing/boxes.ts";
 import type { Point } from "../../../../application/drawing/message-path.ts";
 import { useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
+import { strings } from "../../../strings.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
 import { targetName } from "../actions/targets.ts";
 import type { DrawnTarget } from "../state/commands/tool.ts";
@@ -25,6 +26,13 @@ interface AimProps {
 	readonly tool: Tool;
 }
 
+/** A node's name is followed by what the drawing shows of its state: "server-2, leader". */
+function describeAim({ run, scene }: TopologyView, aim: DrawnTarget): string {
+	const look = aim.kind === "node" ? scene.lookOf(aim.node) : undefined;
+	const states = look === undefined ? [] : [look.leaderTitle ?? strings.nodeStates[look.state], ...(look.faults ?? [])];
+	return [targetName(run, aim), ...states].join(", ");
+}
+
 export function AimMarker({ view, tool }: AimProps): ReactElement {
 	const aim = useStore(view.run.selection.tools, (state) => state.aim);
 	const isAiming = aim !== null && acceptsTarget(tool, aim);
@@ -32,7 +40,7 @@ export function AimMarker({ view, tool }: AimProps): ReactElement {
 		<div className="topology-overlay" aria-live="polite" aria-atomic="true">
 			{isAiming &&
 				(tool.kind === "select" ? (
-					<span className="hidden-visually">{targetName(view.run, aim)}</span>
+					<span className="hidden-visually">{describeAim(view, aim)}</span>
 				) : (
 					<Marker view={view} tool={tool} aim={aim} />
 				))}

@@ -17,7 +17,7 @@ import { aimAt, pointAt, stagePositionOf, type TopologyView, toggleGroupOf, toSc
 
 export const zoomStepRatio = 1.25;
 
-const directions: { readonly [key: string]: Point } = {
+export const arrowDirections: { readonly [key: string]: Point } = {
 	ArrowLeft: { x: -1, y: 0 },
 	ArrowRight: { x: 1, y: 0 },
 	ArrowUp: { x: 0, y: -1 },
@@ -117,7 +117,7 @@ function openMenuOfSelection(view: TopologyView): void {
 
 /** @returns whether the key was handled */
 export function handleKey(view: TopologyView, { key, shiftKey, ctrlKey, metaKey, repeat }: KeyboardEvent): boolean {
-	const direction = directions[key];
+	const direction = arrowDirections[key];
 	const zoomRatio = ctrlKey || metaKey ? undefined : zoomRatios[key];
 	const target = selectedTarget(view);
 	if (direction !== undefined) move(view, direction);
