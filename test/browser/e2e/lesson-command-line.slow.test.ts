@@ -70,7 +70,15 @@ test("a student finishes the first lesson despite a typo, a restart and reloads"
 	await page.getByText(/^Step 1 of/).waitFor();
 
 	await driver.button("All lessons").click();
+	await page.setViewportSize({ width: 1024, height: 768 });
+	// A click on the middle of a finished lesson opens it.
+	await page.locator(".done > .stop").click();
+	await driver.button("Do the lesson again").click();
+	await driver.button("Cancel").click();
+	await page.locator(".lesson-summary").waitFor();
+	await driver.button("All lessons").click();
 	await driver.button("Do “Who has my file?” again").click();
+	await driver.button("Clear my answers").click();
 	await page.getByText(/^Step 1 of/).waitFor();
 	await driver.button("All lessons").click();
 	await driver.button("Do “Who has my file?” again").waitFor();

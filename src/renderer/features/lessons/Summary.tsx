@@ -4,7 +4,7 @@
  */
 
 import { ArrowLeft, ArrowRight, Check, RotateCcw } from "lucide-react";
-import { type ReactElement, useContext, useEffect, useRef } from "react";
+import { type ReactElement, useContext, useEffect, useRef, useState } from "react";
 import { programBlocksOf } from "../../../application/lesson/exercise.ts";
 import { extraPartTitle, type LessonListing } from "../../../application/lesson/lesson-listing.ts";
 import { useApp } from "../../parts/context.ts";
@@ -12,6 +12,7 @@ import { Scroll } from "../../parts/Scroll.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { entryIcons } from "../start/Finder.tsx";
+import { RepeatDialog } from "../start/RepeatDialog.tsx";
 import { coursePath, findClosedItem } from "../start/state/course-path.ts";
 import { useLesson, useLessonState } from "./context.ts";
 import { Experiment } from "./Experiment.tsx";
@@ -35,7 +36,7 @@ function ExerciseButton({ exercise }: { readonly exercise: LessonListing }): Rea
 export function Summary(): ReactElement {
 	const app = useApp();
 	const controller = useLesson();
-	const { id, recap, goals, terms, steps, lecture, experiment } = useLessonState((state) => state.lesson);
+	const { id, title, recap, goals, terms, steps, lecture, experiment } = useLessonState((state) => state.lesson);
 	const stepIndex = useLessonState(({ step }) => step.index);
 	const hasOptionalAhead = steps.some(({ isOptional }, index) => isOptional && index > stepIndex);
 	const skippedCount = useLessonState(
@@ -53,6 +54,7 @@ export function Summary(): ReactElement {
 	const exercises = lessons.filter((listed) => listed.isExercise && listed.follows === id && !inCourse).filter(isOpen);
 	const learned = recap?.learned ?? goals;
 	const textbookTerms = recap?.called ?? Object.keys(terms);
+	const [isRepeating, setRepeating] = useState(false);
 	const headingRef = useRef<HTMLHeadingElement>(null);
 	const isPreview = useLessonState((state) => state.isPreview);
 	useEffect(() => (isPreview ? undefined : headingRef.current?.focus()), [isPreview]);
@@ -117,12 +119,7 @@ export function Summary(): ReactElement {
 					<ArrowLeft aria-hidden="true" /> {labels.back}
 				</button>
 				{!isExercise && !isPreview && (
-					<button
-						type="button"
-						className="button"
-						title={strings.lesson.repeatEffect}
-						onClick={singleClick(() => app.lessons.repeat(id))}
-					>
+					<button type="button" className="button quiet" onClick={singleClick(() => setRepeating(true))}>
 						<RotateCcw aria-hidden="true" /> {labels.repeat}
 					</button>
 				)}
@@ -139,6 +136,7 @@ export function Summary(): ReactElement {
 					</button>
 				)}
 			</footer>
+			{isRepeating && <RepeatDialog lesson={{ id, title }} onClose={() => setRepeating(false)} />}
 		</main>
 	);
 }

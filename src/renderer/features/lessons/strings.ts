@@ -90,7 +90,8 @@ export const lessonStrings = {
 		},
 		unsaved: "Your latest work is not saved yet. Keep this window open.",
 		repeatLesson: (title: string) => `Do “${title}” again`,
-		repeatEffect: "Do the lesson again. This clears your answers; the lesson stays done.",
+		repeatEffect: "This clears your answers in this lesson. It stays marked as done.",
+		confirmRepeat: "Clear my answers",
 		changeUntilRun: "You can change your answer until the run goes on.",
 		skipToResult: "Skip to the result",
 		skip: "Skip",
@@ -151,6 +152,7 @@ export const lessonStrings = {
 			expected === "event"
 				? `That is a ${selected}. The task asks for another part of the drawing.`
 				: `That is not a ${expected}. Select a ${expected}.`,
+		dragToTry: "Or drag, and let go to test",
 		trialsHeading: "What you tried",
 		trial: { failed: "does not work", notLimit: "works", solved: "works" },
 		findLimit: "That works, but you have not found the limit yet.",
@@ -208,7 +210,7 @@ export const lessonStrings = {
 			cut: "The thick line shows when each node counted.",
 		},
 		drawing: {
-			label: "The cluster. Select a node or a link with Tab and Enter.",
+			label: "The cluster. Move with Tab or the arrow keys, and select with Enter.",
 			cut: "link cut",
 			held: "link holds messages",
 			oneWay: "one direction only",

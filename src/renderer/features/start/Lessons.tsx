@@ -1,7 +1,7 @@
 /** The lesson path on the start screen, with each exercise after its lesson, and the card of the next lesson. */
 
 import { ArrowRight, Check, RotateCcw, TriangleAlert } from "lucide-react";
-import { Fragment, type ReactElement } from "react";
+import { Fragment, type ReactElement, useState } from "react";
 import type { LessonSummary } from "../../../application/lesson/lesson.ts";
 import { numberedLessons } from "../../../application/lesson/lesson-order.ts";
 import { useApp } from "../../parts/context.ts";
@@ -12,6 +12,7 @@ import { strings } from "../../strings.ts";
 import { ContinueCard } from "../learners/ContinueCard.tsx";
 import type { Learner } from "../learners/state/learner.ts";
 import { entryIcons } from "./Finder.tsx";
+import { RepeatDialog } from "./RepeatDialog.tsx";
 import { lessonsInCourse } from "./state/course-path.ts";
 import { kindOfLesson } from "./state/finder.ts";
 import { isBegun, lessonStatus } from "./state/lesson-status.ts";
@@ -200,6 +201,7 @@ function PathItem({ lesson, position, followedPosition, isCurrent }: PathItemPro
 	const isDone = progress?.isDone === true;
 	const kind = kindOfLesson(lesson);
 	const Icon = entryIcons[kind];
+	const [isRepeating, setRepeating] = useState(false);
 	return (
 		<li className={isDone ? "done" : isCurrent ? "here" : ""}>
 			<button
@@ -224,12 +226,13 @@ function PathItem({ lesson, position, followedPosition, isCurrent }: PathItemPro
 					type="button"
 					className="button quiet icon stop-repeat"
 					aria-label={strings.lesson.repeatLesson(lesson.title)}
-					title={strings.lesson.repeatEffect}
-					onClick={() => void app.lessons.repeat(lesson.id)}
+					title={strings.lesson.summary.repeat}
+					onClick={() => setRepeating(true)}
 				>
 					<RotateCcw aria-hidden="true" />
 				</button>
 			)}
+			{isRepeating && <RepeatDialog lesson={lesson} onClose={() => setRepeating(false)} />}
 		</li>
 	);
 }
