@@ -1,29 +1,19 @@
 /** Chooses the values with which the lesson check tests a `try` block. Pure. */
 
 import { type BlockOf, remarksOf } from "../../application/lesson/lesson.ts";
-import { adjacentValues } from "../../application/lesson/progress/parameter-value.ts";
+import { adjacentValues, rangeInUnit } from "../../application/lesson/progress/parameter-value.ts";
 import type { ParameterFile } from "../../shared/lab/schema.ts";
-import { tryParseDurationUs } from "../../shared/units.ts";
 
 const valuesMax = 16;
 /** Multiples of the solution, the nearest first. A range often spans several powers of ten. */
 const factors = [1.5, 0.75, 2, 0.5, 3, 0.25, 5, 0.1, 10];
 const significantDigits = 2;
 
-/** The parameter's least and greatest value, in the unit that the student types. */
-function rangeOf(parameter: Extract<ParameterFile, { readonly min: unknown }>, unit: string): readonly number[] {
-	const unitUs = tryParseDurationUs(`1${unit}`) ?? Number.NaN;
-	return [parameter.min, parameter.max].map((limit) => {
-		if (typeof limit === "string") return (tryParseDurationUs(limit) ?? Number.NaN) / unitUs;
-		return unit === "%" ? Number((limit * 100).toFixed(9)) : limit;
-	});
-}
-
 /** The most telling first: the ends of the range, the numbers in remarks, and then ever further from the solution. */
 function candidatesOf(block: BlockOf<"try">, parameter: ParameterFile): readonly number[] {
 	if (parameter.type === "boolean") return [];
 	if (parameter.type === "choice") return parameter.choices.map(Number.parseFloat).filter(Number.isFinite);
-	const [min = 0, max = 0] = rangeOf(parameter, block.unit);
+	const [min, max] = rangeInUnit(parameter, block.unit);
 	const solution = Number(block.solution);
 	const step = block.step ?? (parameter.type === "integer" ? 1 : null);
 	const round = (value: number): number =>

@@ -167,7 +167,7 @@ export class Student {
 				return this.#selectCorrectOptions(blocks);
 			case "Enter a number": {
 				const questionText = collapseWhitespace(
-					await this.#driver.page.locator(".question:has(input.number:not([readonly])) label").last().innerText(),
+					await this.#driver.page.locator(".question:has(input.number:not([readonly])) > label").last().innerText(),
 				);
 				const block = blocks.find(
 					(candidate) =>

@@ -2,6 +2,8 @@
  * Helpers for `try` blocks: lesson exercises in which the student types a number, and the simulation runs with it as
  * the value of a lab parameter. Pure.
  */
+import { type Infer, text, z } from "../../../shared/encoding/schema.ts";
+import { tryParseDurationUs } from "../../../shared/units.ts";
 import type { BlockOf } from "../lesson.ts";
 
 type TryBlock = Pick<BlockOf<"try">, "parameters" | "parameter" | "unit">;
@@ -15,6 +17,26 @@ export function parametersWithValue(
 	value: number,
 ): { readonly [name: string]: string } {
 	return { ...parameters, [parameter]: `${value}${suffixUnits.includes(unit) ? unit : ""}` };
+}
+
+const limit = z.union([z.number(), text(200)]);
+
+/** Of a numeric parameter, as the lab has them: a duration is a text with its unit. */
+export const parameterLimits = z.strictObject({
+	type: z.enum(["integer", "number", "duration"]),
+	min: limit,
+	max: limit,
+});
+export type ParameterLimits = Infer<typeof parameterLimits>;
+
+/** The parameter's least and greatest value, in the unit that the student types. */
+export function rangeInUnit({ min, max }: ParameterLimits, unit: string): readonly [min: number, max: number] {
+	const unitUs = tryParseDurationUs(`1${unit}`) ?? Number.NaN;
+	const convert = (value: number | string): number => {
+		if (typeof value === "string") return (tryParseDurationUs(value) ?? Number.NaN) / unitUs;
+		return unit === "%" ? Number((value * 100).toFixed(9)) : value;
+	};
+	return [convert(min), convert(max)];
 }
 
 /** The values one step below and above, rounded: 0.3, never 0.30000000000000004. */

@@ -13,6 +13,7 @@ import type { BlockProps } from "./block-props.ts";
 import { Feedback } from "./Feedback.tsx";
 import { Hints } from "./Hints.tsx";
 import { NumberField } from "./NumberField.tsx";
+import { TrySlider } from "./TrySlider.tsx";
 
 const labels = strings.lesson;
 const icons = { failed: CircleX, notLimit: CircleDashed, solved: CircleCheck } as const;
@@ -25,6 +26,7 @@ export function TryTask(props: BlockProps<"try">): ReactElement {
 	return (
 		<div className="question">
 			<NumberField {...props} />
+			{status === "open" && <TrySlider {...props} />}
 			{trials.length > 0 && (
 				<ul className="tried" aria-label={labels.trialsHeading} aria-live="polite">
 					{trials.map(({ value, outcome }, position) => {
