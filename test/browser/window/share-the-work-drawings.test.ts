@@ -83,6 +83,7 @@ test("two of five servers stay below 80% because the load balancer refuses visit
 	expect(visitors).toMatchObject({
 		answered: after.answered - before.answered,
 		errors: after.errors - before.errors,
+		answeredTotal: after.answered,
 		errorsTotal: after.errors,
 		isRefusing: true,
 	});

@@ -1,14 +1,18 @@
-/** A bar above a website's drawing: the visitors of the last second, split into answers and errors, and the queue. */
+/**
+ * A bar above a website's drawing: the visitors of the last second, split into answers and errors, and the queue. Once
+ * the traffic has ended, it shows the visitors of the whole run.
+ */
 import { User } from "lucide-react";
 import type { ReactElement } from "react";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 import { shownUs } from "../../features/run/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
+import { captionFeedOf } from "../caption-feed.ts";
 import { Badge } from "../parts/Badge.tsx";
 import { viewStrings } from "../parts/strings.ts";
 import { visitorsStrings as labels } from "./lesson-strings.ts";
 import { type LogQuery, useLogQuery } from "./use-log-query.ts";
-import { noVisitors, readVisitors, scaleQueue, type Visitors } from "./visitors.ts";
+import { hasTrafficEnded, noVisitors, readVisitors, scaleQueue, type Visitors } from "./visitors.ts";
 import "./visitors.css";
 
 const visitorsQuery: LogQuery<Visitors> = {
@@ -31,7 +35,9 @@ export function VisitorsPanel({
 	readonly visitors: Visitors;
 	readonly title?: string | undefined;
 }): ReactElement {
-	const { answered, errors, errorsTotal, queuing, isRefusing } = visitors;
+	const { answeredTotal, errorsTotal, queuing, isRefusing } = visitors;
+	const hasEnded = useStore(captionFeedOf(run), ({ flows }) => hasTrafficEnded(run.plan, visitors, flows));
+	const { answered, errors } = hasEnded ? { answered: answeredTotal, errors: errorsTotal } : visitors;
 	const isHidden = visitors.untilUs === 0;
 	const hasBalancer = run.plan.nodes.some(({ services }) => services.some(({ service }) => service === "balancer"));
 	const hasStarted = useStore(run.store, (state) => shownUs(state) > 0);
@@ -39,7 +45,7 @@ export function VisitorsPanel({
 		<section className={`visitors number ${isHidden ? "is-hidden" : ""}`} aria-label={title} data-solid>
 			{isHidden && hasStarted && <span className="soft visitors-loading">{viewStrings.loading}</span>}
 			<p>
-				<span>{labels.lastSecond(title)}</span>
+				<span>{hasEnded ? labels.sinceStart(title) : labels.lastSecond(title)}</span>
 				<Badge tone="good" icon="check" text={labels.answered(answered)} />
 				<Badge tone={errors > 0 ? "bad" : "quiet"} icon="cross" text={labels.errors(errors)} />
 			</p>
@@ -48,7 +54,7 @@ export function VisitorsPanel({
 				<span className="visitors-errors" style={{ flexGrow: errors }} />
 			</div>
 			<p>
-				<span className="soft">{labels.errorsTotal(errorsTotal)}</span>
+				<span className="soft">{hasEnded ? labels.idle : labels.errorsTotal(errorsTotal)}</span>
 				{isRefusing && <Badge tone="bad" icon="ban" text={labels.refusing} />}
 			</p>
 			{hasBalancer && <Queue length={queuing} />}

@@ -18,6 +18,8 @@ const errorCount = (count: number): string => pluralise(count, "error");
 export const visitorsStrings = {
 	title: "Visitors",
 	lastSecond: (title: string) => `${title} in the last second:`,
+	sinceStart: (title: string) => `${title} since the start:`,
+	idle: "No new requests in the last second",
 	answered: (count: number) => `${formatThousands(count)} got an answer`,
 	errors: (count: number) => `${formatThousands(count)} got an error`,
 	errorsTotal: (count: number) => `${errorCount(count)} since the start`,
