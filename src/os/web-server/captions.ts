@@ -2,11 +2,11 @@
 
 import type { Plan } from "../../shared/plan/plan.ts";
 import { bad, captionEach, plain, warning } from "../../shared/view/captions.ts";
-import { runsAny } from "../../shared/view/plan-nodes.ts";
-import type { Detail } from "../../shared/view/shelves.ts";
+import { nodesWith, runsAny, selectNodes } from "../../shared/view/plan-nodes.ts";
+import type { Arrow, Detail } from "../../shared/view/shelves.ts";
 import { readDurationUs } from "../../shared/view/values.ts";
 import type { Caption, CaptionSource } from "../../shared/view/view.ts";
-import { webDefaults } from "../common/fact-names.ts";
+import { databaseDependency, webDefaults } from "../common/fact-names.ts";
 import { configOf, isAboutCalls, webService } from "../common/view/web-settings.ts";
 import { callFactNames, type Dependency, findWorstProblem, readServers, type Server } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
@@ -34,11 +34,20 @@ export const captions: CaptionSource = {
 			byNode: captionEach(inUse, (server) => describeProblem(server) ?? describeWork(server)),
 			besideGauges: captionEach(inUse, (server) => describeProblem(server) ?? describePatience(props.plan, server)),
 			gauges: readGauges(props, servers),
+			arrows: servers.flatMap((server) => listOpenBreakers(props.plan, server)),
 			detailsOf: (node) => servers.filter((server) => server.node === node).flatMap(listDetails),
 			conclusion: worst === null ? undefined : { text: labels.describeProblem(worst), isProblem: true },
 		};
 	},
 };
+
+function listOpenBreakers(plan: Plan, { node, name, dependencies }: Server): readonly Arrow[] {
+	const open = dependencies.filter(({ breaker }) => breaker === "open");
+	return open.flatMap(({ key }) => {
+		const called = key === databaseDependency ? nodesWith(plan, "db-server") : selectNodes(plan, [key]);
+		return called.map((to) => ({ kind: "open", from: { node }, to: { node: to }, ...labels.openBreaker(name, key) }));
+	});
+}
 
 function describeProblem(server: Server): Caption | null {
 	const problem = findWorstProblem([server]);

@@ -60,6 +60,9 @@ export interface Token {
 	readonly event: number | undefined;
 	/** A sentence that says what the event is, if it can be about another thing: only the latest facts are known. */
 	readonly eventNote?: string | undefined;
+	/** The thing's id in facts and messages. A walkthrough that gives a name to this value marks the token. */
+	readonly key?: string | undefined;
+	readonly isMarked?: boolean | undefined;
 }
 
 export type SelectedToken = Pick<Token, "event" | "eventNote" | "description">;
@@ -84,8 +87,11 @@ export type ArrowEnd = { readonly node: number } | { readonly place: string; rea
 export interface Arrow {
 	readonly from: ArrowEnd;
 	readonly to: ArrowEnd;
-	/** A thing is copied or moved; one end waits for the other, perhaps in vain; or it follows a leader. */
-	readonly kind: "transfer" | "wait" | "stuck" | "follow";
+	/**
+	 * A thing is copied or moved; one end waits for the other, perhaps in vain; it follows a leader; or it has stopped
+	 * calling the other, which is drawn as an open switch in place of their flow.
+	 */
+	readonly kind: "transfer" | "wait" | "stuck" | "follow" | "open";
 	/** Its entry in the key, which is also its label where there is room: "waits for". */
 	readonly legend: string;
 	/** For screen readers: "node-1 waits for node-2". */

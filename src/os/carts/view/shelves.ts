@@ -81,6 +81,7 @@ function describeCart({ cart, items, eventIndex }: StoredCart, answers: Answers)
 	const lacking = answer?.lost.filter((item) => !items.includes(item)) ?? [];
 	return {
 		...labels.cart(numberOf(cart), { items, lacking }),
+		key: cart,
 		state: lacking.length > 0 ? "bad" : "held",
 		event: answer?.eventIndex ?? eventIndex,
 	};
@@ -98,6 +99,7 @@ function shelveMemory({ node, carts, lostCarts }: ServerStorage, answers: Answer
 		const answer = revealed.find((each) => each.cart === cart) ?? revealed[0];
 		return {
 			...labels.lostCart(numberOf(cart), items),
+			key: cart,
 			state: "missing" as const,
 			event: answer?.eventIndex ?? eventIndex,
 			eventNote: answer === undefined || answer.cart === cart ? undefined : labels.revealedBy(numberOf(answer.cart)),

@@ -32,6 +32,10 @@ export const callStrings = {
 		pool === 0 ? pluralise(busy, "connection") : `${formatThousands(busy)} of ${pluralise(pool, "connection")}`,
 	waiting: (count: number) => `${formatThousands(count)} waiting`,
 	breaker: (state: BreakerState) => `breaker ${state}`,
+	openBreaker: (server: string, key: string) => ({
+		legend: "open breaker",
+		description: `${server} sends nothing to ${key}, because its breaker is open`,
+	}),
 	attempts: (attempts: number, calls: number) => `${pluralise(attempts, "attempt")} for ${pluralise(calls, "call")}`,
 	failed: (count: number) => `${formatThousands(count)} failed`,
 	refused: (count: number) => `${formatThousands(count)} not sent`,

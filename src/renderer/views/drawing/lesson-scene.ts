@@ -33,7 +33,7 @@ function lessonFaultText({ state, text }: LinkLook): string {
 export interface LessonSceneSource extends Pick<RunState, "nodeRoles" | "selection" | "selectedToken"> {
 	readonly plan: Plan;
 	readonly shown: NonNullable<RunState["shown"]>;
-	/** Names and globs of nodes, and pairs of names for links. */
+	/** Names and globs of nodes, pairs of names for links, and the keys of tokens. */
 	readonly highlight: readonly string[];
 	/** As on the run screen. */
 	readonly labCaptions: RunCaptions;
@@ -55,7 +55,7 @@ function mergeCaptions({ labCaptions, captions, hidesLoad, isWalkthrough }: Less
 		gauges: captions?.gauges ?? labCaptions.gauges,
 		shelves: captions?.shelves ?? labCaptions.shelves,
 		tiles: captions?.tiles ?? labCaptions.tiles,
-		arrows: isWalkthrough ? arrows?.filter(({ kind }) => kind === "wait" || kind === "stuck") : arrows,
+		arrows: isWalkthrough ? arrows?.filter(({ kind }) => kind !== "transfer" && kind !== "follow") : arrows,
 		flows: isWalkthrough || hidesLoad ? undefined : labCaptions.flows,
 	};
 }
@@ -87,8 +87,6 @@ export function describeLessonScene(source: LessonSceneSource): TopologyScene {
 	const nodes = scene.nodes.map((look, node) => ({
 		...look,
 		suspicionCount: 0,
-		// A lesson names these in its own words, or asks the student to find them.
-		faults: undefined,
 		hasRestarted: false,
 		// Lessons about time show the readings in their own tables.
 		clock: undefined,
@@ -109,10 +107,17 @@ export function describeLessonScene(source: LessonSceneSource): TopologyScene {
 			isMarked: highlight.includes(ends.join(" ")) || highlight.includes(ends.toReversed().join(" ")),
 		};
 	});
+	const shelves = scene.shelves?.map((shelf) => ({
+		...shelf,
+		tokens: shelf.tokens.map((token) =>
+			token.key !== undefined && highlight.includes(token.key) ? { ...token, isMarked: true } : token,
+		),
+	}));
 	return {
 		...scene,
 		nodes,
 		links,
+		shelves,
 		hidesRates: source.hidesRates,
 		selectedToken: source.selectedToken,
 	};

@@ -8,6 +8,7 @@ import { trimStart } from "../link-routes.ts";
 import { occupiedBoxes, type PlacedItem } from "../placement.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
+import { switchedLanes } from "./flow-scene.ts";
 import { type DrawnShelf, holderOf, slotBox } from "./shelf-scene.ts";
 
 export interface DrawnArrow extends Arrow {
@@ -83,7 +84,17 @@ function nameBoxOf({ name, label, side }: PlacedItem, { style }: TopologyLayout)
 
 export function drawnArrows(
 	layout: TopologyLayout,
-	{ arrows = [] }: TopologyScene,
+	scene: TopologyScene,
+	shelves: readonly DrawnShelf[],
+): readonly DrawnArrow[] {
+	const switches = [...switchedLanes(layout, scene)].map(([{ points }, arrow]) => ({ ...arrow, points }));
+	const others = scene.arrows?.filter(({ kind }) => kind !== "open") ?? [];
+	return [...switches, ...routeArrows(layout, others, shelves)];
+}
+
+function routeArrows(
+	layout: TopologyLayout,
+	arrows: readonly Arrow[],
 	shelves: readonly DrawnShelf[],
 ): readonly DrawnArrow[] {
 	if (layout.flowView === undefined || arrows.length === 0) return [];

@@ -193,9 +193,9 @@ export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken 
 		.sort((a, b) => Number(a.failure === undefined) - Number(b.failure === undefined) || b.count - a.count);
 	for (const flow of scene.hidesRates ? [] : ranked.slice(0, labelledFlowsMax)) place(requestFor(flow, flows));
 	for (const request of starvedRequests(layout, scene, flows)) place(request);
-	// One label explains all arrows of a kind.
+	// One label explains all arrows of a kind. It would cover a switch, which only the key explains.
 	const explained = new Set<string>();
-	for (const { kind, legend, points } of arrows) {
+	for (const { kind, legend, points } of arrows.filter((arrow) => arrow.kind !== "open")) {
 		const wordings = [{ lines: [legend], isPill: true }];
 		if (!explained.has(legend) && place({ ...arrowStyles[kind], points, wordings, ratios: nearMiddle }))
 			explained.add(legend);

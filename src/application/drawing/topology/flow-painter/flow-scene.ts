@@ -3,6 +3,7 @@
 import type { Flow, FlowFailure } from "../../../../shared/events/traffic.ts";
 import { groupBy } from "../../../../shared/group-by.ts";
 import type { LabOutline } from "../../../../shared/view/outline.ts";
+import type { Arrow } from "../../../../shared/view/shelves.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { Point } from "../../message-path.ts";
 import { isClient } from "../flow-layout/blocks.ts";
@@ -63,18 +64,43 @@ function transferLanes(layout: TopologyLayout, { arrows = [], nodes }: TopologyS
 	return new Set(lanes);
 }
 
+/**
+ * The lanes that an open switch replaces, each with one of its arrows. A lane that several nodes share keeps its flow
+ * as long as any of them sends on it.
+ */
+export function switchedLanes(
+	layout: TopologyLayout,
+	{ arrows = [], flows = [] }: TopologyScene,
+): ReadonlyMap<Lane, Arrow> {
+	const switches = arrows
+		.filter(({ kind }) => kind === "open")
+		.map((arrow) => ({ arrow, from: holderOf(layout, arrow.from) ?? -1, to: holderOf(layout, arrow.to) ?? -1 }));
+	if (switches.length === 0) return new Map();
+	const laneOf = ({ from, to }: Pick<Flow, "from" | "to">): Lane | undefined => layout.flowView?.laneOf(from, to);
+	const isSwitchedOff = (flow: Flow): boolean => switches.some(({ from, to }) => from === flow.from && to === flow.to);
+	const inUse = new Set(flows.filter((flow) => flow.count > 0 && !isSwitchedOff(flow)).map(laneOf));
+	return new Map(
+		switches.flatMap((each) => {
+			const lane = laneOf(each);
+			return lane === undefined || inUse.has(lane) ? [] : [[lane, each.arrow] as const];
+		}),
+	);
+}
+
 /** The failing ones come last, and are painted on top. */
 export function drawnFlows(layout: TopologyLayout, scene: TopologyScene): readonly DrawnFlow[] {
 	const { flowView, style } = layout;
 	if (flowView === undefined || flowView.racks !== undefined) return [];
 	const usualRate = Math.max(width.rateMin, flowView.outline.usualRate);
 	const transfers = transferLanes(layout, scene);
+	const switched = switchedLanes(layout, scene);
 	const byLane = Map.groupBy(scene.flows ?? [], ({ from, to }) => flowView.laneOf(from, to));
 	const drawn = [...byLane].flatMap(([lane, parts]): DrawnFlow[] => {
 		const count = sumOf(parts, (flow) => flow.count);
 		const failure = failureOf(parts);
 		if (
 			lane === undefined ||
+			switched.has(lane) ||
 			(failure === undefined && (count === 0 || transfers.has(lane) || isHousekeeping(layout, lane)))
 		)
 			return [];
@@ -100,12 +126,15 @@ export function busyLanes(layout: TopologyLayout, scene: TopologyScene): Readonl
 }
 
 /** A hairline promises that a message can cross, so a lane has none while all its routes are broken. */
-export function openLanes({ flowView }: TopologyLayout, { links, partition, isQuiet }: TopologyScene): readonly Lane[] {
+export function openLanes(layout: TopologyLayout, scene: TopologyScene): readonly Lane[] {
+	const { links, partition, isQuiet } = scene;
+	const switched = switchedLanes(layout, scene);
 	const sideOf = new Map(partition?.flatMap((nodes, side) => nodes.map((node) => [node, side] as const)));
 	const isOpen = (route: NodeRoute): boolean =>
 		route.links.every((link) => links[link]?.state === "up" || links[link]?.state === "changed") &&
 		(!sideOf.has(route.from) || !sideOf.has(route.to) || sideOf.get(route.from) === sideOf.get(route.to));
-	return isQuiet ? [] : (flowView?.idleLanes.filter(({ routes }) => routes.some(isOpen)) ?? []);
+	const lanes = isQuiet ? [] : (layout.flowView?.idleLanes ?? []);
+	return lanes.filter((lane) => lane.routes.some(isOpen) && !switched.has(lane));
 }
 
 /** The queue of a server that has only a bar. The backlog of one that calls others is mostly theirs. */

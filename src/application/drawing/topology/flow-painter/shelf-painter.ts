@@ -106,7 +106,7 @@ export function paintToken(painter: Painter, token: DrawnToken, { selectedToken 
 	const { surface, palette } = painter;
 	paintTokenMark(painter, token.box, token);
 	paintSlotText(painter, token.box, { text: token.text, fill: palette[tokenTextColourOf(token)] });
-	if (isSameToken(token, selectedToken))
+	if (token.isMarked || isSameToken(token, selectedToken))
 		surface.rect(areaOf(inflate(token.box, 1), tokenCornerPx), { stroke: palette.select, widthPx: 3 });
 }
 

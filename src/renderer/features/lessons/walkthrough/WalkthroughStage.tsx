@@ -4,6 +4,7 @@ import { pagePalette as palette } from "../../../../application/drawing/palette.
 import type { WalkthroughScene } from "../../../../application/drawing/topology/walkthrough-layout.ts";
 import { paintWalkthrough, walkthroughLegend } from "../../../../application/drawing/topology/walkthrough-painter.ts";
 import { captionsByName } from "../../../../os/profiles.ts";
+import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { Painted } from "../../../drawing/Painted.tsx";
 import { useStore } from "../../../state/store.ts";
 import { LegendItems } from "../../../views/drawing/ClusterDrawing.tsx";
@@ -67,12 +68,14 @@ interface WalkFigureProps extends WalkProps {
 	readonly legendList: HTMLElement | null;
 }
 
-function WalkFigure({ run, walk: { block, moments }, hide, scene, legendList }: WalkFigureProps): ReactElement {
+function WalkFigure({ run, walk: { block, moments, names }, hide, scene, legendList }: WalkFigureProps): ReactElement {
 	const drawingRef = useRef<HTMLDivElement>(null);
 	const backdrop = useBackdrop(drawingRef);
 	const cluster = useStore(run.store, ({ shown }) => shown?.view);
 	const uninvolved = useMemo(() => uninvolvedNames(run.plan, moments), [run, moments]);
 	const messages = useMemo(() => listMessageEnds(moments), [moments]);
+	// The things that the sentences follow, such as a cart. Nodes are marked only when they change.
+	const highlight = Object.values(names).filter((value) => planIndexOf(run.plan).nodesMatching(value).length === 0);
 	// Nodes that take part, but have no place in the drawing, stand in a row above it.
 	const extraNodes = useRef(new Set<number>()).current;
 	const involved = listNodes(run.plan, cluster).filter(({ name }) => !uninvolved.includes(name));
@@ -89,7 +92,7 @@ function WalkFigure({ run, walk: { block, moments }, hide, scene, legendList }: 
 				<div className="walk-drawing">
 					<LessonView
 						run={run}
-						block={{ view: block.view, hide, heading: "", series: [], highlight: [] }}
+						block={{ view: block.view, hide, heading: "", series: [], highlight }}
 						isWalkthrough
 						messages={messages}
 						legendList={legendList}
