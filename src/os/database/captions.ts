@@ -55,7 +55,11 @@ function captionRoles(props: CaptionProps): Captions {
 	if (shard !== undefined && isShelved) {
 		// The shelves tell the lag.
 		const withoutLag = shard.rows.map((row) => ({ ...row, behindCount: 0 }));
-		return { ...roles, shelves: readLogs(props, shard, "index"), besideGauges: captionLogs(props, withoutLag).byNode };
+		return {
+			...roles,
+			shelves: readLogs(props, shard, { shown: "index" }),
+			besideGauges: captionLogs(props, withoutLag).byNode,
+		};
 	}
 	const servers = instancesOf(props.plan, serverService);
 	if (servers.length > 1 || roles.conclusion?.isProblem) return roles;

@@ -39,7 +39,18 @@ export function placeLogs(plan: Plan): readonly ShelfPlace[] {
 	];
 }
 
-function listEntries(row: ServerRow, indexes: readonly number[], shown: keyof Position): readonly Token[] {
+/** An entry that stands out, with its own text and legend. */
+export type MarkedEntry = Position & Pick<Token, "text" | "legend">;
+
+export interface LogOptions {
+	/** The number that an entry shows. */
+	readonly shown: keyof Position;
+	readonly marked?: readonly MarkedEntry[];
+	/** A write counts as lost only once no running server has it any more. */
+	readonly waitsForDrop?: boolean;
+}
+
+function listEntries(row: ServerRow, indexes: readonly number[], { shown, marked }: LogOptions): readonly Token[] {
 	return indexes.flatMap((selected, slot) => {
 		// Numbers that jump would suggest that the entries between them are lost. So the first of those stands for all.
 		const next = (indexes[slot - 1] ?? selected - 1) + 1;
@@ -49,12 +60,13 @@ function listEntries(row: ServerRow, indexes: readonly number[], shown: keyof Po
 		if (epoch === undefined) return [];
 		const ifAcknowledged = index > row.length - row.divergedCount ? "bad" : "held";
 		const state = index <= row.acknowledgedLength ? ifAcknowledged : "pending";
+		const mark = endsJump ? undefined : marked?.find((entry) => entry.index === index && entry.epoch === epoch);
 		return {
 			slot,
-			text: endsJump ? labels.skipped : labels.number({ index, epoch }[shown]),
-			state,
+			text: endsJump ? labels.skipped : (mark?.text ?? labels.number({ index, epoch }[shown])),
+			state: mark !== undefined && state === "held" ? "new" : state,
 			hue: Math.max(0, epoch - 1),
-			legend: state === "held" ? labels.heldLegend(shown, epoch) : labels.legends[state],
+			legend: state === "held" ? (mark?.legend ?? labels.heldLegend(shown, epoch)) : labels.legends[state],
 			description: labels.entry({ index, epoch }, state),
 			event: row.logEventIndex,
 			eventNote: labels.latestChange,
@@ -92,7 +104,12 @@ function findLostRanges(props: CaptionProps, { rows, newest }: ShardLogs): reado
 	});
 }
 
-function readLost(ranges: readonly LostRange[]): Shelf {
+const isStillHeld = ({ epoch, last }: LostRange, { rows }: ShardLogs): boolean =>
+	rows.some(({ status, history }) => status === "up" && includes(history, { epoch, index: last }));
+
+function readLost(all: readonly LostRange[], shard: ShardLogs, { waitsForDrop }: LogOptions): Shelf {
+	const ranges = waitsForDrop ? all.filter((range) => !isStillHeld(range, shard)) : all;
+	const none = all.length === 0 ? labels.none : labels.noneYet;
 	const count = ranges.reduce((sum, { first, last }) => sum + last - first + 1, 0);
 	const listed = ranges.flatMap(({ epoch, first, last, event }) =>
 		Array.from({ length: Math.min(slots, last - first + 1) }, (_, offset) => ({
@@ -120,12 +137,11 @@ function readLost(ranges: readonly LostRange[]): Shelf {
 		// The new log has other entries with the same numbers.
 		title: count === 0 ? undefined : labels.lostFromTitle,
 		unlistedCount: count - tokens.length,
-		note: count === 0 ? { texts: [labels.none], tone: "plain" } : { texts: labels.lost(count, isExact), tone: "bad" },
+		note: count === 0 ? { texts: [none], tone: "plain" } : { texts: labels.lost(count, isExact), tone: "bad" },
 	};
 }
 
-/** @param shown the number that an entry shows */
-export function readLogs(props: CaptionProps, shard: ShardLogs, shown: keyof Position): readonly Shelf[] {
+export function readLogs(props: CaptionProps, shard: ShardLogs, options: LogOptions): readonly Shelf[] {
 	const indexes = selectIndexes(shard, slots);
 	const drops = latestOnDisk(props, entriesDropped);
 	const describe = ({ node, divergedCount, behindCount }: ServerRow): Shelf["note"] => {
@@ -137,9 +153,11 @@ export function readLogs(props: CaptionProps, shard: ShardLogs, shown: keyof Pos
 	};
 	const logs = shard.rows.map((row) => ({
 		place: placeId("db-log", row.node),
-		tokens: listEntries(row, indexes, shown),
+		tokens: listEntries(row, indexes, options),
 		note: describe(row),
 	}));
 	// A recording can lack the facts, and "none" would then be a guess.
-	return props.facts.length === 0 && props.atUs > 0 ? [] : [...logs, readLost(findLostRanges(props, shard))];
+	return props.facts.length === 0 && props.atUs > 0
+		? []
+		: [...logs, readLost(findLostRanges(props, shard), shard, options)];
 }

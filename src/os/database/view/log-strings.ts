@@ -39,9 +39,8 @@ export const logStrings = {
 
 export const logLessonStrings = {
 	primary: (epoch: number) => `primary of epoch ${epoch}`,
-	inSync: "replica, in sync",
-	notInSync: "replica, not in sync",
-	droppedOut: "down, not in sync",
+	inSyncList: (replicas: readonly string[]) => `in sync: ${replicas.join(",\u00a0") || "no replica"}`,
+	ownWrite: (client: string) => `write by ${client}`,
 	failed: (operation: string) => `a ${operation} failed`,
 	outcome: ({ key, value }: Outcome) => `${key === "write" ? "wrote" : "read"}\u00a0${value ?? "nothing"}`,
 } as const;
@@ -90,6 +89,7 @@ export const logShelfStrings = {
 		`entry ${index} of epoch ${epoch}, ${entryFates[state]}`,
 	skipped: "…",
 	none: "none",
+	noneYet: "none yet",
 	lost: (count: number, isExact: boolean) =>
 		[
 			pluralise(count, "acknowledged write is lost", "acknowledged writes are lost"),
