@@ -4,13 +4,13 @@ import { atLeast } from "../../../shared/view/captions.ts";
 import { isInMemory, listMembers, type Member, selectFacts, type TypedEntry } from "../../../shared/view/members.ts";
 import type { CaptionProps, ServiceConclusion } from "../../../shared/view/view.ts";
 import { effectCounted, queueChanged, queueService, workerService, workerStepped } from "../fact-names.ts";
-import { queueStrings as labels } from "./strings.ts";
+import { type EffectWords, queueStrings as labels } from "./strings.ts";
 
 export const queueFacts: readonly string[] = [queueChanged, workerStepped, effectCounted];
 
 /** Messages, oldest first. `lost`: a worker acknowledged them, and dropped them before it sent their effect. */
 export interface Row {
-	readonly kind: keyof typeof labels.rows;
+	readonly kind: keyof EffectWords["legends"];
 	/** Of those with one effect, only the latest are known. */
 	readonly count: number;
 	/** `index` is that of the source event. Only effects have `times`. */

@@ -8,7 +8,7 @@ import { instancesOf } from "../../../shared/view/plan-nodes.ts";
 import { readNumber } from "../../../shared/view/values.ts";
 import { queueDefaults, queueService } from "../fact-names.ts";
 import { countOf, type QueueModel } from "./model.ts";
-import { placeMessages } from "./shelves.ts";
+import { hasShelves, placeMessages } from "./shelves.ts";
 import { queueOutlineStrings as labels } from "./strings.ts";
 
 const slotsMax = 30;
@@ -20,7 +20,7 @@ export function outline(plan: Plan): ServiceOutline {
 	const places = instancesOf(plan, queueService).map((queue) =>
 		placeGauge("messages", queue.node, { kind: "queue", slots: slotsOf(queue), legend: labels.legend }),
 	);
-	return { places, shelves: placeMessages(plan) };
+	return { places, shelves: hasShelves(plan) ? placeMessages(plan) : [] };
 }
 
 export function readGauges(queues: readonly QueueModel[]): readonly Gauge[] {

@@ -1,6 +1,7 @@
 /** The messages that queues have delivered, the one at each worker, and their effects in the database. Pure. */
 
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { formatThousands } from "../../../shared/units.ts";
 import { placeId } from "../../../shared/view/gauges.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import type { Shelf, ShelfPlace, Token } from "../../../shared/view/shelves.ts";
@@ -8,20 +9,30 @@ import { isAboutCalls } from "../../common/view/web-settings.ts";
 import { serverService } from "../../database/fact-names.ts";
 import { queueService, workerService } from "../fact-names.ts";
 import { countOf, type QueueModel, type Row, type WorkerModel } from "./model.ts";
-import { queueShelfStrings as labels, queueStrings } from "./strings.ts";
+import { type EffectWords, queueShelfStrings as labels, queueStrings, workWords } from "./strings.ts";
 
-const deliveredSlots = 2;
 const effectSlots = 6;
 /** The other slots show that the work goes on. */
 const troubledEffectsMax = 3;
 
 export const hasShelves = (plan: Plan): boolean => !isAboutCalls(plan);
 
-export function placeMessages(plan: Plan): readonly ShelfPlace[] {
-	if (!hasShelves(plan)) return [];
+export interface ShelfOptions {
+	readonly words: EffectWords;
+	/** A worker's token also says how far the effect has got. */
+	readonly showsSteps?: boolean;
+	/** The messages on a queue's own shelf, and its room for them. */
+	readonly queued: { readonly kinds: readonly Row["kind"][]; readonly slots: number };
+}
+
+/** A gauge has the messages that wait. */
+const besideGauge: ShelfOptions = { words: workWords, queued: { kinds: ["delivered", "dead"], slots: 2 } };
+
+export function placeMessages(plan: Plan, { words, queued, showsSteps } = besideGauge): readonly ShelfPlace[] {
 	const queues = nodesWith(plan, queueService);
 	const database = nodesWith(plan, serverService, "store");
 	const look = { owner: "node", sample: labels.number(999), noun: labels.noun } as const;
+	const job = showsSteps ? { ...look, sample: labels.step(9, words.steps.skipped) } : look;
 	const effects = queues.map(
 		(node): ShelfPlace => ({
 			id: placeId("effects", node),
@@ -29,14 +40,14 @@ export function placeMessages(plan: Plan): readonly ShelfPlace[] {
 			nodes: database,
 			slots: effectSlots,
 			sample: labels.effect({ number: 999, times: 2 }),
-			title: queues.length === 1 ? labels.title : labels.titleOf(plan.nodes[node]?.name ?? ""),
+			title: queues.length === 1 ? words.title : labels.titleOf(plan.nodes[node]?.name ?? ""),
 			hasNote: true,
 			noun: labels.noun,
 		}),
 	);
 	return [
-		...queues.map((node) => ({ ...look, id: placeId("delivered", node), nodes: [node], slots: deliveredSlots })),
-		...nodesWith(plan, workerService).map((node) => ({ ...look, id: placeId("job", node), nodes: [node], slots: 1 })),
+		...queues.map((node) => ({ ...look, id: placeId("delivered", node), nodes: [node], slots: queued.slots })),
+		...nodesWith(plan, workerService).map((node) => ({ ...job, id: placeId("job", node), nodes: [node], slots: 1 })),
 		...effects,
 	];
 }
@@ -56,32 +67,33 @@ function listBoxes(rows: readonly Row[], ...kinds: readonly Row["kind"][]): read
 	return rows.flatMap(({ kind, boxes }) => (kinds.includes(kind) ? boxes.map((box) => ({ ...box, kind })) : []));
 }
 
-function toToken({ kind, number, times = 1, note, index }: Box, slot: number): Token {
-	return {
+function toTokens(boxes: readonly Box[], { legends }: EffectWords): readonly Token[] {
+	return boxes.map(({ kind, number, times = 1, note, index }, slot) => ({
 		slot,
 		text: labels.effect({ number, times }),
 		state: states[kind],
-		legend: labels.legends[kind],
-		description: [queueStrings.message(number), labels.legends[kind], note].filter(Boolean).join(", "),
+		legend: legends[kind],
+		description: [queueStrings.message(number), legends[kind], note].filter(Boolean).join(", "),
 		event: index,
-	};
+	}));
 }
 
-/** A gauge has the messages that wait. */
-function readDelivered(queue: QueueModel): Shelf {
+function readQueued(queue: QueueModel, { words, queued: { kinds } }: ShelfOptions): Shelf {
 	const place = placeId("delivered", queue.node);
 	if (!queue.isLoaded) return { place, tokens: [] };
-	const tokens = listBoxes(queue.messages, "delivered", "dead").map(toToken);
-	return { place, tokens, unlistedCount: queue.used - countOf([queue], "waiting") - tokens.length };
+	const boxes = kinds.flatMap((kind) => listBoxes(queue.messages, kind));
+	const count = kinds.reduce((sum, kind) => sum + countOf([queue], kind), 0);
+	return { place, tokens: toTokens(boxes, words), unlistedCount: count - boxes.length };
 }
 
-function readJob({ node, step, hasMessage, isAlive }: WorkerModel): Shelf {
+function readJob({ node, step, hasMessage, isAlive }: WorkerModel, { words, showsSteps }: ShelfOptions): Shelf {
 	const place = placeId("job", node);
 	if (step === undefined || !hasMessage || !isAlive) return { place, tokens: [] };
-	const { number, deliveries } = step.value;
+	const { number, deliveries, step: stage } = step.value;
+	const effect = words.steps[stage === "saving" || stage === "saved" || stage === "skipped" ? stage : "unsaved"];
 	const token: Token = {
 		slot: 0,
-		text: labels.number(number),
+		text: showsSteps ? labels.step(number, effect) : labels.number(number),
 		state: "new",
 		legend: labels.inProgress,
 		description: `${queueStrings.message(number)}, ${queueStrings.delivery(deliveries)}`,
@@ -90,19 +102,26 @@ function readJob({ node, step, hasMessage, isAlive }: WorkerModel): Shelf {
 	return { place, tokens: [token] };
 }
 
-function readEffects(queue: QueueModel): Shelf {
+function readEffects(queue: QueueModel, words: EffectWords): Shelf {
 	const troubled = listBoxes(queue.effects, "repeated", "lost")
 		.toSorted((a, b) => a.index - b.index)
 		.slice(-troubledEffectsMax);
 	const latest = listBoxes(queue.effects, "once").slice(troubled.length - effectSlots);
-	const counts = { repeated: countOf([queue], "repeated"), lost: countOf([queue], "lost") };
+	const damage = (["repeated", "lost"] as const)
+		.filter((kind) => countOf([queue], kind) > 0)
+		.map((kind) => `${formatThousands(countOf([queue], kind))} ${words.damage[kind]}`);
+	const boxes = [...troubled, ...latest].sort((a, b) => a.number - b.number);
 	return {
 		place: placeId("effects", queue.node),
-		tokens: [...troubled, ...latest].sort((a, b) => a.number - b.number).map(toToken),
-		note: troubled.length === 0 ? undefined : { texts: [labels.damage(counts)], tone: "bad" },
+		tokens: toTokens(boxes, words),
+		note: troubled.length === 0 ? undefined : { texts: [damage.join(", ")], tone: "bad" },
 	};
 }
 
-export function readShelves(queues: readonly QueueModel[]): readonly Shelf[] {
-	return queues.flatMap((queue) => [readDelivered(queue), ...queue.workers.map(readJob), readEffects(queue)]);
+export function readShelves(queues: readonly QueueModel[], options = besideGauge): readonly Shelf[] {
+	return queues.flatMap((queue) => [
+		readQueued(queue, options),
+		...queue.workers.map((worker) => readJob(worker, options)),
+		readEffects(queue, options.words),
+	]);
 }

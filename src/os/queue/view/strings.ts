@@ -3,14 +3,6 @@ import { pluralise } from "../../../shared/plural.ts";
 import { formatThousands } from "../../../shared/units.ts";
 
 export const queueStrings = {
-	rows: {
-		waiting: "Waiting",
-		delivered: "Delivered",
-		dead: "Dead letters",
-		once: "Once",
-		repeated: "Repeated",
-		lost: "Lost",
-	},
 	details: {
 		capacity: "Capacity",
 		waiting: "Waiting",
@@ -29,8 +21,6 @@ export const queueStrings = {
 		return deliveries > 0 ? `after ${pluralise(deliveries, "delivery", "deliveries")}` : "";
 	},
 	delivery: (count: number) => `delivery\u00a0${count}`,
-	beforeCrash: "as it was before the crash",
-	effects: "Effects in the database",
 	times: (count: number) => (count > 1 ? `(${count} times)` : ""),
 	working: (deliveries: number) => (deliveries > 1 ? `working, delivery ${deliveries}` : "working"),
 	idle: "idle",
@@ -65,22 +55,40 @@ export const queueOutlineStrings = {
 
 export const queueShelfStrings = {
 	noun: ["message", "messages"],
-	title: "Latest work done",
 	titleOf: (queue: string) => `Done for ${queue}`,
-	legends: {
-		waiting: "waiting",
-		delivered: "not acknowledged yet",
-		dead: "dead letter",
-		once: "done once",
-		repeated: "done more than once",
-		lost: "never done",
-	},
 	inProgress: "being worked on",
 	number: (number: number) => `#${number}`,
+	step: (number: number, step: string) => `#${number} ${step}`,
 	effect: ({ number, times }: { readonly number: number; readonly times: number }) =>
 		times > 1 ? `#${number} ×${times}` : `#${number}`,
-	damage: ({ repeated, lost }: { readonly repeated: number; readonly lost: number }) =>
-		[repeated > 0 && `${formatThousands(repeated)} duplicated`, lost > 0 && `${formatThousands(lost)} lost`]
-			.filter(Boolean)
-			.join(", "),
+} as const;
+
+/** What the effect of a message is called. */
+export interface EffectWords {
+	readonly title: string;
+	readonly legends: { readonly [kind in keyof Omit<typeof queueStrings.details, "capacity" | "progress">]: string };
+	/** After a number. */
+	readonly damage: { readonly repeated: string; readonly lost: string };
+	readonly steps: { readonly [step in "unsaved" | "saving" | "saved" | "skipped"]: string };
+}
+
+const messageLegends = { waiting: "waiting", delivered: "not acknowledged yet", dead: "dead letter" } as const;
+
+export const workWords: EffectWords = {
+	title: "Latest work done",
+	legends: { ...messageLegends, once: "done once", repeated: "done more than once", lost: "never done" },
+	damage: { repeated: "duplicated", lost: "lost" },
+	steps: { unsaved: "not done", saving: "saving", saved: "done", skipped: "skipped" },
+};
+
+export const paymentWords: EffectWords = {
+	title: "Payments",
+	legends: { ...messageLegends, once: "paid once", repeated: "paid more than once", lost: "never paid" },
+	damage: { repeated: "paid again", lost: "never paid" },
+	steps: { unsaved: "not paid", saving: "paying", saved: "paid", skipped: "was paid" },
+};
+
+export const queueLessonStrings = {
+	crashed: (number: number) => `down, had ${queueShelfStrings.number(number)}`,
+	waiting: (count: number) => `${formatThousands(count)} waiting`,
 } as const;
