@@ -31,7 +31,7 @@ const releasedOutlines: { readonly [lesson: string]: string } = {
 	"job-goes-on": "- | next=1 | - | twenty | salary | # - | again",
 	"copies-in-three-regions": "- | fire=1 | - | wait wait | mistake=1 | # - | race",
 	"files-on-cheap-drives": "- | - | fire=2 | - | - | larger=0 | # - | racks",
-	"stateless-servers": "- | crash=2 | lost | - | thief | # - | database",
+	"stateless-servers": "- | crash=2 | lost | - | - | thief | # - | database",
 	"split-brain": "- | cut=2 | lost | - | back=0 | two-links | # - | no-cut",
 	quorum: "- | - | - | takeover=2 | - | alone=1 | - | four | # - | attack",
 	"film-goes-on": "- | crash=1 | - | smallest | live=1 | # - | answer",
@@ -49,7 +49,7 @@ const releasedOutlines: { readonly [lesson: string]: string } = {
 	elections: "- | wait | - | cut=1 | - | rule | # - | alone",
 	raft: "- | - | next=2 | - | wait | safe | # - | two",
 	commit: "- | - | silent=1 | wait | alone | # - | majority",
-	leaderless: "- | see=2 | - | read | five | # - | stop",
+	leaderless: "- | see=2 | - | heal=1 | - | read | five | # - | stop",
 	misbehaving: "- | far=2 | wait | - | own | # - | silent",
 };
 

@@ -102,6 +102,8 @@ interface Insertion {
 const insertions: { readonly [lesson: string]: Insertion } = {
 	"fifty-servers": { steps: [2], runs: { "run:2": "run:3" } },
 	quorum: { steps: [3, 4], runs: { "continue:1": "continue:2", "run:3": "run:4" } },
+	"stateless-servers": { steps: [4] },
+	leaderless: { steps: [3, 4], runs: { "walkthrough:2": "walkthrough:3" } },
 	"raft-logs": { steps: [9, 10, 11, 12, 13, 14] },
 };
 
@@ -109,7 +111,7 @@ function renumber(description: string, { steps, runs = {} }: Insertion): string 
 	const present = (index: number): number => (index >= (steps[0] ?? 0) ? index + steps.length : index);
 	return description
 		.replace(/step (\d+)/, (_, index) => `step ${present(Number(index))}`)
-		.replace(/(run|continue):\d+/, (key) => runs[key] ?? key);
+		.replace(/(run|continue|walkthrough):\d+/, (key) => runs[key] ?? key);
 }
 
 const lessonsWithSameRuns = [

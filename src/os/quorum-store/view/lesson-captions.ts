@@ -1,13 +1,16 @@
 /** What the lesson drawing says about one cart: the items in each replica, and what each shopper gets. Pure. */
 
 import { parseDurationUs } from "../../../shared/units.ts";
+import { placeId } from "../../../shared/view/gauges.ts";
 import { listMembers, type Member, selectMemoryFacts } from "../../../shared/view/members.ts";
 import { findSeparations } from "../../../shared/view/reachability.ts";
+import type { Shelf } from "../../../shared/view/shelves.ts";
 import { readString } from "../../../shared/view/values.ts";
 import type { Caption, Captions, ViewProps } from "../../../shared/view/view.ts";
 import { itemAdded, readAnswered } from "../fact-names.ts";
 import { lessonLeaderlessStrings as labels } from "./lesson-strings.ts";
 import { configOf, quorumFacts, type Replica, readQuorum, readQuorums, storeService } from "./model.ts";
+import { cartShelf, listDrawnCarts } from "./outline.ts";
 import { readShelves } from "./shelves.ts";
 
 type ModelInput = Omit<ViewProps, "command">;
@@ -24,11 +27,23 @@ export function captionCart(props: ModelInput): Captions {
 		const caption = replicas.length === 0 ? null : captionShopper(props, shopper, replicas);
 		if (caption !== null) byNode.set(shopper.node, caption);
 	}
-	return { byNode, shelves: readShelves(props.plan, model) };
+	const shelves = readShelves(props.plan, model);
+	const hasOneCart = listDrawnCarts(props.plan).length === 1;
+	return { byNode, shelves: hasOneCart ? shelves.map((shelf) => countEarlierItems(shelf, replicas)) : shelves };
 }
 
-function captionReplica({ versions, missingCount }: Replica): Caption {
-	const count = new Set(versions.flatMap(({ items }) => items)).size;
+const countItems = ({ versions }: Replica): number => new Set(versions.flatMap(({ items }) => items)).size;
+
+/** Makes the shelf add up to the caption, although it has only the latest items. */
+function countEarlierItems(shelf: Shelf, replicas: readonly Replica[]): Shelf {
+	const replica = replicas.find(({ node }) => placeId(cartShelf, node) === shelf.place);
+	const heldCount = shelf.tokens.filter(({ state }) => state === "held").length;
+	return replica === undefined ? shelf : { ...shelf, unlistedCount: countItems(replica) - heldCount };
+}
+
+function captionReplica(replica: Replica): Caption {
+	const { missingCount } = replica;
+	const count = countItems(replica);
 	return missingCount === 0
 		? { text: labels.items(count), tone: "good" }
 		: { text: labels.missing(count, count + missingCount), tone: "bad" };

@@ -75,5 +75,9 @@ export function outline(plan: Plan): ServiceOutline {
 /** Each shopper stands alone, because a lesson's partition separates them. */
 export function outlineForLesson(whole: LabOutline, plan: Plan): LabOutline {
 	const nodes = [nodesWith(plan, "quorum-client"), nodesWith(plan, storeService)];
-	return { ...whole, groups: [], ...(nodes[0]?.length !== 0 && { tiers: { kind: "columns", nodes } }) };
+	// One more slot counts the earlier items.
+	const shelves = whole.shelves.map((place) =>
+		place.owner === "node" && place.rowNames === undefined ? { ...place, slots: place.slots + 1 } : place,
+	);
+	return { ...whole, shelves, groups: [], ...(nodes[0]?.length !== 0 && { tiers: { kind: "columns", nodes } }) };
 }
