@@ -49,6 +49,13 @@ test("hidden nodes take their shelves with them", () => {
 	expect(holders("db-1", "shoppers")).toEqual(["db-2", "db-3"]);
 });
 
+test("a group unfolds for a highlight that names one of its nodes, but not for a pattern", () => {
+	const plan = labPlan("shopping-cart");
+	const [node = -1] = planIndexOf(plan).nodesMatching("db-1");
+	const kindWith = (pattern: string) => layOutLesson(plan, stage, { highlight: [pattern] }).vertices[node]?.item.kind;
+	expect(["db-*", "web-1", "db-1"].map(kindWith)).toEqual(["folded", "folded", "node"]);
+});
+
 test("a group unfolds only for a walkthrough's messages between its own nodes", () => {
 	const plan = labPlan("three-copies");
 	const [first = -1, second = -1] = planIndexOf(plan).nodesMatching("names-*");

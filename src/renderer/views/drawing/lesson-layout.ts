@@ -8,12 +8,15 @@ import { findUnusedNodes } from "../../../application/drawing/topology/unused-no
 import { captionsByName } from "../../../os/profiles.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import { namesOf } from "../../../shared/view/node-shelves.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
 import type { CaptionSource } from "../../../shared/view/view.ts";
 
 export interface LessonLayoutOptions {
 	/** Names and globs of the nodes to omit. */
 	readonly hide?: readonly string[];
+	/** A group is unfolded if this has the exact name of one of its nodes, because beads have no labels. */
+	readonly highlight?: readonly string[];
 	readonly expanded?: ReadonlySet<number>;
 	readonly outlineForLesson?: CaptionSource["outlineForLesson"];
 	/** Those of a walkthrough. A group is unfolded if it has both ends of one, because beads leave no room for an arrow. */
@@ -77,7 +80,7 @@ function spread(layout: TopologyLayout): TopologyLayout {
 }
 
 export function layOutLesson(plan: Plan, size: Size, options: LessonLayoutOptions = {}): TopologyLayout {
-	const { hide = [], expanded = new Set(), messages = [], outlineForLesson } = options;
+	const { hide = [], highlight = [], expanded = new Set(), messages = [], outlineForLesson } = options;
 	const hidden = findHiddenVertices(plan, hide);
 	const isShown = (node: number): boolean => !hidden.has(node);
 	const ofLab = outlineLab(plan, captionsByName);
@@ -85,7 +88,8 @@ export function layOutLesson(plan: Plan, size: Size, options: LessonLayoutOption
 	const groups = whole.groups.flatMap((group) => {
 		const nodes = group.nodes.filter(isShown);
 		const hasInnerArrow = messages.some((ends) => ends.every((node) => nodes.includes(node)));
-		return nodes.length === 0 ? [] : { ...group, nodes, isFolded: group.isFolded && !hasInnerArrow };
+		const hasNamedNode = namesOf(plan, nodes).some((name) => highlight.includes(name));
+		return nodes.length === 0 ? [] : { ...group, nodes, isFolded: group.isFolded && !hasInnerArrow && !hasNamedNode };
 	});
 	const shelves = whole.shelves.flatMap((place) => {
 		const nodes = place.nodes.filter(isShown);

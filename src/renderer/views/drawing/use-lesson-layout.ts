@@ -27,8 +27,8 @@ const layoutsByPlan = new WeakMap<Plan, readonly CachedLayout[]>();
 
 /** A layout is a search of tens of milliseconds, and the steps of a lesson ask for the same few. */
 function layOutCached(plan: Plan, size: Size, options: LessonLayoutOptions): TopologyLayout {
-	const { hide, expanded = [], messages, outlineForLesson } = options;
-	const key = JSON.stringify([size, hide, [...expanded], messages]);
+	const { hide, highlight, expanded = [], messages, outlineForLesson } = options;
+	const key = JSON.stringify([size, hide, highlight, [...expanded], messages]);
 	const cached = layoutsByPlan.get(plan) ?? [];
 	const found = cached.find((each) => each.key === key && each.outlineForLesson === outlineForLesson);
 	if (found !== undefined) return found.layout;
@@ -41,13 +41,13 @@ export function useLessonLayout(
 	room: Size | null,
 	props: DrawingProps & LessonLayoutOptions & { readonly expanded: ReadonlySet<number> },
 ): TopologyLayout | null {
-	const { run, hide, expanded, messages, outlineForLesson, acceptsCommands } = props;
+	const { run, hide, highlight, expanded, messages, outlineForLesson, acceptsCommands } = props;
 	const { plan } = run;
 	const key = [...plan.nodes.map(({ name }) => name), ...hide].join();
 	const reference = room && referenceFor(key, acceptsCommands ? room : roomInTask(room));
 	return useMemo(() => {
 		const layOut = (size: Size): TopologyLayout =>
-			layOutCached(plan, size, { hide, expanded, messages, outlineForLesson });
+			layOutCached(plan, size, { hide, highlight, expanded, messages, outlineForLesson });
 		return room && reference && layOutSteadily(layOut, { room, reference });
-	}, [plan, room, reference, hide, expanded, messages, outlineForLesson]);
+	}, [plan, room, reference, hide, highlight, expanded, messages, outlineForLesson]);
 }
