@@ -3,6 +3,7 @@
 import { bad, captionEach, plain } from "../../shared/view/captions.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { readDetails } from "./view/details.ts";
+import { outlineForLesson } from "./view/lesson.ts";
 import { filesFacts, isOnDisk, readMachines } from "./view/model.ts";
 import { outline, planGrid } from "./view/outline.ts";
 import { readShelves } from "./view/shelves.ts";
@@ -17,6 +18,7 @@ export const captions: CaptionSource = {
 	services: ["files-blocks"],
 	factNames: filesFacts,
 	outline,
+	outlineForLesson,
 	readForTimeline,
 	read(props) {
 		const machines = readMachines(props);

@@ -46,6 +46,9 @@ export const filesShelfStrings = {
 		const drive = place?.drive === undefined ? "" : `, drive ${place.drive}`;
 		return `${subject}${place ? ` on ${place.name}` : ""}${drive}${state ? ` (${state})` : ""}`;
 	},
+	directoryRow: (number: number) => `block ${number} is on`,
+	holder: "node that has a copy",
+	listed: ({ path, number }: NamedBlock, name: string) => `${name} has a copy of block ${number} of ${path}`,
 	lost: "lost",
 	copied: "copied",
 	beingCopied: (count: number) => `${pluralise(count, "block is", "blocks are")} being copied again`,

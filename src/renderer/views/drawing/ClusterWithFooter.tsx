@@ -1,0 +1,20 @@
+/** The cluster drawing with its legend, above buttons or a terminal. */
+import { type ReactElement, type ReactNode, useState } from "react";
+import { ClusterDrawing, type ClusterDrawingProps } from "./ClusterDrawing.tsx";
+import "./cluster-with-footer.css";
+
+export function ClusterWithFooter({
+	children,
+	...props
+}: ClusterDrawingProps & { readonly children: ReactNode }): ReactElement {
+	const [legendList, setLegendList] = useState<HTMLElement | null>(null);
+	return (
+		<div className="cluster-with-footer">
+			<div>
+				<ClusterDrawing {...props} legendList={legendList} />
+			</div>
+			<ul ref={setLegendList} className="lesson-legend" />
+			<div className="cluster-footer">{children}</div>
+		</div>
+	);
+}
