@@ -4,6 +4,7 @@ import { bad, captionEach, plain } from "../../shared/view/captions.ts";
 import { listMembers } from "../../shared/view/members.ts";
 import type { CaptionProps, CaptionSource, Captions } from "../../shared/view/view.ts";
 import { stateSampled } from "./fact-names.ts";
+import { outlineForLesson } from "./view/lesson.ts";
 import { type DriveYear, drivesFacts, readDriveYear } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
 import { readCounts, readTiles } from "./view/shelves.ts";
@@ -22,6 +23,7 @@ export const captions: CaptionSource = {
 	services: ["drives-coordinator"],
 	factNames: drivesFacts,
 	outline,
+	outlineForLesson,
 	readForTimeline(props) {
 		// Of the daily samples, a lane needs only the latest.
 		const latest = props.facts.findLast((entry) => props.nameOf(entry) === stateSampled);

@@ -6,6 +6,7 @@ import { readCommit, summariseCommit } from "../../../src/os/commit/view/model.t
 import { readWorkloadRuns } from "../../../src/os/coupling/view/model.ts";
 import { countStranded, readDeadlockMembers } from "../../../src/os/deadlock/view/model.ts";
 import { countDriveFaults, readDriveYear } from "../../../src/os/drives/view/model.ts";
+import { readRacks } from "../../../src/os/drives/view/racks.ts";
 import { readAudiences, readPlayers } from "../../../src/os/edge/view/model.ts";
 import { countCutOffFollowers, findLeaderAbsence, readElectionMembers } from "../../../src/os/elections/view/model.ts";
 import { readMachines } from "../../../src/os/files/view/model.ts";
@@ -17,7 +18,6 @@ import { listMissingVoters, readContenders } from "../../../src/os/mutual-exclus
 import { readPair } from "../../../src/os/pair/view/model.ts";
 import { readQuorum } from "../../../src/os/quorum-store/view/model.ts";
 import { readBank } from "../../../src/os/snapshot/view/model.ts";
-import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
 import { labPlan, reducedParameters } from "../../support/runs/lab-run.ts";
 import { type Props, restart, runUntil, separate, start } from "./view-run.ts";
 
@@ -141,9 +141,9 @@ test("items that a crash erased count as lost before a shopper misses them, and 
 test("nodes and drives count as down and failed at once, and a rack is destroyed only by a wipe", () => {
 	const lab = "ten-thousand-drives";
 	const run = start(labPlan(lab, { variant: "no-faults", parameters: { ...reducedParameters[lab] } }));
-	const firstRack = (props: Props) => buildDriveRacks({ ...props, view: props.cluster }).regions[0]?.racks[0];
+	const firstRack = (props: Props) => readRacks(props)[0];
 	const before = run(86_400_000_000);
-	const nodes = firstRack(before)?.nodes ?? [];
+	const nodes = (firstRack(before)?.nodes ?? []).map((node) => before.plan.nodes[node]?.name);
 	const crashed = run(1, `fail drive ${nodes[0]} 0`, `crash ${nodes.join(" ")}`);
 	expect(countDriveFaults(crashed)).toEqual({
 		downNodes: nodes.length,

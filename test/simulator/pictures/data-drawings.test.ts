@@ -6,11 +6,11 @@ import { matchesEvent, parseSelectionCondition } from "../../../src/application/
 import type { RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { readRacks } from "../../../src/os/drives/view/racks.ts";
 import { captionWiped } from "../../../src/os/files/view/lesson.ts";
 import { captions as gossipCaptions } from "../../../src/os/gossip/captions.ts";
 import { captions as membershipCaptions } from "../../../src/os/membership/captions.ts";
 import { captionsByName, serviceProfiles } from "../../../src/os/profiles.ts";
-import { buildDriveRacks } from "../../../src/renderer/views/drives/drawing-model.ts";
 import { buildPairModel } from "../../../src/renderer/views/pair/drawing-model.ts";
 import { readFilm } from "../../../src/renderer/views/streaming/drawing-model.ts";
 import { required } from "../../../src/shared/errors.ts";
@@ -132,7 +132,7 @@ test("drives: the racks show every failed drive", () => {
 		untilSeconds: 15 * 86_400,
 		expressions: ["count driveFailed"],
 	});
-	const racks = buildDriveRacks(input).regions.flatMap((region) => region.racks);
+	const racks = readRacks({ plan: input.plan, cluster: input.view, statusOf: () => "up" });
 	expect(numbers[0]).toBeGreaterThan(0);
 	expect([racks.reduce((sum, { failedDrives }) => sum + failedDrives, 0)]).toEqual(numbers);
 });

@@ -2,6 +2,7 @@
 import { pluralise } from "../../../shared/plural.ts";
 import { formatCoarseTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
+import type { Rack, RackState } from "./racks.ts";
 
 export const drivesStrings = {
 	title: "Drives",
@@ -55,6 +56,33 @@ export const drivesOutlineStrings = {
 		`${formatThousands(count)} to repair`,
 		formatThousands(count),
 	],
+} as const;
+
+const capitalise = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
+const rackTitle = ({ region, name }: Rack): string => `${capitalise(region || "rack")} ${capitalise(name)}`;
+
+export const drivesLessonStrings = {
+	rack: rackTitle,
+	destroy: (rack: Rack) => `Destroy ${rackTitle(rack)}`,
+	drives: ({ driveCount, failedDrives }: Pick<RackState, "driveCount" | "failedDrives">) =>
+		failedDrives === 0
+			? [pluralise(driveCount, "drive")]
+			: [`${failedDrives} of ${formatThousands(driveCount)} failed`, `${failedDrives} failed`],
+	destroyed: "destroyed",
+	down: "down",
+	noun: ["copy", "copies"],
+	copy: "copy of a block",
+	lostCopy: "lost copy",
+	describe: ({ block, isLost }: { readonly block: number; readonly isLost: boolean }, rack: Rack) =>
+		`${isLost ? "lost " : ""}copy of block ${block} in ${rackTitle(rack)}`,
+	gaugeLegend: "blocks with missing copies, counted once a day",
+	incomplete: (missing: number) => [
+		`${pluralise(missing, "block lacks", "blocks lack")} a copy`,
+		`${formatThousands(missing)} lack a copy`,
+		formatThousands(missing),
+	],
+	lost: (count: number) => `${pluralise(count, "block")} lost`,
+	noLoss: "no block lost",
 } as const;
 
 export const drivesShelfStrings = {

@@ -1,105 +1,40 @@
-/**
- * Lesson drawing of thousands of drives: racks by region with the copies of a few blocks, and counts of degraded and lost blocks. The student can
- * destroy a rack.
- */
-import { HardDrive } from "lucide-react";
+/** Lesson drawing of thousands of drives: the cluster as racks, with a button to destroy each. */
+import { Flame } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
 import { stateSampled } from "../../../os/drives/fact-names.ts";
-import { useStore } from "../../state/store.ts";
-import { useRunFacts } from "../drawing/use-run-facts.ts";
-import { viewStrings } from "../parts/strings.ts";
+import { outlineForLesson, readRackCaptions } from "../../../os/drives/view/lesson.ts";
+import { type Rack, readRacks } from "../../../os/drives/view/racks.ts";
+import { drivesLessonStrings as labels } from "../../../os/drives/view/strings.ts";
+import { namesOf } from "../../../shared/view/node-shelves.ts";
+import { ClusterWithFooter } from "../drawing/ClusterWithFooter.tsx";
+import { useViewProps } from "../drawing/use-view-props.ts";
 import type { DrawingProps } from "../service-view.ts";
-import type { BlockCopy } from "./block-copies.ts";
-import { buildDriveRacks, type RackModel } from "./drawing-model.ts";
-import { lessonDrivesStrings as labels } from "./lesson-strings.ts";
 import { useBlockCopies } from "./use-block-copies.ts";
-import "../drawing/boxes.css";
-import "./drives-drawing.css";
 
 const factNames = [stateSampled];
-const hueCount = 6;
 
-export function DrivesDrawing({ run, isInteractive, acceptsCommands, command }: DrawingProps): ReactElement {
-	const facts = useRunFacts(run, factNames);
-	const view = useStore(run.store, ({ shown }) => shown?.view);
-	const { plan } = run;
-	const { regions, health } = useMemo(() => buildDriveRacks({ plan, facts, view }), [plan, facts, view]);
+export function DrivesDrawing(props: DrawingProps): ReactElement {
+	const { run, isInteractive, acceptsCommands, command } = props;
+	const viewProps = useViewProps(run, factNames);
 	const copies = useBlockCopies(run);
-	const copiesIn = ({ nodes }: RackModel): readonly BlockCopy[] =>
-		(copies ?? []).filter(({ node }) => nodes.includes(plan.nodes[node]?.name ?? ""));
-	const canAct = acceptsCommands && isInteractive;
+	const captions = useMemo(() => readRackCaptions(viewProps, copies ?? []), [viewProps, copies]);
+	const destroy = ({ nodes }: Rack): void =>
+		command(...["crash", "wipe"].map((verb) => `${verb} ${namesOf(run.plan, nodes).join(" ")}`));
+	const racks = acceptsCommands && isInteractive ? readRacks(viewProps) : [];
 	return (
-		<section className="places" aria-label={labels.label} aria-busy={copies === undefined}>
-			<div className="places-regions">
-				{regions.map(({ name, racks }) => (
-					<article key={name} className="place is-empty">
-						<strong className="place-name">{labels.region(name)}</strong>
-						{racks.map((rack) => (
-							<Rack key={rack.name} rack={rack} copies={copiesIn(rack)} canAct={canAct} command={command} />
-						))}
-					</article>
-				))}
-			</div>
-			{copies?.length !== 0 && <p className="soft">{copies ? labels.copiesKey : viewStrings.loading}</p>}
-			{health !== null && (
-				<dl className="drive-data">
-					<div>
-						<dt>{labels.degradedBlocks}</dt>
-						<dd>
-							<strong>{health.missing.toLocaleString("en")}</strong>{" "}
-							<span className="soft">{labels.ofTotal(health.blocks)}</span>
-						</dd>
-					</div>
-					<div>
-						<dt>{labels.lostBlocks}</dt>
-						<dd>
-							<strong className={health.lost > 0 ? "tone-bad" : ""}>{health.lost.toLocaleString("en")}</strong>
-						</dd>
-					</div>
-				</dl>
-			)}
-			{health !== null && <p className="soft">{labels.sampled}</p>}
-		</section>
-	);
-}
-
-interface RackProps extends Pick<DrawingProps, "command"> {
-	readonly rack: RackModel;
-	readonly copies: readonly BlockCopy[];
-	readonly canAct: boolean;
-}
-
-function Rack({ rack, copies, canAct, command }: RackProps): ReactElement {
-	const { region, name, nodes, driveCount, failedDrives, liveNodes, isWiped } = rack;
-	const isDown = liveNodes === 0;
-	const downText = isWiped ? labels.destroyed : labels.down;
-	const destroy = (): void => command(...["crash", "wipe"].map((verb) => `${verb} ${nodes.join(" ")}`));
-	return (
-		<div className={isDown ? "drive-rack is-down" : "drive-rack"}>
-			<span>
-				<strong>{labels.rack(name)}</strong>
-				<span className={isDown ? "tone-bad" : "soft"}>{isDown ? downText : labels.drives(driveCount)}</span>
-				{!isDown && <span className={failedDrives > 0 ? "tone-bad" : "soft"}>{labels.failed(failedDrives)}</span>}
-			</span>
-			<ul className="drive-copies">
-				{copies.map(({ block, node, drive, isLost }) => (
-					<li key={`${block} ${node} ${drive}`} className={isLost ? "is-lost" : `hue-${block % hueCount}`}>
-						<HardDrive aria-hidden="true" />
-						<span aria-hidden="true">{block}</span>
-						<span className="hidden-visually">{labels.copy(block, isLost)}</span>
-					</li>
-				))}
-			</ul>
-			{canAct && !isDown && (
+		<ClusterWithFooter {...props} captions={captions} hidesLoad outlineForLesson={outlineForLesson}>
+			{racks.map((rack) => (
 				<button
+					key={labels.rack(rack)}
 					type="button"
 					className="button"
-					aria-label={labels.destroyLabel(`${labels.region(region)}, ${labels.rack(name)}`)}
-					onClick={destroy}
+					aria-label={labels.destroy(rack)}
+					disabled={rack.liveNodes === 0}
+					onClick={() => destroy(rack)}
 				>
-					{labels.destroyButton}
+					<Flame aria-hidden="true" /> {labels.rack(rack)}
 				</button>
-			)}
-		</div>
+			))}
+		</ClusterWithFooter>
 	);
 }

@@ -3,6 +3,7 @@
  * delete them, and from the faults of drives. Pure.
  */
 import type { PagedEvent } from "../../../application/contract/event-page.ts";
+import type { BlockCopy } from "../../../os/drives/view/lesson.ts";
 import { decodeOrNull } from "../../../shared/events/preview.ts";
 
 /** A copy is a unit of a stripe: its number is the stripe's times the units per stripe, plus its index. */
@@ -13,13 +14,6 @@ export interface CopyChange {
 	readonly drive: number | null;
 	/** Null for all units there. */
 	readonly units: readonly number[] | null;
-}
-
-export interface BlockCopy {
-	readonly block: number;
-	readonly node: number;
-	readonly drive: number | null;
-	readonly isLost: boolean;
 }
 
 export const copyMessages = ["drives.store", "drives.rebuilt", "drives.drop"] as const;

@@ -2,21 +2,15 @@
 import { useMemo } from "react";
 import { type PagedEvent, readEventPage } from "../../../application/contract/event-page.ts";
 import { stripesLost, stripesPlaced } from "../../../os/drives/fact-names.ts";
+import type { BlockCopy } from "../../../os/drives/view/lesson.ts";
 import { selectFacts } from "../../../shared/view/members.ts";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 import { type LogQuery, useLogQuery } from "../drawing/use-log-query.ts";
 import { useViewProps } from "../drawing/use-view-props.ts";
-import {
-	type BlockCopy,
-	type CopyChange,
-	copyFaults,
-	copyMessages,
-	followBlocks,
-	readCopyChanges,
-} from "./block-copies.ts";
+import { type CopyChange, copyFaults, copyMessages, followBlocks, readCopyChanges } from "./block-copies.ts";
 
 const factNames = [stripesPlaced, stripesLost];
-const firstBlocks = [1, 2, 3, 4, 5, 6];
+const firstBlocks = [1, 2, 3];
 const lostBlocksMax = 2;
 const pageEventsMax = 2_000;
 const filter = { kinds: ["messageSent" as const, ...copyFaults], messageNames: [...copyMessages], text: null };
