@@ -13,11 +13,12 @@ import { isPlaying, type RunState, shownUs } from "../run/state/run-state.ts";
 import { ActionBar } from "./ActionBar.tsx";
 import { ChartScale } from "./charts/ChartScale.tsx";
 import { needsRowChart } from "./charts/RowChart.tsx";
+import { TrialChart } from "./charts/TrialChart.tsx";
 import { useLesson, useLessonState } from "./context.ts";
 import { LessonText } from "./LessonText.tsx";
 import { drawsCluster, hasOwnDrawing, LessonView } from "./LessonView.tsx";
 import { neutralHeading } from "./neutral-heading.ts";
-import { chartOfStartingRun, drawnPoint, isDescribed, type ShownBlock, shownBlocks } from "./shown-blocks.ts";
+import { drawnPoint, isDescribed, pictureOfStartingRun, type ShownBlock, shownBlocks } from "./shown-blocks.ts";
 import { canIssueCommands } from "./state/lesson-state.ts";
 import { TimelineFigure } from "./TimelineFigure.tsx";
 import { useDrawnRun } from "./use-drawn-run.ts";
@@ -70,9 +71,10 @@ function Drawings({ run }: { readonly run: RunController }): ReactElement {
 	const step = useLessonState((state) => state.step);
 	const progress = useLessonState((state) => state.progress);
 	const isAssigned = useLessonState((state) => state.isAssigned);
-	const nextChart = useLessonState(chartOfStartingRun);
+	const nextPicture = useLessonState(pictureOfStartingRun);
 	const views = useMemo(() => {
-		if (nextChart !== undefined) return [{ block: nextChart, index: -1, describes: null }];
+		// Its highlights could point at the outcome.
+		if (nextPicture !== undefined) return [{ block: { ...nextPicture, highlight: [] }, index: -1, describes: null }];
 		const showBlocks = shownBlocks({ progress, step, isAssigned });
 		const hasSelectableNodes = showBlocks.some(
 			({ block }) => hasOwnDrawing(block.view) || drawsCluster(block.view) || needsRowChart(block),
@@ -83,7 +85,7 @@ function Drawings({ run }: { readonly run: RunController }): ReactElement {
 			: needsSelection && !hasSelectableNodes
 				? [defaultShown, ...showBlocks.slice(-1)]
 				: showBlocks;
-	}, [progress, step, isAssigned, needsSelection, nextChart]);
+	}, [progress, step, isAssigned, needsSelection, nextPicture]);
 	return (
 		<>
 			{views.map((shown, position) => (
@@ -96,6 +98,7 @@ function Drawings({ run }: { readonly run: RunController }): ReactElement {
 					isSelectable={needsSelection}
 				/>
 			))}
+			{nextPicture === undefined && <TrialChart />}
 			{acceptsCommands && <ActionBar run={run} />}
 		</>
 	);

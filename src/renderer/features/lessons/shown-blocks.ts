@@ -79,12 +79,20 @@ export const isDescribed = ({ describes }: ShownBlock, drawn: RunPoint): boolean
 	describes !== null && isSameState(describes, drawn);
 
 /**
- * While a new run plays, the chart that the next step will show of it, if this step has only charts. These were chosen
- * for the previous run, and could stay empty.
+ * While a new run plays, the picture with which the next step begins, if this step's pictures were chosen for something
+ * else: a chart could stay empty, and the drawing of another lab could lack the run's subject. A chart does not replace
+ * a drawing.
  */
-export function chartOfStartingRun(state: LessonState): BlockOf<"show"> | undefined {
+export function pictureOfStartingRun(
+	state: Position & Pick<LessonState, "lesson" | "activity">,
+): BlockOf<"show"> | undefined {
 	const { lesson, step, activity } = state;
-	if (activity !== "running" || findOpenBlock(step)?.block.kind !== "run") return undefined;
-	const next = lesson.steps[step.index + 1]?.blocks.find((block) => block.kind === "show");
-	return next?.view === "chart" && shownBlocks(state).every(({ block }) => block.view === "chart") ? next : undefined;
+	const open = findOpenBlock(step);
+	if (activity !== "running" || open?.block.kind !== "run") return undefined;
+	// A picture that follows a question could reveal its answer.
+	const next = lesson.steps[step.index + 1]?.blocks.find((block) => block.kind === "show" || "id" in block);
+	if (next?.kind !== "show") return undefined;
+	const hasOnlyCharts = shownBlocks(state).every(({ block }) => block.view === "chart");
+	const isOtherLab = open.before !== null && open.before.setup.lab !== open.block.lab;
+	return hasOnlyCharts || (isOtherLab && next.view !== "chart") ? next : undefined;
 }

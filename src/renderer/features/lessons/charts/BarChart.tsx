@@ -4,8 +4,7 @@ import { type ReactElement, useMemo, useRef } from "react";
 import { createPortal } from "react-dom";
 import type { BlockOf } from "../../../../application/lesson/lesson.ts";
 import { stripMarkdown } from "../../../../application/lesson/text/lesson-text.ts";
-import { formatAxisTime, formatCoarseTime } from "../../../../shared/time-text.ts";
-import { formatThousands } from "../../../../shared/units.ts";
+import { formatAxisTime } from "../../../../shared/time-text.ts";
 import { measureTextWidth, sansFont } from "../../../drawing/canvas.ts";
 import { labelMarks } from "../../../parts/fault-marks.ts";
 import { useStore } from "../../../state/store.ts";
@@ -14,13 +13,12 @@ import { useDrawingSize } from "../../../views/drawing/use-drawing-size.ts";
 import type { RunController } from "../../run/state/run-controller.ts";
 import { useLessonState } from "../context.ts";
 import { useSharedAxisMax } from "./ChartScale.tsx";
-import { axisMax, countAxisMax, drawnSeries, stack } from "./chart-bars.ts";
+import { axisMax, countAxisMax, drawnSeries, formatAxisValue, stack } from "./chart-bars.ts";
 import { EmptyChart } from "./EmptyChart.tsx";
 import { type ChartData, useChartData } from "./use-chart-data.ts";
 
 const labels = strings.lesson.chart;
 type Series = BlockOf<"show">["series"];
-type Unit = ChartData["reply"]["series"][number]["unit"];
 
 /** Width of a tick label such as `120 days`, with padding. */
 const tickLabelWidth = 105;
@@ -40,12 +38,6 @@ function isLabelLeft(
 	const roomRight = (1 - timeRatio) * plotWidth + margin.right;
 	const roomLeft = timeRatio * plotWidth + margin.left;
 	return timeRatio > 0.7 || (measureTextWidth(text, markFont) + markGap > roomRight && roomLeft > roomRight);
-}
-
-function formatValue(value: number, unit: Unit): string {
-	if (unit === "ratio") return `${Math.round(value * 100)}%`;
-	if (unit === "us") return formatCoarseTime(value, 2);
-	return value >= 1_000 ? formatThousands(Math.round(value)) : String(Number(value.toFixed(1)));
 }
 
 export function BarChart({
@@ -176,7 +168,7 @@ function Bars({ run, data: { span, reply }, width, height, unitName, series }: B
 				<g key={ratio}>
 					<path className="chart-grid" d={`M${margin.left} ${valueToY(yMax * ratio)}H${width - margin.right}`} />
 					<text className="fact number" x={margin.left - 10} y={valueToY(yMax * ratio) + 6} textAnchor="end">
-						{formatValue(yMax * ratio, unit)}
+						{formatAxisValue(yMax * ratio, unit)}
 					</text>
 				</g>
 			))}
@@ -272,7 +264,7 @@ export function ChartTable({
 								const value = numbers[point];
 								return (
 									<td key={seriesNames[index]}>
-										{value === null || value === undefined ? "" : formatValue(value, unit)}
+										{value === null || value === undefined ? "" : formatAxisValue(value, unit)}
 									</td>
 								);
 							})}

@@ -1,9 +1,14 @@
 /** Bar intervals, stacking and axis range for lesson charts. Pure. */
+import type { Unit } from "../../../../shared/check/check.ts";
+import { formatCoarseTime, formatMeasuredDuration } from "../../../../shared/time-text.ts";
+import { formatThousands } from "../../../../shared/units.ts";
 
 const stepsUs = [0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 300, 600, 3_600, 21_600, 86_400, 864_000, 2_592_000].map(
 	(seconds) => seconds * 1_000_000,
 );
 const barsMax = 16;
+/** Up to this, an axis counts in milliseconds. */
+const shortDurationUsMax = 100_000;
 
 export interface ChartSpan {
 	readonly toUs: number;
@@ -48,6 +53,13 @@ export function axisMax(value: number): number {
 	const unit = 10 ** Math.floor(Math.log10(Math.max(value, 1e-6)));
 	// A rate can exceed a round number by a rounding error, which is not worth a higher axis.
 	return [1, 2, 2.5, 4, 5, 6, 8, 10].map((step) => step * unit).find((top) => top >= value * 0.999) ?? value;
+}
+
+export function formatAxisValue(value: number, unit: Unit): string {
+	if (unit === "ratio") return `${Math.round(value * 100)}%`;
+	if (unit === "us")
+		return value > 0 && value <= shortDurationUsMax ? formatMeasuredDuration(value) : formatCoarseTime(value, 2);
+	return value >= 1_000 ? formatThousands(Math.round(value)) : String(Number(value.toFixed(1)));
 }
 
 /** Like `axisMax`, but even, so that the tick in the middle is a whole number. */

@@ -29,6 +29,7 @@ import { replacesDrawing } from "../../../../application/lesson/questions/questi
 import { expressionsInLesson } from "../../../../application/lesson/text/expressions.ts";
 import { fillPlaceholders } from "../../../../application/lesson/text/lesson-text.ts";
 import type { TypedNumber } from "../../../../application/lesson/text/typed-number.ts";
+import { queryTrialPlot, type TrialPlot } from "./trial-plot.ts";
 
 export interface StepValues {
 	/** The values of the lesson's expressions before each visible block, and after the last. */
@@ -37,6 +38,8 @@ export interface StepValues {
 	 * For `try` blocks, in which the student tests parameter values: the result text for each tested value, by block key.
 	 */
 	readonly trials: ReadonlyMap<string, readonly string[]>;
+	/** Of the last visible `try` block, if it has one. */
+	readonly plot: TrialPlot | null;
 	/** The correct answers to number questions, by block key. */
 	readonly expected: ReadonlyMap<string, Pick<TypedNumber, "value" | "unit"> | null>;
 	/** The remarks that apply to the latest attempt at the open block. */
@@ -147,9 +150,11 @@ export function* queryStepValues(lesson: Lesson, step: StepProgress): Simulated<
 			texts.push(interpolateValues(block.shows, yield* valuesAt(point, expressions), lesson));
 		trialTexts.set(key, texts);
 	}
+	const lastTry = visibleBlocks.findLast(({ block }) => block.kind === "try");
+	const plot = lastTry === undefined ? null : yield* queryTrialPlot(lastTry);
 	const openBlock = findOpenBlock(step);
 	const remarks = openBlock === undefined ? [] : yield* findRemarks(openBlock);
-	return { byBlockIndex, trials: trialTexts, expected, remarks };
+	return { byBlockIndex, trials: trialTexts, plot, expected, remarks };
 }
 
 /** Replaces each `{expression}` placeholder with its value, or with a dash if it has none. */

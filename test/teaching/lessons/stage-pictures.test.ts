@@ -1,0 +1,71 @@
+/** What the stage shows besides a step's own drawing: the picture of a run that starts, and the plot of trials. */
+import { expect, test } from "vitest";
+import { pictureOfStartingRun } from "../../../src/renderer/features/lessons/shown-blocks.ts";
+import { parseTestLesson, setUpTab } from "./lesson-page.ts";
+import type { LessonTab } from "./lesson-tab.ts";
+
+let tab: LessonTab;
+setUpTab((newTab) => {
+	tab = newTab;
+});
+
+const lessonWith = (steps: string) =>
+	parseTestLesson(`---\ntitle: Stage\nsummary: Pictures of runs.\nlab: front-door\n---\n\n${steps}`);
+
+const chart = (heading: string): string => `:::chart[${heading}]\n- Errors: \`errors of visit\`\n:::`;
+const question = ":::number{#servers answer=5}\nHow many?\n:::";
+
+test.each([
+	["a drawing replaces a chart", chart("Old"), "", "::show[New]", "New"],
+	["a chart replaces a chart", chart("Old"), "", chart("New"), "New"],
+	["the drawing of another lab is replaced", "::show[Old]", "lab=ping", "::show[New]", "New"],
+	["the drawing of the same lab stays", "::show[Old]", "", "::show[New]", undefined],
+	["a chart does not replace a drawing", "::show[Old]", "lab=fifty-servers", chart("New"), undefined],
+	["a drawing that follows a question is not used", chart("Old"), "", `${question}\n\n::show[New]`, undefined],
+])("while a new run plays, %s", async (_, own, attributes, next, heading) => {
+	const steps = `## 1\n\n::run[Start]{until=100ms}\n\n## 2\n\n${own}\n\n::run[Again]{${attributes} until=100ms}\n\n## 3\n\n${next}\n`;
+	await tab.practise(lessonWith(steps), 2);
+	expect(pictureOfStartingRun(tab.lesson.state)).toBeUndefined();
+	expect(pictureOfStartingRun({ ...tab.lesson.state, activity: "running" })?.heading).toBe(heading);
+});
+
+const trialsLesson = (earlierRun: string, shows: string) =>
+	lessonWith(`## 1
+
+::run[Start]{${earlierRun}}
+
+## 2
+
+:::try[Test it]{#few parameter=servers solution=9 until=1s condition="maxUtilisation of web-* <= 0.3" shows="${shows}"}
+Find a number of servers.
+:::
+`);
+const twoValues = "load: {maxUtilisation of web-*}, time: {mean of visit}";
+
+test("each trial is a point with the values of its row, after the same run with an earlier value", async () => {
+	await tab.practise(trialsLesson('parameters="servers=3" until=1s', twoValues), 2);
+	for (const text of ["4", "12"]) await tab.answer({ text });
+	const { plot, trials } = tab.lesson.state.values;
+	expect(plot).toMatchObject({ xLabel: "load", yLabel: "time" });
+	expect(plot?.points.map(({ value, outcome }) => `${value} ${outcome}`)).toEqual([
+		"3 earlier",
+		"4 failed",
+		"12 solved",
+	]);
+	expect(plot?.points.slice(1).map(({ x, y }) => `load: ${x.text}, time: ${y.text}`)).toEqual(trials.get("few"));
+});
+
+test.each([
+	'parameters="servers=3" until=500ms',
+	'parameters="servers=3 cores=2" until=1s',
+	'parameters="servers=3" commands="0.5s crash web-1" until=1s',
+	"until=1s",
+])("the earlier run with %s is not plotted", async (earlierRun) => {
+	await tab.practise(trialsLesson(earlierRun, twoValues), 2);
+	expect(tab.lesson.state.values.plot?.points).toEqual([]);
+});
+
+test("values without labels have no plot", async () => {
+	await tab.practise(trialsLesson("until=1s", "{errors of visit} errors, {mean of visit}"), 2);
+	expect(tab.lesson.state.values.plot).toBeNull();
+});
