@@ -90,9 +90,10 @@ export function linkStateOf({
 
 /** Load above this is shown in red; every load bar marks it with a line. */
 export const loadLimitRatio = 0.8;
+export const loadWarningRatio = loadLimitRatio * 0.75;
 
 export function loadTone(utilisationRatio: number): Tone {
-	return utilisationRatio > loadLimitRatio ? "bad" : utilisationRatio > loadLimitRatio * 0.75 ? "warning" : "good";
+	return utilisationRatio > loadLimitRatio ? "bad" : utilisationRatio > loadWarningRatio ? "warning" : "good";
 }
 
 /** Shorter CPU waits count as no queue. */
@@ -108,7 +109,7 @@ export type NodeShape = "circle" | "diamond" | "square" | "hexagon" | "cylinder"
 /** Unknown roles are drawn as squares, like servers. */
 export function shapeForRole(role: string): NodeShape {
 	if (/client|crowd|user|load/.test(role)) return "circle";
-	if (/balancer|proxy|gateway|front/.test(role)) return "diamond";
+	if (/balancer|proxy|gateway|front|^door$/.test(role)) return "diamond";
 	if (/store|disk|database|replica|raft|voter/.test(role)) return "cylinder";
 	if (/switch|router/.test(role)) return "octagon";
 	if (/monitor|watch|name|dns|coordinator/.test(role)) return "hexagon";

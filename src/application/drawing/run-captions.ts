@@ -16,7 +16,6 @@ export interface RunCaptions
 	extends Pick<Captions, "byNode" | "whileStopped" | "linkNames" | "fill" | "conclusion" | "gauges">,
 		Pick<Captions, "shelves" | "arrows" | "tiles" | "computer" | "detailsOf"> {
 	readonly flows?: Traffic["flows"] | undefined;
-	/** Only the long ones. */
 	readonly backlogs?: Traffic["backlogs"] | undefined;
 }
 
@@ -139,7 +138,7 @@ export function readCaptions(state: CaptionedState, sources: CaptionsByName): Ru
 		computer: all.find(({ computer }) => computer !== undefined)?.computer,
 		detailsOf: (node) => all.flatMap((each) => each.detailsOf?.(node) ?? []),
 		flows: traffic?.flows,
-		backlogs: traffic?.backlogs.filter(({ length }) => length >= longQueueMin),
+		backlogs: traffic?.backlogs,
 		conclusion:
 			conclusions.find(({ isProblem }) => isProblem) ??
 			all[0]?.conclusion ??
@@ -177,7 +176,7 @@ export function captionScene(scene: TopologyScene, captions: RunCaptions): Topol
 		links,
 		legend: fill?.legend,
 		flows: captions.flows,
-		backlogs: captions.backlogs,
+		backlogs: captions.backlogs?.filter(({ length }) => length >= longQueueMin),
 		gauges: captions.gauges,
 		shelves: captions.shelves,
 		arrows: captions.arrows,

@@ -90,12 +90,12 @@ test("two of five servers stay below 80% because the load balancer refuses visit
 	expect(await run.visitors()).toEqual(visitors);
 	expect(visitors.errors).toBeGreaterThan(50);
 
-	const survivors = computeServerLoads(plan, run.cluster().nodes).cells.slice(-2);
-	for (const [position, { fillRatio }] of survivors.entries()) {
+	const survivors = computeServerLoads(plan, run.cluster().nodes).servers.slice(-2);
+	for (const [position, { loadRatio }] of survivors.entries()) {
 		const busyUs = required(after.busyUs[position], "a counter") - required(before.busyUs[position], "a counter");
 		// The counter credits a request to the second in which it ends.
-		expect(Math.abs(fillRatio - busyUs / 1_000_000)).toBeLessThan(0.02);
-		expect(fillRatio).toBeLessThan(0.8);
+		expect(Math.abs(required(loadRatio, "a load") - busyUs / 1_000_000)).toBeLessThan(0.02);
+		expect(loadRatio).toBeLessThan(0.8);
 	}
 });
 

@@ -21,12 +21,14 @@ const labels = {
 const queueSlots = 24;
 
 /** Without a limit on its servers' load, a balancer passes every request on at once. */
-function listBalancers(plan: Plan): readonly number[] {
-	if (plan.freePlay === undefined || !runsAny(plan, "crowd")) return [];
+export function listQueuingBalancers(plan: Plan): readonly number[] {
 	return instancesOf(plan, "balancer")
 		.filter(({ config }) => readString(config, "maxUtilisation") !== "off")
 		.map(({ node }) => node);
 }
+
+const listBalancers = (plan: Plan): readonly number[] =>
+	plan.freePlay !== undefined && runsAny(plan, "crowd") ? listQueuingBalancers(plan) : [];
 
 export const placeQueues = (plan: Plan): readonly GaugePlace[] =>
 	listBalancers(plan).map((node) =>

@@ -1,19 +1,18 @@
 /**
- * The default lesson drawing: the flow view of the run screen. Falls back to a grid for many web servers. A website
+ * The default lesson drawing: the flow view of the run screen. Many web servers are drawn in rows instead. A website
  * also shows what its visitors get.
  */
 import { type ReactElement, useRef, useState } from "react";
 import { createPortal } from "react-dom";
 import { pagePalette } from "../../../application/drawing/palette.ts";
 import { describeWork } from "../../../application/drawing/topology/flow-painter/flow-scene.ts";
-import { type LegendEntry, legendOf } from "../../../application/drawing/topology/legend.ts";
+import { legendOf } from "../../../application/drawing/topology/legend.ts";
 import { paintBoundaryLabel } from "../../../application/drawing/topology/partition-painter.ts";
 import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
 import { toggleExpanded } from "../../../application/drawing/topology/topology-model.ts";
 import { paintTopology } from "../../../application/drawing/topology/topology-painter.ts";
 import type { TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
 import type { Captions } from "../../../shared/view/view.ts";
-import { LegendSymbol } from "../../drawing/LegendSymbol.tsx";
 import { Painted } from "../../drawing/Painted.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
@@ -21,6 +20,7 @@ import { captionFeedOf } from "../caption-feed.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { ClusterTargets, NodeAnchors } from "./ClusterTargets.tsx";
 import { ClusterTraffic, usePlacedTraffic } from "./ClusterTraffic.tsx";
+import { LegendItems } from "./LegendItems.tsx";
 import { type LessonLayoutOptions, revealLinks } from "./lesson-layout.ts";
 import { describeLessonScene } from "./lesson-scene.ts";
 import { ServersDrawing } from "./ServersDrawing.tsx";
@@ -59,8 +59,8 @@ function Website(props: ClusterDrawingProps): ReactElement {
 }
 
 function Nodes({ isAtLimit, ...props }: ClusterDrawingProps & { readonly isAtLimit: boolean }): ReactElement {
-	const isGrid = hasManyServers(props.run.plan) && !props.isWalkthrough;
-	return isGrid ? <ServersDrawing run={props.run} isAtLimit={isAtLimit} /> : <NodesAndLinks {...props} />;
+	const isInRows = hasManyServers(props.run.plan) && !props.isWalkthrough;
+	return isInRows ? <ServersDrawing {...props} isAtLimit={isAtLimit} /> : <NodesAndLinks {...props} />;
 }
 
 function NodesAndLinks(props: ClusterDrawingProps): ReactElement {
@@ -119,15 +119,4 @@ function Picture(props: PictureProps): ReactElement {
 			{legendList && createPortal(<LegendItems entries={[...key, ...notable]} />, legendList)}
 		</>
 	);
-}
-
-export function LegendItems({ entries }: { readonly entries: readonly LegendEntry[] }): ReactElement {
-	const items = entries.map((entry, index) => (
-		// biome-ignore lint/suspicious/noArrayIndexKey: a token and a message can have the same text, such as "lost"
-		<li key={index}>
-			<LegendSymbol entry={entry} />
-			{entry.text}
-		</li>
-	));
-	return <>{items}</>;
 }

@@ -4,6 +4,7 @@
  */
 import { User } from "lucide-react";
 import type { ReactElement } from "react";
+import { listQueuingBalancers } from "../../../os/balancer/view/queue-gauge.ts";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 import { shownUs } from "../../features/run/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
@@ -39,7 +40,6 @@ export function VisitorsPanel({
 	const hasEnded = useStore(captionFeedOf(run), ({ flows }) => hasTrafficEnded(run.plan, visitors, flows));
 	const { answered, errors } = hasEnded ? { answered: answeredTotal, errors: errorsTotal } : visitors;
 	const isHidden = visitors.untilUs === 0;
-	const hasBalancer = run.plan.nodes.some(({ services }) => services.some(({ service }) => service === "balancer"));
 	const hasStarted = useStore(run.store, (state) => shownUs(state) > 0);
 	return (
 		<section className={`visitors number ${isHidden ? "is-hidden" : ""}`} aria-label={title} data-solid>
@@ -57,7 +57,7 @@ export function VisitorsPanel({
 				<span className="soft">{hasEnded ? labels.idle : labels.errorsTotal(errorsTotal)}</span>
 				{isRefusing && <Badge tone="bad" icon="ban" text={labels.refusing} />}
 			</p>
-			{hasBalancer && <Queue length={queuing} />}
+			{listQueuingBalancers(run.plan).length > 0 && <Queue length={queuing} />}
 		</section>
 	);
 }

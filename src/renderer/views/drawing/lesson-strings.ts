@@ -3,16 +3,6 @@
 import { pluralise } from "../../../shared/plural.ts";
 import { formatThousands } from "../../../shared/units.ts";
 
-export const lessonServersStrings = {
-	title: "Web servers",
-	runningCount: (upCount: number, total: number) =>
-		upCount === total ? pluralise(total, "server") : `${upCount} of ${pluralise(total, "server")} running`,
-	meanLoad: (percent: number) => `on average ${percent}% busy`,
-	key: "Each box is a server. The fuller it is, the busier the server.",
-	atLimit: "Striped servers are at the load balancer's limit, and get no more visitors.",
-	serverLoad: (percent: number) => `${percent}% busy`,
-} as const;
-
 const errorCount = (count: number): string => pluralise(count, "error");
 
 export const visitorsStrings = {

@@ -1,53 +1,57 @@
-/** View model for a grid of web servers: individual and mean load. Pure. */
-import { loadTone } from "../../../application/drawing/node-state.ts";
-import type { NodeView } from "../../../shared/events/snapshot.ts";
+/** View model for many web servers: the load and the queue of each, and their totals. Pure. */
+import type { NodeStatusView, NodeView } from "../../../shared/events/snapshot.ts";
+import type { Backlog } from "../../../shared/events/traffic.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
-import type { ServerCell } from "../../../shared/view/server-cell.ts";
-import { strings } from "../../strings.ts";
-import { lessonServersStrings as labels } from "./lesson-strings.ts";
+import { instancesOf, nodesWith } from "../../../shared/view/plan-nodes.ts";
+import { readNumber } from "../../../shared/view/values.ts";
 
 /** Smaller clusters are drawn as individual nodes. */
-const gridServersMin = 12;
+const manyServersMin = 12;
 
-const isWebServer = ({ services }: Plan["nodes"][number]): boolean =>
-	services.some(({ service }) => service === "web-server");
+export const hasManyServers = (plan: Plan): boolean => nodesWith(plan, "web-server").length >= manyServersMin;
 
-export const hasManyServers = ({ nodes }: Plan): boolean => nodes.filter(isWebServer).length >= gridServersMin;
+export interface ServerLoad {
+	readonly node: number;
+	readonly name: string;
+	readonly status: NodeStatusView;
+	/** Null while it is unknown, or the server is not up. */
+	readonly loadRatio: number | null;
+	/** The requests that no worker has taken yet. */
+	readonly waitingCount: number;
+}
 
 export interface ServerLoads {
-	readonly cells: readonly ServerCell[];
+	readonly servers: readonly ServerLoad[];
 	readonly upCount: number;
-	/** Mean over the servers that have a load. */
-	readonly loadPercent: number;
+	/** Mean over the servers that have a load; null if none has. */
+	readonly loadPercent: number | null;
+	readonly waitingCount: number;
 }
 
 export function computeServerLoads(
 	plan: Plan,
 	nodes: readonly Pick<NodeView, "status" | "hasRates" | "utilisationRatio">[],
+	backlogs: readonly Pick<Backlog, "node" | "length">[] = [],
 ): ServerLoads {
-	const servers = plan.nodes.flatMap((plannedNode, node) => {
-		const view = nodes[node];
-		return view !== undefined && isWebServer(plannedNode) ? [{ ...view, name: plannedNode.name }] : [];
+	const backlogByNode = new Map(backlogs.map(({ node, length }) => [node, length]));
+	const servers = instancesOf(plan, "web-server").flatMap(({ node, config }): readonly ServerLoad[] => {
+		const [planned, view] = [plan.nodes[node], nodes[node]];
+		if (planned === undefined || view === undefined) return [];
+		const { status, hasRates, utilisationRatio } = view;
+		const workerCount = readNumber(config, "concurrency") || planned.cores;
+		// The backlogs can be a little older than the nodes.
+		const backlog = isRunning(view) ? (backlogByNode.get(node) ?? 0) : 0;
+		const waitingCount = Math.max(0, backlog - workerCount);
+		return [{ node, name: planned.name, status, loadRatio: hasRates ? utilisationRatio : null, waitingCount }];
 	});
-	const liveServers = servers.filter(({ status }) => status === "up" || status === "paused");
-	const measuredServers = servers.filter(({ hasRates }) => hasRates);
-	const meanLoad =
-		measuredServers.reduce((sum, { utilisationRatio }) => sum + utilisationRatio, 0) /
-		Math.max(1, measuredServers.length);
+	const loads = servers.flatMap(({ loadRatio }) => loadRatio ?? []);
 	return {
-		upCount: liveServers.length,
-		loadPercent: Math.round(meanLoad * 100),
-		cells: servers.map(({ name, status, hasRates, utilisationRatio: ratio }): ServerCell => {
-			if (status === "off") return { name, tone: "quiet", fillRatio: 0, icon: null, text: strings.nodeStates.off };
-			if (status === "down" || status === "booting")
-				return { name, tone: "bad", fillRatio: 0, icon: "down", text: strings.nodeStates[status] };
-			return {
-				name,
-				tone: loadTone(ratio),
-				fillRatio: ratio,
-				icon: null,
-				text: hasRates ? labels.serverLoad(Math.round(ratio * 100)) : strings.nodeStates[status],
-			};
-		}),
+		servers,
+		upCount: servers.filter(isRunning).length,
+		loadPercent: loads.length === 0 ? null : Math.round((100 * sumOf(loads)) / loads.length),
+		waitingCount: sumOf(servers.map(({ waitingCount }) => waitingCount)),
 	};
 }
+
+const isRunning = ({ status }: Pick<NodeView, "status">): boolean => status === "up" || status === "paused";
+const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, number) => sum + number, 0);

@@ -7,7 +7,7 @@ import { captionsByName } from "../../../../os/profiles.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { Painted } from "../../../drawing/Painted.tsx";
 import { useStore } from "../../../state/store.ts";
-import { LegendItems } from "../../../views/drawing/ClusterDrawing.tsx";
+import { LegendItems } from "../../../views/drawing/LegendItems.tsx";
 import { NodeButton } from "../../../views/drawing/NodeButton.tsx";
 import { listNodes } from "../../../views/drawing/node-models.ts";
 import { useViewProps } from "../../../views/drawing/use-view-props.ts";
