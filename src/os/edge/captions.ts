@@ -9,6 +9,7 @@ import type { Caption, CaptionProps, CaptionSource, ServiceConclusion } from "..
 import { cacheStated, segmentPlayed } from "./fact-names.ts";
 import { readDetails } from "./view/details.ts";
 import { findSource } from "./view/film-source.ts";
+import { outlineSites } from "./view/lesson.ts";
 import { type PlayerState, readAudiences, readCaches, readPlayers, streamingFacts } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
 import { readFilmShelf } from "./view/shelves.ts";
@@ -22,6 +23,7 @@ export const captions: CaptionSource = {
 	services: ["player", "audience", "edge"],
 	factNames: [...streamingFacts, segmentPlayed],
 	outline,
+	outlineForLesson: outlineSites,
 	readForTimeline(props) {
 		const players = readPlayers(props);
 		const sources = players.flatMap((player) => {

@@ -25,7 +25,7 @@ const releasedOutlines: { readonly [lesson: string]: string } = {
 	"who-has-my-file": "- | crash=1 | wait | wait | name | # - | repair",
 	"shared-memory-or-messages": "count=0 | - | - | latency=1 | film=1 | # - | nodes",
 	"which-event-came-first": "- | kept=2 | - | error | - | numbers=1 | # - | same | -",
-	"load-balancer": "- | crash=1 | - | spare | wait | balancer | # - | refuse",
+	"load-balancer": "- | crash=1 | - | - | spare | wait | balancer | # - | refuse",
 	"fifty-servers": "one=2 | calculate | nearly-full=1 | enough | - | full | # - | smallest",
 	"slowest-answer": "slow=1 | - | more=2 | both | # - | fewer",
 	"job-goes-on": "- | next=1 | - | twenty | salary | # - | again",
@@ -34,7 +34,7 @@ const releasedOutlines: { readonly [lesson: string]: string } = {
 	"stateless-servers": "- | crash=2 | lost | - | - | thief | # - | database",
 	"split-brain": "- | cut=2 | lost | - | back=0 | two-links | # - | no-cut",
 	quorum: "- | - | - | takeover=2 | - | alone=1 | - | four | # - | attack",
-	"film-goes-on": "- | crash=1 | - | smallest | live=1 | # - | answer",
+	"film-goes-on": "- | - | - | - | crash=1 | - | smallest | live=1 | # - | answer",
 	review:
 		"- | device=1 principle=2 | all=2 | - | node time technique | prices=2 | # transparency | memory | split-brain | stateless | manager | cluster=1 operating-system=0 | unnoticed=2 | multiprocessor=0 | file-system=1 | silence=2 available=0 | odd=1 | delivery=2",
 	"lost-messages": "- | work=1 | - | both | - | wait | pay | # - | again",

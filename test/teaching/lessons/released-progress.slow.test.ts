@@ -101,6 +101,8 @@ interface Insertion {
 
 const insertions: { readonly [lesson: string]: Insertion } = {
 	"fifty-servers": { steps: [2], runs: { "run:2": "run:3" } },
+	"film-goes-on": { steps: [1, 2, 3] },
+	"load-balancer": { steps: [3] },
 	quorum: { steps: [3, 4], runs: { "continue:1": "continue:2", "run:3": "run:4" } },
 	"stateless-servers": { steps: [4] },
 	leaderless: { steps: [3, 4], runs: { "walkthrough:2": "walkthrough:3" } },

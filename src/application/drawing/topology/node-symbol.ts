@@ -37,7 +37,7 @@ const roleIcons: readonly (readonly [RegExp, string])[] = [
 	[/witness|vote/, "M5.5 19V5h13v14M2 19h20M9 12l2.2 2.2L15 10"],
 	[/^laptop$/, "M5 5h14v10.5H5ZM5 15.5 2.5 19.5h19L19 15.5"],
 	[/^power$/, "M13.5 2.5 5 13.5h6.5l-1 8 8.5-11h-6.5Z"],
-	[/^cache$/, "M12 3.5 3 8l9 4.5L21 8ZM3 12.5l9 4.5 9-4.5M3 16.5l9 4.5 9-4.5"],
+	[/^(cache|edge)$/, "M12 3.5 3 8l9 4.5L21 8ZM3 12.5l9 4.5 9-4.5M3 16.5l9 4.5 9-4.5"],
 	[/^queue$/, "M3 6v12M8 6v12M13 6v12M16.5 12H22M19 8.5l3 3.5-3 3.5"],
 	[/^(drives|storage)$/, "M3 13 6 5h12l3 8v6H3ZM3 13h18M7 16h1"],
 ];

@@ -47,6 +47,14 @@ export const edgeOutlineStrings = {
 	buffered: (time: string) => [`${time} in the buffer`, `${time} left`, time],
 } as const;
 
+export const edgeLessonStrings = {
+	caches: (region: string) => `Caches in ${region}`,
+	cached: (count: number) => (count === 0 ? "cache empty" : `${formatThousands(count)} cached`),
+	nameService: "name service",
+	origin: "origin server",
+	door: "load balancer",
+} as const;
+
 export const edgeShelfStrings = {
 	title: "Next in the film",
 	noun: ["piece", "pieces"],

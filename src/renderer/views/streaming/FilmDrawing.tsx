@@ -2,14 +2,11 @@
 import { X } from "lucide-react";
 import type { CSSProperties, ReactElement } from "react";
 import { drawSources } from "../../../os/edge/view/film-source.ts";
+import { captionParts, outlineSites } from "../../../os/edge/view/lesson.ts";
 import { readPlayers, streamingFacts } from "../../../os/edge/view/model.ts";
 import { filmTimelineStrings as labels } from "../../../os/edge/view/strings.ts";
-import type { Plan } from "../../../shared/plan/plan.ts";
-import type { LabOutline } from "../../../shared/view/outline.ts";
-import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import { shownUs } from "../../features/run/state/run-state.ts";
 import { useStore } from "../../state/store.ts";
-import { withOnlyNodes } from "../drawing/lesson-layout.ts";
 import { SummarisedCluster } from "../drawing/SummarisedDrawing.tsx";
 import { useConcealed } from "../drawing/use-concealed.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
@@ -25,13 +22,6 @@ const afterUs = 8_000_000;
 /** Shortest part that fits a label. */
 const labelledPartUsMin = 2_600_000;
 
-/** Without frames, so that the arrows of a walkthrough have room. */
-function inColumns(outline: LabOutline, plan: Plan): LabOutline {
-	const columns = [["player", "audience"], ["balancer"], ["edge"], ["name-service", "origin"]];
-	const nodes = columns.map((services) => nodesWith(plan, ...services));
-	return { ...withOnlyNodes(outline), groups: [], tiers: { kind: "columns", nodes } };
-}
-
 /** An arrow follows the player's film. Flows would mostly show the requests of other viewers. */
 export function FilmDrawing(props: DrawingProps): ReactElement {
 	// A lesson hides the player to leave out its buffer, which would answer a prediction.
@@ -39,19 +29,22 @@ export function FilmDrawing(props: DrawingProps): ReactElement {
 	const viewProps = useViewProps(props.run, streamingFacts);
 	const players = readPlayers(viewProps);
 	const [player] = players;
+	// A walkthrough of the first request has no film to show yet, and needs the room.
+	const isStarting = player === undefined || player.phase === "starting";
+	const hasTimeline = !isConcealed && !(props.isWalkthrough && isStarting);
 	return (
-		<div className="film-drawing">
+		<div className={hasTimeline ? "film-drawing has-timeline" : "film-drawing"}>
 			<SummarisedCluster
 				{...props}
 				hide={hide}
 				hidesLoad
-				captions={{ byNode: new Map(), arrows: drawSources(viewProps, players) }}
-				outlineForLesson={props.isWalkthrough ? inColumns : withOnlyNodes}
+				captions={{ byNode: captionParts(viewProps), arrows: drawSources(viewProps, players) }}
+				outlineForLesson={outlineSites}
 			>
 				{player?.phase === "playing" && <Badge tone="good" icon="check" text={labels.playing(player.positionUs)} />}
 				{player?.phase === "stalled" && <Badge tone="bad" icon="warning" text={labels.stalled(player.positionUs)} />}
 			</SummarisedCluster>
-			{!isConcealed && <Timeline run={props.run} />}
+			{hasTimeline && <Timeline run={props.run} />}
 		</div>
 	);
 }
