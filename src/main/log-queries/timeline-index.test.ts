@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { TimelineRun } from "../../../test/support/drawing/timeline-run.ts";
 import { labPlan } from "../../../test/support/runs/lab-run.ts";
 import { Projection } from "../../shared/projection/projection.ts";
+import { usMax } from "../../shared/units.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -26,6 +27,11 @@ test("cancelled and interleaved queries give the timeline of a single read", asy
 	await expect(run.forget().inDrawer(undefined, () => Promise.reject(new Error("cancelled")))).rejects.toThrow();
 	expect(await run.inDrawer()).toEqual(expected);
 	expect(await Promise.all([run.forget().inDrawer(), run.inDrawer()])).toEqual([expected, expected]);
+});
+
+test("a range at the largest time is not empty, and ends at a valid time", async () => {
+	const data = await new TimelineRun(labPlan("ping")).finish().inDrawer({ fromUs: usMax, toUs: usMax });
+	expect([data.fromUs, data.toUs]).toEqual([usMax - 1, usMax]);
 });
 
 test("a close-up starts from a checkpoint, and has the states and arrows of its export", async () => {

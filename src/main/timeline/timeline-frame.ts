@@ -9,6 +9,7 @@ import {
 } from "../../engine/story/close-up/read-close-up.ts";
 import { serviceTables } from "../../os/registry.ts";
 import type { Story } from "../../shared/story/story.ts";
+import { usMax } from "../../shared/units.ts";
 import { findClients } from "./node-histories.ts";
 import type { TimelineLog } from "./timeline-source.ts";
 
@@ -26,7 +27,8 @@ export interface TimelineChoice {
 /** The part of the chosen range that the branch has reached. Never empty. */
 export function reachedRange({ source, branch }: TimelineLog, { fromUs = 0, toUs }: TimelineChoice): TimeSpan {
 	const headUs = source.head(branch).untilUs;
-	return { fromUs, toUs: Math.max(fromUs + 1, Math.min(toUs ?? headUs, headUs)) };
+	const startUs = Math.min(fromUs, usMax - 1);
+	return { fromUs: startUs, toUs: Math.max(startUs + 1, Math.min(toUs ?? headUs, headUs)) };
 }
 
 function closeUpSource({ source, branch }: TimelineLog): CloseUpSource {
