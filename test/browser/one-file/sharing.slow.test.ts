@@ -5,6 +5,7 @@ import { unzipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { makeCoursePage } from "../../../src/main/course/course-page.ts";
 import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { SessionWriter } from "../../../src/main/session-store/writer.ts";
 import { recogniseFile } from "../../../src/shared/text/file-kind.ts";
 import { decodeGif } from "../../support/exports/gif.ts";
 import { record, runCli } from "../../support/hosts/command-line.ts";
@@ -107,6 +108,26 @@ test("a replay opens at --at in --branch, or at the end of a shorter branch", as
 		await driver.clock.filter({ hasText: clock }).waitFor();
 		await replay.close();
 	}
+});
+
+test("a replay offers to watch from the start, and a clicker moves from note to note", async () => {
+	const [session, out] = [fixture.folder.file("notes.quorate"), fixture.folder.file("replay.html")];
+	await record(session, ["ping", "--at", "1s crash server-1", "--until", "3s"]);
+	const writer = SessionWriter.open(session);
+	for (const [atUs, text] of [
+		[500_000, "All is well."],
+		[1_200_000, "The server is down."],
+	] as const)
+		writer.annotations.addNote({ branch: 0, eventIndex: -1, wallMs: 0, text, pin: { atUs, node: 0 } });
+	writer.close();
+	await runCli(["export", session, "--format", "replay", "--notes", "--out", out, "--force"]);
+
+	const { page } = await open(readFileSync(out, "utf8"));
+	await driver.button("Watch from the start").click();
+	await page.locator(".stop-text", { hasText: "Note 1 of 2: All is well." }).waitFor({ state: "attached" });
+	await page.keyboard.press("PageDown");
+	await page.locator(".stop-text", { hasText: "Note 2 of 2: The server is down." }).waitFor({ state: "attached" });
+	await driver.clock.filter({ hasText: "00:01.200000" }).waitFor();
 });
 
 test("after a restart, the session list offers no way to a replay of a fault that is still hidden", async () => {
