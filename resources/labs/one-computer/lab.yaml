@@ -179,3 +179,6 @@ variants:
       - 4s ask laptop "echo milk and eggs > notes.txt"
       - 19s pause c1 c2 c3 c4 for 6s
       - 20s ask laptop "cat notes.txt"
+  - id: no-faults
+    title: No commands and no faults
+    scenario: []

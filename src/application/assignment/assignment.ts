@@ -42,7 +42,8 @@ export const assignmentLimits = {
  * `originalCriteria`. It also adds the `criteriaPoints` of a key's written questions, and `history` blocks.
  * Version 11 adds `editionIds` and the `replacementIds` of lessons. In the key, it adds `revisions` and
  * `fullPoints`, and each part's `source`, `formerSources`, `written`, `isShuffled`, `parallel` and `decisions`.
- * Version 12 adds runs that pause on a condition.
+ * Version 12 adds runs that pause on a condition, the view `terminal`, and the `lineTurnUs` and `backgroundTurnUs` of
+ * tasks.
  */
 const assignmentVersion = 12;
 /** The first version with `editionIds` and `revisions`. Every new key and edition has at least this one. */

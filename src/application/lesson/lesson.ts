@@ -86,11 +86,15 @@ const goalFields = {
 	hints: list(markdown, 5),
 	/**
 	 * Commands that solve the task. Revealing the solution issues them at the task's start time, then runs until the
-	 * condition is true. Each may have a delay: `3s resume server-1` (see delay.ts).
+	 * condition is true. Each may have a delay, as in `3s resume server-1`, and values of the run at the task's start.
 	 */
 	solution: list(line, 20),
 	/** Simulation time that passes after each command of the student. Default: a tenth of the lab's duration. */
 	turnUs: timeUs.optional(),
+	/** After a typed line, the run goes on until the answer instead, for at most this long. */
+	lineTurnUs: timeUs.optional(),
+	/** With `lineTurnUs`: the time that passes after the answer to a line that ends with `&`. */
+	backgroundTurnUs: timeUs.optional(),
 	/** Once a `condition` has been true, the goal cannot be reached any more; `text` tells the student why. */
 	deadEnds: list(z.strictObject({ condition: line, text: markdown }), lessonLimits.deadEnds).optional(),
 	remarks,

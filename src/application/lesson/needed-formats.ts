@@ -1,14 +1,21 @@
 /** The oldest formats of assignments and courses that can hold a lesson. Pure. */
 import { type Lesson, type LessonBlock, pauseConditionOf } from "./lesson.ts";
 import { findKind } from "./questions/question-kinds.ts";
+import { expressionsInTexts } from "./text/expression-syntax.ts";
 
 export interface Formats {
 	readonly assignmentVersion: number;
 	readonly courseVersion: number;
 }
 
+function isMadeForTerminal(block: LessonBlock): boolean {
+	if (block.kind === "show") return block.view === "terminal";
+	if (block.kind !== "wait" && block.kind !== "task") return false;
+	return block.lineTurnUs !== undefined || expressionsInTexts(block.solution).length > 0;
+}
+
 function formatsOfBlock(block: LessonBlock): Formats | undefined {
-	if (pauseConditionOf(block) !== null) return { assignmentVersion: 12, courseVersion: 4 };
+	if (pauseConditionOf(block) !== null || isMadeForTerminal(block)) return { assignmentVersion: 12, courseVersion: 4 };
 	return findKind(block)?.since;
 }
 

@@ -6,6 +6,7 @@ export type ViewedService = Pick<ServiceProfile, "view"> & { readonly name: stri
 const generalViews = [
 	"topology",
 	"timeline",
+	"terminal",
 	"processes",
 	"history",
 	"queue",

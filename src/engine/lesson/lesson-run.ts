@@ -18,6 +18,7 @@ import type { EngineContext, ServiceTables } from "../context.ts";
 import { eventWatch } from "../run/event-watch.ts";
 import { inlineExecutor, windowsPerSlice } from "../run/headless-run.ts";
 import { watchForFinalFailure } from "./final-failure.ts";
+import { OpenAsks } from "./open-asks.ts";
 
 /**
  * `advanceToGoal` polls its conditions at this interval of simulation time, or less often if the lab would need over
@@ -34,6 +35,7 @@ export class LessonRun {
 	 * the lesson.
 	 */
 	readonly #evaluators = new Map<string, ((atUs: number) => RunValue) | null>();
+	readonly #openAsks = new OpenAsks();
 	#point: RunPoint;
 	/** Advancing past this many events throws a QuorateError. */
 	eventsMax = Number.POSITIVE_INFINITY;
@@ -42,6 +44,7 @@ export class LessonRun {
 		this.#services = context.services;
 		this.kernel = new Kernel({ plan, seed, executor: inlineExecutor(context), sha256: context.sha256 });
 		this.#point = { setup, seed, commands: [], atUs: 0 };
+		this.kernel.log.observe(this.#openAsks);
 		const unboundedPlan: Plan = { ...plan, untilUs: usMax, labUntilUs: plan.labUntilUs ?? plan.untilUs };
 		for (const expression of expressions)
 			this.#evaluators.set(expression, this.#createEvaluator(expression, unboundedPlan));
@@ -118,16 +121,19 @@ export class LessonRun {
 	}
 
 	/**
-	 * Advances until all conditions are true at the same time, or to `untilUs`.
+	 * Advances until all conditions are true at the same time, or to `untilUs`. With `endsAtAnswer`, it also stops once
+	 * every `ask` has its answer.
 	 * @returns whether the conditions were met
 	 */
-	advanceToGoal(conditions: readonly string[], untilUs: number): boolean {
+	advanceToGoal(conditions: readonly string[], untilUs: number, { endsAtAnswer = false } = {}): boolean {
+		const startUs = this.#point.atUs;
 		const labEndUs = this.kernel.plan.untilUs;
 		const pollIntervalUs = Math.max(pollIntervalUsMin, Math.ceil(labEndUs / pollsPerLabMax));
 		for (;;) {
 			const { atUs } = this.#point;
 			if (conditions.every((condition) => this.#evaluators.get(condition)?.(atUs).number === 1)) return true;
-			if (atUs >= untilUs) return false;
+			// At the start, the latest command has not taken effect yet.
+			if (atUs >= untilUs || (endsAtAnswer && atUs > startUs && this.#openAsks.isEmpty)) return false;
 			this.#advance(Math.min(untilUs, atUs + pollIntervalUs, atUs < labEndUs ? labEndUs : usMax));
 		}
 	}

@@ -138,12 +138,12 @@ export class LessonSimulator {
 			case "values":
 				return { values: this.#evaluate(query.point, query.expressions, watch) };
 			case "goal": {
-				const { point, condition, untilUs } = query;
+				const { point, condition, untilUs, endsAtAnswer = false } = query;
 				const parts = conditionParts(condition);
 				if (untilUs <= point.atUs)
 					return { ok: this.#evaluate(point, parts, watch).every((value) => value?.number === 1), atUs: point.atUs };
 				return this.#withRun(point, { needed: parts, watch }, (run) => ({
-					ok: run.advanceToGoal(parts, untilUs),
+					ok: run.advanceToGoal(parts, untilUs, { endsAtAnswer }),
 					atUs: run.point.atUs,
 				}));
 			}

@@ -7,6 +7,7 @@ import { VectorsDrawing } from "./clocks/VectorsDrawing.tsx";
 import { HistoryDrawing } from "./history/HistoryDrawing.tsx";
 import { ProcessesDrawing } from "./processes/ProcessesDrawing.tsx";
 import type { LessonParts, ServiceView } from "./service-view.ts";
+import { LessonTerminal } from "./shell/LessonTerminal.tsx";
 import { RepliesDrawing } from "./web/RepliesDrawing.tsx";
 import { RingDrawing } from "./web/RingDrawing.tsx";
 import { QueueDrawing, ShardsDrawing } from "./web/WebDrawings.tsx";
@@ -43,6 +44,7 @@ export const lessonPartsByName: ReadonlyMap<string, LessonParts> = new Map([
 const generalDrawings: ReadonlyMap<string, ServiceView["LessonDrawing"]> = new Map([
 	["processes", ProcessesDrawing],
 	["history", HistoryDrawing],
+	["terminal", LessonTerminal],
 	["queue", QueueDrawing],
 	["replies", RepliesDrawing],
 	["shards", ShardsDrawing],

@@ -86,6 +86,12 @@ export function askLine(node: string, request: string): string {
 	return escapeNormalised(`ask ${node} ${JSON.stringify(request)}`);
 }
 
+/** The request of an `ask` command as it is written, without its quotes. Null for any other command. */
+export function askedText(line: string): string | null {
+	const request = /^\s*ask\s+\S+\s+(.*?)\s*$/s.exec(line)?.[1];
+	return request?.replace(/^"(.*)"$/s, "$1") ?? null;
+}
+
 /** The scenario line with the same effect as a command that was given at `atUs`. */
 export function scenarioLine({ atUs, line }: ScheduledCommand): string {
 	return escapeNormalised(line.startsWith("at ") ? line.slice("at ".length) : `${formatDurationUs(atUs)} ${line}`);

@@ -1,6 +1,7 @@
 /** Only files that need it get a format that 0.7.0 refuses, and the teacher learns of it. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
+import { type AssignmentKey, readKey } from "../../../src/application/assignment/assignment.ts";
 import { copyKey } from "../../../src/application/assignment/copy-key.ts";
 import { courseVersionFor } from "../../../src/application/course/course.ts";
 import {
@@ -8,7 +9,7 @@ import {
 	describeReleaseForCourse,
 } from "../../../src/application/course/needed-release.ts";
 import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
-import { plan } from "../../support/teaching/corrections.ts";
+import { mark, plan } from "../../support/teaching/corrections.ts";
 import { CourseAuthor, quizLesson } from "../../support/teaching/course.ts";
 import { temporaryFolder } from "../progress/fixtures.ts";
 
@@ -58,4 +59,14 @@ test("a course has format 4 only with such a lesson or assignment, and names wha
 	const content = { items: [item], lessons: [], labs: [], assignments: [assignment] };
 	expect(courseVersionFor(content)).toBe(4);
 	expect(describeReleaseForCourse(content)).toEqual([expect.stringContaining("0.8.0 or later for “Homework”")]);
+});
+
+test("the sample of format 12 marks its hand-in", () => {
+	const sample = "test/fixtures/assignments/format-12";
+	const key = readKey(readFileSync(`${sample}/terminal.key.json`, "utf8"), "sample");
+	expect(versionsOf(key)).toEqual([12, 12]);
+	expect(mark(`${sample}/hand-in.quorate`, key)).toMatchObject({
+		flags: [],
+		questions: [{ state: "right" }, { state: "right" }],
+	});
 });

@@ -7,6 +7,7 @@ import type { BlockOf } from "../../../src/application/lesson/lesson.ts";
 import type { Move } from "../../../src/application/lesson/progress/lesson-work.ts";
 import type { RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
 import { replayTask, scriptToMoves, type TaskAttempt } from "../../../src/application/lesson/progress/tasks.ts";
+import { turnAfter } from "../../../src/application/lesson/progress/turns.ts";
 import { conditionParts } from "../../../src/application/lesson/text/expression-syntax.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
@@ -38,10 +39,10 @@ const replay = ({ block, start }: OpenAttempt, moves: readonly Move[]): TaskAtte
 function withInputs(attempt: OpenAttempt, earlierMoves: readonly Move[], inputs: Inputs): readonly Move[] {
 	const moves = [...earlierMoves];
 	for (const input of inputs) {
-		const { elapsedUs, turnUs, waitUs } = replay(attempt, moves).clock;
+		const { clock } = replay(attempt, moves);
 		const lines = input === "wait" ? [] : input.split(/;\s*/);
-		for (const line of lines) moves.push({ kind: "command", block: attempt.key, line, offsetUs: elapsedUs });
-		moves.push({ kind: "advance", block: attempt.key, durationUs: lines.length === 0 ? waitUs : turnUs });
+		for (const line of lines) moves.push({ kind: "command", block: attempt.key, line, offsetUs: clock.elapsedUs });
+		moves.push(...turnAfter(attempt.key, lines, clock));
 	}
 	return moves;
 }

@@ -196,6 +196,8 @@ const goalAttributes = {
 	condition,
 	solution: separatedList(/;/),
 	turn: duration({ minUs: 0, maxUs: yearUs }).optional(),
+	lineTurn: duration({ minUs: 1, maxUs: yearUs }).optional(),
+	backgroundTurn: duration({ minUs: 1, maxUs: yearUs }).optional(),
 };
 /** The condition that justifies the right answer; verified by `quorate lessons`. */
 const check = text("a condition such as errors of visit >= 1", 2_000).optional();

@@ -33,7 +33,7 @@ import {
 	type Trial,
 } from "./progress.ts";
 import { type RunPoint, type Simulated, withCommand } from "./simulation.ts";
-import { replayTask, runUntil, scriptToMoves, tryInput, tryValue } from "./tasks.ts";
+import { replayTask, runUntil, scriptToMoves, solutionAt, tryInput, tryValue } from "./tasks.ts";
 
 type IndexedStep = LessonStep & { readonly index: number };
 type Work = LessonWork & Partial<Pick<ResolvedWork, "missedSteps">>;
@@ -230,8 +230,10 @@ class ProgressDeriver {
 		const deadEnd = status === "open" ? yield* findDeadEnd(block, { turnEnds, clock }) : null;
 		// Later texts describe the solved task, so the run continues from the solution. Assigned lessons contain no
 		// solutions.
-		if (block.solution.length > 0 && (status !== "open" || this.#isPastStep))
-			this.#runPoint = (yield* replayTask(block, start, scriptToMoves(blockKey, block.solution, clock))).point;
+		if (block.solution.length > 0 && (status !== "open" || this.#isPastStep)) {
+			const moves = scriptToMoves(blockKey, yield* solutionAt(block, start), clock);
+			this.#runPoint = (yield* replayTask(block, start, moves)).point;
+		}
 		return {
 			status,
 			clock,

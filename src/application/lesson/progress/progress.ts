@@ -37,6 +37,10 @@ export interface TaskClock {
 	readonly elapsedUs: number;
 	/** Simulation time that passes after each command. */
 	readonly turnUs: number;
+	/** If set, a typed line is followed by the time until its answer instead, up to this limit. */
+	readonly lineTurnUs: number | undefined;
+	/** Simulation time that passes after the answer to a line that ends with `&`. */
+	readonly backgroundTurnUs: number | undefined;
 	/** Simulation time that passes when the student waits without issuing a command. */
 	readonly waitUs: number;
 	/** Simulation time that a scripted list of commands, such as the solution, may take to reach the goal. */

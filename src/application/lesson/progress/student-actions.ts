@@ -17,11 +17,11 @@ import {
 	type LessonProgress,
 	type StepProgress,
 } from "./progress.ts";
+import { turnAfter } from "./turns.ts";
 
 /**
- * Actions that issue the commands at the task's current simulation time, then advance that time by `clock.turnUs`. With
- * no commands, they only advance it, by `clock.waitUs`. Empty if the block has no task clock, or its limit of time or
- * commands is used up.
+ * Actions that issue the commands at the task's current simulation time, then advance that time by one turn. With no
+ * commands, they only advance it. Empty if the block has no task clock, or its limit of time or commands is used up.
  */
 export function buildCommandActions(
 	{ key: blockKey, clock }: BlockProgress,
@@ -34,10 +34,7 @@ export function buildCommandActions(
 		line: commandLine,
 		offsetUs: clock.elapsedUs,
 	}));
-	return [
-		...commandActions,
-		{ kind: "advance", block: blockKey, durationUs: commandLines.length === 0 ? clock.waitUs : clock.turnUs },
-	];
+	return [...commandActions, ...turnAfter(blockKey, commandLines, clock)];
 }
 
 /** An action that resets the tasks of a step, but not the answers to its questions. */

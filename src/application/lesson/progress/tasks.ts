@@ -10,12 +10,14 @@
 
 import { parseDelayedCommand } from "../../../shared/command/delayed-command.ts";
 import type { BlockOf } from "../lesson.ts";
+import { expressionsInTexts } from "../text/expression-syntax.ts";
 import { type NumberProblem, readTypedNumber } from "../text/typed-number.ts";
 import { type AnswerInput, logLimits } from "./action-log.ts";
 import type { Move } from "./lesson-work.ts";
 import { adjacentValues, parametersWithValue } from "./parameter-value.ts";
 import { initialRunPoint, type LessonCase, type TaskClock, type Trial } from "./progress.ts";
-import { type RunPoint, type Simulated, type SimulationQuery, withCommand } from "./simulation.ts";
+import { type RunPoint, type Simulated, type SimulationQuery, valuesAt, withCommand } from "./simulation.ts";
+import { isTypedLine, turnAfter } from "./turns.ts";
 
 /**
  * Limits the simulation time of one task attempt to this multiple of `TaskClock.waitUs`, which bounds the size of its
@@ -40,24 +42,31 @@ export function* runUntil(
 
 /**
  * Converts a script (commands with optional delays, such as `3s resume server-1`) to moves that issue the commands and
- * then let the run reach the goal. Solutions and answer sheets are scripts.
+ * then let the run reach the goal. Solutions and answer sheets are scripts. If the task waits for the answers to typed
+ * lines, each command gets its turn, as a student's would.
  */
-export function scriptToMoves(
-	blockKey: string,
-	commandLines: readonly string[],
-	{ scriptUs }: TaskClock,
-): readonly Move[] {
+export function scriptToMoves(blockKey: string, commandLines: readonly string[], clock: TaskClock): readonly Move[] {
 	const commands = commandLines
 		.map(parseDelayedCommand)
 		.map(({ delayUs, command }) => ({ kind: "command" as const, block: blockKey, line: command, offsetUs: delayUs }));
 	return [
-		...commands,
+		...commands.flatMap((move) =>
+			clock.lineTurnUs === undefined ? move : [move, ...turnAfter(blockKey, [move.line], clock)],
+		),
 		{
 			kind: "advance",
 			block: blockKey,
-			durationUs: scriptUs + Math.max(0, ...commands.map(({ offsetUs }) => offsetUs)),
+			durationUs: clock.scriptUs + Math.max(0, ...commands.map(({ offsetUs }) => offsetUs)),
 		},
 	];
+}
+
+/** The commands of a task's solution, with the values of the run at the task's start. */
+export function* solutionAt({ solution }: BlockOf<"wait" | "task">, start: RunPoint): Simulated<readonly string[]> {
+	const values = yield* valuesAt(start, expressionsInTexts(solution));
+	return solution.map((line) =>
+		line.replaceAll(/\{([^{}]+)\}/g, (raw, expression) => values.get(expression)?.text ?? raw),
+	);
 }
 
 export interface TaskAttempt {
@@ -75,7 +84,7 @@ export interface TaskAttempt {
  * have no effect.
  */
 export function* replayTask(
-	{ condition, turnUs }: BlockOf<"wait" | "task">,
+	{ condition, turnUs, lineTurnUs, backgroundTurnUs }: BlockOf<"wait" | "task">,
 	start: RunPoint,
 	moves: readonly Move[],
 ): Simulated<TaskAttempt> {
@@ -88,14 +97,17 @@ export function* replayTask(
 	const turnEnds = [start];
 	let { ok: isReached } = yield { kind: "goal", point, condition, untilUs: point.atUs };
 	const isExhausted = (): boolean => point.atUs >= limitUs || point.commands.length >= commandsMax;
-	for (const move of moves) {
+	for (const [index, move] of moves.entries()) {
 		if (isReached || isExhausted()) break;
 		if (move.kind === "advance") {
+			const previous = moves[index - 1];
+			const endsAtAnswer = lineTurnUs !== undefined && previous?.kind === "command" && isTypedLine(previous.line);
 			const { ok, atUs } = yield {
 				kind: "goal",
 				point,
 				condition,
 				untilUs: Math.min(limitUs, point.atUs + move.durationUs),
+				endsAtAnswer,
 			};
 			point = { ...point, atUs };
 			turnEnds.push(point);
@@ -106,6 +118,8 @@ export function* replayTask(
 		elapsedUs: point.atUs - start.atUs,
 		// At least 1, because a run point includes only the events strictly before its time.
 		turnUs: Math.max(1, turnUs ?? defaultTurnUs),
+		lineTurnUs,
+		backgroundTurnUs,
 		waitUs,
 		// The rest of the lab's duration, or all of it if the task starts near or after the lab's end.
 		scriptUs: start.atUs + waitUs < labDurationUs ? labDurationUs - start.atUs : labDurationUs,

@@ -47,9 +47,7 @@ export function outline(plan: Plan): ServiceOutline {
 /** For a drawing beside a terminal, which tells what the laptop got. */
 export function withOnlyStoredFiles(lab: LabOutline, plan: Plan): LabOutline {
 	const ids = serversOf(plan).map((node) => placeId("files", node));
-	const stored = lab.shelves.filter(({ id }) => ids.includes(id));
-	// One more slot, for a file that the student saves.
-	return { ...lab, shelves: stored.map((place) => ({ ...place, slots: Math.min(place.slots + 1, filesMax) })) };
+	return { ...lab, shelves: lab.shelves.filter(({ id }) => ids.includes(id)) };
 }
 
 /** The outcome of the latest answered command stays while the next one waits. */

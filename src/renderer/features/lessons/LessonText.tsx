@@ -1,6 +1,6 @@
 /** Renders lesson Markdown with run values, clickable glossary terms, and links to times in the run. */
 
-import { createContext, type KeyboardEvent, type ReactElement, type ReactNode, useContext } from "react";
+import { createContext, type ReactElement, type ReactNode, useContext } from "react";
 import { programBlocksOf } from "../../../application/lesson/exercise.ts";
 import { earlierStepIndex } from "../../../application/lesson/progress/earlier-question.ts";
 import type { StepProgress } from "../../../application/lesson/progress/progress.ts";
@@ -9,7 +9,9 @@ import { CodeText } from "../../parts/CodeText.tsx";
 import { PicturesContext } from "../../parts/LessonPicture.tsx";
 import { Markdown } from "../../parts/Markdown.tsx";
 import { strings } from "../../strings.ts";
+import { CodeName } from "./CodeName.tsx";
 import { useLesson, useLessonState } from "./context.ts";
+import { InlineButton } from "./InlineButton.tsx";
 import { isPlaybackLocked } from "./state/lesson-state.ts";
 import { interpolateValues } from "./state/step-view.ts";
 import type { Term, Terms } from "./terms.ts";
@@ -59,7 +61,7 @@ export function LessonText({ text, blockIndex, isInline = false }: LessonTextPro
 		) : isExercise ? (
 			<code className="lesson-code">{code}</code>
 		) : (
-			<strong className="lesson-name">{code}</strong>
+			<CodeName code={code} />
 		);
 	const markdown = (
 		<PicturesContext value={pictures}>
@@ -111,24 +113,15 @@ interface TermButtonProps {
 }
 
 function TermButton({ term, isOpen, onToggle }: TermButtonProps): ReactElement {
-	const onKeyDown = (event: KeyboardEvent): void => {
-		if (event.key !== "Enter" && event.key !== " ") return;
-		event.preventDefault();
-		onToggle();
-	};
 	return (
-		// biome-ignore lint/a11y/useSemanticElements: a button cannot wrap, and lets a comma after it begin a line
-		<span
-			role="button"
-			tabIndex={0}
+		<InlineButton
 			className="lesson-term"
 			aria-expanded={isOpen}
 			title={strings.lesson.explainTerm(term)}
-			onClick={onToggle}
-			onKeyDown={onKeyDown}
+			onPress={onToggle}
 		>
 			{term}
-		</span>
+		</InlineButton>
 	);
 }
 

@@ -4,7 +4,7 @@ import { neutralHeading } from "./neutral-heading.ts";
 const paused = { isAtStart: false, isRunning: false, isBelowAnother: false, series: [], time: "3 s" };
 
 test.each([
-	["The cluster before the run", { ...paused, isAtStart: true }],
+	["Before the run", { ...paused, isAtStart: true }],
 	["Watch what happens", { ...paused, isRunning: true }],
 	["The run at 3 s", paused],
 ])("the lower of two figures does not repeat '%s'", (heading, state) => {

@@ -163,7 +163,7 @@ export const lessonStrings = {
 		watch: "Watch what happens",
 		comparison: "Two runs compared",
 		cluster: "The cluster",
-		beforeRun: "The cluster before the run",
+		beforeRun: "Before the run",
 		at: (time: string) => `The run at ${time}`,
 		sameRun: "Another view of the same run",
 		firstRun: "The first run",
@@ -171,6 +171,7 @@ export const lessonStrings = {
 		paused: (time: string) => `Paused at ${time}`,
 		running: "Running",
 		selectToAct: "Select a node or a link. Then choose what to do.",
+		selectMachine: "Select a machine. Then choose what to do.",
 		preparing: "The cluster is being prepared…",
 		time: {
 			label: "Time",

@@ -21,6 +21,8 @@ interface TerminalProps {
 	readonly input: Store<TerminalInput>;
 	/** Null while the user cannot type. */
 	readonly send: SendCommands | null;
+	/** The run pauses between the user's actions, so a long command needs an explanation. */
+	readonly isTurnBased?: boolean;
 	/** The user has entered the terminal, or has left it with Esc. */
 	onActiveChange?(isActive: boolean): void;
 	/** The user has clicked the duration of a line. */
@@ -105,6 +107,8 @@ function Screen(props: Omit<TerminalProps, "children"> & { readonly laptop: Lapt
 		const isButton = clicked instanceof Element && clicked.closest("button") !== null;
 		if (!isButton && document.getSelection()?.isCollapsed !== false) focusPrompt();
 	};
+	const isPaused = useStore(run.store, (state) => state.run.mode !== "running" && state.cursorUs === null);
+	const isHeldUp = props.isTurnBased === true && target !== null && laptop.isUnix && transcript.isBusy && isPaused;
 	const isFailed = problem !== "" || status === "down";
 	return (
 		<section
@@ -125,7 +129,7 @@ function Screen(props: Omit<TerminalProps, "children"> & { readonly laptop: Lapt
 				</div>
 				<div className="terminal-foot">
 					<p className={isFailed ? "terminal-note is-failed" : "terminal-note"} role="status">
-						{problem || labels.statuses[status](laptop.name)}
+						{problem || labels.statuses[status](laptop.name) || (isHeldUp && labels.stillRunning)}
 					</p>
 					{target !== null && <Prompt target={target} fieldRef={fieldRef} onType={showEnd} />}
 				</div>

@@ -14,6 +14,8 @@ export const terminalStrings = {
 	prompt: "$",
 	empty: "No commands yet.",
 	hint: "Type help to see the commands.",
+	copyToPrompt: "Copy to the terminal",
+	stillRunning: "The command is still running. Let time pass, or stop it with Ctrl+C.",
 	waiting: "waiting",
 	queued: "queued",
 	lost: (laptop: string) => `No answer: ${laptop} crashed.`,

@@ -2,20 +2,36 @@
 import { parseDelayedCommand } from "../../../../shared/command/delayed-command.ts";
 import type { BlockOf } from "../../lesson.ts";
 import { parametersWithValue } from "../../progress/parameter-value.ts";
+import { expressionsInTexts } from "../../text/expression-syntax.ts";
 import { itemTexts } from "./container-parts.ts";
 import type { DirectiveReader } from "./directive-reader.ts";
+
+/** A command with a value of the run is known only in a run, so the check of the lesson has to test it. */
+function readSolution(reader: DirectiveReader, lines: readonly string[]): readonly string[] {
+	if (lines.length === 0)
+		reader.reportAttribute("solution", "expected the commands that reach the goal, such as crash web-1; crash web-2");
+	return lines.map((line) => {
+		const expanded = reader.textReader.readPlainText(line);
+		const { command } = parseDelayedCommand(expanded);
+		const expressions = expressionsInTexts([command]);
+		for (const expression of expressions)
+			reader.validator.validateValue(expression, (_, message) => reader.reportAttribute("solution", message));
+		if (expressions.length > 0) return expanded;
+		reader.validator.validateCommand(command, reader.attributeReporter("solution", command));
+		return line;
+	});
+}
 
 export function readTask(reader: DirectiveReader, name: "wait" | "task"): BlockOf<"wait" | "task"> | undefined {
 	const parts = reader.readQuestion({ isTextOptional: true });
 	const attributes = reader.readAttributes(name);
 	if (attributes === undefined) return undefined;
 	reader.requireRun();
-	const { solution, turn } = attributes;
+	const { turn, lineTurn, backgroundTurn } = attributes;
 	const condition = reader.readGoalCondition(attributes.condition);
-	if (solution.length === 0)
-		reader.reportAttribute("solution", "expected the commands that reach the goal, such as crash web-1; crash web-2");
-	for (const { command } of solution.map(parseDelayedCommand))
-		reader.validator.validateCommand(command, reader.attributeReporter("solution", command));
+	const solution = readSolution(reader, attributes.solution);
+	if (backgroundTurn !== undefined && lineTurn === undefined)
+		reader.reportAttribute("backgroundTurn", "expected lineTurn too, such as lineTurn=30s");
 	reader.validator.markTimeUnknown();
 	const goal = {
 		text: parts.text,
@@ -23,6 +39,8 @@ export function readTask(reader: DirectiveReader, name: "wait" | "task"): BlockO
 		hints: itemTexts(parts),
 		solution,
 		...(turn === undefined ? {} : { turnUs: turn }),
+		...(lineTurn === undefined ? {} : { lineTurnUs: lineTurn }),
+		...(backgroundTurn === undefined ? {} : { backgroundTurnUs: backgroundTurn }),
 	};
 	return "id" in attributes
 		? { kind: "task", id: attributes.id, ...goal, feedback: parts.quote }

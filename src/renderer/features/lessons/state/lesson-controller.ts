@@ -79,7 +79,8 @@ function chooseAnimation(previous: BlockProgress, progress: LessonProgress): Ani
 		return null;
 	const { block, before, after: to, compared, status, clock } = current;
 	if (compared !== null) return { slot: "compared", kind: "segment", from: null, to: compared };
-	if (clock !== null && status !== "revealed") return { slot: "run", kind: "turn", from: previous.after, to };
+	if (clock !== null && status !== "revealed")
+		return { slot: "run", kind: clock.lineTurnUs === undefined ? "turn" : "line", from: previous.after, to };
 	if (clock !== null || block.kind === "continue") return { slot: "run", kind: "segment", from: before, to };
 	return block.kind === "run" || block.kind === "try" ? { slot: "run", kind: "segment", from: null, to } : null;
 }
@@ -337,9 +338,8 @@ export class LessonController {
 	}
 
 	/**
-	 * Issues the commands to the open task's run, all at the same simulation time, then advances the run by the task's
-	 * `turnUs`. With no commands, advances by its `waitUs`. Commands issued while the run is advancing are queued until
-	 * it stops.
+	 * Issues the commands to the open task's run, all at the same simulation time, then advances the run by one turn.
+	 * With no commands, only lets time pass. Commands issued while the run is advancing are queued until it stops.
 	 */
 	command(...commandLines: readonly string[]): Promise<void> {
 		return this.#enqueueForOpenBlock(async (target) => {

@@ -26,7 +26,8 @@ type RunSlot = "run" | "compared";
 
 export interface Animation {
 	readonly slot: RunSlot;
-	readonly kind: keyof typeof targetDurationMs;
+	/** A `line` is a turn that lasts until a typed line has its answer. */
+	readonly kind: keyof typeof targetDurationMs | "line";
 	/** Null: from the start of the run. */
 	readonly from: RunPoint | null;
 	readonly to: RunPoint;
@@ -96,7 +97,7 @@ export class RunPlayer {
 		const run = this.#store.get()[slot];
 		if (run === null || this.#isClosed) return;
 		const [rejected] = await run.schedule(to);
-		if (kind === "turn" && rejected !== undefined)
+		if (kind !== "segment" && rejected !== undefined)
 			this.#host.showRejection(strings.run.rejected(rejected.line, rejected.refusal));
 		this.#fitSpeed(to.atUs - start.atUs, kind);
 		const finished = run.advance(to.atUs, hasQueuedInput() ? "max" : this.#speed);
@@ -106,10 +107,11 @@ export class RunPlayer {
 
 	/**
 	 * Sets the speed so that `durationUs` of simulation time plays within the target duration, but never slower than real
-	 * time.
+	 * time. A line is sped up less, so that the student feels which of two commands is slower.
 	 */
 	#fitSpeed(durationUs: number, kind: Animation["kind"]): void {
-		this.#baseSpeed = Math.max(1, Math.round(durationUs / 1_000 / targetDurationMs[kind]));
+		const ratio = durationUs / 1_000 / targetDurationMs[kind === "line" ? "turn" : kind];
+		this.#baseSpeed = Math.max(1, kind === "line" ? Math.sqrt(ratio) : Math.round(ratio));
 	}
 
 	/**
