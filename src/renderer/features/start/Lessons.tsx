@@ -16,6 +16,7 @@ import { RepeatDialog } from "./RepeatDialog.tsx";
 import { lessonsInCourse } from "./state/course-path.ts";
 import { kindOfLesson } from "./state/finder.ts";
 import { isBegun, lessonStatus } from "./state/lesson-status.ts";
+import { chooseNextLesson } from "./state/next-lesson.ts";
 import { ClusterThumbnail } from "./Thumbnail.tsx";
 
 const labels = strings.startPage;
@@ -36,11 +37,7 @@ export function useLessonProgress(lessons: readonly PathLesson[]): PathProgress 
 	// Until the student says who is working, the page knows no progress to show.
 	const offeredLearner = useStore(app.learners.store, ({ current, all }) => (current === null ? all[0] : undefined));
 	const isDone = ({ id }: PathLesson): boolean => app.learners.progressOf(id)?.isDone === true;
-	const lastOpenedLesson = lessons.find(({ id }) => id === learner?.lesson);
-	const currentLesson =
-		lastOpenedLesson !== undefined && !isDone(lastOpenedLesson)
-			? lastOpenedLesson
-			: lessons.find((lesson) => !isDone(lesson));
+	const currentLesson = chooseNextLesson(lessons, { lastOpened: learner?.lesson, isDone });
 	return { isDone, currentLesson, offeredLearner };
 }
 
