@@ -37,7 +37,7 @@ function collectLabels(value: unknown): readonly string[] {
 
 /** Labels that come from data: the editor's palette, templates and fields, and the buttons of the first lesson. */
 function collectDataLabels(): readonly string[] {
-	const firstLesson = readFileSync(join(rootDirectory, "resources/lessons/who-has-my-file/lesson.md"), "utf8");
+	const firstLesson = readFileSync(join(rootDirectory, "resources/lessons/many-machines/lesson.md"), "utf8");
 	const outline = readOutline("nodes: [{ name: a }]");
 	const forms = outline ? [undefined, ...outline.entries].flatMap((entry) => fieldGroups(outline, entry, [])) : [];
 	return [

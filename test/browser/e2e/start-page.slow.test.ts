@@ -113,7 +113,7 @@ test("the search works by keyboard, says why a result matches, and leaves out cl
 	const results = page.getByRole("navigation", { name: "Search results" }).getByRole("listitem");
 	const focusedText = () => page.locator(":focus").innerText();
 	await field.pressSequentially("HDFS");
-	expect(await results.first().innerText()).toMatch(/^Files on cheap drives\s+Lesson 9.*Key term: HDFS$/s);
+	expect(await results.first().innerText()).toMatch(/^Files on cheap drives\s+Lesson 10.*Key term: HDFS$/s);
 	expect(await page.locator("search [role=status]").textContent()).toBe(`${await results.count()} results`);
 	expect(await driver.axe()).toEqual([]);
 	for (const key of ["ArrowDown", "ArrowDown", "ArrowUp"]) await keyboard.press(key);

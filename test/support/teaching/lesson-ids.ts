@@ -21,6 +21,7 @@ export const lessonsWithEveryBlock: readonly string[] = [
  * path's lessons, which lessons.test.ts checks.
  */
 export const lessonsWithEveryDrawing: readonly string[] = [
+	"bring-the-work",
 	"caches",
 	"causal-order",
 	"clock-sync",
@@ -34,6 +35,7 @@ export const lessonsWithEveryDrawing: readonly string[] = [
 	"gossip",
 	"job-goes-on",
 	"leaderless",
+	"many-machines",
 	"misbehaving",
 	"mutual-exclusion",
 	"paxos",
@@ -58,8 +60,10 @@ export const longLessons: readonly string[] = ["files-on-cheap-drives", "fifty-s
 /** Simulating one of these takes seconds. */
 export const slowLessons: readonly string[] = [
 	...longLessons,
+	"bring-the-work",
 	"film-goes-on",
 	"job-goes-on",
+	"many-machines",
 	"review",
 	"slowest-answer",
 ];

@@ -9,7 +9,8 @@ import { readCachedLesson } from "../../support/teaching/cached-lessons.ts";
 
 /** The lessons whose ideas each item uses without teaching them again. Indirect prerequisites are left out. */
 const prerequisites: { readonly [id: string]: readonly string[] } = {
-	"who-has-my-file": [],
+	"many-machines": [],
+	"who-has-my-file": ["many-machines"],
 	"shared-memory-or-messages": ["who-has-my-file"],
 	"which-event-came-first": ["shared-memory-or-messages"],
 	"load-balancer": ["who-has-my-file"],
@@ -18,6 +19,7 @@ const prerequisites: { readonly [id: string]: readonly string[] } = {
 	"job-goes-on": ["load-balancer"],
 	"copies-in-three-regions": ["who-has-my-file"],
 	"files-on-cheap-drives": ["copies-in-three-regions"],
+	"bring-the-work": ["files-on-cheap-drives", "slowest-answer"],
 	"stateless-servers": ["load-balancer"],
 	"split-brain": ["job-goes-on"],
 	quorum: ["split-brain"],
@@ -100,7 +102,7 @@ test("each half ends with a review, whose optional part is exam practice", () =>
 		({ id }) => lessonOf(id).steps.find(({ isOptional }) => isOptional)?.heading === "Exam practice",
 	);
 	expect(reviews.map(({ id, number }) => [id, number])).toEqual([
-		["review", 14],
+		["review", 16],
 		["second-review", path.length],
 	]);
 });
@@ -186,12 +188,20 @@ const releasedPath = `
 	.trim()
 	.split(/\s+/);
 
-test("lessons 1 to 14 have their released numbers", () => {
-	expect(path.slice(0, 14).map(({ id }) => id)).toEqual(releasedPath.slice(0, 14));
+const addedIds = ["many-machines", "bring-the-work"];
+/** The path of releases 0.6.0 and 0.7.0. */
+const formerPath = path.filter(({ id }) => !addedIds.includes(id));
+
+test("the page on versions says how the lessons on the one computer have shifted the numbers", () => {
+	expect(formerPath.slice(0, 14).map(({ id }) => id)).toEqual(releasedPath.slice(0, 14));
+	const shifts = formerPath.map((lesson, index) => path.indexOf(lesson) - index);
+	expect(shifts).toEqual(formerPath.map((_, index) => (index < 9 ? 1 : 2)));
+	expect(readFileSync("docs/reference/versions.md", "utf8")).toMatch(/lessons 1 to 9\s+are now 2 to 10/);
 });
 
-test("the page on versions lists every lesson that is new or has another number than in 0.5.0", () => {
-	const changes = path.flatMap(({ id, title, number }) => {
+test("the page on versions lists every lesson that is new or has another number in 0.6.0 than in 0.5.0", () => {
+	const changes = formerPath.flatMap(({ id, title }, index) => {
+		const number = index + 1;
 		const released = releasedPath.indexOf(id) + 1;
 		return released === number ? [] : [[title, released === 0 ? "new" : String(released), String(number)]];
 	});

@@ -26,7 +26,7 @@ const find = (query: string, among = entries): readonly string[] =>
 	searchItems(among, query).map(({ item }) => `${item.kind} ${item.id}`);
 
 test.each([
-	["transparency", ["lesson who-has-my-file"], "lab budget-pdf"],
+	["transparency", ["lesson many-machines", "lesson who-has-my-file"], "lab budget-pdf"],
 	["HDFS", ["lesson files-on-cheap-drives"], "lab three-copies"],
 	["CDN", ["lesson film-goes-on", "lesson caches"], "lab movie-night"],
 	["CAP", ["lesson leaderless", "lesson consistency"], "lab leaderless"],
