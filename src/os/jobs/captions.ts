@@ -3,6 +3,7 @@
 import { captionEach, good, summarised } from "../../shared/view/captions.ts";
 import { listMembers, type Member } from "../../shared/view/members.ts";
 import type { CaptionProps, CaptionSource } from "../../shared/view/view.ts";
+import { outlineForLesson } from "./view/lesson.ts";
 import { type JobRow, jobFacts, readJobs } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
 import { readDetails, readShelves } from "./view/shelves.ts";
@@ -23,6 +24,7 @@ export const captions: CaptionSource = {
 	services: ["jobs"],
 	factNames: jobFacts,
 	outline,
+	outlineForLesson,
 	readForTimeline(props) {
 		const owners = findOwners(props, readJobs(props));
 		const byNode = captionEach(owners, ({ job }) => summarised(good(labels.owns(job.id)), labels.busy));

@@ -6,6 +6,7 @@ import { Kernel } from "../../../src/core/kernel.ts";
 import { computeChart } from "../../../src/main/log-queries/chart.ts";
 import { queryEventPage } from "../../../src/main/log-queries/pages.ts";
 import type { Session } from "../../../src/main/session-store/reader.ts";
+import { readJobLanes } from "../../../src/os/jobs/view/lanes.ts";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { listSearches } from "../../../src/os/search/view/model.ts";
@@ -13,7 +14,6 @@ import { readFactHistory } from "../../../src/renderer/views/drawing/fact-histor
 import { nodesRunning } from "../../../src/renderer/views/drawing/node-models.ts";
 import { computeServerLoads } from "../../../src/renderer/views/drawing/server-loads.ts";
 import { readVisitors, type Visitors } from "../../../src/renderer/views/drawing/visitors.ts";
-import { readJobLanes } from "../../../src/renderer/views/jobs/lanes.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { recordLengthWord } from "../../../src/shared/events/event-record.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";

@@ -100,12 +100,10 @@ export function currentStateOf(
 	return state === "running" && !isUp(owner) && !isUp(backupNode) ? "interrupted" : state;
 }
 
-/** `due`: the node has not yet got past the steps that it has to repeat. */
-export const stretchKinds = ["done", "lost", "due", "repeated"] as const;
-
 /** The steps after `fromStep`, up to and including `toStep`. */
 export interface Stretch {
-	readonly kind: (typeof stretchKinds)[number];
+	/** `due`: the node has not yet got past the steps that it has to repeat. */
+	readonly kind: "done" | "lost" | "due" | "repeated";
 	readonly fromStep: number;
 	readonly toStep: number;
 }

@@ -2,21 +2,21 @@
 
 import { pluralise } from "../../../shared/plural.ts";
 import { formatThousands } from "../../../shared/units.ts";
-import type { JobRow, Stretch, Takeover } from "./model.ts";
+import type { JobRow, Takeover } from "./model.ts";
 
-export const jobDrawingStrings = {
-	noJob: "The job has not started yet.",
-	progress: (done: number, steps: number) => `${done} of ${pluralise(steps, "step")}`,
-	finished: "The job is finished",
-	checkpoint: (step: number) => `latest checkpoint: step ${step}`,
-	failovers: (count: number) => pluralise(count, "failover"),
-	onDisk: (step: number) => `checkpoint ${step} on disk`,
-	notOnDisk: "no copy on disk",
-	tookOver: (owner: string) => `took over from ${owner}`,
+export const jobsLessonStrings = {
 	running: "runs the job",
-	stretch: (kind: Stretch["kind"], { first, last }: { readonly first: number; readonly last: number }) =>
-		`${{ done: "did", lost: "lost", due: "to repeat:", repeated: "repeated" }[kind]} ${first === last ? first : `${first}–${last}`}`,
-	legend: { done: "steps done", lost: "lost", due: "to repeat", repeated: "repeated", checkpoint: "latest checkpoint" },
+	backup: "also runs the job",
+	finished: "finished the job",
+	waiting: "waits for the answer",
+	answered: "has the answer",
+	progress: (done: number, steps: number) => [`${done} of ${pluralise(steps, "step")}`, `${done} of ${steps}`],
+	legend: { done: "steps done", lost: "lost steps", due: "steps to repeat", repeated: "repeated steps" },
+	note: { lost: "lost", due: "must repeat", repeated: "repeated" },
+	checkpointNoun: ["checkpoint", "checkpoints"],
+	checkpoint: (step: number) => `checkpoint ${step}`,
+	onDisk: "copy on disk",
+	describeCheckpoint: (step: number, name: string) => `the checkpoint after step ${step}, on the disk of ${name}`,
 } as const;
 
 /** The labels of nodes on the run screen, and the conclusion for the status sentence. */

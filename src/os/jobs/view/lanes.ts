@@ -1,15 +1,15 @@
 /** View model for a lesson's drawing of a job: the steps that each node did, lost and has to repeat. Pure. */
 
-import { changeBegun, changeEnded, copyHeld } from "../../../os/files/fact-names.ts";
-import { jobRecorded } from "../../../os/jobs/fact-names.ts";
-import type { Stretch } from "../../../os/jobs/view/model.ts";
-import { type JobRow, readJobs } from "../../../os/jobs/view/model.ts";
-import { selectFacts } from "../../../shared/view/members.ts";
+import { type Member, selectFacts } from "../../../shared/view/members.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
-import type { NodeModel } from "../drawing/node-models.ts";
+import { changeBegun, changeEnded, copyHeld } from "../../files/fact-names.ts";
+import { jobRecorded } from "../fact-names.ts";
+import { type JobRow, readJobs, type Stretch } from "./model.ts";
+
+type Worker = Omit<Member, "isAlive">;
 
 export interface Lane {
-	readonly model: NodeModel;
+	readonly model: Worker;
 	/** Oldest first. */
 	readonly stretches: readonly Stretch[];
 	/** The node is up and has the unfinished job. */
@@ -22,36 +22,48 @@ export interface JobLanes {
 	readonly lanes: readonly Lane[];
 }
 
-/** An uninterrupted period in which one node worked on the job. */
+/** An uninterrupted period in which one node worked on the job. A backup's overlaps with that of the owner. */
 interface Attempt {
-	readonly node: number;
+	readonly worker: Worker;
 	/** The checkpoint that the node began with. */
 	fromStep: number;
 	/** The job's progress when the node began. */
 	readonly inheritedStep: number;
 	toStep: number;
+	isBackup: boolean;
+	/** The attempt of the node that had the job when this one ended. */
+	successor?: Attempt;
 }
 
 type History = Pick<ViewProps, "facts" | "nameOf">;
 
-function listAttempts(history: History, job: JobRow, workers: readonly NodeModel[]): readonly Attempt[] {
+function listAttempts(history: History, job: JobRow, workers: readonly Worker[]): readonly Attempt[] {
 	const attempts: Attempt[] = [];
+	let latest: Attempt | undefined;
 	for (const { key, node, value } of selectFacts(history, jobRecorded)) {
-		const name = workers.find((worker) => worker.node === node)?.name;
-		if (key !== job.id || (name !== value.owner && name !== value.helper)) continue;
+		const worker = workers.find((each) => each.node === node);
+		const isAssigned = ({ name }: Worker): boolean => name === value.owner || name === value.helper;
+		if (key !== job.id || worker === undefined || !isAssigned(worker)) continue;
 		const checkpointStep = value.saved?.done ?? 0;
-		const latest = attempts.at(-1);
-		if (latest?.node === node) {
-			latest.toStep = value.done;
-			// A node that cannot load the checkpoint discards it.
-			latest.fromStep = Math.min(latest.fromStep, checkpointStep);
-			continue;
+		const open = attempts.filter(({ successor }) => successor === undefined);
+		let own = open.find((attempt) => attempt.worker === worker);
+		if (own === undefined) {
+			// A node can crash between recording a step and publishing it.
+			if (latest !== undefined) latest.toStep = value.done;
+			own = { worker, fromStep: checkpointStep, inheritedStep: value.done, toStep: value.done, isBackup: true };
+			attempts.push(own);
 		}
-		// A node can crash between recording a step and publishing it.
-		if (latest !== undefined) latest.toStep = value.done;
-		attempts.push({ node, fromStep: checkpointStep, inheritedStep: value.done, toStep: value.done });
+		own.toStep = value.done;
+		own.isBackup = worker.name !== value.owner;
+		// A node that cannot load the checkpoint discards it.
+		own.fromStep = Math.min(own.fromStep, checkpointStep);
+		for (const attempt of open) if (!isAssigned(attempt.worker)) attempt.successor = own;
+		latest = own;
 	}
-	return attempts;
+	// A backup matters only while it works.
+	return attempts.filter(
+		({ isBackup, successor }) => !isBackup || (job.state === "running" && successor === undefined),
+	);
 }
 
 /** @param keptStep the attempt's steps after this one are lost */
@@ -66,16 +78,16 @@ function splitAttempt({ fromStep, inheritedStep, toStep }: Attempt, keptStep: nu
 }
 
 /** @param history every fact so far, because a node's latest one does not tell where it began */
-export function readJobLanes(history: History, workers: readonly NodeModel[]): JobLanes {
+export function readJobLanes(history: History, workers: readonly Worker[]): JobLanes {
 	const [job] = readJobs(history);
 	const attempts = job === undefined ? [] : listAttempts(history, job, workers);
 	const isOpen = job?.state === "running";
 	const lanes = workers.map((model): Lane => {
 		const hasLostMemory = isOpen && (model.status === "down" || model.status === "booting");
-		const stretches = attempts.flatMap((attempt, position) => {
-			if (attempt.node !== model.node) return [];
+		const stretches = attempts.flatMap((attempt) => {
+			if (attempt.worker !== model) return [];
 			const ownKeptStep = hasLostMemory ? (job.checkpointStep ?? 0) : attempt.toStep;
-			return splitAttempt(attempt, attempts[position + 1]?.fromStep ?? ownKeptStep);
+			return splitAttempt(attempt, attempt.successor?.fromStep ?? ownKeptStep);
 		});
 		const isRunning = isOpen && model.status === "up" && [job.owner, job.backupNode].includes(model.name);
 		return { model, stretches, isRunning };
