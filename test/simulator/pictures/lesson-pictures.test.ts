@@ -1,4 +1,5 @@
 /** Compares what lessons draw from the event log with the state inside the services, in real runs. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { PagedEvent } from "../../../src/application/contract/event-page.ts";
 import { palettes } from "../../../src/application/drawing/palette.ts";
@@ -7,7 +8,13 @@ import { drawLessonTimeline } from "../../../src/application/drawing/timeline/le
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import { type Arrow, MessageTracker } from "../../../src/main/log-queries/messages.ts";
+import { readRackCaptions } from "../../../src/os/drives/view/lesson.ts";
+import { changeEnded } from "../../../src/os/files/fact-names.ts";
+import { listFireCommands, placeDirectory, readDirectory } from "../../../src/os/files/view/lesson.ts";
 import { findWasted } from "../../../src/os/gossip/view/wasted-calls.ts";
+import { jobRecorded } from "../../../src/os/jobs/fact-names.ts";
+import { findCheckpointHolders } from "../../../src/os/jobs/view/lanes.ts";
+import { readJobCaptions } from "../../../src/os/jobs/view/lesson.ts";
 import { readJobs } from "../../../src/os/jobs/view/model.ts";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
@@ -15,7 +22,6 @@ import { selectLatest } from "../../../src/renderer/features/lessons/timeline-co
 import { listTimelineNotes as listChatNotes } from "../../../src/renderer/views/broadcast/timeline-notes.ts";
 import { readCounter } from "../../../src/renderer/views/coupling/drawing-model.ts";
 import { followBlocks, readCopyChanges } from "../../../src/renderer/views/drives/block-copies.ts";
-import { findCheckpointHolders } from "../../../src/renderer/views/jobs/lanes.ts";
 import { buildLogModel } from "../../../src/renderer/views/raft/drawing-model.ts";
 import { buildBankModel } from "../../../src/renderer/views/snapshot/drawing-model.ts";
 import { listTimelineNotes as listBankNotes } from "../../../src/renderer/views/snapshot/timeline-notes.ts";
@@ -23,15 +29,17 @@ import { required } from "../../../src/shared/errors.ts";
 import { decodeRecord, recordLengthWord } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
 import type { LabOverrides } from "../../../src/shared/lab/compile.ts";
+import { planIndexOf } from "../../../src/shared/plan/plan-index.ts";
 import { type FactEntry, LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
+import { selectFacts } from "../../../src/shared/view/members.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
 import { labelsOf, parseMarkup } from "./markup.ts";
 
 const dayUs = 86_400_000_000;
 
-function start(lab: string, overrides: LabOverrides) {
-	const plan = labPlan(lab, overrides);
+function start(lab: string, overrides: LabOverrides, text?: string) {
+	const plan = labPlan(lab, overrides, text);
 	const kernel = new Kernel({ plan, seed: 42, executor: new InlineExecutor(registry) });
 	const latest = new LatestFacts();
 	const projection = new Projection(plan, serviceProfiles);
@@ -139,6 +147,10 @@ test("the blocks' copies are those on the nodes' drives, after a fire and during
 		if (isUp) expect(own.length, name).toBe(inspect(node, "drives").units);
 		for (const { drive, isLost } of own) expect(isLost, name).toBe(!isUp || failed.includes(`${node} ${drive}`));
 	}
+	const [burned, ...others] = readRackCaptions(props, copies).shelves ?? [];
+	expect(burned?.note?.texts).toEqual(["destroyed"]);
+	expect(new Set(burned?.tokens.map(({ state }) => state))).toEqual(new Set(["missing"]));
+	expect([burned, ...others].flatMap((shelf) => shelf?.tokens ?? [])).toHaveLength(copies.length);
 });
 
 test("a job's checkpoint is on three disks, and outlasts the crash of the node that saved it", () => {
@@ -150,6 +162,44 @@ test("a job's checkpoint is on three disks, and outlasts the crash of the node t
 	const [later] = readJobs(run(3_000_000, `crash ${job?.owner}`).history);
 	expect(later?.takeovers.map(({ step }) => step)).toEqual([job?.checkpointStep]);
 	expect(holders.has(nodeOf("laptop"))).toBe(false);
+});
+
+test("a job's progress goes back to the checkpoint, and only the crashed node loses steps, although a backup joins in", () => {
+	const { run, nodeOf } = start("server-on-fire", { variant: "no-faults", parameters: { checkpointSteps: "20" } });
+	const reached = readJobs(run(6_000_000).history)[0]?.completedSteps;
+	const afterTakeover = readJobCaptions(run(1_500_000, "crash machine-1").history);
+	expect(afterTakeover.gauges?.map(({ value }) => value)).toEqual([20]);
+
+	const { history } = run(20_000_000);
+	expect(selectFacts(history, jobRecorded).some(({ value }) => value.helper && value.owner !== "machine-1")).toBe(true);
+	const { shelves = [], byNode } = readJobCaptions(history);
+	expect(shelves.map(({ tokens }) => tokens.map(({ legend, text }) => `${legend} ${text}`))).toEqual([
+		["steps done 1–20", `lost steps 21–${reached}`],
+		[`repeated steps 21–${reached}`, `steps done ${Number(reached) + 1}–121`],
+	]);
+	expect(byNode.get(nodeOf("laptop"))?.text).toBe("has the answer");
+});
+
+test("the list at a single name server has the nodes that the client recorded for each block", () => {
+	const text = readFileSync("resources/lessons/files-on-cheap-drives/one-file.yaml", "utf8");
+	const { plan, run } = start("one-file", {}, text);
+	const { props } = run(3_000_000);
+	const { tokens } = readDirectory(props, required(placeDirectory(plan), "the list's place"));
+	const recorded = selectFacts(props, changeEnded).flatMap(({ value }) => value.blocks);
+	expect(tokens.map(({ slot }) => slot)).toEqual([...Array(9).keys()]);
+	expect(tokens.map(({ text }) => `node-${text}`)).toEqual(
+		recorded.flatMap(({ copies }) => copies.map(([name]) => name).sort()),
+	);
+});
+
+test.each([
+	["off", ["texas-1", "texas-2", "texas-3", "names-texas"]],
+	["on", []],
+])("with repairs %s, a fire in Texas leaves these nodes down: %j", (repairs, down) => {
+	const { plan, run } = start("three-copies", { variant: "no-faults", parameters: { repairs } });
+	run(100_000);
+	const { props } = run(1_000_000, ...listFireCommands(plan, planIndexOf(plan).nodesMatching("*texas*")));
+	expect(plan.nodes.filter((_, node) => props.statusOf(node) === "down").map(({ name }) => name)).toEqual(down);
 });
 
 test("the timeline's last vector of each member is its clock", () => {

@@ -54,7 +54,9 @@ function withNameServersInFirstRow(outline: LabOutline, plan: Plan): LabOutline 
 	const { tiers } = outline;
 	const unplaced = nodesWith(plan, "files-steward").filter((node) => !tiers?.nodes.flat().includes(node));
 	const [first = [], ...others] = tiers?.nodes ?? [];
-	return tiers ? { ...outline, tiers: { ...tiers, nodes: [[...first, ...unplaced], ...others] } } : outline;
+	if (tiers === undefined || unplaced.length === 0) return outline;
+	const calls = [...outline.calls, { from: nodesWith(plan, "shell"), to: unplaced }];
+	return { ...outline, calls, tiers: { ...tiers, nodes: [[...first, ...unplaced], ...others] } };
 }
 
 /** Beside so few copies, the lab's sum would look like further ones. */
