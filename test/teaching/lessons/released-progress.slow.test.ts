@@ -97,12 +97,23 @@ interface Insertion {
 	readonly steps: readonly number[];
 	/** The present keys of the later runs. */
 	readonly runs?: { readonly [releasedKey: string]: string };
+	/** The key of a run that was added to a released step. */
+	readonly addedRun?: string;
+}
+
+/** The keys of the runs from `first` to `last`, after `count` runs were added before them. */
+function shiftRuns({ first, last, count }: { first: number; last: number; count: number }): Record<string, string> {
+	const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+	return Object.fromEntries(numbers.map((number) => [`run:${number}`, `run:${number + count}`]));
 }
 
 const insertions: { readonly [lesson: string]: Insertion } = {
 	"fifty-servers": { steps: [2], runs: { "run:2": "run:3" } },
 	"film-goes-on": { steps: [1, 2, 3] },
 	"load-balancer": { steps: [3] },
+	"job-goes-on": { steps: [5, 6] },
+	"files-on-cheap-drives": { steps: [0, 1], runs: shiftRuns({ first: 1, last: 4, count: 2 }) },
+	review: { steps: [], runs: shiftRuns({ first: 3, last: 10, count: 1 }), addedRun: "run:3" },
 	quorum: { steps: [3, 4], runs: { "continue:1": "continue:2", "run:3": "run:4" } },
 	"stateless-servers": { steps: [4] },
 	leaderless: { steps: [3, 4], runs: { "walkthrough:2": "walkthrough:3" } },
@@ -135,7 +146,9 @@ test.each(lessonsWithSameRuns)("%s keeps the step, answers and verdicts of relea
 	let progress: LessonProgress = [];
 	for (const [actionCount, position] of Object.entries(saved.positions)) {
 		const work = resolveWork(lessonCase.lesson, log.slice(0, Number(actionCount)));
-		progress = simulator.run(deriveProgress(lessonCase, work), watch);
+		progress = simulator
+			.run(deriveProgress(lessonCase, work), watch)
+			.map((step) => ({ ...step, blocks: step.blocks.filter(({ key }) => key !== insertion.addedRun) }));
 		expect(describePosition(work, stepAt(progress, work.step)), `after ${actionCount} actions`).toBe(
 			renumber(position, insertion),
 		);
