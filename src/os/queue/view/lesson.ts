@@ -65,5 +65,7 @@ export function readForLesson(props: CaptionProps): Captions {
 	return {
 		byNode: new Map([...workers, ...captionEach(queues, describeQueue)]),
 		shelves: readShelves(queues, optionsOf(props.plan)),
+		// A single server has nobody to lead.
+		...(nodesWith(props.plan, serverService, "store").length === 1 && { leaders: new Set<number>() }),
 	};
 }

@@ -14,6 +14,8 @@ import { type EffectWords, queueShelfStrings as labels, queueStrings, workWords 
 const effectSlots = 6;
 /** The other slots show that the work goes on. */
 const troubledEffectsMax = 3;
+/** Tells a message that waits from one that is done. */
+const waitingHue = 2;
 
 export const hasShelves = (plan: Plan): boolean => !isAboutCalls(plan);
 
@@ -72,6 +74,7 @@ function toTokens(boxes: readonly Box[], { legends }: EffectWords): readonly Tok
 		slot,
 		text: labels.effect({ number, times }),
 		state: states[kind],
+		hue: kind === "waiting" ? waitingHue : undefined,
 		legend: legends[kind],
 		description: [queueStrings.message(number), legends[kind], note].filter(Boolean).join(", "),
 		event: index,

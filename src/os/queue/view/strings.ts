@@ -85,7 +85,7 @@ export const paymentWords: EffectWords = {
 	title: "Payments",
 	legends: { ...messageLegends, once: "paid once", repeated: "paid more than once", lost: "never paid" },
 	damage: { repeated: "paid again", lost: "never paid" },
-	steps: { unsaved: "not paid", saving: "paying", saved: "paid", skipped: "was paid" },
+	steps: { unsaved: "not paid", saving: "paying", saved: "paid", skipped: "already paid" },
 };
 
 export const queueLessonStrings = {
