@@ -39,6 +39,8 @@ export interface ClusterDrawingProps extends DrawingProps, Pick<LessonLayoutOpti
 	readonly hidesLoad?: boolean;
 	/** Leaves out only the bar of a website's visitors. */
 	readonly hidesVisitors?: boolean;
+	/** Leaves out the messages in transit. */
+	readonly hidesMessages?: boolean;
 }
 
 export function ClusterDrawing(props: ClusterDrawingProps): ReactElement {
@@ -90,7 +92,7 @@ function NodesAndLinks(props: ClusterDrawingProps): ReactElement {
 	);
 }
 
-interface PictureProps extends DrawingProps {
+interface PictureProps extends ClusterDrawingProps {
 	readonly layout: TopologyLayout;
 	readonly scene: TopologyScene;
 	onToggleGroup(members: readonly number[]): void;
@@ -98,7 +100,7 @@ interface PictureProps extends DrawingProps {
 
 function Picture(props: PictureProps): ReactElement {
 	const { run, layout, scene, legendList, isWalkthrough } = props;
-	const traffic = usePlacedTraffic(run, isWalkthrough ? null : layout, scene);
+	const traffic = usePlacedTraffic(run, isWalkthrough || props.hidesMessages ? null : layout, scene);
 	const { key, notable } = legendOf({ layout, scene, forms: traffic.forms, messages: [] });
 	return (
 		<>
