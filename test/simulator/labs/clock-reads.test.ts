@@ -28,6 +28,19 @@ test("a service's config decides whether it may read the time of day", () => {
 	expect(readersOf(freePlan("gossip"))).toHaveLength(freePlan("gossip").nodes.length);
 });
 
+test.each([
+	["split-brain", { clock: "time-of-day" }],
+	["failure-detectors", { detector: "fixed", clock: "time-of-day" }],
+])("with clock: time-of-day in %s, the nodes that are said to read it are those that do", (lab, parameters) => {
+	const plan = freePlan(lab, parameters);
+	const kernel = new Kernel({ plan, seed: 1, executor: new InlineExecutor(registry) });
+	kernel.advance({ untilUs: 3_000_000 });
+	const readers = plan.nodes.filter((_, node) => kernel.inspectNode(node)?.wallReads !== 0).map(({ name }) => name);
+	kernel.close();
+	expect(readers).not.toEqual([]);
+	expect(readersOf(plan)).toEqual(readers);
+});
+
 test("a service without a profile may read the time of day", () => {
 	expect(freePlan("ping").nodes.map((node) => mayReadTimeOfDay(node, []))).not.toContain(false);
 });
