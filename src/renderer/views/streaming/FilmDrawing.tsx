@@ -21,6 +21,8 @@ const beforeUs = 16_000_000;
 const afterUs = 8_000_000;
 /** Shortest part that fits a label. */
 const labelledPartUsMin = 2_600_000;
+/** The first piece of a film. */
+const startUs = 1_000_000;
 
 /** An arrow follows the player's film. Flows would mostly show the requests of other viewers. */
 export function FilmDrawing(props: DrawingProps): ReactElement {
@@ -30,7 +32,7 @@ export function FilmDrawing(props: DrawingProps): ReactElement {
 	const players = readPlayers(viewProps);
 	const [player] = players;
 	// A walkthrough of the first request has no film to show yet, and needs the room.
-	const isStarting = player === undefined || player.phase === "starting";
+	const isStarting = (player?.positionUs ?? 0) < startUs;
 	const hasTimeline = !isConcealed && !(props.isWalkthrough && isStarting);
 	return (
 		<div className={hasTimeline ? "film-drawing has-timeline" : "film-drawing"}>
