@@ -74,7 +74,7 @@ export function findInvitation(step: StepProgress, { point, plan, leaders }: Dra
 }
 
 /** More targets than this are not named. */
-const namedMax = 3;
+const namedMax = 2;
 
 /** Such as "click web-3 to crash it", without a capital or a full stop. */
 export function describeInvitation(invitation: Invitation, plan: Plan): string {
