@@ -34,6 +34,7 @@ test("each release of the slider is one trial, also by keyboard, and typing move
 		expect.poll(() => page.locator(".tried strong").allInnerTexts(), eventually).toEqual(values);
 	await driver.openLesson("How far?");
 	const { x, y, width, height } = required((await slider.boundingBox()) ?? undefined, "the slider's box");
+	expect(await slider.getAttribute("aria-valuetext")).toBe("no number yet");
 	await page.mouse.move(x + 5, y + height / 2);
 	await page.mouse.down();
 	await page.mouse.move(x + width * 0.7, y + height / 2, { steps: 6 });

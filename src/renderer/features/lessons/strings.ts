@@ -153,6 +153,7 @@ export const lessonStrings = {
 				? `That is a ${selected}. The task asks for another part of the drawing.`
 				: `That is not a ${expected}. Select a ${expected}.`,
 		dragToTry: "Or drag, and let go to test",
+		noTrial: "no number yet",
 		trialsHeading: "What you tried",
 		trial: { failed: "does not work", notLimit: "works", solved: "works" },
 		findLimit: "That works, but you have not found the limit yet.",

@@ -35,9 +35,12 @@ export function TrySlider({ block, progress }: BlockProps<"try">): ReactElement 
 	const limits = useLimits(block);
 	const tried = progress.trials.map(({ value }) => value);
 	const stops = limits === undefined ? [] : tryStops(block, limits, tried);
-	const value = tried.at(-1) ?? stops[0];
-	if (stops.length === 0 || value === undefined) return null;
+	if (stops[0] === undefined) return null;
+	// Before the first trial, the thumb rests left of the range, so that the least value can be chosen too.
+	const restingValue = stops[0] - 1;
+	const value = tried.at(-1) ?? restingValue;
 	const runTrial = async (chosen: number): Promise<boolean> => {
+		if (chosen === restingValue) return false;
 		// The previous trial may still be playing, and may solve the task.
 		if (lesson.state.activity === "running") lesson.player.skip();
 		await lesson.settled;
@@ -48,13 +51,15 @@ export function TrySlider({ block, progress }: BlockProps<"try">): ReactElement 
 		return true;
 	};
 	const format = (stop: number): string =>
-		formatNumberWithUnit({ value: stop, unit: inflectNoun(String(stop), block.unit, lesson.state.lesson) });
+		stop === restingValue
+			? strings.lesson.noTrial
+			: formatNumberWithUnit({ value: stop, unit: inflectNoun(String(stop), block.unit, lesson.state.lesson) });
 	return (
 		<div className="try-slider">
 			<Slider
 				label={strings.lesson.dragToTry}
 				value={value}
-				scale={{ kind: "steps", values: stops }}
+				scale={{ kind: "steps", values: [value, ...stops] }}
 				format={format}
 				onCommit={runTrial}
 			/>
