@@ -108,7 +108,7 @@ test("dictated lines leave the rest of the text intact, and a warning does not h
 	await driver.button(/For teachers/).click();
 	await driver.button("Write a lesson").click();
 	await driver.button("Edit a copy").click();
-	await page.locator(".cm-line:has-text('## A laptop and three servers') + .cm-line").click();
+	await page.locator(".cm-line:has-text('## A new computer') + .cm-line").click();
 	await driver.keyboard.insertText("\nIt takes $n^2$ messages.\n");
 	expect(await driver.button(/^Line \d+/).textContent()).toContain("dollar signs");
 	await driver.button("Check lesson").click();

@@ -142,14 +142,14 @@ test("the search works by keyboard, says why a result matches, and leaves out cl
 	await field.fill("split brain");
 	await keyboard.press("Enter");
 	await driver.button("Work without a name").click();
-	await page.getByRole("heading", { name: "11. Split-brain" }).waitFor();
+	await page.getByRole("heading", { name: "13. Split-brain" }).waitFor();
 });
 
 test("an exercise follows its lesson on the path and on the summary, and is not the next lesson", async () => {
 	const { page } = driver;
 	await page.locator(".stop").first().waitFor();
 	const stops = await page.locator(".stop").allInnerTexts();
-	expect(stops.slice(2, 5).join("|")).toMatch(/^3\s+Which event.*\|Lamport clocks\s+Optional program.*\|4\s+The load/s);
+	expect(stops.slice(3, 6).join("|")).toMatch(/^4\s+Which event.*\|Lamport clocks\s+Optional program.*\|5\s+The load/s);
 	await student.learn(readCachedLesson("which-event-came-first").lesson);
 	await driver.button("Try the extra part: The limits of counting").waitFor();
 	await driver.button("Next lesson: The load balancer").waitFor();

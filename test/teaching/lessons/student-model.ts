@@ -31,7 +31,7 @@ import { type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { trustingTester } from "../../support/teaching/assignment.ts";
 import { LessonTab } from "./lesson-tab.ts";
 import { attemptTask } from "./task-driver.ts";
-import { findRecovery } from "./task-recovery.ts";
+import { findRecovery, solutionOf } from "./task-recovery.ts";
 
 interface Model {
 	/** The lesson, including its correct answers. */
@@ -145,7 +145,8 @@ async function attemptOpenBlock(
 			);
 			return expectTrueDeadEnd(lesson, tab, { isSearchComplete: isOnlyMistake(lesson, tab) });
 		}
-		for (const line of solvedBlock.solution)
+		const start = openBlock.before;
+		for (const line of start === null ? [] : solutionOf({ block: solvedBlock, start }))
 			if (tab.openBlock?.key === openBlock.key) await tab.lesson.command(parseDelayedCommand(line).command);
 	} else {
 		const input = buildInput(solvedBlock, openBlock.block, options);

@@ -6,7 +6,7 @@
 import type { BlockOf } from "../../../src/application/lesson/lesson.ts";
 import type { Move } from "../../../src/application/lesson/progress/lesson-work.ts";
 import type { RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
-import { replayTask, scriptToMoves, type TaskAttempt } from "../../../src/application/lesson/progress/tasks.ts";
+import { replayTask, scriptToMoves, solutionAt, type TaskAttempt } from "../../../src/application/lesson/progress/tasks.ts";
 import { turnAfter } from "../../../src/application/lesson/progress/turns.ts";
 import { conditionParts } from "../../../src/application/lesson/text/expression-syntax.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
@@ -47,8 +47,12 @@ function withInputs(attempt: OpenAttempt, earlierMoves: readonly Move[], inputs:
 	return moves;
 }
 
+export const solutionOf = ({ block, start }: Pick<OpenAttempt, "block" | "start">): readonly string[] =>
+	simulator.run(solutionAt(block, start), []);
+
 /** The lesson's solution, and the same for each peer of its first node, since a fault can move that node's role. */
-function scriptsOf({ block: { solution }, start }: OpenAttempt): readonly (readonly string[])[] {
+function scriptsOf({ block, start }: OpenAttempt): readonly (readonly string[])[] {
+	const solution = solutionOf({ block, start });
 	const [node, group] = /\b([a-z]+-)\d+\b/.exec(solution[0] ?? "") ?? [];
 	if (node === undefined || group === undefined) return [solution];
 	const names = simulator.planOf(start.setup).nodes.map(({ name }) => name);
