@@ -63,13 +63,17 @@ export class Student {
 			target.evaluate(
 				(element) => {
 					interface DomNode {
+						readonly type?: string;
+						readonly name?: string;
 						compareDocumentPosition(other: unknown): number;
 					}
 					const { activeElement } = (
 						globalThis as unknown as { readonly document: { readonly activeElement: DomNode } }
 					).document;
 					const position = activeElement.compareDocumentPosition(element);
-					return position === 0 ? "here" : (position & 2) > 0 ? "before" : "after";
+					const isInRadioGroup =
+						activeElement.type === "radio" && activeElement.name === (element as unknown as DomNode).name;
+					return position === 0 || isInRadioGroup ? "here" : (position & 2) > 0 ? "before" : "after";
 				},
 				undefined,
 				{ timeout: elementWaitMs },
@@ -95,7 +99,7 @@ export class Student {
 			return this.#driver.keyboard.press("Space");
 		}
 		const name = await option.getAttribute("name");
-		// Tab enters a radio group at its first option; arrow keys move within it.
+		// Tab enters a radio group at either end; arrow keys move within it.
 		await this.#tabTo(this.#driver.page.locator(`input[name="${name}"]`).first());
 		await this.#driver.keyboard.press("Space");
 		while (!(await option.isChecked())) await this.#driver.keyboard.press("ArrowDown");

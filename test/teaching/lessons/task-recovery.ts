@@ -6,7 +6,12 @@
 import type { BlockOf } from "../../../src/application/lesson/lesson.ts";
 import type { Move } from "../../../src/application/lesson/progress/lesson-work.ts";
 import type { RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
-import { replayTask, scriptToMoves, solutionAt, type TaskAttempt } from "../../../src/application/lesson/progress/tasks.ts";
+import {
+	replayTask,
+	scriptToMoves,
+	solutionAt,
+	type TaskAttempt,
+} from "../../../src/application/lesson/progress/tasks.ts";
 import { turnAfter } from "../../../src/application/lesson/progress/turns.ts";
 import { conditionParts } from "../../../src/application/lesson/text/expression-syntax.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
