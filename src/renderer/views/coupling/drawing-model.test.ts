@@ -47,7 +47,9 @@ test("durations share one scale, which grows only for a longer workload", () => 
 		["counter", 150],
 		["sum", null],
 	]);
-	expect(workloads[0]?.rows[1]?.ratio).toBeCloseTo(0.05);
+	expect(workloads[0]?.rows[1]?.ratio).toBeCloseTo(0.6);
+	const scaleAfter = (tookUs: number): number => build([...facts, result("many", "sum", tookUs)]).scaleUs;
+	expect([800_000, 1_100_000, 1_300_000].map(scaleAfter)).toEqual([1_200_000, 1_200_000, 2_400_000]);
 	const slow = build([...facts, result("box", "sum", 2_000_000), result("many", "sum", 2_400_000)]);
 	expect(slow.workloads[1]).toMatchObject({ slowdown: null, rows: [{ ratio: 2 / 2.4 }, { ratio: 1 }] });
 });

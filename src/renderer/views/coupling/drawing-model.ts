@@ -5,6 +5,7 @@
 
 import type { DiagramArrow } from "../../../application/drawing/timeline/timeline-types.ts";
 import { readWorkloadRuns, type WorkloadRun } from "../../../os/coupling/view/model.ts";
+import { isInMemory } from "../../../shared/view/members.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 
 export type Architecture = "box" | "many";
@@ -21,14 +22,18 @@ export interface CouplingModel {
 	readonly workers: { readonly [architecture in Architecture]: number };
 	/** One-way latency between the nodes. */
 	readonly latencyUs: number;
+	/** The end of the time axis. */
+	readonly scaleUs: number;
+	/** The threads' counter, which they publish only at the end. Null while they count, and after a crash. */
+	readonly sharedCounter: number | null;
 	/** Started workloads, and always the first. */
 	readonly workloads: readonly WorkloadTimes[];
 }
 
 /** Lessons show only two of the workloads. */
 const shownWorkloads: readonly string[] = ["counter", "sum"];
-/** A minimum scale keeps compared runs on the same axis. */
-const scaleUsMin = 1_200_000;
+/** The time axis is short, or grows in long steps, so that compared runs have the same. */
+const scale = { shortUs: 100_000, stepUs: 1_200_000 };
 const slowdownMin = 1.5;
 
 const isDone = ({ state }: WorkloadRun): boolean => state === "right" || state === "wrong";
@@ -41,7 +46,8 @@ export function buildCouplingModel(props: Omit<ViewProps, "command" | "atUs">): 
 		readWorkloadRuns(props, architecture).map((cell) => ({ ...cell, architecture })),
 	);
 	const visibleCells = cells.filter(({ workload }) => shownWorkloads.includes(workload));
-	const scaleUs = Math.max(scaleUsMin, ...visibleCells.filter(isDone).map(({ durationUs }) => durationUs));
+	const longestUs = Math.max(0, ...visibleCells.filter(isDone).map(({ durationUs }) => durationUs));
+	const scaleUs = longestUs <= scale.shortUs ? scale.shortUs : Math.ceil(longestUs / scale.stepUs) * scale.stepUs;
 	const workloads = shownWorkloads.map((workload): WorkloadTimes => {
 		const rows = visibleCells
 			.filter((cell) => cell.workload === workload)
@@ -56,8 +62,17 @@ export function buildCouplingModel(props: Omit<ViewProps, "command" | "atUs">): 
 	return {
 		workers: { box: nodesRunning("coupling-box")[0]?.cores ?? 0, many: nodesRunning("coupling-worker").length },
 		latencyUs: plan.links[0]?.forward.floorUs ?? 0,
+		scaleUs,
+		sharedCounter: readSharedCounter(props),
 		workloads: workloads.filter(({ rows }, index) => index === 0 || rows.some(({ state }) => state !== "notBegun")),
 	};
+}
+
+function readSharedCounter(props: Omit<ViewProps, "command" | "atUs">): number | null {
+	const run = readWorkloadRuns(props, "box").find(({ workload }) => workload === "counter");
+	const fact = props.facts.find(({ index }) => index === run?.eventIndex);
+	if (run === undefined || fact === undefined) return 0;
+	return isDone(run) && isInMemory(props, fact) ? run.actual : null;
 }
 
 /**

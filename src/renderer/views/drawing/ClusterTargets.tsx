@@ -45,6 +45,14 @@ function buttonProps(label: string, onPress: () => void): object {
 	return { role: "button", tabIndex: 0, "aria-label": label, onClick: onPress, onKeyDown };
 }
 
+/** Props that make an SVG element a toggle button while the drawing is interactive, and otherwise a labelled image. */
+export const targetPropsFor =
+	(isInteractive: boolean) =>
+	(className: string, label: string, isSelected: boolean | undefined, select: () => unknown): object =>
+		isInteractive
+			? { className, "aria-pressed": isSelected === true, ...buttonProps(label, select) }
+			: { fill: "none", role: "img", "aria-label": label };
+
 const rectProps = ({ left, top, right, bottom }: Box): object => ({
 	x: left,
 	y: top,
@@ -102,15 +110,7 @@ export function ClusterTargets(props: TargetsProps): ReactElement {
 	const { run, isInteractive, acceptsCommands, layout, scene } = props;
 	const names = planIndexOf(run.plan).vertexNames;
 	const invited = useInvitedTargets(run);
-	const targetProps = (
-		className: string,
-		label: string,
-		isSelected: boolean | undefined,
-		select: () => unknown,
-	): object =>
-		isInteractive
-			? { className, "aria-pressed": isSelected === true, ...buttonProps(label, select) }
-			: { fill: "none", role: "img", "aria-label": label };
+	const targetProps = targetPropsFor(isInteractive);
 	const undrawn = undrawnEdges(layout, scene);
 	const links = layout.edges.map(({ links: [link = -1, ...others], points }, edge) => {
 		const ends = run.plan.links[link];
