@@ -2,9 +2,11 @@
 import { Check, TriangleAlert, X } from "lucide-react";
 import type { ReactElement } from "react";
 import { pairStrings } from "../../../os/pair/view/strings.ts";
+import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
 import { nodesRunning } from "../drawing/node-models.ts";
 import type { PairRecordModel } from "./drawing-model.ts";
-import { Customer, type PartProps, sideOf, Target } from "./PairParts.tsx";
+import { Customer, Faults, type PartProps, sideOf, Target } from "./PairParts.tsx";
 
 const labels = pairStrings.lesson;
 
@@ -12,11 +14,18 @@ type RecordProps = PartProps & { readonly record: PairRecordModel };
 
 export function PairDatabase(props: PartProps): ReactElement {
 	const { record, records, lostCount, hidesRecords } = props.model;
-	const [database] = nodesRunning("pair-database", props.run.plan, undefined);
+	const view = useStore(props.run.store, ({ shown }) => shown?.view);
+	const [database] = nodesRunning("pair-database", props.run.plan, view);
 	return (
-		<article className="pair-database" data-nodes={database?.node}>
+		<article className={`pair-database ${database?.status === "down" ? "is-down" : ""}`} data-nodes={database?.node}>
 			<p className="pair-database-name soft" data-solid>
-				{labels.database}
+				{database !== undefined && (
+					<Target {...props} target={{ kind: "node", node: database.node }} className="pair-database-label">
+						{labels.database}
+						{database.status !== "up" && <strong className="tone-bad">{strings.nodeStates[database.status]}</strong>}
+						<Faults {...props} node={database.node} />
+					</Target>
+				)}
 			</p>
 			{record === null ? (
 				<p className="soft">{hidesRecords ? labels.hidden : labels.empty}</p>

@@ -7,19 +7,22 @@ import { pairFacts } from "../../../os/pair/view/model.ts";
 import { pairStrings } from "../../../os/pair/view/strings.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { formatCoarseTime } from "../../../shared/time-text.ts";
+import { nodesWith } from "../../../shared/view/plan-nodes.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { useInvitedClass } from "../drawing/invited-targets.ts";
+import { useBareScene } from "../drawing/use-bare-scene.ts";
 import { useRunFacts } from "../drawing/use-run-facts.ts";
 import type { DrawingProps } from "../service-view.ts";
-import { buildPairModel, type PairServerModel, type WriteArrow } from "./drawing-model.ts";
+import { buildPairModel, type PairServerModel } from "./drawing-model.ts";
 import { PairDatabase } from "./PairDatabase.tsx";
-import { Customer, Face, type PartProps, type Side, sideOf, Target } from "./PairParts.tsx";
+import { Customer, Face, Faults, type PartProps, sideOf, Target } from "./PairParts.tsx";
 import { Ballots, Witness } from "./PairVotes.tsx";
 import "./pair-drawing.css";
 
 const labels = pairStrings.lesson;
 
-export function PairDrawing({ run, hide, isInteractive }: DrawingProps): ReactElement {
+export function PairDrawing({ run, hide, highlight, isInteractive, acceptsCommands }: DrawingProps): ReactElement {
 	const facts = useRunFacts(run, pairFacts);
 	const view = useStore(run.store, ({ shown }) => shown?.view);
 	const selectedEvent = useStore(run.store, ({ selection }) => (selection?.kind === "event" ? selection.index : null));
@@ -30,7 +33,8 @@ export function PairDrawing({ run, hide, isInteractive }: DrawingProps): ReactEl
 		);
 		return buildPairModel({ plan, facts, view, selectedEvent, isHidden: (name) => hidden.has(name) });
 	}, [plan, facts, view, selectedEvent, hide]);
-	const props = { model, run, isInteractive };
+	const scene = useBareScene({ run, highlight });
+	const props = { model, scene, run, isInteractive };
 	return (
 		<section className={`pair-drawing ${model.witness === null ? "" : "has-witness"}`} aria-label={labels.label}>
 			<Witness {...props} />
@@ -38,8 +42,8 @@ export function PairDrawing({ run, hide, isInteractive }: DrawingProps): ReactEl
 				<ServerCard key={server.name} {...props} server={server} />
 			))}
 			<ServerLink {...props} />
-			{model.servers.map(({ name, arrow }) => (
-				<Arrow key={name} side={sideOf(model, name)} arrow={arrow} />
+			{model.servers.map((server) => (
+				<DatabaseLink key={server.name} {...props} server={server} acceptsCommands={acceptsCommands} />
 			))}
 			<PairDatabase {...props} />
 		</section>
@@ -61,6 +65,7 @@ function ServerCard({ server, model, ...controls }: PartProps & { readonly serve
 					<span className={status === "up" ? "pair-role soft" : "pair-role tone-bad"}>
 						{status === "up" ? roleText : strings.nodeStates[status]}
 					</span>
+					<Faults {...controls} node={node} />
 				</span>
 			</Target>
 			{voterCount > 0 && <Ballots server={server} voterCount={voterCount} />}
@@ -109,14 +114,40 @@ function ServerLink({ model, ...controls }: PartProps): ReactElement | null {
 
 const unbroken = (text: string): string => text.replace(" ", "\u00a0");
 
-function Arrow({ side, arrow }: { readonly side: Side; readonly arrow: WriteArrow | null }): ReactElement | null {
-	if (arrow === null) return null;
+type DatabaseLinkProps = PartProps & Pick<DrawingProps, "acceptsCommands"> & { readonly server: PairServerModel };
+
+/** A server's writes. The link that carries them is drawn only if it has a fault, or the student may give it one. */
+function DatabaseLink({ server: { node, name, arrow }, acceptsCommands, ...props }: DatabaseLinkProps): ReactElement {
+	const { run, model, scene } = props;
+	const { linkBetween, vertexNames } = planIndexOf(run.plan);
+	const [database = node] = nodesWith(run.plan, "pair-database");
+	const link = linkBetween(node, database);
+	const isInvited = useInvitedClass(run, link === undefined ? null : { kind: "link", link }) !== "";
+	const { state = "up", text = "" } = scene?.links[link ?? -1] ?? {};
+	const stateText = strings.linkStates[state];
 	return (
-		<p className={`pair-arrow side-${side} ${arrow.kind === "late" ? "is-late" : ""}`}>
-			<i className="pair-down" />
-			<span className={arrow.kind === "late" ? "" : "soft"}>
-				{arrow.kind === "writes" ? labels.writes : labels.arrows[arrow.kind](unbroken(formatCoarseTime(arrow.atUs, 2)))}
-			</span>
+		<p className={`pair-arrow side-${sideOf(model, name)} ${arrow?.kind === "late" ? "is-late" : ""}`}>
+			{arrow !== null && (
+				<>
+					<i className="pair-down" />
+					<span className={arrow.kind === "late" ? "" : "soft"}>
+						{arrow.kind === "writes"
+							? labels.writes
+							: labels.arrows[arrow.kind](unbroken(formatCoarseTime(arrow.atUs, 2)))}
+					</span>
+				</>
+			)}
+			{link !== undefined && (state !== "up" || acceptsCommands || isInvited) && (
+				<Target
+					{...props}
+					target={{ kind: "link", link }}
+					className={`pair-database-link ${state === "up" ? "soft" : "tone-bad"}`}
+					label={strings.lesson.drawing.link(name, vertexNames[database] ?? "", stateText)}
+				>
+					{state === "cut" && <Scissors aria-hidden="true" />}
+					{state === "up" ? labels.witnessLink.idle : text || stateText}
+				</Target>
+			)}
 		</p>
 	);
 }

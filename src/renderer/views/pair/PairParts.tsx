@@ -1,14 +1,18 @@
 /** Elements that the parts of the failover pair lesson drawing share. */
 import type { ReactElement, ReactNode } from "react";
 import type { NodeState } from "../../../application/drawing/node-state.ts";
+import type { TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
 import type { Selected } from "../../../application/lesson/progress/selection.ts";
 import { useStore } from "../../state/store.ts";
+import { strings } from "../../strings.ts";
+import { useInvitedClass } from "../drawing/invited-targets.ts";
 import { NodeIcon } from "../drawing/NodeIcon.tsx";
 import type { DrawingProps } from "../service-view.ts";
 import type { PairDrawingModel } from "./drawing-model.ts";
 
 export interface PartProps extends Pick<DrawingProps, "run" | "isInteractive"> {
 	readonly model: PairDrawingModel;
+	readonly scene: TopologyScene | null;
 }
 
 export type Side = "one" | "two";
@@ -32,6 +36,7 @@ export function Target({ run, isInteractive, target, className, label, node, chi
 		({ selection }) =>
 			selection !== null && Object.entries(target).every(([key, value]) => Reflect.get(selection, key) === value),
 	);
+	const invitedClass = useInvitedClass(run, target);
 	if (!isInteractive)
 		return (
 			<span className={className} title={label} data-nodes={node}>
@@ -41,7 +46,7 @@ export function Target({ run, isInteractive, target, className, label, node, chi
 	return (
 		<button
 			type="button"
-			className={`${className} pair-target`}
+			className={`${className} pair-target ${invitedClass}`}
 			aria-label={label}
 			aria-pressed={isSelected}
 			onClick={() => void run.selection.select(target)}
@@ -57,6 +62,17 @@ export function Face({ nodeRole, state }: { readonly nodeRole: string; readonly 
 			<NodeIcon x={29} y={35} radius={25} nodeRole={nodeRole} state={state} />
 		</svg>
 	);
+}
+
+/** The faults of a node that its state does not show, such as a slow processor or a wrong clock. */
+export function Faults({ scene, node }: Pick<PartProps, "scene"> & { readonly node: number }): ReactElement | null {
+	const { state, skew = "", faults = [] } = scene?.nodes[node] ?? {};
+	const texts = [
+		...(state === "slow" ? [strings.nodeStates.slow] : []),
+		...(skew === "" ? [] : [strings.workspace.skew(skew)]),
+		...faults,
+	];
+	return texts.length === 0 ? null : <span className="pair-role tone-bad">{texts.join(", ")}</span>;
 }
 
 /** The sides differ by letter and shape as well as colour. */

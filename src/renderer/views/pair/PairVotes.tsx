@@ -4,7 +4,7 @@ import type { ReactElement } from "react";
 import { pairStrings } from "../../../os/pair/view/strings.ts";
 import { strings } from "../../strings.ts";
 import type { PairServerModel } from "./drawing-model.ts";
-import { Face, type PartProps, sideOf, Target } from "./PairParts.tsx";
+import { Face, Faults, type PartProps, sideOf, Target } from "./PairParts.tsx";
 import "./pair-votes.css";
 
 const labels = pairStrings.lesson;
@@ -23,6 +23,7 @@ export function Witness({ model, ...controls }: PartProps): ReactElement | null 
 					) : (
 						<span className="tone-bad">{strings.nodeStates[status]}</span>
 					)}
+					<Faults {...controls} node={node} />
 				</span>
 			</Target>
 			{links.map(({ link, server, isSeparated }) => {
