@@ -36,7 +36,7 @@ export function NodeAnchors({ layout }: { readonly layout: TopologyLayout }): Re
 }
 
 /** Props that make an SVG element a button. */
-function buttonProps(label: string, onPress: () => void): object {
+export function buttonProps(label: string, onPress: () => void): object {
 	const onKeyDown = (event: KeyboardEvent): void => {
 		if (event.key !== "Enter" && event.key !== " ") return;
 		event.preventDefault();
@@ -53,7 +53,7 @@ export const targetPropsFor =
 			? { className, "aria-pressed": isSelected === true, ...buttonProps(label, select) }
 			: { fill: "none", role: "img", "aria-label": label };
 
-const rectProps = ({ left, top, right, bottom }: Box): object => ({
+export const rectProps = ({ left, top, right, bottom }: Box): object => ({
 	x: left,
 	y: top,
 	width: right - left,

@@ -10,12 +10,12 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { captionFeedOf } from "../caption-feed.ts";
 import type { DrawingProps } from "../service-view.ts";
+import { buttonProps, rectProps } from "./ClusterTargets.tsx";
 import { useInvitedTargets } from "./invited-targets.ts";
 import { LegendItems } from "./LegendItems.tsx";
 import { computeServerLoads } from "./server-loads.ts";
 import { paintServer, paintServerName, placeServers, type ServerLook, serverLegend } from "./server-painter.ts";
 import { serverStrings as labels } from "./server-strings.ts";
-import { buttonProps, rectProps } from "./target-props.ts";
 import { useDrawingSize } from "./use-drawing-size.ts";
 
 /** More names would cover each other. */
