@@ -2,6 +2,7 @@
 
 import { atLeast, bad, captionEach, plain } from "../../shared/view/captions.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
+import { outlineForLesson, readForLesson } from "./view/lesson.ts";
 import { broadcastFacts, readBroadcast } from "./view/model.ts";
 import { outline, readShelves } from "./view/shelves.ts";
 import { broadcastCaptionStrings } from "./view/strings.ts";
@@ -14,6 +15,9 @@ export const captions: CaptionSource = {
 	services: ["broadcast"],
 	factNames: broadcastFacts,
 	outline,
+	outlineForLesson,
+	readForLesson,
+	needsMessages: true,
 	read(props) {
 		const { receivers, deliveryCount } = readBroadcast(props);
 		const total = receivers.reduce((sum, { violationCount }) => sum + violationCount, 0);

@@ -5,6 +5,7 @@ import { bad, captionEach, plain, summarised } from "../../shared/view/captions.
 import { latestByNode, listMembers, selectMemoryFacts } from "../../shared/view/members.ts";
 import type { CaptionSource } from "../../shared/view/view.ts";
 import { clockSet } from "../time-sync/fact-names.ts";
+import { outlineForLesson, readForLesson } from "./view/lesson.ts";
 import { clockFacts, readLogicalClocks, readNoteWrites } from "./view/model.ts";
 import { outline, readGauges } from "./view/outline.ts";
 import { findKeptNotes, readShelves } from "./view/shelves.ts";
@@ -18,6 +19,9 @@ export const captions: CaptionSource = {
 	services: ["time-sync", "logical-clocks"],
 	factNames: clockFacts,
 	outline,
+	outlineForLesson,
+	readForLesson,
+	needsMessages: true,
 	// The arrows show who wrote what, so a lane shows which write has won.
 	readForTimeline(props) {
 		const byNode = new Map(captions.read(props).byNode);

@@ -93,7 +93,26 @@ export interface Captions {
 	readonly besideGauges?: ReadonlyMap<number, Caption>;
 }
 
+export interface LoggedMessage {
+	readonly from: number;
+	readonly to: number;
+	/** Index into the plan's names. */
+	readonly name: number;
+	readonly isReply?: boolean;
+	/** Positive for a duplicate made by a link. */
+	readonly copy?: number;
+	/** The index of its send event. */
+	readonly sentIndex: number;
+	/** The index of its delivery or loss. */
+	readonly endIndex: number;
+	readonly endUs: number;
+	/** "delivered" or "lost", perhaps only after the displayed time, or else "underWay". */
+	readonly fate: string;
+}
+
 export interface CaptionProps extends Omit<ViewProps, "command"> {
+	/** All that were sent so far, for a source with `needsMessages`. Undefined if they are not loaded, or too many. */
+	readonly messages?: readonly LoggedMessage[] | undefined;
 	/** Undefined if the recording has no messages. */
 	readonly traffic?: Traffic | undefined;
 	/** False if the recording lacks the work of processors. */
@@ -127,6 +146,8 @@ export interface CaptionSource extends LabCondition {
 	outlineForLesson?(outline: LabOutline, plan: Plan): LabOutline;
 	/** In such a lesson, replaces the lab's captions, and those of its gauges, shelves, arrows and tiles that it defines. */
 	readForLesson?(props: CaptionProps): Captions;
+	/** `readForLesson` shows the effect of messages about which their receivers publish no fact. */
+	readonly needsMessages?: boolean;
 	/** The ids of those messages of a walkthrough that told their receivers nothing new. */
 	findWasted?(props: CaptionProps, messages: readonly WalkthroughMessage[]): ReadonlySet<number>;
 }

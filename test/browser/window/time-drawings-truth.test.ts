@@ -4,15 +4,18 @@ import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import { type Arrow, MessageTracker } from "../../../src/main/log-queries/messages.ts";
+import { buildChat } from "../../../src/os/broadcast/view/chat.ts";
+import { readForLesson as readChat } from "../../../src/os/broadcast/view/lesson.ts";
+import { readForLesson as readMembers } from "../../../src/os/logical-clocks/view/lesson.ts";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { buildChat } from "../../../src/renderer/views/broadcast/chat-model.ts";
 import { readCorrectedClocks } from "../../../src/renderer/views/clocks/sync-model.ts";
 import { buildCouplingModel } from "../../../src/renderer/views/coupling/drawing-model.ts";
 import { buildBankModel } from "../../../src/renderer/views/snapshot/drawing-model.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { type FactEntry, LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";
+import { formatTimeOfDay } from "../../../src/shared/time-text.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
 
 function start(plan: Plan) {
@@ -37,6 +40,8 @@ function start(plan: Plan) {
 		return {
 			plan,
 			cluster,
+			atUs: kernel.nowUs,
+			messages: arrivals,
 			facts: facts.entries(new Set(plan.names.keys()), 4_000),
 			statusOf: (node: number) => cluster.nodes[node]?.status ?? "down",
 			nameOf: ({ name }: FactEntry) => plan.names[name] ?? "",
@@ -47,10 +52,10 @@ function start(plan: Plan) {
 }
 
 test("the chat shows as many held messages as each member's queue has", () => {
-	const { run, arrivals, inspect } = start(labPlan("causal-broadcast"));
+	const { run, inspect } = start(labPlan("causal-broadcast"));
 	const counts: number[] = [];
 	for (const lines of [[], [], ["cut node-1 node-2"], ["pause node-3"], ["resume node-3"], ["heal all"], []]) {
-		for (const { node, heldBack } of buildChat(run(400_000, ...lines), arrivals).members) {
+		for (const { node, heldBack } of buildChat(run(400_000, ...lines)).members) {
 			expect(heldBack.length).toBe(inspect(node, "broadcast").heldBack);
 			expect(heldBack.filter(({ waitsFor }) => waitsFor.length === 0)).toEqual([]);
 			counts.push(heldBack.length);
@@ -60,11 +65,66 @@ test("the chat shows as many held messages as each member's queue has", () => {
 });
 
 test("the chat shows the held answer and the sender of the missing question until that arrives", () => {
-	const { run, arrivals } = start(labPlan("causal-broadcast", { variant: "one-question" }));
-	const heldAfter = (durationUs: number) => buildChat(run(durationUs), arrivals).members[2]?.heldBack;
+	const { run } = start(labPlan("causal-broadcast", { variant: "one-question" }));
+	const heldAfter = (durationUs: number) => buildChat(run(durationUs)).members[2]?.heldBack;
 	expect(heldAfter(1_400_000)).toEqual([]);
 	expect(heldAfter(400_000)).toMatchObject([{ text: "At the cinema!", waitsFor: ["node-1"] }]);
 	expect(heldAfter(400_000)).toEqual([]);
+});
+
+test.each([
+	["plain", ["At the cinema! bad", "Where do we meet? held"]],
+	["causal", ["Where do we meet? held", "At the cinema! held"]],
+])("with the order %s, the chat lists the messages as node-3 has shown them", (order, expected) => {
+	const { run } = start(labPlan("causal-broadcast", { variant: "one-question", parameters: { order } }));
+	const tokens = readChat(run(3_000_000)).shelves?.[2]?.tokens;
+	expect(tokens?.map(({ text, state }) => `${text} ${state}`)).toEqual(expected);
+});
+
+test("each node shows the time, the Lamport clock and the text that it has in memory", () => {
+	const { kernel, run, inspect } = start(labPlan("which-came-first", { parameters: { stamp: "lamport" } }));
+	const faults = [
+		[],
+		["cut A B"],
+		["clock A +1s"],
+		["crash C"],
+		["restart C"],
+		["heal all"],
+		["pause B"],
+		["resume B"],
+	];
+	const counts = faults.flatMap((lines) =>
+		Array.from({ length: 8 }, (_, tick) => {
+			const props = run(50_000, ...(tick === 0 ? lines : []));
+			const skewsUs = props.plan.nodes.map((_, node) => kernel.wallUs(node) - kernel.nowUs);
+			const shelves = readMembers({ ...props, skewsUs }).shelves ?? [];
+			for (const { place, tokens } of shelves) {
+				const node = Number(place.split(":")[1]);
+				const { lamport, note } = inspect(node, "logical-clocks");
+				const expected = [formatTimeOfDay(kernel.wallUs(node)), String(lamport), ...(note === null ? [] : [note])];
+				expect(
+					tokens.map(({ text }) => text),
+					`${place} at ${props.atUs}`,
+				).toEqual(expected);
+			}
+			return Number(shelves[0]?.tokens[1]?.text);
+		}),
+	);
+	expect(Math.max(...counts)).toBeGreaterThan(10);
+});
+
+test.each(["on", "off"])("with atomics %s, the threads' counter is the one that they reach", (atomics) => {
+	const { run, inspect } = start(labPlan("one-box-or-many", { variant: "no-faults", parameters: { atomics } }));
+	expect(buildCouplingModel(run(0)).sharedCounter).toBe(0);
+	let counted = 0;
+	for (let props = run(1); inspect(0, "coupling-box").work === "counter"; props = run(1)) {
+		expect(buildCouplingModel(props).sharedCounter).toBeNull();
+		counted = Number(inspect(0, "coupling-box").number);
+	}
+	// The last additions and the start of the next job happen at one time.
+	expect(buildCouplingModel(run(1)).sharedCounter).toBeGreaterThanOrEqual(counted);
+	expect(buildCouplingModel(run(1)).sharedCounter === 400).toBe(atomics === "on");
+	expect(buildCouplingModel(run(1_000, "crash box")).sharedCounter).toBeNull();
 });
 
 test("a corrected clock's error is that of the node's own time, and drifts while the server is unreachable", () => {

@@ -222,11 +222,3 @@ export function handDegrees(timeUs: number, periodUs: number): number {
 	const degrees = ((timeUs % periodUs) / periodUs) * 360;
 	return Math.round((degrees < 0 ? degrees + 360 : degrees) * 10) / 10;
 }
-
-/** The error of the clock that the node's programs read: as it last published it, or else as the lab sets it. */
-export function lastKnownErrorUs(props: Pick<ViewProps, "plan" | "facts" | "nameOf">, node: number): number {
-	const adjustment = latestByNode(selectFacts(props, clockSet)).get(node);
-	if (adjustment !== undefined) return clockErrorUs(adjustment);
-	const write = latestByNode(selectFacts(props, noteWritten)).get(node);
-	return write === undefined ? (props.plan.nodes[node]?.clock.offsetUs ?? 0) : write.value.wallUs - write.atUs;
-}

@@ -108,3 +108,15 @@ export const noteShelfStrings = {
 	lostLegend: "lost to an older write",
 	lostCount: (count: number) => [clockStrings.lostCount(count), `${count} lost`],
 } as const;
+
+export const noteLessonStrings = {
+	member: { sample: "12:00:00.000", noun: ["value", "values"] },
+	rows: { clock: "clock", count: "count", text: "text" },
+	clock: (time: string) => ({ text: time, legend: "time on the node’s clock", description: `its clock shows ${time}` }),
+	count: (count: number) => ({
+		text: String(count),
+		legend: "Lamport clock",
+		description: `its Lamport clock is ${count}`,
+	}),
+	kept: (text: string) => ({ text, legend: "text that the node keeps", description: `it keeps “${text}”` }),
+} as const;

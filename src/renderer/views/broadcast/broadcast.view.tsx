@@ -2,7 +2,6 @@
 
 import type { ReactElement } from "react";
 import { broadcastStrings as labels } from "../../../os/broadcast/view/strings.ts";
-import { ChatDrawing } from "./ChatDrawing.tsx";
 import { listTimelineNotes } from "./timeline-notes.ts";
 import "./broadcast.css";
 import {
@@ -131,6 +130,5 @@ export const view: ServiceView = {
 	description: labels.description,
 	factNames: broadcastFacts,
 	Component: BroadcastView,
-	LessonDrawing: ChatDrawing,
 	listTimelineNotes,
 };

@@ -1,10 +1,10 @@
 /** Notes for a lesson's timeline: each member's vector clock as it changes, or else the texts that it posts. Pure. */
 import type { LaneNote } from "../../../application/drawing/timeline/lesson-timeline.ts";
 import { messageDelivered, messagePosted } from "../../../os/broadcast/fact-names.ts";
+import { usesVectorClocks } from "../../../os/broadcast/view/chat.ts";
+import { lessonChatStrings as labels } from "../../../os/broadcast/view/lesson-strings.ts";
 import { selectFacts } from "../../../shared/view/members.ts";
 import type { FactHistory } from "../../../shared/view/view.ts";
-import { usesVectorClocks } from "./chat-model.ts";
-import { lessonChatStrings as labels } from "./lesson-strings.ts";
 
 export function listTimelineNotes(history: FactHistory): readonly LaneNote[] {
 	const posts = selectFacts(history, messagePosted);

@@ -1,68 +1,49 @@
-/** Lesson drawing of each node's clock and writes; the write with the latest timestamp wins. */
-import { ArrowDown, Check, Clock, X } from "lucide-react";
-import { type ReactElement, useMemo } from "react";
+/** Lesson drawing of each node's clock and text, above the writes; the one with the latest timestamp wins. */
+import { ArrowDown, Check, X } from "lucide-react";
+import type { ReactElement } from "react";
+import { captions as source } from "../../../os/logical-clocks/captions.ts";
+import { outlineForLesson, readForLesson, usesLamportClocks } from "../../../os/logical-clocks/view/lesson.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
-import { formatRunningTime, formatTimeOfDay } from "../../../shared/time-text.ts";
-import { isPlaying, shownUs } from "../../features/run/state/run-state.ts";
-import { useStore } from "../../state/store.ts";
-import { useRunFacts } from "../drawing/use-run-facts.ts";
+import { formatRunningTime } from "../../../shared/time-text.ts";
+import { runsAny } from "../../../shared/view/plan-nodes.ts";
+import { ClusterWithTable } from "../drawing/ClusterWithTable.tsx";
+import { useCaptionProps } from "../drawing/use-caption-props.ts";
 import type { DrawingProps } from "../service-view.ts";
-import { buildClocksModel, type ClockModel, clocksModelFacts, type WriteModel } from "./drawing-model.ts";
-import { clockErrorText, lessonClocksStrings as labels } from "./lesson-strings.ts";
+import { listWrites, type WriteModel } from "./drawing-model.ts";
+import { lessonClocksStrings as labels } from "./lesson-strings.ts";
 import { SyncDrawing } from "./SyncDrawing.tsx";
 import "./clocks-drawing.css";
 
-const tickUs = 100_000;
-
 export function ClocksDrawing(props: DrawingProps): ReactElement {
-	// Clock synchronisation is drawn as a cluster, because the links to the time server matter.
-	const hasTimeSync = props.run.plan.nodes.some(({ services }) =>
-		services.some(({ service }) => service === "time-sync"),
-	);
-	return hasTimeSync ? <SyncDrawing {...props} /> : <ClocksWithWrites {...props} />;
+	return runsAny(props.run.plan, "time-sync") ? <SyncDrawing {...props} /> : <ClocksWithWrites {...props} />;
 }
 
-function ClocksWithWrites({ run, hide }: DrawingProps): ReactElement {
-	const facts = useRunFacts(run, clocksModelFacts);
-	const { clocks, writes } = useMemo(() => {
-		const { plan } = run;
-		const hidden = new Set(
-			hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)).map((node) => plan.nodes[node]?.name ?? ""),
-		);
-		return buildClocksModel({ plan, facts, isHidden: (name) => hidden.has(name) });
-	}, [run, facts, hide]);
+function ClocksWithWrites(props: DrawingProps): ReactElement {
+	const captionProps = useCaptionProps(props.run, source);
+	const { plan, facts } = captionProps;
+	const hidden = new Set(props.hide.flatMap((pattern) => planIndexOf(plan).nodesMatching(pattern)));
+	const writes = listWrites({ plan, facts, isHidden: (node) => hidden.has(node) });
+	const columns = labels.columns(usesLamportClocks(plan));
 	return (
-		<div className="clocks-drawing">
-			<ul className="clocks-row" aria-label={labels.clocks}>
-				{clocks.map((clock) => (
-					<NodeClock key={clock.node} clock={clock} run={run} />
-				))}
-			</ul>
-			<ol className="clocks-texts" aria-label={labels.writesTitle}>
-				{writes.length === 0 && <li className="soft">{labels.noWrites}</li>}
-				{writes.map((write) => (
-					<WriteRow key={write.eventIndex} {...write} />
-				))}
-			</ol>
-		</div>
-	);
-}
-
-function NodeClock({
-	clock: { node, name, errorUs },
-	run,
-}: { readonly clock: ClockModel } & Pick<DrawingProps, "run">): ReactElement {
-	const atUs = useStore(run.store, (state) =>
-		isPlaying(state) ? Math.floor(shownUs(state) / tickUs) * tickUs : shownUs(state),
-	);
-	return (
-		<li className="clocks-node" data-nodes={node}>
-			<span>
-				<Clock aria-hidden="true" /> {labels.clock(name)}
-			</span>
-			<strong className="clocks-time number">{formatTimeOfDay(atUs + errorUs)}</strong>
-			<span className={errorUs === 0 ? "tone-good" : "tone-bad"}>{clockErrorText(errorUs)}</span>
-		</li>
+		<ClusterWithTable
+			{...props}
+			className="clocks-drawing"
+			captions={readForLesson(captionProps)}
+			outlineForLesson={outlineForLesson}
+			title={labels.writesTitle}
+			columns={columns}
+		>
+			{writes.length === 0 && (
+				<tr>
+					<td colSpan={columns.length} className="soft">
+						{labels.noWrites}
+					</td>
+				</tr>
+			)}
+			{writes.map((write) => (
+				<WriteRow key={write.eventIndex} {...write} />
+			))}
+		</ClusterWithTable>
 	);
 }
 
@@ -73,22 +54,18 @@ const outcomeLooks = {
 	lost: { Icon: X, tone: "tone-bad" },
 } as const;
 
-function WriteRow({ text, writer, atUs, readTexts, readNumber, timestamp, outcome }: WriteModel): ReactElement {
+function WriteRow({ text, writer, atUs, readTexts, timestamp, outcome }: WriteModel): ReactElement {
 	const { Icon, tone } = outcomeLooks[outcome];
 	return (
-		<li className={`clocks-text is-${outcome}`} data-solid>
-			<span>
-				<strong className="clocks-words">{text}</strong>
-				<span className="clocks-detail">{labels.writtenBy(writer, formatRunningTime(atUs))}</span>
-				{readTexts.length > 0 && <span className="clocks-detail">{labels.afterReading(readTexts, readNumber)}</span>}
-			</span>
-			<span>
-				<span className="clocks-detail">{"time" in timestamp ? labels.wallTimestamp : labels.lamportTimestamp}</span>
-				<strong className="number">{"time" in timestamp ? timestamp.time : timestamp.number}</strong>
-			</span>
-			<strong className={tone}>
+		<tr className={`clocks-write is-${outcome}`}>
+			<th scope="row">{text}</th>
+			<td className="clocks-origin">
+				{labels.writtenBy(writer, formatRunningTime(atUs))} {readTexts.length > 0 && labels.afterReading(readTexts)}
+			</td>
+			<td>{"time" in timestamp ? timestamp.time : timestamp.number}</td>
+			<td className={tone}>
 				<Icon strokeWidth={3} aria-hidden="true" /> {labels.outcome[outcome](writer)}
-			</strong>
-		</li>
+			</td>
+		</tr>
 	);
 }

@@ -1,18 +1,17 @@
 import { expect, test } from "vitest";
 import { noteKept, noteWritten } from "../../../os/logical-clocks/fact-names.ts";
-import { LamportClock } from "../../../os/logical-clocks/lamport.ts";
 import type { PlainValue } from "../../../shared/codec.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { FactEntry } from "../../../shared/projection/latest-facts.ts";
-import { buildClocksModel, clocksModelFacts } from "./drawing-model.ts";
+import { listWrites } from "./drawing-model.ts";
 
+const clocksModelFacts = [noteWritten, noteKept];
 const second = 1_000_000;
 const planWith = (stamp: string): Plan =>
 	({
 		names: [...clocksModelFacts],
-		nodes: [0, 2 * second, -second / 2].map((offsetUs, node) => ({
-			name: "ABC"[node],
-			clock: { kind: "perfect", offsetUs },
+		nodes: ["A", "B", "C"].map((name) => ({
+			name,
 			services: [{ service: "logical-clocks", config: { stamp } }],
 		})),
 	}) as unknown as Plan;
@@ -24,7 +23,7 @@ const entry = (node: number, name: (typeof clocksModelFacts)[number], atUs: numb
 	atUs,
 	value,
 });
-const isHidden = (name: string): boolean => name === "C";
+const isHidden = (node: number): boolean => node === 2;
 const write = { key: "1", heard: [], stamp: [0, 0, 0], vector: [], hybrid: [0, 0] };
 const question = entry(1, noteWritten, second / 2, {
 	...write,
@@ -36,18 +35,8 @@ const question = entry(1, noteWritten, second / 2, {
 const answer = entry(0, noteWritten, second, { ...write, id: [0, 1], text: "answer", wallUs: second, lamport: 3 });
 const discarded = entry(0, noteKept, second, { key: "0 1", winner: [1, 1], loser: [0, 1] });
 
-test("before the first write, clock errors come from the plan", () => {
-	expect(buildClocksModel({ plan: planWith("wall"), facts: [], isHidden })).toEqual({
-		clocks: [
-			{ node: 0, name: "A", errorUs: 0 },
-			{ node: 1, name: "B", errorUs: 2 * second },
-		],
-		writes: [],
-	});
-});
-
 test("lists writes in order with their timestamps and marks the discarded one", () => {
-	const { writes } = buildClocksModel({ plan: planWith("wall"), facts: [answer, question, discarded], isHidden });
+	const writes = listWrites({ plan: planWith("wall"), facts: [answer, question, discarded], isHidden });
 	expect(writes.map(({ text, writer, timestamp, outcome }) => [text, writer, timestamp, outcome])).toEqual([
 		["question", "B", { time: "12:00:02.500" }, "kept"],
 		["answer", "A", { time: "12:00:01.000" }, "lost"],
@@ -55,25 +44,13 @@ test("lists writes in order with their timestamps and marks the discarded one", 
 });
 
 test("with Lamport clocks, writes are stamped with counters", () => {
-	const { writes } = buildClocksModel({ plan: planWith("lamport"), facts: [question, answer], isHidden });
+	const writes = listWrites({ plan: planWith("lamport"), facts: [question, answer], isHidden });
 	expect(writes.map(({ timestamp }) => timestamp)).toEqual([{ number: 1 }, { number: 3 }]);
-});
-
-test("with Lamport clocks, a write shows the counter with which its writer read the other text", () => {
-	const counter = new LamportClock();
-	counter.receive(1);
-	const afterReading = counter.time;
-	const value = { ...write, id: [0, 1], heard: [[1, 1]], text: "answer", wallUs: second, lamport: counter.tick() };
-	const facts = [question, entry(0, noteWritten, second, value)];
-	const readNumbers = (stamp: string) =>
-		buildClocksModel({ plan: planWith(stamp), facts, isHidden }).writes.map(({ readNumber }) => readNumber);
-	expect(readNumbers("lamport")).toEqual([null, afterReading]);
-	expect(readNumbers("wall")).toEqual([null, null]);
 });
 
 test("an older write that loses is replaced, and writes that were never compared stay with their writers", () => {
 	const outcomes = (facts: readonly FactEntry[]) =>
-		buildClocksModel({ plan: planWith("lamport"), facts, isHidden }).writes.map(({ outcome }) => outcome);
+		listWrites({ plan: planWith("lamport"), facts, isHidden }).map(({ outcome }) => outcome);
 	const replaced = entry(0, noteKept, second, { key: "1 1", winner: [0, 1], loser: [1, 1] });
 	expect(outcomes([question, answer, replaced])).toEqual(["replaced", "kept"]);
 	expect(outcomes([question, answer])).toEqual(["keptByWriter", "keptByWriter"]);

@@ -2,15 +2,11 @@
 import { formatCoarseTime, formatPreciseTime } from "../../../shared/time-text.ts";
 
 export const lessonClocksStrings = {
-	clocks: "Clocks of the nodes",
-	clock: (name: string) => `Clock of ${name}`,
 	writesTitle: "Texts, in the order in which they were written",
+	columns: (isLamport: boolean) => ["Text", "Written", isLamport ? "Lamport number" : "Timestamp", "Result"],
 	noWrites: "No text yet",
-	writtenBy: (name: string, time: string) => `written by ${name} at ${time}`,
-	afterReading: (texts: readonly string[], number: number | null) =>
-		`after reading “${texts.join("”, “")}”${number === null ? "" : ` at count ${number}`}`,
-	wallTimestamp: "timestamp",
-	lamportTimestamp: "Lamport clock",
+	writtenBy: (name: string, time: string) => `by ${name} at ${time}`,
+	afterReading: (texts: readonly string[]) => `after reading “${texts.join("”, “")}”`,
 	outcome: {
 		kept: () => "kept",
 		keptByWriter: (writer: string) => `kept by ${writer}`,

@@ -3,11 +3,11 @@ import type { LaneNote } from "../../../application/drawing/timeline/lesson-time
 import { noteWritten } from "../../../os/logical-clocks/fact-names.ts";
 import { selectFacts } from "../../../shared/view/members.ts";
 import type { FactHistory } from "../../../shared/view/view.ts";
-import { buildClocksModel } from "./drawing-model.ts";
+import { listWrites } from "./drawing-model.ts";
 import { vectorsStrings as labels } from "./lesson-strings.ts";
 
 export function listTimelineNotes({ plan, facts }: FactHistory): readonly LaneNote[] {
-	return buildClocksModel({ plan, facts, isHidden: () => false }).writes.map(({ writer, atUs, text, timestamp }) => ({
+	return listWrites({ plan, facts, isHidden: () => false }).map(({ writer, atUs, text, timestamp }) => ({
 		node: plan.nodes.findIndex(({ name }) => name === writer),
 		atUs,
 		label: `${text}: ${"time" in timestamp ? timestamp.time : timestamp.number}`,

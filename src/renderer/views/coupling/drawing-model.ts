@@ -6,6 +6,7 @@
 import type { DiagramArrow } from "../../../application/drawing/timeline/timeline-types.ts";
 import { readWorkloadRuns, type WorkloadRun } from "../../../os/coupling/view/model.ts";
 import { isInMemory } from "../../../shared/view/members.ts";
+import { hasArrived } from "../../../shared/view/messages.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 
 export type Architecture = "box" | "many";
@@ -85,10 +86,9 @@ export function readCounter(
 	atUs: number,
 ): number | null {
 	const additions = messages.filter(({ name }) => names[name] === "coupling.add");
-	const hasArrived = ({ fate, endUs }: DiagramArrow): boolean => fate === "delivered" && endUs <= atUs;
 	const byWorker = Map.groupBy(additions, ({ from, to, isReply }) => (isReply ? to : from));
 	const isInTurn = (exchange: readonly DiagramArrow[]): boolean =>
 		exchange.every(({ isReply = false, fate }, position) => isReply === (position % 2 === 1) && fate !== "lost");
 	if (![...byWorker.values()].every(isInTurn)) return null;
-	return additions.filter((message) => !message.isReply && hasArrived(message)).length;
+	return additions.filter((message) => !message.isReply && hasArrived(message, atUs)).length;
 }

@@ -3,19 +3,17 @@ import { type ReactElement, useMemo } from "react";
 import type { CaptionSource } from "../../../shared/view/view.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { ClusterDrawing } from "./ClusterDrawing.tsx";
-import { useViewProps } from "./use-view-props.ts";
-
-const noFactNames: readonly string[] = [];
+import { useCaptionProps } from "./use-caption-props.ts";
 
 export function CaptionedDrawing({
 	source,
 	...props
 }: DrawingProps & { readonly source: CaptionSource }): ReactElement {
 	const { run, showsVerdicts } = props;
-	const viewProps = useViewProps(run, source.readForLesson ? source.factNames : noFactNames);
+	const captionProps = useCaptionProps(run, source);
 	const captions = useMemo(
-		() => source.readForLesson?.({ ...viewProps, showsVerdicts }),
-		[source, viewProps, showsVerdicts],
+		() => source.readForLesson?.({ ...captionProps, showsVerdicts }),
+		[source, captionProps, showsVerdicts],
 	);
 	return <ClusterDrawing {...props} captions={captions} outlineForLesson={source.outlineForLesson} />;
 }

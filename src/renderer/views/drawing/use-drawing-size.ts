@@ -14,9 +14,15 @@ export function useDrawingSize(containerRef: RefObject<Element | null>, zoomMin 
 		const measure = (): void => {
 			const { width, height } = element.getBoundingClientRect();
 			const pxPerUnit = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
+			// A style sheet can enlarge a drawing of so few nodes that it would be mostly empty.
+			const styledZoom = Number(getComputedStyle(element).getPropertyValue("--drawing-zoom"));
 			const zoom = Math.min(
 				zoomMax,
-				Math.max(zoomMin, Math.min(width / pxPerUnit / baseSize.width, height / pxPerUnit / baseSize.height)),
+				Math.max(
+					zoomMin,
+					styledZoom,
+					Math.min(width / pxPerUnit / baseSize.width, height / pxPerUnit / baseSize.height),
+				),
 			);
 			if (width > 0 && height > 0)
 				setSize({ width: Math.round(width / pxPerUnit / zoom), height: Math.round(height / pxPerUnit / zoom) });

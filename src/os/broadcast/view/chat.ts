@@ -1,17 +1,10 @@
-/** View model for the chat drawing: the messages that each member has received but holds back. Pure. */
-import { messageDelivered, messagePosted } from "../../../os/broadcast/fact-names.ts";
-import { type Receiver, readBroadcast } from "../../../os/broadcast/view/model.ts";
+/** View model for a lesson's chat: the messages that each member has received but holds back. Pure. */
 import { listMembers, selectFacts } from "../../../shared/view/members.ts";
+import { listReceived } from "../../../shared/view/messages.ts";
 import { readString } from "../../../shared/view/values.ts";
-import type { ViewProps } from "../../../shared/view/view.ts";
-
-/** A message that the network has handed to a node. */
-export interface Arrival {
-	readonly from: number;
-	readonly to: number;
-	/** Index of the send event. */
-	readonly sentIndex: number;
-}
+import type { CaptionProps, ViewProps } from "../../../shared/view/view.ts";
+import { messageDelivered, messagePosted } from "../fact-names.ts";
+import { type Receiver, readBroadcast } from "./model.ts";
 
 export interface HeldMessage {
 	readonly id: string;
@@ -31,8 +24,6 @@ export interface Chat {
 	readonly vectors: ReadonlyMap<string, readonly number[]>;
 }
 
-type ModelInput = Pick<ViewProps, "plan" | "facts" | "statusOf" | "nameOf" | "cluster">;
-
 const service = "broadcast";
 
 export function usesVectorClocks({ nodes }: ViewProps["plan"]): boolean {
@@ -40,22 +31,18 @@ export function usesVectorClocks({ nodes }: ViewProps["plan"]): boolean {
 	return readString(config, "order") === "causal";
 }
 
-export function buildChat(props: ModelInput, arrivals: readonly Arrival[]): Chat {
+export function buildChat(props: CaptionProps): Chat {
 	const posts = selectFacts(props, messagePosted);
 	return {
 		members: readBroadcast(props).receivers.map((receiver) => ({
 			...receiver,
-			heldBack: readHeldBack(props, receiver, arrivals),
+			heldBack: readHeldBack(props, receiver),
 		})),
 		vectors: new Map(usesVectorClocks(props.plan) ? posts.map(({ key, value }) => [key, value.vector]) : []),
 	};
 }
 
-function readHeldBack(
-	props: ModelInput,
-	{ node, isAlive }: Receiver,
-	arrivals: readonly Arrival[],
-): readonly HeldMessage[] {
+function readHeldBack(props: CaptionProps, { node, isAlive }: Receiver): readonly HeldMessage[] {
 	// A crash empties the queue, and a restarted member ignores all messages.
 	if (!isAlive || (props.cluster?.nodes[node]?.crashes ?? 0) > 0) return [];
 	const names = listMembers(props, service).map(({ name }) => name);
@@ -65,9 +52,9 @@ function readHeldBack(
 	const shownCounts = names.map((_, member) => shown.filter(({ value }) => value.sender === member).length);
 	// A member publishes each post just before it sends the post's messages.
 	const arrived = new Set(
-		arrivals
-			.filter(({ to }) => to === node)
-			.map(({ from, sentIndex }) => posts.findLast((post) => post.node === from && post.index < sentIndex)),
+		listReceived(props, node).map(({ from, sentIndex }) =>
+			posts.findLast((post) => post.node === from && post.index < sentIndex),
+		),
 	);
 	return posts
 		.filter((post) => arrived.has(post) && !shownIds.has(post.key))
