@@ -16,7 +16,7 @@ export interface TerminalInput {
 	readonly laptop: number | null;
 }
 
-export const emptyInput: TerminalInput = { draft: "", problem: "", recall: null, laptop: null };
+const emptyInput: TerminalInput = { draft: "", problem: "", recall: null, laptop: null };
 
 interface TerminalState {
 	readonly isOpen: boolean;
