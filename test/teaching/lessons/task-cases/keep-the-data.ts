@@ -3,6 +3,7 @@ import { type Inputs, laptopCommand, type TaskCases, waits } from "./task-case.t
 
 const openPhoto = laptopCommand("open photo.jpg");
 const destroyRegion = (region: string): string => `crash ${region}-*; wipe ${region}-*; restart ${region}-*`;
+const burnRegion = (region: string): string => `crash @${region}; wipe @${region}`;
 const destroyRacks = (...racks: string[]): Inputs => [
 	...racks.map((rack) => `crash ${rack}-*; wipe ${rack}-*`),
 	"wait",
@@ -14,6 +15,7 @@ export const keepTheData: TaskCases = {
 			solutions: [
 				["texas", "tokyo"].map(destroyRegion),
 				["ireland", "tokyo"].map(destroyRegion),
+				["texas", "ireland"].map(burnRegion),
 				[destroyRegion("texas"), openPhoto, "wait", destroyRegion("ireland")],
 			],
 			mistakes: [["texas", "texas"].map(destroyRegion), [openPhoto]],
@@ -21,7 +23,7 @@ export const keepTheData: TaskCases = {
 		"wait:2": {
 			solutions: [[openPhoto], ["crash ireland-*", "restart ireland-*", openPhoto]],
 			mistakes: [["crash ireland-*", openPhoto], [destroyRegion("texas")]],
-			deadEnds: [[destroyRegion("ireland")]],
+			deadEnds: [[destroyRegion("ireland")], [burnRegion("ireland")]],
 		},
 		race: {
 			solutions: [
