@@ -9,7 +9,7 @@ export const serverStrings = {
 		upCount === total ? pluralise(total, "server") : `${upCount} of ${pluralise(total, "server")} running`,
 	meanLoad: (percent: number) => `on average ${percent}% busy`,
 	waitingTotal: (count: number) =>
-		count === 0 ? "Nobody is waiting" : `${pluralise(count, "visitor is", "visitors are")} waiting`,
+		count === 0 ? "No server has a queue" : `${pluralise(count, "visitor is", "visitors are")} waiting at the servers`,
 	serverLoad: (percent: number) => `${percent}% busy`,
 	waiting: (count: number) => `${formatThousands(count)} waiting`,
 	more: (count: number) => `+${formatThousands(count)}`,
