@@ -22,7 +22,10 @@ const labels = strings.lesson.drawing;
 export function NodeAnchors({ layout }: { readonly layout: TopologyLayout }): ReactElement {
 	const anchors = [...layout.vertices.entries()].map(([node, vertex]) => {
 		if (vertex === undefined || vertex.item.kind === "switch") return null;
-		const box = boxAround(vertex, { width: vertex.radius * 2.3, height: vertex.radius * 2.3 });
+		const { kind, shelves = [], body } = vertex.item;
+		const sidePx = vertex.radius * 2.3;
+		// An arrow to a bead would cross the shelf of its group.
+		const box = kind === "folded" && shelves.length > 0 ? body : boxAround(vertex, { width: sidePx, height: sidePx });
 		return <rect key={node} data-nodes={node} fill="none" {...rectProps(box)} />;
 	});
 	const walls = (layout.boundary?.enclosures ?? []).map(({ vertices, outline }) => (
