@@ -56,7 +56,8 @@ const viteLoader = {
 const mocksElectron = "test/hosts/fuzz-hosts";
 const rendersViews = "test/browser/window/view-highlighting";
 const rendersTables = "test/simulator/pictures/{pictures,status}";
-const viteOnly = [mocksElectron, rendersViews, rendersTables];
+const rendersLessons = "test/teaching/lessons/pictures/step-pictures";
+const viteOnly = [mocksElectron, rendersViews, rendersTables, rendersLessons];
 /** Files that replace modules, or leave writes unsaved in the window's registry, get a process of their own. */
 const findMocking = (folder: string): string[] =>
 	globSync(`${folder}/**/*.test.{ts,tsx}`, { cwd: root })
@@ -142,6 +143,7 @@ export default defineConfig({
 			}),
 			project("node-isolated", { ...nativeLoader, ...needsBuild, include: isolated, exclude: viteOnly }),
 			project("node-vite", { ...needsBuild, include: [mocksElectron] }),
+			project("node-web", { ...viteLoader, ...needsBuild, include: [rendersLessons] }),
 			project("pure", { ...sharedWorker, include: isBuilt ? [] : pureTests }),
 			project("web", {
 				...viteLoader,
