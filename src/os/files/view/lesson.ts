@@ -49,21 +49,11 @@ export function placeDirectory(plan: Plan): ShelfPlace | undefined {
 	};
 }
 
-/** In a corner, they would have no lines. */
-function withNameServersInFirstRow(outline: LabOutline, plan: Plan): LabOutline {
-	const { tiers } = outline;
-	const unplaced = nodesWith(plan, "files-steward").filter((node) => !tiers?.nodes.flat().includes(node));
-	const [first = [], ...others] = tiers?.nodes ?? [];
-	if (tiers === undefined || unplaced.length === 0) return outline;
-	const calls = [...outline.calls, { from: nodesWith(plan, "shell"), to: unplaced }];
-	return { ...outline, calls, tiers: { ...tiers, nodes: [[...first, ...unplaced], ...others] } };
-}
-
 /** Beside so few copies, the lab's sum would look like further ones. */
 export function outlineForLesson(whole: LabOutline, plan: Plan): LabOutline {
 	const outline = withoutLabShelves(whole);
 	const directory = placeDirectory(plan);
-	if (directory === undefined) return withNameServersInFirstRow(outline, plan);
+	if (directory === undefined) return outline;
 	const groups = outline.groups.filter(({ isFolded, nodes }) => !isFolded || nodes.length > 1);
 	return { ...outline, groups, shelves: [...outline.shelves, directory] };
 }
