@@ -12,10 +12,15 @@ const release = "0.8.0";
 /** The newest one that the previous release reads. */
 const previousAssignmentVersion = 11;
 /** Built-in labs and lessons, which a course only names. */
-const newIds: readonly string[] = ["one-computer", "one-computer-500"];
+const newIds: readonly string[] = ["one-computer", "one-computer-500", "many-machines", "bring-the-work"];
 /** The keys and values of lab files. They are matched in the text, so that no lab has to be compiled. */
 const newLabFeatures: readonly RegExp[] = [
-	/\b(spares?|wiring|unix|blockWork|placement|stepFactor)["']?:/,
+	// Of a group of nodes, in block and flow style, and of the card. Services have older settings with these names.
+	/^ {2,4}(- )?spare: *["']?[\d$]/m,
+	/\bcount["']?:[^{}\n]*\bspare["']?:/,
+	/^ {2}spares:/m,
+	/\b(wiring|unix|blockWork|stepFactor)["']?:/,
+	/\bplacement["']?: *["']?(assigned|taken)\b/,
 	/\bclock["']?: *["']?(stopwatch|time-of-day|\$\{)/,
 	/\bspread["']?: *["']?even\b/,
 	/\bcores["']?: *["']?(on|off)\b/,

@@ -8,6 +8,9 @@ import {
 	describeReleaseForAssignment,
 	describeReleaseForCourse,
 } from "../../../src/application/course/needed-release.ts";
+import { withoutLaterOptions } from "../../../src/shared/lab/later-options.ts";
+import { withoutPresentation } from "../../../src/shared/lab/presentation-text.ts";
+import { labIds, labText } from "../../support/runs/lab-run.ts";
 import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
 import { mark, plan } from "../../support/teaching/corrections.ts";
 import { CourseAuthor, quizLesson } from "../../support/teaching/course.ts";
@@ -38,6 +41,15 @@ test("a run that pauses on a condition needs format 12, also in corrections and 
 test("a lab with spares needs the new release, although its assignment has an old format", async () => {
 	const { assignment } = await assign(`${quizLesson.replace("lab: ping", "lab: one-computer")}\n::run[Go]{until=1ms}`);
 	expect([assignment.version, describeReleaseForAssignment(assignment)]).toEqual([6, [sentence]]);
+});
+
+test("of the built-in labs, only those with new settings need the new release", () => {
+	const needsRelease = (id: string): boolean => {
+		const labs = [{ id: "own", text: withoutLaterOptions(withoutPresentation(labText(id))), guide: "" }];
+		const items = [{ kind: "lab", id: "own", title: id }] as const;
+		return describeReleaseForCourse({ items, labs, lessons: [], assignments: [] }).length > 0;
+	};
+	expect(labIds.filter(needsRelease).toSorted()).toEqual(["one-computer", "one-computer-500"]);
 });
 
 test("a course has format 4 only with such a lesson or assignment, and names what needs the new release", async () => {
