@@ -42,12 +42,15 @@ test("a left click on a node or a link shows its actions as buttons, and keeps a
 	const openNotes = () => driver.showPanel("Notes");
 	await openNotes();
 	await driver.page.getByRole("textbox", { name: "Add note" }).fill("half a thought");
+	// While Notes is open, a click chooses the note's node instead.
+	await driver.showPanel("Overview");
 	await driver.page.mouse.click(web1.x, web1.y);
 	await action("Pause").waitFor();
 	await action("Crash").click();
 	await action("Restart").waitFor();
 	await openNotes();
 	expect(await driver.page.getByRole("textbox", { name: "Add note" }).inputValue()).toBe("half a thought");
+	await driver.showPanel("Overview");
 	await driver.page.mouse.click((balancer.x + web1.x) / 2, (balancer.y + web1.y) / 2);
 	await action("Cut link").click();
 	await action("Heal link").waitFor();

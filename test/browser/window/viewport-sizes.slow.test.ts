@@ -77,10 +77,12 @@ test("the panels, views and dialogs of a run fit every viewport", async () => {
 	await openRun({ lab: "front-door", time: "100ms" });
 	await driver.showNodes();
 	await driver.button("web-3").click();
-	for (const panelKey of ["v", "n", "e", "i", "c", "o", "g"]) {
+	for (const panelKey of ["v", "n", "e", "i", "c", "g", "o"]) {
 		await driver.keyboard.press(panelKey);
 		await expectUnclipped(`panel ${panelKey}`);
 	}
+	// The last key has put the caret into a new note.
+	await driver.keyboard.press("Escape");
 	for (const viewKey of ["2", "3", "5", "6", "7", "1"]) {
 		await driver.keyboard.press(viewKey);
 		await expectUnclipped(`view ${viewKey}`);
