@@ -3,11 +3,12 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { type AssignmentKey, readKey } from "../../../src/application/assignment/assignment.ts";
 import { copyKey } from "../../../src/application/assignment/copy-key.ts";
-import { courseVersionFor } from "../../../src/application/course/course.ts";
+import { courseVersionFor, readCourse } from "../../../src/application/course/course.ts";
 import {
 	describeReleaseForAssignment,
 	describeReleaseForCourse,
 } from "../../../src/application/course/needed-release.ts";
+import { pauseConditionOf } from "../../../src/application/lesson/lesson.ts";
 import { withoutLaterOptions } from "../../../src/shared/lab/later-options.ts";
 import { withoutPresentation } from "../../../src/shared/lab/presentation-text.ts";
 import { labIds, labText } from "../../support/runs/lab-run.ts";
@@ -81,4 +82,11 @@ test("the sample of format 12 marks its hand-in", () => {
 		flags: [],
 		questions: [{ state: "right" }, { state: "right" }],
 	});
+});
+
+test("the sample of course format 4 opens with the condition at which its run pauses", () => {
+	const course = readCourse(readFileSync("test/fixtures/courses/format-4.course.json", "utf8"), "sample");
+	const blocks = course.lessons.flatMap(({ steps }) => steps.flatMap((step) => step.blocks));
+	expect([course.version, course.items.map(({ id }) => id)]).toEqual([4, ["pausing", "many-machines"]]);
+	expect(blocks.flatMap((block) => pauseConditionOf(block) ?? [])).toEqual([expect.stringMatching(/>= 1$/)]);
 });
