@@ -9,7 +9,7 @@ import { laptopCommand } from "./task-cases/task-case.ts";
 import { attemptTask } from "./task-driver.ts";
 
 function parseTask(attributes: string, { view = "shell", goal = "crashes of c1 >= 1" } = {}): ParsedLesson {
-	const head = "---\ntitle: T\nsummary: S\nlab: one-computer\nvariant: no-faults\n---\n";
+	const head = "---\ntitle: T\nsummary: S\nlab: one-computer\nvariant: no-faults\nvalues: { c1: crashes }\n---\n";
 	const start = `## One\n\n::show[A]{view=${view}}\n\n::run[Go]{until=5s commands='3s ask laptop "echo a > a"'}\n`;
 	const task = `## Two\n\n:::task{#goal condition="${goal}" ${attributes}}\nCrash one.\n:::\n`;
 	return parseWithLabs({ text: [head, start, task].join("\n"), fileName: "lesson.md", id: "turns", language: "en" });
@@ -43,6 +43,12 @@ test("a solution takes a node's name from the run, and the check reports one tha
 	expect(check("latest shell.route machines.0 with kind=write")).toEqual([]);
 	expect(check("latest shell.route word")).toMatchObject([{ message: expect.stringContaining("does not make") }]);
 	expect(() => parseTask('solution="crash {latest shell.rout word}"')).toThrow("shell.rout");
+});
+
+test("a group of a partition stays a group, even if a value has its name", () => {
+	const solution = "partition {c1} {laptop}";
+	const { steps } = parseTask(`solution="${solution}"`).lesson;
+	expect(steps[1]?.blocks[0]).toMatchObject({ solution: [solution] });
 });
 
 test("backgroundTurn needs lineTurn", () => {

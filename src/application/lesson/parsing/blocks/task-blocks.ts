@@ -6,11 +6,21 @@ import { expressionsInTexts } from "../../text/expression-syntax.ts";
 import { itemTexts } from "./container-parts.ts";
 import type { DirectiveReader } from "./directive-reader.ts";
 
+function isCommand({ validator }: DirectiveReader, line: string): boolean {
+	let isValid = true;
+	validator.validateCommand(parseDelayedCommand(line).command, () => {
+		isValid = false;
+	});
+	return isValid;
+}
+
 /** A command with a value of the run is known only in a run, so the check of the lesson has to test it. */
 function readSolution(reader: DirectiveReader, lines: readonly string[]): readonly string[] {
 	if (lines.length === 0)
 		reader.reportAttribute("solution", "expected the commands that reach the goal, such as crash web-1; crash web-2");
 	return lines.map((line) => {
+		// A partition's groups are in braces too, and a node can have the name of a value.
+		if (isCommand(reader, line)) return line;
 		const expanded = reader.textReader.readPlainText(line);
 		const { command } = parseDelayedCommand(expanded);
 		const expressions = expressionsInTexts([command]);
