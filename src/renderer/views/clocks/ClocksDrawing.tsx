@@ -1,8 +1,9 @@
 /** Lesson drawing of each node's clock and text, above the writes; the one with the latest timestamp wins. */
 import { ArrowDown, Check, X } from "lucide-react";
 import type { ReactElement } from "react";
-import { captions as source } from "../../../os/logical-clocks/captions.ts";
 import { outlineForLesson, readForLesson, usesLamportClocks } from "../../../os/logical-clocks/view/lesson.ts";
+import { captionsOfView } from "../../../os/profiles.ts";
+import { required } from "../../../shared/errors.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { formatRunningTime } from "../../../shared/time-text.ts";
 import { runsAny } from "../../../shared/view/plan-nodes.ts";
@@ -13,6 +14,8 @@ import { listWrites, type WriteModel } from "./drawing-model.ts";
 import { lessonClocksStrings as labels } from "./lesson-strings.ts";
 import { SyncDrawing } from "./SyncDrawing.tsx";
 import "./clocks-drawing.css";
+
+const source = required(captionsOfView("clocks"), "the captions of clocks");
 
 export function ClocksDrawing(props: DrawingProps): ReactElement {
 	return runsAny(props.run.plan, "time-sync") ? <SyncDrawing {...props} /> : <ClocksWithWrites {...props} />;
