@@ -42,6 +42,8 @@ export interface CommandDescriptor<T extends TargetKind, Arguments, Events exten
 	readonly target: T;
 	/** The effect, for the manual's table of commands. */
 	readonly help: string;
+	/** Completes a lesson's "Click web-3 to …". @param target a pronoun: "it", "both" or "all 5" */
+	readonly verbPhrase?: (target: string) => string;
 	readonly grammar: Grammar<TypedTargets[T], Arguments>;
 	/** How `for 2s` ends the fault; null if the command cannot have a duration. */
 	readonly inverse: Inverse<T, Arguments> | null;

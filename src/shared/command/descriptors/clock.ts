@@ -47,6 +47,7 @@ function describeTimedSteps(steps: HardwareView["timedClockSteps"]): readonly Fa
 const clockStep: CommandDescriptor<"nodes", Step, "clockStepped"> = {
 	target: "nodes",
 	help: "The clock of the node jumps forward or back.",
+	verbPhrase: (target) => `give ${target} the wrong time`,
 	grammar: {
 		verb: "clock",
 		examples: ["web-3 +2s"],
@@ -108,6 +109,7 @@ const driftItems = ({ nodes, names }: NodesContext): readonly MenuItem<ResolvedT
 const clockDrift: CommandDescriptor<"nodes", Drift, "clockDriftChanged"> = {
 	target: "nodes",
 	help: "The clock of the node runs too fast or too slow, by ppm or percent.",
+	verbPhrase: (target) => `give ${target} a clock that drifts`,
 	grammar: {
 		verb: "drift",
 		examples: ["web-3 200ppm"],

@@ -36,6 +36,7 @@ const countDrives = ({ plan, node }: NodeContext): number => plan.nodes[node]?.d
 const wipe: CommandDescriptor<"nodes", NoArguments, "diskWiped"> = {
 	target: "nodes",
 	help: "Deletes everything on the disk.",
+	verbPhrase: (target) => `wipe ${target}`,
 	grammar: { verb: "wipe", ...nodesGrammar },
 	inverse: null,
 	describe: agreeing("loses its disk", "lose their disks"),
@@ -67,6 +68,7 @@ const failureTexts: { readonly [cause: string]: string } = { wear: " from wear",
 const failDrive: CommandDescriptor<"nodes", { readonly drive: number }, "driveFailed"> = {
 	target: "nodes",
 	help: "Breaks one drive permanently. Drives are numbered from 0.",
+	verbPhrase: (target) => `make ${target} lose a drive`,
 	grammar: {
 		verb: "fail",
 		keyword: "drive",
@@ -130,6 +132,7 @@ const failDrive: CommandDescriptor<"nodes", { readonly drive: number }, "driveFa
 const freeDisk: CommandDescriptor<"nodes", NoArguments, "diskFreed"> = {
 	target: "nodes",
 	help: "The drives have free space again.",
+	verbPhrase: (target) => `give ${target} free disk space`,
 	grammar: { verb: "free", keyword: "disk", ...nodesGrammar, parse: takeNodesWithDrives },
 	inverse: null,
 	describe: () => null,
@@ -158,6 +161,7 @@ const freeDisk: CommandDescriptor<"nodes", NoArguments, "diskFreed"> = {
 const fillDisk: CommandDescriptor<"nodes", NoArguments, "diskFilled"> = {
 	target: "nodes",
 	help: "Writes that need more space fail. Reading, deleting and overwriting still work.",
+	verbPhrase: (target) => `give ${target} a full disk`,
 	grammar: { verb: "fill", keyword: "disk", ...nodesGrammar, parse: takeNodesWithDrives },
 	inverse: { kind: "repair", command: freeDisk },
 	active: {
@@ -206,6 +210,7 @@ const fillDisk: CommandDescriptor<"nodes", NoArguments, "diskFilled"> = {
 const slowDisk: CommandDescriptor<"nodes", { readonly factor: number }, "diskSlowed"> = {
 	target: "nodes",
 	help: "Disk operations, waiting ones too, take longer, by a whole factor up to 100000x. 1x ends this.",
+	verbPhrase: (target) => `give ${target} a slow disk`,
 	grammar: {
 		verb: "slow",
 		keyword: "disk",

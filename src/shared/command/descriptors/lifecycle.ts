@@ -26,6 +26,7 @@ function protectSpares(target: Target, plan: Plan): Target {
 const restart: CommandDescriptor<"nodes", NoArguments, "nodeRestarting" | "nodeBooted" | "nodeSwitchedOn"> = {
 	target: "nodes",
 	help: "Starts a crashed node again, or switches a spare on. It is up after its `bootDelay`.",
+	verbPhrase: (target) => `restart ${target}`,
 	grammar: {
 		verb: "restart",
 		...nodesGrammar,
@@ -142,6 +143,7 @@ const crashItem = { id: "crash", label: "Crash", icon: "powerOff" } as const;
 const crash: CommandDescriptor<"nodes", NoArguments, "nodeCrashed" | "diskLost"> = {
 	target: "nodes",
 	help: "The node stops and loses its memory, but keeps what was synced to disk.",
+	verbPhrase: (target) => `crash ${target}`,
 	grammar: { verb: "crash", ...nodesGrammar },
 	inverse: { kind: "repair", command: restart },
 	active: {
@@ -200,6 +202,7 @@ const resumeItem = { id: "resume", ...resumeButton } as const;
 const resume: CommandDescriptor<"nodes", NoArguments, "nodeResumed"> = {
 	target: "nodes",
 	help: "A paused node continues.",
+	verbPhrase: (target) => `resume ${target}`,
 	grammar: { verb: "resume", ...nodesGrammar },
 	inverse: null,
 	precondition: {
@@ -228,6 +231,7 @@ const pauseItem = { id: "pause", label: "Pause", icon: "pause" } as const;
 const pause: CommandDescriptor<"nodes", NoArguments, "nodePaused"> = {
 	target: "nodes",
 	help: "The node stops and keeps its memory. Its messages wait.",
+	verbPhrase: (target) => `pause ${target}`,
 	grammar: { verb: "pause", ...nodesGrammar },
 	inverse: { kind: "repair", command: resume },
 	active: {

@@ -22,6 +22,7 @@ function oneWayItem(icon: "cut" | "hold" | "heal", verb: string, context: LinkCo
 const heal: CommandDescriptor<"link", NoArguments, "linkHealed"> = {
 	target: "link",
 	help: "Ends a cut or a hold, and gives the link the values of the lab again.",
+	verbPhrase: (target) => `heal ${target}`,
 	grammar: { verb: "heal", ...linkGrammar, examples: ["a b", "a -> b"] },
 	inverse: null,
 	describe: (link) => `${link} is healed`,
@@ -51,6 +52,7 @@ const heal: CommandDescriptor<"link", NoArguments, "linkHealed"> = {
 const cut: CommandDescriptor<"link", NoArguments, "linkCut"> = {
 	target: "link",
 	help: "The link loses the messages in transit on it, and takes no more.",
+	verbPhrase: (target) => `cut ${target}`,
 	grammar: { verb: "cut", ...linkGrammar },
 	inverse: { kind: "repair", command: heal },
 	active: {
@@ -87,6 +89,7 @@ const hold: CommandDescriptor<"link", NoArguments, "linkClogged"> = {
 	target: "link",
 	// Recorded as `clog`, because digests cover the recorded line.
 	help: "The link holds up to 65,536 messages in each direction until it is healed, and drops the rest.",
+	verbPhrase: (target) => `make ${target} hold messages back`,
 	grammar: { verb: "clog", alias: "hold", ...linkGrammar },
 	inverse: { kind: "repair", command: heal },
 	active: {

@@ -119,6 +119,7 @@ export function describeGroups(groups: readonly (readonly number[])[], plan: Pla
 const partition: CommandDescriptor<"groups", NoArguments, "networkPartitioned"> = {
 	target: "groups",
 	help: "The groups cannot reach each other; nodes in no group reach all. Replaces an earlier partition.",
+	verbPhrase: (target) => `cut ${target} off from the others`,
 	grammar: { verb: "partition", ...noArguments, examples: ["{a b} {c d e}"], parse: takeGroups },
 	inverse: { kind: "repair", command: healPartition },
 	active: {

@@ -32,6 +32,7 @@ const otherItems = (context: NodesContext): readonly SpeedItem[] => [
 const slow: CommandDescriptor<"nodes", { readonly factorMilli: number }, "nodeSlowed"> = {
 	target: "nodes",
 	help: "The processor needs more time for its work. Above 100x the node is overloaded. 1x ends this.",
+	verbPhrase: (target) => `slow ${target} down`,
 	grammar: {
 		verb: "slow",
 		examples: ["web-3 4x"],
@@ -90,6 +91,7 @@ const slow: CommandDescriptor<"nodes", { readonly factorMilli: number }, "nodeSl
 const failRequests: CommandDescriptor<"nodes", { readonly errorPpm: number }, "errorRateChanged"> = {
 	target: "nodes",
 	help: "The node answers this share of its HTTP requests at once with status 500. 0% ends this.",
+	verbPhrase: (target) => `make ${target} answer with errors`,
 	grammar: {
 		verb: "fail",
 		keyword: "requests",

@@ -84,7 +84,7 @@ export function describeInvitation(invitation: Invitation, plan: Plan): string {
 	const ofNodes = count <= namedMax ? labels.anyOf(names) : labels.markedNodes;
 	const ofLinks = count === 1 ? labels.link(names) : labels.markedLinks;
 	const isReset = isRepair && descriptors[kind].inverse !== null;
-	const effect = isReset ? labels.reset : (labels.effects[kind] ?? labels.otherEffect);
+	const effect = isReset ? labels.reset : (descriptors[kind].verbPhrase ?? labels.otherEffect);
 	const request = labels.click(links.length > 0 ? ofLinks : ofNodes, effect(labels.pronoun(count)));
 	return startsAnotherRun ? labels.inAnotherRun(request) : request;
 }
