@@ -38,10 +38,8 @@ test("all lessons parse and have unique, ascending numbers", () => {
 });
 
 test("every lab has a lesson, or describes a real outage", () => {
-	// The lesson "When one service calls another" ends with an experiment in this lab.
-	const labsWithLessons = [...listed.lessons.map(({ lab }) => lab), "web-shop"];
-	// These are explored at their terminal.
-	labsWithLessons.push("one-computer", "one-computer-500");
+	const experimentLabs = [...parsedLessons.values()].flatMap(({ lesson }) => lesson.experiment?.lab ?? []);
+	const labsWithLessons = [...listed.lessons.map(({ lab }) => lab), ...experimentLabs];
 	expect(labIds.filter((lab) => !labsWithLessons.includes(lab))).toEqual(outageLabIds());
 });
 
