@@ -119,7 +119,7 @@ test("quorate course lists format 1 under the ids that hold students' progress",
 });
 
 test.each([
-	[{ version: 4 }, /course format 4/],
+	[{ version: 5 }, /course format 5/],
 	[{ id: "../outside" }, /damaged/],
 	[{ assignments: [key] }, /damaged/],
 	[{ assignments: [] }, /expected one copy/],
