@@ -26,6 +26,8 @@ const button = (frame: Frame, name: string): Locator => frame.getByRole("button"
 
 async function openLesson(frame: Frame, title: string): Promise<void> {
 	await frame.getByText(title, { exact: true }).last().click();
+	// The dialog is fixed in the frame, so a click on it cannot scroll the outer page.
+	await driver.page.locator("iframe").evaluate((element) => element.scrollIntoView());
 	await button(frame, "Work without a name").click();
 }
 
