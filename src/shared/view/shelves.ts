@@ -16,6 +16,8 @@ export interface ShelfPlace {
 	readonly sample: string;
 	/** Whether an empty slot is outlined, because a gap means that something is missing. */
 	readonly showsGaps?: boolean;
+	/** Empty slots are invisible. One token on a grey tray would look like a progress bar. */
+	readonly hidesTray?: boolean;
 	/** Splits the slots evenly into rows with these names. Otherwise the layout wraps them as it needs. */
 	readonly rowNames?: readonly string[];
 	/** A line above it, such as "Next in the film". The shelf's own `title` replaces it. */

@@ -47,7 +47,10 @@ export function outline(plan: Plan): ServiceOutline {
 /** For a drawing beside a terminal, which tells what the laptop got. */
 export function withOnlyStoredFiles(lab: LabOutline, plan: Plan): LabOutline {
 	const ids = serversOf(plan).map((node) => placeId("files", node));
-	return { ...lab, shelves: lab.shelves.filter(({ id }) => ids.includes(id)) };
+	const stored = lab.shelves.filter(({ id }) => ids.includes(id));
+	// One more slot, for a file that the student saves.
+	const shelves = stored.map((place) => ({ ...place, slots: Math.min(place.slots + 1, filesMax), hidesTray: true }));
+	return { ...lab, shelves };
 }
 
 /** The outcome of the latest answered command stays while the next one waits. */

@@ -75,6 +75,7 @@ function paintAsBar(painter: Painter, { room, shelf, isStopped }: DrawnShelf): v
 }
 
 function paintEmptySlots({ surface, palette }: Painter, { room, omittedCount }: DrawnShelf): void {
+	if (room.place.hidesTray) return;
 	const boxes = Array.from({ length: room.place.slots }, (_, slot) => slotBox(room, slot));
 	if (!room.place.showsGaps) {
 		surface.rect(areaOf(inflate(boundsOf(boxes), 1), tokenCornerPx), { fill: palette.line, fillOpacity: trayOpacity });
