@@ -61,6 +61,9 @@ export function escapeBracesInCode(markdown: string): string {
 
 export const escapeMarkdown = (text: string): string => text.replace(specialCharsPattern, "\\$&");
 
+/** Code has no escapes, so the characters that could end it are replaced. */
+const fitIntoCode = (text: string): string => text.replaceAll("`", "'").replaceAll(/[\r\n]/g, " ");
+
 /**
  * Replaces the placeholders.
  * @param getValueText returns an expression's value as plain text
@@ -81,7 +84,7 @@ export function fillPlaceholders(
 			if (backslash !== "") return isInCode(offset) ? raw.slice(1) : raw;
 			if (!isValueExpression(expression)) return raw;
 			const value = getValueText(expression.trim());
-			return escapeMarkdown(value) + space + inflectNoun(value, word, lesson);
+			return (isInCode(offset) ? fitIntoCode(value) : escapeMarkdown(value)) + space + inflectNoun(value, word, lesson);
 		},
 	);
 }
