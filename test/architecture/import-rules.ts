@@ -45,8 +45,15 @@ const layers: readonly Layer[] = [
 		packages: purePackages,
 	},
 	{
-		name: "src/application",
+		name: "src/drawing",
 		mayImport: ["src/shared"],
+		reason: "the window and the exports paint the same pictures, from plain data",
+		forbidsNodeBuiltins: true,
+		packages: purePackages,
+	},
+	{
+		name: "src/application",
+		mayImport: ["src/drawing", "src/shared"],
 		reason: "the window loads it, and must not depend on the kernel or the host",
 		forbidsNodeBuiltins: true,
 		packages: purePackages,
@@ -124,7 +131,7 @@ const layers: readonly Layer[] = [
 	},
 	{
 		name: "src/main",
-		mayImport: ["src/engine", "src/os", "src/core", "src/application", "src/shared"],
+		mayImport: ["src/engine", "src/os", "src/core", "src/application", "src/drawing", "src/shared"],
 		reason: "the renderer and the preload script run in other processes",
 		forbidsNodeBuiltins: false,
 	},
@@ -139,6 +146,7 @@ const layers: readonly Layer[] = [
 		name: "src/renderer",
 		mayImport: [
 			"src/application",
+			"src/drawing",
 			"src/shared",
 			"src/os/*/fact-names.ts",
 			"src/os/*/view",

@@ -28,7 +28,7 @@ const sharedLevels: Levels = [
 
 const applicationLevels: Levels = [
 	["platform", "program-check"],
-	["batch", "drawing", "lab-editor", "lesson", "session"],
+	["batch", "lab-editor", "lesson", "session"],
 	["assignment", "design-task", "lesson-editor"],
 	["course", "marking"],
 	["contract"],

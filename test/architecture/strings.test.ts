@@ -69,7 +69,11 @@ describe("UI strings", () => {
 
 	test("are all used", () => {
 		// Some keys are looked up by values from the contract (formats, topics) or by states that services publish.
-		const sharedSources = readTree(rootDirectory, ["src/shared", "src/application", "src/os"], [".ts"]).values();
+		const sharedSources = readTree(
+			rootDirectory,
+			["src/shared", "src/drawing", "src/application", "src/os"],
+			[".ts"],
+		).values();
 		const allCode = [...sources.map(([, text]) => text), ...sharedSources].map(withoutComments).join("\n");
 		const collectKeys = (value: object): readonly string[] =>
 			Object.entries(value).flatMap(([name, child]) => [

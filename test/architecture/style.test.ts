@@ -32,7 +32,13 @@ const isRadixProperty = (name: string): boolean => name.startsWith("--radix-");
 describe("the window's style sheets", () => {
 	const sheets = readTree(rootDirectory, ["src/renderer"], [".css"]);
 	const style = [...sheets.values()].join("\n");
-	const code = [...readTree(rootDirectory, ["src/renderer", "src/shared", "src/application"], [".ts", ".tsx", ".html"])]
+	const code = [
+		...readTree(
+			rootDirectory,
+			["src/renderer", "src/shared", "src/drawing", "src/application"],
+			[".ts", ".tsx", ".html"],
+		),
+	]
 		.flatMap(([path, text]) => (isTestFile(path) ? [] : [text]))
 		.join("\n");
 

@@ -62,7 +62,7 @@ const rules: readonly TextRule[] = [
 		owners: [
 			"src/shared/time-text.ts",
 			// The digits of a tick depend on the step of its axis.
-			"src/application/drawing/time-scale.ts",
+			"src/drawing/time-scale.ts",
 			// Its answers are part of events.
 			"src/os/edge/player.ts",
 		],

@@ -109,7 +109,7 @@ test("error messages quoted on the troubleshooting page exist in the source", ()
 		([, message = ""]) => message,
 	);
 	expect(quotedMessages.length).toBeGreaterThan(3);
-	const sources = [...readTree(rootDirectory, ["src/main", "src/shared", "src/application"], [".ts"])]
+	const sources = [...readTree(rootDirectory, ["src/main", "src/shared", "src/drawing", "src/application"], [".ts"])]
 		.filter(([path]) => !isTestFile(path))
 		.map(([, text]) => text);
 	expect(quotedMessages.filter((message) => !sources.some((text) => text.includes(message)))).toEqual([]);

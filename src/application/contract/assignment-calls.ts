@@ -1,5 +1,6 @@
 /** Schemas of the calls for creating, handing in and marking assignments. Pure. */
 
+import { drawingThemes } from "../../drawing/palette.ts";
 import {
 	bytes,
 	count,
@@ -17,7 +18,6 @@ import { assignmentId, assignmentLimits, groupSize } from "../assignment/assignm
 import { correctionChoices, correctionReview } from "../assignment/correction/correction.ts";
 import { deadlineSchema } from "../assignment/deadline.ts";
 import { handInHeader } from "../assignment/hand-in.ts";
-import { drawingThemes } from "../drawing/palette.ts";
 import { lesson, lessonLimits } from "../lesson/lesson.ts";
 import { pictureLimits, picturesSchema } from "../lesson/pictures/pictures.ts";
 import { actionLog } from "../lesson/progress/action-log.ts";

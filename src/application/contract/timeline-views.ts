@@ -1,7 +1,7 @@
 /** The schema of a timeline of states; see drawing/state-timeline/timeline-data.ts. Pure. */
 
+import { bandKinds } from "../../drawing/bands.ts";
 import { count, index, list, nodeIndex, text, timeUs, z } from "../../shared/encoding/schema.ts";
-import { bandKinds } from "../drawing/bands.ts";
 import { period, sentence } from "./turning-point-views.ts";
 import { nodesMax } from "./views.ts";
 

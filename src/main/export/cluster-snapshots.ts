@@ -3,10 +3,10 @@
  * outcomes, node roles, captions and clock skew. Memory is bounded by the messages in flight.
  */
 
-import { outlineLab } from "../../application/drawing/lab-outline.ts";
-import { captionScene, type RunCaptions, readCaptions } from "../../application/drawing/run-captions.ts";
-import { describeScene, type TopologyScene } from "../../application/drawing/topology/topology-scene.ts";
-import type { PictureSentence, TopologyMessage } from "../../application/drawing/topology/topology-svg.ts";
+import { outlineLab } from "../../drawing/lab-outline.ts";
+import { captionScene, type RunCaptions, readCaptions } from "../../drawing/run-captions.ts";
+import { describeScene, type TopologyScene } from "../../drawing/topology/topology-scene.ts";
+import type { PictureSentence, TopologyMessage } from "../../drawing/topology/topology-svg.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import { roleResolver, serviceTables } from "../../os/registry.ts";
 import { TurningPointFold } from "../../shared/account/turning-point-fold.ts";

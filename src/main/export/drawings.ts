@@ -1,15 +1,15 @@
 /** SVG exports: the topology at a given time, and the timeline (space-time diagram). */
 
-import { drawingLabels } from "../../application/drawing/labels.ts";
-import type { Point } from "../../application/drawing/message-path.ts";
-import { type DrawingPalette, type DrawingTheme, palettes } from "../../application/drawing/palette.ts";
-import { stateTimelineSvg } from "../../application/drawing/state-timeline/state-timeline-svg.ts";
-import type { TimeSpan } from "../../application/drawing/state-timeline/timeline-data.ts";
-import { type Heading, runModeLabels, withMetadata } from "../../application/drawing/svg.ts";
-import { timelineSvg } from "../../application/drawing/timeline/timeline-svg.ts";
-import type { TimelineTimeBase } from "../../application/drawing/timeline/timeline-types.ts";
-import { layOutForExport, topologySvg } from "../../application/drawing/topology/topology-svg.ts";
 import { type ExportMetadata, serialiseMetadataAscii } from "../../application/session/export-metadata.ts";
+import { drawingLabels } from "../../drawing/labels.ts";
+import type { Point } from "../../drawing/message-path.ts";
+import { type DrawingPalette, type DrawingTheme, palettes } from "../../drawing/palette.ts";
+import { stateTimelineSvg } from "../../drawing/state-timeline/state-timeline-svg.ts";
+import type { TimeSpan } from "../../drawing/state-timeline/timeline-data.ts";
+import { type Heading, runModeLabels, withMetadata } from "../../drawing/svg.ts";
+import { timelineSvg } from "../../drawing/timeline/timeline-svg.ts";
+import type { TimelineTimeBase } from "../../drawing/timeline/timeline-types.ts";
+import { layOutForExport, topologySvg } from "../../drawing/topology/topology-svg.ts";
 import { branchLabel } from "../../shared/projection/common-labels.ts";
 import type { Story } from "../../shared/story/story.ts";
 import { formatAccountTime, formatTimeRange } from "../../shared/time-text.ts";

@@ -1,6 +1,6 @@
 /** Builds XML and HTML as DOM trees, so that the output is well-formed for any text. Independent of lessons. */
 import { DOMImplementation, type Element, type Node, XMLSerializer } from "@xmldom/xmldom";
-import { sanitiseXmlText } from "../../application/drawing/svg.ts";
+import { sanitiseXmlText } from "../../drawing/svg.ts";
 
 export type Child = Node | string | undefined;
 type Attributes = { readonly [name: string]: string | number | undefined };

@@ -1,5 +1,5 @@
 /** Stylesheet of the teacher page. Always uses the light palette, because the page is printed. */
-import { palettes } from "../../application/drawing/palette.ts";
+import { palettes } from "../../drawing/palette.ts";
 
 const { ink, soft, good, bad, line, accent } = palettes.light;
 

@@ -1,13 +1,13 @@
 /** Reduces the layout of a run's topology to the data of a thumbnail. */
 import type { CallReply } from "../../application/contract/calls.ts";
 import { thumbnailLinksMax, thumbnailNodesMax } from "../../application/contract/library-views.ts";
-import type { Box } from "../../application/drawing/boxes.ts";
-import { outlineLab } from "../../application/drawing/lab-outline.ts";
-import type { Point } from "../../application/drawing/message-path.ts";
-import { type ClusterLayoutRequest, layOutCluster } from "../../application/drawing/topology/cluster-layout.ts";
-import { placedShelves, slotBox } from "../../application/drawing/topology/flow-painter/shelf-scene.ts";
-import { isGroupItem } from "../../application/drawing/topology/topology-model.ts";
-import { findUnusedNodes } from "../../application/drawing/topology/unused-nodes.ts";
+import type { Box } from "../../drawing/boxes.ts";
+import { outlineLab } from "../../drawing/lab-outline.ts";
+import type { Point } from "../../drawing/message-path.ts";
+import { type ClusterLayoutRequest, layOutCluster } from "../../drawing/topology/cluster-layout.ts";
+import { placedShelves, slotBox } from "../../drawing/topology/flow-painter/shelf-scene.ts";
+import { isGroupItem } from "../../drawing/topology/topology-model.ts";
+import { findUnusedNodes } from "../../drawing/topology/unused-nodes.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { FileSummaries } from "../catalog/file-summaries.ts";

@@ -6,7 +6,7 @@
 
 import type { CallReply } from "../../application/contract/calls.ts";
 import { bandsMax } from "../../application/contract/timeline-views.ts";
-import { BandFold } from "../../application/drawing/bands.ts";
+import { BandFold } from "../../drawing/bands.ts";
 import { type CommandOwner, ownerOf } from "../../shared/command/command-owners.ts";
 import { ControlMarkFold, isSpeedUp } from "../../shared/command/control-marks.ts";
 import { loggedCommandOf } from "../../shared/command/logged-command.ts";

@@ -2,9 +2,9 @@
 
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
-import { planSvg, type TopologySvgInput } from "../../application/drawing/topology/topology-svg.ts";
 import { labTextOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import { placeholder } from "../../application/marking/name-redaction.ts";
+import { planSvg, type TopologySvgInput } from "../../drawing/topology/topology-svg.ts";
 import { compile, embeddedLab } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { designFileName, withTaskPrograms } from "../../shared/design/task.ts";

@@ -7,7 +7,6 @@ import { editionNote } from "../../application/assignment/correction/change-text
 import { levelShareText, levelsSummary } from "../../application/assignment/level-credit.ts";
 import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
 import type { MarkedLevel, MarkState, ProgramTest } from "../../application/assignment/points.ts";
-import { pagePalette } from "../../application/drawing/palette.ts";
 import { findKind } from "../../application/lesson/questions/question-kinds.ts";
 import type { Mark } from "../../application/marking/attempts.ts";
 import type { ClassResults, StudentResult } from "../../application/marking/class-results.ts";
@@ -21,6 +20,7 @@ import {
 import { explainTotal, showsPoints, type TableOptions } from "../../application/marking/gradebooks.ts";
 import { sanitiseMoodleName } from "../../application/marking/platform-names.ts";
 import { contentHashOf } from "../../application/marking/uploads.ts";
+import { pagePalette } from "../../drawing/palette.ts";
 import { joinWithAnd } from "../../shared/command/wording.ts";
 import { designFileName } from "../../shared/design/task.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";

@@ -1,7 +1,7 @@
 /** Selects the timer that the drawing shows at each node, from those that the services' profiles name. Pure. */
 import type { CallReply } from "../../application/contract/calls.ts";
-import { namedNodesMax } from "../../application/drawing/topology/topology-model.ts";
 import type { PendingTimer } from "../../core/executor.ts";
+import { namedNodesMax } from "../../drawing/topology/topology-model.ts";
 import { serviceProfiles } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { runsJudge } from "../../shared/projection/program-nodes.ts";

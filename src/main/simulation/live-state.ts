@@ -3,10 +3,10 @@
  * Headless runs skip it. Read-only; runs on the cluster thread.
  */
 
-import { sampleFastFlights } from "../../application/drawing/fast-flights.ts";
 import type { Executor } from "../../core/executor.ts";
 import type { Kernel } from "../../core/kernel.ts";
 import { type InFlightSummary, summariseFlight } from "../../core/network/network.ts";
+import { sampleFastFlights } from "../../drawing/fast-flights.ts";
 import { readMessageType } from "../../shared/events/program-messages.ts";
 import type { Traffic } from "../../shared/events/traffic.ts";
 import { programMessageName } from "../../shared/program/message.ts";

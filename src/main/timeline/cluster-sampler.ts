@@ -1,6 +1,7 @@
 /** Folds a log, and stops at chosen times to show the cluster as captions read it. For snapshots and timelines. */
-import { type CaptionedState, captionFactNames } from "../../application/drawing/run-captions.ts";
+
 import { ClockHistory } from "../../core/clock-history.ts";
+import { type CaptionedState, captionFactNames } from "../../drawing/run-captions.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import { roleResolver, serviceProfiles } from "../../os/registry.ts";
 import { offsetOf } from "../../shared/events/event-record.ts";

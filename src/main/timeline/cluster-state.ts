@@ -1,6 +1,6 @@
 /** Turns a sample of the cluster into the words and looks of a timeline's lanes. */
-import { readNodeStates } from "../../application/drawing/run-captions.ts";
-import type { NodeChange } from "../../application/drawing/state-timeline/timeline-data.ts";
+import { readNodeStates } from "../../drawing/run-captions.ts";
+import type { NodeChange } from "../../drawing/state-timeline/timeline-data.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import { roleResolver } from "../../os/registry.ts";
 import { asMap } from "../../shared/encoding/plain-value.ts";

@@ -5,7 +5,7 @@ import type {
 	NodeChange,
 	StateTimelineData,
 	TimeSpan,
-} from "../../application/drawing/state-timeline/timeline-data.ts";
+} from "../../drawing/state-timeline/timeline-data.ts";
 import { countUntil } from "../../shared/health/count-until.ts";
 import { clientRoles } from "../../shared/plan/client-roles.ts";
 import { isOneComputer, runsUnixShell } from "../../shared/plan/node-noun.ts";

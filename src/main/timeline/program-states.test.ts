@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { drain, TimelineRun } from "../../../test/support/drawing/timeline-run.ts";
-import type { StateTimelineData } from "../../application/drawing/state-timeline/timeline-data.ts";
+import type { StateTimelineData } from "../../drawing/state-timeline/timeline-data.ts";
 import { compileLabText } from "../../engine/run/recover-overrides.ts";
 import { serviceTables } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";

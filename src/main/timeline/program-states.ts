@@ -2,7 +2,7 @@
  * The words of users' programs on a timeline. `node.show` leaves nothing in the log, so the branch is repeated in the
  * sandbox. A run that cannot be repeated exactly, or only with too much computing, has no words.
  */
-import type { TimeSpan } from "../../application/drawing/state-timeline/timeline-data.ts";
+import type { TimeSpan } from "../../drawing/state-timeline/timeline-data.ts";
 import { registry } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { programService } from "../../shared/program/program.ts";

@@ -1,6 +1,6 @@
 /** The grids on which timelines are sampled. */
-import { captionFactNames } from "../../application/drawing/run-captions.ts";
-import type { TimeSpan } from "../../application/drawing/state-timeline/timeline-data.ts";
+import { captionFactNames } from "../../drawing/run-captions.ts";
+import type { TimeSpan } from "../../drawing/state-timeline/timeline-data.ts";
 import type { FramedCloseUp } from "../../engine/story/close-up/read-close-up.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import { timeScaleUs } from "../../shared/plan/free-play.ts";

@@ -1,5 +1,5 @@
 /** Records the fields that programs pass to `node.show`, and chooses the one that names the bands of their lanes. */
-import type { TimeSpan } from "../../application/drawing/state-timeline/timeline-data.ts";
+import type { TimeSpan } from "../../drawing/state-timeline/timeline-data.ts";
 import { oneLine } from "../../shared/events/preview.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { spellingOf } from "../../shared/projection/program-nodes.ts";

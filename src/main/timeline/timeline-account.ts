@@ -2,11 +2,7 @@
 
 import { timelineItemsMax } from "../../application/contract/timeline-views.ts";
 import { turningPointsMax } from "../../application/contract/turning-point-views.ts";
-import type {
-	StateTimelineData,
-	TimelinePoint,
-	TimeSpan,
-} from "../../application/drawing/state-timeline/timeline-data.ts";
+import type { StateTimelineData, TimelinePoint, TimeSpan } from "../../drawing/state-timeline/timeline-data.ts";
 import { briefPointsAt } from "../../shared/account/brief-points.ts";
 import { mostImportant } from "../../shared/account/turning-point-selection.ts";
 import type { RunAccount } from "../run/run-account.ts";

@@ -1,5 +1,5 @@
 /** Chooses the range of a timeline and its messages. */
-import type { StateTimelineData, TimeSpan } from "../../application/drawing/state-timeline/timeline-data.ts";
+import type { StateTimelineData, TimeSpan } from "../../drawing/state-timeline/timeline-data.ts";
 import {
 	type CloseUpSource,
 	type FramedCloseUp,

@@ -1,5 +1,5 @@
 /** Counts the units of work of a range by step, and finds when late work was waiting. */
-import type { TimeSpan, WorkHistory } from "../../application/drawing/state-timeline/timeline-data.ts";
+import type { TimeSpan, WorkHistory } from "../../drawing/state-timeline/timeline-data.ts";
 import type { WorkKind } from "../../shared/health/work.ts";
 import type { Unit } from "../../shared/health/work-ledger.ts";
 

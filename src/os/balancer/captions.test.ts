@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { start } from "../../../test/browser/window/view-run.ts";
 import { labPlan } from "../../../test/support/runs/lab-run.ts";
-import { captionScene, readCaptions } from "../../application/drawing/run-captions.ts";
-import { describeScene } from "../../application/drawing/topology/topology-scene.ts";
+import { captionScene, readCaptions } from "../../drawing/run-captions.ts";
+import { describeScene } from "../../drawing/topology/topology-scene.ts";
 import { noNodeRoles } from "../../shared/projection/node-roles.ts";
 import { captionsByName } from "../profiles.ts";
 

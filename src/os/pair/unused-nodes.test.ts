@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { start } from "../../../test/browser/window/view-run.ts";
 import { labPlan } from "../../../test/support/runs/lab-run.ts";
-import { findUnusedNodes } from "../../application/drawing/topology/unused-nodes.ts";
+import { findUnusedNodes } from "../../drawing/topology/unused-nodes.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { captions } from "./captions.ts";
 

@@ -1,7 +1,7 @@
 /** The symbol of an entry in a topology's legend. */
 import type { ReactElement } from "react";
-import { pagePalette } from "../../application/drawing/palette.ts";
-import { type LegendEntry, legendSymbolHeightPx } from "../../application/drawing/topology/legend.ts";
+import { pagePalette } from "../../drawing/palette.ts";
+import { type LegendEntry, legendSymbolHeightPx } from "../../drawing/topology/legend.ts";
 import { Painted } from "./Painted.tsx";
 
 export function LegendSymbol({ entry: { widthPx, paint } }: { readonly entry: LegendEntry }): ReactElement {

@@ -1,7 +1,7 @@
 /** Shows the output of the shared drawing code inside an `svg` element. It is hidden from screen readers. */
 import type { ReactElement } from "react";
-import type { Surface } from "../../application/drawing/surface.ts";
-import { SvgSurface } from "../../application/drawing/svg-surface.ts";
+import type { Surface } from "../../drawing/surface.ts";
+import { SvgSurface } from "../../drawing/svg-surface.ts";
 
 export function Painted({ paint }: { readonly paint: (surface: Surface) => void }): ReactElement {
 	const surface = new SvgSurface("painted");

@@ -1,22 +1,17 @@
 /** Checks that the timeline draws identical shapes on the window's canvas and in SVG exports. */
 import { DOMParser, type Element } from "@xmldom/xmldom";
 import { expect, test } from "vitest";
-import type { Band } from "../../application/drawing/bands.ts";
-import { palettes } from "../../application/drawing/palette.ts";
-import { textWidth } from "../../application/drawing/svg.ts";
-import { SvgSurface } from "../../application/drawing/svg-surface.ts";
-import { emptyStrip, layOutStrip } from "../../application/drawing/timeline/band-strip.ts";
-import { layOutLanes } from "../../application/drawing/timeline/lanes.ts";
-import { LocalClocks } from "../../application/drawing/timeline/local-clocks.ts";
-import { drawTimeline } from "../../application/drawing/timeline/timeline-drawing.ts";
-import { TimelineLayout } from "../../application/drawing/timeline/timeline-layout.ts";
-import {
-	axisPx,
-	isLogicalTimeBase,
-	nameColumnPx,
-	type TimelineScene,
-} from "../../application/drawing/timeline/timeline-scene.ts";
-import type { DiagramArrow, DiagramEvent } from "../../application/drawing/timeline/timeline-types.ts";
+import type { Band } from "../../drawing/bands.ts";
+import { palettes } from "../../drawing/palette.ts";
+import { textWidth } from "../../drawing/svg.ts";
+import { SvgSurface } from "../../drawing/svg-surface.ts";
+import { emptyStrip, layOutStrip } from "../../drawing/timeline/band-strip.ts";
+import { layOutLanes } from "../../drawing/timeline/lanes.ts";
+import { LocalClocks } from "../../drawing/timeline/local-clocks.ts";
+import { drawTimeline } from "../../drawing/timeline/timeline-drawing.ts";
+import { TimelineLayout } from "../../drawing/timeline/timeline-layout.ts";
+import { axisPx, isLogicalTimeBase, nameColumnPx, type TimelineScene } from "../../drawing/timeline/timeline-scene.ts";
+import type { DiagramArrow, DiagramEvent } from "../../drawing/timeline/timeline-types.ts";
 import { type CanvasContext, CanvasSurface } from "./canvas-surface.ts";
 
 /** Uses the SVG surface's width estimate, so that text measurement causes no differences. */

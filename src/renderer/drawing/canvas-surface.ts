@@ -2,15 +2,7 @@
  * Canvas implementation of `Surface`. Unlike the SVG one, it measures text instead of estimating it. Only `path` needs
  * the DOM.
  */
-import type {
-	Area,
-	FillStyle,
-	PathPlacement,
-	ShapeStyle,
-	Stroke,
-	Surface,
-	TextStyle,
-} from "../../application/drawing/surface.ts";
+import type { Area, FillStyle, PathPlacement, ShapeStyle, Stroke, Surface, TextStyle } from "../../drawing/surface.ts";
 import { monoFont, sansFont } from "./fonts.ts";
 
 type FontStyle = Pick<TextStyle, "sizePx" | "weight" | "isMono">;

@@ -2,7 +2,7 @@
 import "./language.ts";
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
-import { isolatedIndexes } from "../../application/drawing/chart-svg.ts";
+import { isolatedIndexes } from "../../drawing/chart-svg.ts";
 import { decimalSteps } from "../maths/tick-steps.ts";
 import { type ColourName, type Palette, readPalette, withOpacity } from "../state/theme.ts";
 import { measureTextWidth } from "./canvas.ts";

@@ -1,6 +1,6 @@
 /** Hook for the active theme, so that canvases repaint when it changes. */
 import { useSyncExternalStore } from "react";
-import type { DrawingTheme } from "../../application/drawing/palette.ts";
+import type { DrawingTheme } from "../../drawing/palette.ts";
 import { currentTheme, onThemeChange } from "../state/theme.ts";
 
 export function useActiveTheme(): DrawingTheme {

@@ -2,14 +2,9 @@
  * The theme preference (light, dark or system), saved in localStorage. Also provides the active palette to canvases,
  * which CSS does not reach.
  */
-import {
-	type DrawingColour,
-	type DrawingPalette,
-	type DrawingTheme,
-	palettes,
-} from "../../application/drawing/palette.ts";
+import { type DrawingColour, type DrawingPalette, type DrawingTheme, palettes } from "../../drawing/palette.ts";
 
-export { withOpacity } from "../../application/drawing/palette.ts";
+export { withOpacity } from "../../drawing/palette.ts";
 export type ColourName = DrawingColour;
 export type Palette = DrawingPalette;
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { drawingLabels } from "../../application/drawing/labels.ts";
+import { drawingLabels } from "../../drawing/labels.ts";
 import { nodeStatuses } from "../../shared/events/snapshot.ts";
 import { strings } from "../strings.ts";
 import { viewStrings } from "../views/parts/strings.ts";

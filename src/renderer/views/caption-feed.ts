@@ -1,11 +1,6 @@
 /** Keeps the captions of a run up to date with its displayed time. One feed serves all readers of a run. No rendering. */
 
-import {
-	type CaptionedState,
-	captionFactNames,
-	type RunCaptions,
-	readCaptions,
-} from "../../application/drawing/run-captions.ts";
+import { type CaptionedState, captionFactNames, type RunCaptions, readCaptions } from "../../drawing/run-captions.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import { reportingNodes } from "../../os/program/view/model.ts";
 import type { ProjectionSnapshot } from "../../shared/events/snapshot.ts";

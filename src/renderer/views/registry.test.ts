@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { labIds, labPlan } from "../../../test/support/runs/lab-run.ts";
-import { captionsForPlan } from "../../application/drawing/run-captions.ts";
 import { lessonViewsOf } from "../../application/lesson/views.ts";
+import { captionsForPlan } from "../../drawing/run-captions.ts";
 import { captionsByName, serviceProfiles } from "../../os/profiles.ts";
 import { lessonPartsByName, resolveView, viewsByName, viewsForPlan } from "./registry.ts";
 

@@ -4,7 +4,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test, vi } from "vitest";
 import { type Props, separate, start } from "../../../test/browser/window/view-run.ts";
 import { labPlan } from "../../../test/support/runs/lab-run.ts";
-import { readCaptions } from "../../application/drawing/run-captions.ts";
+import { readCaptions } from "../../drawing/run-captions.ts";
 import { captionsByName } from "../../os/profiles.ts";
 import { required } from "../../shared/errors.ts";
 import { SelectionContext } from "./parts/FactLink.tsx";

@@ -1,6 +1,6 @@
 /** A theme change, by the OS or the user, repaints every canvas of an open window. */
 import { beforeEach, expect, test } from "vitest";
-import { palettes } from "../../../src/application/drawing/palette.ts";
+import { palettes } from "../../../src/drawing/palette.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 

@@ -3,8 +3,8 @@
  * and links are tested in test/simulator/pictures/topology-symbols.test.ts.
  */
 import { expect, test } from "vitest";
-import { nodeIcons } from "../../../src/application/drawing/node-icons.ts";
-import { palettes } from "../../../src/application/drawing/palette.ts";
+import { nodeIcons } from "../../../src/drawing/node-icons.ts";
+import { palettes } from "../../../src/drawing/palette.ts";
 import { type CanvasFrame, lastCanvasFrame } from "../../support/browser/canvas-recorder.ts";
 import type { DeclaredRun } from "../e2e/declared-run.ts";
 import { eventually } from "../e2e/window-driver.ts";

@@ -1,6 +1,6 @@
 /** The timeline of states in the drawer: its ranges, pointer and keys, and when it gives way to every event. */
 import { expect, test } from "vitest";
-import { palettes } from "../../../src/application/drawing/palette.ts";
+import { palettes } from "../../../src/drawing/palette.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { lastCanvasFrame, type PaintedText } from "../../support/browser/canvas-recorder.ts";
 import { eventually } from "../e2e/window-driver.ts";

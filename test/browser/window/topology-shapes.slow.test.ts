@@ -1,6 +1,6 @@
 /** Shapes in the topology: a region is a frame around its nodes, and each role has its own shape. */
 import { expect, test } from "vitest";
-import { nodeOutlines } from "../../../src/application/drawing/topology/node-symbol.ts";
+import { nodeOutlines } from "../../../src/drawing/topology/node-symbol.ts";
 import { type CanvasFrame, lastCanvasFrame, type PaintedOutline } from "../../support/browser/canvas-recorder.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";

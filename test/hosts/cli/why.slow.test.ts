@@ -1,7 +1,7 @@
 /** `quorate why` on session files, and the same answer in the summary and the report. */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { escapeXml } from "../../../src/application/drawing/svg.ts";
 import { lessonTitleFile } from "../../../src/application/session/session.ts";
+import { escapeXml } from "../../../src/drawing/svg.ts";
 import { explainSession } from "../../../src/main/batch/why/explain-session.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { withSession } from "../../support/exports/export-helpers.ts";

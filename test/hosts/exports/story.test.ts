@@ -6,8 +6,8 @@ import {
 	type Explanation,
 	noFaultFindings,
 } from "../../../src/application/batch/explanation.ts";
-import { palettes } from "../../../src/application/drawing/palette.ts";
 import { lessonTitleFile } from "../../../src/application/session/session.ts";
+import { palettes } from "../../../src/drawing/palette.ts";
 import { withStories } from "../../../src/main/batch/why/failure-stories.ts";
 import { findStory } from "../../../src/main/cli/sessions/export-story.ts";
 import { openSession, type Session } from "../../../src/main/session-store/reader.ts";

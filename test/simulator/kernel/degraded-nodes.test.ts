@@ -1,9 +1,9 @@
 /** Slow and full disks, failing requests and overload, with the services of the built-in labs. */
 import { expect, test } from "vitest";
-import { BandFold } from "../../../src/application/drawing/bands.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import type { NodeContext, Task } from "../../../src/core/node-api.ts";
+import { BandFold } from "../../../src/drawing/bands.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { parseScheduled } from "../../../src/shared/command/command-grammar.ts";
 import { type DecodedEvent, decodeRecord } from "../../../src/shared/events/event-record.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { BandFold } from "../../../src/application/drawing/bands.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
+import { BandFold } from "../../../src/drawing/bands.ts";
 import { decodeRecord } from "../../../src/shared/events/event-record.ts";
 import { EventList } from "../../support/kernel/event-list.ts";
 import { registryOf, service, tinyPlan } from "../../support/kernel/tiny-plan.ts";

@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
 import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
 import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
 import { embedLabs } from "../../../src/main/assignment/new-assignment.ts";
 import { identifyBatch } from "../../../src/main/batch/identity.ts";
 import { completePlan } from "../../../src/main/run/complete-plan.ts";

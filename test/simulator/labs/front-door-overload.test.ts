@@ -1,6 +1,6 @@
 /** The status and the gauges of the card of `front-door` under changing load, against a separate count of its visits. */
 import { expect, test, vi } from "vitest";
-import { readCaptions } from "../../../src/application/drawing/run-captions.ts";
+import { readCaptions } from "../../../src/drawing/run-captions.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";

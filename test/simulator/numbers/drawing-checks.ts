@@ -1,6 +1,6 @@
 /** Compares what a scene says of nodes, gauges, shelves and flows with the truth. */
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
-import type { NodeLook, TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
+import type { NodeLook, TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import type { Flow } from "../../../src/shared/events/traffic.ts";
 import { longQueueMin } from "../../../src/shared/view/gauges.ts";

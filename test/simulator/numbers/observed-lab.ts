@@ -1,10 +1,11 @@
 /** Runs a lab, and keeps the kernel's own state at many times next to what the window gets at a few. */
-import { captionFactNames, captionScene, readCaptions } from "../../../src/application/drawing/run-captions.ts";
-import { describeScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import type { NodeStatus } from "../../../src/core/kernel/node-state.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
+import { captionFactNames, captionScene, readCaptions } from "../../../src/drawing/run-captions.ts";
+import { describeScene, type TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { createTrafficFold } from "../../../src/main/simulation/traffic-folds.ts";
 import { captionsByName, roleResolver, serviceProfiles } from "../../../src/os/profiles.ts";

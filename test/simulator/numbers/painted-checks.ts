@@ -2,9 +2,9 @@
  * Accounts for every number that is painted. It is part of a text of the scene, which drawing-checks.ts compares with the
  * truth, or the painter has derived it, and it is counted here.
  */
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
-import type { TopologyLayout } from "../../../src/application/drawing/topology/topology-layout.ts";
-import type { NodeLook } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
+import type { TopologyLayout } from "../../../src/drawing/topology/topology-layout.ts";
+import type { NodeLook } from "../../../src/drawing/topology/topology-scene.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";
 import { numbersIn, type Oracle, type Oracles, type Question, Verifier } from "./oracle.ts";

@@ -1,6 +1,6 @@
 /** Compares the totals, the faults, the tables and the drawing of a run's HTML report with the truth at its end. */
 import type { Element } from "@xmldom/xmldom";
-import { layOutForExport } from "../../../src/application/drawing/topology/topology-svg.ts";
+import { layOutForExport } from "../../../src/drawing/topology/topology-svg.ts";
 import { outlineOf } from "../../../src/main/export/cluster-snapshots.ts";
 import { exportSession } from "../../../src/main/export/export.ts";
 import { required } from "../../../src/shared/errors.ts";

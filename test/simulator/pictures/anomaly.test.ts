@@ -2,11 +2,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { anomalyView } from "../../../src/application/contract/anomaly-view.ts";
-import { layOutAnomaly } from "../../../src/application/drawing/anomaly-layout.ts";
-import { paintAnomaly } from "../../../src/application/drawing/anomaly-paint.ts";
-import { anomalySvg } from "../../../src/application/drawing/anomaly-svg.ts";
-import { palettes } from "../../../src/application/drawing/palette.ts";
-import { SvgSurface } from "../../../src/application/drawing/svg-surface.ts";
+import { layOutAnomaly } from "../../../src/drawing/anomaly-layout.ts";
+import { paintAnomaly } from "../../../src/drawing/anomaly-paint.ts";
+import { anomalySvg } from "../../../src/drawing/anomaly-svg.ts";
+import { palettes } from "../../../src/drawing/palette.ts";
+import { SvgSurface } from "../../../src/drawing/svg-surface.ts";
 import type { Anomaly } from "../../../src/shared/check/anomaly.ts";
 import { excerptOf } from "../../../src/shared/check/anomaly-excerpt.ts";
 import { randomAnomaly, randomCycle } from "../../support/programs/random-anomaly.ts";

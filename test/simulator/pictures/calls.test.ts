@@ -1,6 +1,6 @@
 /** Compares the picture of calls with the run's messages, which know nothing of the facts that it reads. */
 import { expect, test } from "vitest";
-import { captionsForPlan, readCaptions } from "../../../src/application/drawing/run-captions.ts";
+import { captionsForPlan, readCaptions } from "../../../src/drawing/run-captions.ts";
 import { requestMessage } from "../../../src/os/common/http/contract.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { captions } from "../../../src/os/web-server/captions.ts";

@@ -1,16 +1,13 @@
 /** Lays out a close-up, and compares its lines and labels with the raw events of the run. */
 import { expect } from "vitest";
-import { type Box, overlapArea } from "../../../src/application/drawing/boxes.ts";
-import {
-	type ArrowLayout,
-	layOutArrows,
-} from "../../../src/application/drawing/state-timeline/close-up/arrow-layout.ts";
-import type { ArrowLine } from "../../../src/application/drawing/state-timeline/close-up/arrow-lines.ts";
-import { closeUpNote } from "../../../src/application/drawing/state-timeline/close-up/close-up-note.ts";
-import { stretchedAxis } from "../../../src/application/drawing/state-timeline/close-up/stretched-axis.ts";
-import { measurePrintText as measure } from "../../../src/application/drawing/state-timeline/print-font.ts";
-import { linearAxis } from "../../../src/application/drawing/state-timeline/time-axis.ts";
-import type { StateTimelineData } from "../../../src/application/drawing/state-timeline/timeline-data.ts";
+import { type Box, overlapArea } from "../../../src/drawing/boxes.ts";
+import { type ArrowLayout, layOutArrows } from "../../../src/drawing/state-timeline/close-up/arrow-layout.ts";
+import type { ArrowLine } from "../../../src/drawing/state-timeline/close-up/arrow-lines.ts";
+import { closeUpNote } from "../../../src/drawing/state-timeline/close-up/close-up-note.ts";
+import { stretchedAxis } from "../../../src/drawing/state-timeline/close-up/stretched-axis.ts";
+import { measurePrintText as measure } from "../../../src/drawing/state-timeline/print-font.ts";
+import { linearAxis } from "../../../src/drawing/state-timeline/time-axis.ts";
+import type { StateTimelineData } from "../../../src/drawing/state-timeline/timeline-data.ts";
 import type { CloseUpSource, FramedCloseUp } from "../../../src/engine/story/close-up/read-close-up.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import type { ToldRun } from "../../support/runs/told-run.ts";

@@ -1,7 +1,7 @@
 /** Which messages a close-up draws, and that they are those of the log. */
 import { expect, test } from "vitest";
-import { stretchedAxis } from "../../../src/application/drawing/state-timeline/close-up/stretched-axis.ts";
-import type { TimeSpan } from "../../../src/application/drawing/state-timeline/timeline-data.ts";
+import { stretchedAxis } from "../../../src/drawing/state-timeline/close-up/stretched-axis.ts";
+import type { TimeSpan } from "../../../src/drawing/state-timeline/timeline-data.ts";
 import {
 	type FramedCloseUp,
 	readCloseUp,

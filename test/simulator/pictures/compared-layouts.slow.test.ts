@@ -1,17 +1,13 @@
 /** Lays out each lab beside every change that Quorate may offer as its fix, and checks that the two can be compared. */
 import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
-import type { Size } from "../../../src/application/drawing/boxes.ts";
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
-import { layOutCluster } from "../../../src/application/drawing/topology/cluster-layout.ts";
-import {
-	findDifferingFolds,
-	type LayOutSide,
-	layOutCompared,
-} from "../../../src/application/drawing/topology/compared-layouts.ts";
-import { placedShelves } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
-import type { TopologyLayout } from "../../../src/application/drawing/topology/topology-layout.ts";
-import { findUnusedNodes } from "../../../src/application/drawing/topology/unused-nodes.ts";
+import type { Size } from "../../../src/drawing/boxes.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
+import { layOutCluster } from "../../../src/drawing/topology/cluster-layout.ts";
+import { findDifferingFolds, type LayOutSide, layOutCompared } from "../../../src/drawing/topology/compared-layouts.ts";
+import { placedShelves } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
+import type { TopologyLayout } from "../../../src/drawing/topology/topology-layout.ts";
+import { findUnusedNodes } from "../../../src/drawing/topology/unused-nodes.ts";
 import { labChanges } from "../../../src/engine/why/lab-changes.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { serviceTables } from "../../../src/os/registry.ts";

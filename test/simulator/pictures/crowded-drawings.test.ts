@@ -1,11 +1,11 @@
 /** Drawings of real runs that have more to show than room for it. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { Box } from "../../../src/application/drawing/boxes.ts";
-import { distance, type Point } from "../../../src/application/drawing/message-path.ts";
-import { drawnShelves, placedShelves } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
-import type { TopologyLayout } from "../../../src/application/drawing/topology/topology-layout.ts";
-import type { TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import type { Box } from "../../../src/drawing/boxes.ts";
+import { distance, type Point } from "../../../src/drawing/message-path.ts";
+import { drawnShelves, placedShelves } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
+import type { TopologyLayout } from "../../../src/drawing/topology/topology-layout.ts";
+import type { TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { outlineForLesson } from "../../../src/os/database/view/lesson.ts";
 import { withOnlyStoredFiles } from "../../../src/os/shell/view/shelves.ts";
 import { layOutLesson, withoutContents } from "../../../src/renderer/views/drawing/lesson-layout.ts";

@@ -1,9 +1,9 @@
 /** Compares the lesson drawings and captions of services with the check language, in real runs. */
 
 import { describe, expect, test } from "vitest";
-import { readCaptions } from "../../../src/application/drawing/run-captions.ts";
 import { matchesEvent, parseSelectionCondition } from "../../../src/application/lesson/progress/selection.ts";
 import type { RunPoint } from "../../../src/application/lesson/progress/simulation.ts";
+import { readCaptions } from "../../../src/drawing/run-captions.ts";
 import { LessonRun } from "../../../src/engine/lesson/lesson-run.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { readRacks } from "../../../src/os/drives/view/racks.ts";

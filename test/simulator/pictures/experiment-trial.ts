@@ -1,5 +1,5 @@
 /** Carries out a lab's first experiment as a hesitant user would, beside the same run without it. */
-import type { TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import type { TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { parseDurationUs } from "../../../src/shared/units.ts";

@@ -1,6 +1,6 @@
 /** Captions that say why a node is down or cannot serve. */
 import { expect, test } from "vitest";
-import { readCaptions } from "../../../src/application/drawing/run-captions.ts";
+import { readCaptions } from "../../../src/drawing/run-captions.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { type Props, start } from "../../browser/window/view-run.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";

@@ -1,12 +1,12 @@
 /** The geometry of the flow view in every lab and in random ones, judged by what is painted. */
 
 import { describe, expect, test } from "vitest";
-import { boxAround, centreOf } from "../../../src/application/drawing/boxes.ts";
-import { type Point, pointAlong } from "../../../src/application/drawing/message-path.ts";
-import { placedShelves } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
-import { undrawnEdges } from "../../../src/application/drawing/topology/link-lines.ts";
-import { toCanvas } from "../../../src/application/drawing/topology/topology-layout.ts";
-import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { boxAround, centreOf } from "../../../src/drawing/boxes.ts";
+import { type Point, pointAlong } from "../../../src/drawing/message-path.ts";
+import { placedShelves } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
+import { undrawnEdges } from "../../../src/drawing/topology/link-lines.ts";
+import { toCanvas } from "../../../src/drawing/topology/topology-layout.ts";
+import { describeStartingScene, type TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
 import { hitTest } from "../../../src/renderer/features/run/topology/hit-testing.ts";
 import { required } from "../../../src/shared/errors.ts";

@@ -1,19 +1,15 @@
 /** What the flow view paints for a run's traffic and faults. The counts themselves are compared with the log elsewhere. */
 
 import { describe, expect, test } from "vitest";
-import { contains } from "../../../src/application/drawing/boxes.ts";
-import { type FlightInfo, InFlightPositions } from "../../../src/application/drawing/flights.ts";
-import { distance, nearestOnPolyline, type Point, pointAlong } from "../../../src/application/drawing/message-path.ts";
-import { palettes } from "../../../src/application/drawing/palette.ts";
-import {
-	busyLanes,
-	drawnFlows,
-	sceneForLayout,
-} from "../../../src/application/drawing/topology/flow-painter/flow-scene.ts";
-import { linkPaths } from "../../../src/application/drawing/topology/link-lines.ts";
-import { placeMessages } from "../../../src/application/drawing/topology/message-marks.ts";
-import { describeScene, describeStartingScene } from "../../../src/application/drawing/topology/topology-scene.ts";
-import { layOutForExport } from "../../../src/application/drawing/topology/topology-svg.ts";
+import { contains } from "../../../src/drawing/boxes.ts";
+import { type FlightInfo, InFlightPositions } from "../../../src/drawing/flights.ts";
+import { distance, nearestOnPolyline, type Point, pointAlong } from "../../../src/drawing/message-path.ts";
+import { palettes } from "../../../src/drawing/palette.ts";
+import { busyLanes, drawnFlows, sceneForLayout } from "../../../src/drawing/topology/flow-painter/flow-scene.ts";
+import { linkPaths } from "../../../src/drawing/topology/link-lines.ts";
+import { placeMessages } from "../../../src/drawing/topology/message-marks.ts";
+import { describeScene, describeStartingScene } from "../../../src/drawing/topology/topology-scene.ts";
+import { layOutForExport } from "../../../src/drawing/topology/topology-svg.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { listActiveFaults } from "../../../src/shared/health/active-faults.ts";

@@ -1,8 +1,8 @@
 /** Compares the gauges of labs under faults with the memory of their services, or with a count of raw events. */
 import { expect, test } from "vitest";
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
-import { captionFactNames, readCaptions } from "../../../src/application/drawing/run-captions.ts";
 import type { Kernel } from "../../../src/core/kernel.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
+import { captionFactNames, readCaptions } from "../../../src/drawing/run-captions.ts";
 import { createTrafficFold } from "../../../src/main/simulation/traffic-folds.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { required } from "../../../src/shared/errors.ts";

@@ -1,7 +1,7 @@
 /** A lesson's drawing shows no sign of a fault that the student has to find. */
 import { describe, expect, test } from "vitest";
-import { captionFactNames, readCaptions } from "../../../src/application/drawing/run-captions.ts";
 import { ClockHistory } from "../../../src/core/clock-history.ts";
+import { captionFactNames, readCaptions } from "../../../src/drawing/run-captions.ts";
 import { captionsByName, roleResolver, serviceProfiles } from "../../../src/os/profiles.ts";
 import { withoutHiddenFault } from "../../../src/renderer/features/lessons/hidden-fault.ts";
 import type { RunController } from "../../../src/renderer/features/run/state/run-controller.ts";

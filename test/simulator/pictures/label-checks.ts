@@ -3,8 +3,8 @@
  * network. The labels come from published facts and the projection, so the two share no code.
  */
 import { expect } from "vitest";
-import { captionFactNames, captionScene, readCaptions } from "../../../src/application/drawing/run-captions.ts";
-import { describeScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { captionFactNames, captionScene, readCaptions } from "../../../src/drawing/run-captions.ts";
+import { describeScene, type TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { captionsByName, roleResolver } from "../../../src/os/profiles.ts";
 import { skewText } from "../../../src/shared/time-text.ts";
 import { usPerSecond } from "../../../src/shared/units.ts";

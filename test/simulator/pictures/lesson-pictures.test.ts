@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { PagedEvent } from "../../../src/application/contract/event-page.ts";
-import { palettes } from "../../../src/application/drawing/palette.ts";
-import { SvgSurface } from "../../../src/application/drawing/svg-surface.ts";
-import { drawLessonTimeline } from "../../../src/application/drawing/timeline/lesson-timeline.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
+import { palettes } from "../../../src/drawing/palette.ts";
+import { SvgSurface } from "../../../src/drawing/svg-surface.ts";
+import { drawLessonTimeline } from "../../../src/drawing/timeline/lesson-timeline.ts";
 import { type Arrow, MessageTracker } from "../../../src/main/log-queries/messages.ts";
 import { stateSampled } from "../../../src/os/drives/fact-names.ts";
 import { groupBlocks, readRackCaptions } from "../../../src/os/drives/view/lesson.ts";

@@ -1,13 +1,13 @@
 /** Which drawing a lab starts with, and the shapes of lines, trees and rings, on generated networks. */
 
 import { describe, expect, test } from "vitest";
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
-import { distance, type Point } from "../../../src/application/drawing/message-path.ts";
-import { layOutCluster, startsWithWiring } from "../../../src/application/drawing/topology/cluster-layout.ts";
-import type { TopologyLayout } from "../../../src/application/drawing/topology/topology-layout.ts";
-import { centroid } from "../../../src/application/drawing/topology/topology-model.ts";
-import { describeStartingScene } from "../../../src/application/drawing/topology/topology-scene.ts";
-import { layOutForExport } from "../../../src/application/drawing/topology/topology-svg.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
+import { distance, type Point } from "../../../src/drawing/message-path.ts";
+import { layOutCluster, startsWithWiring } from "../../../src/drawing/topology/cluster-layout.ts";
+import type { TopologyLayout } from "../../../src/drawing/topology/topology-layout.ts";
+import { centroid } from "../../../src/drawing/topology/topology-model.ts";
+import { describeStartingScene } from "../../../src/drawing/topology/topology-scene.ts";
+import { layOutForExport } from "../../../src/drawing/topology/topology-svg.ts";
 import { buildClusterThumbnail } from "../../../src/main/log-queries/cluster-thumbnail.ts";
 import { completePlan } from "../../../src/main/run/complete-plan.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";

@@ -1,6 +1,6 @@
 /** Compares the racks of the one computer with the machines' disks, cores and messages, under random lines and faults. */
 import { expect, test } from "vitest";
-import { captionFactNames, readCaptions } from "../../../src/application/drawing/run-captions.ts";
+import { captionFactNames, readCaptions } from "../../../src/drawing/run-captions.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { asMap } from "../../../src/shared/encoding/plain-value.ts";

@@ -1,6 +1,6 @@
 /** Compares the outlines of labs with their runs, and with the services' own declarations. */
 import { expect, test } from "vitest";
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
 import { createTrafficFold } from "../../../src/main/simulation/traffic-folds.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";

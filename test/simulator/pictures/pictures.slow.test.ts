@@ -5,8 +5,8 @@
 import type { Element } from "@xmldom/xmldom";
 import fc from "fast-check";
 import { expect, test, vi } from "vitest";
-import { BandFold } from "../../../src/application/drawing/bands.ts";
-import { isLost } from "../../../src/application/drawing/flights.ts";
+import { BandFold } from "../../../src/drawing/bands.ts";
+import { isLost } from "../../../src/drawing/flights.ts";
 import { snapshotAt } from "../../../src/main/export/cluster-snapshots.ts";
 import { type ExportFormat, type ExportOptions, exportSession } from "../../../src/main/export/export.ts";
 import { findMessagesInRange } from "../../../src/main/log-queries/messages.ts";

@@ -1,14 +1,14 @@
 /** The geometry of the racks, for clusters of many shapes, judged by what is painted. */
 
 import { expect, test } from "vitest";
-import { type Box, centreOf, inflate, isWithin } from "../../../src/application/drawing/boxes.ts";
-import { drawnTokens } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
-import { linkLines } from "../../../src/application/drawing/topology/link-lines.ts";
-import { rackArrows } from "../../../src/application/drawing/topology/racks/rack-arrows.ts";
-import { rackTasks } from "../../../src/application/drawing/topology/racks/rack-tokens.ts";
-import { fillRows } from "../../../src/application/drawing/topology/racks/row-scene.ts";
-import type { TopologyLayout } from "../../../src/application/drawing/topology/topology-layout.ts";
-import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { type Box, centreOf, inflate, isWithin } from "../../../src/drawing/boxes.ts";
+import { drawnTokens } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
+import { linkLines } from "../../../src/drawing/topology/link-lines.ts";
+import { rackArrows } from "../../../src/drawing/topology/racks/rack-arrows.ts";
+import { rackTasks } from "../../../src/drawing/topology/racks/rack-tokens.ts";
+import { fillRows } from "../../../src/drawing/topology/racks/row-scene.ts";
+import type { TopologyLayout } from "../../../src/drawing/topology/topology-layout.ts";
+import { describeStartingScene, type TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { Choices } from "../../../src/engine/faults/choices.ts";
 import { computerStrings } from "../../../src/os/shell/view/computer/strings.ts";
 import { hitTest } from "../../../src/renderer/features/run/topology/hit-testing.ts";

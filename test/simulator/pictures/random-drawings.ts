@@ -1,7 +1,7 @@
 /** Seeded random clusters with outlines, faults and traffic, for tests of the flow view's geometry. */
 
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
-import type { TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
+import type { TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
 import type { Choices } from "../../../src/engine/faults/choices.ts";
 import type { LinkPlan, NodePlan, Plan } from "../../../src/shared/plan/plan.ts";
 import type { GaugePlace, LabOutline } from "../../../src/shared/view/outline.ts";

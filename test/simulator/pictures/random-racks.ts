@@ -1,7 +1,7 @@
 /** Clusters of any shape that behave as one computer, and seeded random content for their racks. */
 
-import type { NodeState } from "../../../src/application/drawing/node-state.ts";
-import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import type { NodeState } from "../../../src/drawing/node-state.ts";
+import { describeStartingScene, type TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
 import type { Choices } from "../../../src/engine/faults/choices.ts";
 import { computerStrings } from "../../../src/os/shell/view/computer/strings.ts";
 import { required } from "../../../src/shared/errors.ts";

@@ -1,8 +1,8 @@
 /** The queues in a lesson's drawing of many web servers, compared with the servers' own counts. */
 import { expect, test } from "vitest";
-import { readCaptions } from "../../../src/application/drawing/run-captions.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
+import { readCaptions } from "../../../src/drawing/run-captions.ts";
 import { createTrafficFold } from "../../../src/main/simulation/traffic-folds.ts";
 import { captionsByName, serviceProfiles } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";

@@ -1,11 +1,11 @@
 /** The lesson drawings of carts, calls, logs, replicas and queues, compared with the events of their runs. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { readCaptions } from "../../../src/application/drawing/run-captions.ts";
-import { drawnArrows } from "../../../src/application/drawing/topology/flow-painter/arrow-routes.ts";
-import { drawnFlows } from "../../../src/application/drawing/topology/flow-painter/flow-scene.ts";
-import { drawnShelves } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
-import type { TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { readCaptions } from "../../../src/drawing/run-captions.ts";
+import { drawnArrows } from "../../../src/drawing/topology/flow-painter/arrow-routes.ts";
+import { drawnFlows } from "../../../src/drawing/topology/flow-painter/flow-scene.ts";
+import { drawnShelves } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
+import type { TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { entriesDropped, writeAcknowledged } from "../../../src/os/database/fact-names.ts";
 import * as database from "../../../src/os/database/view/lesson.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";

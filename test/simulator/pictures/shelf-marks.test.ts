@@ -1,12 +1,12 @@
 /** What the painter makes of shelves and arrows, whichever service declares them. */
 import { expect, test } from "vitest";
-import { contains, inflate, type Size } from "../../../src/application/drawing/boxes.ts";
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
-import { drawnArrows } from "../../../src/application/drawing/topology/flow-painter/arrow-routes.ts";
-import { flowKey } from "../../../src/application/drawing/topology/flow-painter/flow-key.ts";
-import { describeWork } from "../../../src/application/drawing/topology/flow-painter/flow-scene.ts";
-import { drawnShelves, drawnTokens } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
-import { describeStartingScene, type TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import { contains, inflate, type Size } from "../../../src/drawing/boxes.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
+import { drawnArrows } from "../../../src/drawing/topology/flow-painter/arrow-routes.ts";
+import { flowKey } from "../../../src/drawing/topology/flow-painter/flow-key.ts";
+import { describeWork } from "../../../src/drawing/topology/flow-painter/flow-scene.ts";
+import { drawnShelves, drawnTokens } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
+import { describeStartingScene, type TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { ShelfPlace, Token } from "../../../src/shared/view/shelves.ts";
 import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/drawing/flow-picture.ts";

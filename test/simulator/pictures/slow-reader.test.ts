@@ -1,7 +1,7 @@
 /** What the run screen shows while its reader answers late: a real run and controller, with seeded delays. */
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { captionFactNames } from "../../../src/application/drawing/run-captions.ts";
 import { Philox, wordToIntBelow } from "../../../src/core/random.ts";
+import { captionFactNames } from "../../../src/drawing/run-captions.ts";
 import { captionsByName, roleResolver } from "../../../src/os/profiles.ts";
 import { busyDelayMs } from "../../../src/renderer/features/run/state/busy-indicator.ts";
 import {

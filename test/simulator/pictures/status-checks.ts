@@ -4,9 +4,9 @@
  */
 
 import { expect } from "vitest";
-import { captionFactNames, readCaptions } from "../../../src/application/drawing/run-captions.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import type { Kernel } from "../../../src/core/kernel.ts";
+import { captionFactNames, readCaptions } from "../../../src/drawing/run-captions.ts";
 import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";

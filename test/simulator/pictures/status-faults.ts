@@ -1,6 +1,6 @@
 /** Compares what the status sentence says about faults with the kernel's nodes and with probes of its network. */
 import { expect } from "vitest";
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import type { LabMoment } from "./lab-truth.ts";
 

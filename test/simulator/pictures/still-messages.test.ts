@@ -2,15 +2,15 @@
 
 import type { Element } from "@xmldom/xmldom";
 import { expect, test } from "vitest";
-import { type Box, boxAround, overlapArea } from "../../../src/application/drawing/boxes.ts";
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
-import { distance } from "../../../src/application/drawing/message-path.ts";
-import { palettes } from "../../../src/application/drawing/palette.ts";
-import { layOutCluster } from "../../../src/application/drawing/topology/cluster-layout.ts";
-import { estimateWidth } from "../../../src/application/drawing/topology/item-sizes.ts";
-import { clearOfNumbers } from "../../../src/application/drawing/topology/message-clearance.ts";
-import { messagePaths } from "../../../src/application/drawing/topology/small-symbols.ts";
-import { topologySvg } from "../../../src/application/drawing/topology/topology-svg.ts";
+import { type Box, boxAround, overlapArea } from "../../../src/drawing/boxes.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
+import { distance } from "../../../src/drawing/message-path.ts";
+import { palettes } from "../../../src/drawing/palette.ts";
+import { layOutCluster } from "../../../src/drawing/topology/cluster-layout.ts";
+import { estimateWidth } from "../../../src/drawing/topology/item-sizes.ts";
+import { clearOfNumbers } from "../../../src/drawing/topology/message-clearance.ts";
+import { messagePaths } from "../../../src/drawing/topology/small-symbols.ts";
+import { topologySvg } from "../../../src/drawing/topology/topology-svg.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { flowCanvases, snapshotsOf } from "../../support/drawing/flow-picture.ts";

@@ -1,12 +1,12 @@
 /** The geometry of real stories, at the sizes that the drawing has in the window. */
 import { describe, expect, test } from "vitest";
-import { type Box, overlapArea } from "../../../src/application/drawing/boxes.ts";
-import { distance, interpolate, type Point } from "../../../src/application/drawing/message-path.ts";
-import { closed } from "../../../src/application/drawing/polygons.ts";
-import { placeLinkMarks } from "../../../src/application/drawing/topology/link-annotations.ts";
-import { edgeLines } from "../../../src/application/drawing/topology/link-lines.ts";
-import { quietScene, symbolBoxOf } from "../../../src/application/drawing/topology/story-scene.ts";
-import { nearestIn } from "../../../src/application/drawing/topology/walkthrough-layout.ts";
+import { type Box, overlapArea } from "../../../src/drawing/boxes.ts";
+import { distance, interpolate, type Point } from "../../../src/drawing/message-path.ts";
+import { closed } from "../../../src/drawing/polygons.ts";
+import { placeLinkMarks } from "../../../src/drawing/topology/link-annotations.ts";
+import { edgeLines } from "../../../src/drawing/topology/link-lines.ts";
+import { quietScene, symbolBoxOf } from "../../../src/drawing/topology/story-scene.ts";
+import { nearestIn } from "../../../src/drawing/topology/walkthrough-layout.ts";
 import type { Story } from "../../../src/shared/story/story.ts";
 import { drawStory } from "../../support/drawing/story-picture.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";

@@ -4,9 +4,9 @@
  */
 import type { Element } from "@xmldom/xmldom";
 import { expect } from "vitest";
-import type { Band } from "../../../src/application/drawing/bands.ts";
-import type { Point } from "../../../src/application/drawing/message-path.ts";
-import { palettes } from "../../../src/application/drawing/palette.ts";
+import type { Band } from "../../../src/drawing/bands.ts";
+import type { Point } from "../../../src/drawing/message-path.ts";
+import { palettes } from "../../../src/drawing/palette.ts";
 import type { Arrow } from "../../../src/main/log-queries/messages.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { type Journey, type Moment, messageKey, type RunTruth } from "./kernel-truth.ts";

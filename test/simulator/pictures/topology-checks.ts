@@ -2,10 +2,10 @@
 
 import type { Element } from "@xmldom/xmldom";
 import { expect } from "vitest";
-import { type FlightInfo, isLost } from "../../../src/application/drawing/flights.ts";
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
-import type { Point } from "../../../src/application/drawing/message-path.ts";
-import { layOutForExport } from "../../../src/application/drawing/topology/topology-svg.ts";
+import { type FlightInfo, isLost } from "../../../src/drawing/flights.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
+import type { Point } from "../../../src/drawing/message-path.ts";
+import { layOutForExport } from "../../../src/drawing/topology/topology-svg.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { required } from "../../../src/shared/errors.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";

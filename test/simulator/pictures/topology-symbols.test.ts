@@ -2,17 +2,17 @@
 
 import type { Element } from "@xmldom/xmldom";
 import { expect, test } from "vitest";
-import { contains, inflate } from "../../../src/application/drawing/boxes.ts";
-import { nodeIcons } from "../../../src/application/drawing/node-icons.ts";
-import { palettes } from "../../../src/application/drawing/palette.ts";
-import { SvgSurface } from "../../../src/application/drawing/svg-surface.ts";
-import { stateWidthEm } from "../../../src/application/drawing/topology/item-sizes.ts";
-import { crossIcon } from "../../../src/application/drawing/topology/node-symbol.ts";
-import { layOutTopology } from "../../../src/application/drawing/topology/topology-layout.ts";
-import { paintTopology } from "../../../src/application/drawing/topology/topology-painter.ts";
-import { describeScene } from "../../../src/application/drawing/topology/topology-scene.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
+import { contains, inflate } from "../../../src/drawing/boxes.ts";
+import { nodeIcons } from "../../../src/drawing/node-icons.ts";
+import { palettes } from "../../../src/drawing/palette.ts";
+import { SvgSurface } from "../../../src/drawing/svg-surface.ts";
+import { stateWidthEm } from "../../../src/drawing/topology/item-sizes.ts";
+import { crossIcon } from "../../../src/drawing/topology/node-symbol.ts";
+import { layOutTopology } from "../../../src/drawing/topology/topology-layout.ts";
+import { paintTopology } from "../../../src/drawing/topology/topology-painter.ts";
+import { describeScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { roleResolver, serviceProfiles } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { required } from "../../../src/shared/errors.ts";

@@ -1,22 +1,19 @@
 /** Lays out and paints the flow view of a run as the window does, without a browser. */
 
-import { type Box, boxAround, type Size } from "../../../src/application/drawing/boxes.ts";
-import { outlineLab } from "../../../src/application/drawing/lab-outline.ts";
-import type { Point } from "../../../src/application/drawing/message-path.ts";
-import { palettes } from "../../../src/application/drawing/palette.ts";
-import type { PathPlacement, ShapeStyle, TextStyle } from "../../../src/application/drawing/surface.ts";
-import { SvgSurface } from "../../../src/application/drawing/svg-surface.ts";
-import {
-	type FlowLayoutRequest,
-	layOutFlowView,
-} from "../../../src/application/drawing/topology/flow-layout/flow-layout.ts";
-import { estimateWidth } from "../../../src/application/drawing/topology/item-sizes.ts";
-import { nodeOutlines } from "../../../src/application/drawing/topology/node-symbol.ts";
-import { paintBoundaryLabel } from "../../../src/application/drawing/topology/partition-painter.ts";
-import type { TopologyLayout } from "../../../src/application/drawing/topology/topology-layout.ts";
-import { paintTopology } from "../../../src/application/drawing/topology/topology-painter.ts";
-import type { TopologyScene } from "../../../src/application/drawing/topology/topology-scene.ts";
-import { findUnusedNodes } from "../../../src/application/drawing/topology/unused-nodes.ts";
+import { type Box, boxAround, type Size } from "../../../src/drawing/boxes.ts";
+import { outlineLab } from "../../../src/drawing/lab-outline.ts";
+import type { Point } from "../../../src/drawing/message-path.ts";
+import { palettes } from "../../../src/drawing/palette.ts";
+import type { PathPlacement, ShapeStyle, TextStyle } from "../../../src/drawing/surface.ts";
+import { SvgSurface } from "../../../src/drawing/svg-surface.ts";
+import { type FlowLayoutRequest, layOutFlowView } from "../../../src/drawing/topology/flow-layout/flow-layout.ts";
+import { estimateWidth } from "../../../src/drawing/topology/item-sizes.ts";
+import { nodeOutlines } from "../../../src/drawing/topology/node-symbol.ts";
+import { paintBoundaryLabel } from "../../../src/drawing/topology/partition-painter.ts";
+import type { TopologyLayout } from "../../../src/drawing/topology/topology-layout.ts";
+import { paintTopology } from "../../../src/drawing/topology/topology-painter.ts";
+import type { TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
+import { findUnusedNodes } from "../../../src/drawing/topology/unused-nodes.ts";
 import { type ClusterSnapshot, snapshotsAt } from "../../../src/main/export/cluster-snapshots.ts";
 import type { ExportSource } from "../../../src/main/export/source.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";

@@ -1,10 +1,10 @@
 /** Paints the story of a run as the window does, without a browser. */
 
-import type { Size } from "../../../src/application/drawing/boxes.ts";
-import { palettes } from "../../../src/application/drawing/palette.ts";
-import { SvgSurface } from "../../../src/application/drawing/svg-surface.ts";
-import { paintStory, type StoryPicture } from "../../../src/application/drawing/topology/story-painter.ts";
-import { describeScene } from "../../../src/application/drawing/topology/topology-scene.ts";
+import type { Size } from "../../../src/drawing/boxes.ts";
+import { palettes } from "../../../src/drawing/palette.ts";
+import { SvgSurface } from "../../../src/drawing/svg-surface.ts";
+import { paintStory, type StoryPicture } from "../../../src/drawing/topology/story-painter.ts";
+import { describeScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { readUs, recordAtWord } from "../../../src/shared/events/event-record.ts";
 import { noNodeRoles } from "../../../src/shared/projection/node-roles.ts";
 import { Projection } from "../../../src/shared/projection/projection.ts";

@@ -1,8 +1,8 @@
 /** A run that is recorded step by step, with the timelines that the drawer and an export get from it. */
 import { onTestFinished } from "vitest";
 import { timelineReply } from "../../../src/application/contract/timeline-views.ts";
-import type { StateTimelineData, TimeSpan } from "../../../src/application/drawing/state-timeline/timeline-data.ts";
 import type { SessionDetail } from "../../../src/application/session/session.ts";
+import type { StateTimelineData, TimeSpan } from "../../../src/drawing/state-timeline/timeline-data.ts";
 import { OpenLogs } from "../../../src/main/log-queries/open-logs.ts";
 import type { LogLocation } from "../../../src/main/session-store/log-location.ts";
 import type { Session } from "../../../src/main/session-store/reader.ts";

@@ -1,11 +1,11 @@
 /** Every walkthrough of the built-in lessons, over several seeds: against the event log, and as it is drawn. */
 
 import { expect, test } from "vitest";
-import { type Box, boxAround, overlapArea } from "../../../src/application/drawing/boxes.ts";
-import { placedShelves } from "../../../src/application/drawing/topology/flow-painter/shelf-scene.ts";
-import { layOutWalkthrough } from "../../../src/application/drawing/topology/walkthrough-layout.ts";
 import { defaultLessonSeed } from "../../../src/application/lesson/progress/simulation.ts";
 import { resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
+import { type Box, boxAround, overlapArea } from "../../../src/drawing/boxes.ts";
+import { placedShelves } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
+import { layOutWalkthrough } from "../../../src/drawing/topology/walkthrough-layout.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { createPlanCache, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";

@@ -1,5 +1,5 @@
 /** Turns messages into the arrows of a close-up, within what a page can show, and counts the rest. Pure. */
-import type { CloseUp, TimelineArrow } from "../../../application/drawing/state-timeline/timeline-data.ts";
+import type { CloseUp, TimelineArrow } from "../../../drawing/state-timeline/timeline-data.ts";
 import { oneLine } from "../../../shared/events/preview.ts";
 import { groupBy } from "../../../shared/group-by.ts";
 import type { Message } from "./message.ts";

@@ -1,5 +1,5 @@
 /** Chooses a few messages that stand for a whole run, if the states of its nodes tell nothing. Pure. */
-import type { StateTimelineData } from "../../../application/drawing/state-timeline/timeline-data.ts";
+import type { StateTimelineData } from "../../../drawing/state-timeline/timeline-data.ts";
 import { groupBy } from "../../../shared/group-by.ts";
 import { importances } from "../../../shared/narration/turning-point.ts";
 import type { LoggedMessage } from "../../../shared/story/story-log.ts";

@@ -1,5 +1,5 @@
 /** Reads the messages of a range. It counts them in their raw records, and decodes them only if they are few. Pure. */
-import type { TimeSpan } from "../../../application/drawing/state-timeline/timeline-data.ts";
+import type { TimeSpan } from "../../../drawing/state-timeline/timeline-data.ts";
 import {
 	kindId,
 	offsetOf,

@@ -1,9 +1,5 @@
 /** Reads the messages that a timeline draws as arrows: those of a short range, a story or an excerpt. Pure. */
-import type {
-	CloseUp,
-	StateTimelineData,
-	TimeSpan,
-} from "../../../application/drawing/state-timeline/timeline-data.ts";
+import type { CloseUp, StateTimelineData, TimeSpan } from "../../../drawing/state-timeline/timeline-data.ts";
 import type { Story } from "../../../shared/story/story.ts";
 import { fits, takeFitting, toCloseUp } from "./bundles.ts";
 import { chooseExcerpt } from "./excerpt-choice.ts";

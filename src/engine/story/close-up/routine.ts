@@ -1,5 +1,5 @@
 /** Recognises routine traffic: what its service calls so, and what repeats with a fixed period outside requests. Pure. */
-import type { TimeSpan } from "../../../application/drawing/state-timeline/timeline-data.ts";
+import type { TimeSpan } from "../../../drawing/state-timeline/timeline-data.ts";
 import { decodeRecord } from "../../../shared/events/event-record.ts";
 import { eventName, programMessageIndex } from "../../../shared/events/program-messages.ts";
 import { groupBy } from "../../../shared/group-by.ts";

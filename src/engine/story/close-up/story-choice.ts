@@ -2,7 +2,7 @@
  * Chooses the messages of a story. A story draws repeats and wide broadcasts as one arrow; a timeline has room for each
  * at its own time, so they are looked up again. Pure.
  */
-import type { TimeSpan } from "../../../application/drawing/state-timeline/timeline-data.ts";
+import type { TimeSpan } from "../../../drawing/state-timeline/timeline-data.ts";
 import { groupBy } from "../../../shared/group-by.ts";
 import type { StoryArrow } from "../../../shared/story/story.ts";
 import { takeFitting } from "./bundles.ts";

@@ -1,6 +1,6 @@
 /** Renders the status table of a live run as lines of text. Pure; live-view.ts writes them to the terminal. */
 
-import { drawingLabels } from "../../../application/drawing/labels.ts";
+import { drawingLabels } from "../../../drawing/labels.ts";
 import { checkStatusLabels, checkStatusOf } from "../../../shared/check/result.ts";
 import type { LinkStatusView, NodeView, ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import { formatFactorMilli } from "../../../shared/text/quantities.ts";

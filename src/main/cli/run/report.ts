@@ -1,7 +1,7 @@
 /** Formats the result of a run, as JSON or as text. */
 
-import { drawingLabels } from "../../../application/drawing/labels.ts";
 import type { CheckVerdict } from "../../../core/checks/check-fold.ts";
+import { drawingLabels } from "../../../drawing/labels.ts";
 import { serviceProfiles } from "../../../os/registry.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { type CheckStatus, checkStatusLabels, checkStatusOf } from "../../../shared/check/result.ts";

@@ -53,7 +53,7 @@ export async function writePicture(
 		terminal.note("No picture was written, because the test has no anomaly of transactions to draw.");
 		return null;
 	}
-	const { anomalySvg } = await import("../../../application/drawing/anomaly-svg.ts");
+	const { anomalySvg } = await import("../../../drawing/anomaly-svg.ts");
 	requireNoOverwrite(picture, force);
 	replaceFileSync(picture, anomalySvg(anomaly));
 	return picture;

@@ -4,8 +4,8 @@
  */
 
 import type { TestVerdict } from "../../../application/batch/test-verdict.ts";
-import { transactionText } from "../../../application/drawing/anomaly-text.ts";
 import type { CheckVerdict } from "../../../core/checks/check-fold.ts";
+import { transactionText } from "../../../drawing/anomaly-text.ts";
 import type { NodeError, RunStatistics } from "../../../engine/search/run-summary.ts";
 import type { AnomalyExcerpt } from "../../../shared/check/anomaly-excerpt.ts";
 import { type WaitNote, waitNoteText } from "../../../shared/check/wait-note.ts";

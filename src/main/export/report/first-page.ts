@@ -3,8 +3,8 @@
  * timeline gets the room that they leave. A wrong estimate costs a second page, and never cuts anything.
  */
 
-import { pagePalette } from "../../../application/drawing/palette.ts";
-import { stateTimelineSvg } from "../../../application/drawing/state-timeline/state-timeline-svg.ts";
+import { pagePalette } from "../../../drawing/palette.ts";
+import { stateTimelineSvg } from "../../../drawing/state-timeline/state-timeline-svg.ts";
 import type { Story } from "../../../shared/story/story.ts";
 import { formatAccountTime, formatTimeRange } from "../../../shared/time-text.ts";
 import { buildHeading, filteredNodes } from "../drawings.ts";

@@ -1,12 +1,12 @@
 /** The report's drawing of the transactions behind a failed check. */
 import { anomalyView } from "../../../application/contract/anomaly-view.ts";
-import { layOutAnomaly } from "../../../application/drawing/anomaly-layout.ts";
-import { paintAnomaly } from "../../../application/drawing/anomaly-paint.ts";
-import { anomalyLegend, anomalyTitle, transactionText } from "../../../application/drawing/anomaly-text.ts";
-import { pagePalette } from "../../../application/drawing/palette.ts";
-import { svgDocument } from "../../../application/drawing/svg.ts";
-import { SvgSurface } from "../../../application/drawing/svg-surface.ts";
 import type { RecordedCheckResult } from "../../../application/session/session.ts";
+import { layOutAnomaly } from "../../../drawing/anomaly-layout.ts";
+import { paintAnomaly } from "../../../drawing/anomaly-paint.ts";
+import { anomalyLegend, anomalyTitle, transactionText } from "../../../drawing/anomaly-text.ts";
+import { pagePalette } from "../../../drawing/palette.ts";
+import { svgDocument } from "../../../drawing/svg.ts";
+import { SvgSurface } from "../../../drawing/svg-surface.ts";
 import { figure, htmlElement, text } from "./report-html.ts";
 
 const widthPxWanted = 440;

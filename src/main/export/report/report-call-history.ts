@@ -1,10 +1,10 @@
 /** The report's drawing of the requests behind a failed check. */
 import { callHistoryView } from "../../../application/contract/views.ts";
-import { historyCallText, layOutHistory, paintHistory } from "../../../application/drawing/call-history.ts";
-import { pagePalette } from "../../../application/drawing/palette.ts";
-import { svgDocument } from "../../../application/drawing/svg.ts";
-import { SvgSurface } from "../../../application/drawing/svg-surface.ts";
 import type { RecordedCheckResult } from "../../../application/session/session.ts";
+import { historyCallText, layOutHistory, paintHistory } from "../../../drawing/call-history.ts";
+import { pagePalette } from "../../../drawing/palette.ts";
+import { svgDocument } from "../../../drawing/svg.ts";
+import { SvgSurface } from "../../../drawing/svg-surface.ts";
 import { figure, htmlElement, text } from "./report-html.ts";
 
 const widthPx = 900;

@@ -1,10 +1,10 @@
 /** Reads the report's data from a session: snapshots, timelines, check results and notes. */
 
-import { type DiagramPin, toDiagramPins } from "../../../application/drawing/note-pin.ts";
-import type { StateTimelineData } from "../../../application/drawing/state-timeline/timeline-data.ts";
 import type { NumberedNote } from "../../../application/session/note-pins.ts";
 import type { RecordedCheckResult, SessionBranch, SessionNote } from "../../../application/session/session.ts";
 import { CheckSet } from "../../../core/checks/check-set.ts";
+import { type DiagramPin, toDiagramPins } from "../../../drawing/note-pin.ts";
+import type { StateTimelineData } from "../../../drawing/state-timeline/timeline-data.ts";
 import { registry, serviceProfiles } from "../../../os/registry.ts";
 import { checkDescription } from "../../../shared/check/check.ts";
 import { readStoredResult } from "../../../shared/check/result.ts";

@@ -1,8 +1,8 @@
 /** The top of the report: the run, its author and its result. */
 
-import { drawingLabels } from "../../../application/drawing/labels.ts";
-import { runModeLabels } from "../../../application/drawing/svg.ts";
 import type { RecordedCheckResult } from "../../../application/session/session.ts";
+import { drawingLabels } from "../../../drawing/labels.ts";
+import { runModeLabels } from "../../../drawing/svg.ts";
 import { serviceProfiles } from "../../../os/registry.ts";
 import { capitalise } from "../../../shared/check/check-sentence.ts";
 import { type CheckResult, readStoredResult } from "../../../shared/check/result.ts";

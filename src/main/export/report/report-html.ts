@@ -1,5 +1,5 @@
 /** HTML building blocks of the report. Text from files is escaped as it is inserted. */
-import { escapeXml } from "../../../application/drawing/svg.ts";
+import { escapeXml } from "../../../drawing/svg.ts";
 import { formatAccountTime } from "../../../shared/time-text.ts";
 import { closeBidiControls } from "../well-formed.ts";
 

@@ -1,6 +1,6 @@
 /** The report's tables of messages, nodes and links. */
 
-import { drawingLabels } from "../../../application/drawing/labels.ts";
+import { drawingLabels } from "../../../drawing/labels.ts";
 import { capitalise } from "../../../shared/check/check-sentence.ts";
 import { countInTransit, type LinkView, linkDirections } from "../../../shared/events/snapshot.ts";
 import { nodeNounOf } from "../../../shared/plan/node-noun.ts";

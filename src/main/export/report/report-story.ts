@@ -1,9 +1,9 @@
 /** Selects the failure of the report's first page, and draws stories at a size that can be read in print. */
 
 import type { ExplainedFailure, Explanation } from "../../../application/batch/explanation.ts";
-import { pagePalette } from "../../../application/drawing/palette.ts";
-import { type PrintedStory, printedStorySvg } from "../../../application/drawing/topology/printed-story.ts";
-import { badgeColourOf } from "../../../application/drawing/topology/story-caption.ts";
+import { pagePalette } from "../../../drawing/palette.ts";
+import { type PrintedStory, printedStorySvg } from "../../../drawing/topology/printed-story.ts";
+import { badgeColourOf } from "../../../drawing/topology/story-caption.ts";
 import { incidentsOf } from "../../../engine/why/explanation-text.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { reasonText, type Story, type StorySentence } from "../../../shared/story/story.ts";

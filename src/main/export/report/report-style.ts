@@ -2,7 +2,7 @@
  * Style sheet that the report shares with the pages of marking. Uses the window's palettes, follows the reader's colour
  * scheme and prints in the light one.
  */
-import { colourNames, type DrawingTheme, palettes } from "../../../application/drawing/palette.ts";
+import { colourNames, type DrawingTheme, palettes } from "../../../drawing/palette.ts";
 
 const variables = (theme: DrawingTheme): string =>
 	colourNames.map((name) => `--${name}:${palettes[theme][name]}`).join(";");

@@ -3,11 +3,11 @@
  * input.
  */
 import type { ReactElement } from "react";
-import type { Point } from "../../../application/drawing/message-path.ts";
-import { shapeForRole } from "../../../application/drawing/node-state.ts";
-import { palettes } from "../../../application/drawing/palette.ts";
-import { displayName, labelSides, lineHeight, notePx } from "../../../application/drawing/topology/item-sizes.ts";
-import { nodeOutlines, nodeSymbolUrl, symbolImageRatio } from "../../../application/drawing/topology/node-symbol.ts";
+import type { Point } from "../../../drawing/message-path.ts";
+import { shapeForRole } from "../../../drawing/node-state.ts";
+import { palettes } from "../../../drawing/palette.ts";
+import { displayName, labelSides, lineHeight, notePx } from "../../../drawing/topology/item-sizes.ts";
+import { nodeOutlines, nodeSymbolUrl, symbolImageRatio } from "../../../drawing/topology/node-symbol.ts";
 import { useActiveTheme } from "../../drawing/use-theme.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";

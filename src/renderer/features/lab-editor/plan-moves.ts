@@ -1,7 +1,8 @@
 /** Turns drags and drops on the plan into edits, such that everything else stays where it is drawn. Pure. */
-import { centreOf, contains, inflate } from "../../../application/drawing/boxes.ts";
-import { distance, type Point } from "../../../application/drawing/message-path.ts";
+
 import type { LabEdit, Point as Position } from "../../../application/lab-editor/model.ts";
+import { centreOf, contains, inflate } from "../../../drawing/boxes.ts";
+import { distance, type Point } from "../../../drawing/message-path.ts";
 import {
 	freePoint,
 	minus,

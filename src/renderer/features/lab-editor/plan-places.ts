@@ -2,12 +2,13 @@
  * Converts between a lab's positions and points on the plan, and finds points for the symbols that have no position of
  * their own. Pure.
  */
-import { type Box, boxAround, contains, inflate, type Size } from "../../../application/drawing/boxes.ts";
-import { distance, type Point } from "../../../application/drawing/message-path.ts";
-import { circlePoints, type Ring } from "../../../application/drawing/topology/rings.ts";
-import { toCanvas, toUnit } from "../../../application/drawing/topology/topology-layout.ts";
-import { centroid } from "../../../application/drawing/topology/topology-model.ts";
+
 import type { OutlineEdge, OutlineVertex, Point as Position } from "../../../application/lab-editor/model.ts";
+import { type Box, boxAround, contains, inflate, type Size } from "../../../drawing/boxes.ts";
+import { distance, type Point } from "../../../drawing/message-path.ts";
+import { circlePoints, type Ring } from "../../../drawing/topology/rings.ts";
+import { toCanvas, toUnit } from "../../../drawing/topology/topology-layout.ts";
+import { centroid } from "../../../drawing/topology/topology-model.ts";
 
 /** One vertex, or in a large lab the members of a group that share a region. */
 export type Members = readonly [OutlineVertex, ...OutlineVertex[]];

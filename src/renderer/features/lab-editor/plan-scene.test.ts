@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { type Box, centreOf, contains } from "../../../application/drawing/boxes.ts";
-import { distance, type Point } from "../../../application/drawing/message-path.ts";
-import { centroid } from "../../../application/drawing/topology/topology-model.ts";
 import { applyEdit } from "../../../application/lab-editor/edits/apply-edit.ts";
 import type { LabEdit, Outline } from "../../../application/lab-editor/model.ts";
 import { readOutline } from "../../../application/lab-editor/outline.ts";
 import { labTemplates } from "../../../application/lab-editor/palette/templates.ts";
+import { type Box, centreOf, contains } from "../../../drawing/boxes.ts";
+import { distance, type Point } from "../../../drawing/message-path.ts";
+import { centroid } from "../../../drawing/topology/topology-model.ts";
 import { serviceProfiles } from "../../../os/profiles.ts";
 import { dropAt, moveEdits, planMove } from "./plan-moves.ts";
 import { buildScene, type PlanScene, type SceneNode } from "./plan-scene.ts";

@@ -1,4 +1,6 @@
 /** Places the parts of a lab's outline with the shared topology layout. Pure. */
+
+import type { Outline, OutlineEdge, OutlineVertex } from "../../../application/lab-editor/model.ts";
 import {
 	type Box,
 	boundingBox,
@@ -8,27 +10,21 @@ import {
 	inflate,
 	overlapArea,
 	type Size,
-} from "../../../application/drawing/boxes.ts";
-import { distance, type Point, pointAlong } from "../../../application/drawing/message-path.ts";
-import {
-	displayName,
-	estimateWidth,
-	labelSides,
-	lineHeight,
-} from "../../../application/drawing/topology/item-sizes.ts";
-import { placeLinkLabels } from "../../../application/drawing/topology/link-annotations.ts";
-import { plainLine } from "../../../application/drawing/topology/link-lines.ts";
-import { findRings } from "../../../application/drawing/topology/rings.ts";
+} from "../../../drawing/boxes.ts";
+import { distance, type Point, pointAlong } from "../../../drawing/message-path.ts";
+import { displayName, estimateWidth, labelSides, lineHeight } from "../../../drawing/topology/item-sizes.ts";
+import { placeLinkLabels } from "../../../drawing/topology/link-annotations.ts";
+import { plainLine } from "../../../drawing/topology/link-lines.ts";
+import { findRings } from "../../../drawing/topology/rings.ts";
 import {
 	type LayoutRequest,
 	layOutTopology,
 	type PlacedVertex,
 	type TopologyLayout,
 	toUnit,
-} from "../../../application/drawing/topology/topology-layout.ts";
-import { buildModel, centroid } from "../../../application/drawing/topology/topology-model.ts";
-import { hintedPositions } from "../../../application/drawing/topology/unit-positions.ts";
-import type { Outline, OutlineEdge, OutlineVertex } from "../../../application/lab-editor/model.ts";
+} from "../../../drawing/topology/topology-layout.ts";
+import { buildModel, centroid } from "../../../drawing/topology/topology-model.ts";
+import { hintedPositions } from "../../../drawing/topology/unit-positions.ts";
 import { type Members, minus, placeSymbols, type SymbolPlace, smallestFrame, toPoint } from "./plan-places.ts";
 import type { PlanTarget } from "./state/editing-state.ts";
 import type { LinkEnds } from "./state/plan-picking.ts";

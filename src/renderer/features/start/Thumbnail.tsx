@@ -1,8 +1,8 @@
 /** Thumbnails: a cluster as its run draws it, and for a session also a graph of event density with command markers. */
 import type { ReactElement, SVGProps } from "react";
-import { type Box, boundingBox, boxAround, inflate } from "../../../application/drawing/boxes.ts";
-import { shapeForRole } from "../../../application/drawing/node-state.ts";
-import { nodeOutlines, outlineRadius } from "../../../application/drawing/topology/node-symbol.ts";
+import { type Box, boundingBox, boxAround, inflate } from "../../../drawing/boxes.ts";
+import { shapeForRole } from "../../../drawing/node-state.ts";
+import { nodeOutlines, outlineRadius } from "../../../drawing/topology/node-symbol.ts";
 import type { LabSummary, SessionView } from "../../state/contract-types.ts";
 import { strings } from "../../strings.ts";
 

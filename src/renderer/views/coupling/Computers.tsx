@@ -1,13 +1,13 @@
 /** The computers of the coupling lesson drawing, with their processors, memories and clocks. */
 import type { ReactElement, ReactNode } from "react";
-import { type Point, pointAlong } from "../../../application/drawing/message-path.ts";
-import { pagePalette as palette } from "../../../application/drawing/palette.ts";
-import type { Area } from "../../../application/drawing/surface.ts";
-import { polylinePath } from "../../../application/drawing/svg.ts";
-import { paintLinkMark, paintStrand } from "../../../application/drawing/topology/link-symbols.ts";
-import { paintStateBadge } from "../../../application/drawing/topology/node-symbol.ts";
-import { paintClock } from "../../../application/drawing/topology/small-symbols.ts";
-import type { TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
+import { type Point, pointAlong } from "../../../drawing/message-path.ts";
+import { pagePalette as palette } from "../../../drawing/palette.ts";
+import type { Area } from "../../../drawing/surface.ts";
+import { polylinePath } from "../../../drawing/svg.ts";
+import { paintLinkMark, paintStrand } from "../../../drawing/topology/link-symbols.ts";
+import { paintStateBadge } from "../../../drawing/topology/node-symbol.ts";
+import { paintClock } from "../../../drawing/topology/small-symbols.ts";
+import type { TopologyScene } from "../../../drawing/topology/topology-scene.ts";
 import { required } from "../../../shared/errors.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { nodesWith } from "../../../shared/view/plan-nodes.ts";

@@ -4,14 +4,14 @@
  */
 import { type ReactElement, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import { pagePalette } from "../../../application/drawing/palette.ts";
-import { describeWork } from "../../../application/drawing/topology/flow-painter/flow-scene.ts";
-import { legendOf } from "../../../application/drawing/topology/legend.ts";
-import { paintBoundaryLabel } from "../../../application/drawing/topology/partition-painter.ts";
-import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
-import { toggleExpanded } from "../../../application/drawing/topology/topology-model.ts";
-import { paintTopology } from "../../../application/drawing/topology/topology-painter.ts";
-import type { TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
+import { pagePalette } from "../../../drawing/palette.ts";
+import { describeWork } from "../../../drawing/topology/flow-painter/flow-scene.ts";
+import { legendOf } from "../../../drawing/topology/legend.ts";
+import { paintBoundaryLabel } from "../../../drawing/topology/partition-painter.ts";
+import type { TopologyLayout } from "../../../drawing/topology/topology-layout.ts";
+import { toggleExpanded } from "../../../drawing/topology/topology-model.ts";
+import { paintTopology } from "../../../drawing/topology/topology-painter.ts";
+import type { TopologyScene } from "../../../drawing/topology/topology-scene.ts";
 import type { Captions } from "../../../shared/view/view.ts";
 import { Painted } from "../../drawing/Painted.tsx";
 import { useStore } from "../../state/store.ts";

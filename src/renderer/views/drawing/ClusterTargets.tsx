@@ -1,16 +1,16 @@
 /** The invisible elements over a lesson's cluster drawing, for pointer, keyboard, screen reader and walkthrough. */
 
 import type { KeyboardEvent, ReactElement } from "react";
-import { type Box, boxAround } from "../../../application/drawing/boxes.ts";
-import { pointAlong } from "../../../application/drawing/message-path.ts";
-import { polylinePath } from "../../../application/drawing/svg.ts";
-import { drawnTokens, placedShelves } from "../../../application/drawing/topology/flow-painter/shelf-scene.ts";
-import { summariseGroup } from "../../../application/drawing/topology/group-painter.ts";
-import { undrawnEdges } from "../../../application/drawing/topology/link-lines.ts";
-import { nodeFrameOf } from "../../../application/drawing/topology/node-frame.ts";
-import type { TopologyLayout } from "../../../application/drawing/topology/topology-layout.ts";
-import { isGroupItem } from "../../../application/drawing/topology/topology-model.ts";
-import type { TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
+import { type Box, boxAround } from "../../../drawing/boxes.ts";
+import { pointAlong } from "../../../drawing/message-path.ts";
+import { polylinePath } from "../../../drawing/svg.ts";
+import { drawnTokens, placedShelves } from "../../../drawing/topology/flow-painter/shelf-scene.ts";
+import { summariseGroup } from "../../../drawing/topology/group-painter.ts";
+import { undrawnEdges } from "../../../drawing/topology/link-lines.ts";
+import { nodeFrameOf } from "../../../drawing/topology/node-frame.ts";
+import type { TopologyLayout } from "../../../drawing/topology/topology-layout.ts";
+import { isGroupItem } from "../../../drawing/topology/topology-model.ts";
+import type { TopologyScene } from "../../../drawing/topology/topology-scene.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { isSameToken } from "../../../shared/view/shelves.ts";
 import { strings } from "../../strings.ts";

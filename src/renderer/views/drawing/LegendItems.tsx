@@ -1,6 +1,6 @@
 /** The items of the legend below a lesson's drawing. */
 import type { ReactElement } from "react";
-import type { LegendEntry } from "../../../application/drawing/topology/legend.ts";
+import type { LegendEntry } from "../../../drawing/topology/legend.ts";
 import { LegendSymbol } from "../../drawing/LegendSymbol.tsx";
 
 export function LegendItems({ entries }: { readonly entries: readonly LegendEntry[] }): ReactElement {

@@ -2,8 +2,8 @@
  * Message icons on a link of a lesson drawing. They show the kind and direction of recent traffic, not single messages.
  */
 import type { ReactElement } from "react";
-import { distance, type Point, pointAlong } from "../../../application/drawing/message-path.ts";
-import { polylinePath } from "../../../application/drawing/svg.ts";
+import { distance, type Point, pointAlong } from "../../../drawing/message-path.ts";
+import { polylinePath } from "../../../drawing/svg.ts";
 import { MessageIcon } from "./NodeIcon.tsx";
 import type { LinkTraffic } from "./traffic.ts";
 

@@ -1,10 +1,10 @@
 /** The topology's symbols as SVG elements, for the drawings of services. */
 import type { ReactElement } from "react";
-import type { Point } from "../../../application/drawing/message-path.ts";
-import type { NodeState } from "../../../application/drawing/node-state.ts";
-import { pagePalette } from "../../../application/drawing/palette.ts";
-import { paintNodeSymbol } from "../../../application/drawing/topology/node-symbol.ts";
-import { paintMessage } from "../../../application/drawing/topology/small-symbols.ts";
+import type { Point } from "../../../drawing/message-path.ts";
+import type { NodeState } from "../../../drawing/node-state.ts";
+import { pagePalette } from "../../../drawing/palette.ts";
+import { paintNodeSymbol } from "../../../drawing/topology/node-symbol.ts";
+import { paintMessage } from "../../../drawing/topology/small-symbols.ts";
 import { Painted } from "../../drawing/Painted.tsx";
 import type { LinkTraffic } from "./traffic.ts";
 

@@ -1,9 +1,9 @@
 /** Lesson drawing of many web servers: each is filled according to its load, and has its queue above it. */
 import { type ReactElement, useRef } from "react";
 import { createPortal } from "react-dom";
-import type { Size } from "../../../application/drawing/boxes.ts";
-import { pagePalette as palette } from "../../../application/drawing/palette.ts";
-import type { Surface } from "../../../application/drawing/surface.ts";
+import type { Size } from "../../../drawing/boxes.ts";
+import { pagePalette as palette } from "../../../drawing/palette.ts";
+import type { Surface } from "../../../drawing/surface.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { Painted } from "../../drawing/Painted.tsx";
 import { useStore } from "../../state/store.ts";

@@ -1,16 +1,16 @@
 /** The space-time diagram of lessons, fitted to its box, and the query for its messages. */
 import { type ReactElement, type ReactNode, useRef } from "react";
-import { pagePalette as palette } from "../../../application/drawing/palette.ts";
-import { arrowSentence } from "../../../application/drawing/timeline/arrow-labels.ts";
+import { pagePalette as palette } from "../../../drawing/palette.ts";
+import { arrowSentence } from "../../../drawing/timeline/arrow-labels.ts";
 import {
 	createEventLocator,
 	drawLessonTimeline,
 	type EventLocator,
 	type LessonTimeline,
-} from "../../../application/drawing/timeline/lesson-timeline.ts";
-import { nameColumnPx } from "../../../application/drawing/timeline/timeline-scene.ts";
-import type { DiagramArrow } from "../../../application/drawing/timeline/timeline-types.ts";
-import { estimateWidth } from "../../../application/drawing/topology/item-sizes.ts";
+} from "../../../drawing/timeline/lesson-timeline.ts";
+import { nameColumnPx } from "../../../drawing/timeline/timeline-scene.ts";
+import type { DiagramArrow } from "../../../drawing/timeline/timeline-types.ts";
+import { estimateWidth } from "../../../drawing/topology/item-sizes.ts";
 import type { FactHistory } from "../../../shared/view/view.ts";
 import { Painted } from "../../drawing/Painted.tsx";
 import { strings } from "../../strings.ts";

@@ -1,9 +1,9 @@
 import { assert, expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/runs/lab-run.ts";
-import { contains } from "../../../application/drawing/boxes.ts";
-import { distance, type Point } from "../../../application/drawing/message-path.ts";
-import { placedShelves } from "../../../application/drawing/topology/flow-painter/shelf-scene.ts";
-import { centroid } from "../../../application/drawing/topology/topology-model.ts";
+import { contains } from "../../../drawing/boxes.ts";
+import { distance, type Point } from "../../../drawing/message-path.ts";
+import { placedShelves } from "../../../drawing/topology/flow-painter/shelf-scene.ts";
+import { centroid } from "../../../drawing/topology/topology-model.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { layOutLesson, revealLinks } from "./lesson-layout.ts";
 

@@ -1,10 +1,10 @@
 /** The layout of a run, without the nodes that a lesson hides. Pure. */
-import { type Box, boundingBox, type Size } from "../../../application/drawing/boxes.ts";
-import { outlineLab } from "../../../application/drawing/lab-outline.ts";
-import { layOutCluster } from "../../../application/drawing/topology/cluster-layout.ts";
-import { boxesOfItem } from "../../../application/drawing/topology/placement.ts";
-import { type TopologyLayout, toCanvas } from "../../../application/drawing/topology/topology-layout.ts";
-import { findUnusedNodes } from "../../../application/drawing/topology/unused-nodes.ts";
+import { type Box, boundingBox, type Size } from "../../../drawing/boxes.ts";
+import { outlineLab } from "../../../drawing/lab-outline.ts";
+import { layOutCluster } from "../../../drawing/topology/cluster-layout.ts";
+import { boxesOfItem } from "../../../drawing/topology/placement.ts";
+import { type TopologyLayout, toCanvas } from "../../../drawing/topology/topology-layout.ts";
+import { findUnusedNodes } from "../../../drawing/topology/unused-nodes.ts";
 import { captionsByName } from "../../../os/profiles.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";

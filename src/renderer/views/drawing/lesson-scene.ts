@@ -1,14 +1,14 @@
 /** The topology's scene as a lesson shows it: with captions and highlights, and without latencies. Pure. */
 
-import type { LinkState } from "../../../application/drawing/node-state.ts";
-import { captionScene, type RunCaptions } from "../../../application/drawing/run-captions.ts";
+import type { LinkState } from "../../../drawing/node-state.ts";
+import { captionScene, type RunCaptions } from "../../../drawing/run-captions.ts";
 import {
 	describeScene,
 	hasOwnFault,
 	type LinkLook,
 	type NodeLook,
 	type TopologyScene,
-} from "../../../application/drawing/topology/topology-scene.ts";
+} from "../../../drawing/topology/topology-scene.ts";
 import { descriptors } from "../../../shared/command/command.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/runs/lab-run.ts";
-import { isWithin, overlapArea } from "../../../application/drawing/boxes.ts";
-import { pagePalette as palette } from "../../../application/drawing/palette.ts";
-import { SvgSurface } from "../../../application/drawing/svg-surface.ts";
+import { isWithin, overlapArea } from "../../../drawing/boxes.ts";
+import { pagePalette as palette } from "../../../drawing/palette.ts";
+import { SvgSurface } from "../../../drawing/svg-surface.ts";
 import { required } from "../../../shared/errors.ts";
 import { computeServerLoads, hasManyServers } from "./server-loads.ts";
 import { paintServer, placeServers } from "./server-painter.ts";

@@ -1,10 +1,10 @@
 /** Lays out and paints many web servers in rows, like the tills of a supermarket, each with its queue above it. Pure. */
-import { areaOf, type Box, centreOf, inflate, type Size } from "../../../application/drawing/boxes.ts";
-import { loadLimitRatio, loadTone, loadWarningRatio } from "../../../application/drawing/node-state.ts";
-import type { DrawingPalette } from "../../../application/drawing/palette.ts";
-import type { Surface } from "../../../application/drawing/surface.ts";
-import type { LegendEntry } from "../../../application/drawing/topology/legend.ts";
-import { paintCross, paintStateBadge } from "../../../application/drawing/topology/node-symbol.ts";
+import { areaOf, type Box, centreOf, inflate, type Size } from "../../../drawing/boxes.ts";
+import { loadLimitRatio, loadTone, loadWarningRatio } from "../../../drawing/node-state.ts";
+import type { DrawingPalette } from "../../../drawing/palette.ts";
+import type { Surface } from "../../../drawing/surface.ts";
+import type { LegendEntry } from "../../../drawing/topology/legend.ts";
+import { paintCross, paintStateBadge } from "../../../drawing/topology/node-symbol.ts";
 import type { ServerLoad } from "./server-loads.ts";
 import { serverStrings as labels } from "./server-strings.ts";
 

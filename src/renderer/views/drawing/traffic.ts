@@ -1,7 +1,7 @@
 /**
  * Aggregates recent messages into counts per link, direction and kind. Individual messages are too fast to see. Pure.
  */
-import { looksLikeReply } from "../../../application/drawing/flights.ts";
+import { looksLikeReply } from "../../../drawing/flights.ts";
 import type { DropReason } from "../../../shared/events/event-schema.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { type NetworkView, Routes, sideOf } from "../../../shared/projection/routes.ts";

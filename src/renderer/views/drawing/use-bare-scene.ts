@@ -1,5 +1,5 @@
 /** Hook for the states, faults and marks of nodes and links, for a drawing that places them by itself. */
-import type { TopologyScene } from "../../../application/drawing/topology/topology-scene.ts";
+import type { TopologyScene } from "../../../drawing/topology/topology-scene.ts";
 import { useStore } from "../../state/store.ts";
 import type { DrawingProps } from "../service-view.ts";
 import { describeLessonScene, noCaptions } from "./lesson-scene.ts";

@@ -4,7 +4,7 @@
  */
 import { Flame, FolderOpen } from "lucide-react";
 import type { ReactElement } from "react";
-import { outlineLab } from "../../../application/drawing/lab-outline.ts";
+import { outlineLab } from "../../../drawing/lab-outline.ts";
 import {
 	captionWiped,
 	concealPlaces,

@@ -1,8 +1,8 @@
 /** Lesson drawing of a store: the cluster with the value at each replica, above the history of its clients. */
 
 import { type ReactElement, useRef } from "react";
-import { historyCallText, layOutHistory, paintHistory } from "../../../application/drawing/call-history.ts";
-import { pagePalette } from "../../../application/drawing/palette.ts";
+import { historyCallText, layOutHistory, paintHistory } from "../../../drawing/call-history.ts";
+import { pagePalette } from "../../../drawing/palette.ts";
 import { versionsStored } from "../../../os/quorum-store/fact-names.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { captionEach, plain } from "../../../shared/view/captions.ts";

@@ -1,5 +1,5 @@
 /** UI strings shared by several views. */
-import { drawingLabels } from "../../../application/drawing/labels.ts";
+import { drawingLabels } from "../../../drawing/labels.ts";
 import { pluralise } from "../../../shared/plural.ts";
 
 export const viewStrings = {

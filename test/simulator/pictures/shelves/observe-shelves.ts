@@ -1,7 +1,7 @@
 /** Runs a lab under faults, and yields its shelves and arrows beside the kernel. Checks the rules for all shelves. */
 import { expect } from "vitest";
-import { outlineLab } from "../../../../src/application/drawing/lab-outline.ts";
-import { captionFactNames, type RunCaptions, readCaptions } from "../../../../src/application/drawing/run-captions.ts";
+import { outlineLab } from "../../../../src/drawing/lab-outline.ts";
+import { captionFactNames, type RunCaptions, readCaptions } from "../../../../src/drawing/run-captions.ts";
 import { captionsByName } from "../../../../src/os/profiles.ts";
 import { required } from "../../../../src/shared/errors.ts";
 import type { Shelf, ShelfPlace } from "../../../../src/shared/view/shelves.ts";

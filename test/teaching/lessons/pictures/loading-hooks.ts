@@ -2,7 +2,7 @@
  * Replacements for the hooks through which drawings read a run. Static rendering runs no effects, so a first render
  * only starts the reads, and a later one gets their results.
  */
-import { captionFactNames, type RunCaptions, readCaptions } from "../../../../src/application/drawing/run-captions.ts";
+import { captionFactNames, type RunCaptions, readCaptions } from "../../../../src/drawing/run-captions.ts";
 import { captionsByName } from "../../../../src/os/profiles.ts";
 import type { RunController } from "../../../../src/renderer/features/run/state/run-controller.ts";
 import { shownUs } from "../../../../src/renderer/features/run/state/run-state.ts";

@@ -3,13 +3,13 @@
  * in that step, and each injected fault must be visible in the first picture after it.
  */
 import { expect, test, vi } from "vitest";
-import { textWidth } from "../../../../src/application/drawing/svg.ts";
 import type { LessonBlock } from "../../../../src/application/lesson/lesson.ts";
 import {
 	findOpenBlock,
 	isRunBlock,
 	type LessonProgress,
 } from "../../../../src/application/lesson/progress/progress.ts";
+import { textWidth } from "../../../../src/drawing/svg.ts";
 import { readLesson } from "../../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { isFaultHidden } from "../../../../src/renderer/features/lessons/hidden-fault.ts";
 import { isDescribed, shownBlocks } from "../../../../src/renderer/features/lessons/shown-blocks.ts";

@@ -2,7 +2,7 @@
 
 import { type RowResult, rowResult, type SweepLayout, type SweepRow } from "../../../../application/batch/sweep-row.ts";
 import { combinationCount } from "../../../../application/batch/sweep-spec.ts";
-import { tickLabel, tickStepsUs } from "../../../../application/drawing/time-scale.ts";
+import { tickLabel, tickStepsUs } from "../../../../drawing/time-scale.ts";
 import { serviceProfiles } from "../../../../os/profiles.ts";
 import type { Unit } from "../../../../shared/check/check.ts";
 import { valueTitle } from "../../../../shared/check/check-sentence.ts";

@@ -1,8 +1,8 @@
 /** The palette of a design task, and the budget that its parts are paid from. */
 
 import type { ReactElement } from "react";
-import { palettes } from "../../../../application/drawing/palette.ts";
-import { nodeSymbolUrl } from "../../../../application/drawing/topology/node-symbol.ts";
+import { palettes } from "../../../../drawing/palette.ts";
+import { nodeSymbolUrl } from "../../../../drawing/topology/node-symbol.ts";
 import { costOf } from "../../../../shared/design/task.ts";
 import { useActiveTheme } from "../../../drawing/use-theme.ts";
 import { useStore } from "../../../state/store.ts";

@@ -3,7 +3,7 @@
  * their sections and adds the actions that are not commands. Pure.
  */
 
-import { isLost } from "../../../../application/drawing/flights.ts";
+import { isLost } from "../../../../drawing/flights.ts";
 import type { LinkDirection } from "../../../../shared/command/addresses.ts";
 import { type Command, type CommandKind, commandKinds, descriptors } from "../../../../shared/command/command.ts";
 import { formatCommand } from "../../../../shared/command/command-format.ts";

@@ -1,6 +1,6 @@
 /** The things that have actions, and their names. Pure. */
 
-import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
+import { outlineLab } from "../../../../drawing/lab-outline.ts";
 import { captionsByName } from "../../../../os/profiles.ts";
 import { messageLabel } from "../../../../shared/events/program-messages.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";

@@ -7,7 +7,7 @@ import {
 	type WindowActionId,
 	windowActions,
 } from "../../../../application/contract/window-actions.ts";
-import { isLost } from "../../../../application/drawing/flights.ts";
+import { isLost } from "../../../../drawing/flights.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { openFileDialog } from "../../../app/import-files.ts";
 import { nextSpeed } from "../../../maths/speed-scale.ts";

@@ -1,9 +1,9 @@
 /** Loads what an exported drawing of the cluster shows at one time. It does not move the time cursor. */
-import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
-import { captionFactNames, captionScene, readCaptions } from "../../../../application/drawing/run-captions.ts";
-import type { TopologyLayout } from "../../../../application/drawing/topology/topology-layout.ts";
-import { describeScene } from "../../../../application/drawing/topology/topology-scene.ts";
-import { type ClusterInput, layOutForExport } from "../../../../application/drawing/topology/topology-svg.ts";
+import { outlineLab } from "../../../../drawing/lab-outline.ts";
+import { captionFactNames, captionScene, readCaptions } from "../../../../drawing/run-captions.ts";
+import type { TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
+import { describeScene } from "../../../../drawing/topology/topology-scene.ts";
+import { type ClusterInput, layOutForExport } from "../../../../drawing/topology/topology-svg.ts";
 import { captionsByName, roleResolver } from "../../../../os/profiles.ts";
 import type { NodeRoles } from "../../../../shared/projection/node-roles.ts";
 import type { ServiceConclusion } from "../../../../shared/view/view.ts";

@@ -1,5 +1,5 @@
 /** The options of the export dialog. They outlast a change of its pane. */
-import type { DrawingTheme } from "../../../../application/drawing/palette.ts";
+import type { DrawingTheme } from "../../../../drawing/palette.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { timelineRegistry } from "../timeline/timeline-registry.ts";
 import type { TypedRange } from "./clip/clip-range.ts";

@@ -3,18 +3,18 @@
  * report. Loads its own data, so the view need not be open.
  */
 
-import { drawingLabels } from "../../../../application/drawing/labels.ts";
-import { toDiagramPins } from "../../../../application/drawing/note-pin.ts";
-import { type DrawingTheme, palettes } from "../../../../application/drawing/palette.ts";
-import { type Heading, runModeLabels, withMetadata } from "../../../../application/drawing/svg.ts";
-import { timelineSvg, timelineWidthPx } from "../../../../application/drawing/timeline/timeline-svg.ts";
-import type { StoryPicture } from "../../../../application/drawing/topology/story-painter.ts";
-import { type PictureSentence, topologySvg } from "../../../../application/drawing/topology/topology-svg.ts";
 import {
 	buildExportMetadata,
 	type ExportScope,
 	serialiseMetadataAscii,
 } from "../../../../application/session/export-metadata.ts";
+import { drawingLabels } from "../../../../drawing/labels.ts";
+import { toDiagramPins } from "../../../../drawing/note-pin.ts";
+import { type DrawingTheme, palettes } from "../../../../drawing/palette.ts";
+import { type Heading, runModeLabels, withMetadata } from "../../../../drawing/svg.ts";
+import { timelineSvg, timelineWidthPx } from "../../../../drawing/timeline/timeline-svg.ts";
+import type { StoryPicture } from "../../../../drawing/topology/story-painter.ts";
+import { type PictureSentence, topologySvg } from "../../../../drawing/topology/topology-svg.ts";
 import { branchLabel } from "../../../../shared/projection/common-labels.ts";
 import { formatAccountTime, formatTimeRange } from "../../../../shared/time-text.ts";
 import type { RunController } from "../state/run-controller.ts";

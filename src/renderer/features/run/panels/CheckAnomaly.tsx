@@ -2,10 +2,10 @@
 
 import { Maximize2 } from "lucide-react";
 import { type ReactElement, useMemo, useState } from "react";
-import { layOutAnomaly } from "../../../../application/drawing/anomaly-layout.ts";
-import { paintAnomaly } from "../../../../application/drawing/anomaly-paint.ts";
-import { anomalyLegend, anomalyTitle, transactionText } from "../../../../application/drawing/anomaly-text.ts";
-import { pagePalette } from "../../../../application/drawing/palette.ts";
+import { layOutAnomaly } from "../../../../drawing/anomaly-layout.ts";
+import { paintAnomaly } from "../../../../drawing/anomaly-paint.ts";
+import { anomalyLegend, anomalyTitle, transactionText } from "../../../../drawing/anomaly-text.ts";
+import { pagePalette } from "../../../../drawing/palette.ts";
 import type { AnomalyExcerpt, TransactionExcerpt } from "../../../../shared/check/anomaly-excerpt.ts";
 import { inProgramLanguage } from "../../../../shared/failure-text/violation-text.ts";
 import { Painted } from "../../../drawing/Painted.tsx";

@@ -7,8 +7,8 @@ import {
 	layOutHistory,
 	paintHistory,
 	type TimeText,
-} from "../../../../application/drawing/call-history.ts";
-import { pagePalette } from "../../../../application/drawing/palette.ts";
+} from "../../../../drawing/call-history.ts";
+import { pagePalette } from "../../../../drawing/palette.ts";
 import type { CallHistory, HistoryCall } from "../../../../shared/check/call-history.ts";
 import { Painted } from "../../../drawing/Painted.tsx";
 import { useRun, useRunState } from "../../../parts/context.ts";

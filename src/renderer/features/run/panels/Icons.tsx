@@ -20,7 +20,7 @@ import {
 	Wrench,
 } from "lucide-react";
 import type { ReactElement } from "react";
-import { type LinkState, linkTones, type NodeState, nodeTones } from "../../../../application/drawing/node-state.ts";
+import { type LinkState, linkTones, type NodeState, nodeTones } from "../../../../drawing/node-state.ts";
 import { strings } from "../../../strings.ts";
 
 const nodeIcons: { readonly [state in NodeState]: LucideIcon } = {

@@ -1,5 +1,5 @@
 /** What the tables and the inspectors say about nodes, groups, links and messages. Pure. */
-import { isLost } from "../../../../application/drawing/flights.ts";
+import { isLost } from "../../../../drawing/flights.ts";
 import {
 	type LinkSide,
 	type LinkView,

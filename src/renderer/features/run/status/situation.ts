@@ -1,6 +1,6 @@
 /** Reads from the run's health whether it works at the displayed time. It counts nothing and knows no causes. Pure. */
 import type { Symptoms } from "../../../../application/contract/cause-calls.ts";
-import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
+import { outlineLab } from "../../../../drawing/lab-outline.ts";
 import { captionsByName, serviceProfiles } from "../../../../os/profiles.ts";
 import { checkDescription } from "../../../../shared/check/check.ts";
 import { checkLabel, failureText } from "../../../../shared/failure-text/failure-text.ts";

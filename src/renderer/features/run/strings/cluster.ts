@@ -1,5 +1,5 @@
 /** UI strings for nodes, links and messages: states, properties and actions. */
-import { drawingLabels } from "../../../../application/drawing/labels.ts";
+import { drawingLabels } from "../../../../drawing/labels.ts";
 import { pluralise } from "../../../../shared/plural.ts";
 import { clockStrings } from "./clock.ts";
 import { toolStrings } from "./tools.ts";

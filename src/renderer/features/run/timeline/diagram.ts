@@ -8,9 +8,9 @@ import {
 	usAt,
 	xOf,
 	zoomAt,
-} from "../../../../application/drawing/time-scale.ts";
-import type { LocalClocks } from "../../../../application/drawing/timeline/local-clocks.ts";
-import { isLogicalTimeBase, nameColumnPx } from "../../../../application/drawing/timeline/timeline-scene.ts";
+} from "../../../../drawing/time-scale.ts";
+import type { LocalClocks } from "../../../../drawing/timeline/local-clocks.ts";
+import { isLogicalTimeBase, nameColumnPx } from "../../../../drawing/timeline/timeline-scene.ts";
 import { prepareCanvas, scaledCanvasSize } from "../../../drawing/canvas.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";

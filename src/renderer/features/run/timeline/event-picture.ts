@@ -1,13 +1,13 @@
 /** The timeline's picture of every event, or of their density, in any time base: its scene and hit testing. No React. */
 
 import type { PagedEvent } from "../../../../application/contract/event-page.ts";
-import type { Band } from "../../../../application/drawing/bands.ts";
-import type { Point } from "../../../../application/drawing/message-path.ts";
-import { toDiagramPins } from "../../../../application/drawing/note-pin.ts";
-import type { PlotEdges } from "../../../../application/drawing/state-timeline/time-axis.ts";
-import { type TimeScale, usAt } from "../../../../application/drawing/time-scale.ts";
-import { arrowSentence } from "../../../../application/drawing/timeline/arrow-labels.ts";
-import { bandSentence } from "../../../../application/drawing/timeline/band-labels.ts";
+import type { Band } from "../../../../drawing/bands.ts";
+import type { Point } from "../../../../drawing/message-path.ts";
+import { toDiagramPins } from "../../../../drawing/note-pin.ts";
+import type { PlotEdges } from "../../../../drawing/state-timeline/time-axis.ts";
+import { type TimeScale, usAt } from "../../../../drawing/time-scale.ts";
+import { arrowSentence } from "../../../../drawing/timeline/arrow-labels.ts";
+import { bandSentence } from "../../../../drawing/timeline/band-labels.ts";
 import {
 	type BandStrip,
 	emptyStrip,
@@ -15,24 +15,19 @@ import {
 	logicalTimeStrip,
 	stripHeightPx,
 	stripRowPx,
-} from "../../../../application/drawing/timeline/band-strip.ts";
-import {
-	type LaneLayout,
-	layOutLanes,
-	listLaneRows,
-	scrollLanes,
-} from "../../../../application/drawing/timeline/lanes.ts";
-import { cutSentence } from "../../../../application/drawing/timeline/timeline-cut.ts";
-import { drawTimeline } from "../../../../application/drawing/timeline/timeline-drawing.ts";
-import { TimelineLayout } from "../../../../application/drawing/timeline/timeline-layout.ts";
+} from "../../../../drawing/timeline/band-strip.ts";
+import { type LaneLayout, layOutLanes, listLaneRows, scrollLanes } from "../../../../drawing/timeline/lanes.ts";
+import { cutSentence } from "../../../../drawing/timeline/timeline-cut.ts";
+import { drawTimeline } from "../../../../drawing/timeline/timeline-drawing.ts";
+import { TimelineLayout } from "../../../../drawing/timeline/timeline-layout.ts";
 import {
 	axisPx,
 	type EventMark,
 	isLogicalTimeBase,
 	nameColumnPx,
 	type TimelineScene,
-} from "../../../../application/drawing/timeline/timeline-scene.ts";
-import type { TimelineSymbol } from "../../../../application/drawing/timeline/timeline-symbols.ts";
+} from "../../../../drawing/timeline/timeline-scene.ts";
+import type { TimelineSymbol } from "../../../../drawing/timeline/timeline-symbols.ts";
 import type { SerialisedError } from "../../../../shared/errors.ts";
 import { measureTextWidth } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";

@@ -1,8 +1,8 @@
 /** The interface between the timeline's viewport and its two pictures: the nodes' states, and every event. */
-import type { Size } from "../../../../application/drawing/boxes.ts";
-import type { Point } from "../../../../application/drawing/message-path.ts";
-import type { PlotEdges } from "../../../../application/drawing/state-timeline/time-axis.ts";
-import type { TimeScale } from "../../../../application/drawing/time-scale.ts";
+import type { Size } from "../../../../drawing/boxes.ts";
+import type { Point } from "../../../../drawing/message-path.ts";
+import type { PlotEdges } from "../../../../drawing/state-timeline/time-axis.ts";
+import type { TimeScale } from "../../../../drawing/time-scale.ts";
 import type { SerialisedError } from "../../../../shared/errors.ts";
 import type { Selection, ZoomMode } from "../state/run-state.ts";
 import type { LaneScroll } from "./lane-scroll.ts";

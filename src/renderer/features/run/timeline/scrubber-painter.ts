@@ -3,7 +3,7 @@
  * cursor. Repaints once something has moved by half a pixel.
  */
 
-import { computeTicks, xOf } from "../../../../application/drawing/time-scale.ts";
+import { computeTicks, xOf } from "../../../../drawing/time-scale.ts";
 import type { Period } from "../../../../shared/health/health.ts";
 import { measureTextWidth, prepareCanvas, sansFont, scaledCanvasSize } from "../../../drawing/canvas.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";

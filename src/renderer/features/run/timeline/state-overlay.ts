@@ -1,9 +1,9 @@
 /** Paints the window's marks on a state timeline: the selection, the start of the branch and the time cursor. */
-import { areaOf, inflate } from "../../../../application/drawing/boxes.ts";
-import type { DrawingPalette } from "../../../../application/drawing/palette.ts";
-import type { TimeSpan } from "../../../../application/drawing/state-timeline/timeline-data.ts";
-import type { StateTimelineLayout } from "../../../../application/drawing/state-timeline/timeline-layout.ts";
-import type { Surface } from "../../../../application/drawing/surface.ts";
+import { areaOf, inflate } from "../../../../drawing/boxes.ts";
+import type { DrawingPalette } from "../../../../drawing/palette.ts";
+import type { TimeSpan } from "../../../../drawing/state-timeline/timeline-data.ts";
+import type { StateTimelineLayout } from "../../../../drawing/state-timeline/timeline-layout.ts";
+import type { Surface } from "../../../../drawing/surface.ts";
 import { type RunState, shownUs } from "../state/run-state.ts";
 
 export interface StateScene {

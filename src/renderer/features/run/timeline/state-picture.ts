@@ -3,18 +3,15 @@
  * range or size change, so that moving the time cursor costs only a repaint. No React.
  */
 
-import type { Point } from "../../../../application/drawing/message-path.ts";
-import { toDiagramPins } from "../../../../application/drawing/note-pin.ts";
-import { pinRowPx } from "../../../../application/drawing/state-timeline/pin-row.ts";
-import type { PlotEdges } from "../../../../application/drawing/state-timeline/time-axis.ts";
-import {
-	layOutStateTimeline,
-	type StateTimelineLayout,
-} from "../../../../application/drawing/state-timeline/timeline-layout.ts";
-import { paintStateTimeline } from "../../../../application/drawing/state-timeline/timeline-painter.ts";
-import { textPx } from "../../../../application/drawing/state-timeline/timeline-style.ts";
-import type { Surface } from "../../../../application/drawing/surface.ts";
-import { chosenLanes, type LaneRow } from "../../../../application/drawing/timeline/lanes.ts";
+import type { Point } from "../../../../drawing/message-path.ts";
+import { toDiagramPins } from "../../../../drawing/note-pin.ts";
+import { pinRowPx } from "../../../../drawing/state-timeline/pin-row.ts";
+import type { PlotEdges } from "../../../../drawing/state-timeline/time-axis.ts";
+import { layOutStateTimeline, type StateTimelineLayout } from "../../../../drawing/state-timeline/timeline-layout.ts";
+import { paintStateTimeline } from "../../../../drawing/state-timeline/timeline-painter.ts";
+import { textPx } from "../../../../drawing/state-timeline/timeline-style.ts";
+import type { Surface } from "../../../../drawing/surface.ts";
+import { chosenLanes, type LaneRow } from "../../../../drawing/timeline/lanes.ts";
 import type { SerialisedError } from "../../../../shared/errors.ts";
 import { measureTextWidth } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";

@@ -4,11 +4,11 @@
  */
 import type { LabClient } from "../../../../application/contract/client.ts";
 import { type EventPage, type PagedEvent, readEventPage } from "../../../../application/contract/event-page.ts";
-import type { Band } from "../../../../application/drawing/bands.ts";
-import type { TimeScale } from "../../../../application/drawing/time-scale.ts";
-import { LocalClocks } from "../../../../application/drawing/timeline/local-clocks.ts";
-import { isLogicalTimeBase } from "../../../../application/drawing/timeline/timeline-scene.ts";
-import type { DiagramFault } from "../../../../application/drawing/timeline/timeline-types.ts";
+import type { Band } from "../../../../drawing/bands.ts";
+import type { TimeScale } from "../../../../drawing/time-scale.ts";
+import { LocalClocks } from "../../../../drawing/timeline/local-clocks.ts";
+import { isLogicalTimeBase } from "../../../../drawing/timeline/timeline-scene.ts";
+import type { DiagramFault } from "../../../../drawing/timeline/timeline-types.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { ArrowView } from "../../../state/contract-types.ts";
 import type { TimeBase } from "../state/run-state.ts";

@@ -1,5 +1,5 @@
 /** The viewports of the mounted timelines, for exports. */
-import type { TimeScale } from "../../../../application/drawing/time-scale.ts";
+import type { TimeScale } from "../../../../drawing/time-scale.ts";
 import { ViewRegistry } from "../../../drawing/view-registry.ts";
 
 export interface TimelineViewport {

@@ -2,7 +2,7 @@
  * Decides what a tool does to a target, or why it does nothing. The commands come from the context menus and from the
  * list of active faults. Pure.
  */
-import { isLost } from "../../../../application/drawing/flights.ts";
+import { isLost } from "../../../../drawing/flights.ts";
 import type { ActiveFault, FaultState } from "../../../../shared/health/active-faults.ts";
 import { strings } from "../../../strings.ts";
 import {

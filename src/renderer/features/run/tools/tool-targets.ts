@@ -1,5 +1,5 @@
 /** The order in which the keyboard steps through the targets of a tool. Pure. */
-import { isLost } from "../../../../application/drawing/flights.ts";
+import { isLost } from "../../../../drawing/flights.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { FlightView } from "../../../state/contract-types.ts";
 import { repairsAt, singleFaults, targetOfFault } from "../actions/repairs.ts";

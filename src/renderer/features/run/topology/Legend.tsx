@@ -1,8 +1,8 @@
 /** The topology's legend, which the View menu shows over the drawing. */
 import { X } from "lucide-react";
 import { type ReactElement, useMemo } from "react";
-import type { LegendEntry, TopologyLegend } from "../../../../application/drawing/topology/legend.ts";
-import { commonLinkLabel } from "../../../../application/drawing/topology/link-labels.ts";
+import type { LegendEntry, TopologyLegend } from "../../../../drawing/topology/legend.ts";
+import { commonLinkLabel } from "../../../../drawing/topology/link-labels.ts";
 import { LegendSymbol } from "../../../drawing/LegendSymbol.tsx";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { strings } from "../../../strings.ts";

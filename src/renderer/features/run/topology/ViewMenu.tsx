@@ -1,8 +1,8 @@
 /** The menu in the corner of the topology: the legend, the wiring, zoom and arrangement. */
 import { Scan } from "lucide-react";
 import { type ReactElement, type ReactNode, useState } from "react";
-import { toggleExpanded } from "../../../../application/drawing/topology/topology-model.ts";
-import { findUnusedNodes } from "../../../../application/drawing/topology/unused-nodes.ts";
+import { toggleExpanded } from "../../../../drawing/topology/topology-model.ts";
+import { findUnusedNodes } from "../../../../drawing/topology/unused-nodes.ts";
 import { Menu, MenuItem, MenuLine } from "../../../parts/Menu.tsx";
 import { strings } from "../../../strings.ts";
 import { zoomStepRatio } from "./keyboard-input.ts";

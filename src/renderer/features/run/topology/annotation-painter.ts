@@ -1,19 +1,19 @@
 /** Paints what there is time to read in slow motion: the labels of messages, and the nodes' timers. */
 
-import { areaOf, type Box, boxAround, centreOf, type Size } from "../../../../application/drawing/boxes.ts";
-import { isLost, looksLikeReply } from "../../../../application/drawing/flights.ts";
-import { shapeForRole } from "../../../../application/drawing/node-state.ts";
-import type { Lane } from "../../../../application/drawing/topology/flow-view.ts";
-import type { MessageMark } from "../../../../application/drawing/topology/message-marks.ts";
-import { isTroubled } from "../../../../application/drawing/topology/node-painter.ts";
-import { badgeAt } from "../../../../application/drawing/topology/node-symbol.ts";
-import { occupiedBoxes } from "../../../../application/drawing/topology/placement.ts";
-import { paintTimerRing } from "../../../../application/drawing/topology/small-symbols.ts";
-import type { TopologyLayout } from "../../../../application/drawing/topology/topology-layout.ts";
-import type { NodeLook } from "../../../../application/drawing/topology/topology-scene.ts";
-import type { Tag } from "../../../../application/drawing/topology/walkthrough-layout.ts";
-import { type Backdrop, layOutWalkthrough } from "../../../../application/drawing/topology/walkthrough-layout.ts";
-import { paintWalkthrough } from "../../../../application/drawing/topology/walkthrough-painter.ts";
+import { areaOf, type Box, boxAround, centreOf, type Size } from "../../../../drawing/boxes.ts";
+import { isLost, looksLikeReply } from "../../../../drawing/flights.ts";
+import { shapeForRole } from "../../../../drawing/node-state.ts";
+import type { Lane } from "../../../../drawing/topology/flow-view.ts";
+import type { MessageMark } from "../../../../drawing/topology/message-marks.ts";
+import { isTroubled } from "../../../../drawing/topology/node-painter.ts";
+import { badgeAt } from "../../../../drawing/topology/node-symbol.ts";
+import { occupiedBoxes } from "../../../../drawing/topology/placement.ts";
+import { paintTimerRing } from "../../../../drawing/topology/small-symbols.ts";
+import type { TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
+import type { NodeLook } from "../../../../drawing/topology/topology-scene.ts";
+import type { Tag } from "../../../../drawing/topology/walkthrough-layout.ts";
+import { type Backdrop, layOutWalkthrough } from "../../../../drawing/topology/walkthrough-layout.ts";
+import { paintWalkthrough } from "../../../../drawing/topology/walkthrough-painter.ts";
 import { messageLabel } from "../../../../shared/events/program-messages.ts";
 import { measureTextWidth, sansFont } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";

@@ -2,16 +2,12 @@
  * Joins the two drawings of a comparison. They are laid out together, and share their zoom, expanded groups and moved
  * nodes, which are matched by name. No rendering.
  */
-import type { Size } from "../../../../application/drawing/boxes.ts";
-import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
-import type { Point } from "../../../../application/drawing/message-path.ts";
-import { startsWithWiring } from "../../../../application/drawing/topology/cluster-layout.ts";
-import {
-	counterpartOf,
-	findDifferingFolds,
-	layOutCompared,
-} from "../../../../application/drawing/topology/compared-layouts.ts";
-import type { TopologyLayout } from "../../../../application/drawing/topology/topology-layout.ts";
+import type { Size } from "../../../../drawing/boxes.ts";
+import { outlineLab } from "../../../../drawing/lab-outline.ts";
+import type { Point } from "../../../../drawing/message-path.ts";
+import { startsWithWiring } from "../../../../drawing/topology/cluster-layout.ts";
+import { counterpartOf, findDifferingFolds, layOutCompared } from "../../../../drawing/topology/compared-layouts.ts";
+import type { TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
 import { captionsByName } from "../../../../os/profiles.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";

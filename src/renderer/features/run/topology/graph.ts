@@ -4,23 +4,23 @@
  */
 
 import type { Core } from "cytoscape";
-import type { Size } from "../../../../application/drawing/boxes.ts";
-import { outlineLab } from "../../../../application/drawing/lab-outline.ts";
-import type { Point } from "../../../../application/drawing/message-path.ts";
-import { distance } from "../../../../application/drawing/message-path.ts";
-import { layOutCluster } from "../../../../application/drawing/topology/cluster-layout.ts";
-import type { LayOutSide } from "../../../../application/drawing/topology/compared-layouts.ts";
-import { drawnFlows, openLanes } from "../../../../application/drawing/topology/flow-painter/flow-scene.ts";
-import { sharedLines, undrawnEdges } from "../../../../application/drawing/topology/link-lines.ts";
-import { type PartitionGroups, partitionKey } from "../../../../application/drawing/topology/partition-groups.ts";
+import type { Size } from "../../../../drawing/boxes.ts";
+import { outlineLab } from "../../../../drawing/lab-outline.ts";
+import type { Point } from "../../../../drawing/message-path.ts";
+import { distance } from "../../../../drawing/message-path.ts";
+import { layOutCluster } from "../../../../drawing/topology/cluster-layout.ts";
+import type { LayOutSide } from "../../../../drawing/topology/compared-layouts.ts";
+import { drawnFlows, openLanes } from "../../../../drawing/topology/flow-painter/flow-scene.ts";
+import { sharedLines, undrawnEdges } from "../../../../drawing/topology/link-lines.ts";
+import { type PartitionGroups, partitionKey } from "../../../../drawing/topology/partition-groups.ts";
 import {
 	fromSavedPositions,
 	type TopologyLayout,
 	toSavedPosition,
 	toUnit,
-} from "../../../../application/drawing/topology/topology-layout.ts";
-import type { TopologyScene } from "../../../../application/drawing/topology/topology-scene.ts";
-import { findUnusedNodes } from "../../../../application/drawing/topology/unused-nodes.ts";
+} from "../../../../drawing/topology/topology-layout.ts";
+import type { TopologyScene } from "../../../../drawing/topology/topology-scene.ts";
+import { findUnusedNodes } from "../../../../drawing/topology/unused-nodes.ts";
 import { captionsByName } from "../../../../os/profiles.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { createCytoscape } from "../../../drawing/cytoscape.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { centreOf } from "../../../../application/drawing/boxes.ts";
-import { type Point, pointAlong } from "../../../../application/drawing/message-path.ts";
-import { layOutTopology, type PlacedVertex } from "../../../../application/drawing/topology/topology-layout.ts";
+import { centreOf } from "../../../../drawing/boxes.ts";
+import { type Point, pointAlong } from "../../../../drawing/message-path.ts";
+import { layOutTopology, type PlacedVertex } from "../../../../drawing/topology/topology-layout.ts";
 import { hitTest, isInPolygon, nearestInDirection } from "./hit-testing.ts";
 
 const square = [

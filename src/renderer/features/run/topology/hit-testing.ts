@@ -1,17 +1,13 @@
 /** Geometry for clicks and arrow key navigation. Pure. */
 
-import { type Box, boxAround, contains, inflate } from "../../../../application/drawing/boxes.ts";
-import { drawingLabels } from "../../../../application/drawing/labels.ts";
-import { distance, interpolate, nearestOnPolyline, type Point } from "../../../../application/drawing/message-path.ts";
-import { closed } from "../../../../application/drawing/polygons.ts";
-import type { Lane } from "../../../../application/drawing/topology/flow-view.ts";
-import type { PlacedItem } from "../../../../application/drawing/topology/placement.ts";
-import {
-	busGapPx,
-	type PlacedVertex,
-	type TopologyLayout,
-} from "../../../../application/drawing/topology/topology-layout.ts";
-import { hasNamelessMembers, isGroupItem } from "../../../../application/drawing/topology/topology-model.ts";
+import { type Box, boxAround, contains, inflate } from "../../../../drawing/boxes.ts";
+import { drawingLabels } from "../../../../drawing/labels.ts";
+import { distance, interpolate, nearestOnPolyline, type Point } from "../../../../drawing/message-path.ts";
+import { closed } from "../../../../drawing/polygons.ts";
+import type { Lane } from "../../../../drawing/topology/flow-view.ts";
+import type { PlacedItem } from "../../../../drawing/topology/placement.ts";
+import { busGapPx, type PlacedVertex, type TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
+import { hasNamelessMembers, isGroupItem } from "../../../../drawing/topology/topology-model.ts";
 import type { NodeGroup } from "../../../../shared/view/outline.ts";
 
 export type Hit =

@@ -1,9 +1,9 @@
 /** The keys of the focused topology: they move the selection or the aim of a tool, apply the tool, and zoom. */
 
 import type { KeyboardEvent } from "react";
-import type { Point } from "../../../../application/drawing/message-path.ts";
-import type { PlacedVertex } from "../../../../application/drawing/topology/topology-layout.ts";
-import { hasNamelessMembers } from "../../../../application/drawing/topology/topology-model.ts";
+import type { Point } from "../../../../drawing/message-path.ts";
+import type { PlacedVertex } from "../../../../drawing/topology/topology-layout.ts";
+import { hasNamelessMembers } from "../../../../drawing/topology/topology-model.ts";
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
 import type { DrawnTarget } from "../state/commands/tool.ts";

@@ -1,5 +1,5 @@
 /** The layouts of the mounted topologies, for exports. */
-import type { TopologyLayout } from "../../../../application/drawing/topology/topology-layout.ts";
+import type { TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
 import { ViewRegistry } from "../../../drawing/view-registry.ts";
 
 export const layoutRegistry = new ViewRegistry<TopologyLayout>();

@@ -1,17 +1,17 @@
 /** Paints the messages in flight, in every frame in which one of them moves. */
 
-import type { Box } from "../../../../application/drawing/boxes.ts";
-import { isTooFastToFollow } from "../../../../application/drawing/fast-flights.ts";
-import { InFlightPositions, isCopy } from "../../../../application/drawing/flights.ts";
-import type { Point } from "../../../../application/drawing/message-path.ts";
-import { busyLanes } from "../../../../application/drawing/topology/flow-painter/flow-scene.ts";
-import type { Lane } from "../../../../application/drawing/topology/flow-view.ts";
-import { linkObstacles } from "../../../../application/drawing/topology/link-annotations.ts";
-import { linkLines, linkPaths } from "../../../../application/drawing/topology/link-lines.ts";
-import { type MessageMark, placeMessages } from "../../../../application/drawing/topology/message-marks.ts";
-import { messageSizePx } from "../../../../application/drawing/topology/small-symbols.ts";
-import type { TopologyLayout } from "../../../../application/drawing/topology/topology-layout.ts";
-import type { TopologyScene } from "../../../../application/drawing/topology/topology-scene.ts";
+import type { Box } from "../../../../drawing/boxes.ts";
+import { isTooFastToFollow } from "../../../../drawing/fast-flights.ts";
+import { InFlightPositions, isCopy } from "../../../../drawing/flights.ts";
+import type { Point } from "../../../../drawing/message-path.ts";
+import { busyLanes } from "../../../../drawing/topology/flow-painter/flow-scene.ts";
+import type { Lane } from "../../../../drawing/topology/flow-view.ts";
+import { linkObstacles } from "../../../../drawing/topology/link-annotations.ts";
+import { linkLines, linkPaths } from "../../../../drawing/topology/link-lines.ts";
+import { type MessageMark, placeMessages } from "../../../../drawing/topology/message-marks.ts";
+import { messageSizePx } from "../../../../drawing/topology/small-symbols.ts";
+import type { TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
+import type { TopologyScene } from "../../../../drawing/topology/topology-scene.ts";
 import { coneSideOfMessage } from "../../../../shared/projection/causal-cone.ts";
 import { type CanvasSize, prepareCanvas } from "../../../drawing/canvas.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";

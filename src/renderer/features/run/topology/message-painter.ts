@@ -1,7 +1,7 @@
 /** Paints messages in flight. Each symbol is cached as a sprite, because a frame may have hundreds. */
-import type { MessageStyle } from "../../../../application/drawing/flights.ts";
-import type { Point } from "../../../../application/drawing/message-path.ts";
-import { paintMessage } from "../../../../application/drawing/topology/small-symbols.ts";
+import type { MessageStyle } from "../../../../drawing/flights.ts";
+import type { Point } from "../../../../drawing/message-path.ts";
+import { paintMessage } from "../../../../drawing/topology/small-symbols.ts";
 import { measureTextWidth } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";
 import type { Palette } from "../../../state/theme.ts";

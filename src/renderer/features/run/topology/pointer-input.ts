@@ -1,7 +1,7 @@
 /** Turns Cytoscape's pointer events into selections, uses of the armed tool, menus and expanded groups. */
 
 import type { EventObject } from "cytoscape";
-import { hasNamelessMembers } from "../../../../application/drawing/topology/topology-model.ts";
+import { hasNamelessMembers } from "../../../../drawing/topology/topology-model.ts";
 import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { strings } from "../../../strings.ts";
 import { performAction } from "../actions/ActionMenu.tsx";

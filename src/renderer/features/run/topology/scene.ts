@@ -1,14 +1,14 @@
 /** Paints the cluster and its messages on two stacked canvases over the graph. Driven by the shared frame loop. */
 
-import { centreOf, contains } from "../../../../application/drawing/boxes.ts";
-import type { MessageStyle } from "../../../../application/drawing/flights.ts";
-import type { Point } from "../../../../application/drawing/message-path.ts";
-import { timerEntry } from "../../../../application/drawing/topology/flow-painter/flow-key.ts";
-import { describeWork } from "../../../../application/drawing/topology/flow-painter/flow-scene.ts";
-import { drawnTokens } from "../../../../application/drawing/topology/flow-painter/shelf-scene.ts";
-import { legendOf, type TopologyLegend } from "../../../../application/drawing/topology/legend.ts";
-import { rackTasks } from "../../../../application/drawing/topology/racks/rack-tokens.ts";
-import type { NodeLook } from "../../../../application/drawing/topology/topology-scene.ts";
+import { centreOf, contains } from "../../../../drawing/boxes.ts";
+import type { MessageStyle } from "../../../../drawing/flights.ts";
+import type { Point } from "../../../../drawing/message-path.ts";
+import { timerEntry } from "../../../../drawing/topology/flow-painter/flow-key.ts";
+import { describeWork } from "../../../../drawing/topology/flow-painter/flow-scene.ts";
+import { drawnTokens } from "../../../../drawing/topology/flow-painter/shelf-scene.ts";
+import { legendOf, type TopologyLegend } from "../../../../drawing/topology/legend.ts";
+import { rackTasks } from "../../../../drawing/topology/racks/rack-tokens.ts";
+import type { NodeLook } from "../../../../drawing/topology/topology-scene.ts";
 import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";

@@ -1,10 +1,10 @@
 /** Paints the bubble of a stop over the cluster, on any canvas that has the size of the drawing. No React. */
-import type { Box } from "../../../../application/drawing/boxes.ts";
-import type { DrawingPalette } from "../../../../application/drawing/palette.ts";
-import type { Surface } from "../../../../application/drawing/surface.ts";
-import { layOutBubble, paintBubble } from "../../../../application/drawing/topology/note-bubble.ts";
-import { occupiedBoxes } from "../../../../application/drawing/topology/placement.ts";
-import { symbolBoxOf } from "../../../../application/drawing/topology/story-scene.ts";
+import type { Box } from "../../../../drawing/boxes.ts";
+import type { DrawingPalette } from "../../../../drawing/palette.ts";
+import type { Surface } from "../../../../drawing/surface.ts";
+import { layOutBubble, paintBubble } from "../../../../drawing/topology/note-bubble.ts";
+import { occupiedBoxes } from "../../../../drawing/topology/placement.ts";
+import { symbolBoxOf } from "../../../../drawing/topology/story-scene.ts";
 import type { CanvasSize } from "../../../drawing/canvas.ts";
 import { strings } from "../../../strings.ts";
 import type { Stop } from "../state/notes/stops.ts";

@@ -1,10 +1,10 @@
 /** A mounted topology, and where its targets are on the stage. */
 
-import { type Box, centreOf } from "../../../../application/drawing/boxes.ts";
-import { type Point, pointAlong } from "../../../../application/drawing/message-path.ts";
-import { symbolBoxOf } from "../../../../application/drawing/topology/story-scene.ts";
-import type { TopologyLayout } from "../../../../application/drawing/topology/topology-layout.ts";
-import { toggleExpanded } from "../../../../application/drawing/topology/topology-model.ts";
+import { type Box, centreOf } from "../../../../drawing/boxes.ts";
+import { type Point, pointAlong } from "../../../../drawing/message-path.ts";
+import { symbolBoxOf } from "../../../../drawing/topology/story-scene.ts";
+import type { TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
+import { toggleExpanded } from "../../../../drawing/topology/topology-model.ts";
 import type { NodeGroup } from "../../../../shared/view/outline.ts";
 import { groupsOf, isSameTarget } from "../actions/targets.ts";
 import type { DrawnTarget } from "../state/commands/tool.ts";

@@ -1,10 +1,10 @@
 /** Paints the frames of a clip: the status sentence, the cluster with its legend and a note, the terminal and the time. */
-import type { Size } from "../../../../../application/drawing/boxes.ts";
-import type { DrawingPalette } from "../../../../../application/drawing/palette.ts";
-import type { LegendEntry } from "../../../../../application/drawing/topology/legend.ts";
-import type { TopologyLayout } from "../../../../../application/drawing/topology/topology-layout.ts";
-import { paintCluster } from "../../../../../application/drawing/topology/topology-svg.ts";
-import { wrapUserText } from "../../../../../application/drawing/user-text.ts";
+import type { Size } from "../../../../../drawing/boxes.ts";
+import type { DrawingPalette } from "../../../../../drawing/palette.ts";
+import type { LegendEntry } from "../../../../../drawing/topology/legend.ts";
+import type { TopologyLayout } from "../../../../../drawing/topology/topology-layout.ts";
+import { paintCluster } from "../../../../../drawing/topology/topology-svg.ts";
+import { wrapUserText } from "../../../../../drawing/user-text.ts";
 import { required } from "../../../../../shared/errors.ts";
 import { formatListedTime } from "../../../../../shared/time-text.ts";
 import { measureTextWidth } from "../../../../drawing/canvas.ts";

@@ -1,5 +1,5 @@
 /** Makes a clip of a run, and its preview. Frames come from the log, so neither the screen nor its timing matters. */
-import { type DrawingTheme, palettes } from "../../../../../application/drawing/palette.ts";
+import { type DrawingTheme, palettes } from "../../../../../drawing/palette.ts";
 import type { Stop } from "../../state/notes/stops.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { layoutOf } from "../cluster-scene.ts";

@@ -1,7 +1,7 @@
 /** Paints the last lines of a terminal, which the window shows as HTML. Pure. */
-import { areaOf, type Box } from "../../../../../application/drawing/boxes.ts";
-import { palettes } from "../../../../../application/drawing/palette.ts";
-import type { Surface } from "../../../../../application/drawing/surface.ts";
+import { areaOf, type Box } from "../../../../../drawing/boxes.ts";
+import { palettes } from "../../../../../drawing/palette.ts";
+import type { Surface } from "../../../../../drawing/surface.ts";
 import { rootDirectory, type TerminalLine } from "../../../../../os/shell/view/transcript.ts";
 import { formatRunningTime } from "../../../../../shared/time-text.ts";
 import { terminalStrings as labels } from "../../../../views/shell/strings.ts";

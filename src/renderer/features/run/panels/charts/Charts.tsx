@@ -3,7 +3,7 @@
  * drawn by uPlot and has a table alternative.
  */
 import { type ReactElement, useMemo } from "react";
-import { tickLabel, tickStepsUs } from "../../../../../application/drawing/time-scale.ts";
+import { tickLabel, tickStepsUs } from "../../../../../drawing/time-scale.ts";
 import { formatStopwatch, formatTimestamp } from "../../../../../shared/time-text.ts";
 import { LinePlot } from "../../../../drawing/LinePlot.tsx";
 import { useApp, useRun, useRunState } from "../../../../parts/context.ts";

@@ -1,6 +1,6 @@
 /** The panel of the Clock tool below the two runs of a comparison, which has no side column. */
 import { type ReactElement, useEffect } from "react";
-import { counterpartOf } from "../../../../../application/drawing/topology/compared-layouts.ts";
+import { counterpartOf } from "../../../../../drawing/topology/compared-layouts.ts";
 import { strings } from "../../../../strings.ts";
 import type { RunComparison } from "../../state/comparison/run-comparison.ts";
 import { useClockNode } from "../../tools/use-tool.ts";

@@ -1,5 +1,5 @@
 /** The values of the Clock tool's sliders, and the commands that change them. Pure. */
-import { clockErrorUs } from "../../../../../application/drawing/topology/topology-scene.ts";
+import { clockErrorUs } from "../../../../../drawing/topology/topology-scene.ts";
 import { formatCommand } from "../../../../../shared/command/command-grammar.ts";
 import { labDriftPpm } from "../../../../../shared/events/clock-steps.ts";
 import { unchangedHardware } from "../../../../../shared/events/snapshot.ts";

@@ -1,6 +1,6 @@
 /** The details that a node's services give, and the things on its shelves. Each leads to its event. */
 import type { ReactElement } from "react";
-import { outlineLab } from "../../../../../application/drawing/lab-outline.ts";
+import { outlineLab } from "../../../../../drawing/lab-outline.ts";
 import { captionsByName } from "../../../../../os/profiles.ts";
 import { capitalise } from "../../../../../shared/check/check-sentence.ts";
 import type { Detail, SelectedToken, Shelf, ShelfPlace } from "../../../../../shared/view/shelves.ts";

@@ -1,6 +1,6 @@
 /** Inspector for a link: its state, the detours round it and its current properties. */
 import type { ReactElement } from "react";
-import { linkStateOf } from "../../../../../application/drawing/node-state.ts";
+import { linkStateOf } from "../../../../../drawing/node-state.ts";
 import type { Detour } from "../../../../../shared/events/snapshot.ts";
 import { planIndexOf } from "../../../../../shared/plan/plan-index.ts";
 import { routeText } from "../../../../../shared/projection/routes.ts";

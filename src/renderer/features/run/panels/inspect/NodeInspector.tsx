@@ -1,8 +1,8 @@
 /** Inspector for a node: its summary and thread, then memory and drives with changes marked, timers and inbox. */
 
 import { type ReactElement, useEffect, useRef, useState } from "react";
-import { factorText } from "../../../../../application/drawing/band-amounts.ts";
-import { nodeStateOf } from "../../../../../application/drawing/node-state.ts";
+import { factorText } from "../../../../../drawing/band-amounts.ts";
+import { nodeStateOf } from "../../../../../drawing/node-state.ts";
 import { describeFaults } from "../../../../../shared/command/fault-events.ts";
 import { messageLabel } from "../../../../../shared/events/program-messages.ts";
 import type { NodeView } from "../../../../../shared/events/snapshot.ts";

@@ -1,6 +1,6 @@
 /** The state that each program of the run in `RunContext` shows at the displayed time. Fills its parent. */
 import type { ReactElement } from "react";
-import { nodeStateOf } from "../../../../../application/drawing/node-state.ts";
+import { nodeStateOf } from "../../../../../drawing/node-state.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { strings } from "../../../../strings.ts";

@@ -1,6 +1,6 @@
 /** Table of links with their state and latency. */
 import { memo, type ReactElement } from "react";
-import { type LinkState, linkStateOf } from "../../../../../application/drawing/node-state.ts";
+import { type LinkState, linkStateOf } from "../../../../../drawing/node-state.ts";
 import { planIndexOf } from "../../../../../shared/plan/plan-index.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";

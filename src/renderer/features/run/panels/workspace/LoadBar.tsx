@@ -1,6 +1,6 @@
 /** The load of a node or group in a table cell. */
 import type { ReactElement } from "react";
-import { loadTone } from "../../../../../application/drawing/node-state.ts";
+import { loadTone } from "../../../../../drawing/node-state.ts";
 import { strings } from "../../../../strings.ts";
 
 /** Stands for a load or rate that does not exist, which is different from 0. */

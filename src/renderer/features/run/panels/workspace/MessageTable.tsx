@@ -1,7 +1,7 @@
 /** Tables of the messages in transit and of those just lost. Collapsed by default, because they change constantly. */
 
 import { type ReactElement, useState } from "react";
-import { isLost } from "../../../../../application/drawing/flights.ts";
+import { isLost } from "../../../../../drawing/flights.ts";
 import { messageLabel } from "../../../../../shared/events/program-messages.ts";
 import { countInTransit } from "../../../../../shared/events/snapshot.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";

@@ -1,7 +1,7 @@
 /** Table of nodes with their state, load and incoming message rate. */
 
 import { memo, type ReactElement } from "react";
-import { nodeStateOf } from "../../../../../application/drawing/node-state.ts";
+import { nodeStateOf } from "../../../../../drawing/node-state.ts";
 import type { NodeView } from "../../../../../shared/events/snapshot.ts";
 import { isConsideredDead, isSuspectedByMost } from "../../../../../shared/projection/node-roles.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";

@@ -1,0 +1,251 @@
+/**
+ * Lays out a state timeline by one rule: draw what has room for its name, merge the rest, and say what is left out.
+ * It knows no lab and no service. Pure.
+ */
+
+import type { Plan } from "../../shared/plan/plan.ts";
+import { isNodeBand } from "../bands.ts";
+import type { Box } from "../boxes.ts";
+import type { DiagramPin } from "../note-pin.ts";
+import { clipData } from "./clip-data.ts";
+import { type ArrowLayout, layOutArrows } from "./close-up/arrow-layout.ts";
+import { closeUpNote } from "./close-up/close-up-note.ts";
+import { stretchedAxis } from "./close-up/stretched-axis.ts";
+import { arrangeNetworkFaults, bandProblems, markSparseRow, outlinePartitions } from "./cluster-rows.ts";
+import { type Density, densities, type TimelineStyle } from "./densities.ts";
+import { layOutAxis, layOutKey, layOutNote } from "./footer.ts";
+import { chooseLanes, groupCloseUpLanes, groupLanes, type LaneGroup } from "./lane-groups.ts";
+import { type MarkedLane, markLane } from "./lane-marks.ts";
+import { type Mark, marginPx, type PlacedLane, type Section, type Sheet } from "./marks.ts";
+import { nameNodes } from "./node-names.ts";
+import { pinRowPx } from "./pin-row.ts";
+import { choosePoints, distinctPoints } from "./point-choice.ts";
+import { badgeRowPx, layOutPointList, type NumberedPoint, numberPoints, placeBadges } from "./point-marks.ts";
+import { segmentNodes } from "./segments.ts";
+import { stateTimelineStrings as strings } from "./strings.ts";
+import { linearAxis, type TimeAxis } from "./time-axis.ts";
+import type { StateTimelineData, TimelinePoint, TimeSpan } from "./timeline-data.ts";
+import { linePx, type MeasureText } from "./timeline-style.ts";
+import { layOutWork, showsWork } from "./work-rows.ts";
+
+export interface StateTimelineInput {
+	readonly plan: Plan;
+	readonly data: StateTimelineData;
+	readonly style: TimelineStyle;
+	readonly widthPx: number;
+	readonly heightPxMax: number;
+	readonly measure: MeasureText;
+	/** That of the axis, if it is not the data's. */
+	readonly range?: TimeSpan | undefined;
+	/** Selects and orders the lanes, and unfolds them. */
+	readonly nodes?: readonly number[] | undefined;
+	/** Those of an earlier layout. They are kept, and only split or added to. */
+	readonly groups?: readonly LaneGroup[] | undefined;
+	/** Of the user's notes, ascending. */
+	readonly pins?: readonly DiagramPin[] | undefined;
+	/** Leaves room for a heading. */
+	readonly topPx?: number;
+	/** Further sentences of the note. */
+	readonly remarks?: readonly string[];
+	/** The times of the faults that are known to have caused a failure. They are always numbered. */
+	readonly causesUs?: readonly number[] | undefined;
+}
+
+export interface StateTimelineLayout extends Pick<StateTimelineInput, "plan" | "data"> {
+	/** Above the limit if even the most compact form does not fit. */
+	readonly heightPx: number;
+	readonly axis: TimeAxis;
+	readonly axisTopPx: number;
+	readonly groups: readonly LaneGroup[];
+	/** With the rows of the network and the cluster. */
+	readonly lanes: readonly PlacedLane[];
+	readonly arrows: ArrowLayout;
+	readonly points: readonly NumberedPoint[];
+	/** Those in the range. */
+	readonly pins: readonly DiagramPin[];
+	/** Says what is left out. The drawer's style does not draw it. */
+	readonly note: string;
+	/** Everything but the arrows, from back to front. */
+	readonly marks: readonly Mark[];
+}
+
+/** The widths beside the plot. */
+export const plotMarginsPx = { left: 112, right: 8 } as const;
+const closeUpLanePx = 15;
+const closeUpPointsMax = 4;
+const sparseRowPxMax = 17;
+const sectionGapPx = 5;
+const noteNamesCharsMax = 70;
+
+interface Attempt extends StateTimelineInput, Sheet {
+	readonly density: Density;
+	readonly pins: readonly DiagramPin[];
+	readonly points: readonly NumberedPoint[];
+}
+
+interface LaneSection extends Section, Pick<StateTimelineLayout, "groups" | "arrows"> {
+	readonly rows: readonly MarkedLane[];
+	readonly undrawnFaultCount: number;
+}
+
+function layOutLanes(attempt: Attempt, topPx: number): LaneSection {
+	const { plan, data, axis, density, nodes, measure, groups: previous = [] } = attempt;
+	const { closeUp } = data;
+	const segments = segmentNodes(data, axis);
+	const dropsPlainLanes = density.dropsPlainLanes && nodes === undefined;
+	const grouping = { ...attempt, ...density, dropsPlainLanes, segments, previous };
+	const automatic = closeUp === null ? groupLanes(grouping) : groupCloseUpLanes(closeUp, grouping);
+	const groups = nodes === undefined ? automatic : chooseLanes(nodes, automatic, plan);
+
+	let bottomPx = topPx;
+	const takeRow = (heightPx: number, gapPx = density.gapPx): Box => {
+		const top = bottomPx;
+		bottomPx += heightPx + gapPx;
+		return { left: axis.leftPx, right: axis.rightPx, top, bottom: top + heightPx };
+	};
+	const sparseRowPx = Math.min(density.lanePx, sparseRowPxMax);
+	const network = arrangeNetworkFaults(data, plan, density.networkRowsMax);
+	const networkRows = network.rows.map((bands) => markSparseRow(attempt, bands, takeRow(sparseRowPx)));
+
+	const lanePx = closeUp === null ? density.lanePx : Math.min(density.lanePx, closeUpLanePx);
+	const gapPx = closeUp === null ? density.gapPx : density.arrowGapPx;
+	const lanesTopPx = bottomPx;
+	const places = groups.map((group, i) => ({
+		group,
+		box: takeRow(lanePx, i < groups.length - 1 ? gapPx : density.gapPx),
+	}));
+	const arrows = layOutArrows({
+		arrows: closeUp?.arrows ?? [],
+		axis,
+		toUs: data.toUs,
+		laneOf: (node) => places.find(({ group }) => group.nodes.includes(node))?.box,
+		obstacles: places.map(({ box }) => box),
+		bounds: { left: axis.leftPx - sectionGapPx, right: attempt.widthPx, top: lanesTopPx, bottom: bottomPx },
+		measure,
+	});
+	const outlines = outlinePartitions(attempt, data, places);
+	const edges = outlines.flatMap(({ left, right, top, bottom }) =>
+		[left, right].map((x) => ({ from: { x, y: top }, to: { x, y: bottom } })),
+	);
+	const lines = [...arrows.lines, ...edges];
+	const nodeRows = places.map(({ group, box }) => {
+		const members = group.nodes.map((node) => segments[node] ?? []);
+		return markLane(attempt, { group, box, members, pitchPx: lanePx + gapPx, lines, isCloseUp: closeUp !== null });
+	});
+
+	const problems = bandProblems(data, segments, attempt);
+	const clusterRows = problems.length === 0 ? [] : [markSparseRow(attempt, problems, takeRow(sparseRowPx))];
+	const rows = [...networkRows, ...nodeRows, ...clusterRows];
+	return {
+		rows,
+		arrows,
+		bottomPx,
+		groups: closeUp === null && nodes === undefined ? groups : previous,
+		marks: [...rows.flatMap(({ marks }) => marks), ...outlines.map((box): Mark => ({ kind: "outline", box }))],
+		undrawnFaultCount: network.omittedCount + data.bandsOmitted,
+	};
+}
+
+function writeNote(
+	{ plan, data, nodes, points, pins, style, remarks = [] }: Attempt,
+	{ rows, arrows, undrawnFaultCount }: LaneSection,
+): string {
+	const drawn = new Set(rows.flatMap(({ lane }) => lane.nodes));
+	const absent = data.nodes.flatMap(({ isClient }, node) => (isClient || drawn.has(node) ? [] : [node]));
+	const names =
+		nameNodes(plan, absent).find((text) => text.length <= noteNamesCharsMax) ?? strings.nodeCount(absent.length, plan);
+	const isComplete = nodes === undefined && data.bandsOmitted === 0;
+	const countFaults = (all: readonly TimelinePoint[]): number =>
+		all.reduce((sum, { tone, count }) => sum + (tone === "fault" ? count : 0), 0);
+	const unlistedCount = style === "drawer" ? 0 : countFaults(distinctPoints(data.points)) - countFaults(points);
+	const sentences = [
+		data.closeUp !== null && closeUpNote(data, arrows),
+		absent.length > 0 &&
+			data.closeUp === null &&
+			(isComplete ? strings.upThroughout(names) : strings.withoutLane(names)),
+		unlistedCount > 0 && strings.unlistedFaults(unlistedCount),
+		undrawnFaultCount > 0 && strings.undrawnFaults(undrawnFaultCount),
+		data.omitsProgramStates === true && strings.withoutProgramStates,
+		pins.length > 0 && style === "export" && strings.pins,
+		...remarks,
+	];
+	return sentences.filter(Boolean).join(" ");
+}
+
+/** The lane that a point is about: that of the network's fault which it begins or ends, or else its main node's. */
+function findLane(
+	{ atUs, tone, nodes }: TimelinePoint,
+	{ bands }: StateTimelineData,
+	lanes: readonly PlacedLane[],
+): PlacedLane | undefined {
+	const [node = -1] = nodes;
+	const isEdge = (band: { readonly fromUs: number; readonly toUs: number | null }): boolean =>
+		(tone === "fault" && band.fromUs === atUs) || (tone === "repair" && band.toUs === atUs);
+	const own = lanes.find((lane) => lane.nodes.includes(node));
+	if (bands.some((band) => isNodeBand(band) && band.node === node && isEdge(band))) return own;
+	return lanes.find((lane) => lane.bands.some((band) => band.look === "network" && isEdge(band))) ?? own;
+}
+
+function prepareAttempt(input: StateTimelineInput, density: Density): Attempt {
+	const { data, style, widthPx, range = data, causesUs } = input;
+	const isCloseUp = data.closeUp !== null;
+	const pointsMax = isCloseUp ? Math.min(density.pointsMax, closeUpPointsMax) : density.pointsMax;
+	const pins = (input.pins ?? []).filter(({ atUs }) => atUs >= range.fromUs && atUs <= range.toUs);
+	// The numbers belong to the notes, if there are any.
+	const isLettered = style === "report" || (input.pins ?? []).length > 0;
+	const points = numberPoints(choosePoints(data, { countMax: pointsMax, isCloseUp, causesUs }), isLettered);
+	const edges = { leftPx: plotMarginsPx.left, rightPx: widthPx - plotMarginsPx.right };
+	const momentsUs = points.map(({ atUs }) => atUs);
+	const axis = isCloseUp && style !== "drawer" ? stretchedAxis(data, edges, momentsUs) : linearAxis(range, edges);
+	return { ...input, density, points, pins, axis };
+}
+
+function layOut(attempt: Attempt): StateTimelineLayout {
+	const { plan, data, axis, points, pins, density, topPx = 0 } = attempt;
+	const isDrawer = attempt.style === "drawer";
+	const section = layOutLanes(attempt, topPx + (points.length > 0 ? badgeRowPx : 2 * marginPx));
+	const lanes = section.rows.map(({ lane }) => lane);
+	const work = layOutWork(attempt, showsWork(data) ? data : { ...data, work: null }, {
+		topPx: section.bottomPx,
+		rowPx: density.workRowPx,
+		checkRowsMax: isDrawer ? 1 : data.failedChecks.length,
+		hasTotals: !isDrawer,
+	});
+	const axisTopPx = work.bottomPx + (axis.silences.length > 0 ? linePx + 1 : 0) + (pins.length > 0 ? pinRowPx : 0);
+	const scale = layOutAxis(attempt, axisTopPx);
+	const { leaders, badges } = placeBadges(attempt, points, {
+		topPx,
+		bottomPx: axisTopPx,
+		targetOf: (point) => findLane(point, data, lanes)?.box.top,
+	});
+	const list = layOutPointList(attempt, points, data, scale.bottomPx + (isDrawer ? 0 : sectionGapPx));
+	const key = layOutKey(attempt, isDrawer ? [] : section.rows.flatMap(({ unlabelled }) => unlabelled), list.bottomPx);
+	const note = writeNote(attempt, section);
+	const footnote = layOutNote(attempt, isDrawer ? "" : note, key.bottomPx);
+	const marks = [leaders, ...[section, work, scale, list, key, footnote].flatMap((each) => each.marks), ...badges];
+	const { groups, arrows } = section;
+	return {
+		plan,
+		data,
+		axis,
+		axisTopPx,
+		groups,
+		lanes,
+		arrows,
+		points,
+		pins,
+		note,
+		marks,
+		heightPx: Math.ceil(footnote.bottomPx),
+	};
+}
+
+export function layOutStateTimeline(input: StateTimelineInput): StateTimelineLayout {
+	const data = clipData(input.data, input.range ?? input.data);
+	let layout: StateTimelineLayout | undefined;
+	for (const density of densities[input.style]) {
+		layout = layOut(prepareAttempt({ ...input, data }, density));
+		if (layout.heightPx <= input.heightPxMax) break;
+	}
+	return layout as StateTimelineLayout;
+}

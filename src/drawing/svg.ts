@@ -1,0 +1,168 @@
+/**
+ * Builds SVG markup, with escaped attributes and text, and numbers rounded to two decimals. For any node names, the
+ * result is a well-formed document without scripts, styles or links. Pure.
+ */
+import type { Plan } from "../shared/plan/plan.ts";
+
+export type Attributes = { readonly [name: string]: string | number | undefined };
+
+/** Characters that XML forbids even when escaped, including lone surrogates. */
+const forbiddenCharacters = /[^\t\n\r\P{Cc}]|[\p{Cs}\ufffe\uffff]/gu;
+const escapes: { readonly [character: string]: string } = {
+	"&": "&amp;",
+	"<": "&lt;",
+	">": "&gt;",
+	'"': "&quot;",
+	"'": "&#39;",
+};
+
+/** Replaces characters that XML forbids. */
+export function sanitiseXmlText(text: string): string {
+	return text.replace(forbiddenCharacters, "□");
+}
+
+export function escapeXml(text: string): string {
+	return sanitiseXmlText(text).replace(/[&<>"']/g, (character) => escapes[character] ?? character);
+}
+
+export function svgNumber(value: number): string {
+	return String(Math.round(value * 100) / 100 + 0);
+}
+
+/** @param children markup that is already escaped */
+export function element(name: string, attributes: Attributes, ...children: readonly string[]): string {
+	let text = `<${name}`;
+	for (const [key, value] of Object.entries(attributes)) {
+		if (value !== undefined) text += ` ${key}="${typeof value === "number" ? svgNumber(value) : escapeXml(value)}"`;
+	}
+	return children.length === 0 ? `${text}/>` : `${text}>${children.join("")}</${name}>`;
+}
+
+const sansFontFamily = "system-ui, 'Segoe UI', 'Noto Sans', 'DejaVu Sans', sans-serif";
+const monoFontFamily = "ui-monospace, 'Cascadia Mono', 'DejaVu Sans Mono', Menlo, monospace";
+
+export interface SvgTextOptions {
+	readonly x: number;
+	readonly y: number;
+	readonly size: number;
+	readonly fill: string;
+	readonly weight?: number;
+	readonly anchor?: "start" | "middle" | "end";
+	readonly isMono?: boolean;
+}
+
+export function svgText(text: string, { x, y, size, fill, weight, anchor, isMono }: SvgTextOptions): string {
+	const family = isMono === true ? monoFontFamily : undefined;
+	return element(
+		"text",
+		{ x, y, "font-size": size, fill, "font-weight": weight, "text-anchor": anchor, "font-family": family },
+		escapeXml(text),
+	);
+}
+
+/** An estimate, because font metrics are not available without a DOM. */
+export function textWidth(text: string, size: number): number {
+	return [...text].length * size * 0.58;
+}
+
+/** Truncates the text with an ellipsis to fit `widthPx`. */
+export function clipText(text: string, size: number, widthPx: number): string {
+	const characters = [...text];
+	const lengthMax = Math.max(1, Math.floor(widthPx / (size * 0.58)));
+	return characters.length <= lengthMax ? text : `${characters.slice(0, lengthMax - 1).join("")}…`;
+}
+
+/** Breaks the text at spaces into rows that fit `widthPx`. */
+export function wrapText(text: string, size: number, widthPx: number): readonly string[] {
+	const rows: string[] = [];
+	for (const word of text.split(" ")) {
+		const longer = `${rows.at(-1)} ${word}`;
+		if (rows.length > 0 && textWidth(longer, size) <= widthPx) rows[rows.length - 1] = longer;
+		else rows.push(word);
+	}
+	return rows;
+}
+
+/** Path data of a polyline. */
+export function polylinePath(points: readonly { readonly x: number; readonly y: number }[]): string {
+	return `M${points.map(({ x, y }) => `${svgNumber(x)} ${svgNumber(y)}`).join("L")}`;
+}
+
+export interface SvgDocumentOptions {
+	readonly widthPx: number;
+	readonly heightPx: number;
+	/** Accessible name. */
+	readonly title: string;
+	readonly description: string;
+	readonly background: string;
+	/** Prefix that keeps ids unique when a page has several drawings. */
+	readonly id?: string;
+	readonly fontFamily?: string;
+}
+
+/** Wraps content in a standalone SVG document or, with `isInline`, in an element for an HTML page. */
+export function svgDocument(
+	{
+		widthPx,
+		heightPx,
+		title,
+		description,
+		background,
+		id = "picture",
+		fontFamily = sansFontFamily,
+	}: SvgDocumentOptions,
+	content: string,
+	isInline = false,
+): string {
+	const titleId = `${id}-title`;
+	const descriptionId = `${id}-text`;
+	const svg = element(
+		"svg",
+		{
+			...(isInline ? {} : { xmlns: "http://www.w3.org/2000/svg" }),
+			viewBox: `0 0 ${svgNumber(widthPx)} ${svgNumber(heightPx)}`,
+			width: widthPx,
+			height: heightPx,
+			role: "img",
+			"aria-labelledby": `${titleId} ${descriptionId}`,
+			"font-family": fontFamily,
+		},
+		element("title", { id: titleId }, escapeXml(title)),
+		element("desc", { id: descriptionId }, escapeXml(description)),
+		element("rect", { width: widthPx, height: heightPx, fill: background }),
+		content,
+	);
+	return isInline ? svg : `<?xml version="1.0" encoding="UTF-8"?>\n${svg}\n`;
+}
+
+/** Inserts a `<metadata>` element after the description. */
+export function withMetadata(svg: string, metadata: string): string {
+	const descriptionEndTag = "</desc>"; // the first match is ours, because text is escaped
+	const insertOffset = svg.indexOf(descriptionEndTag) + descriptionEndTag.length;
+	return svg.slice(0, insertOffset) + element("metadata", {}, escapeXml(metadata)) + svg.slice(insertOffset);
+}
+
+/** The title and subtitle above a drawing. */
+export interface Heading {
+	readonly title: string;
+	/** Parts of the subtitle: lab, seed, time and so on. */
+	readonly details: readonly string[];
+}
+
+/** The details that tell a run from the lab's own scenario. */
+export function runModeLabels({ variant, freePlay }: Pick<Plan, "variant" | "freePlay">): readonly string[] {
+	return [...(freePlay === undefined ? [] : ["free play"]), ...(variant === "" ? [] : [`variant ${variant}`])];
+}
+
+export const headingPx = 58;
+
+export function headingSvg(
+	{ title, details }: Heading,
+	colours: { readonly ink: string; readonly soft: string },
+	widthPx: number,
+): string {
+	return (
+		svgText(clipText(title, 18, widthPx - 40), { x: 20, y: 28, size: 18, weight: 700, fill: colours.ink }) +
+		svgText(clipText(details.join("  ·  "), 12.5, widthPx - 40), { x: 20, y: 47, size: 12.5, fill: colours.soft })
+	);
+}

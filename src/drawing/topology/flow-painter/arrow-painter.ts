@@ -1,0 +1,81 @@
+/** Paints the arrows between tokens and nodes: copied to, waits for, follows, no longer calls. Pure. */
+import type { Arrow } from "../../../shared/view/shelves.ts";
+import { type Box, contains } from "../../boxes.ts";
+import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../message-path.ts";
+import type { DrawingColour } from "../../palette.ts";
+import { trimStart } from "../link-routes.ts";
+import { toStroke } from "../link-symbols.ts";
+import type { Painter } from "../node-painter.ts";
+import type { DrawnArrow } from "./arrow-routes.ts";
+
+export interface ArrowStyle {
+	readonly colour: DrawingColour;
+	readonly widthPx: number;
+	readonly dash?: readonly number[];
+}
+
+export const arrowStyles: { readonly [kind in Arrow["kind"]]: ArrowStyle } = {
+	transfer: { colour: "accent", widthPx: 2.6 },
+	wait: { colour: "warning", widthPx: 2.4, dash: [7, 4] },
+	stuck: { colour: "bad", widthPx: 3.4 },
+	follow: { colour: "accent", widthPx: 2 },
+	open: { colour: "warning", widthPx: 3 },
+};
+const head = { lengthPx: 10, halfWidthPx: 3.5 };
+/** The lever's ratios are of the gap, and the gap's ratio is of the whole line. */
+const openSwitch = { gapPxMax: 48, gapRatioMax: 0.5, reachRatio: 0.85, liftRatio: 0.55, contactRatio: 0.11 };
+
+function partsOutside(points: readonly Point[], gaps: readonly Box[]): readonly (readonly Point[])[] {
+	const parts: Point[][] = [[]];
+	for (const point of points) {
+		if (gaps.some((gap) => contains(gap, point))) parts.push([]);
+		else parts.at(-1)?.push(point);
+	}
+	return parts.filter(({ length }) => length > 1);
+}
+
+/** A line with a gap between two contacts, and a raised lever on the caller's side. */
+function paintOpenSwitch({ surface, palette }: Omit<Painter, "layout">, points: readonly Point[]): void {
+	const lengthPx = points.slice(1).reduce((sum, point, index) => sum + distance(points[index] as Point, point), 0);
+	const gapPx = Math.min(openSwitch.gapPxMax, lengthPx * openSwitch.gapRatioMax);
+	const middle = pointAlong(points, 0.5);
+	const untilGap = (line: readonly Point[], ratio: number): readonly Point[] => {
+		const end = pointAlong(points, ratio);
+		const passed = line.findIndex((point) => distance(point, line[0] as Point) >= distance(end, line[0] as Point));
+		return [...line.slice(0, Math.max(1, passed)), end];
+	};
+	const halfRatio = gapPx / 2 / (lengthPx || 1);
+	const wires = [untilGap(points, 0.5 - halfRatio), untilGap(points.toReversed(), 0.5 + halfRatio)];
+	const [pivot = middle, contact = middle] = wires.map((wire) => wire.at(-1));
+	const reach = interpolate(pivot, contact, openSwitch.reachRatio);
+	const [upper, lower] = [1, -1].map((side) =>
+		offsetFromLine(pivot, contact, reach, side * gapPx * openSwitch.liftRatio),
+	) as [Point, Point];
+	const style = { stroke: palette[arrowStyles.open.colour], widthPx: arrowStyles.open.widthPx };
+	// The link under it must not close the gap.
+	surface.lines([toStroke([pivot, contact])], { ...style, stroke: palette.paper });
+	surface.lines([...wires, [pivot, upper.y <= lower.y ? upper : lower]].map(toStroke), style);
+	for (const { x, y } of [pivot, contact])
+		surface.circle(x, y, gapPx * openSwitch.contactRatio, { ...style, fill: palette.raised });
+}
+
+export function paintArrow(
+	painter: Omit<Painter, "layout">,
+	arrow: Pick<DrawnArrow, "kind" | "points" | "gaps">,
+): void {
+	if (arrow.kind === "open") paintOpenSwitch(painter, arrow.points);
+	else paintStyledArrow(painter, arrow, arrowStyles[arrow.kind]);
+}
+
+export function paintStyledArrow(
+	{ surface, palette }: Omit<Painter, "layout">,
+	{ points, gaps = [] }: Pick<DrawnArrow, "points" | "gaps">,
+	{ colour, ...line }: ArrowStyle,
+): void {
+	const tip = points.at(-1) as Point;
+	const shaft = trimStart(points.toReversed(), (point) => distance(point, tip) < head.lengthPx).toReversed();
+	const base = shaft.at(-1) as Point;
+	const cornerAt = (side: number): Point => offsetFromLine(base, tip, base, side * (head.halfWidthPx + line.widthPx));
+	surface.lines(partsOutside(shaft, gaps).map(toStroke), { ...line, stroke: palette[colour] });
+	surface.lines([toStroke([cornerAt(1), tip, cornerAt(-1)])], { fill: palette[colour] }, true);
+}

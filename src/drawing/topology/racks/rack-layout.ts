@@ -1,0 +1,252 @@
+/**
+ * The layout of the flow view for many machines behind one terminal: a card for each rack, under a strip with the file in
+ * use, the name servers and the laptop. Its parts are ordinary items and frames, so tools, walls and stories work on it.
+ * Nodes cannot be dragged. Pure.
+ */
+
+import type { Plan } from "../../../shared/plan/plan.ts";
+import type { ComputerOutline } from "../../../shared/view/computer.ts";
+import type { LabOutline, NodeGroup } from "../../../shared/view/outline.ts";
+import { type Box, boxAround, centreOf, type Size, sizeOf } from "../../boxes.ts";
+import { drawingLabels } from "../../labels.ts";
+import { bareItem } from "../flow-layout/cards.ts";
+import { boundsOf, moveItem } from "../flow-layout/pieces.ts";
+import type { Frame } from "../flow-view.ts";
+import {
+	displayName,
+	estimateWidth,
+	groupGrid,
+	groupPaddingPx,
+	lineHeight,
+	type SizeContext,
+	shortenToFit,
+} from "../item-sizes.ts";
+import type { PlacedItem } from "../placement.ts";
+import { createLayout, type PlacedVertex, placeVerticesAndLinks, type TopologyLayout } from "../topology-layout.ts";
+import { buildModel, globOf, type Item, type ModelOptions, type TopologyModel } from "../topology-model.ts";
+import { arrangeRacks, cellHitBox, formsOf, gridSizeMin, placeRacks, type RackContent } from "./rack-grid.ts";
+import { type HeaderContent, headerSizeMin, placeHeader } from "./rack-header.ts";
+import type { RackView } from "./rack-view.ts";
+import { wireRacks } from "./rack-wiring.ts";
+
+export interface RackLayoutRequest extends Pick<ModelOptions, "hidden" | "expanded"> {
+	readonly plan: Plan;
+	readonly outline: LabOutline;
+	readonly size: Size;
+}
+
+const style = { radius: 18, fontPx: 15, fontPxMin: 13 };
+/** The beads of the name servers are as large as beside a node of this radius. */
+const foldRadiusPx = 30;
+/** At the sides, it leaves room for arrows and for the marks of links. */
+const margins = { sidePx: 14, bottomPx: 6 };
+const widthPxMax = 1_100;
+const growthRatio = 1.03;
+/** More beads stand in several rows, without room for a name under each. */
+const rackName = { beadsMax: 6, widthEm: 3.7, pitchPx: 52 };
+const unfolded = { radius: 13, widthPxMin: 64, paddingPx: 7, gapPx: 5 };
+
+const nameWidthOf = ({ name }: Pick<Item, "name">): number => estimateWidth(displayName(name), style.fontPx);
+
+/** Who stands where. */
+interface Cast {
+	readonly model: TopologyModel;
+	readonly laptop: Item | undefined;
+	readonly namesGroup: NodeGroup;
+	/** One item while they are folded. */
+	readonly nameServers: readonly Item[];
+	/** `nodes` has those that are drawn in the rack, and `group.nodes` also its name server. */
+	readonly racks: readonly Pick<Frame, "group" | "nodes">[];
+}
+
+function castOf(request: RackLayoutRequest, { laptop, nameServers }: ComputerOutline): Cast {
+	const { plan, outline } = request;
+	const fallback = (id: string, title: string, nodes: readonly number[]): NodeGroup => ({
+		id,
+		title,
+		name: drawingLabels.titledGroup(title),
+		nodes,
+		isFolded: false,
+	});
+	const isNameServer = (node: number): boolean => nameServers.includes(node);
+	const namesGroup =
+		outline.groups.find(({ nodes, region }) => region === undefined && nodes.every(isNameServer)) ??
+		fallback("names", drawingLabels.racks.nameServers, nameServers);
+	const homes = new Map(namesGroup.nodes.map((node) => [node, namesGroup]));
+	const model = buildModel(plan, { ...request, collapses: false, homes });
+	const nodeItems = model.items.filter(({ kind }) => kind !== "switch");
+	const members = nodeItems.map(({ vertices }) => vertices[0]).filter((node) => node !== laptop && !homes.has(node));
+	const rackOf = new Map(outline.groups.toReversed().flatMap((group) => group.nodes.map((node) => [node, group])));
+	const byGroup = Map.groupBy(members, (node) => rackOf.get(node));
+	const restTitle = byGroup.size > 1 ? drawingLabels.racks.otherMachines : drawingLabels.racks.machines;
+	return {
+		model,
+		laptop: nodeItems.find(({ vertices }) => vertices[0] === laptop),
+		namesGroup,
+		nameServers: nodeItems.filter(({ vertices }) => homes.has(vertices[0])),
+		racks: [...byGroup].map(([group, nodes]) => ({
+			nodes,
+			group: group === undefined ? fallback("machines", restTitle, nodes) : { ...group, isFolded: false },
+		})),
+	};
+}
+
+const unfoldedPitchOf = (items: readonly Item[]): number =>
+	Math.max(unfolded.widthPxMin, ...items.map(nameWidthOf)) + unfolded.gapPx;
+
+/** Of a long title, the last word is most likely to tell the racks apart. */
+function rackNamesOf({ nameServers: [first] }: Cast, { groups }: LabOutline): HeaderContent["rackNames"] {
+	if (first?.kind !== "folded" || first.vertices.length > rackName.beadsMax) return new Map();
+	const entries = first.vertices.flatMap((node) => {
+		const title = groups.find(({ region, nodes }) => region !== undefined && nodes.includes(node))?.title;
+		if (title === undefined) return [];
+		const text = estimateWidth(title, 1) <= rackName.widthEm ? title : title.slice(title.lastIndexOf(" ") + 1);
+		return [[node, shortenToFit(text, rackName.widthEm)] as const];
+	});
+	return new Map(entries);
+}
+
+function measureNameServers(
+	{ nameServers, namesGroup }: Cast,
+	context: SizeContext,
+	hasRackNames: boolean,
+): Size | undefined {
+	const [first] = nameServers;
+	if (first === undefined) return undefined;
+	if (first.kind === "folded") {
+		const { width, height } = groupGrid(first, context);
+		const namedPx = hasRackNames ? first.vertices.length * rackName.pitchPx + groupPaddingPx * 2 : 0;
+		return { width: Math.max(width, namedPx), height };
+	}
+	const titlePx = nameWidthOf({ name: namesGroup.title }) + lineHeight(style);
+	const width = Math.max(titlePx, nameServers.length * unfoldedPitchOf(nameServers)) + unfolded.paddingPx * 2;
+	return { width, height: lineHeight(style) * 2 + unfolded.radius * 2 + unfolded.gapPx * 2 + unfolded.paddingPx };
+}
+
+/** Enlarges the canvas until the racks fit. */
+function fitRacks(content: RackContent, header: HeaderContent, wanted: Size): { size: Size; view: RackView } {
+	const arrangement = arrangeRacks(content);
+	const headerMin = headerSizeMin(header);
+	for (let size = wanted; ; size = { width: size.width * growthRatio, height: size.height * growthRatio }) {
+		const free = { width: size.width - margins.sidePx * 2, height: size.height - headerMin.height - margins.bottomPx };
+		const minimums = formsOf(arrangement).map((form) => ({ form, ...gridSizeMin(content, arrangement, form) }));
+		const fitting = minimums.find(({ width, height }) => width <= free.width && height <= free.height);
+		if (fitting === undefined || headerMin.width > free.width) continue;
+		const width = Math.min(free.width, Math.max(widthPxMax, fitting.width, headerMin.width));
+		const left = (size.width - width) / 2;
+		const room = { left, right: left + width, top: headerMin.height, bottom: size.height - margins.bottomPx };
+		return { size, view: placeRacks(content, { arrangement, form: fitting.form, room }, placeHeader(header, room)) };
+	}
+}
+
+const itemAt = (item: Item, body: Box): PlacedItem => moveItem(bareItem(item, sizeOf(body)), centreOf(body));
+
+function placeNameServers({ nameServers, namesGroup: group }: Cast, box: Box | undefined) {
+	const [first] = nameServers;
+	if (first === undefined || box === undefined) return { items: [], frames: [] };
+	if (first.kind === "folded") return { items: [itemAt(first, box)], frames: [] };
+	const { radius, paddingPx, gapPx } = unfolded;
+	const linePx = lineHeight(style);
+	const top = box.top + gapPx;
+	const heading = { left: box.left + paddingPx, right: box.right - paddingPx, top, bottom: top + linePx };
+	const pitchPx = (heading.right - heading.left) / nameServers.length;
+	const items = nameServers.map((item, index): PlacedItem => {
+		const centre = { x: heading.left + (index + 0.5) * pitchPx, y: heading.bottom + gapPx + radius };
+		const labelSize = { width: pitchPx - gapPx, height: linePx };
+		const label = boxAround({ x: centre.x, y: centre.y + radius + 1 + linePx / 2 }, labelSize);
+		return { ...itemAt(item, boxAround(centre, { width: radius * 2, height: radius * 2 })), label };
+	});
+	const nodes = nameServers.map(({ vertices }) => vertices[0]);
+	return { items, frames: [{ group, nodes, box, heading, isOneTier: false, shelves: [] }] };
+}
+
+function placeLaptop({ laptop }: Cast, body: Box | undefined): readonly PlacedItem[] {
+	if (laptop === undefined || body === undefined) return [];
+	const size = { width: nameWidthOf(laptop), height: lineHeight(style) };
+	const label = boxAround({ x: centreOf(body).x, y: body.top - unfolded.gapPx - size.height / 2 }, size);
+	return [{ ...itemAt(laptop, body), side: "above", label }];
+}
+
+/** An item for each row, or one for the cells of each rack. */
+function placeMachines({ model, racks }: Cast, view: RackView): readonly PlacedItem[] {
+	const itemOf = new Map(model.items.map((item) => [item.vertices[0], item]));
+	if (view.form !== "cells")
+		return [...view.machines.values()].map(({ node, symbol, name, copies }) => ({
+			...itemAt(itemOf.get(node) as Item, symbol),
+			side: "right",
+			label: { ...copies, top: name.top },
+		}));
+	return racks.map(({ group, nodes }) => {
+		const members = nodes.map((node) => itemOf.get(node) as Item);
+		const item: Item = {
+			...(members[0] as Item),
+			kind: "summary",
+			group,
+			vertices: nodes as Item["vertices"],
+			name: globOf(members.map(({ name }) => name)),
+			links: members.flatMap(({ links }) => links),
+		};
+		return itemAt(item, boundsOf(nodes.flatMap((node) => view.machines.get(node)?.box ?? [])));
+	});
+}
+
+function refineVertex(view: RackView, vertex: PlacedVertex, node: number): PlacedVertex {
+	const { item } = vertex;
+	const place = view.machines.get(node);
+	if (item.kind === "node") return { ...vertex, radius: item.body.right - item.x };
+	if (item.kind === "folded" && view.header.rackNames.size > 0) {
+		const x = item.body.left + groupPaddingPx + (item.vertices.indexOf(node) + 0.5) * rackName.pitchPx;
+		return { ...vertex, x, label: boxAround({ x, y: vertex.y }, { width: 0, height: 0 }) };
+	}
+	if (place === undefined) return vertex;
+	const { width, height } = sizeOf(place.box);
+	const centre = centreOf(place.box);
+	const label = boxAround(centre, { width: 0, height: 0 });
+	return { ...vertex, ...centre, radius: Math.min(width, height) / 2, label, tile: cellHitBox(place) };
+}
+
+export function layOutRacks(request: RackLayoutRequest, computer: ComputerOutline): TopologyLayout {
+	const { plan, outline } = request;
+	const cast = castOf(request, computer);
+	const context = { plan, style: { ...style, radius: foldRadiusPx }, noteWidthEm: 0, canvas: request.size };
+	const coreCounts = new Map(computer.machines.map(({ node, cores }) => [node, cores]));
+	const racks = cast.racks.map(({ nodes }) => nodes);
+	const content: RackContent = {
+		racks,
+		nameWidthPx: Math.max(
+			0,
+			...racks.flat().flatMap((node) => (plan.nodes[node] ? nameWidthOf(plan.nodes[node]) : [])),
+		),
+		coreCountOf: (node) => coreCounts.get(node) ?? 0,
+	};
+	const rackNames = rackNamesOf(cast, outline);
+	const header = {
+		rackNames,
+		nameServers: measureNameServers(cast, context, rackNames.size > 0),
+		laptopWidthPx: cast.laptop && nameWidthOf(cast.laptop),
+	};
+	const { size, view } = fitRacks(content, header, request.size);
+	const names = placeNameServers(cast, view.header.nameServers);
+	const rackFrames = view.racks.map(({ box, title: heading }, index): Frame => {
+		const { group, nodes } = cast.racks[index] as Cast["racks"][number];
+		return { group, nodes, box, heading, isOneTier: false, shelves: [] };
+	});
+	const frames = [...rackFrames, ...names.frames];
+	const nodeItems = [...placeLaptop(cast, view.header.laptop), ...names.items, ...placeMachines(cast, view)];
+	const placed = placeVerticesAndLinks(cast.model, { items: nodeItems, edges: [] }, context);
+	const nodeVertices = placed.vertices.map((vertex, node) => vertex && refineVertex(view, vertex, node));
+	const { flowView, ...wiring } = wireRacks({ plan, model: cast.model, view, frames, nodeItems, nodeVertices });
+	const geometry = {
+		...placed,
+		...wiring,
+		size,
+		style,
+		flowView: { ...flowView, outline, frames, freeShelves: [], idleLanes: [], racks: view },
+		followsPositions: false,
+		regions: [],
+		discs: [],
+		fans: [],
+		boundary: undefined,
+	};
+	return createLayout(plan, () => geometry, new Map());
+}
