@@ -3,7 +3,7 @@ import { groupAdjacent } from "../../shared/group-by.ts";
 import { countUntil } from "../../shared/health/count-until.ts";
 import { importances } from "../../shared/narration/turning-point.ts";
 import type { Band } from "../bands.ts";
-import { bandState } from "../timeline/band-labels.ts";
+import { bandState } from "../event-timeline/band-labels.ts";
 import { type Look, shades, spanPx } from "./marks.ts";
 import { stateTimelineStrings as strings } from "./strings.ts";
 import type { TimeAxis } from "./time-axis.ts";

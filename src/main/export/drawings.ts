@@ -1,14 +1,14 @@
 /** SVG exports: the topology at a given time, and the timeline (space-time diagram). */
 
 import { type ExportMetadata, serialiseMetadataAscii } from "../../application/session/export-metadata.ts";
+import { timelineSvg } from "../../drawing/event-timeline/timeline-svg.ts";
+import type { TimelineTimeBase } from "../../drawing/event-timeline/timeline-types.ts";
 import { drawingLabels } from "../../drawing/labels.ts";
 import type { Point } from "../../drawing/message-path.ts";
 import { type DrawingPalette, type DrawingTheme, palettes } from "../../drawing/palette.ts";
 import { stateTimelineSvg } from "../../drawing/state-timeline/state-timeline-svg.ts";
 import type { TimeSpan } from "../../drawing/state-timeline/timeline-data.ts";
 import { type Heading, runModeLabels, withMetadata } from "../../drawing/svg.ts";
-import { timelineSvg } from "../../drawing/timeline/timeline-svg.ts";
-import type { TimelineTimeBase } from "../../drawing/timeline/timeline-types.ts";
 import { layOutForExport, topologySvg } from "../../drawing/topology/topology-svg.ts";
 import { branchLabel } from "../../shared/projection/common-labels.ts";
 import type { Story } from "../../shared/story/story.ts";

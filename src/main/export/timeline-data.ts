@@ -1,14 +1,14 @@
 /** Reads the data of a timeline drawing from a log. Above a limit, a density map replaces the individual events. */
 
 import { type Band, BandFold } from "../../drawing/bands.ts";
-import type { StateTimelineData } from "../../drawing/state-timeline/timeline-data.ts";
-import { isLaneEvent } from "../../drawing/timeline/timeline-layout.ts";
+import { isLaneEvent } from "../../drawing/event-timeline/timeline-layout.ts";
 import type {
 	DiagramArrow,
 	DiagramDensity,
 	DiagramEvent,
 	DiagramFault,
-} from "../../drawing/timeline/timeline-types.ts";
+} from "../../drawing/event-timeline/timeline-types.ts";
+import type { StateTimelineData } from "../../drawing/state-timeline/timeline-data.ts";
 import { registry } from "../../os/registry.ts";
 import { ControlMarkFold } from "../../shared/command/control-marks.ts";
 import { offsetOf, readUs, recordAtWord, recordNodeWord } from "../../shared/events/event-record.ts";

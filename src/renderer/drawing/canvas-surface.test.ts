@@ -2,16 +2,21 @@
 import { DOMParser, type Element } from "@xmldom/xmldom";
 import { expect, test } from "vitest";
 import type { Band } from "../../drawing/bands.ts";
+import { emptyStrip, layOutStrip } from "../../drawing/event-timeline/band-strip.ts";
+import { layOutLanes } from "../../drawing/event-timeline/lanes.ts";
+import { LocalClocks } from "../../drawing/event-timeline/local-clocks.ts";
+import { drawTimeline } from "../../drawing/event-timeline/timeline-drawing.ts";
+import { TimelineLayout } from "../../drawing/event-timeline/timeline-layout.ts";
+import {
+	axisPx,
+	isLogicalTimeBase,
+	nameColumnPx,
+	type TimelineScene,
+} from "../../drawing/event-timeline/timeline-scene.ts";
+import type { DiagramArrow, DiagramEvent } from "../../drawing/event-timeline/timeline-types.ts";
 import { palettes } from "../../drawing/palette.ts";
 import { textWidth } from "../../drawing/svg.ts";
 import { SvgSurface } from "../../drawing/svg-surface.ts";
-import { emptyStrip, layOutStrip } from "../../drawing/timeline/band-strip.ts";
-import { layOutLanes } from "../../drawing/timeline/lanes.ts";
-import { LocalClocks } from "../../drawing/timeline/local-clocks.ts";
-import { drawTimeline } from "../../drawing/timeline/timeline-drawing.ts";
-import { TimelineLayout } from "../../drawing/timeline/timeline-layout.ts";
-import { axisPx, isLogicalTimeBase, nameColumnPx, type TimelineScene } from "../../drawing/timeline/timeline-scene.ts";
-import type { DiagramArrow, DiagramEvent } from "../../drawing/timeline/timeline-types.ts";
 import { type CanvasContext, CanvasSurface } from "./canvas-surface.ts";
 
 /** Uses the SVG surface's width estimate, so that text measurement causes no differences. */

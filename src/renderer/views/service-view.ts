@@ -18,8 +18,8 @@
  * - The service's `captions.ts`, beside its profile, labels the nodes of the topology. It reads the same model.
  */
 import type { ComponentType } from "react";
-import type { LaneNote } from "../../drawing/timeline/lesson-timeline.ts";
-import type { DiagramArrow } from "../../drawing/timeline/timeline-types.ts";
+import type { LaneNote } from "../../drawing/event-timeline/lesson-timeline.ts";
+import type { DiagramArrow } from "../../drawing/event-timeline/timeline-types.ts";
 import type { LabCondition } from "../../shared/view/select-for-plan.ts";
 import type { FactHistory, ViewProps } from "../../shared/view/view.ts";
 import type { RunController } from "../features/run/state/run-controller.ts";

@@ -1,9 +1,9 @@
 /** The drawings and charts of the report's folded sections. */
 
 import { chartLinesMax, chartSvg } from "../../../drawing/chart-svg.ts";
+import { timelineSvg } from "../../../drawing/event-timeline/timeline-svg.ts";
 import { drawingLabels } from "../../../drawing/labels.ts";
 import { pagePalette } from "../../../drawing/palette.ts";
-import { timelineSvg } from "../../../drawing/timeline/timeline-svg.ts";
 import { layOutForExport, topologySvg } from "../../../drawing/topology/topology-svg.ts";
 import { nodeNounOf } from "../../../shared/plan/node-noun.ts";
 import { formatAccountTime, formatShortDuration, formatTimeRange } from "../../../shared/time-text.ts";

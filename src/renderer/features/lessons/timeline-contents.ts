@@ -1,6 +1,6 @@
 /** Selects the messages and notes of a lesson's timeline. Pure. */
-import type { LessonTimeline } from "../../../drawing/timeline/lesson-timeline.ts";
-import type { DiagramArrow } from "../../../drawing/timeline/timeline-types.ts";
+import type { LessonTimeline } from "../../../drawing/event-timeline/lesson-timeline.ts";
+import type { DiagramArrow } from "../../../drawing/event-timeline/timeline-types.ts";
 import type { Walk } from "./state/walk.ts";
 
 type Contents = Pick<LessonTimeline, "arrows" | "notes">;

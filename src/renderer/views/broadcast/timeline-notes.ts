@@ -1,5 +1,5 @@
 /** Notes for a lesson's timeline: each member's vector clock as it changes, or else the texts that it posts. Pure. */
-import type { LaneNote } from "../../../drawing/timeline/lesson-timeline.ts";
+import type { LaneNote } from "../../../drawing/event-timeline/lesson-timeline.ts";
 import { messageDelivered, messagePosted } from "../../../os/broadcast/fact-names.ts";
 import { usesVectorClocks } from "../../../os/broadcast/view/chat.ts";
 import { lessonChatStrings as labels } from "../../../os/broadcast/view/lesson-strings.ts";

@@ -1,5 +1,5 @@
 /** Notes for a lesson's timeline: each text with the timestamp that it was given. Pure. */
-import type { LaneNote } from "../../../drawing/timeline/lesson-timeline.ts";
+import type { LaneNote } from "../../../drawing/event-timeline/lesson-timeline.ts";
 import { noteWritten } from "../../../os/logical-clocks/fact-names.ts";
 import { selectFacts } from "../../../shared/view/members.ts";
 import type { FactHistory } from "../../../shared/view/view.ts";

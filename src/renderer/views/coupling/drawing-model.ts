@@ -3,7 +3,7 @@
  * ("many") on one scale. Pure.
  */
 
-import type { DiagramArrow } from "../../../drawing/timeline/timeline-types.ts";
+import type { DiagramArrow } from "../../../drawing/event-timeline/timeline-types.ts";
 import { readWorkloadRuns, type WorkloadRun } from "../../../os/coupling/view/model.ts";
 import { isInMemory } from "../../../shared/view/members.ts";
 import { hasArrived } from "../../../shared/view/messages.ts";

@@ -1,15 +1,15 @@
 /** The space-time diagram of lessons, fitted to its box, and the query for its messages. */
 import { type ReactElement, type ReactNode, useRef } from "react";
-import { pagePalette as palette } from "../../../drawing/palette.ts";
-import { arrowSentence } from "../../../drawing/timeline/arrow-labels.ts";
+import { arrowSentence } from "../../../drawing/event-timeline/arrow-labels.ts";
 import {
 	createEventLocator,
 	drawLessonTimeline,
 	type EventLocator,
 	type LessonTimeline,
-} from "../../../drawing/timeline/lesson-timeline.ts";
-import { nameColumnPx } from "../../../drawing/timeline/timeline-scene.ts";
-import type { DiagramArrow } from "../../../drawing/timeline/timeline-types.ts";
+} from "../../../drawing/event-timeline/lesson-timeline.ts";
+import { nameColumnPx } from "../../../drawing/event-timeline/timeline-scene.ts";
+import type { DiagramArrow } from "../../../drawing/event-timeline/timeline-types.ts";
+import { pagePalette as palette } from "../../../drawing/palette.ts";
 import { estimateWidth } from "../../../drawing/topology/item-sizes.ts";
 import type { FactHistory } from "../../../shared/view/view.ts";
 import { Painted } from "../../drawing/Painted.tsx";

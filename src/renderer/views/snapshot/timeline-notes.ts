@@ -1,6 +1,6 @@
 /** Notes for a lesson's timeline: each branch's balance as it changes, and the cut of the latest snapshot. Pure. */
-import type { LaneNote } from "../../../drawing/timeline/lesson-timeline.ts";
-import type { DiagramArrow } from "../../../drawing/timeline/timeline-types.ts";
+import type { LaneNote } from "../../../drawing/event-timeline/lesson-timeline.ts";
+import type { DiagramArrow } from "../../../drawing/event-timeline/timeline-types.ts";
 import { accountChanged, snapshotBegun } from "../../../os/snapshot/fact-names.ts";
 import { lessonBankStrings as labels } from "../../../os/snapshot/view/lesson-strings.ts";
 import { formatThousands } from "../../../shared/units.ts";

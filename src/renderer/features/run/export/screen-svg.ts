@@ -8,11 +8,11 @@ import {
 	type ExportScope,
 	serialiseMetadataAscii,
 } from "../../../../application/session/export-metadata.ts";
+import { timelineSvg, timelineWidthPx } from "../../../../drawing/event-timeline/timeline-svg.ts";
 import { drawingLabels } from "../../../../drawing/labels.ts";
 import { toDiagramPins } from "../../../../drawing/note-pin.ts";
 import { type DrawingTheme, palettes } from "../../../../drawing/palette.ts";
 import { type Heading, runModeLabels, withMetadata } from "../../../../drawing/svg.ts";
-import { timelineSvg, timelineWidthPx } from "../../../../drawing/timeline/timeline-svg.ts";
 import type { StoryPicture } from "../../../../drawing/topology/story-painter.ts";
 import { type PictureSentence, topologySvg } from "../../../../drawing/topology/topology-svg.ts";
 import { branchLabel } from "../../../../shared/projection/common-labels.ts";

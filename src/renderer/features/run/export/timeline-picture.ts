@@ -1,7 +1,7 @@
 /** Draws the timeline of the export dialog: by the lab service, like the command line, unless only the window can. */
 
 import { traitsOf } from "../../../../application/contract/export-name.ts";
-import { chosenLanes } from "../../../../drawing/timeline/lanes.ts";
+import { chosenLanes } from "../../../../drawing/event-timeline/lanes.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { Story } from "../../../../shared/story/story.ts";
 import { strings } from "../../../strings.ts";

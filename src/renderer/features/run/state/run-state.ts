@@ -3,7 +3,7 @@
 import type { PagedEvent } from "../../../../application/contract/event-page.ts";
 import type { BranchSummary } from "../../../../application/contract/log-calls.ts";
 import type { BranchOrigin, NumberedNote } from "../../../../application/session/note-pins.ts";
-import { initialOrder, type LaneOrder } from "../../../../drawing/timeline/lanes.ts";
+import { initialOrder, type LaneOrder } from "../../../../drawing/event-timeline/lanes.ts";
 import type { CommandOwner } from "../../../../shared/command/command-owners.ts";
 import type { ControlMark } from "../../../../shared/events/control-mark.ts";
 import type { PlannedFault } from "../../../../shared/events/planned-fault.ts";

@@ -2,7 +2,7 @@
 import * as Dialog from "@radix-ui/react-dialog";
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useRef } from "react";
-import { chosenLanes } from "../../../../drawing/timeline/lanes.ts";
+import { chosenLanes } from "../../../../drawing/event-timeline/lanes.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { returnFocus } from "../../../parts/focus.ts";
 import { strings } from "../../../strings.ts";

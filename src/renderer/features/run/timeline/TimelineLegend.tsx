@@ -1,14 +1,14 @@
 /** The legend of the symbols that the timeline has drawn. */
 
 import { memo, type ReactElement, useEffect, useRef } from "react";
-import { palettes } from "../../../../drawing/palette.ts";
 import {
 	drawSample,
 	legendEntries,
 	sampleHeightPx,
 	sampleWidthPx,
-} from "../../../../drawing/timeline/timeline-legend.ts";
-import type { TimelineSymbol } from "../../../../drawing/timeline/timeline-symbols.ts";
+} from "../../../../drawing/event-timeline/timeline-legend.ts";
+import type { TimelineSymbol } from "../../../../drawing/event-timeline/timeline-symbols.ts";
+import { palettes } from "../../../../drawing/palette.ts";
 import { nodeNounOf } from "../../../../shared/plan/node-noun.ts";
 import { measureTextWidth, prepareCanvas } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";

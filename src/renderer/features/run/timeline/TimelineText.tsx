@@ -1,8 +1,8 @@
 /** The text below the timeline's canvas: what the picture leaves out, and its content for screen readers. */
 import type { ReactElement } from "react";
 import type { Band } from "../../../../drawing/bands.ts";
+import { bandSentence } from "../../../../drawing/event-timeline/band-labels.ts";
 import { describeTimeline } from "../../../../drawing/state-timeline/timeline-text.ts";
-import { bandSentence } from "../../../../drawing/timeline/band-labels.ts";
 import { formatAccountTime } from "../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../parts/context.ts";
 import { strings } from "../../../strings.ts";

@@ -2,7 +2,7 @@
  * Chooses a close-up's span: from the traffic around the cursor when the run is paused, and from the speed during
  * play. No canvas access.
  */
-import { isLogicalTimeBase } from "../../../../drawing/timeline/timeline-scene.ts";
+import { isLogicalTimeBase } from "../../../../drawing/event-timeline/timeline-scene.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { isPlaying, shownUs, type ZoomMode } from "../state/run-state.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { groupLocalEvents } from "../../../../drawing/timeline/local-event-groups.ts";
+import { groupLocalEvents } from "../../../../drawing/event-timeline/local-event-groups.ts";
 import { bucketGrid, detailLevel, eventsDrawnMax } from "./detail-level.ts";
 
 test("draws few events individually and many as density", () => {

@@ -1,4 +1,7 @@
 /** Viewport and paint loop of the timeline: the choice of picture, zoom, pan and following the time cursor. No React. */
+
+import type { LocalClocks } from "../../../../drawing/event-timeline/local-clocks.ts";
+import { isLogicalTimeBase, nameColumnPx } from "../../../../drawing/event-timeline/timeline-scene.ts";
 import {
 	clampScale,
 	panBy,
@@ -9,8 +12,6 @@ import {
 	xOf,
 	zoomAt,
 } from "../../../../drawing/time-scale.ts";
-import type { LocalClocks } from "../../../../drawing/timeline/local-clocks.ts";
-import { isLogicalTimeBase, nameColumnPx } from "../../../../drawing/timeline/timeline-scene.ts";
 import { prepareCanvas, scaledCanvasSize } from "../../../drawing/canvas.ts";
 import { ChangeDetector } from "../../../drawing/change-detector.ts";
 import type { Drawing } from "../../../drawing/frame-scheduler.ts";

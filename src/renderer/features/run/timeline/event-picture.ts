@@ -2,12 +2,8 @@
 
 import type { PagedEvent } from "../../../../application/contract/event-page.ts";
 import type { Band } from "../../../../drawing/bands.ts";
-import type { Point } from "../../../../drawing/message-path.ts";
-import { toDiagramPins } from "../../../../drawing/note-pin.ts";
-import type { PlotEdges } from "../../../../drawing/state-timeline/time-axis.ts";
-import { type TimeScale, usAt } from "../../../../drawing/time-scale.ts";
-import { arrowSentence } from "../../../../drawing/timeline/arrow-labels.ts";
-import { bandSentence } from "../../../../drawing/timeline/band-labels.ts";
+import { arrowSentence } from "../../../../drawing/event-timeline/arrow-labels.ts";
+import { bandSentence } from "../../../../drawing/event-timeline/band-labels.ts";
 import {
 	type BandStrip,
 	emptyStrip,
@@ -15,19 +11,23 @@ import {
 	logicalTimeStrip,
 	stripHeightPx,
 	stripRowPx,
-} from "../../../../drawing/timeline/band-strip.ts";
-import { type LaneLayout, layOutLanes, listLaneRows, scrollLanes } from "../../../../drawing/timeline/lanes.ts";
-import { cutSentence } from "../../../../drawing/timeline/timeline-cut.ts";
-import { drawTimeline } from "../../../../drawing/timeline/timeline-drawing.ts";
-import { TimelineLayout } from "../../../../drawing/timeline/timeline-layout.ts";
+} from "../../../../drawing/event-timeline/band-strip.ts";
+import { type LaneLayout, layOutLanes, listLaneRows, scrollLanes } from "../../../../drawing/event-timeline/lanes.ts";
+import { cutSentence } from "../../../../drawing/event-timeline/timeline-cut.ts";
+import { drawTimeline } from "../../../../drawing/event-timeline/timeline-drawing.ts";
+import { TimelineLayout } from "../../../../drawing/event-timeline/timeline-layout.ts";
 import {
 	axisPx,
 	type EventMark,
 	isLogicalTimeBase,
 	nameColumnPx,
 	type TimelineScene,
-} from "../../../../drawing/timeline/timeline-scene.ts";
-import type { TimelineSymbol } from "../../../../drawing/timeline/timeline-symbols.ts";
+} from "../../../../drawing/event-timeline/timeline-scene.ts";
+import type { TimelineSymbol } from "../../../../drawing/event-timeline/timeline-symbols.ts";
+import type { Point } from "../../../../drawing/message-path.ts";
+import { toDiagramPins } from "../../../../drawing/note-pin.ts";
+import type { PlotEdges } from "../../../../drawing/state-timeline/time-axis.ts";
+import { type TimeScale, usAt } from "../../../../drawing/time-scale.ts";
 import type { SerialisedError } from "../../../../shared/errors.ts";
 import { measureTextWidth } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";

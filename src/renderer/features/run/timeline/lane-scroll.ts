@@ -1,5 +1,5 @@
 /** Vertical scrolling of the timeline's lanes: offset, hit testing and counts of off-screen lanes. No canvas access. */
-import { countOffscreenLanes, type LaneRow } from "../../../../drawing/timeline/lanes.ts";
+import { countOffscreenLanes, type LaneRow } from "../../../../drawing/event-timeline/lanes.ts";
 import type { RunState } from "../state/run-state.ts";
 
 export interface LaneViewport {

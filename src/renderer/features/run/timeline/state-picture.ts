@@ -3,6 +3,7 @@
  * range or size change, so that moving the time cursor costs only a repaint. No React.
  */
 
+import { chosenLanes, type LaneRow } from "../../../../drawing/event-timeline/lanes.ts";
 import type { Point } from "../../../../drawing/message-path.ts";
 import { toDiagramPins } from "../../../../drawing/note-pin.ts";
 import { pinRowPx } from "../../../../drawing/state-timeline/pin-row.ts";
@@ -11,7 +12,6 @@ import { layOutStateTimeline, type StateTimelineLayout } from "../../../../drawi
 import { paintStateTimeline } from "../../../../drawing/state-timeline/timeline-painter.ts";
 import { textPx } from "../../../../drawing/state-timeline/timeline-style.ts";
 import type { Surface } from "../../../../drawing/surface.ts";
-import { chosenLanes, type LaneRow } from "../../../../drawing/timeline/lanes.ts";
 import type { SerialisedError } from "../../../../shared/errors.ts";
 import { measureTextWidth } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";

@@ -1,10 +1,10 @@
 /** Finds the rows, bands and arrows of a state timeline that the pointer and the arrow keys reach. Pure. */
 import { boxAround, centreOf, contains, inflate, segmentCrosses } from "../../../../drawing/boxes.ts";
+import type { LaneRow } from "../../../../drawing/event-timeline/lanes.ts";
 import type { Point } from "../../../../drawing/message-path.ts";
 import { stateTimelineStrings as labels } from "../../../../drawing/state-timeline/strings.ts";
 import type { TimelineArrow } from "../../../../drawing/state-timeline/timeline-data.ts";
 import type { StateTimelineLayout } from "../../../../drawing/state-timeline/timeline-layout.ts";
-import type { LaneRow } from "../../../../drawing/timeline/lanes.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { formatEventTime, formatTimeRange } from "../../../../shared/time-text.ts";
 import type { Selection } from "../state/run-state.ts";

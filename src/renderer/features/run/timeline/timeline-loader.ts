@@ -5,10 +5,10 @@
 import type { LabClient } from "../../../../application/contract/client.ts";
 import { type EventPage, type PagedEvent, readEventPage } from "../../../../application/contract/event-page.ts";
 import type { Band } from "../../../../drawing/bands.ts";
+import { LocalClocks } from "../../../../drawing/event-timeline/local-clocks.ts";
+import { isLogicalTimeBase } from "../../../../drawing/event-timeline/timeline-scene.ts";
+import type { DiagramFault } from "../../../../drawing/event-timeline/timeline-types.ts";
 import type { TimeScale } from "../../../../drawing/time-scale.ts";
-import { LocalClocks } from "../../../../drawing/timeline/local-clocks.ts";
-import { isLogicalTimeBase } from "../../../../drawing/timeline/timeline-scene.ts";
-import type { DiagramFault } from "../../../../drawing/timeline/timeline-types.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { ArrowView } from "../../../state/contract-types.ts";
 import type { TimeBase } from "../state/run-state.ts";

@@ -1,5 +1,5 @@
 /** Holds the events, or their density, of the timeline's visible range. No canvas access. */
-import type { LocalClocks } from "../../../../drawing/timeline/local-clocks.ts";
+import type { LocalClocks } from "../../../../drawing/event-timeline/local-clocks.ts";
 import { PictureFeed } from "./picture-feed.ts";
 import { type LoadedRun, TimelineLoader, type TimelineRequest, type VisibleData } from "./timeline-loader.ts";
 

@@ -1,6 +1,6 @@
 /** Controls node positions and lane order. Saves them and the dismissal of Try this with the session. No rendering. */
 import type { LabClient } from "../../../../../application/contract/client.ts";
-import { initialOrder, moveLane, placeLane, toggleLane } from "../../../../../drawing/timeline/lanes.ts";
+import { initialOrder, moveLane, placeLane, toggleLane } from "../../../../../drawing/event-timeline/lanes.ts";
 import type { Plan } from "../../../../../shared/plan/plan.ts";
 import { ignoreRejection, reportRejection } from "../../../../state/ignore-rejection.ts";
 import type { Store } from "../../../../state/store.ts";

@@ -3,7 +3,7 @@
  * by name, so the layout survives edits of the lab. Invalid entries are ignored.
  */
 
-import { initialOrder, type LaneOrder } from "../../../../../drawing/timeline/lanes.ts";
+import { initialOrder, type LaneOrder } from "../../../../../drawing/event-timeline/lanes.ts";
 import type { Plan } from "../../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../../shared/plan/plan-index.ts";
 import type { Point } from "../run-state.ts";
