@@ -7,7 +7,7 @@ import { faultEvents } from "../../shared/command/fault-events.ts";
 import { type Band, type BandKind, isNodeBand } from "../bands.ts";
 import { drawingLabels } from "../labels.ts";
 import { type Area, type Surface, textWithBackground } from "../surface.ts";
-import { groupLetter } from "../topology/partition-groups.ts";
+import { groupLetter } from "../topology/partition/partition-groups.ts";
 import { bandState, bandTitle } from "./band-labels.ts";
 import { mergeBands, stripHeightPx, stripRowPx } from "./band-strip.ts";
 import { timelineLabels } from "./timeline-labels.ts";

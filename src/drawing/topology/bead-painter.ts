@@ -7,9 +7,9 @@ import { beadLegendPx, labelBox, lineHeight, notePx } from "./item-sizes.ts";
 import { boundaryBoxes } from "./link-annotations.ts";
 import { dimOpacity, isTroubled, type Painter, paintRings, textRun } from "./node-painter.ts";
 import { badgeAt, paintAlertBadge, paintBadge, paintCross } from "./node-symbol.ts";
-import { occupiedBoxes } from "./placement.ts";
 import type { PlacedVertex } from "./topology-layout.ts";
 import type { NodeLook, TopologyScene } from "./topology-scene.ts";
+import { occupiedBoxes } from "./wiring-layout/placement.ts";
 
 type BeadLook = Pick<NodeLook, "state" | "isFilled">;
 type Circle = Pick<PlacedVertex, "x" | "y" | "radius">;

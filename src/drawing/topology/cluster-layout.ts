@@ -2,12 +2,12 @@
 
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { LabOutline } from "../../shared/view/outline.ts";
-import { searchedItemsMax } from "./arrange.ts";
-import { findCycles } from "./cycles.ts";
 import { type FlowLayoutRequest, layOutFlowView } from "./flow-layout/flow-layout.ts";
 import { stateWidthEm } from "./item-sizes.ts";
 import { type LayoutRequest, layOutTopology, type TopologyLayout } from "./topology-layout.ts";
 import { buildModel } from "./topology-model.ts";
+import { searchedItemsMax } from "./wiring-layout/arrange.ts";
+import { findCycles } from "./wiring-layout/cycles.ts";
 
 /** Whether a message can pass from one named switch to another, be it through the switches of regions. */
 function linksNamedSwitches({ nodes, regions, links }: Plan): boolean {

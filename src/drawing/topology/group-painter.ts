@@ -13,13 +13,13 @@ import { paintTokenMark, tokenTextColourOf } from "./flow-painter/token-marks.ts
 import { groupPaddingPx, groupTitle, legibleFontPxMin, lineHeight, memberName, notePx } from "./item-sizes.ts";
 import { dimOpacity, isTroubled, Line, loadRun, type Painter, paintNode, textRun } from "./node-painter.ts";
 import { paintAlertBadge, paintCross, paintIcon, paintNodeSymbol } from "./node-symbol.ts";
-import { isInFold, letterRadiusPx } from "./partition-boundary.ts";
-import { paintGroupLetter } from "./partition-painter.ts";
-import type { PlacedItem } from "./placement.ts";
+import { isInFold, letterRadiusPx } from "./partition/partition-boundary.ts";
+import { paintGroupLetter } from "./partition/partition-painter.ts";
 import type { SizedPoint } from "./small-symbols.ts";
 import type { PlacedVertex } from "./topology-layout.ts";
 import { mean } from "./topology-model.ts";
 import type { NodeLook, TopologyScene } from "./topology-scene.ts";
+import type { PlacedItem } from "./wiring-layout/placement.ts";
 
 const icons = {
 	expand: "M14 4h6v6M20 4l-6 6M10 20H4v-6M4 20l6-6",

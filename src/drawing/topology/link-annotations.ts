@@ -6,11 +6,11 @@ import { cornersOf } from "../polygons.ts";
 import { estimateWidth, notePx } from "./item-sizes.ts";
 import { type LinkLine, type Strand, worstState } from "./link-lines.ts";
 import { linkIcons } from "./link-symbols.ts";
-import { letterRadiusPx } from "./partition-boundary.ts";
-import { occupiedBoxes } from "./placement.ts";
+import { letterRadiusPx } from "./partition/partition-boundary.ts";
 import { messageSizePx } from "./small-symbols.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
 import type { DirectionState } from "./topology-scene.ts";
+import { occupiedBoxes } from "./wiring-layout/placement.ts";
 
 export const markSizePx = ({ style }: TopologyLayout): number => 6.5 + style.radius * 0.17;
 

@@ -5,8 +5,6 @@
 import { groupBy } from "../../shared/group-by.ts";
 import { drawingLabels } from "../labels.ts";
 import { offsetFromLine, type Point } from "../message-path.ts";
-import type { Fan } from "./fans.ts";
-import type { PlacedItem } from "./placement.ts";
 import { busGapPx, type PlacedEdge, type PlacedVertex, type TopologyLayout } from "./topology-layout.ts";
 import {
 	type DirectionState,
@@ -15,6 +13,8 @@ import {
 	type LinkLook,
 	type TopologyScene,
 } from "./topology-scene.ts";
+import type { Fan } from "./wiring-layout/fans.ts";
+import type { PlacedItem } from "./wiring-layout/placement.ts";
 
 export interface Strand {
 	readonly state: DirectionState;

@@ -7,7 +7,7 @@ import type { Point } from "../message-path.ts";
 import { isHousekeeping } from "./flow-painter/flow-scene.ts";
 import type { Lane } from "./flow-view.ts";
 import { type Clearance, clearOfNumbers, type StillMessage } from "./message-clearance.ts";
-import { noGroup } from "./partition-groups.ts";
+import { noGroup } from "./partition/partition-groups.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
 
 export interface MessageMark<Flight> {

@@ -6,8 +6,6 @@
 
 import { type Box, boxAround, inflate, overlapArea, type Size } from "../boxes.ts";
 import { distance, type Point } from "../message-path.ts";
-import { type Arrangement, arrange, routeEdges, searchedItemsMax } from "./arrange.ts";
-import { type Disc, type Fan, findDiscs, findFans } from "./fans.ts";
 import type { FlowView, Lane } from "./flow-view.ts";
 import {
 	groupGrid,
@@ -17,10 +15,8 @@ import {
 	stateWidthEm,
 	type TopologyStyle,
 } from "./item-sizes.ts";
-import { trimRoute } from "./link-routes.ts";
-import { type Boundary, describeBoundary } from "./partition-boundary.ts";
-import { groupsOfVertices, type PartitionGroups, partitionKey } from "./partition-groups.ts";
-import { chooseSides, type PlacedItem, placeItems, type RegionBox, regionBoxes } from "./placement.ts";
+import { type Boundary, describeBoundary } from "./partition/partition-boundary.ts";
+import { groupsOfVertices, type PartitionGroups, partitionKey } from "./partition/partition-groups.ts";
 import {
 	buildModel,
 	type Edge,
@@ -30,6 +26,10 @@ import {
 	type TopologyModel,
 	type TopologyPlan,
 } from "./topology-model.ts";
+import { type Arrangement, arrange, routeEdges, searchedItemsMax } from "./wiring-layout/arrange.ts";
+import { type Disc, type Fan, findDiscs, findFans } from "./wiring-layout/fans.ts";
+import { trimRoute } from "./wiring-layout/link-routes.ts";
+import { chooseSides, type PlacedItem, placeItems, type RegionBox, regionBoxes } from "./wiring-layout/placement.ts";
 
 export type { TopologyPlan };
 

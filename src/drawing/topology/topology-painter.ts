@@ -23,11 +23,11 @@ import { linkLines } from "./link-lines.ts";
 import { paintLinks } from "./link-painter.ts";
 import { dimOpacity, type Painter, paintNode } from "./node-painter.ts";
 import { paintNodeSymbol } from "./node-symbol.ts";
-import { paintBoundary, paintFloor } from "./partition-painter.ts";
-import type { PlacedItem } from "./placement.ts";
+import { paintBoundary, paintFloor } from "./partition/partition-painter.ts";
 import { paintRacks } from "./racks/rack-painter.ts";
 import { isGroupItem } from "./topology-model.ts";
 import type { TopologyScene } from "./topology-scene.ts";
+import type { PlacedItem } from "./wiring-layout/placement.ts";
 
 /** A region's switch bears the region's name. */
 function paintSwitch({ surface, palette, layout }: Painter, item: PlacedItem): void {

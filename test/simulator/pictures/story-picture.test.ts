@@ -5,8 +5,8 @@ import { distance, interpolate, type Point } from "../../../src/drawing/message-
 import { closed } from "../../../src/drawing/polygons.ts";
 import { placeLinkMarks } from "../../../src/drawing/topology/link-annotations.ts";
 import { edgeLines } from "../../../src/drawing/topology/link-lines.ts";
-import { quietScene, symbolBoxOf } from "../../../src/drawing/topology/story-scene.ts";
-import { nearestIn } from "../../../src/drawing/topology/walkthrough-layout.ts";
+import { quietScene, symbolBoxOf } from "../../../src/drawing/topology/story/story-scene.ts";
+import { nearestIn } from "../../../src/drawing/topology/story/walkthrough-layout.ts";
 import type { Story } from "../../../src/shared/story/story.ts";
 import { drawStory } from "../../support/drawing/story-picture.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";

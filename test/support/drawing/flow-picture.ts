@@ -9,7 +9,7 @@ import { SvgSurface } from "../../../src/drawing/svg-surface.ts";
 import { type FlowLayoutRequest, layOutFlowView } from "../../../src/drawing/topology/flow-layout/flow-layout.ts";
 import { estimateWidth } from "../../../src/drawing/topology/item-sizes.ts";
 import { nodeOutlines } from "../../../src/drawing/topology/node-symbol.ts";
-import { paintBoundaryLabel } from "../../../src/drawing/topology/partition-painter.ts";
+import { paintBoundaryLabel } from "../../../src/drawing/topology/partition/partition-painter.ts";
 import type { TopologyLayout } from "../../../src/drawing/topology/topology-layout.ts";
 import { paintTopology } from "../../../src/drawing/topology/topology-painter.ts";
 import type { TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";

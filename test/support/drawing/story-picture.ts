@@ -3,7 +3,7 @@
 import type { Size } from "../../../src/drawing/boxes.ts";
 import { palettes } from "../../../src/drawing/palette.ts";
 import { SvgSurface } from "../../../src/drawing/svg-surface.ts";
-import { paintStory, type StoryPicture } from "../../../src/drawing/topology/story-painter.ts";
+import { paintStory, type StoryPicture } from "../../../src/drawing/topology/story/story-painter.ts";
 import { describeScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { readUs, recordAtWord } from "../../../src/shared/events/event-record.ts";
 import { noNodeRoles } from "../../../src/shared/projection/node-roles.ts";

@@ -5,7 +5,7 @@ import { defaultLessonSeed } from "../../../src/application/lesson/progress/simu
 import { resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
 import { type Box, boxAround, overlapArea } from "../../../src/drawing/boxes.ts";
 import { placedShelves } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
-import { layOutWalkthrough } from "../../../src/drawing/topology/walkthrough-layout.ts";
+import { layOutWalkthrough } from "../../../src/drawing/topology/story/walkthrough-layout.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";
 import { createPlanCache, readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";

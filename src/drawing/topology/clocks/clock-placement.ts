@@ -16,10 +16,10 @@ import {
 import type { Point } from "../../message-path.ts";
 import { estimateWidth, labelSides, lineHeight, notePx, type TopologyStyle } from "../item-sizes.ts";
 import { boundaryBoxes, touchesWall } from "../link-annotations.ts";
-import { occupiedBoxes, type PlacedItem } from "../placement.ts";
 import type { PlacedVertex, TopologyLayout } from "../topology-layout.ts";
 import { isGroupItem } from "../topology-model.ts";
 import type { TopologyScene } from "../topology-scene.ts";
+import { occupiedBoxes, type PlacedItem } from "../wiring-layout/placement.ts";
 import { type ClockReading, readClocks } from "./clock-reading.ts";
 
 export interface ClockTag extends ClockReading {

@@ -4,9 +4,9 @@ import type { Calls, LabOutline, NodeGroup } from "../../../shared/view/outline.
 import type { ShelfPlace } from "../../../shared/view/shelves.ts";
 import type { Point } from "../../message-path.ts";
 import { shapeForRole } from "../../node-state.ts";
-import { families, findMeshes, findNodeCycles, findRings } from "../rings.ts";
 import { centroid, globOf, type Item, isGroupItem, type TopologyModel } from "../topology-model.ts";
-import { hintedPositions } from "../unit-positions.ts";
+import { families, findMeshes, findNodeCycles, findRings } from "../wiring-layout/rings.ts";
+import { hintedPositions } from "../wiring-layout/unit-positions.ts";
 import { callsBetween, rankInTiers } from "./ranks.ts";
 import { isShelfOfGroup } from "./shelf-rooms.ts";
 

@@ -15,8 +15,8 @@ import {
 	type SizeContext,
 } from "../item-sizes.ts";
 import { symbolExtent } from "../node-symbol.ts";
-import type { PlacedItem } from "../placement.ts";
 import { type Item, isGroupItem } from "../topology-model.ts";
+import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { movePiece, type Piece, pieceOf } from "./pieces.ts";
 import { groupShelfRooms, type ShelfContext, shelfRoom, stackShelves, stackSize } from "./shelf-rooms.ts";
 

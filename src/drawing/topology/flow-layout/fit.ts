@@ -3,8 +3,8 @@
 import { centreOf, inflate, overlapArea, type Size, segmentCrosses, sizeOf } from "../../boxes.ts";
 import { distance, type Point } from "../../message-path.ts";
 import type { TopologyStyle } from "../item-sizes.ts";
-import { boxesOfItem } from "../placement.ts";
 import { mean } from "../topology-model.ts";
+import { boxesOfItem } from "../wiring-layout/placement.ts";
 import { type Attempt, attemptsFor, type FitRequest, styles } from "./attempts.ts";
 import { type Block, findStructure, isClient, type Structure } from "./blocks.ts";
 import { blockPiece, type Composition, composeTiers, positioner } from "./compose.ts";

@@ -7,10 +7,7 @@ import type { Plan } from "../../../shared/plan/plan.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
 import { type Box, centreOf, inflate, overlapArea, type Size, sizeOf } from "../../boxes.ts";
 import { distance, type Point } from "../../message-path.ts";
-import { searchedItemsMax } from "../arrange.ts";
-import { boxesOfItem, type PlacedItem } from "../placement.ts";
 import { layOutRacks } from "../racks/rack-layout.ts";
-import { findMeshes } from "../rings.ts";
 import {
 	createLayout,
 	type Geometry,
@@ -19,6 +16,9 @@ import {
 	toCanvas,
 } from "../topology-layout.ts";
 import { buildModel, centroid, type ModelOptions, type TopologyModel } from "../topology-model.ts";
+import { searchedItemsMax } from "../wiring-layout/arrange.ts";
+import { boxesOfItem, type PlacedItem } from "../wiring-layout/placement.ts";
+import { findMeshes } from "../wiring-layout/rings.ts";
 import type { FitRequest } from "./attempts.ts";
 import { bareItem } from "./cards.ts";
 import { frameAround } from "./compose.ts";

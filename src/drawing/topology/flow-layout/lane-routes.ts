@@ -4,9 +4,9 @@ import { type Box, boxAround, centreOf, contains, inflate, polylineCrosses, type
 import { distance, interpolate, offsetFromLine, type Point } from "../../message-path.ts";
 import { shapeForRole } from "../../node-state.ts";
 import type { Frame, PlacedShelf } from "../flow-view.ts";
-import { createRouter, type Obstacle, trimStart } from "../link-routes.ts";
-import type { PlacedItem } from "../placement.ts";
 import { mean } from "../topology-model.ts";
+import { createRouter, type Obstacle, trimStart } from "../wiring-layout/link-routes.ts";
+import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { type Axis, axes, pointOn } from "./pieces.ts";
 
 export type End = PlacedItem | Frame;

@@ -4,9 +4,9 @@ import { Routes } from "../../../shared/projection/routes.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
 import type { Point } from "../../message-path.ts";
 import type { FlowView, Lane, NodeRoute, Terminal } from "../flow-view.ts";
-import type { PlacedItem } from "../placement.ts";
 import type { PlacedEdge } from "../topology-layout.ts";
 import type { Edge } from "../topology-model.ts";
+import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { type End, nodesOf, type RoutingBoard, routeLine, stubOf } from "./lane-routes.ts";
 import { callsBetween } from "./ranks.ts";
 

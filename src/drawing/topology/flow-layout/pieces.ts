@@ -2,7 +2,7 @@
 import { type Box, boundingBox, boxAround, centreOf, inflate, moveBox, overlapArea, type Size } from "../../boxes.ts";
 import type { Point } from "../../message-path.ts";
 import type { Frame, PlacedShelf } from "../flow-view.ts";
-import { boxesOfItem, type PlacedItem } from "../placement.ts";
+import { boxesOfItem, type PlacedItem } from "../wiring-layout/placement.ts";
 import { moveShelves } from "./shelf-rooms.ts";
 
 export type Axis = "x" | "y";

@@ -1,8 +1,8 @@
 /** Measures a ring of peers, with their labels outside. Pure. */
 import { distance, type Point } from "../../message-path.ts";
 import { beadLegendPx, beadSize, type LabelSide } from "../item-sizes.ts";
-import { circlePoints, firstTurnAlone, firstTurnFacing } from "../rings.ts";
 import type { Item } from "../topology-model.ts";
+import { circlePoints, firstTurnAlone, firstTurnFacing } from "../wiring-layout/rings.ts";
 import { bareItem, type CardContext, itemPiece } from "./cards.ts";
 import { areApart, joinPieces, movePiece, type Piece, pieceOf } from "./pieces.ts";
 import { neighbourGapPx } from "./shelf-rooms.ts";

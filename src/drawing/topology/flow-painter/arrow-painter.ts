@@ -3,9 +3,9 @@ import type { Arrow } from "../../../shared/view/shelves.ts";
 import { type Box, contains } from "../../boxes.ts";
 import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../message-path.ts";
 import type { DrawingColour } from "../../palette.ts";
-import { trimStart } from "../link-routes.ts";
 import { toStroke } from "../link-symbols.ts";
 import type { Painter } from "../node-painter.ts";
+import { trimStart } from "../wiring-layout/link-routes.ts";
 import type { DrawnArrow } from "./arrow-routes.ts";
 
 export interface ArrowStyle {

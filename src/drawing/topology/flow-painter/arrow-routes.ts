@@ -4,10 +4,10 @@ import { type Box, boxAround, centreOf, contains, inflate, polylineCrosses } fro
 import { distance, interpolate, offsetFromLine, type Point } from "../../message-path.ts";
 import { sampleCurve } from "../flow-layout/lane-routes.ts";
 import { estimateWidth, labelSides, lineHeight } from "../item-sizes.ts";
-import { trimStart } from "../link-routes.ts";
-import { occupiedBoxes, type PlacedItem } from "../placement.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
+import { trimStart } from "../wiring-layout/link-routes.ts";
+import { occupiedBoxes, type PlacedItem } from "../wiring-layout/placement.ts";
 import { switchedLanes } from "./flow-scene.ts";
 import { type DrawnShelf, holderOf, slotBox } from "./shelf-scene.ts";
 

@@ -8,9 +8,9 @@ import { gaugeGapPx } from "../flow-layout/cards.ts";
 import type { PlacedShelf } from "../flow-view.ts";
 import { labelSides, lineHeight, notePx } from "../item-sizes.ts";
 import { fillLabel, Line, type Painter, type Run, textRun } from "../node-painter.ts";
-import type { PlacedItem } from "../placement.ts";
 import type { PlacedVertex } from "../topology-layout.ts";
 import type { NodeLook, TopologyScene } from "../topology-scene.ts";
+import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { type Amount, paintGauge } from "./gauge-marks.ts";
 
 interface Row {

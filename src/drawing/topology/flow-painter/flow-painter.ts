@@ -3,10 +3,10 @@ import { distance, interpolate, offsetFromLine, type Point } from "../../message
 import type { DrawingPalette } from "../../palette.ts";
 import type { Surface } from "../../surface.ts";
 import { hairline } from "../link-painter.ts";
-import { trimStart } from "../link-routes.ts";
 import { paintStrand, toStroke } from "../link-symbols.ts";
 import type { Painter } from "../node-painter.ts";
 import type { TopologyScene } from "../topology-scene.ts";
+import { trimStart } from "../wiring-layout/link-routes.ts";
 import { type DrawnFlow, isFading, openLanes } from "./flow-scene.ts";
 
 const head = { lengthPx: 9, lengthRatio: 0.6, halfWidthPx: 5, halfWidthRatio: 0.72, gapPx: 3 };

@@ -9,8 +9,8 @@ import { boundaryBoxes } from "../link-annotations.ts";
 import { drawnSwitches, linkLines } from "../link-lines.ts";
 import { dimOpacity, Line, type Painter, textRun } from "../node-painter.ts";
 import { paintNodeSymbol } from "../node-symbol.ts";
-import { occupiedBoxes } from "../placement.ts";
 import { isGroupDown, type TopologyScene } from "../topology-scene.ts";
+import { occupiedBoxes } from "../wiring-layout/placement.ts";
 import { drawnFlows } from "./flow-scene.ts";
 
 const cornerRadiusPx = 11;

@@ -21,9 +21,9 @@ import {
 	type SizeContext,
 	shortenToFit,
 } from "../item-sizes.ts";
-import type { PlacedItem } from "../placement.ts";
 import { createLayout, type PlacedVertex, placeVerticesAndLinks, type TopologyLayout } from "../topology-layout.ts";
 import { buildModel, globOf, type Item, type ModelOptions, type TopologyModel } from "../topology-model.ts";
+import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { arrangeRacks, cellHitBox, formsOf, gridSizeMin, placeRacks, type RackContent } from "./rack-grid.ts";
 import { type HeaderContent, headerSizeMin, placeHeader } from "./rack-header.ts";
 import type { RackView } from "./rack-view.ts";

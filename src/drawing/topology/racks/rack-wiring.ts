@@ -5,9 +5,9 @@ import type { Point } from "../../message-path.ts";
 import { bareItem } from "../flow-layout/cards.ts";
 import { moveItem } from "../flow-layout/pieces.ts";
 import type { FlowView, Frame, Lane } from "../flow-view.ts";
-import type { PlacedItem } from "../placement.ts";
 import type { PlacedEdge, PlacedVertex, TopologyLayout } from "../topology-layout.ts";
 import type { TopologyModel } from "../topology-model.ts";
+import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { roundCorners } from "./rack-routes.ts";
 import type { Rack, RackView } from "./rack-view.ts";
 

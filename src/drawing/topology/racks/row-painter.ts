@@ -9,9 +9,9 @@ import { paintToken } from "../flow-painter/shelf-painter.ts";
 import { displayName, estimateWidth, notePx } from "../item-sizes.ts";
 import { toStroke } from "../link-symbols.ts";
 import { dimOpacity, type Painter, paintNode, textRun } from "../node-painter.ts";
-import { circlePoints } from "../rings.ts";
 import type { PlacedVertex } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
+import { circlePoints } from "../wiring-layout/rings.ts";
 import type { PlacedText, Row } from "./row-scene.ts";
 
 export const taskColours: { readonly [state in TaskState]: DrawingColour } = {

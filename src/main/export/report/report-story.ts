@@ -2,8 +2,8 @@
 
 import type { ExplainedFailure, Explanation } from "../../../application/batch/explanation.ts";
 import { pagePalette } from "../../../drawing/palette.ts";
-import { type PrintedStory, printedStorySvg } from "../../../drawing/topology/printed-story.ts";
-import { badgeColourOf } from "../../../drawing/topology/story-caption.ts";
+import { type PrintedStory, printedStorySvg } from "../../../drawing/topology/story/printed-story.ts";
+import { badgeColourOf } from "../../../drawing/topology/story/story-caption.ts";
 import { incidentsOf } from "../../../engine/why/explanation-text.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { reasonText, type Story, type StorySentence } from "../../../shared/story/story.ts";

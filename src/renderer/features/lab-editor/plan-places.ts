@@ -6,9 +6,9 @@
 import type { OutlineEdge, OutlineVertex, Point as Position } from "../../../application/lab-editor/model.ts";
 import { type Box, boxAround, contains, inflate, type Size } from "../../../drawing/boxes.ts";
 import { distance, type Point } from "../../../drawing/message-path.ts";
-import { circlePoints, type Ring } from "../../../drawing/topology/rings.ts";
 import { toCanvas, toUnit } from "../../../drawing/topology/topology-layout.ts";
 import { centroid } from "../../../drawing/topology/topology-model.ts";
+import { circlePoints, type Ring } from "../../../drawing/topology/wiring-layout/rings.ts";
 
 /** One vertex, or in a large lab the members of a group that share a region. */
 export type Members = readonly [OutlineVertex, ...OutlineVertex[]];

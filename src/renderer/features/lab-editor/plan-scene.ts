@@ -15,7 +15,6 @@ import { distance, type Point, pointAlong } from "../../../drawing/message-path.
 import { displayName, estimateWidth, labelSides, lineHeight } from "../../../drawing/topology/item-sizes.ts";
 import { placeLinkLabels } from "../../../drawing/topology/link-annotations.ts";
 import { plainLine } from "../../../drawing/topology/link-lines.ts";
-import { findRings } from "../../../drawing/topology/rings.ts";
 import {
 	type LayoutRequest,
 	layOutTopology,
@@ -24,7 +23,8 @@ import {
 	toUnit,
 } from "../../../drawing/topology/topology-layout.ts";
 import { buildModel, centroid } from "../../../drawing/topology/topology-model.ts";
-import { hintedPositions } from "../../../drawing/topology/unit-positions.ts";
+import { findRings } from "../../../drawing/topology/wiring-layout/rings.ts";
+import { hintedPositions } from "../../../drawing/topology/wiring-layout/unit-positions.ts";
 import { type Members, minus, placeSymbols, type SymbolPlace, smallestFrame, toPoint } from "./plan-places.ts";
 import type { PlanTarget } from "./state/editing-state.ts";
 import type { LinkEnds } from "./state/plan-picking.ts";

@@ -7,7 +7,7 @@ import { createPortal } from "react-dom";
 import { pagePalette } from "../../../drawing/palette.ts";
 import { describeWork } from "../../../drawing/topology/flow-painter/flow-scene.ts";
 import { legendOf } from "../../../drawing/topology/legend.ts";
-import { paintBoundaryLabel } from "../../../drawing/topology/partition-painter.ts";
+import { paintBoundaryLabel } from "../../../drawing/topology/partition/partition-painter.ts";
 import type { TopologyLayout } from "../../../drawing/topology/topology-layout.ts";
 import { toggleExpanded } from "../../../drawing/topology/topology-model.ts";
 import { paintTopology } from "../../../drawing/topology/topology-painter.ts";

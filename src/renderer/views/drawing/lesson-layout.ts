@@ -2,9 +2,9 @@
 import { type Box, boundingBox, type Size } from "../../../drawing/boxes.ts";
 import { outlineLab } from "../../../drawing/lab-outline.ts";
 import { layOutCluster } from "../../../drawing/topology/cluster-layout.ts";
-import { boxesOfItem } from "../../../drawing/topology/placement.ts";
 import { type TopologyLayout, toCanvas } from "../../../drawing/topology/topology-layout.ts";
 import { findUnusedNodes } from "../../../drawing/topology/unused-nodes.ts";
+import { boxesOfItem } from "../../../drawing/topology/wiring-layout/placement.ts";
 import { captionsByName } from "../../../os/profiles.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";

@@ -1,8 +1,8 @@
 /** A lesson's drawing at the current moment of a walkthrough, with the arrows, timers and labels over it. */
 import { type ReactElement, useMemo, useRef, useState } from "react";
 import { pagePalette as palette } from "../../../../drawing/palette.ts";
-import type { WalkthroughScene } from "../../../../drawing/topology/walkthrough-layout.ts";
-import { paintWalkthrough, walkthroughLegend } from "../../../../drawing/topology/walkthrough-painter.ts";
+import type { WalkthroughScene } from "../../../../drawing/topology/story/walkthrough-layout.ts";
+import { paintWalkthrough, walkthroughLegend } from "../../../../drawing/topology/story/walkthrough-painter.ts";
 import { captionsByName } from "../../../../os/profiles.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { Painted } from "../../../drawing/Painted.tsx";

@@ -1,7 +1,7 @@
 /** Hook that measures a drawing on the page, so that a walkthrough can be drawn over any of them. */
 import { type RefObject, useEffect, useState } from "react";
 import type { Box } from "../../../../drawing/boxes.ts";
-import type { Backdrop } from "../../../../drawing/topology/walkthrough-layout.ts";
+import type { Backdrop } from "../../../../drawing/topology/story/walkthrough-layout.ts";
 
 /** The size of labels grows with the drawing, between these multiples of the root font size. */
 const fontRem = { min: 0.95, max: 1.4 };

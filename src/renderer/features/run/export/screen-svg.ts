@@ -13,7 +13,7 @@ import { drawingLabels } from "../../../../drawing/labels.ts";
 import { toDiagramPins } from "../../../../drawing/note-pin.ts";
 import { type DrawingTheme, palettes } from "../../../../drawing/palette.ts";
 import { type Heading, runModeLabels, withMetadata } from "../../../../drawing/svg.ts";
-import type { StoryPicture } from "../../../../drawing/topology/story-painter.ts";
+import type { StoryPicture } from "../../../../drawing/topology/story/story-painter.ts";
 import { type PictureSentence, topologySvg } from "../../../../drawing/topology/topology-svg.ts";
 import { branchLabel } from "../../../../shared/projection/common-labels.ts";
 import { formatAccountTime, formatTimeRange } from "../../../../shared/time-text.ts";

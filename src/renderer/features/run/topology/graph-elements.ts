@@ -1,9 +1,9 @@
 /** Keeps the elements of a Cytoscape graph equal to a layout: its nodes, its links, and its groups as compound nodes. */
 import type { Core, ElementDefinition, StylesheetJson } from "cytoscape";
 import { type Box, boundingBox, boxAround, centreOf, sizeOf } from "../../../../drawing/boxes.ts";
-import type { PlacedItem } from "../../../../drawing/topology/placement.ts";
 import type { PlacedVertex, TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
 import { isGroupItem } from "../../../../drawing/topology/topology-model.ts";
+import type { PlacedItem } from "../../../../drawing/topology/wiring-layout/placement.ts";
 
 /** Sizes only. The shared painter draws everything, and picks the links, whose curves Cytoscape does not know. */
 export const elementStyles = [

@@ -12,7 +12,7 @@ import { layOutCluster } from "../../../../drawing/topology/cluster-layout.ts";
 import type { LayOutSide } from "../../../../drawing/topology/compared-layouts.ts";
 import { drawnFlows, openLanes } from "../../../../drawing/topology/flow-painter/flow-scene.ts";
 import { sharedLines, undrawnEdges } from "../../../../drawing/topology/link-lines.ts";
-import { type PartitionGroups, partitionKey } from "../../../../drawing/topology/partition-groups.ts";
+import { type PartitionGroups, partitionKey } from "../../../../drawing/topology/partition/partition-groups.ts";
 import {
 	fromSavedPositions,
 	type TopologyLayout,

@@ -5,9 +5,9 @@ import { drawingLabels } from "../../../../drawing/labels.ts";
 import { distance, interpolate, nearestOnPolyline, type Point } from "../../../../drawing/message-path.ts";
 import { closed } from "../../../../drawing/polygons.ts";
 import type { Lane } from "../../../../drawing/topology/flow-view.ts";
-import type { PlacedItem } from "../../../../drawing/topology/placement.ts";
 import { busGapPx, type PlacedVertex, type TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
 import { hasNamelessMembers, isGroupItem } from "../../../../drawing/topology/topology-model.ts";
+import type { PlacedItem } from "../../../../drawing/topology/wiring-layout/placement.ts";
 import type { NodeGroup } from "../../../../shared/view/outline.ts";
 
 export type Hit =

@@ -1,5 +1,5 @@
 /** Turns a node's timer into a dial with a label. Pure. */
-import type { Tag } from "../../../../drawing/topology/walkthrough-layout.ts";
+import type { Tag } from "../../../../drawing/topology/story/walkthrough-layout.ts";
 import { strings } from "../../../strings.ts";
 import type { NextTimer } from "../state/feeds/timer-feed.ts";
 import { isPlaying, type RunState } from "../state/run-state.ts";

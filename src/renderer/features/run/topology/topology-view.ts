@@ -2,7 +2,7 @@
 
 import { type Box, centreOf } from "../../../../drawing/boxes.ts";
 import { type Point, pointAlong } from "../../../../drawing/message-path.ts";
-import { symbolBoxOf } from "../../../../drawing/topology/story-scene.ts";
+import { symbolBoxOf } from "../../../../drawing/topology/story/story-scene.ts";
 import type { TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
 import { toggleExpanded } from "../../../../drawing/topology/topology-model.ts";
 import type { NodeGroup } from "../../../../shared/view/outline.ts";

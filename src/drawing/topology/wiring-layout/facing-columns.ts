@@ -2,11 +2,11 @@
  * The most compact arrangement: two columns with their labels outside, so that all links run in the space between them.
  * A region is a block of one column, with its switch on the inner side. Pure.
  */
-import { groupBy } from "../../shared/group-by.ts";
-import type { Size } from "../boxes.ts";
-import type { Point } from "../message-path.ts";
-import { type ItemSize, labelBox, type Place } from "./item-sizes.ts";
-import { centroid, findHub, type Item, type TopologyModel } from "./topology-model.ts";
+import { groupBy } from "../../../shared/group-by.ts";
+import type { Size } from "../../boxes.ts";
+import type { Point } from "../../message-path.ts";
+import { type ItemSize, labelBox, type Place } from "../item-sizes.ts";
+import { centroid, findHub, type Item, type TopologyModel } from "../topology-model.ts";
 
 /** Space between a region's frame and its contents. */
 export const regionPaddingPx = 4;

@@ -1,5 +1,5 @@
 /** Assigns every node and switch to a side of a network partition. Pure. */
-import type { TopologyPlan } from "./topology-model.ts";
+import type { TopologyPlan } from "../topology-model.ts";
 
 /** The node indices of each group. */
 export type PartitionGroups = readonly (readonly number[])[];

@@ -1,15 +1,15 @@
 /** Turns a story and its cluster into a quiet scene, and into the arrows and tags that are drawn over it. Pure. */
 
-import type { Story, StoryArrow } from "../../shared/story/story.ts";
-import { type Box, boxAround, centreOf } from "../boxes.ts";
-import { drawingLabels } from "../labels.ts";
-import { estimateWidth, lineHeight, notePx } from "./item-sizes.ts";
-import { markSizePx, placeLinkMarks } from "./link-annotations.ts";
-import { edgeLines } from "./link-lines.ts";
-import type { PlacedItem } from "./placement.ts";
-import type { PlacedVertex, TopologyLayout } from "./topology-layout.ts";
-import { isGroupItem } from "./topology-model.ts";
-import { hasOwnFault, isGroupDown, type NodeLook, type TopologyScene } from "./topology-scene.ts";
+import type { Story, StoryArrow } from "../../../shared/story/story.ts";
+import { type Box, boxAround, centreOf } from "../../boxes.ts";
+import { drawingLabels } from "../../labels.ts";
+import { estimateWidth, lineHeight, notePx } from "../item-sizes.ts";
+import { markSizePx, placeLinkMarks } from "../link-annotations.ts";
+import { edgeLines } from "../link-lines.ts";
+import type { PlacedVertex, TopologyLayout } from "../topology-layout.ts";
+import { isGroupItem } from "../topology-model.ts";
+import { hasOwnFault, isGroupDown, type NodeLook, type TopologyScene } from "../topology-scene.ts";
+import type { PlacedItem } from "../wiring-layout/placement.ts";
 import type { Arrow, Tag } from "./walkthrough-layout.ts";
 
 export interface ToldArrow extends Arrow, Pick<StoryArrow, "number" | "kind" | "strand"> {

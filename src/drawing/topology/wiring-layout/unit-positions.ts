@@ -1,11 +1,11 @@
 /** Arrangements of items without a scale: the lab's positions with the gaps filled in, rings, and rows. Pure. */
-import { groupBy } from "../../shared/group-by.ts";
-import { distance, type Point } from "../message-path.ts";
-import { shapeForRole } from "../node-state.ts";
-import type { Place } from "./item-sizes.ts";
+import { groupBy } from "../../../shared/group-by.ts";
+import { distance, type Point } from "../../message-path.ts";
+import { shapeForRole } from "../../node-state.ts";
+import type { Place } from "../item-sizes.ts";
+import { centroid, findHub, type TopologyModel } from "../topology-model.ts";
 import type { Unit } from "./placement.ts";
 import { circlePoints, findRings, firstTurnAlone, outerSide } from "./rings.ts";
-import { centroid, findHub, type TopologyModel } from "./topology-model.ts";
 
 /** Its label is outside the ring. */
 function onRing(centre: Point, offset: Point): Unit {

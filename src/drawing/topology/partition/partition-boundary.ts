@@ -1,6 +1,6 @@
 /** The boundary of a partition: its walls, and free spots on them for letters, lost messages and its label. Pure. */
 
-import { groupBy } from "../../shared/group-by.ts";
+import { groupBy } from "../../../shared/group-by.ts";
 import {
 	type Box,
 	boundingBox,
@@ -12,18 +12,18 @@ import {
 	polylineCrosses,
 	type Size,
 	sizeOf,
-} from "../boxes.ts";
-import { distance, offsetFromLine, type Point, pointAlong } from "../message-path.ts";
-import { shapeForRole } from "../node-state.ts";
-import { closed, cornersOf } from "../polygons.ts";
+} from "../../boxes.ts";
+import { distance, offsetFromLine, type Point, pointAlong } from "../../message-path.ts";
+import { shapeForRole } from "../../node-state.ts";
+import { closed, cornersOf } from "../../polygons.ts";
+import { findFreeSpot } from "../flow-layout/free-spot.ts";
+import type { FlowView } from "../flow-view.ts";
+import { centroid, hasNamelessMembers, isGroupItem } from "../topology-model.ts";
+import { occupiedBoxes, type PlacedItem } from "../wiring-layout/placement.ts";
+import { circlePoints } from "../wiring-layout/rings.ts";
 import { type Corridor, findCorridors, traceWalls, type WallLine } from "./corridors.ts";
 import { findWalls, type Occupant, type Wall } from "./enclosures.ts";
-import { findFreeSpot } from "./flow-layout/free-spot.ts";
-import type { FlowView } from "./flow-view.ts";
 import { noGroup } from "./partition-groups.ts";
-import { occupiedBoxes, type PlacedItem } from "./placement.ts";
-import { circlePoints } from "./rings.ts";
-import { centroid, hasNamelessMembers, isGroupItem } from "./topology-model.ts";
 
 export interface Enclosure extends Wall {
 	/** Undefined if it is clear without a letter which group is inside. */

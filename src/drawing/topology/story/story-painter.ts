@@ -1,15 +1,19 @@
 /** Paints a story on its cluster, on any surface: numbered arrows, their labels, and the reasons in bubbles. Pure. */
 
-import type { Story } from "../../shared/story/story.ts";
-import { areaOf, type Box, boxAround, centreOf, overlapArea, polylineCrosses } from "../boxes.ts";
-import { distance } from "../message-path.ts";
-import type { DrawingPalette } from "../palette.ts";
-import type { Surface } from "../surface.ts";
-import { boundsOf } from "./flow-layout/pieces.ts";
-import { estimateWidth, notePx } from "./item-sizes.ts";
-import { markSizePx, placeLinkMarks } from "./link-annotations.ts";
-import { drawnSwitches, linkLines, worstState } from "./link-lines.ts";
-import type { Painter } from "./node-painter.ts";
+import type { Story } from "../../../shared/story/story.ts";
+import { areaOf, type Box, boxAround, centreOf, overlapArea, polylineCrosses } from "../../boxes.ts";
+import { distance } from "../../message-path.ts";
+import type { DrawingPalette } from "../../palette.ts";
+import type { Surface } from "../../surface.ts";
+import { boundsOf } from "../flow-layout/pieces.ts";
+import { estimateWidth, notePx } from "../item-sizes.ts";
+import { markSizePx, placeLinkMarks } from "../link-annotations.ts";
+import { drawnSwitches, linkLines, worstState } from "../link-lines.ts";
+import type { Painter } from "../node-painter.ts";
+import { findTextBoxes } from "../text-boxes.ts";
+import { isGroupItem } from "../topology-model.ts";
+import { paintTopology } from "../topology-painter.ts";
+import type { TopologyScene } from "../topology-scene.ts";
 import {
 	type Bubble,
 	bubbleEm,
@@ -20,10 +24,6 @@ import {
 	type StoryText,
 } from "./story-layout.ts";
 import { deadFrameOf, foldOf, foldTags, quietScene, storyTags, symbolBoxOf, toldArrows } from "./story-scene.ts";
-import { findTextBoxes } from "./text-boxes.ts";
-import { isGroupItem } from "./topology-model.ts";
-import { paintTopology } from "./topology-painter.ts";
-import type { TopologyScene } from "./topology-scene.ts";
 import { dialWidthEm, labelLineEm, nearestIn, type Tag } from "./walkthrough-layout.ts";
 import { paintArrow, paintTimer } from "./walkthrough-painter.ts";
 

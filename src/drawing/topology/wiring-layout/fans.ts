@@ -1,11 +1,11 @@
 /** The disc behind a round mesh, and the one line that a client's links into it share. Pure. */
-import { segmentCrosses } from "../boxes.ts";
-import { distance, interpolate, type Point } from "../message-path.ts";
-import { shapeForRole } from "../node-state.ts";
+import { segmentCrosses } from "../../boxes.ts";
+import { distance, interpolate, type Point } from "../../message-path.ts";
+import { shapeForRole } from "../../node-state.ts";
+import { centroid, mean, type TopologyModel } from "../topology-model.ts";
 import { trimRoute } from "./link-routes.ts";
 import type { PlacedItem } from "./placement.ts";
 import { findMeshes } from "./rings.ts";
-import { centroid, mean, type TopologyModel } from "./topology-model.ts";
 
 export interface Disc extends Point {
 	readonly radius: number;

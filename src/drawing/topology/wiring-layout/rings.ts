@@ -2,11 +2,11 @@
  * Finds the items that stand in a ring, and the place of each on it. That depends only on the plan, so the editor and a
  * run agree. Pure.
  */
-import { groupBy } from "../../shared/group-by.ts";
-import { distance, interpolate, type Point } from "../message-path.ts";
+import { groupBy } from "../../../shared/group-by.ts";
+import { distance, interpolate, type Point } from "../../message-path.ts";
+import type { LabelSide } from "../item-sizes.ts";
+import { centroid, type Item, type TopologyModel } from "../topology-model.ts";
 import { findCycles } from "./cycles.ts";
-import type { LabelSide } from "./item-sizes.ts";
-import { centroid, type Item, type TopologyModel } from "./topology-model.ts";
 
 export interface Ring {
 	readonly members: readonly number[];

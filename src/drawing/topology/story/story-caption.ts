@@ -1,8 +1,8 @@
 /** The words of a story below its picture in a file: the title, and the numbered sentences or else the reason. Pure. */
-import { reasonText, type Story, type StorySentence } from "../../shared/story/story.ts";
-import type { DrawingColour, DrawingPalette } from "../palette.ts";
-import type { Surface } from "../surface.ts";
-import { wrapText } from "../svg.ts";
+import { reasonText, type Story, type StorySentence } from "../../../shared/story/story.ts";
+import type { DrawingColour, DrawingPalette } from "../../palette.ts";
+import type { Surface } from "../../surface.ts";
+import { wrapText } from "../../svg.ts";
 
 const titleFont = { sizePx: 16, weight: 700 };
 const sentenceFont = { sizePx: 15 };

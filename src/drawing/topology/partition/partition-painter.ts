@@ -1,14 +1,14 @@
 /** Paints a partition: a floor inside each wall, and over the links the walls, their letters and the label. Pure. */
-import { areaOf, boxAround, centreOf } from "../boxes.ts";
-import { drawingLabels } from "../labels.ts";
-import { distance, nearestOnPolyline, type Point } from "../message-path.ts";
-import type { DrawingPalette } from "../palette.ts";
-import { closed, type Polygon } from "../polygons.ts";
-import type { Surface } from "../surface.ts";
+import { areaOf, boxAround, centreOf } from "../../boxes.ts";
+import { drawingLabels } from "../../labels.ts";
+import { distance, nearestOnPolyline, type Point } from "../../message-path.ts";
+import type { DrawingPalette } from "../../palette.ts";
+import { closed, type Polygon } from "../../polygons.ts";
+import type { Surface } from "../../surface.ts";
+import { estimateWidth } from "../item-sizes.ts";
+import { toStroke } from "../link-symbols.ts";
+import type { Painter } from "../node-painter.ts";
 import type { WallLine } from "./corridors.ts";
-import { estimateWidth } from "./item-sizes.ts";
-import { toStroke } from "./link-symbols.ts";
-import type { Painter } from "./node-painter.ts";
 import { type Boundary, isInFold, letterRadiusPx } from "./partition-boundary.ts";
 import { groupLetter } from "./partition-groups.ts";
 

@@ -1,10 +1,10 @@
 /** The shapes that follow from the links alone, for a lab that places nothing. Pure. */
-import { shapeForRole } from "../node-state.ts";
+import { shapeForRole } from "../../node-state.ts";
+import type { TopologyModel } from "../topology-model.ts";
 import { findCycles } from "./cycles.ts";
 import { countCrossings, hierarchyPositions } from "./hierarchy-positions.ts";
 import type { Shape, Unit } from "./placement.ts";
 import { radialPositions } from "./radial-positions.ts";
-import type { TopologyModel } from "./topology-model.ts";
 import { hintedPositions } from "./unit-positions.ts";
 
 /** The lab's columns, from the clients to the servers, have 0. */

@@ -1,24 +1,24 @@
 /** A story's picture for a printed page. The scale is fixed, so a cluster that is too large loses nodes instead. Pure. */
 
-import type { Story } from "../../shared/story/story.ts";
-import type { LabOutline } from "../../shared/view/outline.ts";
-import type { Size } from "../boxes.ts";
-import type { TextStyle } from "../surface.ts";
-import { element, svgDocument } from "../svg.ts";
-import { SvgSurface } from "../svg-surface.ts";
-import { estimateWidth } from "./item-sizes.ts";
-import { paintBoundaryLabel } from "./partition-painter.ts";
-import { regularWidthRatio } from "./story-layout.ts";
-import { paintStory } from "./story-painter.ts";
-import type { TopologyLayout } from "./topology-layout.ts";
+import type { Story } from "../../../shared/story/story.ts";
+import type { LabOutline } from "../../../shared/view/outline.ts";
+import type { Size } from "../../boxes.ts";
+import type { TextStyle } from "../../surface.ts";
+import { element, svgDocument } from "../../svg.ts";
+import { SvgSurface } from "../../svg-surface.ts";
+import { estimateWidth } from "../item-sizes.ts";
+import { paintBoundaryLabel } from "../partition/partition-painter.ts";
+import type { TopologyLayout } from "../topology-layout.ts";
 import {
 	describeTopology,
 	drawingFonts,
 	type ExportLayoutOptions,
 	layOutForExport,
 	type TopologySvgInput,
-} from "./topology-svg.ts";
-import { findUnusedNodes } from "./unused-nodes.ts";
+} from "../topology-svg.ts";
+import { findUnusedNodes } from "../unused-nodes.ts";
+import { regularWidthRatio } from "./story-layout.ts";
+import { paintStory } from "./story-painter.ts";
 
 interface PrintedStoryInput
 	extends Required<Pick<TopologySvgInput, "plan" | "view" | "scene" | "palette" | "id">>,

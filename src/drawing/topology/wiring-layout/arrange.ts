@@ -2,8 +2,8 @@
  * Searches for the clearest drawing of a model: tries each shape in each style, and keeps the best without overlaps.
  * Pure.
  */
-import { type Box, boundingBox, centreOf, type Size } from "../boxes.ts";
-import { distance, type Point } from "../message-path.ts";
+import { type Box, boundingBox, centreOf, type Size } from "../../boxes.ts";
+import { distance, type Point } from "../../message-path.ts";
 import {
 	beadLegendPx,
 	beadSize,
@@ -17,7 +17,8 @@ import {
 	type SizeContext,
 	type TopologyStyle,
 	topologyStyles,
-} from "./item-sizes.ts";
+} from "../item-sizes.ts";
+import { busyRole, type Edge, type TopologyModel } from "../topology-model.ts";
 import { createRouter, type Route } from "./link-routes.ts";
 import {
 	areRegionsClear,
@@ -30,7 +31,6 @@ import {
 	type Shape,
 } from "./placement.ts";
 import { isClientLink, scaleShape, shapesFor } from "./shapes.ts";
-import { busyRole, type Edge, type TopologyModel } from "./topology-model.ts";
 import { rowPlaces, withOuterLabels } from "./unit-positions.ts";
 
 export interface Arrangement extends Board {

@@ -1,6 +1,6 @@
 /** Arranges a network of switches as a textbook does: the core at the top, and each switch above its nodes. Pure. */
-import type { Point } from "../message-path.ts";
-import { mean, type TopologyModel } from "./topology-model.ts";
+import type { Point } from "../../message-path.ts";
+import { mean, type TopologyModel } from "../topology-model.ts";
 
 /** The number of links from the nearest root, by item. */
 function depthsFrom({ neighbours }: TopologyModel, roots: readonly number[]): ReadonlyMap<number, number> {

@@ -9,10 +9,10 @@ import {
 	overlapArea,
 	polylineCrosses,
 	type Size,
-} from "../boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../message-path.ts";
-import { isInside, type Polygon } from "../polygons.ts";
-import { estimateWidth } from "./item-sizes.ts";
+} from "../../boxes.ts";
+import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../message-path.ts";
+import { isInside, type Polygon } from "../../polygons.ts";
+import { estimateWidth } from "../item-sizes.ts";
 
 /** The drawing under the arrows. */
 export interface Backdrop {

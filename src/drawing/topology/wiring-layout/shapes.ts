@@ -1,8 +1,7 @@
 /** The shapes that a drawing can have, and how one is scaled to a canvas. Pure. */
-import { inflate, segmentCrosses } from "../boxes.ts";
-import { distance, interpolate, type Point } from "../message-path.ts";
-import { shapeForRole } from "../node-state.ts";
-import { facingColumns } from "./facing-columns.ts";
+import { inflate, segmentCrosses } from "../../boxes.ts";
+import { distance, interpolate, type Point } from "../../message-path.ts";
+import { shapeForRole } from "../../node-state.ts";
 import {
 	itemSize,
 	type LabelSide,
@@ -10,7 +9,9 @@ import {
 	type Place,
 	type SizeContext,
 	type TopologyStyle,
-} from "./item-sizes.ts";
+} from "../item-sizes.ts";
+import type { Edge, TopologyModel } from "../topology-model.ts";
+import { facingColumns } from "./facing-columns.ts";
 import { networkShapes } from "./network-shapes.ts";
 import {
 	type Board,
@@ -23,7 +24,6 @@ import {
 	type Unit,
 } from "./placement.ts";
 import { isFullMesh } from "./rings.ts";
-import type { Edge, TopologyModel } from "./topology-model.ts";
 import { hintedPositions, ringUnits, rowPlaces, spaceEvenly, withRings } from "./unit-positions.ts";
 
 const beadCountMin = 13;

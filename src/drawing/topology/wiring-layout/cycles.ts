@@ -1,6 +1,6 @@
 /** Finds rings of neighbours: nodes or switches of one kind, each linked to the next and to the previous one. Pure. */
-import { groupBy } from "../../shared/group-by.ts";
-import type { Item, TopologyModel } from "./topology-model.ts";
+import { groupBy } from "../../../shared/group-by.ts";
+import type { Item, TopologyModel } from "../topology-model.ts";
 
 /** Three linked nodes are a mesh of peers, which needs no links to be understood. */
 const lengthsMin = { node: 4, switch: 3 };

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { centresOf, wallProblems } from "../../../test/support/drawing/topology-geometry.ts";
-import { distance, type Point } from "../message-path.ts";
+import { centresOf, wallProblems } from "../../../../test/support/drawing/topology-geometry.ts";
+import { distance, type Point } from "../../message-path.ts";
+import { layOutTopology, type TopologyPlan } from "../topology-layout.ts";
 import type { PartitionGroups } from "./partition-groups.ts";
-import { layOutTopology, type TopologyPlan } from "./topology-layout.ts";
 
 const size = { width: 761, height: 265 };
 

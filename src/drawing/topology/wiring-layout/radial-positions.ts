@@ -1,10 +1,10 @@
 /** Arranges a network around its ring of neighbours: what hangs on a member stands outside that member. Pure. */
-import { groupBy } from "../../shared/group-by.ts";
-import type { Point } from "../message-path.ts";
-import type { Place } from "./item-sizes.ts";
+import { groupBy } from "../../../shared/group-by.ts";
+import type { Point } from "../../message-path.ts";
+import type { Place } from "../item-sizes.ts";
+import { fullTurn } from "../small-symbols.ts";
+import type { TopologyModel } from "../topology-model.ts";
 import { circlePoints, firstTurnAlone, outerSide } from "./rings.ts";
-import { fullTurn } from "./small-symbols.ts";
-import type { TopologyModel } from "./topology-model.ts";
 
 /** From one circle to the next, in radii of the ring: about the distance between neighbours, up to this. */
 const circleGapRatioMax = 0.75;
