@@ -2,7 +2,7 @@
  * Geometry that marks a duplicated message: the corner of a second sheet shows behind the message's icon. The unit is
  * half an envelope's width, as for all message icons. Pure.
  */
-import type { Point } from "./message-path.ts";
+import type { Point } from "./geometry/points.ts";
 
 /** The visible part of the second sheet, relative to the icon's centre; y points down. */
 export const duplicateSheetOutline: readonly Point[] = [

@@ -8,7 +8,8 @@ import type { FlightWait } from "../shared/events/snapshot.ts";
 import type { Plan } from "../shared/plan/plan.ts";
 import { planIndexOf } from "../shared/plan/plan-index.ts";
 import { Routes } from "../shared/projection/routes.ts";
-import { distance, offsetFromLine, type Point, pointAlong, progressOf } from "./message-path.ts";
+import { progressOf } from "./flight-progress.ts";
+import { distance, offsetFromLine, type Point, pointAlong } from "./geometry/points.ts";
 
 /** An in-flight message, as reported by the lab service. */
 export interface FlightInfo {

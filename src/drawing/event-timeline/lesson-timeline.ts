@@ -3,8 +3,8 @@
  * spaced in their order, so that a latency of milliseconds is as visible as a wait of seconds. Pure.
  */
 import type { Plan } from "../../shared/plan/plan.ts";
-import type { Size } from "../boxes.ts";
-import type { Point } from "../message-path.ts";
+import type { Size } from "../geometry/boxes.ts";
+import type { Point } from "../geometry/points.ts";
 import { orderedAxis } from "../ordered-axis.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { type Surface, textWithBackground } from "../surface.ts";

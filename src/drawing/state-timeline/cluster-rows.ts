@@ -2,8 +2,8 @@
 import { groupAdjacent, groupBy } from "../../shared/group-by.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { type Band, isNodeBand } from "../bands.ts";
-import { type Box, centreOf } from "../boxes.ts";
 import { bandState, bandTitle } from "../event-timeline/band-labels.ts";
+import { type Box, centreOf } from "../geometry/boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { bandLane, type WordedBand } from "./lane-bands.ts";
 import { describeBand, type LaneInput, type MarkedLane } from "./lane-marks.ts";

@@ -1,6 +1,6 @@
 /** Places the name, the bands and the words of one lane of nodes. Pure. */
-import { type Box, centreOf, inflate, segmentCrosses } from "../boxes.ts";
-import type { Point } from "../message-path.ts";
+import { type Box, centreOf, inflate, segmentCrosses } from "../geometry/boxes.ts";
+import type { Point } from "../geometry/points.ts";
 import type { DrawingColour } from "../palette.ts";
 import { bandLane, type WordedBand } from "./lane-bands.ts";
 import { countFilled, countOverTime, countStates } from "./lane-counts.ts";

@@ -1,7 +1,7 @@
 /** The marks that a laid-out timeline consists of. They name their colours, so one layout serves both themes. Pure. */
 import type { Plan } from "../../shared/plan/plan.ts";
-import type { Box } from "../boxes.ts";
-import type { Point } from "../message-path.ts";
+import type { Box } from "../geometry/boxes.ts";
+import type { Point } from "../geometry/points.ts";
 import type { DrawingColour } from "../palette.ts";
 import type { Stroke } from "../surface.ts";
 import type { TimeAxis } from "./time-axis.ts";

@@ -1,7 +1,7 @@
 /** Places the badges of turning points above the lanes, and their list below the axis. Pure. */
 import { formatListedTime } from "../../shared/time-text.ts";
-import { boxAround } from "../boxes.ts";
-import type { Point } from "../message-path.ts";
+import { boxAround } from "../geometry/boxes.ts";
+import type { Point } from "../geometry/points.ts";
 import { type Mark, marginPx, placeText, type Section, type Sheet } from "./marks.ts";
 import type { TimelinePoint, TimeSpan } from "./timeline-data.ts";
 import { linePx, truncate, wrapWords } from "./timeline-style.ts";

@@ -1,5 +1,5 @@
 /** Labels the items of a row that is mostly empty, so that words can also stand beside a narrow item. Pure. */
-import { type Box, centreOf, overlapArea } from "../boxes.ts";
+import { type Box, centreOf, overlapArea } from "../geometry/boxes.ts";
 import { placeText, type Sheet, type TextMark } from "./marks.ts";
 
 export interface SparseItem {

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { type Band, bandKinds } from "../bands.ts";
-import { inflate, isWithin, overlapArea } from "../boxes.ts";
+import { inflate, isWithin, overlapArea } from "../geometry/boxes.ts";
 import { measurePrintText } from "./print-font.ts";
 import type { NodeChange, StateTimelineData, TimelinePoint } from "./timeline-data.ts";
 import { layOutStateTimeline, type StateTimelineInput, type StateTimelineLayout } from "./timeline-layout.ts";

@@ -5,7 +5,7 @@
 
 import type { Plan } from "../../shared/plan/plan.ts";
 import { isNodeBand } from "../bands.ts";
-import type { Box } from "../boxes.ts";
+import type { Box } from "../geometry/boxes.ts";
 import type { DiagramPin } from "../note-pin.ts";
 import { clipData } from "./clip-data.ts";
 import { type ArrowLayout, layOutArrows } from "./close-up/arrow-layout.ts";

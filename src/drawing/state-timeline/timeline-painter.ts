@@ -1,6 +1,6 @@
 /** Paints a laid-out state timeline, on the window's canvas and in exports alike. Pure. */
 
-import { areaOf, type Box, centreOf } from "../boxes.ts";
+import { areaOf, type Box, centreOf } from "../geometry/boxes.ts";
 import type { DrawingColour, DrawingPalette } from "../palette.ts";
 import { hatchStrokes, type Stroke, type Surface } from "../surface.ts";
 import { paintArrows } from "./close-up/arrow-painter.ts";

@@ -1,6 +1,6 @@
 /** Paints the members of a ring that is too full for labels, and the legend that counts them. Pure. */
 
-import { type Box, overlapArea } from "../boxes.ts";
+import { type Box, overlapArea } from "../geometry/boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { loadTone, nodeTones } from "../node-state.ts";
 import { beadLegendPx, labelBox, lineHeight, notePx } from "./item-sizes.ts";

@@ -6,7 +6,7 @@ import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { planIndexOf } from "../../shared/plan/plan-index.ts";
 import type { LabOutline } from "../../shared/view/outline.ts";
-import type { Size } from "../boxes.ts";
+import type { Size } from "../geometry/boxes.ts";
 import type { FlowLayoutRequest } from "./flow-layout/flow-layout.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
 

@@ -5,8 +5,8 @@
 
 import type { GaugePlace, LabOutline, NodeGroup } from "../../shared/view/outline.ts";
 import type { ShelfPlace } from "../../shared/view/shelves.ts";
-import type { Box, Size } from "../boxes.ts";
-import type { Point } from "../message-path.ts";
+import type { Box, Size } from "../geometry/boxes.ts";
+import type { Point } from "../geometry/points.ts";
 import type { RackView } from "./racks/rack-view.ts";
 
 /** The size of a gauge's mark, without its text. */

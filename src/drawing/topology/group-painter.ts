@@ -4,7 +4,7 @@
  */
 
 import type { Tone } from "../../shared/view/view.ts";
-import { areaOf, boxAround, contains, inflate } from "../boxes.ts";
+import { areaOf, boxAround, contains, inflate } from "../geometry/boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { nodeIcons } from "../node-icons.ts";
 import { linkTones, loadTone, type NodeState, nodeTones } from "../node-state.ts";

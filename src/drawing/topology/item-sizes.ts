@@ -2,8 +2,8 @@
  * Sizes of symbols, labels and groups. They depend on names but not on a run's state, so nothing moves while a lab
  * runs. A length in `Em` is a multiple of `notePx`. Pure.
  */
-import { type Box, boxAround, type Size } from "../boxes.ts";
-import type { Point } from "../message-path.ts";
+import { type Box, boxAround, type Size } from "../geometry/boxes.ts";
+import type { Point } from "../geometry/points.ts";
 import { symbolExtent } from "./node-symbol.ts";
 import type { Item, TopologyPlan } from "./topology-model.ts";
 

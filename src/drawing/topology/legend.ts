@@ -5,10 +5,10 @@
 
 import { groupBy } from "../../shared/group-by.ts";
 import type { MessageForm, MessageStyle } from "../flights.ts";
+import { closed, cornersOf } from "../geometry/polygons.ts";
 import { drawingLabels } from "../labels.ts";
 import { type NodeState, nodeStates } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
-import { closed, cornersOf } from "../polygons.ts";
 import type { Surface } from "../surface.ts";
 import { hasWrongClock } from "./clocks/clock-reading.ts";
 import { flowKey } from "./flow-painter/flow-key.ts";

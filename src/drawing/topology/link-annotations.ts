@@ -1,8 +1,8 @@
 /** Finds places for the marks and labels of links. Pure. */
 
-import { type Box, boxAround, inflate, overlapArea, polylineCrosses } from "../boxes.ts";
-import { distance, type Point, pointAlong } from "../message-path.ts";
-import { cornersOf } from "../polygons.ts";
+import { type Box, boxAround, inflate, overlapArea, polylineCrosses } from "../geometry/boxes.ts";
+import { distance, type Point, pointAlong } from "../geometry/points.ts";
+import { cornersOf } from "../geometry/polygons.ts";
 import { estimateWidth, notePx } from "./item-sizes.ts";
 import { type LinkLine, type Strand, worstState } from "./link-lines.ts";
 import { linkIcons } from "./link-symbols.ts";

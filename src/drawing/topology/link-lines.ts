@@ -3,8 +3,8 @@
  * directions, so a solid strand is drawn exactly where a message can cross. Pure.
  */
 import { groupBy } from "../../shared/group-by.ts";
+import { offsetFromLine, type Point } from "../geometry/points.ts";
 import { drawingLabels } from "../labels.ts";
-import { offsetFromLine, type Point } from "../message-path.ts";
 import { busGapPx, type PlacedEdge, type PlacedVertex, type TopologyLayout } from "./topology-layout.ts";
 import {
 	type DirectionState,

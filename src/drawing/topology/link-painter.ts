@@ -1,6 +1,6 @@
 /** Paints links with their detours, arrows, marks and labels. Pure. */
-import { areaOf, type Box, boxAround, inflate } from "../boxes.ts";
-import type { Point } from "../message-path.ts";
+import { areaOf, type Box, boxAround, inflate } from "../geometry/boxes.ts";
+import type { Point } from "../geometry/points.ts";
 import { linkTones } from "../node-state.ts";
 import { labelRowGapPx, markSizePx, placeLinkLabels, placeLinkMarks } from "./link-annotations.ts";
 import { type LinkLine, linkLines, plainEdgesMax, sharedLines, worstState } from "./link-lines.ts";

@@ -2,7 +2,7 @@
  * The symbols of links, for drawings and their legends. Each state has its own dash pattern, and a fault of the link
  * itself also has the icon of the action that causes it. Pure.
  */
-import { type Point, pointAlong } from "../message-path.ts";
+import { type Point, pointAlong } from "../geometry/points.ts";
 import { linkTones } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { arrowheadStroke, type Stroke, type Surface } from "../surface.ts";

@@ -1,8 +1,9 @@
 /** Moves the messages of a still picture off its numbers. Pure. */
-import { type Box, boxAround, inflate, moveBox, overlapArea } from "../boxes.ts";
+
 import { duplicateSheetOutline } from "../duplicate-icon.ts";
 import type { MessageStyle } from "../flights.ts";
-import { distance, nearestOnPolyline, type Point } from "../message-path.ts";
+import { type Box, boxAround, inflate, moveBox, overlapArea } from "../geometry/boxes.ts";
+import { distance, nearestOnPolyline, type Point } from "../geometry/points.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
 
 export interface Clearance {

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { runsThrough } from "../../../test/support/drawing/topology-geometry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
-import { boxAround } from "../boxes.ts";
 import { type FlightInfo, InFlightPositions } from "../flights.ts";
-import { distance, type Point } from "../message-path.ts";
-import { closed } from "../polygons.ts";
+import { boxAround } from "../geometry/boxes.ts";
+import { distance, type Point } from "../geometry/points.ts";
+import { closed } from "../geometry/polygons.ts";
 import { placeMessages } from "./message-marks.ts";
 import { layOutTopology, type PlacedVertex } from "./topology-layout.ts";
 

@@ -3,7 +3,7 @@
 import type { NodeView } from "../../shared/events/snapshot.ts";
 import type { FlightInfo, InFlightPositions, MessageStyle } from "../flights.ts";
 import { isCopy } from "../flights.ts";
-import type { Point } from "../message-path.ts";
+import type { Point } from "../geometry/points.ts";
 import { isHousekeeping } from "./flow-painter/flow-scene.ts";
 import type { Lane } from "./flow-view.ts";
 import { type Clearance, clearOfNumbers, type StillMessage } from "./message-clearance.ts";

@@ -1,5 +1,5 @@
 /** The box around a node and its label, which a lesson uses as its button and marks when it asks for a click. Pure. */
-import { type Box, boundingBox, inflate } from "../boxes.ts";
+import { type Box, boundingBox, inflate } from "../geometry/boxes.ts";
 import type { PlacedVertex } from "./topology-layout.ts";
 
 const paddingPx = 4;

@@ -3,9 +3,9 @@
  * fits. Pure.
  */
 import type { Tone } from "../../shared/view/view.ts";
-import type { Box } from "../boxes.ts";
+import type { Box } from "../geometry/boxes.ts";
+import type { Point } from "../geometry/points.ts";
 import { drawingLabels } from "../labels.ts";
-import type { Point } from "../message-path.ts";
 import { loadLimitRatio, nodeTones } from "../node-state.ts";
 import type { DrawingColour, DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";

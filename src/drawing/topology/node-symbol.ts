@@ -2,7 +2,7 @@
  * The symbol of a node in every drawing: outline and icon by role, and colour by state. A node that is down has a large
  * cross, and other unusual states have a badge. Pure.
  */
-import type { Point } from "../message-path.ts";
+import type { Point } from "../geometry/points.ts";
 import { nodeIcons } from "../node-icons.ts";
 import { type NodeShape, type NodeState, nodeTones, shapeForRole } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";

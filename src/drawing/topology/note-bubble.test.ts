@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { boxAround, isWithin, overlapArea } from "../boxes.ts";
+import { boxAround, isWithin, overlapArea } from "../geometry/boxes.ts";
 import { layOutBubble } from "./note-bubble.ts";
 
 const surface = { widthOf: (text: string, { sizePx }: { readonly sizePx: number }) => text.length * sizePx * 0.5 };

@@ -1,6 +1,6 @@
 /** The bubble that shows a note over the cluster while a session is watched. Any surface can paint it. Pure. */
-import { areaOf, type Box, centreOf, inflate, overlapArea, type Size, segmentCrosses } from "../boxes.ts";
-import type { Point } from "../message-path.ts";
+import { areaOf, type Box, centreOf, inflate, overlapArea, type Size, segmentCrosses } from "../geometry/boxes.ts";
+import type { Point } from "../geometry/points.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
 import { isRightToLeft, wrapUserText } from "../user-text.ts";

@@ -4,7 +4,7 @@
  */
 import { duplicateSheetOutline, duplicateSheetStroke } from "../duplicate-icon.ts";
 import type { MessageStyle } from "../flights.ts";
-import type { Point } from "../message-path.ts";
+import type { Point } from "../geometry/points.ts";
 import { loadLimitRatio, loadTone } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Area, Surface } from "../surface.ts";

@@ -1,5 +1,5 @@
 /** Measures the texts of a picture by painting it on nothing, so that no painter has to report its labels. Pure. */
-import { type Box, boxAround } from "../boxes.ts";
+import { type Box, boxAround } from "../geometry/boxes.ts";
 import type { Surface } from "../surface.ts";
 import { estimateWidth } from "./item-sizes.ts";
 

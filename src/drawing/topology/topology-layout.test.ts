@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { layoutProblems, runsThrough } from "../../../test/support/drawing/topology-geometry.ts";
-import { boxAround } from "../boxes.ts";
-import { distance, type Point } from "../message-path.ts";
+import { boxAround } from "../geometry/boxes.ts";
+import { distance, type Point } from "../geometry/points.ts";
 import {
 	fromSavedPositions,
 	layOutTopology,

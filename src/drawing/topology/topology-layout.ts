@@ -4,8 +4,8 @@
  * run moves a node. Pure.
  */
 
-import { type Box, boxAround, inflate, overlapArea, type Size } from "../boxes.ts";
-import { distance, type Point } from "../message-path.ts";
+import { type Box, boxAround, inflate, overlapArea, type Size } from "../geometry/boxes.ts";
+import { distance, type Point } from "../geometry/points.ts";
 import type { FlowView, Lane } from "./flow-view.ts";
 import {
 	groupGrid,

@@ -6,7 +6,7 @@
 import { groupBy } from "../../shared/group-by.ts";
 import type { DrawingPlan } from "../../shared/plan/plan.ts";
 import type { NodeGroup } from "../../shared/view/outline.ts";
-import type { Point } from "../message-path.ts";
+import type { Point } from "../geometry/points.ts";
 
 /** The part of a `Plan` that a layout needs. Vertices are numbered nodes first, then switches. */
 export interface TopologyPlan {

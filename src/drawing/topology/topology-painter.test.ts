@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { skewText } from "../../shared/time-text.ts";
-import type { Size } from "../boxes.ts";
+import type { Size } from "../geometry/boxes.ts";
 import { palettes } from "../palette.ts";
 import { SvgSurface } from "../svg-surface.ts";
 import { stateWidthEm, topologyStyles } from "./item-sizes.ts";

@@ -3,8 +3,8 @@
  * knows no service. Messages are the caller's. Pure.
  */
 
-import { areaOf, type Box, centreOf } from "../boxes.ts";
-import type { Point } from "../message-path.ts";
+import { areaOf, type Box, centreOf } from "../geometry/boxes.ts";
+import type { Point } from "../geometry/points.ts";
 import { paintBeads } from "./bead-painter.ts";
 import { paintClocks } from "./clocks/clock-painter.ts";
 import { besideTag, type ClockTag, placeClocks } from "./clocks/clock-placement.ts";

@@ -6,10 +6,10 @@
 import type { Plan } from "../../shared/plan/plan.ts";
 import { reasonText, type Story } from "../../shared/story/story.ts";
 import type { LabOutline } from "../../shared/view/outline.ts";
-import type { Size } from "../boxes.ts";
 import { type FlightInfo, InFlightPositions } from "../flights.ts";
+import type { Size } from "../geometry/boxes.ts";
+import type { Point } from "../geometry/points.ts";
 import { drawingLabels } from "../labels.ts";
-import type { Point } from "../message-path.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
 import { element, type Heading, headingPx, headingSvg, svgDocument, wrapText } from "../svg.ts";

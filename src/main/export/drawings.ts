@@ -3,8 +3,8 @@
 import { type ExportMetadata, serialiseMetadataAscii } from "../../application/session/export-metadata.ts";
 import { timelineSvg } from "../../drawing/event-timeline/timeline-svg.ts";
 import type { TimelineTimeBase } from "../../drawing/event-timeline/timeline-types.ts";
+import type { Point } from "../../drawing/geometry/points.ts";
 import { drawingLabels } from "../../drawing/labels.ts";
-import type { Point } from "../../drawing/message-path.ts";
 import { type DrawingPalette, type DrawingTheme, palettes } from "../../drawing/palette.ts";
 import { stateTimelineSvg } from "../../drawing/state-timeline/state-timeline-svg.ts";
 import type { TimeSpan } from "../../drawing/state-timeline/timeline-data.ts";

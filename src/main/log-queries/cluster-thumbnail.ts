@@ -1,9 +1,9 @@
 /** Reduces the layout of a run's topology to the data of a thumbnail. */
 import type { CallReply } from "../../application/contract/calls.ts";
 import { thumbnailLinksMax, thumbnailNodesMax } from "../../application/contract/library-views.ts";
-import type { Box } from "../../drawing/boxes.ts";
+import type { Box } from "../../drawing/geometry/boxes.ts";
+import type { Point } from "../../drawing/geometry/points.ts";
 import { outlineLab } from "../../drawing/lab-outline.ts";
-import type { Point } from "../../drawing/message-path.ts";
 import { type ClusterLayoutRequest, layOutCluster } from "../../drawing/topology/cluster-layout.ts";
 import { placedShelves, slotBox } from "../../drawing/topology/flow-painter/shelf-scene.ts";
 import { isGroupItem } from "../../drawing/topology/topology-model.ts";

@@ -1,6 +1,6 @@
 /** Notices when a lesson's drawing is rearranged as a task begins or ends. */
 import type { Page } from "playwright-core";
-import type { Point } from "../../../src/drawing/message-path.ts";
+import type { Point } from "../../../src/drawing/geometry/points.ts";
 import { findTurnedPairs } from "../../support/drawing/arrangement.ts";
 
 interface Stage {

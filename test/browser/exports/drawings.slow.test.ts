@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DOMParser, type Element } from "@xmldom/xmldom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Point } from "../../../src/drawing/message-path.ts";
+import type { Point } from "../../../src/drawing/geometry/points.ts";
 import { palettes } from "../../../src/drawing/palette.ts";
 import { messagePaths } from "../../../src/drawing/topology/small-symbols.ts";
 import type { ExportOptions, ExportSource } from "../../../src/main/export/export.ts";

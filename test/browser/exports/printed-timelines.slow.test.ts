@@ -1,7 +1,7 @@
 /** Every built-in lab's default timeline, as a browser sets it 180 mm wide. */
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Box, overlapArea } from "../../../src/drawing/boxes.ts";
+import { type Box, overlapArea } from "../../../src/drawing/geometry/boxes.ts";
 import { openBrowser } from "../../support/browser/browser.ts";
 import { exportText, withSession } from "../../support/exports/export-helpers.ts";
 import { completedRunCodes, runCli } from "../../support/hosts/command-line.ts";

@@ -1,7 +1,7 @@
 /** The flow view in the window: its Cytoscape graph, the tools on groups, folding, and the wiring. */
 import type { Core } from "cytoscape";
 import { expect, test } from "vitest";
-import type { Point } from "../../../src/drawing/message-path.ts";
+import type { Point } from "../../../src/drawing/geometry/points.ts";
 import { lastCanvasFrame } from "../../support/browser/canvas-recorder.ts";
 import { flowCanvases, rackCanvases } from "../../support/drawing/flow-picture.ts";
 import { eventually } from "../e2e/window-driver.ts";

@@ -1,6 +1,6 @@
 /** Reads the SVG picture of an anomaly as a user does: boxes, their lines of text, and where each arrow ends. */
 import type { Element } from "@xmldom/xmldom";
-import type { Point } from "../../../src/drawing/message-path.ts";
+import type { Point } from "../../../src/drawing/geometry/points.ts";
 import { descendants, type Label, labelsOf, outlinesOf, textOf } from "./markup.ts";
 
 export interface Bounds {

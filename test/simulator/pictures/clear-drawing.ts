@@ -1,7 +1,7 @@
 /** Checks by what is painted that a flow view is clear: its texts, its walls, its frames, and clicks on its nodes. */
 
 import { expect } from "vitest";
-import { type Box, inflate, isWithin, overlapArea } from "../../../src/drawing/boxes.ts";
+import { type Box, inflate, isWithin, overlapArea } from "../../../src/drawing/geometry/boxes.ts";
 import type { TopologyLayout } from "../../../src/drawing/topology/topology-layout.ts";
 import type { TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";
 import { hitTest } from "../../../src/renderer/features/run/topology/hit-testing.ts";

@@ -1,6 +1,6 @@
 /** The tags with the nodes' times: what they say, and that they cover nothing and move nothing. */
 import { describe, expect, test } from "vitest";
-import { overlapArea } from "../../../src/drawing/boxes.ts";
+import { overlapArea } from "../../../src/drawing/geometry/boxes.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/drawing/flow-picture.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";

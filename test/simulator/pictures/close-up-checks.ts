@@ -1,6 +1,6 @@
 /** Lays out a close-up, and compares its lines and labels with the raw events of the run. */
 import { expect } from "vitest";
-import { type Box, overlapArea } from "../../../src/drawing/boxes.ts";
+import { type Box, overlapArea } from "../../../src/drawing/geometry/boxes.ts";
 import { type ArrowLayout, layOutArrows } from "../../../src/drawing/state-timeline/close-up/arrow-layout.ts";
 import type { ArrowLine } from "../../../src/drawing/state-timeline/close-up/arrow-lines.ts";
 import { closeUpNote } from "../../../src/drawing/state-timeline/close-up/close-up-note.ts";

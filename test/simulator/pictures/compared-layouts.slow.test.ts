@@ -1,7 +1,7 @@
 /** Lays out each lab beside every change that Quorate may offer as its fix, and checks that the two can be compared. */
 import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
-import type { Size } from "../../../src/drawing/boxes.ts";
+import type { Size } from "../../../src/drawing/geometry/boxes.ts";
 import { outlineLab } from "../../../src/drawing/lab-outline.ts";
 import { layOutCluster } from "../../../src/drawing/topology/cluster-layout.ts";
 import { findDifferingFolds, type LayOutSide, layOutCompared } from "../../../src/drawing/topology/compared-layouts.ts";

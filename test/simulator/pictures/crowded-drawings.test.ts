@@ -1,8 +1,8 @@
 /** Drawings of real runs that have more to show than room for it. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { Box } from "../../../src/drawing/boxes.ts";
-import { distance, type Point } from "../../../src/drawing/message-path.ts";
+import type { Box } from "../../../src/drawing/geometry/boxes.ts";
+import { distance, type Point } from "../../../src/drawing/geometry/points.ts";
 import { drawnShelves, placedShelves } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
 import type { TopologyLayout } from "../../../src/drawing/topology/topology-layout.ts";
 import type { TopologyScene } from "../../../src/drawing/topology/topology-scene.ts";

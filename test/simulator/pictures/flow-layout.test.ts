@@ -1,8 +1,8 @@
 /** The geometry of the flow view in every lab and in random ones, judged by what is painted. */
 
 import { describe, expect, test } from "vitest";
-import { boxAround, centreOf } from "../../../src/drawing/boxes.ts";
-import { type Point, pointAlong } from "../../../src/drawing/message-path.ts";
+import { boxAround, centreOf } from "../../../src/drawing/geometry/boxes.ts";
+import { type Point, pointAlong } from "../../../src/drawing/geometry/points.ts";
 import { placedShelves } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
 import { undrawnEdges } from "../../../src/drawing/topology/link-lines.ts";
 import { toCanvas } from "../../../src/drawing/topology/topology-layout.ts";

@@ -1,9 +1,9 @@
 /** What the flow view paints for a run's traffic and faults. The counts themselves are compared with the log elsewhere. */
 
 import { describe, expect, test } from "vitest";
-import { contains } from "../../../src/drawing/boxes.ts";
 import { type FlightInfo, InFlightPositions } from "../../../src/drawing/flights.ts";
-import { distance, nearestOnPolyline, type Point, pointAlong } from "../../../src/drawing/message-path.ts";
+import { contains } from "../../../src/drawing/geometry/boxes.ts";
+import { distance, nearestOnPolyline, type Point, pointAlong } from "../../../src/drawing/geometry/points.ts";
 import { palettes } from "../../../src/drawing/palette.ts";
 import { busyLanes, drawnFlows, sceneForLayout } from "../../../src/drawing/topology/flow-painter/flow-scene.ts";
 import { linkPaths } from "../../../src/drawing/topology/link-lines.ts";

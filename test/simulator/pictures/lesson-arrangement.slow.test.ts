@@ -1,6 +1,6 @@
 /** A lesson's drawing keeps its arrangement while the controls of a task take some of its height. */
 import { expect, test } from "vitest";
-import type { Size } from "../../../src/drawing/boxes.ts";
+import type { Size } from "../../../src/drawing/geometry/boxes.ts";
 import { layOutLesson } from "../../../src/renderer/views/drawing/lesson-layout.ts";
 import { layOutSteadily, roomInTask } from "../../../src/renderer/views/drawing/steady-layout.ts";
 import { sample } from "../../support/depth.ts";

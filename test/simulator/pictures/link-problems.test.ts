@@ -1,6 +1,6 @@
 /** The label of a link's problem stands at that link, also in the small drawings of a comparison. */
 import { expect, test } from "vitest";
-import { inflate, polylineCrosses } from "../../../src/drawing/boxes.ts";
+import { inflate, polylineCrosses } from "../../../src/drawing/geometry/boxes.ts";
 import { linkLines } from "../../../src/drawing/topology/link-lines.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { flowCanvases, layOutRun, paintScene, snapshotsOf } from "../../support/drawing/flow-picture.ts";

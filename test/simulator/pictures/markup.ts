@@ -1,6 +1,6 @@
 /** Reads SVG and HTML as a user sees them: texts, lines and table rows. */
 import { DOMParser, type Element } from "@xmldom/xmldom";
-import type { Point } from "../../../src/drawing/message-path.ts";
+import type { Point } from "../../../src/drawing/geometry/points.ts";
 import { required } from "../../../src/shared/errors.ts";
 
 export function parseMarkup(text: string, mimeType: "image/svg+xml" | "text/html"): Element {

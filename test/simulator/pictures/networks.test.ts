@@ -1,8 +1,8 @@
 /** Which drawing a lab starts with, and the shapes of lines, trees and rings, on generated networks. */
 
 import { describe, expect, test } from "vitest";
+import { distance, type Point } from "../../../src/drawing/geometry/points.ts";
 import { outlineLab } from "../../../src/drawing/lab-outline.ts";
-import { distance, type Point } from "../../../src/drawing/message-path.ts";
 import { layOutCluster, startsWithWiring } from "../../../src/drawing/topology/cluster-layout.ts";
 import type { TopologyLayout } from "../../../src/drawing/topology/topology-layout.ts";
 import { centroid } from "../../../src/drawing/topology/topology-model.ts";

@@ -1,7 +1,7 @@
 /** The geometry of the racks, for clusters of many shapes, judged by what is painted. */
 
 import { expect, test } from "vitest";
-import { type Box, centreOf, inflate, isWithin } from "../../../src/drawing/boxes.ts";
+import { type Box, centreOf, inflate, isWithin } from "../../../src/drawing/geometry/boxes.ts";
 import { drawnTokens } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
 import { linkLines } from "../../../src/drawing/topology/link-lines.ts";
 import { rackArrows } from "../../../src/drawing/topology/racks/rack-arrows.ts";

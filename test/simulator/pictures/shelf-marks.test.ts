@@ -1,6 +1,6 @@
 /** What the painter makes of shelves and arrows, whichever service declares them. */
 import { expect, test } from "vitest";
-import { contains, inflate, type Size } from "../../../src/drawing/boxes.ts";
+import { contains, inflate, type Size } from "../../../src/drawing/geometry/boxes.ts";
 import { outlineLab } from "../../../src/drawing/lab-outline.ts";
 import { drawnArrows } from "../../../src/drawing/topology/flow-painter/arrow-routes.ts";
 import { flowKey } from "../../../src/drawing/topology/flow-painter/flow-key.ts";

@@ -2,9 +2,9 @@
 
 import type { Element } from "@xmldom/xmldom";
 import { expect, test } from "vitest";
-import { type Box, boxAround, overlapArea } from "../../../src/drawing/boxes.ts";
+import { type Box, boxAround, overlapArea } from "../../../src/drawing/geometry/boxes.ts";
+import { distance } from "../../../src/drawing/geometry/points.ts";
 import { outlineLab } from "../../../src/drawing/lab-outline.ts";
-import { distance } from "../../../src/drawing/message-path.ts";
 import { palettes } from "../../../src/drawing/palette.ts";
 import { layOutCluster } from "../../../src/drawing/topology/cluster-layout.ts";
 import { estimateWidth } from "../../../src/drawing/topology/item-sizes.ts";

@@ -1,8 +1,8 @@
 /** The geometry of real stories, at the sizes that the drawing has in the window. */
 import { describe, expect, test } from "vitest";
-import { type Box, overlapArea } from "../../../src/drawing/boxes.ts";
-import { distance, interpolate, type Point } from "../../../src/drawing/message-path.ts";
-import { closed } from "../../../src/drawing/polygons.ts";
+import { type Box, overlapArea } from "../../../src/drawing/geometry/boxes.ts";
+import { distance, interpolate, type Point } from "../../../src/drawing/geometry/points.ts";
+import { closed } from "../../../src/drawing/geometry/polygons.ts";
 import { placeLinkMarks } from "../../../src/drawing/topology/link-annotations.ts";
 import { edgeLines } from "../../../src/drawing/topology/link-lines.ts";
 import { quietScene, symbolBoxOf } from "../../../src/drawing/topology/story/story-scene.ts";

@@ -5,7 +5,7 @@
 import type { Element } from "@xmldom/xmldom";
 import { expect } from "vitest";
 import type { Band } from "../../../src/drawing/bands.ts";
-import type { Point } from "../../../src/drawing/message-path.ts";
+import type { Point } from "../../../src/drawing/geometry/points.ts";
 import { palettes } from "../../../src/drawing/palette.ts";
 import type { Arrow } from "../../../src/main/log-queries/messages.ts";
 import { required } from "../../../src/shared/errors.ts";

@@ -3,8 +3,8 @@
 import type { Element } from "@xmldom/xmldom";
 import { expect } from "vitest";
 import { type FlightInfo, isLost } from "../../../src/drawing/flights.ts";
+import type { Point } from "../../../src/drawing/geometry/points.ts";
 import { outlineLab } from "../../../src/drawing/lab-outline.ts";
-import type { Point } from "../../../src/drawing/message-path.ts";
 import { layOutForExport } from "../../../src/drawing/topology/topology-svg.ts";
 import { captionsByName } from "../../../src/os/profiles.ts";
 import { required } from "../../../src/shared/errors.ts";

@@ -4,7 +4,7 @@ import type { Element } from "@xmldom/xmldom";
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
-import { contains, inflate } from "../../../src/drawing/boxes.ts";
+import { contains, inflate } from "../../../src/drawing/geometry/boxes.ts";
 import { nodeIcons } from "../../../src/drawing/node-icons.ts";
 import { palettes } from "../../../src/drawing/palette.ts";
 import { SvgSurface } from "../../../src/drawing/svg-surface.ts";

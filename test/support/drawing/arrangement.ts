@@ -1,5 +1,5 @@
 /** Compares two drawings of the same nodes as a reader would: by the direction from each node to each other one. */
-import type { Point } from "../../../src/drawing/message-path.ts";
+import type { Point } from "../../../src/drawing/geometry/points.ts";
 
 const turnRadiansMax = Math.PI / 4;
 

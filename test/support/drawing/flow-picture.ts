@@ -1,8 +1,8 @@
 /** Lays out and paints the flow view of a run as the window does, without a browser. */
 
-import { type Box, boxAround, type Size } from "../../../src/drawing/boxes.ts";
+import { type Box, boxAround, type Size } from "../../../src/drawing/geometry/boxes.ts";
+import type { Point } from "../../../src/drawing/geometry/points.ts";
 import { outlineLab } from "../../../src/drawing/lab-outline.ts";
-import type { Point } from "../../../src/drawing/message-path.ts";
 import { palettes } from "../../../src/drawing/palette.ts";
 import type { PathPlacement, ShapeStyle, TextStyle } from "../../../src/drawing/surface.ts";
 import { SvgSurface } from "../../../src/drawing/svg-surface.ts";

@@ -1,6 +1,6 @@
 /** Paints the story of a run as the window does, without a browser. */
 
-import type { Size } from "../../../src/drawing/boxes.ts";
+import type { Size } from "../../../src/drawing/geometry/boxes.ts";
 import { palettes } from "../../../src/drawing/palette.ts";
 import { SvgSurface } from "../../../src/drawing/svg-surface.ts";
 import { paintStory, type StoryPicture } from "../../../src/drawing/topology/story/story-painter.ts";

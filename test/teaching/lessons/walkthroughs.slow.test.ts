@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { defaultLessonSeed } from "../../../src/application/lesson/progress/simulation.ts";
 import { resolveWalkthrough } from "../../../src/application/lesson/walkthrough/resolve.ts";
-import { type Box, boxAround, overlapArea } from "../../../src/drawing/boxes.ts";
+import { type Box, boxAround, overlapArea } from "../../../src/drawing/geometry/boxes.ts";
 import { placedShelves } from "../../../src/drawing/topology/flow-painter/shelf-scene.ts";
 import { layOutWalkthrough } from "../../../src/drawing/topology/story/walkthrough-layout.ts";
 import { walkLesson } from "../../../src/engine/lesson/lesson-walk.ts";

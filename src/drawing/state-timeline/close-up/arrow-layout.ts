@@ -1,5 +1,5 @@
 /** Places the arrows of a close-up and their labels between the lanes. Pure. */
-import { type Box, boxAround } from "../../boxes.ts";
+import { type Box, boxAround } from "../../geometry/boxes.ts";
 import type { TimelineArrow } from "../timeline-data.ts";
 import type { MeasureText } from "../timeline-style.ts";
 import { type ArrowLine, isLost, type LineFrame, lineOf } from "./arrow-lines.ts";

@@ -1,6 +1,6 @@
 /** The line of each message of a close-up, from the edge of one lane to that of another. Pure. */
-import type { Box } from "../../boxes.ts";
-import type { Point } from "../../message-path.ts";
+import type { Box } from "../../geometry/boxes.ts";
+import type { Point } from "../../geometry/points.ts";
 import type { TimeAxis } from "../time-axis.ts";
 import type { TimelineArrow } from "../timeline-data.ts";
 

@@ -1,5 +1,5 @@
 /** Paints the arrows of a close-up. Dashes, widths and tips say all that the colours say, for print in grey. Pure. */
-import { areaOf, centreOf } from "../../boxes.ts";
+import { areaOf, centreOf } from "../../geometry/boxes.ts";
 import type { DrawingPalette } from "../../palette.ts";
 import { arrowheadStroke, crossStrokes, type Stroke, type Surface } from "../../surface.ts";
 import { textPx } from "../timeline-style.ts";

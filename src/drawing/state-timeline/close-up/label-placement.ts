@@ -1,6 +1,6 @@
 /** Finds the place where a label is most clearly that of its own arrows. It never covers another text. Pure. */
-import { type Box, boxAround, overlapArea, segmentCrosses } from "../../boxes.ts";
-import type { Point } from "../../message-path.ts";
+import { type Box, boxAround, overlapArea, segmentCrosses } from "../../geometry/boxes.ts";
+import type { Point } from "../../geometry/points.ts";
 import { type MeasureText, truncate, wrapWords } from "../timeline-style.ts";
 import type { ArrowLine } from "./arrow-lines.ts";
 

@@ -1,5 +1,5 @@
 /** Paints the tags with the nodes' times, and marks the wrong clocks of nodes without a tag of their own. Pure. */
-import { areaOf, centreOf, sizeOf } from "../../boxes.ts";
+import { areaOf, centreOf, sizeOf } from "../../geometry/boxes.ts";
 import { notePx } from "../item-sizes.ts";
 import { type Painter, textRun } from "../node-painter.ts";
 import { paintClock } from "../small-symbols.ts";

@@ -12,8 +12,8 @@ import {
 	polylineCrosses,
 	type Size,
 	sizeOf,
-} from "../../boxes.ts";
-import type { Point } from "../../message-path.ts";
+} from "../../geometry/boxes.ts";
+import type { Point } from "../../geometry/points.ts";
 import { estimateWidth, labelSides, lineHeight, notePx, type TopologyStyle } from "../item-sizes.ts";
 import { boundaryBoxes, touchesWall } from "../link-annotations.ts";
 import type { PlacedVertex, TopologyLayout } from "../topology-layout.ts";

@@ -3,7 +3,7 @@
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { programNodesOf } from "../../../shared/projection/program-nodes.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
-import type { Size } from "../../boxes.ts";
+import type { Size } from "../../geometry/boxes.ts";
 import { shapeForRole } from "../../node-state.ts";
 import type { TopologyStyle } from "../item-sizes.ts";
 import { searchedItemsMax } from "../wiring-layout/arrange.ts";

@@ -2,7 +2,7 @@
 import { groupBy } from "../../../shared/group-by.ts";
 import type { Calls, LabOutline, NodeGroup } from "../../../shared/view/outline.ts";
 import type { ShelfPlace } from "../../../shared/view/shelves.ts";
-import type { Point } from "../../message-path.ts";
+import type { Point } from "../../geometry/points.ts";
 import { shapeForRole } from "../../node-state.ts";
 import { centroid, globOf, type Item, isGroupItem, type TopologyModel } from "../topology-model.ts";
 import { families, findMeshes, findNodeCycles, findRings } from "../wiring-layout/rings.ts";

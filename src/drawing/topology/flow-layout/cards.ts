@@ -1,6 +1,6 @@
 /** Measures an item of the flow view: a node with its label, gauges and shelves, or a group of small nodes. Pure. */
 import type { GaugePlace } from "../../../shared/view/outline.ts";
-import { type Box, boxAround, inflate, type Size } from "../../boxes.ts";
+import { type Box, boxAround, inflate, type Size } from "../../geometry/boxes.ts";
 import { shapeForRole } from "../../node-state.ts";
 import type { Card, GaugeRoom, ShelfRoom } from "../flow-view.ts";
 import {

@@ -1,7 +1,7 @@
 /** Puts the blocks of a lab together in one given way, in tiers or at the lab's positions. Pure. */
 import type { Calls } from "../../../shared/view/outline.ts";
-import { type Box, boxAround, centreOf, inflate, type Size, sizeOf } from "../../boxes.ts";
-import { distance, type Point } from "../../message-path.ts";
+import { type Box, boxAround, centreOf, inflate, type Size, sizeOf } from "../../geometry/boxes.ts";
+import { distance, type Point } from "../../geometry/points.ts";
 import type { Frame } from "../flow-view.ts";
 import {
 	displayName,

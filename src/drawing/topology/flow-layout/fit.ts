@@ -1,7 +1,7 @@
 /** Searches for the clearest composition of a lab that fits its canvas. Text never shrinks to make it fit. Pure. */
 
-import { centreOf, inflate, overlapArea, type Size, segmentCrosses, sizeOf } from "../../boxes.ts";
-import { distance, type Point } from "../../message-path.ts";
+import { centreOf, inflate, overlapArea, type Size, segmentCrosses, sizeOf } from "../../geometry/boxes.ts";
+import { distance, type Point } from "../../geometry/points.ts";
 import type { TopologyStyle } from "../item-sizes.ts";
 import { mean } from "../topology-model.ts";
 import { boxesOfItem } from "../wiring-layout/placement.ts";

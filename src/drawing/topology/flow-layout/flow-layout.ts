@@ -5,8 +5,8 @@
 
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
-import { type Box, centreOf, inflate, overlapArea, type Size, sizeOf } from "../../boxes.ts";
-import { distance, type Point } from "../../message-path.ts";
+import { type Box, centreOf, inflate, overlapArea, type Size, sizeOf } from "../../geometry/boxes.ts";
+import { distance, type Point } from "../../geometry/points.ts";
 import { layOutRacks } from "../racks/rack-layout.ts";
 import {
 	createLayout,

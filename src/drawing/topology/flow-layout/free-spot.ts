@@ -1,6 +1,6 @@
 /** Finds room for a box on a canvas that is partly taken. Pure. */
-import { type Box, boxAround, overlapArea, type Size } from "../../boxes.ts";
-import type { Point } from "../../message-path.ts";
+import { type Box, boxAround, overlapArea, type Size } from "../../geometry/boxes.ts";
+import type { Point } from "../../geometry/points.ts";
 
 const stepsPerSide = 28;
 

@@ -1,7 +1,7 @@
 /** Routes the lines of the flow view: as smooth curves from tier to tier, and otherwise like links. Pure. */
 
-import { type Box, boxAround, centreOf, contains, inflate, polylineCrosses, type Size } from "../../boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point } from "../../message-path.ts";
+import { type Box, boxAround, centreOf, contains, inflate, polylineCrosses, type Size } from "../../geometry/boxes.ts";
+import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
 import { shapeForRole } from "../../node-state.ts";
 import type { Frame, PlacedShelf } from "../flow-view.ts";
 import { mean } from "../topology-model.ts";

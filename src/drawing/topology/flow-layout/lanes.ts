@@ -2,7 +2,7 @@
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { Routes } from "../../../shared/projection/routes.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
-import type { Point } from "../../message-path.ts";
+import type { Point } from "../../geometry/points.ts";
 import type { FlowView, Lane, NodeRoute, Terminal } from "../flow-view.ts";
 import type { PlacedEdge } from "../topology-layout.ts";
 import type { Edge } from "../topology-model.ts";

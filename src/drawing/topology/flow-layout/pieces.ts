@@ -1,6 +1,15 @@
 /** Measured parts of a drawing, and the ways to put them together. Each is built around the origin. Pure. */
-import { type Box, boundingBox, boxAround, centreOf, inflate, moveBox, overlapArea, type Size } from "../../boxes.ts";
-import type { Point } from "../../message-path.ts";
+import {
+	type Box,
+	boundingBox,
+	boxAround,
+	centreOf,
+	inflate,
+	moveBox,
+	overlapArea,
+	type Size,
+} from "../../geometry/boxes.ts";
+import type { Point } from "../../geometry/points.ts";
 import type { Frame, PlacedShelf } from "../flow-view.ts";
 import { boxesOfItem, type PlacedItem } from "../wiring-layout/placement.ts";
 import { moveShelves } from "./shelf-rooms.ts";

@@ -2,7 +2,7 @@
 import { Graph, layout } from "@dagrejs/dagre";
 import { groupBy } from "../../../shared/group-by.ts";
 import type { Calls } from "../../../shared/view/outline.ts";
-import type { Point } from "../../message-path.ts";
+import type { Point } from "../../geometry/points.ts";
 
 export interface Ranked {
 	readonly nodes: readonly number[];

@@ -1,5 +1,5 @@
 /** Measures a ring of peers, with their labels outside. Pure. */
-import { distance, type Point } from "../../message-path.ts";
+import { distance, type Point } from "../../geometry/points.ts";
 import { beadLegendPx, beadSize, type LabelSide } from "../item-sizes.ts";
 import type { Item } from "../topology-model.ts";
 import { circlePoints, firstTurnAlone, firstTurnFacing } from "../wiring-layout/rings.ts";

@@ -1,7 +1,7 @@
 /** Measures shelves, and stacks them in a box. Pure. */
 import type { ShelfPlace } from "../../../shared/view/shelves.ts";
-import { type Box, moveBox, type Size } from "../../boxes.ts";
-import type { Point } from "../../message-path.ts";
+import { type Box, moveBox, type Size } from "../../geometry/boxes.ts";
+import type { Point } from "../../geometry/points.ts";
 import type { PlacedShelf, ShelfRoom } from "../flow-view.ts";
 import { displayName, estimateWidth, lineHeight, notePx, type TopologyStyle } from "../item-sizes.ts";
 

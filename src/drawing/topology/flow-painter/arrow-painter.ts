@@ -1,7 +1,7 @@
 /** Paints the arrows between tokens and nodes: copied to, waits for, follows, no longer calls. Pure. */
 import type { Arrow } from "../../../shared/view/shelves.ts";
-import { type Box, contains } from "../../boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../message-path.ts";
+import { type Box, contains } from "../../geometry/boxes.ts";
+import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../geometry/points.ts";
 import type { DrawingColour } from "../../palette.ts";
 import { toStroke } from "../link-symbols.ts";
 import type { Painter } from "../node-painter.ts";

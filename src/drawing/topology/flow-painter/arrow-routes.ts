@@ -1,7 +1,7 @@
 /** Routes a scene's arrows between tokens and nodes, on the line that covers least. Plain data. Pure. */
 import type { Arrow, ArrowEnd } from "../../../shared/view/shelves.ts";
-import { type Box, boxAround, centreOf, contains, inflate, polylineCrosses } from "../../boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point } from "../../message-path.ts";
+import { type Box, boxAround, centreOf, contains, inflate, polylineCrosses } from "../../geometry/boxes.ts";
+import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
 import { sampleCurve } from "../flow-layout/lane-routes.ts";
 import { estimateWidth, labelSides, lineHeight } from "../item-sizes.ts";
 import type { TopologyLayout } from "../topology-layout.ts";

@@ -2,7 +2,7 @@
 
 import type { Gauge } from "../../../shared/view/outline.ts";
 import type { Shelf } from "../../../shared/view/shelves.ts";
-import type { Box } from "../../boxes.ts";
+import type { Box } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { gaugeGapPx } from "../flow-layout/cards.ts";
 import type { PlacedShelf } from "../flow-view.ts";

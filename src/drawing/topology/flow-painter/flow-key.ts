@@ -2,7 +2,7 @@
 
 import { groupBy } from "../../../shared/group-by.ts";
 import type { Arrow, Token } from "../../../shared/view/shelves.ts";
-import { boxAround } from "../../boxes.ts";
+import { boxAround } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { GaugeRoom } from "../flow-view.ts";
 import type { LegendEntry } from "../legend-entry.ts";

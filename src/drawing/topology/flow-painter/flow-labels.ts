@@ -11,9 +11,9 @@ import {
 	overlapArea,
 	polylineCrosses,
 	type Size,
-} from "../../boxes.ts";
+} from "../../geometry/boxes.ts";
+import { distance, nearestOnPolyline, offsetFromLine, type Point, pointAlong } from "../../geometry/points.ts";
 import { drawingLabels } from "../../labels.ts";
-import { distance, nearestOnPolyline, offsetFromLine, type Point, pointAlong } from "../../message-path.ts";
 import type { DrawingColour } from "../../palette.ts";
 import { estimateWidth, notePx } from "../item-sizes.ts";
 import { boundaryBoxes, touchesWall } from "../link-annotations.ts";

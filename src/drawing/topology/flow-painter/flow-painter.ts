@@ -1,5 +1,5 @@
 /** Paints flows as arrows: wide when busy, and red and striped when they fail. Pure. */
-import { distance, interpolate, offsetFromLine, type Point } from "../../message-path.ts";
+import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
 import type { DrawingPalette } from "../../palette.ts";
 import type { Surface } from "../../surface.ts";
 import { hairline } from "../link-painter.ts";

@@ -1,6 +1,6 @@
 /** Paints the frames of groups, and the switches that a drawn link reveals. Pure. */
 
-import { areaOf, type Box, centreOf, isWithin, overlapArea, polylineCrosses, sizeOf } from "../../boxes.ts";
+import { areaOf, type Box, centreOf, isWithin, overlapArea, polylineCrosses, sizeOf } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { Frame } from "../flow-view.ts";
 import { paintGroupIcon } from "../group-painter.ts";

@@ -1,6 +1,6 @@
 /** The marks of gauges: a bar, cells, and a queue of dots. A full gauge stays full, and only its text grows. Pure. */
 import type { Gauge } from "../../../shared/view/outline.ts";
-import type { Point } from "../../message-path.ts";
+import type { Point } from "../../geometry/points.ts";
 import { gaugePaddingPx } from "../flow-layout/cards.ts";
 import type { GaugeRoom } from "../flow-view.ts";
 import type { Painter } from "../node-painter.ts";

@@ -2,7 +2,7 @@
 
 import { pluralise } from "../../../shared/plural.ts";
 import { isSameToken } from "../../../shared/view/shelves.ts";
-import { areaOf, type Box, centreOf, inflate } from "../../boxes.ts";
+import { areaOf, type Box, centreOf, inflate } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { boundsOf } from "../flow-layout/pieces.ts";
 import { freePaddingPx } from "../flow-layout/shelf-rooms.ts";

@@ -2,7 +2,7 @@
 
 import { pluralise } from "../../../shared/plural.ts";
 import type { ArrowEnd, Shelf, ShelfPlace, Token } from "../../../shared/view/shelves.ts";
-import { type Box, inflate } from "../../boxes.ts";
+import { type Box, inflate } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { tokenGapPx } from "../flow-layout/shelf-rooms.ts";
 import type { PlacedShelf } from "../flow-view.ts";

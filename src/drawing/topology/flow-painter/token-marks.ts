@@ -1,6 +1,6 @@
 /** The mark of a token. Each state has its own fill or outline, so that none relies on colour. Pure. */
 import type { Token, TokenState } from "../../../shared/view/shelves.ts";
-import { areaOf, type Box, inflate } from "../../boxes.ts";
+import { areaOf, type Box, inflate } from "../../geometry/boxes.ts";
 import type { DrawingColour } from "../../palette.ts";
 import { hatchStrokes } from "../../surface.ts";
 import type { Painter } from "../node-painter.ts";

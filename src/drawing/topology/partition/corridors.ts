@@ -2,9 +2,9 @@
  * Joins the separate walls of one partition group with corridors, so that they read as one room. A corridor keeps clear
  * of everything outside its group; where there is no such way, the walls stay apart. Pure.
  */
-import type { Size } from "../../boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point } from "../../message-path.ts";
-import { closed, convexHull, gapBetween, isInside, type Polygon } from "../../polygons.ts";
+import type { Size } from "../../geometry/boxes.ts";
+import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
+import { closed, convexHull, gapBetween, isInside, type Polygon } from "../../geometry/polygons.ts";
 import { centroid } from "../topology-model.ts";
 import { circlePoints } from "../wiring-layout/rings.ts";
 import type { Occupant, Wall } from "./enclosures.ts";

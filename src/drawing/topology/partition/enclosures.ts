@@ -2,9 +2,9 @@
  * Finds walls around the groups of a partition without moving a node. A wall is convex and keeps clear of everything
  * outside its group, so a scattered group gets several, which corridors.ts joins. Pure.
  */
-import { type Box, boundingBox, inflate, overlapArea } from "../../boxes.ts";
-import { distance, type Point } from "../../message-path.ts";
-import { convexHull, gapBetween, type Polygon } from "../../polygons.ts";
+import { type Box, boundingBox, inflate, overlapArea } from "../../geometry/boxes.ts";
+import { distance, type Point } from "../../geometry/points.ts";
+import { convexHull, gapBetween, type Polygon } from "../../geometry/polygons.ts";
 import { centroid } from "../topology-model.ts";
 import { circlePoints } from "../wiring-layout/rings.ts";
 

@@ -12,10 +12,10 @@ import {
 	polylineCrosses,
 	type Size,
 	sizeOf,
-} from "../../boxes.ts";
-import { distance, offsetFromLine, type Point, pointAlong } from "../../message-path.ts";
+} from "../../geometry/boxes.ts";
+import { distance, offsetFromLine, type Point, pointAlong } from "../../geometry/points.ts";
+import { closed, cornersOf } from "../../geometry/polygons.ts";
 import { shapeForRole } from "../../node-state.ts";
-import { closed, cornersOf } from "../../polygons.ts";
 import { findFreeSpot } from "../flow-layout/free-spot.ts";
 import type { FlowView } from "../flow-view.ts";
 import { centroid, hasNamelessMembers, isGroupItem } from "../topology-model.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { centresOf, wallProblems } from "../../../../test/support/drawing/topology-geometry.ts";
-import { distance, type Point } from "../../message-path.ts";
+import { distance, type Point } from "../../geometry/points.ts";
 import { layOutTopology, type TopologyPlan } from "../topology-layout.ts";
 import type { PartitionGroups } from "./partition-groups.ts";
 

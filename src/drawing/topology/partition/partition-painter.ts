@@ -1,9 +1,9 @@
 /** Paints a partition: a floor inside each wall, and over the links the walls, their letters and the label. Pure. */
-import { areaOf, boxAround, centreOf } from "../../boxes.ts";
+import { areaOf, boxAround, centreOf } from "../../geometry/boxes.ts";
+import { distance, nearestOnPolyline, type Point } from "../../geometry/points.ts";
+import { closed, type Polygon } from "../../geometry/polygons.ts";
 import { drawingLabels } from "../../labels.ts";
-import { distance, nearestOnPolyline, type Point } from "../../message-path.ts";
 import type { DrawingPalette } from "../../palette.ts";
-import { closed, type Polygon } from "../../polygons.ts";
 import type { Surface } from "../../surface.ts";
 import { estimateWidth } from "../item-sizes.ts";
 import { toStroke } from "../link-symbols.ts";

@@ -2,7 +2,7 @@
 
 import type { CoreTask, MachineContent } from "../../../shared/view/computer.ts";
 import type { Token } from "../../../shared/view/shelves.ts";
-import { areaOf, type Box, centreOf, inflate, sizeOf } from "../../boxes.ts";
+import { areaOf, type Box, centreOf, inflate, sizeOf } from "../../geometry/boxes.ts";
 import { nodeIcons } from "../../node-icons.ts";
 import { type NodeState, nodeTones } from "../../node-state.ts";
 import type { DrawingColour } from "../../palette.ts";

@@ -2,7 +2,7 @@
 
 import type { FileInUse } from "../../../shared/view/computer.ts";
 import type { Token } from "../../../shared/view/shelves.ts";
-import { type Box, inflate, sizeOf } from "../../boxes.ts";
+import { type Box, inflate, sizeOf } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { estimateWidth, notePx } from "../item-sizes.ts";
 import type { TopologyLayout } from "../topology-layout.ts";

@@ -1,8 +1,8 @@
 /** The arrows over the racks: the steps of the latest command, and the tasks and copies that moved. Plain data. Pure. */
 
 import type { CommandWay, Handover } from "../../../shared/view/computer.ts";
-import { centreOf } from "../../boxes.ts";
-import type { Point } from "../../message-path.ts";
+import { centreOf } from "../../geometry/boxes.ts";
+import type { Point } from "../../geometry/points.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 import { taskArrowInsetPx } from "./rack-header.ts";
 import { type Port, roundCorners, routeBetween, routeFromBus } from "./rack-routes.ts";

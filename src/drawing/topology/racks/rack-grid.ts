@@ -2,7 +2,7 @@
  * Arranges racks in a grid, and their machines in rows or cells. The arrangement is chosen for a reference canvas, so it
  * depends only on the plan. Pure.
  */
-import { type Box, inflate, type Size } from "../../boxes.ts";
+import { type Box, inflate, type Size } from "../../geometry/boxes.ts";
 import type { MachinePlace, Rack, RackForm, RackView, RowPlace } from "./rack-view.ts";
 
 export interface RackContent {

@@ -1,5 +1,5 @@
 /** Places the strip above the racks: the card of the file in use, the name servers and the laptop. Pure. */
-import type { Box, Size } from "../../boxes.ts";
+import type { Box, Size } from "../../geometry/boxes.ts";
 import type { Header } from "./rack-view.ts";
 
 export interface HeaderContent extends Pick<Header, "rackNames"> {

@@ -1,7 +1,7 @@
 /** The legend's entries for the racks: cores, cells and arrows. Pure. */
 
 import type { CoreTask } from "../../../shared/view/computer.ts";
-import { boxAround } from "../../boxes.ts";
+import { boxAround } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { paintStyledArrow } from "../flow-painter/arrow-painter.ts";
 import { estimateWidth } from "../item-sizes.ts";

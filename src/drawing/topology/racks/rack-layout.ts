@@ -7,7 +7,7 @@
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { ComputerOutline } from "../../../shared/view/computer.ts";
 import type { LabOutline, NodeGroup } from "../../../shared/view/outline.ts";
-import { type Box, boxAround, centreOf, type Size, sizeOf } from "../../boxes.ts";
+import { type Box, boxAround, centreOf, type Size, sizeOf } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { bareItem } from "../flow-layout/cards.ts";
 import { boundsOf, moveItem } from "../flow-layout/pieces.ts";

@@ -1,7 +1,7 @@
 /** Paints the racks with their machines, the card of the file in use, and the arrows over them. Pure. */
 
 import type { CommandWay } from "../../../shared/view/computer.ts";
-import { areaOf, type Box, centreOf, overlapArea, sizeOf } from "../../boxes.ts";
+import { areaOf, type Box, centreOf, overlapArea, sizeOf } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { clockTexts, hasWrongClock, readClocks } from "../clocks/clock-reading.ts";
 import { type ArrowStyle, arrowStyles, paintStyledArrow } from "../flow-painter/arrow-painter.ts";

@@ -1,5 +1,5 @@
 /** Routes arrows through the gutters between racks, so that they cross no other machine's row. Pure. */
-import { distance, interpolate, type Point } from "../../message-path.ts";
+import { distance, interpolate, type Point } from "../../geometry/points.ts";
 import type { Gutters } from "./rack-view.ts";
 
 /** Where an arrow can meet a machine or a rack: from the left, or from the right. */

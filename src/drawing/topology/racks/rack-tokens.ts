@@ -1,7 +1,7 @@
 /** What a pointer can ask about in the racks: the copies, the blocks of the file in use, and the tasks. Pure. */
 import type { CoreTask } from "../../../shared/view/computer.ts";
 import type { Token } from "../../../shared/view/shelves.ts";
-import type { Box } from "../../boxes.ts";
+import type { Box } from "../../geometry/boxes.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 import { fillFileCard } from "./file-card.ts";

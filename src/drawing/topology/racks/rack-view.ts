@@ -1,5 +1,5 @@
 /** What the flow view has when it shows many machines as one computer. `rack-layout` produces it. Pure. */
-import type { Box } from "../../boxes.ts";
+import type { Box } from "../../geometry/boxes.ts";
 
 /**
  * - `beside`: a row for each machine, with its cores beside its name

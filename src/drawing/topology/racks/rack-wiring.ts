@@ -1,7 +1,7 @@
 /** The switches and links of the racks. All are hidden until they have a fault, or the user points at them. Pure. */
 
 import type { Plan } from "../../../shared/plan/plan.ts";
-import type { Point } from "../../message-path.ts";
+import type { Point } from "../../geometry/points.ts";
 import { bareItem } from "../flow-layout/cards.ts";
 import { moveItem } from "../flow-layout/pieces.ts";
 import type { FlowView, Frame, Lane } from "../flow-view.ts";

@@ -1,7 +1,7 @@
 /** Paints the row of a machine: its symbol, its name, its cores as pills, and its copies. Pure. */
 
 import type { CoreTask, TaskState } from "../../../shared/view/computer.ts";
-import { areaOf, type Box, centreOf, inflate, sizeOf } from "../../boxes.ts";
+import { areaOf, type Box, centreOf, inflate, sizeOf } from "../../geometry/boxes.ts";
 import { nodeTones } from "../../node-state.ts";
 import type { DrawingColour } from "../../palette.ts";
 import type { Stroke } from "../../surface.ts";

@@ -3,7 +3,7 @@
 import type { CoreTask, MachineContent } from "../../../shared/view/computer.ts";
 import type { Token } from "../../../shared/view/shelves.ts";
 import type { Tone } from "../../../shared/view/view.ts";
-import type { Box } from "../../boxes.ts";
+import type { Box } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { nodeTones } from "../../node-state.ts";
 import { clockTexts, hasWrongClock, readClocks } from "../clocks/clock-reading.ts";

@@ -2,7 +2,7 @@
 
 import type { Story } from "../../../shared/story/story.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
-import type { Size } from "../../boxes.ts";
+import type { Size } from "../../geometry/boxes.ts";
 import type { TextStyle } from "../../surface.ts";
 import { element, svgDocument } from "../../svg.ts";
 import { SvgSurface } from "../../svg-surface.ts";

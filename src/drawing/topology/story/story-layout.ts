@@ -1,8 +1,16 @@
 /** Places a story's arrows, numbers, labels and bubbles on a drawing, so that none covers anything else. Pure. */
 import { groupBy } from "../../../shared/group-by.ts";
 import type { StoryReason } from "../../../shared/story/story.ts";
-import { type Box, boxAround, centreOf, inflate, overlapArea, polylineCrosses, type Size } from "../../boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../message-path.ts";
+import {
+	type Box,
+	boxAround,
+	centreOf,
+	inflate,
+	overlapArea,
+	polylineCrosses,
+	type Size,
+} from "../../geometry/boxes.ts";
+import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../geometry/points.ts";
 import { estimateWidth } from "../item-sizes.ts";
 import type { ToldArrow } from "./story-scene.ts";
 import {

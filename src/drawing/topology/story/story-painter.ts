@@ -1,8 +1,8 @@
 /** Paints a story on its cluster, on any surface: numbered arrows, their labels, and the reasons in bubbles. Pure. */
 
 import type { Story } from "../../../shared/story/story.ts";
-import { areaOf, type Box, boxAround, centreOf, overlapArea, polylineCrosses } from "../../boxes.ts";
-import { distance } from "../../message-path.ts";
+import { areaOf, type Box, boxAround, centreOf, overlapArea, polylineCrosses } from "../../geometry/boxes.ts";
+import { distance } from "../../geometry/points.ts";
 import type { DrawingPalette } from "../../palette.ts";
 import type { Surface } from "../../surface.ts";
 import { boundsOf } from "../flow-layout/pieces.ts";

@@ -1,7 +1,7 @@
 /** Turns a story and its cluster into a quiet scene, and into the arrows and tags that are drawn over it. Pure. */
 
 import type { Story, StoryArrow } from "../../../shared/story/story.ts";
-import { type Box, boxAround, centreOf } from "../../boxes.ts";
+import { type Box, boxAround, centreOf } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
 import { estimateWidth, lineHeight, notePx } from "../item-sizes.ts";
 import { markSizePx, placeLinkMarks } from "../link-annotations.ts";

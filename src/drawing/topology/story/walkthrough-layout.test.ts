@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { type Box, boxAround, contains, overlapArea, polylineCrosses } from "../../boxes.ts";
-import { cornersOf } from "../../polygons.ts";
+import { type Box, boxAround, contains, overlapArea, polylineCrosses } from "../../geometry/boxes.ts";
+import { cornersOf } from "../../geometry/polygons.ts";
 import { type Arrow, layOutWalkthrough } from "./walkthrough-layout.ts";
 import { frameAround } from "./walkthrough-painter.ts";
 

@@ -9,9 +9,9 @@ import {
 	overlapArea,
 	polylineCrosses,
 	type Size,
-} from "../../boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../message-path.ts";
-import { isInside, type Polygon } from "../../polygons.ts";
+} from "../../geometry/boxes.ts";
+import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../geometry/points.ts";
+import { isInside, type Polygon } from "../../geometry/polygons.ts";
 import { estimateWidth } from "../item-sizes.ts";
 
 /** The drawing under the arrows. */

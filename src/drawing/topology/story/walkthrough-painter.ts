@@ -1,7 +1,7 @@
 /** Paints the arrows, timers and labels of a lesson's walkthrough over a drawing, and lists their symbols. Pure. */
 
-import { areaOf, type Box, boundingBox, centreOf, inflate, overlapArea } from "../../boxes.ts";
-import { distance, type Point } from "../../message-path.ts";
+import { areaOf, type Box, boundingBox, centreOf, inflate, overlapArea } from "../../geometry/boxes.ts";
+import { distance, type Point } from "../../geometry/points.ts";
 import type { DrawingPalette } from "../../palette.ts";
 import { crossStrokes, type Surface } from "../../surface.ts";
 import { changedEntry, type LegendEntry } from "../legend.ts";

@@ -2,8 +2,8 @@
  * Searches for the clearest drawing of a model: tries each shape in each style, and keeps the best without overlaps.
  * Pure.
  */
-import { type Box, boundingBox, centreOf, type Size } from "../../boxes.ts";
-import { distance, type Point } from "../../message-path.ts";
+import { type Box, boundingBox, centreOf, type Size } from "../../geometry/boxes.ts";
+import { distance, type Point } from "../../geometry/points.ts";
 import {
 	beadLegendPx,
 	beadSize,

@@ -3,8 +3,8 @@
  * A region is a block of one column, with its switch on the inner side. Pure.
  */
 import { groupBy } from "../../../shared/group-by.ts";
-import type { Size } from "../../boxes.ts";
-import type { Point } from "../../message-path.ts";
+import type { Size } from "../../geometry/boxes.ts";
+import type { Point } from "../../geometry/points.ts";
 import { type ItemSize, labelBox, type Place } from "../item-sizes.ts";
 import { centroid, findHub, type Item, type TopologyModel } from "../topology-model.ts";
 

@@ -1,6 +1,6 @@
 /** The disc behind a round mesh, and the one line that a client's links into it share. Pure. */
-import { segmentCrosses } from "../../boxes.ts";
-import { distance, interpolate, type Point } from "../../message-path.ts";
+import { segmentCrosses } from "../../geometry/boxes.ts";
+import { distance, interpolate, type Point } from "../../geometry/points.ts";
 import { shapeForRole } from "../../node-state.ts";
 import { centroid, mean, type TopologyModel } from "../topology-model.ts";
 import { trimRoute } from "./link-routes.ts";

@@ -1,5 +1,5 @@
 /** Arranges a network of switches as a textbook does: the core at the top, and each switch above its nodes. Pure. */
-import type { Point } from "../../message-path.ts";
+import type { Point } from "../../geometry/points.ts";
 import { mean, type TopologyModel } from "../topology-model.ts";
 
 /** The number of links from the nearest root, by item. */

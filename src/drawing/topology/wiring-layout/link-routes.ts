@@ -3,8 +3,8 @@
  * detour. Pure.
  */
 
-import { type Box, contains, inflate, polylineCrosses, type Size, segmentCrosses } from "../../boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point } from "../../message-path.ts";
+import { type Box, contains, inflate, polylineCrosses, type Size, segmentCrosses } from "../../geometry/boxes.ts";
+import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
 import type { Edge } from "../topology-model.ts";
 import { isGroupItem } from "../topology-model.ts";
 import type { PlacedItem } from "./placement.ts";

@@ -1,8 +1,16 @@
 /** Scales an arrangement to the canvas, chooses the side of each label, and finds the boxes that overlap. Pure. */
 
 import { groupBy } from "../../../shared/group-by.ts";
-import { type Box, boundingBox, boxAround, inflate, overlapArea, type Size, segmentCrosses } from "../../boxes.ts";
-import type { Point } from "../../message-path.ts";
+import {
+	type Box,
+	boundingBox,
+	boxAround,
+	inflate,
+	overlapArea,
+	type Size,
+	segmentCrosses,
+} from "../../geometry/boxes.ts";
+import type { Point } from "../../geometry/points.ts";
 import type { Card, FlowView, PlacedShelf } from "../flow-view.ts";
 import { type ItemSize, type LabelSide, labelBox, labelSides, type Place } from "../item-sizes.ts";
 import { reservedBoxes } from "../racks/rack-view.ts";

@@ -1,6 +1,6 @@
 /** Arranges a network around its ring of neighbours: what hangs on a member stands outside that member. Pure. */
 import { groupBy } from "../../../shared/group-by.ts";
-import type { Point } from "../../message-path.ts";
+import type { Point } from "../../geometry/points.ts";
 import type { Place } from "../item-sizes.ts";
 import { fullTurn } from "../small-symbols.ts";
 import type { TopologyModel } from "../topology-model.ts";

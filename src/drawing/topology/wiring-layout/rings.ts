@@ -3,7 +3,7 @@
  * run agree. Pure.
  */
 import { groupBy } from "../../../shared/group-by.ts";
-import { distance, interpolate, type Point } from "../../message-path.ts";
+import { distance, interpolate, type Point } from "../../geometry/points.ts";
 import type { LabelSide } from "../item-sizes.ts";
 import { centroid, type Item, type TopologyModel } from "../topology-model.ts";
 import { findCycles } from "./cycles.ts";

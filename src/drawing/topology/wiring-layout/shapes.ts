@@ -1,6 +1,6 @@
 /** The shapes that a drawing can have, and how one is scaled to a canvas. Pure. */
-import { inflate, segmentCrosses } from "../../boxes.ts";
-import { distance, interpolate, type Point } from "../../message-path.ts";
+import { inflate, segmentCrosses } from "../../geometry/boxes.ts";
+import { distance, interpolate, type Point } from "../../geometry/points.ts";
 import { shapeForRole } from "../../node-state.ts";
 import {
 	itemSize,

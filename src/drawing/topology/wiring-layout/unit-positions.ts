@@ -1,6 +1,6 @@
 /** Arrangements of items without a scale: the lab's positions with the gaps filled in, rings, and rows. Pure. */
 import { groupBy } from "../../../shared/group-by.ts";
-import { distance, type Point } from "../../message-path.ts";
+import { distance, type Point } from "../../geometry/points.ts";
 import { shapeForRole } from "../../node-state.ts";
 import type { Place } from "../item-sizes.ts";
 import { centroid, findHub, type TopologyModel } from "../topology-model.ts";

@@ -3,7 +3,7 @@
  * input.
  */
 import type { ReactElement } from "react";
-import type { Point } from "../../../drawing/message-path.ts";
+import type { Point } from "../../../drawing/geometry/points.ts";
 import { shapeForRole } from "../../../drawing/node-state.ts";
 import { palettes } from "../../../drawing/palette.ts";
 import { displayName, labelSides, lineHeight, notePx } from "../../../drawing/topology/item-sizes.ts";

@@ -1,6 +1,6 @@
 /** The plan for the keyboard and for screen readers: a list with one invisible option on each node and link. */
 import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from "react";
-import type { Point } from "../../../drawing/message-path.ts";
+import type { Point } from "../../../drawing/geometry/points.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";
 import type { Viewport } from "./plan-graph.ts";

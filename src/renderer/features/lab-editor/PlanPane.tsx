@@ -10,7 +10,7 @@ import {
 	useRef,
 	useState,
 } from "react";
-import type { Size } from "../../../drawing/boxes.ts";
+import type { Size } from "../../../drawing/geometry/boxes.ts";
 import { textScale } from "../../state/text-size.ts";
 import { strings } from "../../strings.ts";
 import { useEditing, useEditingState } from "./context.ts";

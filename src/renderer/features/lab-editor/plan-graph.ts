@@ -2,8 +2,8 @@
  * The invisible Cytoscape graph under the plan's drawing. It provides hit testing, dragging and zoom, as in Explore.
  */
 import type { Core, ElementDefinition, EventObject, StylesheetJson } from "cytoscape";
-import { type Box, centreOf } from "../../../drawing/boxes.ts";
-import type { Point } from "../../../drawing/message-path.ts";
+import { type Box, centreOf } from "../../../drawing/geometry/boxes.ts";
+import type { Point } from "../../../drawing/geometry/points.ts";
 import { createCytoscape } from "../../drawing/cytoscape.ts";
 import { type Move, moveEdits, planMove, selectionAfter } from "./plan-moves.ts";
 import { minus } from "./plan-places.ts";

@@ -4,8 +4,8 @@
  */
 
 import type { OutlineEdge, OutlineVertex, Point as Position } from "../../../application/lab-editor/model.ts";
-import { type Box, boxAround, contains, inflate, type Size } from "../../../drawing/boxes.ts";
-import { distance, type Point } from "../../../drawing/message-path.ts";
+import { type Box, boxAround, contains, inflate, type Size } from "../../../drawing/geometry/boxes.ts";
+import { distance, type Point } from "../../../drawing/geometry/points.ts";
 import { toCanvas, toUnit } from "../../../drawing/topology/topology-layout.ts";
 import { centroid } from "../../../drawing/topology/topology-model.ts";
 import { circlePoints, type Ring } from "../../../drawing/topology/wiring-layout/rings.ts";

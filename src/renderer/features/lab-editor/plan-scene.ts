@@ -10,8 +10,8 @@ import {
 	inflate,
 	overlapArea,
 	type Size,
-} from "../../../drawing/boxes.ts";
-import { distance, type Point, pointAlong } from "../../../drawing/message-path.ts";
+} from "../../../drawing/geometry/boxes.ts";
+import { distance, type Point, pointAlong } from "../../../drawing/geometry/points.ts";
 import { displayName, estimateWidth, labelSides, lineHeight } from "../../../drawing/topology/item-sizes.ts";
 import { placeLinkLabels } from "../../../drawing/topology/link-annotations.ts";
 import { plainLine } from "../../../drawing/topology/link-lines.ts";

@@ -1,6 +1,6 @@
 /** The arrow keys in a lesson's drawing. They move the focus, so a screen reader announces each node and its state. */
 import type { KeyboardEvent } from "react";
-import { centreOf } from "../../../drawing/boxes.ts";
+import { centreOf } from "../../../drawing/geometry/boxes.ts";
 import { nearestInDirection } from "../run/topology/hit-testing.ts";
 import { arrowDirections } from "../run/topology/keyboard-input.ts";
 

@@ -1,6 +1,6 @@
 /** Thumbnails: a cluster as its run draws it, and for a session also a graph of event density with command markers. */
 import type { ReactElement, SVGProps } from "react";
-import { type Box, boundingBox, boxAround, inflate } from "../../../drawing/boxes.ts";
+import { type Box, boundingBox, boxAround, inflate } from "../../../drawing/geometry/boxes.ts";
 import { shapeForRole } from "../../../drawing/node-state.ts";
 import { nodeOutlines, outlineRadius } from "../../../drawing/topology/node-symbol.ts";
 import type { LabSummary, SessionView } from "../../state/contract-types.ts";

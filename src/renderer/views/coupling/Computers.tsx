@@ -1,6 +1,6 @@
 /** The computers of the coupling lesson drawing, with their processors, memories and clocks. */
 import type { ReactElement, ReactNode } from "react";
-import { type Point, pointAlong } from "../../../drawing/message-path.ts";
+import { type Point, pointAlong } from "../../../drawing/geometry/points.ts";
 import { pagePalette as palette } from "../../../drawing/palette.ts";
 import type { Area } from "../../../drawing/surface.ts";
 import { polylinePath } from "../../../drawing/svg.ts";

@@ -1,6 +1,6 @@
 /** Where the nodes of the coupling lesson drawing stand: in one room, or each in its own city. */
 import type { ReactElement } from "react";
-import type { Point } from "../../../drawing/message-path.ts";
+import type { Point } from "../../../drawing/geometry/points.ts";
 import type { Area } from "../../../drawing/surface.ts";
 import { lessonCouplingStrings as labels } from "./lesson-strings.ts";
 

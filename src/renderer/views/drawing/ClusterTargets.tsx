@@ -1,8 +1,8 @@
 /** The invisible elements over a lesson's cluster drawing, for pointer, keyboard, screen reader and walkthrough. */
 
 import type { KeyboardEvent, ReactElement } from "react";
-import { type Box, boxAround } from "../../../drawing/boxes.ts";
-import { pointAlong } from "../../../drawing/message-path.ts";
+import { type Box, boxAround } from "../../../drawing/geometry/boxes.ts";
+import { pointAlong } from "../../../drawing/geometry/points.ts";
 import { polylinePath } from "../../../drawing/svg.ts";
 import { drawnTokens, placedShelves } from "../../../drawing/topology/flow-painter/shelf-scene.ts";
 import { summariseGroup } from "../../../drawing/topology/group-painter.ts";

@@ -1,8 +1,8 @@
 /** The recent messages that no flow of a lesson's drawing stands for: icons on the links, and crosses for losses. */
 import type { ReactElement } from "react";
-import type { Box } from "../../../drawing/boxes.ts";
 import type { MessageForm } from "../../../drawing/flights.ts";
-import type { Point } from "../../../drawing/message-path.ts";
+import type { Box } from "../../../drawing/geometry/boxes.ts";
+import type { Point } from "../../../drawing/geometry/points.ts";
 import { pagePalette } from "../../../drawing/palette.ts";
 import { SvgSurface } from "../../../drawing/svg-surface.ts";
 import { drawnFlows } from "../../../drawing/topology/flow-painter/flow-scene.ts";

@@ -2,7 +2,7 @@
  * Message icons on a link of a lesson drawing. They show the kind and direction of recent traffic, not single messages.
  */
 import type { ReactElement } from "react";
-import { distance, type Point, pointAlong } from "../../../drawing/message-path.ts";
+import { distance, type Point, pointAlong } from "../../../drawing/geometry/points.ts";
 import { polylinePath } from "../../../drawing/svg.ts";
 import { MessageIcon } from "./NodeIcon.tsx";
 import type { LinkTraffic } from "./traffic.ts";

@@ -1,6 +1,6 @@
 /** The topology's symbols as SVG elements, for the drawings of services. */
 import type { ReactElement } from "react";
-import type { Point } from "../../../drawing/message-path.ts";
+import type { Point } from "../../../drawing/geometry/points.ts";
 import type { NodeState } from "../../../drawing/node-state.ts";
 import { pagePalette } from "../../../drawing/palette.ts";
 import { paintNodeSymbol } from "../../../drawing/topology/node-symbol.ts";

@@ -1,7 +1,7 @@
 /** Lesson drawing of many web servers: each is filled according to its load, and has its queue above it. */
 import { type ReactElement, useRef } from "react";
 import { createPortal } from "react-dom";
-import type { Size } from "../../../drawing/boxes.ts";
+import type { Size } from "../../../drawing/geometry/boxes.ts";
 import { pagePalette as palette } from "../../../drawing/palette.ts";
 import type { Surface } from "../../../drawing/surface.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";

@@ -1,7 +1,7 @@
 import { assert, expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/runs/lab-run.ts";
-import { contains } from "../../../drawing/boxes.ts";
-import { distance, type Point } from "../../../drawing/message-path.ts";
+import { contains } from "../../../drawing/geometry/boxes.ts";
+import { distance, type Point } from "../../../drawing/geometry/points.ts";
 import { placedShelves } from "../../../drawing/topology/flow-painter/shelf-scene.ts";
 import { centroid } from "../../../drawing/topology/topology-model.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";

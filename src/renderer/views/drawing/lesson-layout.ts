@@ -1,5 +1,5 @@
 /** The layout of a run, without the nodes that a lesson hides. Pure. */
-import { type Box, boundingBox, type Size } from "../../../drawing/boxes.ts";
+import { type Box, boundingBox, type Size } from "../../../drawing/geometry/boxes.ts";
 import { outlineLab } from "../../../drawing/lab-outline.ts";
 import { layOutCluster } from "../../../drawing/topology/cluster-layout.ts";
 import { type TopologyLayout, toCanvas } from "../../../drawing/topology/topology-layout.ts";

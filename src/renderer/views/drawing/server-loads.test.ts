@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { labPlan } from "../../../../test/support/runs/lab-run.ts";
-import { isWithin, overlapArea } from "../../../drawing/boxes.ts";
+import { isWithin, overlapArea } from "../../../drawing/geometry/boxes.ts";
 import { pagePalette as palette } from "../../../drawing/palette.ts";
 import { SvgSurface } from "../../../drawing/svg-surface.ts";
 import { required } from "../../../shared/errors.ts";

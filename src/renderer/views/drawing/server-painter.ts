@@ -1,5 +1,5 @@
 /** Lays out and paints many web servers in rows, like the tills of a supermarket, each with its queue above it. Pure. */
-import { areaOf, type Box, centreOf, inflate, type Size } from "../../../drawing/boxes.ts";
+import { areaOf, type Box, centreOf, inflate, type Size } from "../../../drawing/geometry/boxes.ts";
 import { loadLimitRatio, loadTone, loadWarningRatio } from "../../../drawing/node-state.ts";
 import type { DrawingPalette } from "../../../drawing/palette.ts";
 import type { Surface } from "../../../drawing/surface.ts";

@@ -2,7 +2,7 @@
  * Keeps the arrangement of a lesson's drawing while its room changes. The controls of a task, a longer heading and a
  * second line of the key all take some height, for which the layout alone might choose another arrangement. Pure.
  */
-import type { Size } from "../../../drawing/boxes.ts";
+import type { Size } from "../../../drawing/geometry/boxes.ts";
 import type { TopologyLayout } from "../../../drawing/topology/topology-layout.ts";
 
 /** The action bar with its gap, in drawing units. */

@@ -1,6 +1,6 @@
 /** Hook for a drawing's size in drawing units, which scale with the root font size and the container. */
 import { type RefObject, useEffect, useState } from "react";
-import type { Size } from "../../../drawing/boxes.ts";
+import type { Size } from "../../../drawing/geometry/boxes.ts";
 
 /** Up to this size a unit is 1/16 rem; larger containers zoom the drawing, up to `zoomMax`. */
 const baseSize: Size = { width: 760, height: 400 };

@@ -1,6 +1,6 @@
 /** Hook for the layout of a lesson's drawing, which keeps its arrangement from step to step. */
 import { useMemo } from "react";
-import type { Size } from "../../../drawing/boxes.ts";
+import type { Size } from "../../../drawing/geometry/boxes.ts";
 import type { TopologyLayout } from "../../../drawing/topology/topology-layout.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { DrawingProps } from "../service-view.ts";

@@ -2,7 +2,7 @@
 import { type ReactElement, useRef } from "react";
 import type { TryScales } from "../../../../application/lesson/progress/try-scales.ts";
 import { inflectNoun } from "../../../../application/lesson/text/noun-after-number.ts";
-import type { Size } from "../../../../drawing/boxes.ts";
+import type { Size } from "../../../../drawing/geometry/boxes.ts";
 import { valueText } from "../../../../shared/check/value-text.ts";
 import { strings } from "../../../strings.ts";
 import { useDrawingSize } from "../../../views/drawing/use-drawing-size.ts";

@@ -1,6 +1,6 @@
 /** Hook that measures a drawing on the page, so that a walkthrough can be drawn over any of them. */
 import { type RefObject, useEffect, useState } from "react";
-import type { Box } from "../../../../drawing/boxes.ts";
+import type { Box } from "../../../../drawing/geometry/boxes.ts";
 import type { Backdrop } from "../../../../drawing/topology/story/walkthrough-layout.ts";
 
 /** The size of labels grows with the drawing, between these multiples of the root font size. */

@@ -9,7 +9,7 @@ import {
 	useRef,
 	useState,
 } from "react";
-import type { Point } from "../../../../drawing/message-path.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import { errorSentences } from "../../../../shared/errors.ts";
 import { useRun } from "../../../parts/context.ts";
 import { textScale } from "../../../state/text-size.ts";

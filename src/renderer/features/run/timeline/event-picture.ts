@@ -24,7 +24,7 @@ import {
 	type TimelineScene,
 } from "../../../../drawing/event-timeline/timeline-scene.ts";
 import type { TimelineSymbol } from "../../../../drawing/event-timeline/timeline-symbols.ts";
-import type { Point } from "../../../../drawing/message-path.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import { toDiagramPins } from "../../../../drawing/note-pin.ts";
 import type { PlotEdges } from "../../../../drawing/state-timeline/time-axis.ts";
 import { type TimeScale, usAt } from "../../../../drawing/time-scale.ts";

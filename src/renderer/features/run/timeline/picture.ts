@@ -1,6 +1,6 @@
 /** The interface between the timeline's viewport and its two pictures: the nodes' states, and every event. */
-import type { Size } from "../../../../drawing/boxes.ts";
-import type { Point } from "../../../../drawing/message-path.ts";
+import type { Size } from "../../../../drawing/geometry/boxes.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import type { PlotEdges } from "../../../../drawing/state-timeline/time-axis.ts";
 import type { TimeScale } from "../../../../drawing/time-scale.ts";
 import type { SerialisedError } from "../../../../shared/errors.ts";

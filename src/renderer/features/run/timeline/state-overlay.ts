@@ -1,5 +1,5 @@
 /** Paints the window's marks on a state timeline: the selection, the start of the branch and the time cursor. */
-import { areaOf, inflate } from "../../../../drawing/boxes.ts";
+import { areaOf, inflate } from "../../../../drawing/geometry/boxes.ts";
 import type { DrawingPalette } from "../../../../drawing/palette.ts";
 import type { TimeSpan } from "../../../../drawing/state-timeline/timeline-data.ts";
 import type { StateTimelineLayout } from "../../../../drawing/state-timeline/timeline-layout.ts";

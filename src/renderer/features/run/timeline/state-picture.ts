@@ -4,7 +4,7 @@
  */
 
 import { chosenLanes, type LaneRow } from "../../../../drawing/event-timeline/lanes.ts";
-import type { Point } from "../../../../drawing/message-path.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import { toDiagramPins } from "../../../../drawing/note-pin.ts";
 import { pinRowPx } from "../../../../drawing/state-timeline/pin-row.ts";
 import type { PlotEdges } from "../../../../drawing/state-timeline/time-axis.ts";

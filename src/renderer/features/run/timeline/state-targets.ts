@@ -1,7 +1,8 @@
 /** Finds the rows, bands and arrows of a state timeline that the pointer and the arrow keys reach. Pure. */
-import { boxAround, centreOf, contains, inflate, segmentCrosses } from "../../../../drawing/boxes.ts";
+
 import type { LaneRow } from "../../../../drawing/event-timeline/lanes.ts";
-import type { Point } from "../../../../drawing/message-path.ts";
+import { boxAround, centreOf, contains, inflate, segmentCrosses } from "../../../../drawing/geometry/boxes.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import { stateTimelineStrings as labels } from "../../../../drawing/state-timeline/strings.ts";
 import type { TimelineArrow } from "../../../../drawing/state-timeline/timeline-data.ts";
 import type { StateTimelineLayout } from "../../../../drawing/state-timeline/timeline-layout.ts";

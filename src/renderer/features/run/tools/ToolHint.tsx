@@ -2,7 +2,7 @@
 
 import { Check, X } from "lucide-react";
 import { type MouseEvent, type ReactElement, useEffect, useRef, useState } from "react";
-import { contains, inflate } from "../../../../drawing/boxes.ts";
+import { contains, inflate } from "../../../../drawing/geometry/boxes.ts";
 import { useApp, useRun, useRunState } from "../../../parts/context.ts";
 import { IconButton } from "../../../parts/IconButton.tsx";
 import { useStore } from "../../../state/store.ts";

@@ -1,8 +1,8 @@
 /** Highlights the target of the armed tool, and says what a click would do. Screen readers hear the same. */
 
 import { type ReactElement, useCallback, useSyncExternalStore } from "react";
-import { inflate } from "../../../../drawing/boxes.ts";
-import type { Point } from "../../../../drawing/message-path.ts";
+import { inflate } from "../../../../drawing/geometry/boxes.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import { useRunState } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";

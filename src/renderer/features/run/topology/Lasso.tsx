@@ -3,7 +3,7 @@
  * movement is a click with the partition tool.
  */
 import { type ReactElement, useLayoutEffect, useState } from "react";
-import { distance, type Point } from "../../../../drawing/message-path.ts";
+import { distance, type Point } from "../../../../drawing/geometry/points.ts";
 import { partitionTool } from "../state/commands/tool.ts";
 import { applyTool } from "../tools/apply-tool.ts";
 import { hitTest, isInPolygon } from "./hit-testing.ts";

@@ -14,7 +14,7 @@ import {
 	useRef,
 	useState,
 } from "react";
-import type { Point } from "../../../../drawing/message-path.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import { frameScheduler } from "../../../drawing/page-frames.ts";
 import { useApp, useRun } from "../../../parts/context.ts";
 import { useStore } from "../../../state/store.ts";

@@ -1,6 +1,6 @@
 /** The label on the wall of a partition. A tool acts on it like on any other target; without one, it opens a menu. */
 import type { MouseEvent, ReactElement } from "react";
-import type { Point } from "../../../../drawing/message-path.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import { strings } from "../../../strings.ts";
 import { ActionGlyph } from "../actions/ActionGlyph.tsx";
 import { acceptsTarget, type Tool } from "../state/commands/tool.ts";

@@ -1,7 +1,7 @@
 /** Paints what there is time to read in slow motion: the labels of messages, and the nodes' timers. */
 
-import { areaOf, type Box, boxAround, centreOf, type Size } from "../../../../drawing/boxes.ts";
 import { isLost, looksLikeReply } from "../../../../drawing/flights.ts";
+import { areaOf, type Box, boxAround, centreOf, type Size } from "../../../../drawing/geometry/boxes.ts";
 import { shapeForRole } from "../../../../drawing/node-state.ts";
 import type { Lane } from "../../../../drawing/topology/flow-view.ts";
 import type { MessageMark } from "../../../../drawing/topology/message-marks.ts";

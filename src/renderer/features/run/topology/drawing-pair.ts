@@ -2,9 +2,9 @@
  * Joins the two drawings of a comparison. They are laid out together, and share their zoom, expanded groups and moved
  * nodes, which are matched by name. No rendering.
  */
-import type { Size } from "../../../../drawing/boxes.ts";
+import type { Size } from "../../../../drawing/geometry/boxes.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import { outlineLab } from "../../../../drawing/lab-outline.ts";
-import type { Point } from "../../../../drawing/message-path.ts";
 import { startsWithWiring } from "../../../../drawing/topology/cluster-layout.ts";
 import { counterpartOf, findDifferingFolds, layOutCompared } from "../../../../drawing/topology/compared-layouts.ts";
 import type { TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";

@@ -1,6 +1,6 @@
 /** Keeps the elements of a Cytoscape graph equal to a layout: its nodes, its links, and its groups as compound nodes. */
 import type { Core, ElementDefinition, StylesheetJson } from "cytoscape";
-import { type Box, boundingBox, boxAround, centreOf, sizeOf } from "../../../../drawing/boxes.ts";
+import { type Box, boundingBox, boxAround, centreOf, sizeOf } from "../../../../drawing/geometry/boxes.ts";
 import type { PlacedVertex, TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
 import { isGroupItem } from "../../../../drawing/topology/topology-model.ts";
 import type { PlacedItem } from "../../../../drawing/topology/wiring-layout/placement.ts";

@@ -4,10 +4,10 @@
  */
 
 import type { Core } from "cytoscape";
-import type { Size } from "../../../../drawing/boxes.ts";
+import type { Size } from "../../../../drawing/geometry/boxes.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
+import { distance } from "../../../../drawing/geometry/points.ts";
 import { outlineLab } from "../../../../drawing/lab-outline.ts";
-import type { Point } from "../../../../drawing/message-path.ts";
-import { distance } from "../../../../drawing/message-path.ts";
 import { layOutCluster } from "../../../../drawing/topology/cluster-layout.ts";
 import type { LayOutSide } from "../../../../drawing/topology/compared-layouts.ts";
 import { drawnFlows, openLanes } from "../../../../drawing/topology/flow-painter/flow-scene.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { centreOf } from "../../../../drawing/boxes.ts";
-import { type Point, pointAlong } from "../../../../drawing/message-path.ts";
+import { centreOf } from "../../../../drawing/geometry/boxes.ts";
+import { type Point, pointAlong } from "../../../../drawing/geometry/points.ts";
 import { layOutTopology, type PlacedVertex } from "../../../../drawing/topology/topology-layout.ts";
 import { hitTest, isInPolygon, nearestInDirection } from "./hit-testing.ts";
 

@@ -1,9 +1,9 @@
 /** Geometry for clicks and arrow key navigation. Pure. */
 
-import { type Box, boxAround, contains, inflate } from "../../../../drawing/boxes.ts";
+import { type Box, boxAround, contains, inflate } from "../../../../drawing/geometry/boxes.ts";
+import { distance, interpolate, nearestOnPolyline, type Point } from "../../../../drawing/geometry/points.ts";
+import { closed } from "../../../../drawing/geometry/polygons.ts";
 import { drawingLabels } from "../../../../drawing/labels.ts";
-import { distance, interpolate, nearestOnPolyline, type Point } from "../../../../drawing/message-path.ts";
-import { closed } from "../../../../drawing/polygons.ts";
 import type { Lane } from "../../../../drawing/topology/flow-view.ts";
 import { busGapPx, type PlacedVertex, type TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
 import { hasNamelessMembers, isGroupItem } from "../../../../drawing/topology/topology-model.ts";

@@ -1,7 +1,7 @@
 /** The keys of the focused topology: they move the selection or the aim of a tool, apply the tool, and zoom. */
 
 import type { KeyboardEvent } from "react";
-import type { Point } from "../../../../drawing/message-path.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import type { PlacedVertex } from "../../../../drawing/topology/topology-layout.ts";
 import { hasNamelessMembers } from "../../../../drawing/topology/topology-model.ts";
 import { sentence } from "../../../strings/words.ts";

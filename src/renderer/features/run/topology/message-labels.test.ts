@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { overlapArea } from "../../../../drawing/boxes.ts";
+import { overlapArea } from "../../../../drawing/geometry/boxes.ts";
 import { placeLabels, shortName } from "./message-labels.ts";
 
 test("a label is the message's name in words, without its service", () => {

@@ -1,7 +1,7 @@
 /** Chooses and places the labels of messages in transit, so that none covers another or an obstacle. Pure. */
 
-import { type Box, boxAround, overlapArea } from "../../../../drawing/boxes.ts";
-import type { Point } from "../../../../drawing/message-path.ts";
+import { type Box, boxAround, overlapArea } from "../../../../drawing/geometry/boxes.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 
 const labelHeightPx = 17;
 const labelsMax = 16;

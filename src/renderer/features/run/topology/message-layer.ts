@@ -1,9 +1,9 @@
 /** Paints the messages in flight, in every frame in which one of them moves. */
 
-import type { Box } from "../../../../drawing/boxes.ts";
 import { isTooFastToFollow } from "../../../../drawing/fast-flights.ts";
 import { InFlightPositions, isCopy } from "../../../../drawing/flights.ts";
-import type { Point } from "../../../../drawing/message-path.ts";
+import type { Box } from "../../../../drawing/geometry/boxes.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import { busyLanes } from "../../../../drawing/topology/flow-painter/flow-scene.ts";
 import type { Lane } from "../../../../drawing/topology/flow-view.ts";
 import { linkObstacles } from "../../../../drawing/topology/link-annotations.ts";

@@ -1,6 +1,6 @@
 /** Paints messages in flight. Each symbol is cached as a sprite, because a frame may have hundreds. */
 import type { MessageStyle } from "../../../../drawing/flights.ts";
-import type { Point } from "../../../../drawing/message-path.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import { paintMessage } from "../../../../drawing/topology/small-symbols.ts";
 import { measureTextWidth } from "../../../drawing/canvas.ts";
 import { CanvasSurface } from "../../../drawing/canvas-surface.ts";

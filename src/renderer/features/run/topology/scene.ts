@@ -1,8 +1,8 @@
 /** Paints the cluster and its messages on two stacked canvases over the graph. Driven by the shared frame loop. */
 
-import { centreOf, contains } from "../../../../drawing/boxes.ts";
 import type { MessageStyle } from "../../../../drawing/flights.ts";
-import type { Point } from "../../../../drawing/message-path.ts";
+import { centreOf, contains } from "../../../../drawing/geometry/boxes.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import { timerEntry } from "../../../../drawing/topology/flow-painter/flow-key.ts";
 import { describeWork } from "../../../../drawing/topology/flow-painter/flow-scene.ts";
 import { drawnTokens } from "../../../../drawing/topology/flow-painter/shelf-scene.ts";

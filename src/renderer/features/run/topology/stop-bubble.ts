@@ -1,5 +1,5 @@
 /** Paints the bubble of a stop over the cluster, on any canvas that has the size of the drawing. No React. */
-import type { Box } from "../../../../drawing/boxes.ts";
+import type { Box } from "../../../../drawing/geometry/boxes.ts";
 import type { DrawingPalette } from "../../../../drawing/palette.ts";
 import type { Surface } from "../../../../drawing/surface.ts";
 import { layOutBubble, paintBubble } from "../../../../drawing/topology/note-bubble.ts";

@@ -1,7 +1,7 @@
 /** A mounted topology, and where its targets are on the stage. */
 
-import { type Box, centreOf } from "../../../../drawing/boxes.ts";
-import { type Point, pointAlong } from "../../../../drawing/message-path.ts";
+import { type Box, centreOf } from "../../../../drawing/geometry/boxes.ts";
+import { type Point, pointAlong } from "../../../../drawing/geometry/points.ts";
 import { symbolBoxOf } from "../../../../drawing/topology/story/story-scene.ts";
 import type { TopologyLayout } from "../../../../drawing/topology/topology-layout.ts";
 import { toggleExpanded } from "../../../../drawing/topology/topology-model.ts";

@@ -1,7 +1,7 @@
 /**
  * In-memory LRU cache of the user's view of the topology per session, so that it survives switching views or branches.
  */
-import type { Point } from "../../../../drawing/message-path.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 
 /** Relative to the fitted drawing, so that it applies to a stage of any size. */
 export interface Viewport {

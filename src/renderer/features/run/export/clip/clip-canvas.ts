@@ -1,5 +1,5 @@
 /** Paints the frames of a clip: the status sentence, the cluster with its legend and a note, the terminal and the time. */
-import type { Size } from "../../../../../drawing/boxes.ts";
+import type { Size } from "../../../../../drawing/geometry/boxes.ts";
 import type { DrawingPalette } from "../../../../../drawing/palette.ts";
 import type { LegendEntry } from "../../../../../drawing/topology/legend.ts";
 import type { TopologyLayout } from "../../../../../drawing/topology/topology-layout.ts";

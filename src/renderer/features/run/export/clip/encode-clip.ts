@@ -1,5 +1,5 @@
 /** Encodes the frames of a clip within a limit on its size. The result depends only on the frames. No DOM access. */
-import type { Size } from "../../../../../drawing/boxes.ts";
+import type { Size } from "../../../../../drawing/geometry/boxes.ts";
 import type { ClipFrame } from "./clip-frames.ts";
 import { GifWriter } from "./gif-writer.ts";
 

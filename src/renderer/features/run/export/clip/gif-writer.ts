@@ -1,6 +1,6 @@
 /** Encodes a looping GIF in which each frame has only the pixels that changed. No DOM access. */
 import { type Colour, GIFEncoder, nearestColorIndex, quantize } from "gifenc/dist/gifenc.esm.js";
-import type { Size } from "../../../../../drawing/boxes.ts";
+import type { Size } from "../../../../../drawing/geometry/boxes.ts";
 
 const transparentIndex = 0;
 const coloursMax = 255;

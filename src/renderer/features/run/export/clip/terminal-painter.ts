@@ -1,5 +1,5 @@
 /** Paints the last lines of a terminal, which the window shows as HTML. Pure. */
-import { areaOf, type Box } from "../../../../../drawing/boxes.ts";
+import { areaOf, type Box } from "../../../../../drawing/geometry/boxes.ts";
 import { palettes } from "../../../../../drawing/palette.ts";
 import type { Surface } from "../../../../../drawing/surface.ts";
 import { rootDirectory, type TerminalLine } from "../../../../../os/shell/view/transcript.ts";

@@ -1,6 +1,6 @@
 /** Geometry of convex polygons, whose corners run clockwise on the screen. Pure. */
 import type { Box } from "./boxes.ts";
-import { distance, type Point } from "./message-path.ts";
+import { distance, type Point } from "./points.ts";
 
 export type Polygon = readonly Point[];
 

@@ -1,6 +1,7 @@
 /** Rectangle geometry for drawings. Pure. */
-import type { Point } from "./message-path.ts";
-import type { Area } from "./surface.ts";
+
+import type { Area } from "../surface.ts";
+import type { Point } from "./points.ts";
 
 export interface Box {
 	readonly left: number;

@@ -1,31 +1,11 @@
-/** Geometry of in-flight messages: progress in proportion to elapsed time, along the links of the route. Pure. */
+/** Points and polylines. Pure. */
 
 export interface Point {
 	readonly x: number;
 	readonly y: number;
 }
 
-export interface Flight {
-	readonly sentUs: number;
-	/** Time of arrival or loss; undefined if not yet known. */
-	readonly endUs: number | undefined;
-}
-
-/** A message with an unknown arrival time stops at this fraction of its route. */
-const unknownArrivalRatioMax = 0.97;
-
-/**
- * Fraction of the route covered at `atUs` (0..1), or undefined if the message is not in flight then.
- * @param expectedUs expected latency, used while the arrival time is unknown
- */
-export function progressOf({ sentUs, endUs }: Flight, atUs: number, expectedUs: number): number | undefined {
-	if (atUs < sentUs) return undefined;
-	if (endUs === undefined) return Math.min(unknownArrivalRatioMax, (atUs - sentUs) / Math.max(1, expectedUs));
-	if (atUs > endUs) return undefined;
-	return endUs === sentUs ? 1 : (atUs - sentUs) / (endUs - sentUs);
-}
-
-/** The point at `ratio` along a polyline. Segments are weighted by `shares`, or by their length. */
+/** The point at `ratio` along a polyline. Segments are weighted by `segmentWeights`, or by their length. */
 export function pointAlong(path: readonly Point[], ratio: number, segmentWeights?: readonly number[]): Point {
 	const first = path[0] ?? { x: 0, y: 0 };
 	if (path.length < 2) return first;
@@ -51,7 +31,7 @@ export function distance(a: Point, b: Point): number {
 	return Math.sqrt((b.x - a.x) * (b.x - a.x) + (b.y - a.y) * (b.y - a.y));
 }
 
-/** Offsets `at` perpendicular to the line, so that messages in opposite directions do not overlap. */
+/** Offsets `point` perpendicular to the line, so that messages in opposite directions do not overlap. */
 export function offsetFromLine(from: Point, to: Point, point: Point, offsetPx: number): Point {
 	const length = distance(from, to) || 1;
 	return { x: point.x - ((to.y - from.y) / length) * offsetPx, y: point.y + ((to.x - from.x) / length) * offsetPx };
