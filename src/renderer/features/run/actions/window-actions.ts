@@ -19,9 +19,9 @@ import { viewsForPlan } from "../../../views/registry.ts";
 import { clockTool, selectTool } from "../state/commands/tool.ts";
 import type { RunController } from "../state/run-controller.ts";
 import { nextTimeBase, type Point, type SidePanelTab, type StageView, showsDetails } from "../state/run-state.ts";
-import { availableActions } from "./ActionMenu.tsx";
 import { clusterStateOf, cutOffCommand, flattenActions } from "./actions.ts";
 import { commandOrOffer } from "./free-play-actions.ts";
+import { availableActions } from "./perform-action.ts";
 import { writeNote } from "./write-note.ts";
 
 type RunHandler = (run: RunController, app: AppController) => void;

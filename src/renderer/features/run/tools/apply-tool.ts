@@ -3,9 +3,9 @@
 import type { AppController } from "../../../app/app-controller.ts";
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
-import { type MenuAnchor, performAction } from "../actions/ActionMenu.tsx";
 import type { Action } from "../actions/actions.ts";
 import { rejectAtEnd } from "../actions/free-play-actions.ts";
+import { type MenuAnchor, performAction } from "../actions/perform-action.ts";
 import { targetName } from "../actions/targets.ts";
 import type { DrawnTarget } from "../state/commands/tool.ts";
 import { selectTool } from "../state/commands/tool.ts";

@@ -13,7 +13,7 @@ import type { Plan } from "../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../shared/plan/plan-index.ts";
 import { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
-import type { MenuAnchor } from "../actions/ActionMenu.tsx";
+import type { MenuAnchor } from "../actions/perform-action.ts";
 import { type DrawnTarget, isSelectable } from "../state/commands/tool.ts";
 import type { RunComparison } from "../state/comparison/run-comparison.ts";
 import { mapPair, type Pair } from "../state/comparison/run-differences.ts";

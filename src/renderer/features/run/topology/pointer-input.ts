@@ -4,7 +4,7 @@ import type { EventObject } from "cytoscape";
 import { hasNamelessMembers } from "../../../../drawing/topology/topology-model.ts";
 import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { strings } from "../../../strings.ts";
-import { performAction } from "../actions/ActionMenu.tsx";
+import { performAction } from "../actions/perform-action.ts";
 import { focusedNoteField } from "../actions/write-note.ts";
 import { acceptsTarget, isSelectable } from "../state/commands/tool.ts";
 import { isPlaying, type Target } from "../state/run-state.ts";

@@ -4,7 +4,8 @@ import { type ReactElement, useState } from "react";
 import { useApp, useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import { ActionGlyph } from "../../actions/ActionGlyph.tsx";
-import { ActionMenu, availableActions, type MenuAnchor, performAction } from "../../actions/ActionMenu.tsx";
+import { ActionMenu } from "../../actions/ActionMenu.tsx";
+import { availableActions, type MenuAnchor, performAction } from "../../actions/perform-action.ts";
 import { targetName } from "../../actions/targets.ts";
 import type { Point, Target } from "../../state/run-state.ts";
 

@@ -4,7 +4,8 @@ import { type MouseEvent, type ReactElement, useState } from "react";
 import { useApp, useRun } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { strings } from "../../../../strings.ts";
-import { ActionMenu, type MenuAnchor } from "../../actions/ActionMenu.tsx";
+import { ActionMenu } from "../../actions/ActionMenu.tsx";
+import type { MenuAnchor } from "../../actions/perform-action.ts";
 import type { LinksTarget } from "../../state/run-state.ts";
 import { LatencySliders } from "./ValueSliders.tsx";
 

@@ -5,7 +5,8 @@
 import { type KeyboardEvent, type ReactElement, useCallback, useState } from "react";
 import { useApp, useRun } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
-import { ActionMenu, type MenuAnchor } from "../../actions/ActionMenu.tsx";
+import { ActionMenu } from "../../actions/ActionMenu.tsx";
+import type { MenuAnchor } from "../../actions/perform-action.ts";
 import { useDraft } from "../use-draft.ts";
 import { GroupTable } from "./GroupTable.tsx";
 import { LinkTable } from "./LinkTable.tsx";
