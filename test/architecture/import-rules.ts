@@ -67,7 +67,7 @@ const layers: readonly Layer[] = [
 	},
 	{
 		name: "src/engine",
-		mayImport: ["src/core", "src/application", "src/shared"],
+		mayImport: ["src/core", "src/application", "src/drawing", "src/shared"],
 		reason: "its callers pass the services, the sandbox, the executor and the hash function",
 		forbidsNodeBuiltins: true,
 		// The cache reads the clock only for entries that expire, and the engine has none.
