@@ -199,8 +199,8 @@ const goalAttributes = {
 	lineTurn: duration({ minUs: 1, maxUs: yearUs }).optional(),
 	backgroundTurn: duration({ minUs: 1, maxUs: yearUs }).optional(),
 };
-/** The condition that justifies the right answer; verified by `quorate lessons`. */
 const order = z.literal("fixed", { error: "expected order=fixed" }).optional();
+/** The condition that justifies the right answer; verified by `quorate lessons`. */
 const check = text("a condition such as errors of visit >= 1", 2_000).optional();
 
 const remarkAttributes = fields({
