@@ -125,7 +125,12 @@ export function MergeDialog({ file, title, review: first }: Extract<DialogState,
 		}
 	};
 	return (
-		<Dialog title={labels.title(title)} className="merge-dialog" onClose={() => app.openDialog(null)}>
+		<Dialog
+			title={labels.title(title)}
+			className="merge-dialog"
+			ignoresBackdrop={Object.keys(choices).length > 0}
+			onClose={() => app.openDialog(null)}
+		>
 			<form id={formId} className="teaching-form" onSubmit={submit}>
 				<p>{labels.about(file.name)}</p>
 				{review.notes.map((note) => (

@@ -36,6 +36,7 @@ export function ClassDialog({ term, settings, onClose }: ClassDialogProps): Reac
 	const [notes, setNotes] = useState<readonly string[]>([]);
 	const [preview, setPreview] = useState<{ readonly edit: ClassEdit; readonly effects: readonly ClassEffect[] }>();
 	const [isBusy, setBusy] = useState(false);
+	const isEdited = Object.keys(edit).length > 0;
 	const effects = preview?.edit === edit ? preview.effects : [];
 	const perform = (work: () => Promise<void>): void => {
 		setBusy(true);
@@ -53,7 +54,7 @@ export function ClassDialog({ term, settings, onClose }: ClassDialogProps): Reac
 		changeList(list.students, list.notes);
 	};
 	const save = async (): Promise<void> => {
-		if (Object.keys(edit).length === 0) return onClose();
+		if (!isEdited) return onClose();
 		const current = await term.preview(withoutZeroPenalty(edit));
 		if (current.length > 0 && JSON.stringify(current) !== JSON.stringify(effects))
 			return setPreview({ edit, effects: current });
@@ -66,7 +67,7 @@ export function ClassDialog({ term, settings, onClose }: ClassDialogProps): Reac
 	};
 	const students = edit.students === undefined ? settings.students : edit.students;
 	return (
-		<Dialog title={labels.title} className="marking-rules" onClose={onClose}>
+		<Dialog title={labels.title} className="marking-rules" ignoresBackdrop={isEdited} onClose={onClose}>
 			<form className="marking-form" aria-busy={isBusy} onSubmit={submit}>
 				<p className="soft">{labels.scope}</p>
 				<h3>{labels.list}</h3>
