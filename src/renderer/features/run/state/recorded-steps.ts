@@ -6,7 +6,7 @@ import type { RunSelection } from "./run-selection.ts";
 import { type RunState, shownUs } from "./run-state.ts";
 
 /** The part of `RunController` that a step uses. */
-interface SteppedRun {
+export interface SteppedRun {
 	readonly state: RunState;
 	readonly canAdvance: boolean;
 	readonly selection: Pick<RunSelection, "select">;
