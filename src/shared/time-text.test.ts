@@ -1,14 +1,18 @@
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import {
+	formatAccountTime,
 	formatAxisTime,
 	formatCoarseTime,
 	formatDurationText,
 	formatLabDuration,
 	formatNanoseconds,
 	formatNearestMs,
+	formatPreciseDuration,
 	formatRunningTime,
 	formatShortDuration,
 	formatStopwatch,
+	formatTimeAmong,
 	formatTimestamp,
 } from "./time-text.ts";
 
@@ -95,4 +99,48 @@ test("a timestamp with fewer decimals is never in the future", () => {
 test("a lab's duration uses a large unit only if it stays exact", () => {
 	const durationsUs = [0, 60_000_000, 120_000_000, 150_000_000, day, 1.5 * day, day + 1];
 	expect(durationsUs.map(formatLabDuration)).toEqual(["0s", "60s", "2min", "150s", "1d", "36h", "86400.000001s"]);
+});
+
+const unitsUs: Record<string, number> = { µs: 1, ms: 1e3, s: 1e6, min: 60e6, h: 3_600e6, d: day };
+
+/** Durations from a microsecond to a year, half of them close to a whole number of a unit. */
+const anyDurationUs = fc
+	.tuple(fc.constantFrom(...Object.values(unitsUs)), fc.nat(365), fc.integer({ min: -999, max: 999 }), fc.boolean())
+	.map(([unitUs, count, offset, isClose]) => Math.abs(Math.round(unitUs * (count + offset / (isClose ? 1e5 : 1e3)))));
+
+test("a short duration is within 1% of the truth, and its second part is less than the unit of the first", () => {
+	const partsMax: Record<string, number> = { s: 60, min: 60, h: 24 };
+	fc.assert(
+		fc.property(anyDurationUs, (us) => {
+			const parts = [...formatShortDuration(us).matchAll(/([\d.]+) (\S+)/g)].map(([, amount, unit]) => ({
+				amount: Number(amount),
+				unit: unit!,
+			}));
+			const readUs = parts.reduce((sumUs, { amount, unit }) => sumUs + amount * unitsUs[unit]!, 0);
+			expect(Math.abs(readUs - us)).toBeLessThanOrEqual(Math.max(us * 0.01, us >= day ? unitsUs.h! / 2 : 0));
+			expect(parts.slice(1).filter(({ amount, unit }) => amount >= partsMax[unit]!)).toEqual([]);
+		}),
+		{ seed: 1, numRuns: 2_000 },
+	);
+});
+
+test("half a millisecond is visible as a duration", () => {
+	expect([500, 12_340, 3_204_400].map(formatPreciseDuration)).toEqual(["0.5 ms", "12.3 ms", "3.204 s"]);
+});
+
+test("an instant is written as in the account, unless another one would read the same", () => {
+	expect(formatTimeAmong(2_345_678, [2_345_678, 2_346_000])).toBe(formatAccountTime(2_345_678));
+	expect([0, 500].map((us) => formatTimeAmong(us, [0, 500]))).toEqual(["0 s", "0.0005 s"]);
+	expect(formatTimeAmong(3 * day + 60e6, [3 * day])).toBe("3 d 00:01:00.000");
+});
+
+test("two instants read differently, unless they are within a millisecond in a long run", () => {
+	fc.assert(
+		fc.property(anyDurationUs, anyDurationUs, (firstUs, gapUs) => {
+			const timesUs = [firstUs, firstUs + gapUs];
+			fc.pre(gapUs >= (firstUs < 600e6 ? 1 : 1_000));
+			expect(new Set(timesUs.map((us) => formatTimeAmong(us, timesUs))).size).toBe(2);
+		}),
+		{ seed: 1, numRuns: 1_000 },
+	);
 });

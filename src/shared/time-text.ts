@@ -64,11 +64,14 @@ export function formatTimestamp(us: number, decimals: 2 | 6 = 6): string {
 /** For the messages of judges and checkers: `3.204 s`, `12 ms`. Frozen. */
 export const formatNearestMs = (us: number): string => formatDurationText(Math.round(us / usPerMs) * usPerMs);
 
-/** Longer times are written in minutes by the lessons' formats, and without rounding by `formatPreciseTime`. */
+/** Longer times are written in minutes by the lessons' formats, and without rounding by `formatPreciseDuration`. */
 const shortTimeUsMax = 3 * usPerMinute;
 
-/** Precise enough to tell a fault from the messages around it: `12.3 ms`, `3.204 s`. */
-export function formatPreciseTime(us: number): string {
+/**
+ * A duration, or the delay after which a scenario schedules a command: `0.5 ms`, `12.3 ms`, `3.204 s`. Saved design
+ * tasks and the feedback on marks contain it. An instant of a run is written by `formatAccountTime`.
+ */
+export function formatPreciseDuration(us: number): string {
 	if (us < usPerSecond) return `${round(us / usPerMs, 1)} ms`;
 	return us < shortTimeUsMax ? `${round(us / usPerSecond, 3)} s` : formatDurationText(us);
 }
@@ -155,6 +158,13 @@ export function formatAccountTime(us: number): string {
 	return `${(Math.floor((us * 10) / unitUs) / 10).toFixed(1)} ${name}`;
 }
 
+/** As `formatAccountTime`, but more precise if a different one of `othersUs` would read the same: `0.0005 s`. */
+export function formatTimeAmong(us: number, othersUs: readonly number[]): string {
+	const text = formatAccountTime(us);
+	if (!othersUs.some((otherUs) => otherUs !== us && formatAccountTime(otherUs) === text)) return text;
+	return us < longTimeUsMin ? formatSeconds(us) : formatStopwatch(us).main;
+}
+
 /** A node's clock, to compare with simulation time: `2.500 s`, `−0.300 s`. */
 export const formatClockReading = (us: number): string => `${us < 0 ? "−" : ""}${truncatedSeconds(Math.abs(us))} s`;
 
@@ -203,12 +213,6 @@ export function formatRunningTime(us: number): string {
 	// `toFixed` alone rounds 0.15 down, unlike the headings beside the clock.
 	const tenths = Math.round((us * 10) / unitUs);
 	return `${(tenths / 10).toFixed(1)} ${name}`;
-}
-
-/** The time of a single event: `7.214 s`. Truncated, as the clocks of nodes are. */
-export function formatEventTime(us: number): string {
-	if (us < 10 * usPerMs) return formatDurationText(us);
-	return us < shortTimeUsMax ? `${truncatedSeconds(us)} s` : formatCoarseTime(us, 2);
 }
 
 // Clocks

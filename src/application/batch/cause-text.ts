@@ -5,7 +5,7 @@ import { listText } from "../../shared/narration/turning-point-text.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { faultKindInfo } from "../../shared/search/fault-kinds.ts";
 import type { CauseFault, SearchFailure } from "../../shared/search/search-spec.ts";
-import { formatAccountTime, formatPreciseTime, longTimeUsMin } from "../../shared/time-text.ts";
+import { formatAccountTime, formatPreciseDuration, longTimeUsMin } from "../../shared/time-text.ts";
 
 const isFromUser = ({ line, userLines = [] }: CauseFault): boolean => userLines.includes(line);
 
@@ -45,7 +45,7 @@ function originRemark(fault: CauseFault): string | false {
 function interruptionRemark({ interruption }: CauseFault): string | false {
 	if (interruption === undefined) return false;
 	const { atUs, by } = interruption;
-	const time = atUs < longTimeUsMin ? formatPreciseTime(atUs) : formatAccountTime(atUs);
+	const time = atUs < longTimeUsMin ? formatPreciseDuration(atUs) : formatAccountTime(atUs);
 	return by === "partition" ? `another partition replaces it at ${time}` : `a repair ends it early, at ${time}`;
 }
 

@@ -2,7 +2,7 @@
 
 import type { CouplingReport } from "../../application/contract/coupling.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import { formatNanoseconds, formatPreciseTime } from "../../shared/time-text.ts";
+import { formatNanoseconds, formatPreciseDuration } from "../../shared/time-text.ts";
 import { defaultThreadCount, runCouplingBenchmark } from "../threads/coupling/coupling-benchmark.ts";
 import type { CommandContext } from "./command-context.ts";
 import { type ExitCode, exitCodes } from "./exit-codes.ts";
@@ -54,13 +54,13 @@ function printReport({ threads, counter, sum, matrix, death }: CouplingReport, t
 	);
 	row(
 		`sum of ${formatCount(sum.items)} numbers`,
-		formatPreciseTime(sum.sharedMs * 1_000),
-		formatPreciseTime(sum.sentMs * 1_000),
+		formatPreciseDuration(sum.sharedMs * 1_000),
+		formatPreciseDuration(sum.sentMs * 1_000),
 	);
 	row(
 		`product of ${matrix.order} x ${matrix.order} matrices`,
-		formatPreciseTime(matrix.sharedMs * 1_000),
-		formatPreciseTime(matrix.sentMs * 1_000),
+		formatPreciseDuration(matrix.sharedMs * 1_000),
+		formatPreciseDuration(matrix.sentMs * 1_000),
 	);
 	row(
 		"results",

@@ -1,7 +1,7 @@
 /** Compares the commands of two runs. Pure. */
 import type { Plan, ScheduledCommand } from "../plan/plan.ts";
 import { visitorRateText } from "../plan/visitor-rate.ts";
-import { formatPreciseTime } from "../time-text.ts";
+import { formatPreciseDuration } from "../time-text.ts";
 import { descriptors } from "./command.ts";
 import { formatTarget } from "./command-format.ts";
 import { commandAsGiven, rateSetBy } from "./command-notices.ts";
@@ -27,7 +27,7 @@ function nameCommand({ line }: ScheduledCommand, plan: Plan): string {
 	const rate = rateSetBy(line, plan);
 	if (rate !== null) return visitorRateText(rate);
 	if (template.kind === "setLink" && template.property === "floorUs" && template.source === undefined)
-		return template.value === null ? "the lab’s latency" : `a latency of ${formatPreciseTime(template.value)}`;
+		return template.value === null ? "the lab’s latency" : `a latency of ${formatPreciseDuration(template.value)}`;
 	if (template.kind === "ask") return `“${commandAsGiven(line, plan)}”`;
 	const [event]: readonly FaultEvent[] = Object.values(descriptors[template.kind].events);
 	const subject = "nodes" in template ? ` of ${joinWithAnd(template.nodes.map(formatTarget))}` : "";

@@ -3,7 +3,7 @@ import { assert } from "../errors.ts";
 import { oneLine } from "../events/preview.ts";
 import type { Plan } from "../plan/plan.ts";
 import { rateOfRequest, visitorRateText } from "../plan/visitor-rate.ts";
-import { formatPreciseTime } from "../time-text.ts";
+import { formatPreciseDuration } from "../time-text.ts";
 import { parseCommand } from "./command-grammar.ts";
 import { isImmediate } from "./command-rule.ts";
 import { nodeName, verticesOf } from "./command-targets.ts";
@@ -58,7 +58,7 @@ export function commandNotice(line: string, plan: Plan): string {
 	const { groups } = rule.template;
 	// Only the kernel knows the nodes of a target such as the leader.
 	if (groups.flat().some(({ standing }) => standing !== null)) return abridgedCommand(line, plan);
-	const duration = rule.durationUs === null ? "" : ` for ${formatPreciseTime(rule.durationUs)}`;
+	const duration = rule.durationUs === null ? "" : ` for ${formatPreciseDuration(rule.durationUs)}`;
 	const vertices = groups.map((group) => verticesOf(group));
 	return `Partition${duration}: ${describeGroups(vertices, plan)}`;
 }

@@ -1,7 +1,7 @@
 /** Turns a command into a sentence, such as "At 2 s, web-1 pauses for 500 ms." Pure. */
 import type { Plan, ScheduledCommand } from "../plan/plan.ts";
 import { labVisitorRate, parseRateRequest, visitorRateText } from "../plan/visitor-rate.ts";
-import { formatPreciseTime } from "../time-text.ts";
+import { formatPreciseDuration } from "../time-text.ts";
 import type { Target } from "./addresses.ts";
 import { type CommandTemplate, descriptors } from "./command.ts";
 import { formatTarget } from "./command-format.ts";
@@ -53,7 +53,7 @@ function describeRule({ template, durationUs }: Rule, plan: Plan): string | null
 	const subject = describeTarget(template, plan);
 	const clause = describeRate(template, plan) ?? descriptor.describe(subject, template);
 	if (clause === null || durationUs === null) return clause;
-	const duration = formatPreciseTime(durationUs);
+	const duration = formatPreciseDuration(durationUs);
 	return descriptor.describeTimed?.(subject, template, duration) ?? `${clause} for ${duration}`;
 }
 
@@ -85,5 +85,5 @@ export function commandSentence({ atUs, line }: ScheduledCommand, plan: Plan, is
 	const rule = parseRule(line, plan);
 	if (rule.timing !== null) return null;
 	const clause = (isRepaired ? undefined : describeLasting(rule, plan)) ?? describeRule(rule, plan);
-	return clause === null ? null : `At ${formatPreciseTime(atUs)}, ${clause}.`;
+	return clause === null ? null : `At ${formatPreciseDuration(atUs)}, ${clause}.`;
 }

@@ -2,7 +2,7 @@
 import { formatAccountDuration, formatAccountTime, longTimeUsMin } from "../time-text.ts";
 import { tryParseDurationUs } from "../units.ts";
 
-/** A judge draws the times of its faults to the microsecond. They are shown as precisely as in `formatPreciseTime`. */
+/** A judge draws the times of its faults to the microsecond. They are shown as precisely as in `formatPreciseDuration`. */
 export function withShortTime(line: string): string {
 	return line.replace(
 		/^(\d+\.\d+)(s|ms)(?= )/,

@@ -1,7 +1,7 @@
 /** The steps that ran one line. Selecting one goes to that line in it. */
 import { X } from "lucide-react";
 import { type ReactElement, useEffect, useRef, useState } from "react";
-import { formatPreciseTime } from "../../../shared/time-text.ts";
+import { formatAccountTime } from "../../../shared/time-text.ts";
 import { useRun } from "../../parts/context.ts";
 import { IconButton } from "../../parts/IconButton.tsx";
 import { useStore } from "../../state/store.ts";
@@ -64,7 +64,7 @@ export function LineSteps({ listed }: { readonly listed: ListedLine }): ReactEle
 				>
 					{stops.map(({ step }) => (
 						<option key={step.index}>
-							{plan.nodes[step.node]?.name} {formatPreciseTime(step.atUs)}
+							{plan.nodes[step.node]?.name} {formatAccountTime(step.atUs)}
 						</option>
 					))}
 				</select>

@@ -2,7 +2,7 @@
 
 import type { LineProblem } from "../../../application/contract/line-views.ts";
 import { pluralise } from "../../../shared/plural.ts";
-import { formatPreciseTime } from "../../../shared/time-text.ts";
+import { formatAccountTime } from "../../../shared/time-text.ts";
 import { formatThousands } from "../../../shared/units.ts";
 import { modifierNames } from "../../strings/key-names.ts";
 
@@ -154,7 +154,7 @@ export const workbenchStrings = {
 			readonly context: string;
 			readonly node: string;
 			readonly atUs: number;
-		}) => `${error.message}\n${error.node} stopped at ${formatPreciseTime(error.atUs)} ${error.context}`,
+		}) => `${error.message}\n${error.node} stopped at ${formatAccountTime(error.atUs)} ${error.context}`,
 		goToLine: "Go to line",
 		nextProblem: "Next problem",
 		problemNumber: (number: number, count: number) => `${number} of ${count}`,

@@ -1,5 +1,5 @@
 /** UI strings for the clocks lesson drawings. */
-import { formatCoarseTime, formatPreciseTime } from "../../../shared/time-text.ts";
+import { formatCoarseTime, formatPreciseDuration } from "../../../shared/time-text.ts";
 
 export const lessonClocksStrings = {
 	writesTitle: "Texts, in the order in which they were written",
@@ -29,7 +29,7 @@ export const shownUsMin = 50;
 export function clockErrorText(errorUs: number): string {
 	const sizeUs = Math.abs(errorUs);
 	if (sizeUs < shownUsMin) return "exact";
-	return `${sizeUs < 1_000_000 ? formatPreciseTime(sizeUs) : formatCoarseTime(sizeUs, 2)} ${errorUs > 0 ? "ahead" : "behind"}`;
+	return `${sizeUs < 1_000_000 ? formatPreciseDuration(sizeUs) : formatCoarseTime(sizeUs, 2)} ${errorUs > 0 ? "ahead" : "behind"}`;
 }
 
 export const clockSyncStrings = {
@@ -40,7 +40,9 @@ export const clockSyncStrings = {
 	reading: (time: string, error: string) => `${time}, ${error}`,
 	notSet: "not set yet",
 	ago: (time: string) => `${time} ago`,
-	duration: formatPreciseTime,
+	duration: formatPreciseDuration,
 	drift: (us: number) =>
-		Math.abs(us) < shownUsMin ? formatPreciseTime(0) : `${us > 0 ? "+" : "−"}${formatPreciseTime(Math.abs(us))}`,
+		Math.abs(us) < shownUsMin
+			? formatPreciseDuration(0)
+			: `${us > 0 ? "+" : "−"}${formatPreciseDuration(Math.abs(us))}`,
 } as const;

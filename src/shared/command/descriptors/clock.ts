@@ -3,7 +3,7 @@
 import { labDriftPpm } from "../../events/clock-steps.ts";
 import { type HardwareView, unchangedHardware, uncorrectedStepUs } from "../../events/snapshot.ts";
 import { driftPpmMax, driftPpmMin, tryParseDriftPpm } from "../../text/quantities.ts";
-import { formatDurationText, formatPreciseTime } from "../../time-text.ts";
+import { formatAccountTime, formatDurationText, formatPreciseDuration } from "../../time-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../../units.ts";
 import { checkRange, takeTargetsAndQuantity, verticesOf } from "../command-targets.ts";
 import type { CommandDescriptor, FaultCondition, MenuItem, NodesContext, ResolvedTargets } from "../descriptor.ts";
@@ -27,7 +27,7 @@ const groupItems = ({ names }: NodesContext): readonly MenuItem<ResolvedTargets[
 ];
 
 function describeStep(deltaUs: number, ending: string): { readonly one: string; readonly many: string } {
-	const step = `set ${formatPreciseTime(Math.abs(deltaUs))} ${deltaUs < 0 ? "back" : "ahead"}${ending}`;
+	const step = `set ${formatPreciseDuration(Math.abs(deltaUs))} ${deltaUs < 0 ? "back" : "ahead"}${ending}`;
 	return { one: `has its clock ${step}`, many: `have their clocks ${step}` };
 }
 
@@ -41,7 +41,7 @@ function describeTimedSteps(steps: HardwareView["timedClockSteps"]): readonly Fa
 	const totalUs = steps.reduce((sumUs, { deltaUs }) => sumUs + deltaUs, 0);
 	if (totalUs === 0) return [];
 	const nextChangeUs = steps.reduce((firstUs, { untilUs }) => Math.min(firstUs, untilUs), Number.POSITIVE_INFINITY);
-	return [{ ...describeStep(totalUs, ` until ${formatPreciseTime(nextChangeUs)}`), repair: null }];
+	return [{ ...describeStep(totalUs, ` until ${formatAccountTime(nextChangeUs)}`), repair: null }];
 }
 
 const clockStep: CommandDescriptor<"nodes", Step, "clockStepped"> = {
@@ -71,7 +71,7 @@ const clockStep: CommandDescriptor<"nodes", Step, "clockStepped"> = {
 		},
 	},
 	describe: (subject, { deltaUs }) =>
-		`the clock of ${subject} jumps ${formatPreciseTime(Math.abs(deltaUs))} ${deltaUs < 0 ? "back" : "ahead"}`,
+		`the clock of ${subject} jumps ${formatPreciseDuration(Math.abs(deltaUs))} ${deltaUs < 0 ? "back" : "ahead"}`,
 	events: {
 		clockStepped: {
 			role: "fault",

@@ -3,7 +3,7 @@
 import { required } from "../../errors.ts";
 import { linkFaultOf } from "../../events/snapshot.ts";
 import { formatBitsPerSecond } from "../../text/quantities.ts";
-import { formatDurationText, formatPreciseTime } from "../../time-text.ts";
+import { formatDurationText, formatPreciseDuration } from "../../time-text.ts";
 import type { LinkAddress } from "../addresses.ts";
 import { takeLinks } from "../command-targets.ts";
 import type {
@@ -176,7 +176,7 @@ const setLink: CommandDescriptor<"link", LinkSetting, "linkChanged"> = {
 	active: { link: findChangedSettings },
 	describe(link, { property, value }) {
 		if (property === "filter" && value !== null && value !== 0) return `${link} drops ${filteredMessages(value)}`;
-		if (property === "floorUs" && value !== null) return `${link} gets a latency of ${formatPreciseTime(value)}`;
+		if (property === "floorUs" && value !== null) return `${link} gets a latency of ${formatPreciseDuration(value)}`;
 		if (value === null || (property !== "lossRatio" && property !== "duplicateRatio")) return null;
 		return `${link} ${property === "lossRatio" ? "loses" : "duplicates"} ${percentText(value)} of its messages`;
 	},

@@ -2,7 +2,7 @@
 import type { Plan } from "../../plan/plan.ts";
 import { planIndexOf } from "../../plan/plan-index.ts";
 import type { Cursor } from "../../text/scanner.ts";
-import { formatPreciseTime } from "../../time-text.ts";
+import { formatPreciseDuration } from "../../time-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../../units.ts";
 import { checkRange, int32Max } from "../command-targets.ts";
 import { type CommandDescriptor, type NoArguments, noArguments, type TypedTargets } from "../descriptor.ts";
@@ -54,7 +54,7 @@ const delay: CommandDescriptor<"message", { readonly byUs: number }> = {
 		complete: () => [],
 	},
 	inverse: null,
-	describe: (message, { byUs }) => `${message} is delayed by ${formatPreciseTime(byUs)}`,
+	describe: (message, { byUs }) => `${message} is delayed by ${formatPreciseDuration(byUs)}`,
 	events: {},
 	menu: {
 		section: "flow",

@@ -3,7 +3,7 @@
 import { ArrowLeft, Footprints, X } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import type { BlockProgress } from "../../../../application/lesson/progress/progress.ts";
-import { formatEventTime } from "../../../../shared/time-text.ts";
+import { formatTimeAmong } from "../../../../shared/time-text.ts";
 import { scrollIntoView } from "../../../parts/scroll-into-view.ts";
 import { useLesson } from "../context.ts";
 import { LessonText } from "../LessonText.tsx";
@@ -111,7 +111,12 @@ export function WalkBar({ walk }: { readonly walk: Walk }): ReactElement {
 					</li>
 				))}
 			</ol>
-			<span className="lesson-clock number">{formatEventTime(walkTimeUs(walk))}</span>
+			<span className="lesson-clock number">
+				{formatTimeAmong(
+					walkTimeUs(walk),
+					walk.moments.map(({ atUs }) => atUs),
+				)}
+			</span>
 		</section>
 	);
 }

@@ -7,7 +7,7 @@ import { stateTimelineStrings as labels } from "../../../../drawing/state-timeli
 import type { TimelineArrow } from "../../../../drawing/state-timeline/timeline-data.ts";
 import type { StateTimelineLayout } from "../../../../drawing/state-timeline/timeline-layout.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
-import { formatEventTime, formatTimeRange } from "../../../../shared/time-text.ts";
+import { formatTimeAmong, formatTimeRange } from "../../../../shared/time-text.ts";
 import type { Selection } from "../state/run-state.ts";
 import type { KeyStep, PointerTarget } from "./picture.ts";
 
@@ -60,7 +60,7 @@ export function stepToChange({ lanes }: StateTimelineLayout, atUs: number, direc
 	const seekUs = changes[0]?.fromUs;
 	if (seekUs === undefined) return undefined;
 	const states = changes.filter(({ fromUs }) => fromUs === seekUs).map(({ name, text }) => `${name}: ${text}`);
-	return { seekUs, announcement: `${formatEventTime(seekUs)}. ${states.join("; ")}` };
+	return { seekUs, announcement: `${formatTimeAmong(seekUs, [atUs])}. ${states.join("; ")}` };
 }
 
 /** @param position -1 starts from either end */

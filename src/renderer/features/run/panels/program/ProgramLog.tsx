@@ -7,7 +7,7 @@ import { type PagedEvent, readEventPage } from "../../../../../application/contr
 import { decodeOrNull } from "../../../../../shared/events/preview.ts";
 import { eventText } from "../../../../../shared/projection/event-text.ts";
 import { runsOnlyModules } from "../../../../../shared/projection/program-nodes.ts";
-import { formatPreciseTime } from "../../../../../shared/time-text.ts";
+import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { Scroll } from "../../../../parts/Scroll.tsx";
 import { LatestRequest } from "../../../../state/latest-request.ts";
@@ -80,7 +80,7 @@ export function ProgramLog({ onOpenSource }: { readonly onOpenSource?: OpenSourc
 							title={labels.goToStep}
 							onClick={() => stepper.goTo(event, { node: event.node })}
 						>
-							{formatPreciseTime(event.atUs)}
+							{formatAccountTime(event.atUs)}
 						</button>
 						{hasOwnText(event) && <b>{plan.nodes[event.node]?.name}</b>}
 						{event.kind === "logLine" ? (

@@ -3,7 +3,7 @@ import { ChevronLeft, ChevronRight, LoaderCircle } from "lucide-react";
 import { type KeyboardEvent, type ReactElement, type ReactNode, useEffect, useRef } from "react";
 import type { StepReply } from "../../../../../application/contract/step-views.ts";
 import { runsModule } from "../../../../../shared/projection/program-nodes.ts";
-import { formatPreciseTime } from "../../../../../shared/time-text.ts";
+import { formatAccountTime } from "../../../../../shared/time-text.ts";
 import { useRun, useRunState } from "../../../../parts/context.ts";
 import { IconButton } from "../../../../parts/IconButton.tsx";
 import { Scroll } from "../../../../parts/Scroll.tsx";
@@ -109,7 +109,7 @@ function StepBar({ reply, isBusy }: { readonly reply: StepReply | null; readonly
 			<p className="step-title">
 				{step !== null && (
 					<>
-						<b>{plan.nodes[step.node]?.name}</b> <span className="number">{formatPreciseTime(step.atUs)}</span>{" "}
+						<b>{plan.nodes[step.node]?.name}</b> <span className="number">{formatAccountTime(step.atUs)}</span>{" "}
 					</>
 				)}
 				{reply !== null && step !== null && (
