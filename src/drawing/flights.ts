@@ -9,7 +9,7 @@ import type { Plan } from "../shared/plan/plan.ts";
 import { planIndexOf } from "../shared/plan/plan-index.ts";
 import { Routes } from "../shared/projection/routes.ts";
 import { progressOf } from "./flight-progress.ts";
-import { distance, offsetFromLine, type Point, pointAlong } from "./geometry/points.ts";
+import { offsetFromLine, type Point, pointAlong, segmentLengths } from "./geometry/points.ts";
 
 /** An in-flight message, as reported by the lab service. */
 export interface FlightInfo {
@@ -159,7 +159,7 @@ export class InFlightPositions {
 
 /** The point at `ratio` between the two nodes, which would otherwise hide the message, and to the right of the path. */
 function pointBeside(points: readonly Point[], ratio: number): Point {
-	const lengths = points.slice(1).map((point, i) => distance(points[i] as Point, point));
+	const lengths = segmentLengths(points);
 	const margin = Math.min(0.3, endMarginPx / lengths.reduce((sum, length) => sum + length, 1));
 	const along = margin + ratio * (1 - 2 * margin);
 	const point = pointAlong(points, along, lengths);

@@ -2,6 +2,7 @@
  * The drawing interface of the timeline and the topology, implemented for the window's canvas and for SVG so that one
  * renderer serves both. Also has composite shapes. Pure.
  */
+import type { Point } from "./geometry/points.ts";
 
 export interface ShapeStyle {
 	readonly fill?: string;
@@ -23,6 +24,8 @@ export interface Area {
 
 /** A polyline as flat coordinates: x0, y0, x1, y1, ... */
 export type Stroke = readonly number[];
+
+export const toStroke = (points: readonly Point[]): Stroke => points.flatMap(({ x, y }) => [x, y]);
 
 export interface TextStyle {
 	readonly x: number;

@@ -3,6 +3,7 @@
  * result is a well-formed document without scripts, styles or links. Pure.
  */
 import type { Plan } from "../shared/plan/plan.ts";
+import type { Point } from "./geometry/points.ts";
 
 export type Attributes = { readonly [name: string]: string | number | undefined };
 
@@ -84,7 +85,7 @@ export function wrapText(text: string, size: number, widthPx: number): readonly 
 }
 
 /** Path data of a polyline. */
-export function polylinePath(points: readonly { readonly x: number; readonly y: number }[]): string {
+export function polylinePath(points: readonly Point[]): string {
 	return `M${points.map(({ x, y }) => `${svgNumber(x)} ${svgNumber(y)}`).join("L")}`;
 }
 

@@ -2,6 +2,7 @@
 import { messageLabel, programMessageIndex } from "../../shared/events/program-messages.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { dropText } from "../../shared/projection/event-text.ts";
+import type { Point } from "../geometry/points.ts";
 import { type Area, type Surface, textWithBackground } from "../surface.ts";
 import type { PlacedArrow } from "./arrow-placement.ts";
 import { timelineLabels } from "./timeline-labels.ts";
@@ -43,7 +44,7 @@ export function arrowSentence(arrow: DiagramArrow, plan: Plan): string {
 interface Label {
 	readonly text: string;
 	/** Possible centres, best first. */
-	readonly places: readonly { readonly x: number; readonly y: number }[];
+	readonly places: readonly Point[];
 }
 
 /** The name near the middle of the arrow, between two lanes. */

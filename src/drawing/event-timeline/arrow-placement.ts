@@ -5,6 +5,7 @@
  * stops just before its receiver's lane and points at it. No line ends or leaves the diagram on another node's lane.
  */
 import { isCopy } from "../flights.ts";
+import { distance, interpolate } from "../geometry/points.ts";
 import { findIndirectLinks } from "./indirect-links.ts";
 import type { TimelineLayout } from "./timeline-layout.ts";
 import { nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
@@ -97,11 +98,11 @@ function shapeOf(scene: TimelineScene, layout: TimelineLayout, arrow: DiagramArr
 
 /** Shortens the line so that its tip touches the edge of the delivery mark. */
 function shortenTip({ fromX, fromY, toX, toY }: Line): Line {
-	const dx = toX - fromX;
-	const dy = toY - fromY;
-	const length = Math.sqrt(dx * dx + dy * dy);
-	const ratio = length < 4 * markRadiusPx ? 1 : 1 - markRadiusPx / length;
-	return { fromX, fromY, toX: fromX + dx * ratio, toY: fromY + dy * ratio };
+	const from = { x: fromX, y: fromY };
+	const to = { x: toX, y: toY };
+	const length = distance(from, to);
+	const tip = interpolate(from, to, length < 4 * markRadiusPx ? 1 : 1 - markRadiusPx / length);
+	return { fromX, fromY, toX: tip.x, toY: tip.y };
 }
 
 /**

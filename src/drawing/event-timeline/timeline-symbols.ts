@@ -3,6 +3,7 @@
  * diagram and its legend both draw them with the functions here. Pure.
  */
 import { doubleLineOffsetPx } from "../duplicate-icon.ts";
+import { offsetFromLine, type Point } from "../geometry/points.ts";
 import { type DrawingColour, type DrawingPalette, withOpacity } from "../palette.ts";
 import {
 	type Area,
@@ -13,6 +14,7 @@ import {
 	type ShapeStyle,
 	type Stroke,
 	type Surface,
+	toStroke,
 	triangle,
 } from "../surface.ts";
 import { type Highlight, highlightColour, pastDash } from "./timeline-highlight.ts";
@@ -158,7 +160,9 @@ export function drawArrow({ surface, palette }: Pen, shape: ArrowShape, emphasis
 	const { symbol, fromX, fromY, toX, toY, pointer } = shape;
 	const style = arrowStyle(palette, symbol, emphasis);
 	const { dash, ...solid } = style;
-	const lines = shape.isDuplicate ? doubleLine(shape) : [[fromX, fromY, toX, toY]];
+	const from = { x: fromX, y: fromY };
+	const to = { x: toX, y: toY };
+	const lines = shape.isDuplicate ? doubleLine(from, to) : [[fromX, fromY, toX, toY]];
 	const hasHead = (symbol === "message" || symbol === "indirect") && !shape.isEndClipped && !emphasis.isCrowded;
 	const head = hasHead ? arrowheadStroke(fromX, fromY, toX, toY) : undefined;
 	// The arrowhead is solid even if the line is dashed.
@@ -182,18 +186,10 @@ function pointerStrokes({ fromY, toX: x, toY }: Line): readonly Stroke[] {
 }
 
 /** Two parallel lines, which mark a duplicate. */
-function doubleLine({ fromX, fromY, toX, toY }: Line): readonly Stroke[] {
-	const dx = toX - fromX;
-	const dy = toY - fromY;
-	const length = Math.max(1, Math.sqrt(dx * dx + dy * dy));
-	const offsetX = (-dy / length) * doubleLineOffsetPx;
-	const offsetY = (dx / length) * doubleLineOffsetPx;
-	return [1, -1].map((side) => [
-		fromX + side * offsetX,
-		fromY + side * offsetY,
-		toX + side * offsetX,
-		toY + side * offsetY,
-	]);
+function doubleLine(from: Point, to: Point): readonly Stroke[] {
+	return [1, -1].map((side) =>
+		toStroke([from, to].map((end) => offsetFromLine(from, to, end, side * doubleLineOffsetPx))),
+	);
 }
 
 export const bandColours: { readonly [name in BandSymbol]: DrawingColour } = {

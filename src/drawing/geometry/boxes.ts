@@ -1,7 +1,7 @@
 /** Rectangle geometry for drawings. Pure. */
 
 import type { Area } from "../surface.ts";
-import type { Point } from "./points.ts";
+import { offsetFromLine, type Point } from "./points.ts";
 
 export interface Box {
 	readonly left: number;
@@ -26,19 +26,24 @@ export function overlapArea(a: Box, b: Box): number {
 	return width > 0 && height > 0 ? width * height : 0;
 }
 
+/** The smallest box around both. */
+export function enclose(a: Box, b: Box): Box {
+	return {
+		left: Math.min(a.left, b.left),
+		top: Math.min(a.top, b.top),
+		right: Math.max(a.right, b.right),
+		bottom: Math.max(a.bottom, b.bottom),
+	};
+}
+
 /** Undefined for an empty list. */
 export function boundingBox(boxes: readonly Box[]): Box | undefined {
-	const [first, ...others] = boxes;
-	if (first === undefined) return undefined;
-	return others.reduce(
-		(bounds, box) => ({
-			left: Math.min(bounds.left, box.left),
-			top: Math.min(bounds.top, box.top),
-			right: Math.max(bounds.right, box.right),
-			bottom: Math.max(bounds.bottom, box.bottom),
-		}),
-		first,
-	);
+	return boxes.length === 0 ? undefined : boxes.reduce(enclose);
+}
+
+/** @param points at least one */
+export function boxOfPoints(points: readonly Point[]): Box {
+	return points.map(({ x, y }): Box => ({ left: x, top: y, right: x, bottom: y })).reduce(enclose);
 }
 
 export function inflate({ left, top, right, bottom }: Box, byPx: number): Box {
@@ -74,8 +79,11 @@ export function segmentCrosses(from: Point, to: Point, { left, top, right, botto
 }
 
 export function polylineCrosses(points: readonly Point[], box: Box): boolean {
-	for (let i = 1; i < points.length; i++)
-		if (segmentCrosses(points[i - 1] as Point, points[i] as Point, box)) return true;
+	let from: Point | undefined;
+	for (const to of points) {
+		if (from !== undefined && segmentCrosses(from, to, box)) return true;
+		from = to;
+	}
 	return false;
 }
 
@@ -87,3 +95,25 @@ export function moveBox({ left, top, right, bottom }: Box, { x, y }: Point): Box
 
 export const isWithin = ({ left, top, right, bottom }: Box, { width, height }: Size): boolean =>
 	Math.min(left, top, width - right, height - bottom) >= 0;
+
+/** The point of the box, or inside it, that is nearest to the given one. */
+export const nearestIn = ({ left, top, right, bottom }: Box, { x, y }: Point): Point => ({
+	x: Math.min(right, Math.max(left, x)),
+	y: Math.min(bottom, Math.max(top, y)),
+});
+
+const canvasMarginPx = 2;
+
+/** Moves a box that reaches over the edge of a canvas back inside. */
+export function keepInside(box: Box, { width, height }: Size): Box {
+	return moveBox(box, {
+		x: Math.max(0, canvasMarginPx - box.left) + Math.min(0, width - canvasMarginPx - box.right),
+		y: Math.max(0, canvasMarginPx - box.top) + Math.min(0, height - canvasMarginPx - box.bottom),
+	});
+}
+
+/** How far from a line the centre of a box must be, so that the box only touches the line. */
+export function reachAcross(from: Point, to: Point, { width, height }: Size): number {
+	const normal = offsetFromLine(from, to, { x: 0, y: 0 }, 1);
+	return (Math.abs(normal.x) * width + Math.abs(normal.y) * height) / 2;
+}

@@ -1,26 +1,47 @@
 /** Points and polylines. Pure. */
+import { required } from "../../shared/errors.ts";
 
 export interface Point {
 	readonly x: number;
 	readonly y: number;
 }
 
-/** The point at `ratio` along a polyline. Segments are weighted by `segmentWeights`, or by their length. */
-export function pointAlong(path: readonly Point[], ratio: number, segmentWeights?: readonly number[]): Point {
-	const first = path[0] ?? { x: 0, y: 0 };
-	if (path.length < 2) return first;
-	const weights = segmentWeights ?? path.slice(1).map((point, i) => distance(path[i] as Point, point));
+/** @throws if the polyline has no points */
+export const startOf = (points: readonly Point[]): Point => required(points[0], "the start of a line");
+
+/** @throws if the polyline has no points */
+export const endOf = (points: readonly Point[]): Point => required(points.at(-1), "the end of a line");
+
+export function segmentsOf(points: readonly Point[]): readonly (readonly [from: Point, to: Point])[] {
+	const segments: (readonly [Point, Point])[] = [];
+	let from: Point | undefined;
+	for (const to of points) {
+		if (from !== undefined) segments.push([from, to]);
+		from = to;
+	}
+	return segments;
+}
+
+export const segmentLengths = (points: readonly Point[]): readonly number[] =>
+	segmentsOf(points).map(([from, to]) => distance(from, to));
+
+export const polylineLength = (points: readonly Point[]): number =>
+	segmentLengths(points).reduce((sum, length) => sum + length, 0);
+
+/** The point at `ratio` along a polyline. Segments are weighted by `weights`, or by their length. */
+export function pointAlong(path: readonly Point[], ratio: number, weights = segmentLengths(path)): Point {
 	const totalWeight = weights.reduce((sum, weight) => sum + weight, 0);
 	let remaining = Math.min(Math.max(ratio, 0), 1) * totalWeight;
-	for (let i = 0; i < path.length - 1; i++) {
-		const weight = weights[i] ?? 0;
-		const from = path[i] as Point;
-		const to = path[i + 1] as Point;
-		if (remaining <= weight || i === path.length - 2)
+	let from = path[0] ?? { x: 0, y: 0 };
+	for (let i = 1; i < path.length; i++) {
+		const weight = weights[i - 1] ?? 0;
+		const to = required(path[i], "a point of the line");
+		if (remaining <= weight || i === path.length - 1)
 			return interpolate(from, to, weight > 0 ? Math.min(1, remaining / weight) : 0);
 		remaining -= weight;
+		from = to;
 	}
-	return path.at(-1) as Point;
+	return from;
 }
 
 export function interpolate(from: Point, to: Point, ratio: number): Point {
@@ -39,12 +60,11 @@ export function offsetFromLine(from: Point, to: Point, point: Point, offsetPx: n
 
 /** @param points at least one */
 export function nearestOnPolyline(point: Point, points: readonly Point[]): Point {
-	return points.slice(1).reduce((nearest, to, index) => {
-		const from = points[index] as Point;
+	return segmentsOf(points).reduce((nearest, [from, to]) => {
 		const dx = to.x - from.x;
 		const dy = to.y - from.y;
 		const ratio = ((point.x - from.x) * dx + (point.y - from.y) * dy) / (dx * dx + dy * dy || 1);
 		const candidate = interpolate(from, to, Math.min(1, Math.max(0, ratio)));
 		return distance(point, candidate) < distance(point, nearest) ? candidate : nearest;
-	}, points[0] as Point);
+	}, startOf(points));
 }

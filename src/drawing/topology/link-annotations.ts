@@ -1,7 +1,15 @@
 /** Finds places for the marks and labels of links. Pure. */
 
-import { type Box, boxAround, inflate, overlapArea, polylineCrosses } from "../geometry/boxes.ts";
-import { distance, type Point, pointAlong } from "../geometry/points.ts";
+import {
+	type Box,
+	boxAround,
+	inflate,
+	isWithin,
+	overlapArea,
+	polylineCrosses,
+	reachAcross,
+} from "../geometry/boxes.ts";
+import { distance, endOf, offsetFromLine, type Point, pointAlong, startOf } from "../geometry/points.ts";
 import { cornersOf } from "../geometry/polygons.ts";
 import { estimateWidth, notePx } from "./item-sizes.ts";
 import { type LinkLine, type Strand, worstState } from "./link-lines.ts";
@@ -71,18 +79,14 @@ function* labelSpots({ points, text }: LinkLine, sizePx: number, gapPx: number |
 	const width = Math.max(...rows.map((row) => estimateWidth(row, sizePx)));
 	const size = { width, height: sizePx + (rows.length - 1) * (sizePx + labelRowGapPx) };
 	for (const ratio of labelRatios) {
-		const [before, at, after] = [-0.02, 0, 0.02].map((offset) => pointAlong(points, ratio + offset)) as [
-			Point,
-			Point,
-			Point,
-		];
-		const dx = after.x - before.x;
-		const dy = after.y - before.y;
-		const length = Math.sqrt(dx * dx + dy * dy) || 1;
-		const normal = { x: (dy / length) * Math.sign(dx || 1), y: -Math.abs(dx) / length };
-		const reachPx = (Math.abs(normal.x) * size.width + Math.abs(normal.y) * size.height) / 2 + (gapPx ?? 0);
-		for (const side of gapPx === undefined ? [0] : [1, -1])
-			yield boxAround({ x: at.x + normal.x * reachPx * side, y: at.y + normal.y * reachPx * side }, size);
+		const before = pointAlong(points, ratio - 0.02);
+		const at = pointAlong(points, ratio);
+		const after = pointAlong(points, ratio + 0.02);
+		const reachPx = reachAcross(before, after, size) + (gapPx ?? 0);
+		// Above the line first, whichever way it runs.
+		const abovePx = after.x < before.x ? reachPx : -reachPx;
+		for (const offsetPx of gapPx === undefined ? [0] : [abovePx, -abovePx])
+			yield boxAround(offsetFromLine(before, after, at, offsetPx), size);
 	}
 }
 
@@ -134,13 +138,12 @@ export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine
 			// A wide margin to other links keeps it clear which link the label belongs to.
 			const near = inflate(spot, 1);
 			const far = inflate(spot, gapPx ?? 1);
-			const isOnCanvas =
-				Math.min(spot.left, spot.top, layout.size.width - spot.right, layout.size.height - spot.bottom) >= 0;
 			const isCrossed = (line: LinkLine): boolean =>
 				line.points === own.points
 					? gapPx !== undefined && polylineCrosses(line.points, near)
 					: polylineCrosses(line.points, far);
-			const isFree = isOnCanvas && taken.every((box) => overlapArea(box, near) === 0) && !touchesWall(layout, near);
+			const isFree =
+				isWithin(spot, layout.size) && taken.every((box) => overlapArea(box, near) === 0) && !touchesWall(layout, near);
 			const isOnLane = own.avoided.some(({ points }) => polylineCrosses(points, inflate(spot, laneGapPx)));
 			if (isFree && !isOnLane && !touchesRim(layout, near) && !lines.some(isCrossed)) return spot;
 		}
@@ -179,7 +182,7 @@ export function linkObstacles(layout: TopologyLayout, lines: readonly LinkLine[]
 		strands.filter(({ state }) => state === "cut" || state === "blocked"),
 	);
 	const boxesAlong = ({ points }: Strand): readonly Box[] => {
-		const length = Math.ceil(distance(points[0] as Point, points.at(-1) as Point) / keepClear.stepPx);
+		const length = Math.ceil(distance(startOf(points), endOf(points)) / keepClear.stepPx);
 		return Array.from({ length }, (_, step) => boxAround(pointAlong(points, step / length), keepClear.size));
 	};
 	return [

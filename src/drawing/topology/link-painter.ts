@@ -2,9 +2,10 @@
 import { areaOf, type Box, boxAround, inflate } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
 import { linkTones } from "../node-state.ts";
+import { toStroke } from "../surface.ts";
 import { labelRowGapPx, markSizePx, placeLinkLabels, placeLinkMarks } from "./link-annotations.ts";
 import { type LinkLine, linkLines, plainEdgesMax, sharedLines, worstState } from "./link-lines.ts";
-import { paintArrow, paintDetourBand, paintLinkMark, paintStrand, strandColour, toStroke } from "./link-symbols.ts";
+import { paintArrow, paintDetourBand, paintLinkMark, paintStrand, strandColour } from "./link-symbols.ts";
 import { dimOpacity, type Painter, textRun } from "./node-painter.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
 import type { TopologyScene } from "./topology-scene.ts";

@@ -5,7 +5,7 @@
 import { type Point, pointAlong } from "../geometry/points.ts";
 import { linkTones } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
-import { arrowheadStroke, type Stroke, type Surface } from "../surface.ts";
+import { arrowheadStroke, type Surface, toStroke } from "../surface.ts";
 import { paintIcon } from "./node-symbol.ts";
 import type { SizedPoint } from "./small-symbols.ts";
 import type { DirectionState } from "./topology-scene.ts";
@@ -30,8 +30,6 @@ export const linkIcons: { readonly [state in DirectionState]?: string } = {
 const blockedOpacity = 0.5;
 const detourBand = { widthPx: 10, opacity: 0.28 };
 const arrowLengthRatio = 0.02;
-
-export const toStroke = (points: readonly Point[]): Stroke => points.flatMap(({ x, y }) => [x, y]);
 
 export const strandColour = (state: DirectionState, palette: DrawingPalette): string =>
 	state === "up" ? palette.faint : palette[linkTones[state]];

@@ -2,7 +2,7 @@
 import { areaOf, type Box, centreOf, inflate, overlapArea, type Size, segmentCrosses } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
 import type { DrawingPalette } from "../palette.ts";
-import type { Surface } from "../surface.ts";
+import { type Surface, toStroke } from "../surface.ts";
 import { isRightToLeft, wrapUserText } from "../user-text.ts";
 
 export interface BubbleInput {
@@ -126,7 +126,7 @@ export function paintBubble(surface: Surface, bubble: Bubble, palette: DrawingPa
 	surface.rect(areaOf(box, cornerPx), { fill: palette.raised, stroke: colour, widthPx: borderPx });
 	if (tail !== undefined) {
 		const [from, , to] = tail;
-		const outline = [tail.flatMap(({ x, y }) => [x, y])];
+		const outline = [toStroke(tail)];
 		surface.lines([[from.x, from.y, to.x, to.y]], { stroke: palette.raised, widthPx: borderPx + 1 });
 		surface.lines(outline, { fill: palette.raised, stroke: colour, widthPx: borderPx });
 	}

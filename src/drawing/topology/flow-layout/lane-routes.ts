@@ -1,6 +1,7 @@
 /** Routes the lines of the flow view: as smooth curves from tier to tier, and otherwise like links. Pure. */
 
 import { type Box, boxAround, centreOf, contains, inflate, polylineCrosses, type Size } from "../../geometry/boxes.ts";
+import { type Curve, curvePoints } from "../../geometry/curves.ts";
 import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
 import { shapeForRole } from "../../node-state.ts";
 import type { Frame, PlacedShelf } from "../flow-view.ts";
@@ -75,12 +76,6 @@ function portOf(end: End, other: End): Port {
 	return { box: end.body, isInside: (point) => distance(point, end) < extent };
 }
 
-function bezier(controls: readonly Point[], ratio: number): Point {
-	if (controls.length === 1) return controls[0] as Point;
-	const reduced = controls.slice(1).map((point, index) => interpolate(controls[index] as Point, point, ratio));
-	return bezier(reduced, ratio);
-}
-
 /** The box of an end, and the centres of its partners. */
 interface Junction {
 	readonly box: Box;
@@ -103,8 +98,7 @@ function levelAt(axis: Axis, { box, partners }: Junction, other: Point): number 
 	return middle + Math.max(-limitPx, Math.min(limitPx, offsetPx));
 }
 
-export const sampleCurve = (controls: readonly Point[]): readonly Point[] =>
-	Array.from({ length: curveSegments + 1 }, (_, step) => bezier(controls, step / curveSegments));
+export const sampleCurve = (curve: Curve): readonly Point[] => curvePoints(curve, curveSegments);
 
 /** Switches often stand in a line, where straight links would merge. A longer link bends more, upwards if it can. */
 function arcsBetween(from: Point, to: Point): readonly (readonly Point[])[] {

@@ -1,9 +1,16 @@
 /** Paints the arrows between tokens and nodes: copied to, waits for, follows, no longer calls. Pure. */
 import type { Arrow } from "../../../shared/view/shelves.ts";
 import { type Box, contains } from "../../geometry/boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../geometry/points.ts";
+import {
+	distance,
+	interpolate,
+	offsetFromLine,
+	type Point,
+	pointAlong,
+	polylineLength,
+} from "../../geometry/points.ts";
 import type { DrawingColour } from "../../palette.ts";
-import { toStroke } from "../link-symbols.ts";
+import { toStroke } from "../../surface.ts";
 import type { Painter } from "../node-painter.ts";
 import { trimStart } from "../wiring-layout/link-routes.ts";
 import type { DrawnArrow } from "./arrow-routes.ts";
@@ -36,7 +43,7 @@ function partsOutside(points: readonly Point[], gaps: readonly Box[]): readonly 
 
 /** A line with a gap between two contacts, and a raised lever on the caller's side. */
 function paintOpenSwitch({ surface, palette }: Omit<Painter, "layout">, points: readonly Point[]): void {
-	const lengthPx = points.slice(1).reduce((sum, point, index) => sum + distance(points[index] as Point, point), 0);
+	const lengthPx = polylineLength(points);
 	const gapPx = Math.min(openSwitch.gapPxMax, lengthPx * openSwitch.gapRatioMax);
 	const middle = pointAlong(points, 0.5);
 	const untilGap = (line: readonly Point[], ratio: number): readonly Point[] => {

@@ -1,7 +1,7 @@
 /** Routes a scene's arrows between tokens and nodes, on the line that covers least. Plain data. Pure. */
 import type { Arrow, ArrowEnd } from "../../../shared/view/shelves.ts";
 import { type Box, boxAround, centreOf, contains, inflate, polylineCrosses } from "../../geometry/boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
+import { distance, interpolate, offsetFromLine, type Point, polylineLength } from "../../geometry/points.ts";
 import { sampleCurve } from "../flow-layout/lane-routes.ts";
 import { estimateWidth, labelSides, lineHeight } from "../item-sizes.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
@@ -118,7 +118,7 @@ function routeArrows(
 		);
 		const areShelves = [from, to].every((end) => shelves.some(({ room }) => room.box === end));
 		const routes = candidatesFor(arrow, [from, to], areShelves).map((points, rank) => {
-			const lengthPx = points.slice(1).reduce((sum, point, index) => sum + distance(points[index] as Point, point), 0);
+			const lengthPx = polylineLength(points);
 			const crossingCount = others.filter((box) => polylineCrosses(points, box)).length;
 			const isOnCanvas = points.every((point) => contains(canvas, point));
 			return {

@@ -5,14 +5,24 @@ import {
 	areaOf,
 	type Box,
 	boxAround,
+	boxOfPoints,
 	centreOf,
 	inflate,
 	isWithin,
 	overlapArea,
 	polylineCrosses,
+	reachAcross,
 	type Size,
 } from "../../geometry/boxes.ts";
-import { distance, nearestOnPolyline, offsetFromLine, type Point, pointAlong } from "../../geometry/points.ts";
+import {
+	distance,
+	endOf,
+	nearestOnPolyline,
+	offsetFromLine,
+	type Point,
+	pointAlong,
+	segmentLengths,
+} from "../../geometry/points.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { DrawingColour } from "../../palette.ts";
 import { estimateWidth, notePx } from "../item-sizes.ts";
@@ -92,16 +102,14 @@ function starvedRequests({ flowView }: TopologyLayout, scene: TopologyScene, flo
 }
 
 function* spotsFor({ points, widthPx, ratios }: Request, size: Size, isPill: boolean): Generator<Box> {
-	const lengths = points.slice(1).map((point, index) => distance(points[index] as Point, point));
+	const lengths = segmentLengths(points);
 	const lengthPx = lengths.reduce((sum, length) => sum + length, 1);
-	const end = points.at(-1) as Point;
-	const headBox = inflate(boxAround(end, { width: 0, height: 0 }), headLengthPx(widthPx) + 2);
+	const headBox = inflate(boxOfPoints([endOf(points)]), headLengthPx(widthPx) + 2);
 	const usableRatio = 1 - (headLengthPx(widthPx) + (isPill ? size.width / 2 + size.height / 2 : 0)) / lengthPx;
 	for (const ratio of ratios) {
 		const at = pointAlong(points, ratio * usableRatio, lengths);
 		const ahead = pointAlong(points, ratio * usableRatio + 0.02, lengths);
-		const normal = offsetFromLine(at, ahead, { x: 0, y: 0 }, 1);
-		const reachPx = (Math.abs(normal.x) * size.width + Math.abs(normal.y) * size.height + widthPx) / 2 + besideGapPx;
+		const reachPx = reachAcross(at, ahead, size) + widthPx / 2 + besideGapPx;
 		const offsetsPx = isPill ? [0] : [reachPx, reachPx + widthPx / 2 + besideGapPx].flatMap((px) => [-px, px]);
 		for (const offsetPx of offsetsPx) {
 			const box = boxAround(offsetFromLine(at, ahead, at, offsetPx), size);

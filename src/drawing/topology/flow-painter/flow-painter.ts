@@ -1,9 +1,9 @@
 /** Paints flows as arrows: wide when busy, and red and striped when they fail. Pure. */
 import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
 import type { DrawingPalette } from "../../palette.ts";
-import type { Surface } from "../../surface.ts";
+import { type Surface, toStroke } from "../../surface.ts";
 import { hairline } from "../link-painter.ts";
-import { paintStrand, toStroke } from "../link-symbols.ts";
+import { paintStrand } from "../link-symbols.ts";
 import type { Painter } from "../node-painter.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 import { trimStart } from "../wiring-layout/link-routes.ts";

@@ -3,7 +3,14 @@
  * of everything outside its group; where there is no such way, the walls stay apart. Pure.
  */
 import type { Size } from "../../geometry/boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
+import {
+	distance,
+	interpolate,
+	offsetFromLine,
+	type Point,
+	polylineLength,
+	segmentsOf,
+} from "../../geometry/points.ts";
 import { closed, convexHull, gapBetween, isInside, type Polygon } from "../../geometry/polygons.ts";
 import { centroid } from "../topology-model.ts";
 import { circlePoints } from "../wiring-layout/rings.ts";
@@ -36,11 +43,8 @@ const samplePx = 2;
 function outlinesAround(path: readonly Point[]): readonly Polygon[] {
 	const around = ({ x, y }: Point): readonly Point[] =>
 		endDirections.map((direction) => ({ x: x + direction.x * halfWidthPx, y: y + direction.y * halfWidthPx }));
-	return path.slice(1).map((to, index) => convexHull([...around(path[index] as Point), ...around(to)]));
+	return segmentsOf(path).map((ends) => convexHull(ends.flatMap(around)));
 }
-
-const lengthOf = (path: readonly Point[]): number =>
-	path.slice(1).reduce((sum, to, index) => sum + distance(path[index] as Point, to), 0);
 
 /** The shortest first. */
 function candidatePaths(from: Point, to: Point, { width, height }: Size): readonly (readonly Point[])[] {
@@ -49,7 +53,7 @@ function candidatePaths(from: Point, to: Point, { width, height }: Size): readon
 		bendRatios.map((ratios) => ratios.map((ratio) => offsetFromLine(from, to, interpolate(from, to, ratio), offsetPx))),
 	);
 	const paths = [[], ...bends].filter((points) => points.every(isOnCanvas)).map((points) => [from, ...points, to]);
-	return paths.sort((a, b) => lengthOf(a) - lengthOf(b));
+	return paths.sort((a, b) => polylineLength(a) - polylineLength(b));
 }
 
 /** Joins the nearest walls first, and no two that are already joined through others. */

@@ -2,7 +2,7 @@
  * Finds walls around the groups of a partition without moving a node. A wall is convex and keeps clear of everything
  * outside its group, so a scattered group gets several, which corridors.ts joins. Pure.
  */
-import { type Box, boundingBox, inflate, overlapArea } from "../../geometry/boxes.ts";
+import { type Box, boxOfPoints, inflate, overlapArea } from "../../geometry/boxes.ts";
 import { distance, type Point } from "../../geometry/points.ts";
 import { convexHull, gapBetween, type Polygon } from "../../geometry/polygons.ts";
 import { centroid } from "../topology-model.ts";
@@ -43,8 +43,7 @@ const merging = { gapRatioMin: 0.5, allPairsMax: 40 };
 const cornerDirections = circlePoints(16);
 
 function areaOf(group: number, points: readonly Point[]): Area {
-	const bounds = boundingBox(points.map(({ x, y }) => ({ left: x, right: x, top: y, bottom: y }))) as Box;
-	return { group, hull: convexHull(points), bounds };
+	return { group, hull: convexHull(points), bounds: boxOfPoints(points) };
 }
 
 /** The free room around an area, up to `gapPxMax`. Not positive if it touches one of the others. */

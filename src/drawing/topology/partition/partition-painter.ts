@@ -4,9 +4,8 @@ import { distance, nearestOnPolyline, type Point } from "../../geometry/points.t
 import { closed, type Polygon } from "../../geometry/polygons.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { DrawingPalette } from "../../palette.ts";
-import type { Surface } from "../../surface.ts";
+import { type Surface, toStroke } from "../../surface.ts";
 import { estimateWidth } from "../item-sizes.ts";
-import { toStroke } from "../link-symbols.ts";
 import type { Painter } from "../node-painter.ts";
 import type { WallLine } from "./corridors.ts";
 import { type Boundary, isInFold, letterRadiusPx } from "./partition-boundary.ts";

@@ -1,4 +1,6 @@
 /** Routes arrows through the gutters between racks, so that they cross no other machine's row. Pure. */
+
+import { curvePoints } from "../../geometry/curves.ts";
 import { distance, interpolate, type Point } from "../../geometry/points.ts";
 import type { Gutters } from "./rack-view.ts";
 
@@ -13,7 +15,7 @@ export interface Port {
 const cornerPx = 7;
 /** An arrowhead needs a straight line. */
 const straightEndPx = 11;
-const cornerRatios = [0, 0.25, 0.5, 0.75, 1];
+const cornerSegments = 4;
 const samePx = 0.5;
 
 /** Also drops points that repeat. */
@@ -25,10 +27,7 @@ export function roundCorners(given: readonly Point[]): readonly Point[] {
 		const sparePx = index === points.length - 2 ? Math.max(1, distance(corner, after) - straightEndPx) : cornerPx;
 		const towards = (other: Point): Point =>
 			interpolate(corner, other, Math.min(0.5, Math.min(cornerPx, sparePx) / distance(corner, other)));
-		const [start, end] = [towards(before), towards(after)];
-		return cornerRatios.map((ratio) =>
-			interpolate(interpolate(start, corner, ratio), interpolate(corner, end, ratio), ratio),
-		);
+		return curvePoints([towards(before), corner, towards(after)], cornerSegments);
 	});
 }
 

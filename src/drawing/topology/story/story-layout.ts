@@ -4,10 +4,14 @@ import type { StoryReason } from "../../../shared/story/story.ts";
 import {
 	type Box,
 	boxAround,
+	boxOfPoints,
 	centreOf,
 	inflate,
+	keepInside,
+	nearestIn,
 	overlapArea,
 	polylineCrosses,
+	reachAcross,
 	type Size,
 } from "../../geometry/boxes.ts";
 import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../geometry/points.ts";
@@ -17,9 +21,7 @@ import {
 	type Backdrop,
 	dialWidthEm,
 	gridOver,
-	keepInside,
 	labelLineEm,
-	nearestIn,
 	type PlacedArrow,
 	placeArrows,
 	type Routing,
@@ -145,8 +147,7 @@ function tailBoxesOf(candidate: Candidate): readonly Box[] {
 		const corners = [slice, slice + 1].flatMap((end) =>
 			[first, last].map((base) => interpolate(base, tip, end / tailSliceCount)),
 		);
-		const [xs, ys] = [corners.map(({ x }) => x), corners.map(({ y }) => y)];
-		return { left: Math.min(...xs), top: Math.min(...ys), right: Math.max(...xs), bottom: Math.max(...ys) };
+		return boxOfPoints(corners);
 	});
 }
 
@@ -214,8 +215,7 @@ class Board {
 function along({ points }: DrawnArrow, size: Size, gapPx?: number): readonly Candidate[] {
 	return ratiosAlong.flatMap((ratio, rank) => {
 		const [target, ahead] = [pointAlong(points, ratio), pointAlong(points, ratio + 0.02)];
-		const normal = offsetFromLine(target, ahead, { x: 0, y: 0 }, 1);
-		const reachPx = (Math.abs(normal.x) * size.width + Math.abs(normal.y) * size.height) / 2;
+		const reachPx = reachAcross(target, ahead, size);
 		const offsetsPx = gapPx === undefined ? [0] : [reachPx + gapPx, -reachPx - gapPx];
 		return offsetsPx.map((offsetPx, side) => ({
 			box: boxAround(offsetFromLine(target, ahead, target, offsetPx), size),

@@ -4,7 +4,7 @@ import type { Story } from "../../../shared/story/story.ts";
 import { areaOf, type Box, boxAround, centreOf, overlapArea, polylineCrosses } from "../../geometry/boxes.ts";
 import { distance } from "../../geometry/points.ts";
 import type { DrawingPalette } from "../../palette.ts";
-import type { Surface } from "../../surface.ts";
+import { type Surface, toStroke } from "../../surface.ts";
 import { boundsOf } from "../flow-layout/pieces.ts";
 import { estimateWidth, notePx } from "../item-sizes.ts";
 import { markSizePx, placeLinkMarks } from "../link-annotations.ts";
@@ -125,7 +125,7 @@ function paintBubble({ surface, palette }: Painter, bubble: Bubble, hasTail: boo
 		{ fill: palette.select, fillOpacity: bubbleTint, stroke: palette.select, widthPx: 2 },
 	];
 	for (const style of styles) surface.rect(areaOf(box, fontPx * 0.55), style);
-	if (hasTail) for (const style of styles) surface.lines([tail.flatMap(({ x, y }) => [x, y])], style);
+	if (hasTail) for (const style of styles) surface.lines([toStroke(tail)], style);
 	// A file may be shown with a wider font than the layout assumes.
 	const widestPx = Math.max(...lines.map((line) => surface.widthOf(line, { sizePx: fontPx })));
 	const sizePx = fontPx * Math.min(1, (box.right - box.left - fontPx * bubbleEm.padding * 2) / widestPx);

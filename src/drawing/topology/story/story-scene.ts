@@ -2,6 +2,7 @@
 
 import type { Story, StoryArrow } from "../../../shared/story/story.ts";
 import { type Box, boxAround, centreOf } from "../../geometry/boxes.ts";
+import type { Point } from "../../geometry/points.ts";
 import { drawingLabels } from "../../labels.ts";
 import { estimateWidth, lineHeight, notePx } from "../item-sizes.ts";
 import { markSizePx, placeLinkMarks } from "../link-annotations.ts";
@@ -19,7 +20,7 @@ export interface ToldArrow extends Arrow, Pick<StoryArrow, "number" | "kind" | "
 
 const rowEndRatio = 0.75;
 
-const squareAround = (centre: { readonly x: number; readonly y: number }, radiusPx: number): Box =>
+const squareAround = (centre: Point, radiusPx: number): Box =>
 	boxAround(centre, { width: radiusPx * 2, height: radiusPx * 2 });
 
 export const symbolBoxOf = (vertex: PlacedVertex): Box =>

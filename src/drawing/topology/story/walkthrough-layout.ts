@@ -6,11 +6,21 @@ import {
 	centreOf,
 	contains,
 	inflate,
+	keepInside,
+	nearestIn,
 	overlapArea,
 	polylineCrosses,
 	type Size,
 } from "../../geometry/boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../geometry/points.ts";
+import { curvePoints } from "../../geometry/curves.ts";
+import {
+	distance,
+	interpolate,
+	offsetFromLine,
+	type Point,
+	pointAlong,
+	polylineLength,
+} from "../../geometry/points.ts";
 import { isInside, type Polygon } from "../../geometry/polygons.ts";
 import { estimateWidth } from "../item-sizes.ts";
 
@@ -136,33 +146,24 @@ const coveredArrowRatioMax = 0.55;
 const gridStepPx = 12;
 const coveredAreaCost = 40;
 
-/** Points of a quadratic curve between two of its ratios. */
-function sample(from: Point, control: Point, to: Point, [start, end]: readonly [number, number]): readonly Point[] {
-	return Array.from({ length: curveSteps + 1 }, (_, step) => {
-		const ratio = start + ((end - start) * step) / curveSteps;
-		return interpolate(interpolate(from, control, ratio), interpolate(control, to, ratio), ratio);
-	});
-}
-
 function curve(from: Box, to: Box, bendPx: number): readonly Point[] {
 	const [start, end] = [centreOf(from), centreOf(to)];
 	const control = offsetFromLine(start, end, interpolate(start, end, 0.5), 2 * bendPx);
 	const ratioInside = (box: Box, half: readonly [number, number]): number => {
-		const inside = sample(start, control, end, half).filter((point) => contains(inflate(box, nodeGapPx), point));
+		const inside = curvePoints([start, control, end], curveSteps, half).filter((point) =>
+			contains(inflate(box, nodeGapPx), point),
+		);
 		return Math.min(0.45, inside.length / curveSteps / 2);
 	};
-	return sample(start, control, end, [ratioInside(from, [0, 0.5]), 1 - ratioInside(to, [0.5, 1])]);
+	return curvePoints([start, control, end], curveSteps, [ratioInside(from, [0, 0.5]), 1 - ratioInside(to, [0.5, 1])]);
 }
 
 /** A message to the node itself is a small arc above it. */
 function loop(box: Box): readonly Point[] {
 	const { x } = centreOf(box);
 	const end = (side: number): Point => ({ x: x + side * bendStepPx, y: box.top });
-	return sample(end(-1), { x, y: box.top - 3 * bendStepPx }, end(1), [0, 1]);
+	return curvePoints([end(-1), { x, y: box.top - 3 * bendStepPx }, end(1)], curveSteps);
 }
-
-const lengthOf = (path: readonly Point[]): number =>
-	path.slice(1).reduce((sum, point, step) => sum + distance(point, path[step] as Point), 0);
 
 function cheapest<Item>(items: readonly Item[], costOf: (item: Item) => number): Item {
 	const costs = items.map(costOf);
@@ -177,7 +178,7 @@ function drawnPart(path: readonly Point[], { state, isCutOff }: Arrow, walls: re
 	const ratio = isCutOff ? cutOffRatio : drawnRatios[state];
 	if (atWall < 0) return path.slice(0, Math.round(curveSteps * ratio) + 1);
 	const [before, beyond] = [path[atWall - 1] as Point, path[atWall] as Point];
-	const wall = sample(before, interpolate(before, beyond, 0.5), beyond, [0, 1]).find(isBeyondWall) ?? beyond;
+	const wall = curvePoints([before, interpolate(before, beyond, 0.5), beyond], curveSteps).find(isBeyondWall) ?? beyond;
 	const clear = path.slice(0, atWall).filter((point) => distance(point, wall) > wallGapPx + 1);
 	const last = clear.at(-1);
 	return last === undefined ? path.slice(0, 2) : [...clear, interpolate(wall, last, wallGapPx / distance(wall, last))];
@@ -224,7 +225,7 @@ export function placeArrows<Given extends Arrow>(
 			obstacles.filter((box) => polylineCrosses(path, box)).length * 0.7 +
 			path.filter((point) => obstacles.some((box) => contains(box, point))).length * 0.2 +
 			path.filter((point) => taken.some((other) => distance(point, other) < clearancePx)).length * 0.15 +
-			Math.max(0, lengthPxMin - lengthOf(path)) * 0.1 +
+			Math.max(0, lengthPxMin - polylineLength(path)) * 0.1 +
 			path.filter(({ x, y }) => x < 0 || y < 0 || x > width || y > height).length * 4;
 		const target = arrow.endsAt ?? to;
 		const ends = endsOf(from).flatMap((start) => endsOf(target).map((end) => ({ start, end })));
@@ -232,7 +233,7 @@ export function placeArrows<Given extends Arrow>(
 			bendsPx(arrow, count).flatMap((bendPx, rank) => {
 				const path = curve(start, end, bendPx);
 				const nameCount = Number(start !== from) + Number(end !== target);
-				const isStub = nameCount > 0 && lengthOf(path) < shortenedPxMin;
+				const isStub = nameCount > 0 && polylineLength(path) < shortenedPxMin;
 				return isStub ? [] : { path, ownCost: rank * 0.3 + nameCount * endAtNameCost };
 			}),
 		);
@@ -241,12 +242,6 @@ export function placeArrows<Given extends Arrow>(
 		if (clearancePx > 0) taken.push(...points);
 		return [{ ...arrow, points }];
 	});
-}
-
-export function keepInside(box: Box, { width, height }: Size): Box {
-	const shiftX = Math.max(0, 2 - box.left) + Math.min(0, width - 2 - box.right);
-	const shiftY = Math.max(0, 2 - box.top) + Math.min(0, height - 2 - box.bottom);
-	return { left: box.left + shiftX, right: box.right + shiftX, top: box.top + shiftY, bottom: box.bottom + shiftY };
 }
 
 /** On the arrow, or else just beside it. */
@@ -274,11 +269,6 @@ export function gridOver({ width, height }: Size): readonly Point[] {
 		Array.from({ length: Math.ceil(lengthPx / gridStepPx) }, (_, step) => step * gridStepPx);
 	return steps(width).flatMap((x) => steps(height).map((y) => ({ x, y })));
 }
-
-export const nearestIn = ({ left, top, right, bottom }: Box, { x, y }: Point): Point => ({
-	x: Math.min(right, Math.max(left, x)),
-	y: Math.min(bottom, Math.max(top, y)),
-});
 
 /** Whether a label would cover the arrow's tip, or most of its line. */
 function hides(box: Box, { points }: PlacedArrow): boolean {

@@ -3,7 +3,7 @@
 import { areaOf, type Box, boundingBox, centreOf, inflate, overlapArea } from "../../geometry/boxes.ts";
 import { distance, type Point } from "../../geometry/points.ts";
 import type { DrawingPalette } from "../../palette.ts";
-import { crossStrokes, type Surface } from "../../surface.ts";
+import { crossStrokes, type Surface, toStroke } from "../../surface.ts";
 import { changedEntry, type LegendEntry } from "../legend.ts";
 import { fullTurn, ringPath } from "../small-symbols.ts";
 import {
@@ -53,7 +53,7 @@ export function paintArrow(
 	const base = { x: tip.x - along.x, y: tip.y - along.y };
 	const shaft = state === "lost" ? points : [...points.filter((point) => distance(point, tip) > headPx), base];
 	surface.faded(isEarlier ? earlierOpacity : 1, () => {
-		surface.lines([shaft.flatMap(({ x, y }) => [x, y])], {
+		surface.lines([toStroke(shaft)], {
 			stroke,
 			widthPx,
 			...(isDashed && { dash: [7, 5] }),

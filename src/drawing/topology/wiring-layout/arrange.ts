@@ -3,7 +3,7 @@
  * Pure.
  */
 import { type Box, boundingBox, centreOf, type Size } from "../../geometry/boxes.ts";
-import { distance, type Point } from "../../geometry/points.ts";
+import { distance, type Point, polylineLength } from "../../geometry/points.ts";
 import {
 	beadLegendPx,
 	beadSize,
@@ -103,7 +103,7 @@ function isCrowded({ model, sizes, canvas }: Board): boolean {
 /** In steps of `topologyStyles`. A link must be direct, but long enough to be clicked and to show a message. */
 function routeCost({ kind, points }: Route, [a, b]: readonly [Box, Box], { radius }: TopologyStyle): number {
 	const isShort = Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom) < 20 + radius;
-	const length = points.slice(1).reduce((sum, point, index) => sum + distance(points[index] as Point, point), 0);
+	const length = polylineLength(points);
 	return routePenalties[kind] + (isShort ? 2.2 : 0) + (length / distance(centreOf(a), centreOf(b)) - 1) * 6;
 }
 

@@ -4,6 +4,7 @@
  */
 
 import { type Box, contains, inflate, polylineCrosses, type Size, segmentCrosses } from "../../geometry/boxes.ts";
+import { curvePoints } from "../../geometry/curves.ts";
 import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
 import type { Edge } from "../topology-model.ts";
 import { isGroupItem } from "../topology-model.ts";
@@ -21,19 +22,13 @@ const bendsPx = [14, 28, 44, 62, 84, 110, 140, 180, 230, 300];
 /** Positions of the control point along the line. */
 const bendRatios = [0.5, 0.2, 0.8];
 
-function curve(from: Point, control: Point, to: Point): readonly Point[] {
-	return Array.from({ length: curveSegments + 1 }, (_, step) => {
-		const ratio = step / curveSegments;
-		return interpolate(interpolate(from, control, ratio), interpolate(control, to, ratio), ratio);
-	});
-}
-
 function findCurve(from: Point, to: Point, obstacles: readonly Box[], bounds: Box): readonly Point[] | undefined {
 	const bendPxMax = Math.max(84, distance(from, to) * 1.2);
 	for (const bendPx of bendsPx.filter((px) => px <= bendPxMax))
 		for (const ratio of bendRatios)
 			for (const direction of [1, -1]) {
-				const points = curve(from, offsetFromLine(from, to, interpolate(from, to, ratio), bendPx * direction), to);
+				const control = offsetFromLine(from, to, interpolate(from, to, ratio), bendPx * direction);
+				const points = curvePoints([from, control, to], curveSegments);
 				if (points.every((point) => contains(bounds, point)) && !obstacles.some((box) => polylineCrosses(points, box)))
 					return points;
 			}

@@ -1,7 +1,7 @@
 /** Turns drags and drops on the plan into edits, such that everything else stays where it is drawn. Pure. */
 
 import type { LabEdit, Point as Position } from "../../../application/lab-editor/model.ts";
-import { centreOf, contains, inflate } from "../../../drawing/geometry/boxes.ts";
+import { centreOf, contains, inflate, nearestIn } from "../../../drawing/geometry/boxes.ts";
 import { distance, type Point } from "../../../drawing/geometry/points.ts";
 import {
 	freePoint,
@@ -176,9 +176,8 @@ export function dropAt(scene: PlanScene, point: Point, isRegion: boolean): Drop 
 }
 
 function nearestRegion({ regions, size }: PlanScene, position: Position, names: readonly string[]): string | undefined {
-	const { x, y } = toPoint(position, size);
-	const gapTo = ({ box }: SceneRegion): number =>
-		Math.hypot(Math.max(box.left - x, 0, x - box.right), Math.max(box.top - y, 0, y - box.bottom));
+	const point = toPoint(position, size);
+	const gapTo = ({ box }: SceneRegion): number => distance(point, nearestIn(box, point));
 	return regions.filter(({ name }) => names.includes(name)).sort((a, b) => gapTo(a) - gapTo(b))[0]?.name;
 }
 

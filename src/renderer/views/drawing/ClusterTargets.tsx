@@ -3,6 +3,7 @@
 import type { KeyboardEvent, ReactElement } from "react";
 import { type Box, boxAround } from "../../../drawing/geometry/boxes.ts";
 import { pointAlong } from "../../../drawing/geometry/points.ts";
+import { toStroke } from "../../../drawing/surface.ts";
 import { polylinePath } from "../../../drawing/svg.ts";
 import { drawnTokens, placedShelves } from "../../../drawing/topology/flow-painter/shelf-scene.ts";
 import { summariseGroup } from "../../../drawing/topology/group-painter.ts";
@@ -30,7 +31,7 @@ export function NodeAnchors({ layout }: { readonly layout: TopologyLayout }): Re
 		return <rect key={node} data-nodes={node} fill="none" {...rectProps(box)} />;
 	});
 	const walls = (layout.boundary?.enclosures ?? []).map(({ vertices, outline }) => (
-		<polygon key={`wall ${vertices[0]}`} data-wall fill="none" points={outline.flatMap(({ x, y }) => [x, y]).join()} />
+		<polygon key={`wall ${vertices[0]}`} data-wall fill="none" points={toStroke(outline).join()} />
 	));
 	const solids = [
 		...placedShelves(layout).map(({ box }) => box),

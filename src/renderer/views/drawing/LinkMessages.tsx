@@ -2,7 +2,7 @@
  * Message icons on a link of a lesson drawing. They show the kind and direction of recent traffic, not single messages.
  */
 import type { ReactElement } from "react";
-import { distance, type Point, pointAlong } from "../../../drawing/geometry/points.ts";
+import { type Point, pointAlong, polylineLength } from "../../../drawing/geometry/points.ts";
 import { polylinePath } from "../../../drawing/svg.ts";
 import { MessageIcon } from "./NodeIcon.tsx";
 import type { LinkTraffic } from "./traffic.ts";
@@ -29,7 +29,7 @@ const pathSteps = 12;
 const staggers = { request: 0.3, answer: 0.72, lost: 0.86 };
 
 export function LinkMessages({ route, traffic, isAnimated, settle }: LinkMessagesProps): ReactElement {
-	const length = route.slice(1).reduce((sum, point, index) => sum + distance(route[index] as Point, point), 1);
+	const length = polylineLength(route) + 1;
 	const marginRatio = Math.min(0.4, endMargin / length);
 	const pointAt = (ratio: number): Point => pointAlong(route, marginRatio + ratio * (1 - 2 * marginRatio));
 	const icons = traffic.flatMap(({ kind, isBackward, count, loss }) => {

@@ -1,5 +1,6 @@
 /** The ring of consistent hashing. Positions are 0..1, clockwise from the top. */
 import type { ReactElement } from "react";
+import type { Point } from "../../../drawing/geometry/points.ts";
 import { viewStrings } from "./strings.ts";
 import "./hash-ring.css";
 
@@ -35,7 +36,7 @@ const labelRadius = radius + 12;
 /** Labels inside the ring take turns at these distances, so that those of close points stay apart. */
 const innerRadii = [77, 66, 55];
 
-function pointAt(ratio: number, distance: number): { readonly x: number; readonly y: number } {
+function pointAt(ratio: number, distance: number): Point {
 	return { x: distance * Math.sin(2 * Math.PI * ratio), y: -distance * Math.cos(2 * Math.PI * ratio) };
 }
 

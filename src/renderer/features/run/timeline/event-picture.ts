@@ -24,7 +24,7 @@ import {
 	type TimelineScene,
 } from "../../../../drawing/event-timeline/timeline-scene.ts";
 import type { TimelineSymbol } from "../../../../drawing/event-timeline/timeline-symbols.ts";
-import type { Point } from "../../../../drawing/geometry/points.ts";
+import { distance, type Point } from "../../../../drawing/geometry/points.ts";
 import { toDiagramPins } from "../../../../drawing/note-pin.ts";
 import type { PlotEdges } from "../../../../drawing/state-timeline/time-axis.ts";
 import { type TimeScale, usAt } from "../../../../drawing/time-scale.ts";
@@ -239,7 +239,7 @@ export class EventPicture implements Picture {
 		let best: EventMark | undefined;
 		let bestPx = hitRadiusPx;
 		for (const mark of this.#eventMarks) {
-			const px = Math.hypot(mark.x - x, mark.y - y);
+			const px = distance(mark, { x, y });
 			// Of marks in the same place, the last is on top.
 			if (px <= bestPx) {
 				best = mark;

@@ -3,7 +3,7 @@
 import { isTooFastToFollow } from "../../../../drawing/fast-flights.ts";
 import { InFlightPositions, isCopy } from "../../../../drawing/flights.ts";
 import type { Box } from "../../../../drawing/geometry/boxes.ts";
-import type { Point } from "../../../../drawing/geometry/points.ts";
+import { distance, type Point } from "../../../../drawing/geometry/points.ts";
 import { busyLanes } from "../../../../drawing/topology/flow-painter/flow-scene.ts";
 import type { Lane } from "../../../../drawing/topology/flow-view.ts";
 import { linkObstacles } from "../../../../drawing/topology/link-annotations.ts";
@@ -129,7 +129,7 @@ export class MessageLayer {
 		let best: DrawnMessage | undefined;
 		let bestPx = this.#symbolPx + hitMarginPx;
 		for (const message of this.drawn) {
-			const px = Math.hypot(message.at.x - at.x, message.at.y - at.y);
+			const px = distance(message.at, at);
 			if (px <= bestPx) {
 				best = message;
 				bestPx = px;
