@@ -12,7 +12,8 @@ import {
 } from "../shared/check/anomaly-excerpt.ts";
 import { required } from "../shared/errors.ts";
 import { dependencyLabels, operationText, outcomeLabels, periodText, wrapText } from "./anomaly-text.ts";
-import type { Area, Stroke } from "./surface.ts";
+import type { Point } from "./geometry/points.ts";
+import type { Area } from "./surface.ts";
 import { clipText } from "./svg.ts";
 
 export const anomalyMetrics = { textPx: 14, linePx: 18, paddingPx: 7, badgeRadiusPx: 9 } as const;
@@ -47,8 +48,8 @@ export interface AnomalyBox {
 export interface AnomalyArrow {
 	readonly edge: AnomalyEdge;
 	/** From the tail to the head. */
-	readonly stroke: Stroke;
-	/** The edge's number, from 1, centred on the stroke. */
+	readonly points: readonly Point[];
+	/** The edge's number, from 1, centred on the line. */
 	readonly badge: { readonly number: number; readonly x: number; readonly y: number };
 	/** Level with the badge. */
 	readonly label: { readonly text: string; readonly x: number; readonly anchor: "start" | "end" };
@@ -189,10 +190,16 @@ export function layOutAnomaly(whole: AnomalyExcerpt, widthPxWanted: number): Ano
 		const [tailX, tailY] = pointOf(tail, ports.flat());
 		const [headX, headY] = pointOf(head, ports.flat());
 		const laneX = side === "left" ? x - (lane + 1) * lanePx : x + width + lanePx;
-		const start = passesBelow ? [tailX + lanePx, tailY, tailX + lanePx, y, laneX, y] : [laneX, tailY];
+		const turnX = tailX + lanePx;
+		const detour = [
+			{ x: turnX, y: tailY },
+			{ x: turnX, y },
+			{ x: laneX, y },
+		];
+		const start = passesBelow ? detour : [{ x: laneX, y: tailY }];
 		return {
 			edge,
-			stroke: [tailX, tailY, ...start, laneX, headY, headX, headY],
+			points: [{ x: tailX, y: tailY }, ...start, { x: laneX, y: headY }, { x: headX, y: headY }],
 			badge: { number: i + 1, x: laneX, y: required(labelYs.get(route), "the place of a label") },
 			label: {
 				text: dependencyLabels[edge.kind],

@@ -1,13 +1,15 @@
 /** Draws the layout of an anomaly, for the window, the report and SVG files. Pure. */
 import { type AnomalyArrow, type AnomalyBox, type AnomalyLayout, anomalyMetrics } from "./anomaly-layout.ts";
 import { transactionText } from "./anomaly-text.ts";
+import { arrowhead } from "./geometry/arrowhead.ts";
+import { startOf } from "./geometry/points.ts";
 import type { DrawingPalette } from "./palette.ts";
-import type { Surface } from "./surface.ts";
+import { type Surface, toStroke } from "./surface.ts";
 
 const { textPx, linePx, paddingPx, badgeRadiusPx } = anomalyMetrics;
 /** From the middle of a line of text to its baseline. */
 const baselinePx = 5;
-const arrowheadPx = 9;
+const headSize = { lengthPx: 9, widthPx: 9 };
 
 function paintBox(surface: Surface, { transaction, area, rows }: AnomalyBox, palette: DrawingPalette): void {
 	const frame = { ...area, cornerRadiusPx: 4 };
@@ -33,20 +35,18 @@ export function paintBadge(surface: Surface, { number, x, y }: AnomalyArrow["bad
 	surface.text(String(number), { x, y: y + baselinePx, sizePx, fill: palette.surface, weight: 700, anchor: "middle" });
 }
 
-function paintArrow(surface: Surface, { edge, stroke, badge, label }: AnomalyArrow, palette: DrawingPalette): void {
+function paintDependencyArrow(
+	surface: Surface,
+	{ edge, points, badge, label }: AnomalyArrow,
+	palette: DrawingPalette,
+): void {
 	const isOrder = edge.kind === "process" || edge.kind === "realtime";
 	const colour = isOrder ? palette.message : palette.bad;
-	const [tailX = 0, tailY = 0] = stroke;
-	const [laneX = 0, , headX = 0, headY = 0] = stroke.slice(-4);
-	const baseX = headX + Math.sign(laneX - headX) * arrowheadPx;
-	const spreadPx = arrowheadPx / 2;
-	surface.lines([[...stroke.slice(0, -2), baseX, headY]], {
-		stroke: colour,
-		widthPx: 2,
-		...(isOrder && { dash: [5, 3] }),
-	});
-	surface.lines([[headX, headY, baseX, headY - spreadPx, baseX, headY + spreadPx]], { fill: colour }, true);
-	surface.circle(tailX, tailY, 3, { fill: colour });
+	const tail = startOf(points);
+	const { shaft, corners } = arrowhead(points, headSize);
+	surface.lines([toStroke(shaft)], { stroke: colour, widthPx: 2, ...(isOrder && { dash: [5, 3] }) });
+	surface.lines([toStroke(corners)], { fill: colour }, true);
+	surface.circle(tail.x, tail.y, 3, { fill: colour });
 	paintBadge(surface, badge, palette);
 	surface.text(label.text, { x: label.x, y: badge.y + baselinePx, sizePx: textPx, fill: colour, anchor: label.anchor });
 }
@@ -64,5 +64,6 @@ export function paintAnomaly(
 		if (nowUs !== null && nowUs >= calledUs && nowUs <= (answeredUs ?? calledUs))
 			surface.rect({ ...box.area, cornerRadiusPx: 4 }, { stroke: palette.select, widthPx: 3 });
 	}
-	for (const arrow of arrows) surface.withTitle(arrow.edge.sentence, () => paintArrow(surface, arrow, palette));
+	for (const arrow of arrows)
+		surface.withTitle(arrow.edge.sentence, () => paintDependencyArrow(surface, arrow, palette));
 }

@@ -78,24 +78,8 @@ export function crossStrokes(x: number, y: number, radiusPx: number): readonly S
 	];
 }
 
-const arrowheadPx = 8.5;
-const arrowheadSpread = 0.45;
-
-/** The polyline of an arrowhead, or undefined if the line is too short for one. */
-export function arrowheadStroke(fromX: number, fromY: number, toX: number, toY: number): Stroke | undefined {
-	const length = Math.sqrt((toX - fromX) * (toX - fromX) + (toY - fromY) * (toY - fromY));
-	if (length < 6) return undefined;
-	const alongX = ((toX - fromX) / length) * arrowheadPx;
-	const alongY = ((toY - fromY) / length) * arrowheadPx;
-	return [
-		toX - alongX - alongY * arrowheadSpread,
-		toY - alongY + alongX * arrowheadSpread,
-		toX,
-		toY,
-		toX - alongX + alongY * arrowheadSpread,
-		toY - alongY - alongX * arrowheadSpread,
-	];
-}
+/** The head of a thin line: a message in a timeline, or a link. A line shorter than `linePxMin` has no room for it. */
+export const smallHead = { lengthPx: 8.5, widthPx: 7.65, linePxMin: 6 };
 
 /** Draws text on a background rectangle, so that it stays legible over lines. */
 export function textWithBackground(

@@ -3,17 +3,18 @@
  * diagram and its legend both draw them with the functions here. Pure.
  */
 import { doubleLineOffsetPx } from "../duplicate-icon.ts";
-import { offsetFromLine, type Point } from "../geometry/points.ts";
+import { arrowhead } from "../geometry/arrowhead.ts";
+import { distance, offsetFromLine, type Point } from "../geometry/points.ts";
 import { type DrawingColour, type DrawingPalette, withOpacity } from "../palette.ts";
 import {
 	type Area,
-	arrowheadStroke,
 	crossStrokes,
 	diamond,
 	hatchStrokes,
 	type ShapeStyle,
 	type Stroke,
 	type Surface,
+	smallHead,
 	toStroke,
 	triangle,
 } from "../surface.ts";
@@ -126,6 +127,7 @@ export interface ArrowShape extends Line {
 	readonly pointer: Line | null;
 }
 
+const pointerHead = { lengthPx: 3, widthPx: 6 };
 const lostDash = [5, 4];
 const arrowLooks: { readonly [name in ArrowSymbol]: { colour: DrawingColour; dash?: readonly number[] } } = {
 	message: { colour: "message" },
@@ -164,7 +166,10 @@ export function drawArrow({ surface, palette }: Pen, shape: ArrowShape, emphasis
 	const to = { x: toX, y: toY };
 	const lines = shape.isDuplicate ? doubleLine(from, to) : [[fromX, fromY, toX, toY]];
 	const hasHead = (symbol === "message" || symbol === "indirect") && !shape.isEndClipped && !emphasis.isCrowded;
-	const head = hasHead ? arrowheadStroke(fromX, fromY, toX, toY) : undefined;
+	const head =
+		hasHead && distance(from, to) >= smallHead.linePxMin
+			? toStroke(arrowhead([from, to], smallHead).corners)
+			: undefined;
 	// The arrowhead is solid even if the line is dashed.
 	surface.lines(head === undefined || dash !== undefined ? lines : [...lines, head], style);
 	if (head !== undefined && dash !== undefined) surface.lines([head], solid);
@@ -177,12 +182,9 @@ export function drawArrow({ surface, palette }: Pen, shape: ArrowShape, emphasis
 
 /** A thin vertical line with a small head. It stops short, because two opposite heads on a lane would form a cross. */
 function pointerStrokes({ fromY, toX: x, toY }: Line): readonly Stroke[] {
-	const stepPx = Math.sign(toY - fromY) * 3;
-	const tipY = toY - stepPx;
-	return [
-		[x, fromY, x, tipY],
-		[x - 3, tipY - stepPx, x, tipY, x + 3, tipY - stepPx],
-	];
+	const tipY = toY - Math.sign(toY - fromY) * pointerHead.lengthPx;
+	const points = [fromY, tipY].map((y) => ({ x, y }));
+	return [points, arrowhead(points, pointerHead).corners].map(toStroke);
 }
 
 /** Two parallel lines, which mark a duplicate. */

@@ -1,8 +1,9 @@
 /** Paints a laid-out state timeline, on the window's canvas and in exports alike. Pure. */
 
+import { arrowhead } from "../geometry/arrowhead.ts";
 import { areaOf, type Box, centreOf } from "../geometry/boxes.ts";
 import type { DrawingColour, DrawingPalette } from "../palette.ts";
-import { hatchStrokes, type Stroke, type Surface } from "../surface.ts";
+import { hatchStrokes, type Stroke, type Surface, toStroke } from "../surface.ts";
 import { paintArrows } from "./close-up/arrow-painter.ts";
 import type { Look, Mark, TextMark } from "./marks.ts";
 import { paintPins } from "./pin-row.ts";
@@ -37,7 +38,7 @@ const dotPx = 1.3;
 const dotPitchPx = 4;
 const notchPx = 3;
 const notchDepthRatio = 0.1;
-const pointerPx = 3;
+const pointerHead = { lengthPx: 5, widthPx: 6 };
 
 function paintOutline(surface: Surface, box: Box, palette: DrawingPalette): void {
 	surface.rect(areaOf(box, 0), { stroke: palette.bad, widthPx: 1.3, dash: [4, 2] });
@@ -122,11 +123,8 @@ function paintMark(surface: Surface, mark: Mark, palette: DrawingPalette): void 
 			return;
 		case "pointer": {
 			const { x, y } = mark.tip;
-			surface.lines(
-				[[x, y + 1, x - pointerPx, y - pointerPx - 1, x + pointerPx, y - pointerPx - 1]],
-				{ fill: palette.ink },
-				true,
-			);
+			const { corners } = arrowhead([mark.tip, { x, y: y + 1 }], pointerHead);
+			surface.lines([toStroke(corners)], { fill: palette.ink }, true);
 			return;
 		}
 		case "badge": {

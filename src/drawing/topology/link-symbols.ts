@@ -2,10 +2,12 @@
  * The symbols of links, for drawings and their legends. Each state has its own dash pattern, and a fault of the link
  * itself also has the icon of the action that causes it. Pure.
  */
+
+import { arrowhead } from "../geometry/arrowhead.ts";
 import { type Point, pointAlong } from "../geometry/points.ts";
 import { linkTones } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
-import { arrowheadStroke, type Surface, toStroke } from "../surface.ts";
+import { type Surface, smallHead, toStroke } from "../surface.ts";
 import { paintIcon } from "./node-symbol.ts";
 import type { SizedPoint } from "./small-symbols.ts";
 import type { DirectionState } from "./topology-scene.ts";
@@ -57,17 +59,8 @@ export function paintStrand(
 
 /** An arrowhead on a line, pointing to its end. */
 export function paintArrow(surface: Surface, points: readonly Point[], ratio: number, colour: string): void {
-	const tip = pointAlong(points, ratio);
-	const behind = pointAlong(points, ratio - arrowLengthRatio);
-	// Only the direction matters, but `arrowheadStroke` ignores short lines.
-	const stretch = 1_000;
-	const head = arrowheadStroke(
-		tip.x + (behind.x - tip.x) * stretch,
-		tip.y + (behind.y - tip.y) * stretch,
-		tip.x,
-		tip.y,
-	);
-	if (head !== undefined) surface.lines([head], { fill: colour, stroke: colour, widthPx: 1.5 }, true);
+	const { corners } = arrowhead([pointAlong(points, ratio - arrowLengthRatio), pointAlong(points, ratio)], smallHead);
+	surface.lines([toStroke(corners)], { fill: colour, stroke: colour, widthPx: 1.5 }, true);
 }
 
 /** Paints nothing for a state without an icon. @param at its `sizePx` is the radius */

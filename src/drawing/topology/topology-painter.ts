@@ -8,7 +8,7 @@ import type { Point } from "../geometry/points.ts";
 import { paintBeads } from "./bead-painter.ts";
 import { paintClocks } from "./clocks/clock-painter.ts";
 import { besideTag, type ClockTag, placeClocks } from "./clocks/clock-placement.ts";
-import { paintArrow } from "./flow-painter/arrow-painter.ts";
+import { paintRelationArrow } from "./flow-painter/arrow-painter.ts";
 import { drawnArrows } from "./flow-painter/arrow-routes.ts";
 import { paintCardLabel, paintQueue } from "./flow-painter/card-painter.ts";
 import { paintFlowLabels } from "./flow-painter/flow-labels.ts";
@@ -104,7 +104,7 @@ export function paintTopology(painter: Painter, given: TopologyScene): readonly 
 	const shelves = drawnShelves(layout, scene);
 	const arrows = drawnArrows(layout, scene, shelves);
 	paintShelves(painter, shelves, scene);
-	for (const arrow of arrows) paintArrow(painter, arrow);
+	for (const arrow of arrows) paintRelationArrow(painter, arrow);
 	paintClocks(painter, clocks, scene);
 	taken.push(...paintRevealedSwitches(painter, scene, taken));
 	return [...taken, ...paintFlowLabels(painter, { scene, flows, arrows, taken })];

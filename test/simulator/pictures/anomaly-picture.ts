@@ -53,7 +53,8 @@ function readBox(group: Element): SeenBox {
 
 function readArrow(group: Element): SeenArrow {
 	const head = descendants(group, "path").find((path) => path.getAttribute("fill") !== "none");
-	const [x = Number.NaN, y = Number.NaN] = head!
+	// The tip is the second corner.
+	const [, , x = Number.NaN, y = Number.NaN] = head!
 		.getAttribute("d")!
 		.match(/[\d.]+/g)!
 		.map(Number);

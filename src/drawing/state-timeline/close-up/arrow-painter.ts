@@ -1,7 +1,10 @@
 /** Paints the arrows of a close-up. Dashes, widths and tips say all that the colours say, for print in grey. Pure. */
+
+import { arrowhead } from "../../geometry/arrowhead.ts";
 import { areaOf, centreOf } from "../../geometry/boxes.ts";
+import { distance } from "../../geometry/points.ts";
 import type { DrawingPalette } from "../../palette.ts";
-import { arrowheadStroke, crossStrokes, type Stroke, type Surface } from "../../surface.ts";
+import { crossStrokes, type Stroke, type Surface, smallHead, toStroke } from "../../surface.ts";
 import { textPx } from "../timeline-style.ts";
 import type { ArrowLabel, ArrowLayout } from "./arrow-layout.ts";
 import { type ArrowLine, isLost } from "./arrow-lines.ts";
@@ -33,9 +36,8 @@ function paintLine(surface: Surface, line: ArrowLine, palette: DrawingPalette): 
 		surface.lines(crossStrokes(to.x, to.y, radiiPx.cross), { stroke, widthPx: widthsPx.cross });
 	} else if (fate === "inTransit") {
 		surface.circle(to.x, to.y, radiiPx.inTransit, ring);
-	} else {
-		const head = arrowheadStroke(from.x, from.y, to.x, to.y);
-		if (head !== undefined) surface.lines([head], { fill: stroke }, true);
+	} else if (distance(from, to) >= smallHead.linePxMin) {
+		surface.lines([toStroke(arrowhead([from, to], smallHead).corners)], { fill: stroke }, true);
 	}
 }
 

@@ -142,7 +142,7 @@ function* curvesAlong(axis: Axis, source: Junction, target: Junction): Generator
 	for (const [first, last] of [[leadOf(source), 1 - leadOf(target)] as const, ...turns]) {
 		const at = (ratio: number, level: number): Point => pointOn(axis, from[end] + gapPx * ratio, level);
 		const middle = (first + last) / 2;
-		const controls = [at(first, fromLevel), at(middle, fromLevel), at(middle, toLevel), at(last, toLevel)];
+		const controls: Curve = [at(first, fromLevel), at(middle, fromLevel), at(middle, toLevel), at(last, toLevel)];
 		yield [
 			pointOn(axis, centreOf(from)[axis], fromLevel),
 			...sampleCurve(controls),

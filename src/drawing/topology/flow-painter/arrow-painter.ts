@@ -1,5 +1,6 @@
 /** Paints the arrows between tokens and nodes: copied to, waits for, follows, no longer calls. Pure. */
 import type { Arrow } from "../../../shared/view/shelves.ts";
+import { arrowhead, type HeadSize } from "../../geometry/arrowhead.ts";
 import { type Box, contains } from "../../geometry/boxes.ts";
 import {
 	distance,
@@ -12,7 +13,6 @@ import {
 import type { DrawingColour } from "../../palette.ts";
 import { toStroke } from "../../surface.ts";
 import type { Painter } from "../node-painter.ts";
-import { trimStart } from "../wiring-layout/link-routes.ts";
 import type { DrawnArrow } from "./arrow-routes.ts";
 
 export interface ArrowStyle {
@@ -28,7 +28,7 @@ export const arrowStyles: { readonly [kind in Arrow["kind"]]: ArrowStyle } = {
 	follow: { colour: "accent", widthPx: 2 },
 	open: { colour: "warning", widthPx: 3 },
 };
-const head = { lengthPx: 10, halfWidthPx: 3.5 };
+const headSize = (linePx: number): HeadSize => ({ lengthPx: 10, widthPx: 7 + 2 * linePx });
 /** The lever's ratios are of the gap, and the gap's ratio is of the whole line. */
 const openSwitch = { gapPxMax: 48, gapRatioMax: 0.5, reachRatio: 0.85, liftRatio: 0.55, contactRatio: 0.11 };
 
@@ -66,7 +66,7 @@ function paintOpenSwitch({ surface, palette }: Omit<Painter, "layout">, points: 
 		surface.circle(x, y, gapPx * openSwitch.contactRatio, { ...style, fill: palette.raised });
 }
 
-export function paintArrow(
+export function paintRelationArrow(
 	painter: Omit<Painter, "layout">,
 	arrow: Pick<DrawnArrow, "kind" | "points" | "gaps">,
 ): void {
@@ -79,10 +79,7 @@ export function paintStyledArrow(
 	{ points, gaps = [] }: Pick<DrawnArrow, "points" | "gaps">,
 	{ colour, ...line }: ArrowStyle,
 ): void {
-	const tip = points.at(-1) as Point;
-	const shaft = trimStart(points.toReversed(), (point) => distance(point, tip) < head.lengthPx).toReversed();
-	const base = shaft.at(-1) as Point;
-	const cornerAt = (side: number): Point => offsetFromLine(base, tip, base, side * (head.halfWidthPx + line.widthPx));
+	const { shaft, corners } = arrowhead(points, headSize(line.widthPx));
 	surface.lines(partsOutside(shaft, gaps).map(toStroke), { ...line, stroke: palette[colour] });
-	surface.lines([toStroke([cornerAt(1), tip, cornerAt(-1)])], { fill: palette[colour] }, true);
+	surface.lines([toStroke(corners)], { fill: palette[colour] }, true);
 }

@@ -10,7 +10,7 @@ import { rackKey } from "../racks/rack-key.ts";
 import { paintMessage, paintTimerRing } from "../small-symbols.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
-import { paintArrow } from "./arrow-painter.ts";
+import { paintRelationArrow } from "./arrow-painter.ts";
 import { paintFlowArrow } from "./flow-painter.ts";
 import { type DrawnFlow, drawnFlows } from "./flow-scene.ts";
 import { paintBar, paintCell, paintDot } from "./gauge-marks.ts";
@@ -111,7 +111,7 @@ function arrowEntry({ legend: text, kind }: Arrow): LegendEntry {
 	return {
 		text,
 		widthPx: smallSymbolPx * 2,
-		paint: (surface, palette) => paintArrow({ surface, palette }, { kind, points }),
+		paint: (surface, palette) => paintRelationArrow({ surface, palette }, { kind, points }),
 	};
 }
 

@@ -1,15 +1,17 @@
 /** Paints flows as arrows: wide when busy, and red and striped when they fail. Pure. */
-import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
+
+import { required } from "../../../shared/errors.ts";
+import { arrowhead } from "../../geometry/arrowhead.ts";
+import { distance, interpolate, startOf } from "../../geometry/points.ts";
 import type { DrawingPalette } from "../../palette.ts";
 import { type Surface, toStroke } from "../../surface.ts";
 import { hairline } from "../link-painter.ts";
 import { paintStrand } from "../link-symbols.ts";
 import type { Painter } from "../node-painter.ts";
 import type { TopologyScene } from "../topology-scene.ts";
-import { trimStart } from "../wiring-layout/link-routes.ts";
 import { type DrawnFlow, isFading, openLanes } from "./flow-scene.ts";
 
-const head = { lengthPx: 9, lengthRatio: 0.6, halfWidthPx: 5, halfWidthRatio: 0.72, gapPx: 3 };
+const head = { lengthPx: 9, lengthRatio: 0.6, widthPx: 10, widthRatio: 1.44, gapPx: 3 };
 const stripes = [3, 6];
 const fadingOpacity = 0.4;
 const tintOpacity = 0.56;
@@ -21,22 +23,21 @@ export function paintFlowArrow(
 	{ points, widthPx, failure }: Pick<DrawnFlow, "points" | "widthPx" | "failure">,
 	palette: DrawingPalette,
 ): void {
-	const end = points.at(-1) as Point;
-	const shaft = trimStart(points.toReversed(), (point) => distance(point, end) < headLengthPx(widthPx)).toReversed();
-	const base = shaft.at(-1) as Point;
-	const tip = interpolate(end, base, head.gapPx / headLengthPx(widthPx));
-	const halfPx = head.halfWidthPx + widthPx * head.halfWidthRatio;
-	const corners = [toStroke([offsetFromLine(base, tip, base, halfPx), tip, offsetFromLine(base, tip, base, -halfPx)])];
+	const { shaft, corners } = arrowhead(points, {
+		lengthPx: headLengthPx(widthPx) - head.gapPx,
+		widthPx: head.widthPx + widthPx * head.widthRatio,
+		gapPx: head.gapPx,
+	});
 	// It begins under its sender, so that a round or pointed symbol leaves no gap.
-	const [first, second] = [shaft[0] as Point, shaft[1] as Point];
+	const [first, second] = [startOf(shaft), required(shaft[1], "the second point of a shaft")];
 	const strokes = [toStroke([interpolate(first, second, -widthPx / 2 / (distance(first, second) || 1)), ...shaft])];
 	const colour = failure === undefined ? palette.message : palette.bad;
 	// The tint lies on the background's colour, so that the link under it does not show through.
 	surface.lines(strokes, { stroke: palette.paper, widthPx });
-	surface.lines(corners, { fill: palette.paper }, true);
+	surface.lines([toStroke(corners)], { fill: palette.paper }, true);
 	surface.lines(strokes, { stroke: colour, strokeOpacity: tintOpacity, widthPx });
 	if (failure !== undefined) surface.lines(strokes, { stroke: colour, widthPx, dash: stripes });
-	surface.lines(corners, { fill: colour, fillOpacity: failure === undefined ? tintOpacity : 1 }, true);
+	surface.lines([toStroke(corners)], { fill: colour, fillOpacity: failure === undefined ? tintOpacity : 1 }, true);
 }
 
 export function paintFlows({ surface, palette }: Painter, flows: readonly DrawnFlow[]): void {

@@ -1,7 +1,15 @@
 /** Paints a story on its cluster, on any surface: numbered arrows, their labels, and the reasons in bubbles. Pure. */
 
 import type { Story } from "../../../shared/story/story.ts";
-import { areaOf, type Box, boxAround, centreOf, overlapArea, polylineCrosses } from "../../geometry/boxes.ts";
+import {
+	areaOf,
+	type Box,
+	boxAround,
+	centreOf,
+	nearestIn,
+	overlapArea,
+	polylineCrosses,
+} from "../../geometry/boxes.ts";
 import { distance } from "../../geometry/points.ts";
 import type { DrawingPalette } from "../../palette.ts";
 import { type Surface, toStroke } from "../../surface.ts";
@@ -24,8 +32,8 @@ import {
 	type StoryText,
 } from "./story-layout.ts";
 import { deadFrameOf, foldOf, foldTags, quietScene, storyTags, symbolBoxOf, toldArrows } from "./story-scene.ts";
-import { dialWidthEm, labelLineEm, nearestIn, type Tag } from "./walkthrough-layout.ts";
-import { paintArrow, paintTimer } from "./walkthrough-painter.ts";
+import { dialWidthEm, labelLineEm, type Tag } from "./walkthrough-layout.ts";
+import { paintMessageArrow, paintTimer } from "./walkthrough-painter.ts";
 
 export interface StoryPicture {
 	readonly story: Story;
@@ -169,7 +177,10 @@ export function paintStory(painter: Painter, scene: TopologyScene, picture: Stor
 	const isShown = ({ step }: DrawnArrow): boolean => untilNumber === null || step <= untilNumber;
 	paintTopology(painter, quiet);
 	for (const arrow of placed.arrows.filter(isShown))
-		paintArrow(surface, arrow, palette, { stroke: colourOf(arrow, placed, palette), isDashed: arrow.kind === "wait" });
+		paintMessageArrow(surface, arrow, palette, {
+			stroke: colourOf(arrow, placed, palette),
+			isDashed: arrow.kind === "wait",
+		});
 	for (const label of placed.labels.filter(({ owner }) => isShown(owner))) {
 		const colour = colourOf(label.owner, placed, palette);
 		paintJoin(surface, label, colour, joinedPxMin);

@@ -1,7 +1,8 @@
 /** Paints the arrows, timers and labels of a lesson's walkthrough over a drawing, and lists their symbols. Pure. */
 
+import { arrowhead } from "../../geometry/arrowhead.ts";
 import { areaOf, type Box, boundingBox, centreOf, inflate, overlapArea } from "../../geometry/boxes.ts";
-import { distance, type Point } from "../../geometry/points.ts";
+import { endOf, type Point } from "../../geometry/points.ts";
 import type { DrawingPalette } from "../../palette.ts";
 import { crossStrokes, type Surface, toStroke } from "../../surface.ts";
 import { changedEntry, type LegendEntry } from "../legend.ts";
@@ -38,7 +39,7 @@ function colourOf({ state, isReply, isWasted }: Arrow, palette: DrawingPalette):
 
 const isChange = ({ timerRatio }: Tag): boolean => timerRatio === null;
 
-export function paintArrow(
+export function paintMessageArrow(
 	surface: Surface,
 	arrow: PlacedArrow,
 	palette: DrawingPalette,
@@ -46,22 +47,18 @@ export function paintArrow(
 ): void {
 	const { points, state, isEarlier } = arrow;
 	const widthPx = isEarlier ? 2 : 3;
-	const tip = points.at(-1) as Point;
-	const tail = points.at(-2) as Point;
-	const scale = (isEarlier ? headPx * 0.8 : headPx) / Math.max(0.01, distance(tail, tip));
-	const along = { x: (tip.x - tail.x) * scale, y: (tip.y - tail.y) * scale };
-	const base = { x: tip.x - along.x, y: tip.y - along.y };
-	const shaft = state === "lost" ? points : [...points.filter((point) => distance(point, tip) > headPx), base];
+	const sizePx = isEarlier ? headPx * 0.8 : headPx;
+	const { shaft, corners } = arrowhead(points, { lengthPx: sizePx, widthPx: sizePx });
+	const tip = endOf(points);
 	surface.faded(isEarlier ? earlierOpacity : 1, () => {
-		surface.lines([toStroke(shaft)], {
+		surface.lines([toStroke(state === "lost" ? points : shaft)], {
 			stroke,
 			widthPx,
 			...(isDashed && { dash: [7, 5] }),
 			...(arrow.isWasted && { dash: [2, 4], widthPx: 2 }),
 		});
-		const head = [tip.x, tip.y, base.x - along.y / 2, base.y + along.x / 2, base.x + along.y / 2, base.y - along.x / 2];
 		if (state === "lost") surface.lines(crossStrokes(tip.x, tip.y, 7), { stroke: palette.bad, widthPx });
-		else surface.lines([head], { fill: stroke }, true);
+		else surface.lines([toStroke(corners)], { fill: stroke }, true);
 	});
 }
 
@@ -115,8 +112,8 @@ export function paintWalkthrough(pen: Pen, backdrop: Backdrop, scene: Walkthroug
 	const { arrows, labels } = layOutWalkthrough(backdrop, scene);
 	for (const box of scene.tags.filter(isChange).flatMap(({ node }) => backdrop.nodes.get(node) ?? []))
 		surface.rect(areaOf(frameAround(box, obstacles), 12), { stroke: palette.select, widthPx: 3, dash: [7, 4] });
-	for (const arrow of arrows) if (arrow.isEarlier) paintArrow(surface, arrow, palette);
-	for (const arrow of arrows) if (!arrow.isEarlier) paintArrow(surface, arrow, palette);
+	for (const arrow of arrows) if (arrow.isEarlier) paintMessageArrow(surface, arrow, palette);
+	for (const arrow of arrows) if (!arrow.isEarlier) paintMessageArrow(surface, arrow, palette);
 	for (const label of labels) paintLabel(pen, label, backdrop.fontPx);
 }
 
@@ -136,7 +133,13 @@ export function walkthroughLegend({ arrows, tags }: WalkthroughScene): readonly 
 	const arrowEntry = (text: string, sample: Arrow | undefined): readonly LegendEntry[] =>
 		sample === undefined
 			? []
-			: [{ text, widthPx: 40, paint: (surface, palette) => paintArrow(surface, { ...sample, points }, palette) }];
+			: [
+					{
+						text,
+						widthPx: 40,
+						paint: (surface, palette) => paintMessageArrow(surface, { ...sample, points }, palette),
+					},
+				];
 	return [
 		...arrowEntry(
 			legendTexts.earlier,
