@@ -1,6 +1,7 @@
 /** Places a story's arrows, numbers, labels and bubbles on a drawing, so that none covers anything else. Pure. */
 import { groupBy } from "../../../shared/group-by.ts";
 import type { StoryReason } from "../../../shared/story/story.ts";
+import { Board, gridOver } from "../../geometry/board.ts";
 import {
 	type Box,
 	boxAround,
@@ -14,13 +15,12 @@ import {
 	reachAcross,
 	type Size,
 } from "../../geometry/boxes.ts";
-import { distance, interpolate, offsetFromLine, type Point, pointAlong } from "../../geometry/points.ts";
+import { distance, endOf, interpolate, offsetFromLine, type Point, pointAlong } from "../../geometry/points.ts";
 import { estimateWidth } from "../item-sizes.ts";
 import type { ToldArrow } from "./story-scene.ts";
 import {
 	type Backdrop,
 	dialWidthEm,
-	gridOver,
 	labelLineEm,
 	type PlacedArrow,
 	placeArrows,
@@ -130,7 +130,7 @@ interface Candidate extends Spot {
 }
 
 /** From the side of the bubble that faces the node, just inside its border. */
-function tailOf({ box, target }: Spot, paddingPx: number): readonly Point[] {
+function tailOf({ box, target }: Spot, paddingPx: number): readonly [Point, Point, Point] {
 	const edge = nearestIn(inflate(box, -1.5), target);
 	const middle = nearestIn(inflate(box, -paddingPx - tailHalfWidthPx / 2), target);
 	const isUpright = Math.abs(target.y - edge.y) >= Math.abs(target.x - edge.x);
@@ -142,7 +142,7 @@ function tailOf({ box, target }: Spot, paddingPx: number): readonly Point[] {
 /** Boxes that together cover a bubble's tail. None for any other text. */
 function tailBoxesOf(candidate: Candidate): readonly Box[] {
 	if (candidate.paddingPx === undefined) return [];
-	const [first, tip, last] = tailOf(candidate, candidate.paddingPx) as [Point, Point, Point];
+	const [first, tip, last] = tailOf(candidate, candidate.paddingPx);
 	return Array.from({ length: tailSliceCount }, (_, slice) => {
 		const corners = [slice, slice + 1].flatMap((end) =>
 			[first, last].map((base) => interpolate(base, tip, end / tailSliceCount)),
@@ -151,18 +151,25 @@ function tailBoxesOf(candidate: Candidate): readonly Box[] {
 	});
 }
 
-/** The room that is still free. */
-class Board {
+/** From a text to just before its target. */
+function pointerOf({ box, target }: Spot): readonly Point[] {
+	const base = nearestIn(box, target);
+	return [base, interpolate(target, base, pointerGapPx / Math.max(pointerGapPx, distance(base, target)))];
+}
+
+/** A board that also knows the lines of a story, and the tails of its bubbles. */
+class StoryBoard {
 	readonly #size: Size;
-	readonly #taken: Box[];
-	/** Those of `#taken` that have a text. */
+	readonly #board: Board;
+	/** The taken boxes that have a text. */
 	readonly #texts: Box[];
 	readonly #lines: (readonly Point[])[];
 
 	constructor({ size, nodes, obstacles, groups, lines }: StoryBackdrop, arrows: readonly DrawnArrow[]) {
-		const tips = arrows.map(({ points }) => boxAround(points.at(-1) as Point, tipSize));
+		const tips = arrows.map(({ points }) => boxAround(endOf(points), tipSize));
 		this.#size = { ...size, height: size.height - bottomMarginPx };
-		this.#taken = [...[...nodes.values()].map((box) => inflate(box, 4)), ...obstacles, ...groups, ...tips];
+		const symbols = [...nodes.values()].map((box) => inflate(box, 4));
+		this.#board = new Board([...symbols, ...obstacles, ...groups, ...tips], 1);
 		this.#texts = [...obstacles];
 		this.#lines = [...lines, ...arrows.map(({ points }) => points)];
 	}
@@ -178,32 +185,39 @@ class Board {
 		});
 	}
 
+	/** Boxes that are centred on the arrow, or with `gapPx` stand on either side of it. */
+	along({ points }: DrawnArrow, size: Size, gapPx?: number): readonly Candidate[] {
+		return ratiosAlong.flatMap((ratio, rank) => {
+			const [target, ahead] = [pointAlong(points, ratio), pointAlong(points, ratio + 0.02)];
+			const reachPx = reachAcross(target, ahead, size);
+			const offsetsPx = gapPx === undefined ? [0] : [reachPx + gapPx, -reachPx - gapPx];
+			return offsetsPx.map((offsetPx, side) => ({
+				box: keepInside(boxAround(offsetFromLine(target, ahead, target, offsetPx), size), this.#size),
+				target,
+				cost: (rank + side * 2) * costs.ratio + (gapPx ?? 0),
+			}));
+		});
+	}
+
 	isFree(box: Box): boolean {
-		return this.#taken.every((other) => overlapArea(inflate(box, 1), other) === 0);
+		return this.#board.isFree(box);
 	}
 
 	/** Takes the cheapest place. @param ownLine may run under it */
 	take<Chosen extends Candidate>(candidates: readonly Chosen[], lineCost: number, ownLine?: readonly Point[]): Chosen {
-		let best = { candidate: candidates[0] as Chosen, cost: Number.POSITIVE_INFINITY };
-		for (const given of candidates.toSorted((a, b) => a.cost - b.cost)) {
-			if (given.cost >= best.cost) break;
-			const candidate = { ...given, box: keepInside(given.box, this.#size) };
-			const { box, target } = candidate;
-			const coveredPx2 = this.#taken.reduce((sum, other) => sum + overlapArea(inflate(box, 1), other), 0);
-			let cost = given.cost + (coveredPx2 > 0 ? costs.covering + coveredPx2 * costs.coveredPx2 : 0);
-			if (cost >= best.cost) continue;
-			const base = nearestIn(box, target);
-			const pointer = [base, interpolate(target, base, pointerGapPx / Math.max(pointerGapPx, distance(base, target)))];
-			cost += this.#taken.filter((other) => polylineCrosses(pointer, other)).length * costs.pointerOverBox;
-			cost += this.#lines.filter((line) => line !== ownLine && polylineCrosses(line, box)).length * lineCost;
-			if (cost < best.cost && this.#coversText(tailBoxesOf(candidate))) cost += costs.covering;
-			if (cost < best.cost) best = { candidate, cost };
-		}
-		const { box, target } = best.candidate;
-		this.#taken.push(box, ...tailBoxesOf(best.candidate));
+		const chosen = this.#board.findCheapest(candidates, {
+			ofCovering: (coveredPx2) => (coveredPx2 > 0 ? costs.covering + coveredPx2 * costs.coveredPx2 : 0),
+			ofSurroundings: (candidate, budget) => {
+				const lines = this.#lines.filter((line) => line !== ownLine && polylineCrosses(line, candidate.box));
+				const cost = this.#board.countCrossedBy(pointerOf(candidate)) * costs.pointerOverBox + lines.length * lineCost;
+				return cost < budget && this.#coversText(tailBoxesOf(candidate)) ? cost + costs.covering : cost;
+			},
+		});
+		const { box, target } = chosen;
+		this.#board.take(box, ...tailBoxesOf(chosen));
 		this.#texts.push(box);
 		this.#lines.push([nearestIn(box, target), target]);
-		return best.candidate;
+		return chosen;
 	}
 
 	#coversText(boxes: readonly Box[]): boolean {
@@ -211,22 +225,8 @@ class Board {
 	}
 }
 
-/** Boxes that are centred on the arrow, or with `gapPx` stand on either side of it. */
-function along({ points }: DrawnArrow, size: Size, gapPx?: number): readonly Candidate[] {
-	return ratiosAlong.flatMap((ratio, rank) => {
-		const [target, ahead] = [pointAlong(points, ratio), pointAlong(points, ratio + 0.02)];
-		const reachPx = reachAcross(target, ahead, size);
-		const offsetsPx = gapPx === undefined ? [0] : [reachPx + gapPx, -reachPx - gapPx];
-		return offsetsPx.map((offsetPx, side) => ({
-			box: boxAround(offsetFromLine(target, ahead, target, offsetPx), size),
-			target,
-			cost: (rank + side * 2) * costs.ratio + (gapPx ?? 0),
-		}));
-	});
-}
-
 /** For a text that has no room beside its arrow. A line then joins them. */
-function awayFrom(board: Board, { points }: DrawnArrow, size: Size): readonly Candidate[] {
+function awayFrom(board: StoryBoard, { points }: DrawnArrow, size: Size): readonly Candidate[] {
 	const middle = boxAround(pointAlong(points, 0.5), { width: 0, height: 0 });
 	return board.around(middle, size, 0).map((candidate) => ({ ...candidate, cost: candidate.cost * 2 + costs.away }));
 }
@@ -255,7 +255,7 @@ function wrap(text: string, widthEm: number): readonly string[] {
 	return lines;
 }
 
-function placeBubble(board: Board, owner: StoryReason, node: Box, backdrop: StoryBackdrop): Bubble {
+function placeBubble(board: StoryBoard, owner: StoryReason, node: Box, backdrop: StoryBackdrop): Bubble {
 	const frameCost = (box: Box): number =>
 		backdrop.frames.some((frame) => overlapArea(frame, box) > 0) ? costs.line : 0;
 	const candidates = bubbleForms.flatMap(({ fontRatio, widthEm }, rank) => {
@@ -285,7 +285,7 @@ function gapBetween(a: Box, b: Box): number {
 }
 
 /** A note or a timer that would stand at another node is left out. A name in a collapsed group has a pointer. */
-function placeTag(board: Board, owner: Tag, { fontPx, nodes, groups }: StoryBackdrop): StoryText<Tag> | undefined {
+function placeTag(board: StoryBoard, owner: Tag, { fontPx, nodes, groups }: StoryBackdrop): StoryText<Tag> | undefined {
 	const node = nodes.get(owner.node);
 	if (node === undefined) return undefined;
 	const isInGroup = groups.some((group) => overlapArea(group, node) > 0);
@@ -307,12 +307,12 @@ function placeTag(board: Board, owner: Tag, { fontPx, nodes, groups }: StoryBack
 export function layOutStory(backdrop: StoryBackdrop, parts: StoryParts): StoryLayout {
 	const { fontPx, nodes } = backdrop;
 	const arrows = placeArrows(backdrop, parts.arrows, routingOf(parts.arrows));
-	const board = new Board(backdrop, arrows);
+	const board = new StoryBoard(backdrop, arrows);
 	const badgeSize = { width: fontPx * badgeEm, height: fontPx * badgeEm };
 	const badges = arrows
 		.filter(({ number }) => number !== null)
 		.map((owner) => {
-			const candidates = [...along(owner, badgeSize), ...awayFrom(board, owner, badgeSize)];
+			const candidates = [...board.along(owner, badgeSize), ...awayFrom(board, owner, badgeSize)];
 			return { ...board.take(candidates, costs.away / 2, owner.points), owner, lines: [String(owner.number)] };
 		});
 	const labels = labelGroups(arrows).map((group) => {
@@ -320,7 +320,9 @@ export function layOutStory(backdrop: StoryBackdrop, parts: StoryParts): StoryLa
 		const lines = wrapLabel(first.label);
 		const size = textSize(lines, fontPx);
 		const beside = group.flatMap((owner) =>
-			[3, badgeSize.width / 2 + 2].flatMap((gapPx) => along(owner, size, gapPx)).map((spot) => ({ ...spot, owner })),
+			[3, badgeSize.width / 2 + 2]
+				.flatMap((gapPx) => board.along(owner, size, gapPx))
+				.map((spot) => ({ ...spot, owner })),
 		);
 		const away = awayFrom(board, first, size).map((spot) => ({ ...spot, owner: first }));
 		return { ...board.take([...beside, ...away], costs.line), lines };

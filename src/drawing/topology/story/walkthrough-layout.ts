@@ -1,4 +1,6 @@
 /** Places the arrows and labels of a lesson's walkthrough over any drawing, given where its parts are. Pure. */
+
+import { Board, type Candidate, type Costs, gridOver } from "../../geometry/board.ts";
 import {
 	type Box,
 	boundingBox,
@@ -8,7 +10,6 @@ import {
 	inflate,
 	keepInside,
 	nearestIn,
-	overlapArea,
 	polylineCrosses,
 	type Size,
 } from "../../geometry/boxes.ts";
@@ -23,6 +24,8 @@ import {
 } from "../../geometry/points.ts";
 import { isInside, type Polygon } from "../../geometry/polygons.ts";
 import { estimateWidth } from "../item-sizes.ts";
+
+export { nearestIn };
 
 /** The drawing under the arrows. */
 export interface Backdrop {
@@ -142,9 +145,8 @@ const crossingCost = 60;
 /** A label that covers more of an arrow than this ratio hides it. */
 const coveredArrowRatioMax = 0.55;
 
-/** The spacing of the places that are tried if a label has no room near its owner. */
-const gridStepPx = 12;
 const coveredAreaCost = 40;
+const rankCost = 12;
 
 function curve(from: Box, to: Box, bendPx: number): readonly Point[] {
 	const [start, end] = [centreOf(from), centreOf(to)];
@@ -264,12 +266,6 @@ function centresAround(node: Box, { width, height }: Size): readonly Point[] {
 	return [...inRow(top - height / 2), ...beside, ...inRow(bottom + height / 2)];
 }
 
-export function gridOver({ width, height }: Size): readonly Point[] {
-	const steps = (lengthPx: number): readonly number[] =>
-		Array.from({ length: Math.ceil(lengthPx / gridStepPx) }, (_, step) => step * gridStepPx);
-	return steps(width).flatMap((x) => steps(height).map((y) => ({ x, y })));
-}
-
 /** Whether a label would cover the arrow's tip, or most of its line. */
 function hides(box: Box, { points }: PlacedArrow): boolean {
 	const coveredCount = points.filter((point) => contains(box, point)).length;
@@ -299,7 +295,7 @@ function labelSize(lines: readonly string[], fontPx: number, hasDial: boolean): 
 export function layOutWalkthrough(backdrop: Backdrop, scene: WalkthroughScene): WalkthroughLayout {
 	const arrows = placeArrows(backdrop, scene.arrows);
 	const current = arrows.filter(({ isEarlier }) => !isEarlier);
-	const obstacles = [...backdrop.nodes.values(), ...backdrop.obstacles];
+	const board = new Board([...backdrop.nodes.values(), ...backdrop.obstacles], 2);
 	const labels: PlacedLabel[] = [];
 	const place = (
 		owner: PlacedArrow | Tag,
@@ -308,24 +304,28 @@ export function layOutWalkthrough(backdrop: Backdrop, scene: WalkthroughScene): 
 	): void => {
 		const lines = wrapLabel(owner.label);
 		const size = labelSize(lines, backdrop.fontPx, isTimer(owner));
-		const rate = (centre: Point, rank: number) => {
-			const box = keepInside(boxAround(centre, size), backdrop.size);
-			const padded = inflate(box, 2);
-			const covered = obstacles.reduce((sum, obstacle) => sum + overlapArea(padded, obstacle), 0);
-			const crossings = current.filter((arrow) => arrow !== owner && polylineCrosses(arrow.points, box)).length;
-			const hidden = current.filter((arrow) => hides(box, arrow)).length;
-			const leader = [centreOf(box), targetOf(centreOf(box))];
-			const struck = labels.filter((label) => polylineCrosses(leader, label.box)).length;
-			const cost = covered * coveredAreaCost + (crossings + (hidden + struck) * 30) * crossingCost + rank * 12;
-			return { box, isInTheWay: covered > 0 || hidden > 0, cost };
+		const candidateAt = (centre: Point, rank: number): Candidate => ({
+			box: keepInside(boxAround(centre, size), backdrop.size),
+			cost: rank * rankCost,
+		});
+		const costs: Costs<Candidate> = {
+			ofCovering: (coveredPx2) => coveredPx2 * coveredAreaCost,
+			ofSurroundings: ({ box }) => {
+				const crossings = current.filter((arrow) => arrow !== owner && polylineCrosses(arrow.points, box)).length;
+				const hidden = current.filter((arrow) => hides(box, arrow)).length;
+				const leader = [centreOf(box), targetOf(centreOf(box))];
+				const struck = labels.filter((label) => polylineCrosses(leader, label.box)).length;
+				return (crossings + (hidden + struck) * 30) * crossingCost;
+			},
 		};
-		const near = cheapest(centresFor(size).map(rate), ({ cost }) => cost);
+		const near = board.findCheapest(centresFor(size).map(candidateAt), costs);
+		const isInTheWay = !board.isFree(near.box) || current.some((arrow) => hides(near.box, arrow));
 		const isRepeated = "state" in owner && labels.some((label) => label.owner.label === owner.label);
-		if (isRepeated && near.isInTheWay) return;
-		const anywhere = near.isInTheWay ? gridOver(backdrop.size) : [];
-		const far = anywhere.map((centre) => rate(centre, distance(centre, targetOf(centre))));
-		const { box } = cheapest([near, ...far], ({ cost }) => cost);
-		obstacles.push(box);
+		if (isRepeated && isInTheWay) return;
+		const anywhere = isInTheWay ? gridOver(backdrop.size) : [];
+		const far = anywhere.map((centre) => candidateAt(centre, distance(centre, targetOf(centre))));
+		const { box } = board.findCheapest([near, ...far], costs);
+		board.take(box);
 		labels.push({ lines, box, owner, target: targetOf(centreOf(box)) });
 	};
 	for (const tag of scene.tags) {
