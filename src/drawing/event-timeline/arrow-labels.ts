@@ -2,8 +2,10 @@
 import { messageLabel, programMessageIndex } from "../../shared/events/program-messages.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { dropText } from "../../shared/projection/event-text.ts";
+import { Board } from "../geometry/board.ts";
+import { boxAround } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
-import { type Area, type Surface, textWithBackground } from "../surface.ts";
+import { type Surface, textWithBackground } from "../surface.ts";
 import type { PlacedArrow } from "./arrow-placement.ts";
 import { timelineLabels } from "./timeline-labels.ts";
 import { type EventMark, nameColumnPx, type TimelineScene } from "./timeline-scene.ts";
@@ -14,7 +16,8 @@ const namedArrowWidthPxMin = 24;
 const labelHeightPx = 17;
 /** Free space around a cross. */
 const crossClearancePx = 8;
-const markSizePx = 6;
+const crossSize = { width: 2 * crossClearancePx, height: crossClearancePx };
+const markSize = { width: 6, height: 6 };
 const font = { sizePx: 11, weight: 550 } as const;
 
 /** In a lesson, a label replaces the name. */
@@ -75,14 +78,6 @@ function endLabel(surface: Surface, { plan, lanes }: TimelineScene, placed: Plac
 	return { text, places: [toX + offsetPx, toX - offsetPx].map((x) => ({ x, y })) };
 }
 
-function overlaps(a: Area, b: Area): boolean {
-	return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-}
-
-function areaAround(x: number, y: number, width: number, height: number): Area {
-	return { x: x - width / 2, y: y - height / 2, width, height };
-}
-
 /** The arrow, and for a reply with several fields also the one with a shorter label. */
 function wordingsOf(placed: PlacedArrow): readonly PlacedArrow[] {
 	const [first, second] = placed.arrow.replyFields ?? [];
@@ -101,24 +96,22 @@ export function drawArrowLabels(
 	// There is no room for names between narrow lanes.
 	if (lanes.laneHeightPx < (programMessageIndex(plan) < 0 ? 2 : 1.5) * labelHeightPx) return;
 	const losses = arrows.filter(({ symbol }) => isLossSymbol(symbol));
-	const taken = losses.map(({ toX, toY }) => areaAround(toX, toY, 2 * crossClearancePx, crossClearancePx));
-	for (const { x, y } of marks) taken.push(areaAround(x, y, markSizePx, markSizePx));
+	const crosses = losses.map(({ toX, toY }) => boxAround({ x: toX, y: toY }, crossSize));
+	const board = new Board([...crosses, ...marks.map((mark) => boxAround(mark, markSize))]);
 	for (const placed of [...losses, ...arrows.filter(({ symbol }) => !isLossSymbol(symbol))]) {
 		const { label }: LabelledArrow = placed.arrow;
 		if (label === "") continue;
 		const hasArrived = placed.symbol === "message" && !placed.isEndClipped;
-		const free = wordingsOf(placed)
+		const spots = wordingsOf(placed)
 			.map((each) => (hasArrived || label !== undefined ? nameLabel(scene, each) : endLabel(surface, scene, each)))
 			.flatMap(({ text, places }) => {
 				const width = surface.widthOf(text, font) + 8;
-				return places.map(({ x, y }) => ({ text, area: areaAround(x, y, width, labelHeightPx) }));
-			})
-			.filter(({ area }) => area.x >= nameColumnPx && area.x + area.width <= widthPx)
-			.find(({ area }) => !taken.some((other) => overlaps(area, other)));
+				return places.map((centre) => ({ ...boxAround(centre, { width, height: labelHeightPx }), text, centre }));
+			});
+		const free = board.takeFirstFree(spots, ({ left, right }) => left >= nameColumnPx && right <= widthPx);
 		if (free === undefined) continue;
-		const { text, area } = free;
-		taken.push(area);
-		const position = { x: area.x + area.width / 2, y: area.y + labelHeightPx / 2 + 3, anchor: "middle" } as const;
+		const { text, centre } = free;
+		const position = { x: centre.x, y: centre.y + 3, anchor: "middle" } as const;
 		const fill = isLossSymbol(placed.symbol) ? palette.bad : palette.soft;
 		textWithBackground(surface, text, { ...font, ...position, fill }, palette.surface, 0.88);
 	}

@@ -1,5 +1,6 @@
 /** Finds places for the marks and labels of links. Pure. */
 
+import { Board } from "../geometry/board.ts";
 import {
 	type Box,
 	boxAround,
@@ -132,9 +133,9 @@ function rankOf(line: LinkLine): number {
 export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine[]): readonly LinkLabel[] {
 	const markSize = { width: markSizePx(layout) * 2, height: markSizePx(layout) * 2 };
 	const marks = placeLinkMarks(layout, lines).map(({ at }) => boxAround(at, markSize));
-	const taken = [...occupiedBoxes(layout), ...marks, ...boundaryBoxes(layout)];
-	const findSpot = (own: Candidate, gapPx: number | undefined, sizePx = notePx(layout.style)): Box | undefined => {
-		for (const spot of labelSpots(own, sizePx, gapPx)) {
+	const board = new Board([...occupiedBoxes(layout), ...marks, ...boundaryBoxes(layout)], 1);
+	const takeSpot = (own: Candidate, gapPx: number | undefined, sizePx = notePx(layout.style)): Box | undefined =>
+		board.takeFirstFree(labelSpots(own, sizePx, gapPx), (spot) => {
 			// A wide margin to other links keeps it clear which link the label belongs to.
 			const near = inflate(spot, 1);
 			const far = inflate(spot, gapPx ?? 1);
@@ -142,28 +143,23 @@ export function placeLinkLabels(layout: TopologyLayout, lines: readonly LinkLine
 				line.points === own.points
 					? gapPx !== undefined && polylineCrosses(line.points, near)
 					: polylineCrosses(line.points, far);
-			const isFree =
-				isWithin(spot, layout.size) && taken.every((box) => overlapArea(box, near) === 0) && !touchesWall(layout, near);
+			if (!isWithin(spot, layout.size) || touchesWall(layout, near) || touchesRim(layout, near)) return false;
 			const isOnLane = own.avoided.some(({ points }) => polylineCrosses(points, inflate(spot, laneGapPx)));
-			if (isFree && !isOnLane && !touchesRim(layout, near) && !lines.some(isCrossed)) return spot;
-		}
-		return undefined;
-	};
+			return !isOnLane && !lines.some(isCrossed);
+		});
 	const labelled = lines.filter(({ text }) => text !== "").sort((a, b) => rankOf(a) - rankOf(b));
 	return labelled.flatMap((line) => {
 		const state = worstState(line);
 		const isProblem = line.problem !== undefined;
 		for (const own of candidatesOf(layout, line)) {
-			const beside = findSpot(own, messageSizePx(layout.style) + 4) ?? findSpot(own, 7);
+			const beside = takeSpot(own, messageSizePx(layout.style) + 4) ?? takeSpot(own, 7);
 			const mayCoverLine = isProblem || (state !== "up" && state !== "cut");
 			const box =
 				beside ??
 				(!mayCoverLine
 					? undefined
-					: (findSpot(own, undefined) ?? findSpot(own, undefined, layout.style.fontPxMin ?? smallLabelPx)));
-			if (box === undefined) continue;
-			taken.push(box);
-			return [{ box, text: own.text, state, isProblem }];
+					: (takeSpot(own, undefined) ?? takeSpot(own, undefined, layout.style.fontPxMin ?? smallLabelPx)));
+			if (box !== undefined) return [{ box, text: own.text, state, isProblem }];
 		}
 		return [];
 	});

@@ -1,4 +1,6 @@
 /** Places the arrows of a close-up and their labels between the lanes. Pure. */
+
+import { Board } from "../../geometry/board.ts";
 import { type Box, boxAround } from "../../geometry/boxes.ts";
 import type { TimelineArrow } from "../timeline-data.ts";
 import type { MeasureText } from "../timeline-style.ts";
@@ -49,12 +51,12 @@ export function layOutArrows(options: ArrowLayoutOptions): ArrowLayout {
 	const nodes = new Set(lines.flatMap(({ arrow }) => [arrow.from, arrow.to]));
 	// A lane's name is to the left of it.
 	const lanes = [...nodes].flatMap((node) => laneOf(node) ?? []).map((lane) => ({ ...lane, left: bounds.left }));
-	const taken = [...lanes, ...obstacles, ...lines.map(({ to }) => boxAround(to, tipSize))];
+	const board = new Board([...lanes, ...obstacles, ...lines.map(({ to }) => boxAround(to, tipSize))]);
 	const labels: ArrowLabel[] = [];
 	for (const fan of fansOf(lines)) {
-		const place = placeLabel((fan[0] as ArrowLine).arrow.label, fan, { lines, taken, bounds, measure });
+		const place = placeLabel((fan[0] as ArrowLine).arrow.label, fan, { lines, board, bounds, measure });
 		if (place === undefined) continue;
-		taken.push(place.box);
+		board.take(place.box);
 		labels.push({ box: place.box, rows: place.rows, lines: fan });
 	}
 	return { lines, labels };

@@ -1,5 +1,6 @@
 /** Finds the place where a label is most clearly that of its own arrows. It never covers another text. Pure. */
-import { type Box, boxAround, overlapArea, segmentCrosses } from "../../geometry/boxes.ts";
+import type { Board } from "../../geometry/board.ts";
+import { type Box, boxAround, segmentCrosses } from "../../geometry/boxes.ts";
 import type { Point } from "../../geometry/points.ts";
 import { type MeasureText, truncate, wrapWords } from "../timeline-style.ts";
 import type { ArrowLine } from "./arrow-lines.ts";
@@ -15,8 +16,7 @@ export interface LabelPlace {
 
 export interface Surroundings {
 	readonly lines: readonly ArrowLine[];
-	/** No label may overlap these. */
-	readonly taken: readonly Box[];
+	readonly board: Board;
 	readonly bounds: Box;
 	readonly measure: MeasureText;
 }
@@ -58,9 +58,9 @@ function shapesOf(text: string, measure: MeasureText): readonly Shape[] {
 	return shapes;
 }
 
-function isFree(box: Box, { bounds, taken }: Surroundings): boolean {
+function isFree(box: Box, { bounds, board }: Surroundings): boolean {
 	if (box.left < bounds.left || box.right > bounds.right) return false;
-	return box.top >= bounds.top && box.bottom <= bounds.bottom && taken.every((other) => overlapArea(box, other) === 0);
+	return box.top >= bounds.top && box.bottom <= bounds.bottom && board.isFree(box);
 }
 
 function crossingCost(box: Box, own: readonly ArrowLine[], { lines }: Surroundings): number {

@@ -1,6 +1,7 @@
 /** Labels flows with their counts and arrows with their meaning, where a label covers nothing else. Pure. */
 
 import { formatThousands } from "../../../shared/units.ts";
+import { Board } from "../../geometry/board.ts";
 import {
 	areaOf,
 	type Box,
@@ -149,6 +150,7 @@ export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken 
 	const notableLines = linkLines(layout, scene).filter(
 		(line) => line.problem !== undefined || !["up", "blocked"].includes(worstState(line)),
 	);
+	const board = new Board(fixed, 1);
 	const placed: Box[] = [];
 	const isOnFrame = (box: Box): boolean =>
 		layout.flowView?.frames.some((frame) => {
@@ -163,9 +165,8 @@ export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken 
 		const ownPx = gapTo(points);
 		return flows.every((flow) => gapTo(flow.points) >= ownPx);
 	};
-	const isFree = (box: Box, { points }: Request, isPill: boolean): boolean =>
+	const accepts = (box: Box, { points }: Request, isPill: boolean): boolean =>
 		isWithin(box, layout.size) &&
-		[fixed, placed].every((boxes) => boxes.every((other) => overlapArea(inflate(box, 1), other) === 0)) &&
 		(isPill ||
 			layout.items.every(
 				({ queue }) => !queue || overlapArea(inflate(box, queueGapPx), queue) === 0 || box.bottom > queue.top + sizePx,
@@ -189,12 +190,12 @@ export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken 
 			const { lines, isPill } = wording;
 			const padding = isPill ? pillPadding : { width: 0, height: 0 };
 			const width = Math.max(...lines.map((line) => estimateWidth(line, sizePx))) + padding.width;
-			for (const box of spotsFor(request, { width, height: lines.length * sizePx * lineEm + padding.height }, isPill)) {
-				if (!isFree(box, request, isPill)) continue;
-				placed.push(box);
-				paintLabel(painter, box, wording, palette[request.colour]);
-				return true;
-			}
+			const spots = spotsFor(request, { width, height: lines.length * sizePx * lineEm + padding.height }, isPill);
+			const box = board.takeFirstFree(spots, (spot) => accepts(spot, request, isPill));
+			if (box === undefined) continue;
+			placed.push(box);
+			paintLabel(painter, box, wording, palette[request.colour]);
+			return true;
 		}
 		return false;
 	};

@@ -1,6 +1,7 @@
 /** Chooses and places the labels of messages in transit, so that none covers another or an obstacle. Pure. */
 
-import { type Box, boxAround, overlapArea } from "../../../../drawing/geometry/boxes.ts";
+import { Board } from "../../../../drawing/geometry/board.ts";
+import { type Box, boxAround } from "../../../../drawing/geometry/boxes.ts";
 import type { Point } from "../../../../drawing/geometry/points.ts";
 
 const labelHeightPx = 17;
@@ -32,8 +33,7 @@ export function placeLabels(
 	gapPx: number,
 ): readonly { readonly text: string; readonly box: Box }[] {
 	const placed: { readonly text: string; readonly box: Box }[] = [];
-	const isFree = (box: Box): boolean =>
-		[...obstacles, ...placed.map((label) => label.box)].every((other) => overlapArea(box, other) === 0);
+	const board = new Board(obstacles);
 	for (const { text, at, widthPx } of messages) {
 		if (placed.length === labelsMax) break;
 		if (placed.filter((label) => label.text === text).length === repeatedLabelsMax) continue;
@@ -45,9 +45,10 @@ export function placeLabels(
 		const corners = [-1, 1].flatMap((x) =>
 			[-1, 1].map((y) => ({ x: (x * (gapPx + widthPx)) / 2, y: y * (gapPx + labelHeightPx / 2) })),
 		);
-		const box = [...offsets, ...corners]
-			.map(({ x, y }) => boxAround({ x: at.x + x, y: at.y + y }, { width: widthPx, height: labelHeightPx }))
-			.find(isFree);
+		const size = { width: widthPx, height: labelHeightPx };
+		const box = board.takeFirstFree(
+			[...offsets, ...corners].map(({ x, y }) => boxAround({ x: at.x + x, y: at.y + y }, size)),
+		);
 		if (box !== undefined) placed.push({ text, box });
 	}
 	return placed;
