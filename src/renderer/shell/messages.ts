@@ -1,8 +1,8 @@
 /** User notifications: notices, errors and inline rejections. No rendering. */
 import { errorStackCharsMax } from "../../application/contract/calls.ts";
 import type { LabClient } from "../../application/contract/client.ts";
+import type { Point } from "../../drawing/geometry/points.ts";
 import { isUnloggedBug, QuorateError } from "../../shared/errors.ts";
-import type { Point } from "../features/run/state/run-state.ts";
 import { isBrief, type Notice, withNotice } from "../state/notices.ts";
 import type { Store } from "../state/store.ts";
 import { strings } from "../strings.ts";

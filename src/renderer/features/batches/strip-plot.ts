@@ -8,12 +8,12 @@ import "uplot/dist/uPlot.min.css";
 import type { RowResult } from "../../../application/batch/sweep-row.ts";
 import { runCount } from "../../../application/batch/sweep-spec.ts";
 import { formatShare } from "../../../application/batch/sweep-summary.ts";
+import type { Point } from "../../../drawing/geometry/points.ts";
 import { required } from "../../../shared/errors.ts";
 import { chartFontPx, sansFont } from "../../drawing/fonts.ts";
 import { textScale } from "../../state/text-size.ts";
 import { readPalette, withOpacity } from "../../state/theme.ts";
 import { strings } from "../../strings.ts";
-import type { Point } from "../run/state/run-state.ts";
 import {
 	countRuns,
 	type Distribution,

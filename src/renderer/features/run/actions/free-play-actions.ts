@@ -1,4 +1,6 @@
 /** Performs the actions of free play, and offers free play to a user who acts on a run that has ended. */
+
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import type { FreePlayAction } from "../../../../shared/plan/free-play.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import type { Notice } from "../../../state/notices.ts";
@@ -6,7 +8,7 @@ import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
 import { canOmitFaults } from "../state/commands/run-commands.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { isAtEnd, type Point } from "../state/run-state.ts";
+import { isAtEnd } from "../state/run-state.ts";
 import { resolveLabAction } from "./lab-actions.ts";
 
 const labels = strings.freePlay;

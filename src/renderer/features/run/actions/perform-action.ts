@@ -1,10 +1,10 @@
 /** The actions that a target offers now, and their effects. Menus, buttons and tools share them; nothing here renders. */
 
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { sentence } from "../../../strings/words.ts";
 import { type DrawnTarget, isSelectable } from "../state/commands/tool.ts";
 import type { RunController } from "../state/run-controller.ts";
-import type { Point } from "../state/run-state.ts";
 import { type Action, clusterStateOf } from "./actions.ts";
 import { commandOrOffer } from "./free-play-actions.ts";
 import { menuOf } from "./target-menus.ts";

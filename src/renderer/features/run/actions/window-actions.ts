@@ -8,6 +8,7 @@ import {
 	windowActions,
 } from "../../../../application/contract/window-actions.ts";
 import { isLost } from "../../../../drawing/flights.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { openFileDialog } from "../../../app/import-files.ts";
 import { nextSpeed } from "../../../maths/speed-scale.ts";
@@ -18,7 +19,7 @@ import { strings } from "../../../strings.ts";
 import { viewsForPlan } from "../../../views/registry.ts";
 import { clockTool, selectTool } from "../state/commands/tool.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { nextTimeBase, type Point, type SidePanelTab, type StageView, showsDetails } from "../state/run-state.ts";
+import { nextTimeBase, type SidePanelTab, type StageView, showsDetails } from "../state/run-state.ts";
 import { clusterStateOf, cutOffCommand, flattenActions } from "./actions.ts";
 import { commandOrOffer } from "./free-play-actions.ts";
 import { availableActions } from "./perform-action.ts";

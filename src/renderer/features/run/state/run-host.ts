@@ -1,10 +1,10 @@
 /** The part of the window that a `RunController` depends on. Types only. */
 
 import type { LabClient } from "../../../../application/contract/client.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import type { ScheduledCommand } from "../../../../shared/plan/plan.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import type { Notice } from "../../../state/notices.ts";
-import type { Point } from "./run-state.ts";
 
 export interface RunHost {
 	readonly client: LabClient;

@@ -4,6 +4,7 @@ import type { PagedEvent } from "../../../../application/contract/event-page.ts"
 import type { BranchSummary } from "../../../../application/contract/log-calls.ts";
 import type { BranchOrigin, NumberedNote } from "../../../../application/session/note-pins.ts";
 import { initialOrder, type LaneOrder } from "../../../../drawing/event-timeline/lanes.ts";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import type { CommandOwner } from "../../../../shared/command/command-owners.ts";
 import type { ControlMark } from "../../../../shared/events/control-mark.ts";
 import type { PlannedFault } from "../../../../shared/events/planned-fault.ts";
@@ -99,11 +100,6 @@ export interface Causality {
 	/** The event is a fault or a repair, so `past` has only its command. */
 	readonly isInjected?: boolean;
 	readonly truncated: boolean;
-}
-
-export interface Point {
-	readonly x: number;
-	readonly y: number;
 }
 
 /** Starts another run, which first replays this one. */

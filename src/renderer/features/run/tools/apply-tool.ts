@@ -1,5 +1,6 @@
 /** Carries out what the armed tool does to a target. */
 
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { sentence } from "../../../strings/words.ts";
 import { strings } from "../../../strings.ts";
@@ -10,7 +11,7 @@ import { targetName } from "../actions/targets.ts";
 import type { DrawnTarget } from "../state/commands/tool.ts";
 import { selectTool } from "../state/commands/tool.ts";
 import type { RunController } from "../state/run-controller.ts";
-import { isAtEnd, type Point } from "../state/run-state.ts";
+import { isAtEnd } from "../state/run-state.ts";
 import { effectOf, toolContextOf } from "./tool-effect.ts";
 
 export interface ToolHost {

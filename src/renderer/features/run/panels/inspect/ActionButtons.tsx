@@ -1,13 +1,14 @@
 /** Buttons for the inspected item's first actions, and a menu button for all of them. */
 import { MoreHorizontal } from "lucide-react";
 import { type ReactElement, useState } from "react";
+import type { Point } from "../../../../../drawing/geometry/points.ts";
 import { useApp, useRun, useRunState } from "../../../../parts/context.ts";
 import { strings } from "../../../../strings.ts";
 import { ActionGlyph } from "../../actions/ActionGlyph.tsx";
 import { ActionMenu } from "../../actions/ActionMenu.tsx";
 import { availableActions, type MenuAnchor, performAction } from "../../actions/perform-action.ts";
 import { targetName } from "../../actions/targets.ts";
-import type { Point, Target } from "../../state/run-state.ts";
+import type { Target } from "../../state/run-state.ts";
 
 const buttonsMax = 3;
 

@@ -1,10 +1,10 @@
 /** Handlers that open a row's context menu: right click, the menu key or Shift+F10, and a button. */
 import { MoreHorizontal } from "lucide-react";
 import type { KeyboardEvent, MouseEvent, ReactElement } from "react";
+import type { Point } from "../../../../../drawing/geometry/points.ts";
 import { IconButton } from "../../../../parts/IconButton.tsx";
 import { strings } from "../../../../strings.ts";
 import type { DrawnTarget } from "../../state/commands/tool.ts";
-import type { Point } from "../../state/run-state.ts";
 
 export type OpenMenu = (target: DrawnTarget, at: Point) => void;
 

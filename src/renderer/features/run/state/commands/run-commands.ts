@@ -4,6 +4,7 @@
  */
 
 import type { CallReply } from "../../../../../application/contract/calls.ts";
+import type { Point } from "../../../../../drawing/geometry/points.ts";
 import { commandAsGiven, commandNotice } from "../../../../../shared/command/command-notices.ts";
 import { skipFaultsLine } from "../../../../../shared/command/descriptors/skip.ts";
 import { QuorateError } from "../../../../../shared/errors.ts";
@@ -15,7 +16,7 @@ import { strings } from "../../../../strings.ts";
 import type { BusyIndicator } from "../busy-indicator.ts";
 import { attemptToContinue } from "../outdated-session.ts";
 import type { RunHost } from "../run-host.ts";
-import { type Point, type RunOperation, type RunState, shownUs, type UndoneStep } from "../run-state.ts";
+import { type RunOperation, type RunState, shownUs, type UndoneStep } from "../run-state.ts";
 import { clickGroups } from "./click-groups.ts";
 import { DeferredCommands, type Lines } from "./deferred-commands.ts";
 

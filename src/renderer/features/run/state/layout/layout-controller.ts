@@ -1,10 +1,11 @@
 /** Controls node positions and lane order. Saves them and the dismissal of Try this with the session. No rendering. */
 import type { LabClient } from "../../../../../application/contract/client.ts";
 import { initialOrder, moveLane, placeLane, toggleLane } from "../../../../../drawing/event-timeline/lanes.ts";
+import type { Point } from "../../../../../drawing/geometry/points.ts";
 import type { Plan } from "../../../../../shared/plan/plan.ts";
 import { ignoreRejection, reportRejection } from "../../../../state/ignore-rejection.ts";
 import type { Store } from "../../../../state/store.ts";
-import type { Point, RunState } from "../run-state.ts";
+import type { RunState } from "../run-state.ts";
 import { readLayout, writeLayout } from "./saved-layout.ts";
 
 const saveDelayMs = 600;

@@ -4,9 +4,9 @@
  */
 
 import { initialOrder, type LaneOrder } from "../../../../../drawing/event-timeline/lanes.ts";
+import type { Point } from "../../../../../drawing/geometry/points.ts";
 import type { Plan } from "../../../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../../../shared/plan/plan-index.ts";
-import type { Point } from "../run-state.ts";
 
 export interface SavedLayout {
 	readonly positions: ReadonlyMap<number, Point>;
