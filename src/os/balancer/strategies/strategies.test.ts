@@ -125,6 +125,11 @@ test("weighted round robin gives exact shares over every full round", () => {
 });
 
 test("least connections chooses a server with the fewest outstanding requests for its weight", () => {
+	// Counting the new request too would choose the strong server. Random loads rarely tell the two rules apart.
+	const idleBesideStrong = [
+		{ load: 2, weight: 4 },
+		{ load: 0, weight: 1 },
+	];
 	fc.assert(
 		fc.property(
 			fc.array(fc.record({ load: fc.nat(30), weight: fc.integer({ min: 1, max: 4 }) }), {
@@ -132,14 +137,19 @@ test("least connections chooses a server with the fewest outstanding requests fo
 				maxLength: 20,
 			}),
 			(loads) => {
-				const servers = loads.map(({ load, weight }, index) => ({ name: `web-${index}`, weight, outstanding: load }));
+				const servers = loads.map(({ load, weight }, index) => ({
+					name: `web-${index}`,
+					weight,
+					warmRatio: 1,
+					outstanding: load,
+				}));
 				const chosen =
 					servers[strategyOf("least-connections", servers, { random: testRandom(1), loadFactor }).choose(everybody, 0)];
-				const least = Math.min(...servers.map(({ outstanding, weight }) => (outstanding + 1) / weight));
-				expect(((chosen?.outstanding ?? 0) + 1) / (chosen?.weight ?? 1)).toBe(least);
+				const least = Math.min(...servers.map(({ outstanding, weight }) => outstanding / weight));
+				expect(chosen && chosen.outstanding / chosen.weight).toBe(least);
 			},
 		),
-		{ seed: 13, numRuns: 200 },
+		{ seed: 13, numRuns: 200, examples: [[idleBesideStrong]] },
 	);
 });
 
