@@ -143,7 +143,7 @@ test("the card and a copy show the file's path, and cut a long one at the front"
 });
 
 test("the note after a copy is about that copy, or names the task", () => {
-	const notes = computerStrings.tasks.resumed(3, 21);
+	const notes = computerStrings.tasks.resumed(14);
 	const namedNotes = computerStrings.tasks.named("primes", notes, true);
 	const takeover = { kind: "takeover", notes, namedNotes, description: "" } as const;
 	const copy = { kind: "copy", notes: ["new copy"], description: "" } as const;

@@ -108,7 +108,7 @@ function randomContent(plan: Plan, choices: Choices): ComputerState {
 	const handovers = Array.from({ length: choices.pick([0, 2, 12]) }, (): Handover => {
 		const [from = 0, to = from] = choices.shuffle(nodes);
 		const kind = choices.pick(["takeover", "move", "backup", "copy"] as const);
-		return { kind, from, to, notes: computerStrings.tasks.resumed(7, 2_100), description: kind };
+		return { kind, from, to, notes: computerStrings.tasks.resumed(99), description: kind };
 	});
 	const targets = choices.shuffle(nodes).slice(0, choices.pick([1, 3, 50]));
 	const { command } = computerStrings;

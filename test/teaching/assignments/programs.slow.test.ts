@@ -210,7 +210,7 @@ test("a program whose test exceeds a limit of this computer waits for the teache
 test("assignment work takes a program from a file, and says that it fails the test", async () => {
 	writeFileSync(folder.file("mine.js"), counterCode.forgetful.replaceAll("\n", "\r\n"));
 	writeFileSync(folder.file("ada.yaml"), "rising:\n  counter: ./mine.js\n");
-	expect(AnswerSheet.read(folder.file("ada.yaml")).getCode("rising", "counter")).toBe(counterCode.forgetful);
+	expect(AnswerSheet.read(folder.file("ada.yaml")).getCode("rising", "counter", "program")).toBe(counterCode.forgetful);
 	const { code, out, err } = await quorate(
 		"assignment",
 		"work",
@@ -228,7 +228,7 @@ test("assignment work takes a program from a file, and says that it fails the te
 		expect.stringMatching(/rising\/counter does not pass the test.*got 1 after/),
 	]);
 	writeFileSync(folder.file("ada.yaml"), "rising:\n  counter: ./typo.js\n");
-	expect(() => AnswerSheet.read(folder.file("ada.yaml")).getCode("rising", "counter")).toThrow(
-		/there is no file .*typo.js/,
+	expect(() => AnswerSheet.read(folder.file("ada.yaml")).getCode("rising", "counter", "program")).toThrow(
+		/the file with your program; there is no file .*typo.js/,
 	);
 }, 60_000);

@@ -43,7 +43,7 @@ test("a design that passed stays done after a node is moved, but not after a cha
 	const logWith = (text: string): ActionLog => [
 		{ kind: "code", block: block.id, text: tested, isKept: true },
 		{ kind: "tested", block: block.id, digest: testDigest(lesson, block, tested), isPassed: true },
-		{ kind: "code", block: block.id, text, isKept: false },
+		{ kind: "code", block: block.id, text },
 	];
 	const workWith = (text: string) => foldLog(logWith(text)).blocks.get(block.id);
 	expect(codeStatus(lesson, block, workWith(moved))).toBe("passing");
