@@ -108,7 +108,7 @@ test("marking names each kind of file that is not a hand-in", () => {
 });
 
 test("a session without answers is neither shown nor restored as a hand-in", async () => {
-	const file = new File([readFixture("sessions/78f5550/ping.quorate")], "ping.quorate");
+	const file = new File([new Uint8Array(readFixture("sessions/78f5550/ping.quorate"))], "ping.quorate");
 	await expect(importProgress(file)).rejects.toThrow("ping.quorate is a session, not a hand-in or a progress file");
 	expect(await client.call("progress.readHandIn", { session: await uploadFile(client, file) })).toEqual({
 		handIn: null,

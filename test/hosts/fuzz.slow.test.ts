@@ -117,7 +117,8 @@ const callArbitrary: fc.Arbitrary<PlainValue> = fc.oneof(
 	}),
 	fc.constantFrom(...callNames).chain((name: CallName) => {
 		const { request } = calls[name];
-		const keys = ("options" in request ? request.options : [request]).flatMap(({ shape }) => Object.keys(shape));
+		const objects = ("options" in request ? request.options : [request]) as readonly { readonly shape: object }[];
+		const keys = objects.flatMap(({ shape }) => Object.keys(shape));
 		return fc.record({
 			kind: fc.constant("call"),
 			id: fc.integer({ min: 1, max: 1_000_000 }),

@@ -4,6 +4,7 @@ import { testSpec } from "../../src/application/batch/test-spec.ts";
 import { compile, type LabText } from "../../src/engine/run/lab-text.ts";
 import { prepareSearch } from "../../src/engine/search/search-setup.ts";
 import { readMessages } from "../../src/engine/story/close-up/range-messages.ts";
+import type { EventSource } from "../../src/engine/story/recorded-log.ts";
 import { eventAt } from "../../src/main/log-queries/causality.ts";
 import { findMessagesInRange } from "../../src/main/log-queries/messages.ts";
 import { OpenLogs } from "../../src/main/log-queries/open-logs.ts";
@@ -99,7 +100,7 @@ test("a refused vote has its fields in the timeline and in its close-up", async 
 		["vote", undefined],
 		["vote_ok", ["granted: false", "term: 3"]],
 	]);
-	const source = (query: typeof range) => log.session.events(query);
+	const source: EventSource = (query) => log.session.events(query);
 	const run = { plan, services: serviceTables, source, untilUs: plan.untilUs, isClient: () => false };
 	expect(readMessages(run, range, () => true)?.messages.at(-1)?.words).toMatchObject({
 		label: "vote_ok, granted: false",

@@ -10,6 +10,7 @@ import {
 import { testInline } from "../../src/engine/program-test/inline-test.ts";
 import { engineContext } from "../../src/main/run/engine-context.ts";
 import { faultText } from "../../src/renderer/features/workbench/state/fault-text.ts";
+import { required } from "../../src/shared/errors.ts";
 import { attachFiles } from "../../src/shared/program/attached-files.ts";
 import { labPlan } from "../support/runs/lab-run.ts";
 import { templateText } from "../teaching/lab-editor/editing.ts";
@@ -20,7 +21,8 @@ const page = readFileSync(new URL("../../docs/students/first-program.md", import
 );
 const codeBlocks = (language: string): readonly string[] =>
 	[...page.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)\n\`\`\`$`, "gms"))].map(([, block = ""]) => block);
-const [firstFailure, report = "", pass] = codeBlocks("text");
+const [firstFailure, report = ""] = codeBlocks("text");
+const pass = required(codeBlocks("text")[2], "the guide's passing report");
 
 describe.each([
 	["python", "python-program", "program.py"],

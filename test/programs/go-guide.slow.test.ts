@@ -28,12 +28,15 @@ function run(line: string): CliProcess["finished"] {
 test.skipIf(goSkipReason !== null)("the Go guide leads from a failure to a pass", async () => {
 	const [failingCommand, passingCommand] = codeBlocks("sh").filter((line) => line.startsWith("quorate test"));
 	const [failure, pass] = codeBlocks("text");
+	const [forward] = codeBlocks("go");
+	if (!failingCommand || !passingCommand || !failure || !pass || !forward)
+		throw new Error("the guide lacks a code block");
 	buildGoProgram(folder.file("example"));
 	expect(await run(failingCommand)).toMatchObject({ code: 1, out: expect.stringContaining(failure) });
 	expect((await run("quorate replay failure.quorate")).out).toContain("n0 did not confirm 14");
 
 	const original = readFileSync(join(goExampleFolder, "main.go"), "utf8");
-	buildGoProgram(folder.file("example"), { main: original.replace(/^func forward.*?^\}/ms, codeBlocks("go")[0]) });
+	buildGoProgram(folder.file("example"), { main: original.replace(/^func forward.*?^\}/ms, forward) });
 	expect(await run(passingCommand)).toMatchObject({ code: 0, out: expect.stringContaining(pass) });
 
 	const killed = await run(passingCommand.replace("partition", "kill"));

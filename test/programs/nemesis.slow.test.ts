@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../src/core/inline-executor.ts";
 import { Kernel } from "../../src/core/kernel.ts";
-import type { Message, NodeContext, Service } from "../../src/core/node-api.ts";
+import type { Message, NodeContext, RegisteredService, Service } from "../../src/core/node-api.ts";
 import { drawAlternatingPartitions } from "../../src/engine/faults/alternating-partitions.ts";
 import { drawNemesisFaults } from "../../src/engine/faults/nemesis.ts";
 import { compile } from "../../src/engine/run/lab-text.ts";
@@ -46,7 +46,7 @@ test.each([
 		const kernel = new Kernel({
 			plan,
 			seed,
-			executor: new InlineExecutor(new Map([...registry, [server.name, server]])),
+			executor: new InlineExecutor(new Map<string, RegisteredService>([...registry, [server.name, server]])),
 		});
 		for (const fault of drawAlternatingPartitions(space, space.nemesis!, seed))
 			kernel.command(faultLine(fault), fault.atUs);
@@ -69,7 +69,7 @@ test.each([
 	for (let seed = 1; seed <= 10; seed++) {
 		const reached = new Map<string, Set<string>>();
 		const server = { ...processDefinition, start: (ctx: NodeContext) => floodingServer(ctx, reached) };
-		const executor = new InlineExecutor(new Map([...registry, [server.name, server]]));
+		const executor = new InlineExecutor(new Map<string, RegisteredService>([...registry, [server.name, server]]));
 		const kernel = new Kernel({ plan, seed, executor });
 		const events: number[] = [];
 		kernel.log.observe({

@@ -43,7 +43,7 @@ function evaluate(expression: string, seconds = 20): CheckVerdict {
 }
 
 function fed(expression: string): ValueFold {
-	const fold = new ValueFold(parseValueExpression(expression, plan), plan, serviceProfiles);
+	const fold = new ValueFold(parseValueExpression(expression, plan), plan, new Map());
 	logUntil(plan.untilUs).feed(fold);
 	return fold;
 }

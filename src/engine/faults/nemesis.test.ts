@@ -34,7 +34,7 @@ test.each(["crash", "pause", "crash,pause", "partition,crash", "partition,crash,
 		for (const size of sizes) {
 			const isValid = (seed: number): boolean => {
 				const faults = draw(kinds, size, seed);
-				const drawn = new Set(faults.map(({ kind }) => (kind === "cut" ? "partition" : kind)));
+				const drawn = new Set<string | null>(faults.map(({ kind }) => (kind === "cut" ? "partition" : kind)));
 				return (
 					drawn.size === kinds.length &&
 					kinds.every((kind) => drawn.has(kind)) &&

@@ -54,7 +54,8 @@ test.each(protections)("$key of $service has a protective value to try", ({ serv
 });
 
 test.each([...declared, ...protections])("$key of $service names its fix as an action", (setting) => {
-	const { service, key, safeValue, onlyWith } = setting;
+	const { service, key, safeValue } = setting;
+	const { onlyWith }: Partial<(typeof declared)[number]> = setting;
 	const others = onlyWith?.service === service ? { [onlyWith.key]: onlyWith.value } : contexts[service];
 	const values = sampleValues(service, key);
 	const unsafeConfigs = [...values, ...(key === "mistake" ? [] : ["off", 1_000, undefined])]

@@ -88,9 +88,9 @@ test("a cancelled batch starts no chunk, ignores the errors of its closed pool, 
 				threads,
 				signal: controller.signal,
 				onResult,
-				runChunk(indices) {
+				runChunk(indices, unneeded) {
 					lateChunks += Number(controller.signal.aborted);
-					return runChunk(indices);
+					return runChunk(indices, unneeded);
 				},
 			});
 			expect([first.status, lateChunks]).toEqual(["cancelled", 0]);

@@ -9,6 +9,7 @@ import { catchQuorateError } from "../../../test/support/sessions/recorded-run.t
 import { describeNeeding } from "../../../test/support/system-needs.ts";
 import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
+import { required } from "../../shared/errors.ts";
 import { attachFiles } from "../../shared/program/attached-files.ts";
 import { programLimits, wasmBytesMax } from "../../shared/program/source-path.ts";
 import { readLab } from "../catalog/lab-catalog.ts";
@@ -40,7 +41,7 @@ describe("a lab's module", () => {
 			write({ "lab/lab.yaml": moduleLab("./bin/node.wasm"), "lab/bin/node.wasm": bytes });
 			const [program] = readPrograms();
 			expect(program).toMatchObject({ entry: "bin/node.wasm", modules: [], wasm: { sha256: sha256Hex(bytes) } });
-			expect(Buffer.from(unpackModule(program.wasm)).equals(bytes)).toBe(true);
+			expect(Buffer.from(unpackModule(required(program?.wasm, "the module"))).equals(bytes)).toBe(true);
 		}
 	});
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { emptyCluster } from "../../../test/support/kernel/empty-cluster.ts";
 import { EventList } from "../../../test/support/kernel/event-list.ts";
 import { registryOf, service, type TinyNode, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
@@ -262,7 +263,7 @@ describe("the guarantee that no item is lost", () => {
 	});
 
 	function judge(...facts: readonly Partial<FactValue<typeof cartAnswered>>[]): string | null {
-		const fold = invariant?.start();
+		const fold = invariant?.start(emptyCluster);
 		let said: string | null = null;
 		for (const fact of facts) said ??= fold?.onFact(answered(fact)) ?? null;
 		return said;

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { emptyCluster } from "../../../test/support/kernel/empty-cluster.ts";
 import { EventList } from "../../../test/support/kernel/event-list.ts";
 import { registryOf, service, type TinyNode, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
@@ -372,7 +373,7 @@ describe("the guarantee of the correct film", () => {
 	});
 
 	function judge(...facts: readonly Fact[]): string | null {
-		const fold = invariant?.start();
+		const fold = invariant?.start(emptyCluster);
 		return facts.reduce((said: string | null, fact) => said ?? fold?.onFact(fact) ?? null, null);
 	}
 

@@ -1,5 +1,6 @@
 /** Violates each guarantee on purpose and checks that it is detected, and that correct behaviour is not reported. */
 import { describe, expect, test } from "vitest";
+import { emptyCluster } from "../../../test/support/kernel/empty-cluster.ts";
 import { EventList } from "../../../test/support/kernel/event-list.ts";
 import {
 	type FilesLab,
@@ -8,7 +9,7 @@ import {
 	type Scenario,
 	violationsOf,
 } from "../../../test/support/services/files-run.ts";
-import type { ClusterView, PlainValue } from "../../core/node-api.ts";
+import type { PlainValue } from "../../core/node-api.ts";
 import {
 	blockStated,
 	changeBegun,
@@ -20,8 +21,6 @@ import {
 	openingEnded,
 } from "./fact-names.ts";
 import { filesInvariants } from "./invariants.ts";
-
-const emptyCluster: ClusterView = { nodesWith: () => [], bootOf: () => null, wallUs: (_, atUs) => atUs };
 
 /** A fact, or with the name `crashed` a crash of the node. */
 type Told = readonly [node: string, name: string, value: PlainValue];

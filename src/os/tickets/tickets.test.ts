@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { emptyCluster } from "../../../test/support/kernel/empty-cluster.ts";
 import { EventList } from "../../../test/support/kernel/event-list.ts";
 import { tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
 import { InlineExecutor } from "../../core/inline-executor.ts";
@@ -51,7 +52,7 @@ test("tickets of a wiped disk begin with another number", () => {
 });
 
 test("the invariant finds a ticket that was given twice", () => {
-	const unique = ticketInvariants[0]?.start();
+	const unique = ticketInvariants[0]?.start(emptyCluster);
 	const received = (node: string, ticket: string) =>
 		unique?.onFact({ node, name: ticketReceived, value: { key: "1", ticket }, atUs: 0 });
 	expect(received("a", "1-1")).toBeNull();

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { emptyCluster } from "../../../test/support/kernel/empty-cluster.ts";
 import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import type { ClockModel } from "../../shared/plan/plan.ts";
@@ -87,7 +88,7 @@ test("a bound allows for the drift of clocks during the round trip, and for no m
 			roundTripUs: 68_948,
 			minDelayUs: 5_000,
 		};
-		return timeInvariants[0]?.start().onFact({ node: "n2", name: clockSet, value: set, atUs: 0 });
+		return timeInvariants[0]?.start(emptyCluster).onFact({ node: "n2", name: clockSet, value: set, atUs: 0 });
 	};
 	expect([judge(29_480), judge(29_511)]).toEqual([null, null]);
 	expect(judge(29_512)).toContain("its bound was 29.474ms");

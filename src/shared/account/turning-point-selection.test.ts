@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { Telling } from "../narration/narration.ts";
 import { OccurrenceList, topicOccurrencesMax } from "../narration/occurrence-list.ts";
 import { type Occurrence, type TurningPoint, who } from "../narration/turning-point.ts";
+import { plainNodeNoun } from "../plan/node-noun.ts";
 import { formatAccountTime } from "../time-text.ts";
 import { isFaultOrRepair, listedChangeTimesMax } from "./phases.ts";
 import { mostImportant, turningPointsAt } from "./turning-point-selection.ts";
@@ -10,7 +11,7 @@ import { mostImportant, turningPointsAt } from "./turning-point-selection.ts";
 type Entry = readonly [seconds: number, node: number, telling?: Partial<Telling>];
 
 function occurrencesOf(entries: readonly Entry[]): readonly Occurrence[] {
-	const list = new OccurrenceList();
+	const list = new OccurrenceList(plainNodeNoun);
 	for (const [index, [seconds, node, telling]] of entries.entries())
 		list.add(
 			{ topic: "crashes", tone: "problem", text: `${who} crashed`, ...telling },

@@ -12,7 +12,7 @@ test.each([
 ])("the clock steps %j are marked as: %s", (steps, marks) => {
 	const fold = new ControlMarkFold(plan);
 	const step = (node: number, deltaUs: number) =>
-		fold.take({ kind: "clockStepped", node, fields: { deltaUs }, body: new Uint8Array() });
+		fold.take({ kind: "clockStepped", node, atUs: 0, fields: { deltaUs }, body: new Uint8Array() });
 	step(1, -2);
 	expect(steps.map((deltaUs) => step(0, deltaUs)).join(" ")).toBe(marks);
 });
@@ -28,7 +28,7 @@ test.each([
 	const markOf = (text: string) => {
 		const sides = text === "heal" ? [] : text.split("|").map((side) => [...side].map(Number));
 		const kind = text === "heal" ? "partitionHealed" : "networkPartitioned";
-		return fold.take({ kind, node: -1, fields: {}, body: encode(sides) });
+		return fold.take({ kind, node: -1, atUs: 0, fields: {}, body: encode(sides) });
 	};
 	expect(partitions.split(", ").map(markOf).join(" ")).toBe(marks);
 });

@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
-import { required } from "../../../src/shared/errors.ts";
 import { findClipped } from "../../support/browser/clipping.ts";
 import { labPlan, runPlan } from "../../support/runs/lab-run.ts";
 import { CountingUser, EditorDriver } from "./editor-driver.ts";
@@ -134,7 +133,8 @@ test("a node's name and main settings need no scrolling, and one click makes a s
 		const boxes = [pane, editor.field("Name"), pane.getByRole("group", { name: "Load balancer" })].map((part) =>
 			part.boundingBox(),
 		);
-		const [outer, name, service] = (await Promise.all(boxes)).map((box) => required(box ?? undefined, "it is shown"));
+		const [outer, name, service] = await Promise.all(boxes);
+		if (!outer || !name || !service) throw new Error("a part is not shown");
 		expect(name.y).toBeGreaterThanOrEqual(outer.y);
 		expect(service.y + service.height).toBeLessThanOrEqual(outer.y + outer.height);
 	}

@@ -36,7 +36,10 @@ const readGraph = () =>
 			zoom: cy.zoom(),
 			size: { width: cy.width(), height: cy.height() },
 			groups: cy.nodes(":parent").map((group) => group.children().length),
-			linkCount: cy.edges().flatMap((edge) => edge.data("links")).length,
+			linkCount: cy
+				.edges()
+				.toArray()
+				.flatMap((edge) => edge.data("links")).length,
 			selected: cy.elements(":selected").map((selected) => selected.id()),
 			ys: Object.fromEntries(cy.nodes(":childless").map((node) => [node.id(), Math.round(node.position("y"))])),
 		};

@@ -35,6 +35,7 @@ const overflowPx = (locator: Locator): Promise<number> =>
 async function expectReadable(notice: Locator): Promise<void> {
 	const layout = await notice.evaluate((element) => {
 		const [text, ...buttons] = [...element.children].map((child) => child.getBoundingClientRect());
+		if (text === undefined) throw new Error("the notice is empty");
 		return {
 			textWidthRatio: text.width / element.clientWidth,
 			isTextCovered: buttons.some(({ left, top }) => left < text.right && top < text.bottom),

@@ -267,7 +267,7 @@ test("errors appear at their lines, and a file saved by another editor runs at o
 });
 
 test("a command repeats the run with that fault at the displayed time, and Explore gets a copy of it", async () => {
-	const { client, workbench, shown, rejections } = await open(once);
+	const { client, source, workbench, shown, rejections } = await open(once);
 	const first = await shown();
 	expect(await first.run.command("crash greeter")).toBe(false);
 	first.run.seek(500_000);
@@ -282,7 +282,7 @@ test("a command repeats the run with that fault at the displayed time, and Explo
 	expect(copy).toMatchObject({ seed: 7, virtualUs: 500_001, mode: "paused" });
 	expect((await workbench.copyRun())?.id).toBe(copy?.id);
 	expect((await client.call("runs.setup", { runId: copy?.id ?? "" })).story).toEqual(second.faults);
-	workbench.source.lifetime.abort();
+	source.lifetime.abort();
 });
 
 test("a long run pauses instead of filling the disk", async () => {

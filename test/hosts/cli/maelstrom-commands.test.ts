@@ -81,7 +81,7 @@ test("the names of all options for nodes are joined, and each node is linked to 
 	const named = prepare("-w echo -n a --nodes x,y --node b", ["--bin", "p", "--nodes-file", folder.file("nodes.txt")]);
 	expect(serversOf(named)).toEqual(["carol", "n7", "x", "y", "a", "b"]);
 	expect(named.setup.plan.links).toHaveLength(prepare("-w echo --node-count 6").setup.plan.links.length);
-	expect(named.repeatArguments({ seed: 1, faults: [] }).join(" ")).toMatch(
+	expect(named.repeatArguments({ seed: 1, faults: [], changedFlags: {} }).join(" ")).toMatch(
 		/--nodes x,y --node a --node b --nodes-file /,
 	);
 	const overridden = prepare("-w echo --nodes a,b --node-count 1");
@@ -106,7 +106,7 @@ test("Jepsen's options for remote computers change nothing, and their values are
 	const { setup, notes = [], repeatArguments } = prepare(`-w echo ${login} --leave-db-running --logging-json`);
 	expect(setup.lab).toEqual(prepare("-w echo").setup.lab);
 	expect(notes).toHaveLength(7);
-	expect([...notes, ...repeatArguments({ seed: 1, faults: [] })].join(" ")).not.toContain("secret");
+	expect([...notes, ...repeatArguments({ seed: 1, faults: [], changedFlags: {} })].join(" ")).not.toContain("secret");
 });
 
 test("a dash is repaired only in the name of an option, and not after --", () => {

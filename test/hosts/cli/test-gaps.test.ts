@@ -10,7 +10,9 @@ import { TempFolder } from "../../support/temp-folder.ts";
 
 const folder = new TempFolder();
 afterAll(() => folder.remove());
-const [script, goModule, otherModule] = ["node.js", "go.wasm", "other.wasm"].map((name) => folder.file(name));
+const script = folder.file("node.js");
+const goModule = folder.file("go.wasm");
+const otherModule = folder.file("other.wasm");
 writeFileSync(script, "export default function () {}");
 writeFileSync(goModule, moduleVersion(1, Buffer.from("runtime.goexit")));
 writeFileSync(otherModule, moduleVersion(1));

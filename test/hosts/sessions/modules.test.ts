@@ -10,6 +10,7 @@ import { sha256Hex } from "../../../src/main/files/hash.ts";
 import { unpackModule } from "../../../src/main/sandbox/packed-module.ts";
 import { openSession, type Session } from "../../../src/main/session-store/reader.ts";
 import { SessionWriter } from "../../../src/main/session-store/writer.ts";
+import { required } from "../../../src/shared/errors.ts";
 import { record, runCli } from "../../support/hosts/command-line.ts";
 import { moduleLab, moduleVersion } from "../../support/programs/module-lab.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
@@ -47,7 +48,8 @@ function withSession<Result>(path: string, read: (session: Session) => Result, r
 
 /** The field of SQLite's header by which older releases refuse a file. */
 const formatOf = (path: string): number => readFileSync(path).readInt32BE(60);
-const moduleHashOf = ({ plan }: Session): string => sha256Hex(unpackModule(plan.programs[0].wasm));
+const moduleHashOf = ({ plan }: Session): string =>
+	sha256Hex(unpackModule(required(plan.programs?.[0]?.wasm, "the module")));
 
 test("a session gives back its lab's text and the original module", () => {
 	expect(withSession(original, moduleHashOf)).toBe(sha256Hex(module));

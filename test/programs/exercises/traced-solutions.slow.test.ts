@@ -14,7 +14,7 @@ import { exerciseLab, exerciseNames, solutionOf } from "./exercise-cases.ts";
 const valueStepsMax = isDeep ? 100 : 10;
 
 describe.each(["javascript", "python"] as const)("%s", (language) => {
-	describe.each(sample(exerciseNames, ["raft", "at-most-once"]))("%s", (name) => {
+	describe.each(sample(exerciseNames, ["raft", "at-most-once"] as const))("%s", (name) => {
 		test.each(firstSeeds(1, 5))("seed %i: every step is traced with its real effects", async (seed) => {
 			const source = solutionOf(name, language);
 			const sourceLines = source.split("\n");

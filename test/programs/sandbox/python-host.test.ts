@@ -60,7 +60,7 @@ function createHost(initial: Uint8Array = new Uint8Array(memoryBytes)) {
 }
 
 test("the interpreter imports only these functions, and exports no table", () => {
-	const module = new WebAssembly.Module(readPythonFile(pythonFileNames.module));
+	const module = new WebAssembly.Module(new Uint8Array(readPythonFile(pythonFileNames.module)));
 	const imported = WebAssembly.Module.imports(module).map(({ kind, name }) => `${kind} ${name}`);
 	expect(imported.sort()).toEqual(Object.keys(signatures).map((name) => `function ${name}`));
 	expect(WebAssembly.Module.exports(module).filter(({ kind }) => kind === "table")).toEqual([]);

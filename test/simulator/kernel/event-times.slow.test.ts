@@ -6,6 +6,7 @@ import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { ThreadsExecutor } from "../../../src/main/threads/nodes/threads-executor.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { parseValueExpression } from "../../../src/shared/check/value-expression.ts";
+import { required } from "../../../src/shared/errors.ts";
 import { bodyOf, type DecodedEvent, decodeRecord } from "../../../src/shared/events/event-record.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";
 import { firstSeeds } from "../../support/depth.ts";
@@ -46,15 +47,16 @@ function scan(events: readonly Scanned[]): readonly (number | null)[] {
 	);
 	const losses = timesUs(({ kind, fields }) => kind === "messageDropped" && fields.reason === "nodeDown");
 	expect([crashes.length, leaders.length >= 3]).toEqual([2, true]);
+	const [firstCrashUs, secondCrashUs] = crashes as [number, number];
 	return [
-		leaders[0],
+		required(leaders[0], "a leader"),
 		leaders.at(-1) ?? null,
-		since(crashes[0], leaders)[0],
-		since(crashes[1], leaders)[0],
-		since(crashes[0], candidates).at(-1) ?? null,
+		required(since(firstCrashUs, leaders)[0], "a leader after the first crash"),
+		required(since(secondCrashUs, leaders)[0], "a leader after the second crash"),
+		since(firstCrashUs, candidates).at(-1) ?? null,
 		since(1_000_000, votes)[0] ?? null,
-		losses[0],
-		crashes[1],
+		required(losses[0], "a lost message"),
+		secondCrashUs,
 		null,
 	];
 }

@@ -12,7 +12,10 @@ import { labPlan } from "../../support/runs/lab-run.ts";
 const idle = { services: [] };
 const trio = tinyPlan({ nodes: { a: idle, b: idle, c: idle }, untilUs: 10_000_000 }, registry);
 
-function faultsAfter(lines: readonly string[], { lab = trio, untilUs = lab.untilUs } = {}): FaultState {
+function faultsAfter(
+	lines: readonly string[],
+	{ lab = trio, untilUs = lab.untilUs }: { lab?: typeof trio; untilUs?: number } = {},
+): FaultState {
 	const plan = { ...lab, story: [...lab.story, ...lines.map((line) => parseScheduled(line, lab))] };
 	const states: FaultState[] = [];
 	const start = () => ({ onFact: () => null, onFaults: (faults: FaultState) => void states.push(faults) });

@@ -67,12 +67,12 @@ describe("shopping-cart", () => {
 		}
 	});
 
+	type CartResponse = Extract<FactValue<typeof cartAnswered>, { readonly lost: unknown }>;
+
 	/** The last response for each cart. */
-	function lastCartResponses(
-		parameters: LabOverrides["parameters"],
-	): ReadonlyMap<string, FactValue<typeof cartAnswered>> {
+	function lastCartResponses(parameters: LabOverrides["parameters"]): ReadonlyMap<string, CartResponse> {
 		const { list } = run("shopping-cart", 3, { parameters: parameters ?? {} }, { collectsEvents: true });
-		const facts = list.of("factStated", "shoppers").map(({ body }) => body as FactValue<typeof cartAnswered>);
+		const facts = list.of("factStated", "shoppers").map(({ body }) => body as CartResponse);
 		return new Map(facts.map((fact) => [fact.key, fact]));
 	}
 

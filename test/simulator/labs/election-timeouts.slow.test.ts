@@ -9,7 +9,7 @@ import { TempFolder } from "../../support/temp-folder.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const page = readFileSync(join(root, "docs/reference/election-timeouts.md"), "utf8");
-const [, lab, seeds, spreads, measure] =
+const [, lab = "", seeds = "", spreads = "", measure = ""] =
 	/^quorate sweep program\/(\S+) --seeds (\d+) --set "spread=(\S+)" --measure "(.*)"$/m.exec(page) ?? [];
 
 /** For each spread: the runs without a value, the median and the longest time. */
@@ -24,7 +24,10 @@ async function sweep(...settings: readonly string[]): Promise<readonly (readonly
 		const cells = runs.map((run) => run[`${measure} (us)`]).filter((cell) => cell !== "");
 		const timesUs = cells.map(Number).sort((a, b) => a - b);
 		const middle = (timesUs.length - 1) / 2;
-		const figuresUs = [(timesUs[Math.floor(middle)] + timesUs[Math.ceil(middle)]) / 2, Math.max(...timesUs)];
+		const figuresUs = [
+			(Number(timesUs[Math.floor(middle)]) + Number(timesUs[Math.ceil(middle)])) / 2,
+			Math.max(...timesUs),
+		];
 		return [
 			String(runs.length - cells.length),
 			...figuresUs.map((us) => (cells.length === 0 ? "–" : valueText(us, "us"))),
@@ -43,13 +46,13 @@ function tableOf(section: string): readonly (readonly string[])[] {
 	);
 }
 
-const [localNetwork, slowLinks] = page.split("## A second experiment");
+const [localNetwork = "", slowLinks = ""] = page.split("## A second experiment");
 
 test("the table beside the Raft paper's figures is what the page's command gives", async () => {
 	expect(await sweep(`spread=${spreads}`)).toEqual(tableOf(localNetwork));
 });
 
 test("the table of the second experiment is what its latency gives", async () => {
-	const [, latency] = /`--set (latency=\w+)`/.exec(slowLinks) ?? [];
+	const [, latency = ""] = /`--set (latency=\w+)`/.exec(slowLinks) ?? [];
 	expect(await sweep("spread=5ms,25ms,50ms", latency)).toEqual(tableOf(slowLinks));
 });

@@ -7,6 +7,7 @@ import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { serviceProfiles } from "../../../src/os/profiles.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { mergeMeasures } from "../../../src/shared/check/service-measures.ts";
+import { required } from "../../../src/shared/errors.ts";
 import { failureText } from "../../../src/shared/failure-text/failure-text.ts";
 import { labPlan, runPlan, variantsOf } from "../../support/runs/lab-run.ts";
 
@@ -25,7 +26,7 @@ test("an invariant counts what its violation has affected by the end of the run"
 });
 
 test("a violation names the nodes that wrote, not their positions in the group", () => {
-	const [variant] = variantsOf("which-came-first");
+	const variant = required(variantsOf("which-came-first")[0], "a variant");
 	expect(failuresOf("which-came-first", variant.id).join()).toMatch(/[\w-]+'s (first|second|third) write/);
 });
 

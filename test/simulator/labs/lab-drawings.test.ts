@@ -142,7 +142,11 @@ describe.each([...labIds.map((lab) => [lab, {}] as const), ...sample(largerLabs,
 			const centresOfItems = ({ vertices }: TopologyLayout): TopologyLayout["vertices"] =>
 				vertices.map((vertex) => vertex && { ...vertex, x: vertex.item.x, y: vertex.item.y });
 			for (const other of others)
-				expectSameArrangement({ ...first, vertices: centresOfItems(first) }, leaders, centresOfItems(other) as Point[]);
+				expectSameArrangement(
+					{ ...first, vertices: centresOfItems(first) },
+					leaders,
+					centresOfItems(other) as readonly Point[],
+				);
 		});
 
 		test("keeps its nodes in place in a partition, whose walls enclose exactly their groups", () => {

@@ -70,7 +70,13 @@ function versionInDatabase(events: readonly ListedEvent[], item: string): number
 		.map(({ body }) => body as WriteReply);
 	return (
 		1 +
-		replies.filter((reply) => reply.kind === "written" && reply.answer.key === item && reply.answer.result.held).length
+		replies.filter(
+			(reply) =>
+				reply.kind === "written" &&
+				reply.answer.key === item &&
+				reply.answer.result.kind === "ran" &&
+				reply.answer.result.held,
+		).length
 	);
 }
 

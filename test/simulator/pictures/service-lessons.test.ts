@@ -44,7 +44,7 @@ function record(plan: Plan) {
 function sceneOf(props: Props, options: Partial<LessonSceneSource> = {}): TopologyScene {
 	return describeLessonScene({
 		plan: props.plan,
-		shown: { view: props.cluster, flights: [], clocks: [], checks: [] },
+		shown: { view: props.cluster, flights: [], flightsOmitted: 0, clocks: [], checks: [] },
 		nodeRoles: noNodeRoles,
 		selection: null,
 		selectedToken: undefined,

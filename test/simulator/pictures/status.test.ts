@@ -77,7 +77,7 @@ function answer(changes: Partial<FailureCauses>): FailureCauses {
 		cure: null,
 		steps: [],
 	};
-	return { check: null, title: "", atUs: 2_000_000, lastUs: 2_000_000, ...nothing, ...changes };
+	return { check: null, title: "", atUs: 2_000_000, ...nothing, ...changes };
 }
 
 function stepAt(seconds: number, text: string, kind: Step["kind"] = "reaction"): FailureCauses["steps"][number] {

@@ -66,12 +66,12 @@ describe.each(cases)("%s", (_, loss, create) => {
 			for (const [position, arrow] of story.arrows.entries()) {
 				if (arrow.loss !== loss) continue;
 				const tip = placed.arrows[position]!.points.at(-1)!;
-				const causes = {
+				const causesByLoss: { readonly [loss: string]: readonly Point[] | undefined } = {
 					nodeDown: [nearestIn(symbolBoxOf(layout.vertices[arrow.to]!), tip)],
 					noRoute: placeLinkMarks(layout, edgeLines(layout, scene)).map(({ at }) => at),
 					partition: layout.boundary?.enclosures.flatMap(({ outline }) => pointsAlong(closed(outline))),
-				}[loss];
-				const gapPx = Math.min(...causes!.map((point) => distance(point, tip)));
+				};
+				const gapPx = Math.min(...causesByLoss[loss]!.map((point) => distance(point, tip)));
 				expect(gapPx).toBeLessThan(loss === "noRoute" ? besidePxMax * 1.5 : besidePxMax);
 			}
 		}
@@ -119,7 +119,7 @@ test("a note stands nearer to its own node than to any other, or is left out", (
 	const shown = [wide, { width: 600, height: 330 }].flatMap((size) => {
 		const { layout, placed } = drawStory(run, { story: { ...story, notes } }, size);
 		return placed.tags.map(({ box, owner }) => {
-			const gaps = layout.vertices.map((vertex) => distance(nearestIn(box, vertex), vertex));
+			const gaps = layout.vertices.map((vertex) => distance(nearestIn(box, vertex!), vertex!));
 			return [gaps.indexOf(Math.min(...gaps)), owner.node];
 		});
 	});

@@ -10,6 +10,7 @@ import { raftInvariants } from "../../../src/os/raft/invariants.ts";
 import { RaftLog } from "../../../src/os/raft/log.ts";
 import type * as Safety from "../../../src/os/raft/safety.ts";
 import type { RaftOptions } from "../../../src/os/raft/types.ts";
+import { emptyCluster } from "../../support/kernel/empty-cluster.ts";
 import { RaftCluster } from "../../support/services/raft-cluster.ts";
 import { type Mutations, walk } from "../../support/services/raft-walk.ts";
 import { type StoreLab, serverNames, storePlan, storeRegistry } from "../../support/services/store-run.ts";
@@ -125,7 +126,7 @@ test("leader append-only fails, and is detected, when a leader writes the end of
 test("log matching fails, and is detected, when a follower does not compare the previous entry (thesis 3.5)", () => {
 	mutated.rules = { hasEntry: (log, { index }) => log.termAt(index) !== undefined };
 	expect(failsOnWalks("log matching", 400)).toBe(true);
-	const logMatching = raftInvariants.find(({ name }) => name === "raft.logMatching")?.start();
+	const logMatching = raftInvariants.find(({ name }) => name === "raft.logMatching")?.start(emptyCluster);
 	const appends = (node: string, links: readonly Link[]) =>
 		logMatching?.onFact({ node, atUs: 0, name: entriesAppended, value: { after: 0, links } });
 	expect(

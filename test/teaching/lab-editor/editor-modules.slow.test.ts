@@ -12,6 +12,7 @@ import type {
 } from "../../../src/renderer/features/lab-editor/state/editor-controller.ts";
 import { openEditor } from "../../../src/renderer/features/lab-editor/state/open-editor.ts";
 import type { LabSource } from "../../../src/renderer/shell/editor-route.ts";
+import { required } from "../../../src/shared/errors.ts";
 import { untilState } from "../../support/browser/store-state.ts";
 import { nextPush, startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { moduleLab, moduleVersion } from "../../support/programs/module-lab.ts";
@@ -49,9 +50,15 @@ function createLab(id: string, module: Uint8Array | null): LabSource {
 }
 
 async function open(source: LabSource | null, draft: string | null = null, on = host): Promise<EditorController> {
-	const editor = await openEditor(on, { draft, source });
+	const editor = required(await openEditor(on, { draft, source }), "the editor");
 	editors.push(editor);
 	return editor;
+}
+
+function savedIdOf(editor: EditorController): string {
+	const { source } = editor.store.get();
+	if (source?.kind !== "library") throw new Error("the lab is not in the library");
+	return source.lab;
 }
 
 const retitle = (editor: EditorController, title: string): void =>
@@ -59,10 +66,10 @@ const retitle = (editor: EditorController, title: string): void =>
 
 test("the editor runs, copies and exports a lab whose module the window never receives", async () => {
 	const editor = await open(createLab("large", largeModule));
-	const request = await editor.runRequest();
+	const request = required(await editor.runRequest(), "the request");
 	const { run } = await host.client.call("runs.start", { ...request, startPaused: true });
 	const described = await host.client.call("runs.describe", { runId: run.id });
-	expect(described.plan.programs[0].wasm).toEqual({ sha256: sha256Hex(largeModule), data: "" });
+	expect(described.plan.programs?.[0]?.wasm).toEqual({ sha256: sha256Hex(largeModule), data: "" });
 	const replies = [
 		request,
 		await host.client.call("labs.describe", { lab: "large" }),
@@ -71,12 +78,12 @@ test("the editor runs, copies and exports a lab whose module the window never re
 	expect(JSON.stringify(replies).length).toBeLessThan(20_000);
 	await host.client.call("runs.stop", { runId: run.id });
 
-	const download = readFileSync(lab.service.files.get(await editor.export()).path);
-	expect(sha256Hex(unzipSync(download)["large/node.wasm"])).toBe(sha256Hex(largeModule));
+	const download = readFileSync(lab.service.files.get(required(await editor.export(), "the ticket")).path);
+	expect(sha256Hex(required(unzipSync(download)["large/node.wasm"], "the module"))).toBe(sha256Hex(largeModule));
 	retitle(editor, "Copy");
 	await editor.save();
 	await editor.save({ asCopy: true });
-	const copy = editor.store.get().source.lab;
+	const copy = savedIdOf(editor);
 	expect(copy).not.toBe("large");
 	expect([hashOfSaved("large"), hashOfSaved(copy)]).toEqual([sha256Hex(largeModule), sha256Hex(largeModule)]);
 });
@@ -94,7 +101,7 @@ test("the draft of a run's lab keeps the module after the lab is deleted and Quo
 	try {
 		const restored = await open(null, editor.store.get().draft, hostOf(restarted));
 		await restored.save();
-		expect(hashOfSaved(restored.store.get().source.lab)).toBe(sha256Hex(largeModule));
+		expect(hashOfSaved(savedIdOf(restored))).toBe(sha256Hex(largeModule));
 		await restored.close();
 	} finally {
 		await restarted.service.close();
@@ -121,7 +128,7 @@ test("an interrupted session continues after its lab is deleted", async () => {
 test("the workbench offers no text of a module, follows each build, and reports one that cannot run", async () => {
 	const editor = await open(createLab("rebuilt", moduleVersion(1)));
 	await editor.openProgram();
-	const { store } = editor.store.get().code;
+	const { store } = required(editor.store.get().code, "the code");
 	expect(store.get().files.size).toBe(0);
 	expect(store.get().labText).toContain(sha256Hex(moduleVersion(1)));
 
@@ -139,7 +146,7 @@ test("a missing module gets no starter code", async () => {
 	const editor = await open(createLab("unbuilt", null));
 	await editor.openProgram();
 	expect(editor.store.get()).toMatchObject({ code: null, hasUnsavedChanges: false });
-	expect(editor.editing.state.problems[0].message).toBe(
+	expect(editor.editing.state.problems[0]?.message).toBe(
 		"program file not found: node.wasm; build it into the lab's folder",
 	);
 });

@@ -49,7 +49,7 @@ async function practise(): Promise<LessonTab> {
 
 async function save(tab: LessonTab, code: string, test?: { readonly isPassed: boolean }): Promise<void> {
 	const files = new Map([[block.file, code]]);
-	if (test !== undefined) sourceOf(tab).onTested({ files, seeds: 1, explanation: "", ...test });
+	if (test !== undefined) sourceOf(tab).onTested({ files, ...test });
 	await sourceOf(tab).save(files);
 	await tab.lesson.settled;
 }

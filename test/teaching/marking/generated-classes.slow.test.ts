@@ -170,6 +170,7 @@ test("for randomly generated classes, every output matches independently compute
 		{ ...team, kind: "pair", verdict: "none", lateMinutes: 1_450 },
 		{ ...team, kind: "group", verdict: "none", lateMinutes: 1_460 },
 	];
-	const examples = [2, undefined].map((groupSize) => [teams, 1, { groupSize, graceMinutes: 15 }]);
+	type Example = Parameters<typeof property.run>[0];
+	const examples = [2, undefined].map((groupSize) => [teams, 1, { groupSize, graceMinutes: 15 }] as Example);
 	await fc.assert(property, { seed: 20, numRuns: seedCount(12, 60), examples, endOnFailure: true });
 });

@@ -1,6 +1,7 @@
 /** The ways in which a learning platform loses work, one at a time. */
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+// @ts-expect-error The package's types declare a default export, but its code has only this one.
 import { Scorm2004API } from "scorm-again/scorm2004";
 import { expect, test } from "vitest";
 import { launch } from "../../../src/application/platform/scorm.ts";

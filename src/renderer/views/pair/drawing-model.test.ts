@@ -7,6 +7,7 @@ import { Kernel } from "../../../core/kernel.ts";
 import { voteRequestName } from "../../../os/pair/fact-names.ts";
 import { pairFacts } from "../../../os/pair/view/model.ts";
 import { registry } from "../../../os/registry.ts";
+import { asMap } from "../../../shared/encoding/plain-value.ts";
 import { decodeRecord, recordLengthWord } from "../../../shared/events/event-record.ts";
 import type { ProjectionSnapshot } from "../../../shared/events/snapshot.ts";
 import { LatestFacts } from "../../../shared/projection/latest-facts.ts";
@@ -20,7 +21,7 @@ interface Moment {
 	/** From the kernel: the servers that run and consider themselves active. */
 	readonly activeServers: readonly string[];
 	/** From the kernel: the server that the witness voted for last. */
-	readonly witnessVote: string | undefined;
+	readonly witnessVote: unknown;
 	readonly hasOneWriter: boolean;
 }
 
@@ -66,7 +67,7 @@ function drawRun(
 			activeServers: ["server-1", "server-2"].filter(
 				(name, node) => kernel.nodes[node]?.status === "up" && inspect(name)?.pair?.role === "active",
 			),
-			witnessVote: inspect("witness")?.["pair-witness"]?.vote.votedFor,
+			witnessVote: asMap(inspect("witness")?.["pair-witness"]?.vote).votedFor,
 			hasOneWriter: checks.verdicts(untilUs).find(({ id }) => id === "one-writer")?.result !== "failed",
 		};
 	});

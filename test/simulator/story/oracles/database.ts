@@ -110,7 +110,8 @@ export const databaseOracles: Oracles = {
 		"NODE has no connection to the primary NODE: TEXT.": (told, client, primary, detail) => {
 			const isWatched = hasMonitor(told) && canAnswer(told, { from: monitorOf(told) ?? "", to: primary });
 			const watching = isWatched ? "still reaches it" : "has not replaced it yet";
-			const shardOf = (node: string): unknown => told.truth.settingsOf(node, service).shard;
+			const shardOf = (node: string): unknown =>
+				told.truth.settingsOf<{ readonly shard?: string }>(node, service).shard;
 			const isAlone = told.truth.nodesOf(service).filter((node) => shardOf(node) === shardOf(primary)).length === 1;
 			const part = hasMonitor(told) ? watching : "no monitor is running";
 			return {

@@ -214,7 +214,9 @@ test("crashing, repairing and restarting a rack leave its spares off, and its me
 	const rack = asTarget(named(plan, "Rack A"));
 	const lineOf = (id: string): string | undefined => menuOf(rack, context()).find((action) => action.id === id)?.line;
 	use(crashTool, rack);
-	expect(listFaultRows(context().view, [], plan).map(({ text }) => text)).toEqual(["Rack A is down"]);
+	expect(listFaultRows({ ...context().view, virtualUs: 0 }, [], plan).map(({ text }) => text)).toEqual([
+		"Rack A is down",
+	]);
 	expect([...use(repairTool, rack), lineOf("restart")].join()).not.toMatch(/a[56]/);
 	expect(lineOf("switchOn")).toBe("restart a5 a6");
 	send("restart a5 a6");

@@ -3,7 +3,7 @@ import type { TeachingItem } from "../../../../application/contract/teaching-cal
 import { groupByCourse } from "./teaching-groups.ts";
 
 const itemOf = (kind: TeachingItem["kind"], id: string, assignments: readonly string[]): TeachingItem =>
-	({ kind, id, assignments: assignments.map((each) => ({ id: each, title: "" })) }) as TeachingItem;
+	({ kind, id, assignments: assignments.map((each) => ({ id: each, title: "" })) }) as unknown as TeachingItem;
 
 test("assignments are listed under each of their courses, in its order, and only the others on their own", () => {
 	const groups = groupByCourse([

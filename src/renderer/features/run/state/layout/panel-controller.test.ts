@@ -18,6 +18,7 @@ function setUp(labId = "ping") {
 		client: { call: async (name: string) => void loaded.push(name) } as unknown as LabClient,
 		store,
 		notes: { refresh: async () => void loaded.push("notes") },
+		readBranches: async () => undefined,
 		attempt: (reply) => reply,
 	});
 	return { store, loaded, panels };
