@@ -27,22 +27,33 @@ function placeholderOf(argument: Argument): string {
 	return argument.required ? name : `[${name}]`;
 }
 
-function optionRow({ flags, description, defaultValue, mandatory }: Option): Row {
+const flagsOf = ({ flags }: Option): string => flags.replace(/<(.+)>/, (_, name: string) => name.toUpperCase());
+
+function optionRow(option: Option): Row {
+	const { description, defaultValue, mandatory } = option;
 	const hasDefault = typeof defaultValue === "string" && defaultValue !== "";
 	return [
-		code(flags.replace(/<(.+)>/, (_, name: string) => name.toUpperCase())),
+		code(flagsOf(option)),
 		withCode(description) + (hasDefault ? ` (default: ${code(defaultValue)})` : "") + (mandatory ? " (required)" : ""),
 	];
 }
 
-/** The page describes it once, because most commands have it. */
-const isLibraryOption = ({ long }: Option): boolean => long === "--library";
+/** The page describes these once, because many commands have them. */
+const isCommonOption = ({ long }: Option): boolean => long === "--library" || long === "--json";
+const isListedOption = (option: Option): boolean => !option.hidden && !isCommonOption(option);
 
-/** The help lists every export format, which the manual has on the page about exports. */
+/** The help of these options lists all values, which the manual has on other pages. */
+const linkedMeanings: { readonly [commandAndOption: string]: string } = {
+	"export --format": "one of the [formats](exports.md) (required)",
+	"search --faults":
+		"all, or some [kinds](sweeps-and-search.md#kinds-of-faults) (default: usual ones that the services should survive)",
+	"test --workload": "one of the [workloads](maelstrom.md#workloads)",
+};
+
 function optionRowOf(command: Command, option: Option): Row {
 	const row = optionRow(option);
-	const isExportFormat = nameOf(command) === "export" && option.long === "--format";
-	return isExportFormat ? [row[0], "one of the [formats](exports.md) (required)"] : row;
+	const meaning = linkedMeanings[`${nameOf(command)} ${option.long}`];
+	return meaning === undefined ? row : [row[0], meaning];
 }
 
 function commandRows(command: Command): RowGroup {
@@ -51,22 +62,22 @@ function commandRows(command: Command): RowGroup {
 		...registeredArguments.map(
 			(argument): Row => [code(argument.name().toUpperCase()), withCode(argument.description)],
 		),
-		...options
-			.filter((option) => !option.hidden && !isLibraryOption(option))
-			.map((option) => optionRowOf(command, option)),
+		...options.filter(isListedOption).map((option) => optionRowOf(command, option)),
 	];
 	return { owner: nameOf(command), rows };
 }
 
 /** Its purpose is in the table of commands. */
 function commandSection(command: Command, index: number): string {
-	const library = command.options.some(isLibraryOption) ? ["[--library FOLDER]"] : [];
-	const placeholders = [...command.registeredArguments.map(placeholderOf), ...library, "[OPTIONS]"];
+	const common = command.options.filter(isCommonOption).map((option) => `[${flagsOf(option)}]`);
+	const others = command.options.some(isListedOption) ? ["[OPTIONS]"] : [];
+	const placeholders = [...command.registeredArguments.map(placeholderOf), ...common, ...others];
+	const own = commandRows(command);
 	const earlier = commands.slice(0, index).map(commandRows);
 	return blocks(
 		`### ${nameOf(command)}`,
 		`    ${["quorate", nameOf(command), ...placeholders].join(" ")}`,
-		tableWithoutRepeats(["argument or option", "meaning"], commandRows(command), earlier),
+		...(own.rows.length === 0 ? [] : [tableWithoutRepeats(["argument or option", "meaning"], own, earlier)]),
 	);
 }
 
