@@ -124,8 +124,15 @@ describe("transactions", () => {
 		const { code, out } = await run(line);
 		expect(code).toBe(1);
 		expect(out).toMatch(/reason +.*serializable.*G2-item\)\.\n +transactions +T1, /);
-		const guide = readFileSync(new URL("../../../docs/reference/maelstrom.md", import.meta.url), "utf8");
-		expect(guide.replaceAll("\r\n", "\n")).toContain(out.slice(out.indexOf("  reason"), out.indexOf("  followed")));
+		expect(out.slice(out.indexOf("  reason"), out.indexOf("  followed")).split("\n")).toEqual([
+			"  reason        the transactions violate the model serializable: write skew (G2-item).",
+			"  transactions  T1, from c1 to n0, 2.182755 s to 2.186957 s, committed: append 1 to key 111; read key 111: [2, 6, 10, 14, 1]; read key 29: [1, 5]",
+			"                T2, from c3 to n0, 2.182955 s to 2.191157 s, committed: append 3 to key 29; append 7 to key 29; read key 111: [2, 6, 10, 14]",
+			"  why           1. T1 read [1, 5] from key 29 and missed T2's append of 3, so it must come before T2.",
+			"                2. T2 read [2, 6, 10, 14] from key 111 and missed T1's append of 1, so it must come before T1.",
+			"                They cannot both come first.",
+			"",
+		]);
 		for (const sentence of [...anomaly!.edges.map((edge) => edge.sentence), anomaly!.conclusion])
 			expect(out.split(sentence)).toHaveLength(2);
 		expect(out).toMatch(/again .*--consistency-models serializable --key-count 3.*\n +picture +Add --picture/);
