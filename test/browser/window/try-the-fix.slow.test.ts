@@ -44,7 +44,8 @@ test("a tool and a menu that are chosen right after closing a comparison are not
 	await driver.button("Show why").click();
 	await driver.button("Run without it").click();
 	await driver.button("Close comparison").click();
-	await driver.button("Close comparison").waitFor({ state: "detached" });
+	// The button answers at once, although the comparison stays until the run has been repeated.
+	expect(await driver.button("Close comparison").count()).toBe(0);
 	await driver.page.getByRole("button", { name: "Crash", exact: true }).click();
 	await driver.runUntil("7500ms");
 	await driver.page.getByRole("button", { name: "Crash", exact: true, pressed: true }).waitFor();

@@ -25,7 +25,7 @@ export function RunHeader(): ReactElement {
 	const run = useRun();
 	const variant = useRunState((state) => state.run.variant);
 	const file = useStore(app.sessionFile.store, (state) => state.file);
-	const isComparing = useStore(app.store, ({ beside }) => beside !== null);
+	const comparison = useStore(app.store, ({ beside }) => beside);
 	useWindowTitle(
 		file?.hasUnsavedChanges === true ? strings.sessionFile.unsavedTitle(file.name) : file?.name,
 		run.plan.title,
@@ -39,10 +39,10 @@ export function RunHeader(): ReactElement {
 					{variantName(run.plan)}
 				</span>
 			)}
-			{isComparing ? (
+			{comparison !== null ? (
 				<>
 					<NoteLine />
-					<ComparisonButtons />
+					<ComparisonButtons comparison={comparison} />
 				</>
 			) : (
 				<RunButtons />

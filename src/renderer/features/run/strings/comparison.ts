@@ -8,6 +8,7 @@ export const comparisonStrings = {
 		compareBranches: "Compare branches",
 		swap: "Swap sides",
 		close: "Close comparison",
+		closing: "Closing…",
 		actOnLeft: "Do this in the run on the left.",
 		faultInBoth: (noun: string) => `Click a ${noun} or link for a fault in both runs.`,
 		faultOnLeft: (noun: string) => `Click a ${noun} or link on the left for a fault.`,
