@@ -109,6 +109,26 @@ test("a comparison has few buttons and one scale, and takes faults by tap, right
 	await expectInBoth(/web-1 is down/);
 });
 
+test("a click and x cut a link of a comparison while the Clock tool is armed", async () => {
+	const left = "This run: ";
+	await openRun({ ...brokenPair, commands: [], time: "1s" });
+	const names = await driver.nodeNames();
+	await driver.showPanel("What if?");
+	await driver.page.locator("#parameter-guard").selectOption("quorum");
+	await driver.button("Repeat and compare").click();
+	await driver.button("Close comparison").waitFor();
+	await driver.chooseMenuItem("Menu", "Clock");
+	const a = (await readDrawing(left, names.indexOf("server-1"))).position;
+	const b = (await readDrawing(left, names.indexOf("server-2"))).position;
+	const position = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
+	await pane(left).locator(".topology-graph").click({ position });
+	await driver.page.getByRole("menuitem", { name: "Cut link" }).waitFor();
+	await driver.keyboard.press("x");
+	await pane(left)
+		.locator(".status-sentence", { hasText: /is cut/ })
+		.waitFor();
+});
+
 test("the clock panel of a comparison covers neither run, and changes both", async () => {
 	await openRun(brokenPair);
 	const names = await driver.nodeNames();

@@ -5,7 +5,7 @@
 
 import * as Menu from "@radix-ui/react-dropdown-menu";
 import { MessageSquarePlus } from "lucide-react";
-import { Fragment, type ReactElement, useRef } from "react";
+import { Fragment, type KeyboardEvent, type ReactElement, useRef } from "react";
 import { createPortal } from "react-dom";
 import type { AppController } from "../../../app/app-controller.ts";
 import { returnFocus } from "../../../parts/focus.ts";
@@ -13,11 +13,14 @@ import { MenuItem, MenuLine, Submenu } from "../../../parts/Menu.tsx";
 import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
+import type { Target } from "../state/run-state.ts";
 import { ActionGlyph } from "./ActionGlyph.tsx";
-import type { Action } from "./actions.ts";
+import { type Action, flattenActions } from "./actions.ts";
 import { availableActions, type MenuAnchor, performAction } from "./perform-action.ts";
 import { targetName } from "./targets.ts";
 import { writeNote } from "./write-note.ts";
+
+const noteKey = "o";
 
 interface ActionMenuProps {
 	readonly app: AppController;
@@ -44,6 +47,26 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 		// If the action opened a dialog, the dialog keeps the focus.
 		if (app.state.dialog === null) returnFocus();
 	};
+	const actions = menu === null ? [] : (menu.actions ?? availableActions(run, menu.target));
+	const choose = (action: Action): void => {
+		if (menu?.onChoose !== undefined) menu.onChoose(action);
+		else if (menu !== null) void performAction(app, run, menu.target, action, menu);
+	};
+	const writeNoteAt = (target: Target): void => {
+		void run.selection.select(target);
+		writeNote(run);
+	};
+	/** The window ignores shortcuts while a menu is open, although the items show theirs. */
+	const chooseByKey = (event: KeyboardEvent): void => {
+		// Enter belongs to the focused item.
+		if (event.key.length > 1 || event.ctrlKey || event.metaKey || event.altKey) return;
+		const action = flattenActions(actions).find(({ key }) => key === event.key);
+		if (action !== undefined) choose(action);
+		else if (event.key === noteKey && noteTarget?.kind === "node") writeNoteAt(noteTarget);
+		else return;
+		event.preventDefault();
+		onClose();
+	};
 	return (
 		<Menu.Root open={menu !== null} modal={false} onOpenChange={(isOpen) => !isOpen && onClose()}>
 			{createPortal(
@@ -64,22 +87,16 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 						collisionPadding={8}
 						aria-label={targetName(run, menu.target)}
 						onCloseAutoFocus={restoreFocus}
+						onKeyDown={chooseByKey}
 					>
 						<Menu.Label className="menu-label label">{targetName(run, menu.target)}</Menu.Label>
-						<ActionItems
-							actions={menu.actions ?? availableActions(run, menu.target)}
-							onChoose={menu.onChoose ?? ((action) => void performAction(app, run, menu.target, action, menu))}
-							onPoint={aimAtLink}
-						/>
+						<ActionItems actions={actions} onChoose={choose} onPoint={aimAtLink} />
 						{noteTarget?.kind === "node" && (
 							<MenuItem
 								label={strings.notes.newHere}
 								icon={<MessageSquarePlus size={16} aria-hidden="true" />}
-								shortcut="o"
-								onSelect={() => {
-									void run.selection.select(noteTarget);
-									writeNote(run);
-								}}
+								shortcut={noteKey}
+								onSelect={() => writeNoteAt(noteTarget)}
 							/>
 						)}
 					</Menu.Content>

@@ -54,11 +54,13 @@ function onTap(view: TopologyView, event: EventObject, noteField: HTMLElement | 
 	// The tap chooses a note's node. While the user writes, one that misses must not replace the panel either.
 	const isForNote =
 		view.run.state.side === "notes" && !isCompared && selection.tool.kind === "select" && hit?.kind !== "toggle";
+	// The Clock tool stays armed, and a comparison has no toolbar that would show this.
+	const skipsClock = isCompared && selection.tool.kind === "clock" && (hit?.kind === "link" || hit?.kind === "links");
 	if (isForNote && target?.kind === "node") void selection.select(target);
 	else if (isForNote && noteField !== null && hit?.kind !== "group") void selection.select(null);
 	else if (token?.event !== undefined && !isCompared) selection.inspect({ kind: "event", index: token.event }, token);
 	else if (hit?.kind === "toggle") toggleGroupOf(view, hit.first);
-	else if (selection.tool.kind !== "select") {
+	else if (selection.tool.kind !== "select" && !skipsClock) {
 		// A finger does not hover, so its last aim would stay.
 		if (event.originalEvent.type.startsWith("touch")) aimAt(view, null);
 		void applyTool(view, { target, at, keepsTool: event.originalEvent.shiftKey });
