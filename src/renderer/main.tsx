@@ -15,6 +15,7 @@ import { isDesktop } from "./connection/transport.ts";
 import { connectDesktopMenus } from "./desktop-menus.ts";
 import { loadFonts } from "./drawing/load-fonts.ts";
 import { guardUnsavedWork } from "./features/connection-lost/unsaved-work.ts";
+import { draftBackup } from "./features/run/state/notes/draft-backup.ts";
 import { keepNoteDrafts } from "./features/run/state/notes/note-drafts.ts";
 import { UnexpectedError } from "./parts/UnexpectedError.tsx";
 import { submitFormsByScript } from "./shell/form-submission.ts";
@@ -59,7 +60,8 @@ guardUnsavedWork(app);
 keepNoteDrafts(app.noteDrafts);
 if (isDesktop()) {
 	connectDesktopMenus(app);
-	forgetRecoveryOnUnload();
+	app.noteDrafts.backup = draftBackup;
+	forgetRecoveryOnUnload(app.noteDrafts);
 }
 watchPlatform(app);
 removeStaleNotices(app.store, window);

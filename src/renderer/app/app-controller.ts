@@ -167,6 +167,7 @@ export class AppController implements AppHost {
 			}
 			if (isReturning) this.#pauseIfEndless();
 			previous?.close();
+			this.noteDrafts.recover(run.session);
 			if (isReturning && this.noteDrafts.hasUnsaved(run.session)) opened.panels.openDetails("notes");
 			this.#positionKeeper?.close();
 			this.#positionKeeper = new PositionKeeper(opened);

@@ -2,7 +2,7 @@
  * Brings the desktop's window back to its screen and its unfinished notes after its page has crashed. The history's state
  * is lost with the page's process, but session storage is not.
  */
-import { noteDraftsKey } from "../features/run/state/notes/note-drafts.ts";
+import { type NoteDrafts, noteDraftsKey } from "../features/run/state/notes/note-drafts.ts";
 import type { NavigationDependencies } from "../shell/navigation.ts";
 import { readStored, writeStored } from "../state/session-storage.ts";
 
@@ -44,8 +44,9 @@ export function createRecoverableHistory(): NavigationDependencies["history"] {
 }
 
 /** Before the desktop's page unloads normally, the user has chosen to discard its unsaved work. */
-export function forgetRecoveryOnUnload(): void {
+export function forgetRecoveryOnUnload(noteDrafts: NoteDrafts): void {
 	window.addEventListener("pagehide", () => {
 		for (const key of Object.values(storageKeys)) writeStored(key, null);
+		noteDrafts.discardBackup();
 	});
 }

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { listUnsavedWrites } from "../../../../state/unsaved-work.ts";
+import { listUnsavedWrites, unsavedWriters } from "../../../../state/unsaved-work.ts";
+import { draftBackup } from "./draft-backup.ts";
 import { keepNoteDrafts, NoteDrafts } from "./note-drafts.ts";
 
 test("a draft is unsaved work that follows its session until it is deleted", () => {
@@ -25,14 +26,19 @@ test("an edit survives the new id of its note, and is unsaved only if it differs
 	expect(drafts.hasUnsaved("monday")).toBe(false);
 });
 
-test("a draft survives a reload until it is added or discarded", () => {
+function stubStorage(name: "sessionStorage" | "localStorage"): Map<string, string> {
 	const stored = new Map<string, string>();
-	vi.stubGlobal("sessionStorage", {
+	vi.stubGlobal(name, {
 		getItem: (key: string) => stored.get(key) ?? null,
 		setItem: (key: string, text: string) => stored.set(key, text),
 		removeItem: (key: string) => stored.delete(key),
 	});
 	onTestFinished(() => void vi.unstubAllGlobals());
+	return stored;
+}
+
+test("a draft survives a reload until it is added or discarded", () => {
+	stubStorage("sessionStorage");
 	const loadPage = (): NoteDrafts => {
 		const drafts = new NoteDrafts();
 		keepNoteDrafts(drafts);
@@ -44,4 +50,40 @@ test("a draft survives a reload until it is added or discarded", () => {
 	expect(reloaded.get("monday", null)).toBe("Half a thought");
 	reloaded.set("monday", null, null);
 	expect(loadPage().get("monday", null)).toBeNull();
+});
+
+function openWindow(): NoteDrafts {
+	const drafts = new NoteDrafts();
+	drafts.backup = draftBackup;
+	onTestFinished(() => void unsavedWriters.delete(drafts));
+	return drafts;
+}
+
+test("a draft of a killed application returns with its session, even after a rename", () => {
+	const stored = stubStorage("localStorage");
+	openWindow().set("monday", null, "Half a thought");
+	const restarted = openWindow();
+	expect(restarted.hasUnsaved("monday")).toBe(true);
+	restarted.moveSession("monday", "tuesday");
+	const third = openWindow();
+	third.recover("tuesday");
+	expect(third.get("tuesday", null)).toBe("Half a thought");
+	third.set("tuesday", null, null);
+	expect(stored.size).toBe(0);
+});
+
+test("a window that discards its drafts leaves those of another window", () => {
+	stubStorage("localStorage");
+	const [first, second] = [openWindow(), openWindow()];
+	first.set("monday", null, "Half a thought");
+	second.set("tuesday", null, "Another thought");
+	second.discardBackup();
+	expect(["monday", "tuesday"].map((session) => openWindow().hasUnsaved(session))).toEqual([true, false]);
+});
+
+test("a damaged backup is ignored", () => {
+	const stored = stubStorage("localStorage");
+	openWindow().set("monday", null, "Half a thought");
+	for (const key of stored.keys()) stored.set(key, '[{"text":1}]');
+	expect(openWindow().hasUnsaved("monday")).toBe(false);
 });

@@ -2,20 +2,14 @@
  * Keeps unfinished notes and edits of notes by session, so that they survive a change of branch and leaving the run.
  * They count as unsaved work until they are saved or discarded. No rendering.
  */
-import type { NoteView } from "../../../../state/contract-types.ts";
 import { readStored, writeStored } from "../../../../state/session-storage.ts";
 import { Store } from "../../../../state/store.ts";
 import { type UnsavedInput, type UnsavedItem, unsavedWriters } from "../../../../state/unsaved-work.ts";
 import { strings } from "../../../../strings.ts";
+import type { Draft, draftBackup } from "./draft-backup.ts";
 
 /** The note that is being edited; null for a new one. */
-export type DraftSubject = Pick<NoteView, "wallMs" | "eventIndex" | "text"> | null;
-
-interface Draft {
-	readonly session: string;
-	readonly subject: DraftSubject;
-	readonly text: string;
-}
+export type DraftSubject = Draft["subject"];
 
 export const noteDraftsKey = "quorate.noteDrafts";
 
@@ -23,8 +17,24 @@ export const noteDraftsKey = "quorate.noteDrafts";
 const isSameSubject = (a: DraftSubject, b: DraftSubject): boolean =>
 	a?.wallMs === b?.wallMs && a?.eventIndex === b?.eventIndex;
 
+const isUnsaved = ({ subject, text }: Draft): boolean => text.trim() !== "" && text !== subject?.text;
+
 export class NoteDrafts implements UnsavedInput {
 	readonly store = new Store<{ readonly drafts: readonly Draft[] }>({ drafts: [] });
+	/** Only the desktop has one. A browser does not tell a reload from a close that discards the drafts. */
+	backup: typeof draftBackup | null = null;
+
+	/** Takes over the drafts of a session that a killed application has left. */
+	recover(session: string): void {
+		const { drafts } = this.store.get();
+		if (drafts.some((draft) => draft.session === session)) return;
+		this.#publish([...drafts, ...(this.backup?.read(session) ?? [])]);
+	}
+
+	/** Call when the user has chosen to discard this window's drafts. */
+	discardBackup(): void {
+		for (const { session } of this.store.get().drafts) this.backup?.write(session, []);
+	}
 
 	/** @returns null if there is no draft */
 	get(session: string, subject: DraftSubject): string | null {
@@ -41,6 +51,7 @@ export class NoteDrafts implements UnsavedInput {
 
 	/** Follows a renamed session. @param newName null if the session was deleted */
 	moveSession(session: string, newName: string | null): void {
+		this.recover(session);
 		const drafts = this.store.get().drafts.flatMap((draft) => {
 			if (draft.session !== session) return [draft];
 			return newName === null ? [] : [{ ...draft, session: newName }];
@@ -49,17 +60,21 @@ export class NoteDrafts implements UnsavedInput {
 	}
 
 	hasUnsaved(session: string): boolean {
-		return this.listUnsaved().some(({ place }) => place === session);
+		const drafts = [...this.store.get().drafts, ...(this.backup?.read(session) ?? [])];
+		return drafts.some((draft) => draft.session === session && isUnsaved(draft));
 	}
 
 	listUnsaved(): readonly UnsavedItem[] {
 		return this.store
 			.get()
-			.drafts.filter(({ subject, text }) => text.trim() !== "" && text !== subject?.text)
+			.drafts.filter(isUnsaved)
 			.map(({ session, text }) => ({ place: session, name: strings.unsavedWork.note, text }));
 	}
 
 	#publish(drafts: readonly Draft[]): void {
+		const sessions = new Set([...this.store.get().drafts, ...drafts].map(({ session }) => session));
+		const bySession = Map.groupBy(drafts, ({ session }) => session);
+		for (const session of sessions) this.backup?.write(session, bySession.get(session) ?? []);
 		this.store.set({ drafts });
 		if (drafts.length > 0) unsavedWriters.add(this);
 		else unsavedWriters.delete(this);

@@ -1,0 +1,36 @@
+/**
+ * Copies unfinished notes to local storage, which outlasts a killed application. All windows share that storage, so each
+ * session has its own entry, and a window touches only the entries of its own drafts. No rendering.
+ */
+import { z } from "zod";
+
+const draftSchema = z.object({
+	session: z.string(),
+	subject: z.object({ wallMs: z.number(), eventIndex: z.number(), text: z.string() }).nullable(),
+	text: z.string(),
+});
+
+export type Draft = Readonly<z.infer<typeof draftSchema>>;
+
+const keyOf = (session: string): string => `quorate.noteDrafts ${session}`;
+
+export const draftBackup = {
+	/** Empty if the entry is missing or unreadable. */
+	read(session: string): readonly Draft[] {
+		try {
+			return z.array(draftSchema).parse(JSON.parse(localStorage.getItem(keyOf(session)) ?? "[]"));
+		} catch {
+			return [];
+		}
+	},
+
+	/** @param drafts none removes the entry */
+	write(session: string, drafts: readonly Draft[]): void {
+		try {
+			if (drafts.length === 0) localStorage.removeItem(keyOf(session));
+			else localStorage.setItem(keyOf(session), JSON.stringify(drafts));
+		} catch {
+			// If the storage is full, the draft still lasts as long as its window.
+		}
+	},
+};
