@@ -54,7 +54,8 @@ export function originPhrase({ from }: CheckInterval, plan: Plan): string {
 export function periodPhrase({ from, to }: CheckInterval, plan: Plan): string {
 	if (isStart(from)) return to.kind === "end" ? "" : ` before ${pointText(to, plan)}`;
 	const start = pointText(from, plan);
-	if (to.kind === "end") return from.kind === "event" && from.offsetUs > 0 ? ` from ${start} on` : ` after ${start}`;
+	// "failed after 2 s" would read as a duration.
+	if (to.kind === "end") return from.kind === "event" && from.offsetUs === 0 ? ` after ${start}` : ` from ${start} on`;
 	if (from.kind === "event" && to.kind === "event" && isSameEvent(from, to) && from.offsetUs === 0)
 		return ` within ${formatDurationText(to.offsetUs)} of ${start}`;
 	return ` between ${start} and ${pointText(to, plan)}`;

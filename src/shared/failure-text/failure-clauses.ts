@@ -259,7 +259,7 @@ export function failureClause(context: Context): string | null {
 		default: {
 			const clause = amountClause(subject, context);
 			const period = periodPhrase(when, plan);
-			// "took longer than 2 s after 3 s" would be hard to read.
+			// "took longer than 2 s from 3 s on" would be hard to read.
 			const isCounted = subject.kind === "deadline" && when.from.kind === "at" && period !== "";
 			return clause === null ? null : `${clause}${isCounted ? ", counting those that began" : ""}${period}`;
 		}
