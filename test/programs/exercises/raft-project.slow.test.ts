@@ -9,13 +9,18 @@ import { prepareSearch } from "../../../src/engine/search/search-setup.ts";
 import { runSeed } from "../../../src/engine/search/seed-search.ts";
 import { readExercise } from "../../../src/main/lesson-catalog/lesson-exercise.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { RunAccount } from "../../../src/main/run/run-account.ts";
 import { captions } from "../../../src/os/program/captions.ts";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
+import { listFaultRows } from "../../../src/renderer/features/run/status/fault-rows.ts";
+import { assessSituation } from "../../../src/renderer/features/run/status/situation.ts";
+import { describeSituation } from "../../../src/renderer/features/run/status/status-sentence.ts";
 import { decodeRecord, kindId } from "../../../src/shared/events/event-record.ts";
 import { describeLab } from "../../../src/shared/lab/compile.ts";
 import type { ProgramLanguage } from "../../../src/shared/program/language.ts";
 import { LatestFacts } from "../../../src/shared/projection/latest-facts.ts";
 import { type Message, ProgramTraffic } from "../../../src/shared/projection/program-traffic.ts";
+import { Projection } from "../../../src/shared/projection/projection.ts";
 import { sample, seedCount } from "../../support/depth.ts";
 import { runPlan } from "../../support/runs/lab-run.ts";
 import { exerciseLab, mistakeOf, solutionOf, sourceOf } from "./exercise-cases.ts";
@@ -148,6 +153,27 @@ describe("the runs of a seed", () => {
 		if (result.status !== "finished") throw new Error(result.reason);
 		return { ...result, plan: setup.plan };
 	}
+
+	test("do not list the closing pause among the window's active faults", () => {
+		const { plan } = compile(exerciseLab("raft", solutionOf("raft")), registry, {});
+		const account = new RunAccount(plan, registry);
+		const projection = new Projection(plan);
+		runPlan(plan, 1, { observers: [account, { onEvent: (words, start) => projection.apply(words, start) }] });
+		const view = projection.snapshot();
+		const health = { ...account.healthAt({ atUs: view.virtualUs, reachedUs: plan.untilUs }), eventCount: view.events };
+		expect(view.nodes.filter(({ status }) => status === "paused")).toHaveLength(3);
+		const countPauses = (periods: typeof health.faults): number =>
+			listFaultRows(view, periods, plan).filter(({ kind }) => kind === "pause").length;
+		expect(countPauses(health.faults)).toBe(0);
+		const snapshot = { view, checks: [] };
+		const situation = assessSituation({ plan, snapshot, health, conclusion: undefined, account: "current" });
+		expect(describeSituation(situation, plan).text).toBe("the network is partitioned. The judge has paused all nodes.");
+
+		const ofUser = health.faults.map((period) => ({ ...period, owner: "user" as const }));
+		expect(countPauses(ofUser)).toBeGreaterThan(0);
+		const resumedLater = health.faults.map((period) => ({ ...period, endUs: period.endUs ?? plan.untilUs }));
+		expect(countPauses(resumedLater)).toBeGreaterThan(0);
+	});
 
 	test("count the pauses that end as faults, but not the closing one", () => {
 		const counts = [1, 2, 3, 4, 5, 6].map((seed) => {

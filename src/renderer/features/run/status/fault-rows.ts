@@ -12,6 +12,7 @@ import type { NodeGroup } from "../../../../shared/view/outline.ts";
 import { strings } from "../../../strings.ts";
 import { reconnection, repairLines, repairsOf } from "../actions/repairs.ts";
 import { groupsOf } from "../actions/targets.ts";
+import { withoutClosingPause } from "./closing-pause.ts";
 import { activeFaultsOf, groupFaults, singleFaults } from "./fault-groups.ts";
 
 const labels = strings.overview.faults;
@@ -90,7 +91,7 @@ export function listFaultRows(
 	periods: readonly FaultPeriod[],
 	plan: Plan,
 ): readonly ActiveFault[] {
-	const all = activeFaultsOf(view, plan);
+	const all = activeFaultsOf(withoutClosingPause(view, periods, plan), plan);
 	const known =
 		plan.hiddenFaults === undefined
 			? all

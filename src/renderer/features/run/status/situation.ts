@@ -19,6 +19,8 @@ import { who } from "../../../../shared/narration/turning-point.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import type { ServiceConclusion } from "../../../../shared/view/view.ts";
 import type { StateSnapshot } from "../../../state/contract-types.ts";
+import { strings } from "../../../strings.ts";
+import { isInClosingPause, withoutClosingPause } from "./closing-pause.ts";
 import { activeFaultsOf, groupFaults, singleFaults } from "./fault-groups.ts";
 import { listFaultRows } from "./fault-rows.ts";
 
@@ -111,7 +113,8 @@ function circumstancesOf({ plan, snapshot, health, account }: SituationInput): C
 	if (snapshot === null || account !== "current") return {};
 	const { virtualUs: atUs, events } = snapshot.view;
 	// A node that is starting again has been repaired. A request, such as a crowd's new rate, never gets a period.
-	const faults = activeFaultsOf(snapshot.view, plan).filter(({ kind }) => kind !== "restart" && kind !== "ask");
+	const view = withoutClosingPause(snapshot.view, health.faults, plan);
+	const faults = activeFaultsOf(view, plan).filter(({ kind }) => kind !== "restart" && kind !== "ask");
 	const hasUnreadEvents = health.eventCount < events;
 	return {
 		reason: health.reasons.find((reason) => !reason.isShortage && isActiveAt(reason, atUs)),
@@ -210,14 +213,16 @@ export function assessSituation(input: SituationInput): Situation {
 	const lab = { plan, groups: outlineLab(plan, captionsByName).groups };
 	// A row can fold several like faults, which the drawing shows one by one.
 	const rows = listFaultRows(snapshot.view, health.faults, plan);
+	const isClosing = isInClosingPause(snapshot.view, health.faults, plan);
+	const goodNews = conclusion?.isProblem ? null : (conclusion?.text ?? null);
 	return {
 		...measured,
-		faults: summariseFaults(snapshot.view, lab),
+		faults: summariseFaults(withoutClosingPause(snapshot.view, health.faults, plan), lab),
 		quorumFaults: lostQuorum === undefined ? [] : summariseQuorumFaults(lostQuorum, snapshot.view, lab),
 		faultCount: singleFaults(rows).filter(({ kind }) => kind !== "restart").length,
 		lostQuorum: lostQuorum?.text ?? null,
 		concerns: [problem, reason?.text, health.unhandled].filter((clause) => clause !== undefined),
-		conclusion: conclusion?.isProblem ? null : (conclusion?.text ?? null),
+		conclusion: isClosing ? strings.runStatus.closingPause : goodNews,
 		user: userOf(input, (nodes) => possessiveOf(nodes, snapshot.view, lab)),
 	};
 }

@@ -33,6 +33,7 @@ export const statusStrings = {
 	noFault: "no fault is active now",
 	faultsOver: (from: string, to: string, faults: string) =>
 		`Between ${from} and ${to}, ${faults}. No fault is active now.`,
+	closingPause: "the judge has paused all nodes",
 	severalFaults: "there were several faults",
 	violation: "an invariant was violated",
 	checksFailed: (count: number) => `${pluralise(count, "check")} failed during the run`,
