@@ -109,7 +109,10 @@ test("letters typed after a click reach the prompt, until the user leaves with E
 			await keyboard.press("Escape");
 			await page.getByRole("menu").waitFor({ state: "detached" });
 		},
-		() => driver.button("Cut").click(),
+		async () => {
+			await driver.button("Cut").click();
+			await page.locator(".tool-hint", { hasText: "Click a machine or a rack" }).waitFor();
+		},
 		// It only cancels the tool.
 		() => keyboard.press("Escape"),
 		() => page.getByRole("slider").click({ position: { x: 5, y: 5 } }),

@@ -33,12 +33,17 @@ export const toolStrings = {
 	hints: {
 		crash: { title: "Click a node to crash it", text: "It loses its memory." },
 		cut: { title: "Click a link to cut it", text: "A node or a group lists its links." },
+		cutInRacks: { title: "Click a machine or a rack", text: "Then choose a link to cut." },
 		partition: { title: "Click nodes, or draw around them", text: "Then confirm." },
 		clock: { title: "Click a node to change its clock", text: "Then drag its offset or its rate." },
 		repair: { title: "Click what is broken", text: "A node, a group, a link or a partition." },
 		other: (label: string, target: TargetKind) => ({
 			title: `${label.replace(/…$/, "")}: click ${targetNouns[target]}`,
 			text: target === "message" ? "Pause the run first." : "Shift keeps the tool.",
+		}),
+		otherInRacks: (label: string) => ({
+			title: `${label.replace(/…$/, "")}: click a machine or a rack`,
+			text: "Then choose a link.",
 		}),
 		cancel: "Esc cancels.",
 		keys: "Arrow keys move. Enter applies.",

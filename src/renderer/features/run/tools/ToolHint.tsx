@@ -17,16 +17,24 @@ const labels = strings.faultTools;
 /** The hint fades when the pointer comes this close, because it may cover a target. */
 const fadeDistancePx = 4;
 
-function hintOf(tool: FaultTool): { readonly title: string; readonly text: string } {
+function hintOf(tool: FaultTool, showsRacks: boolean): { readonly title: string; readonly text: string } {
 	const { hints } = labels;
 	if (tool === crashTool) return hints.crash;
-	if (tool === cutTool) return hints.cut;
+	if (tool === cutTool) return showsRacks ? hints.cutInRacks : hints.cut;
+	if (tool.kind === "action" && tool.target === "link" && showsRacks) return hints.otherInRacks(tool.label);
 	if (tool.kind === "action") return hints.other(tool.label, tool.target);
 	return hints[tool.kind];
 }
 
-/** @param id for the drawing's `aria-describedby` */
-export function ToolHint({ tool, id }: { readonly tool: FaultTool; readonly id: string }): ReactElement {
+interface ToolHintProps {
+	readonly tool: FaultTool;
+	/** For the drawing's `aria-describedby`. */
+	readonly id: string;
+	/** The drawing of racks has no links to click. */
+	readonly showsRacks: boolean;
+}
+
+export function ToolHint({ tool, id, showsRacks }: ToolHintProps): ReactElement {
 	const hintRef = useRef<HTMLParagraphElement>(null);
 	const [isFaded, setFaded] = useState(false);
 	useEffect(() => {
@@ -38,7 +46,7 @@ export function ToolHint({ tool, id }: { readonly tool: FaultTool; readonly id: 
 		return () => window.removeEventListener("pointermove", onMove);
 	}, []);
 	const isRejected = useStore(useApp().store, ({ rejection }) => rejection !== null);
-	const { title, text } = hintOf(tool);
+	const { title, text } = hintOf(tool, showsRacks);
 	return (
 		<p
 			ref={hintRef}

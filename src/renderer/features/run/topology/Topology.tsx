@@ -49,6 +49,7 @@ const emptyOverlay: Overlay = {
 	groups: "none",
 	hasHiddenNodes: false,
 	showsWiring: false,
+	showsRacks: false,
 	isOversized: false,
 	work: [],
 };
@@ -188,7 +189,7 @@ export function Topology({ pair }: TopologyProps): ReactElement {
 			/>
 			<canvas ref={staticCanvas} className="topology-canvas" />
 			<canvas ref={messageCanvas} className="topology-canvas" />
-			{hasHint && <ToolHint tool={tool} id={hintId} />}
+			{hasHint && <ToolHint tool={tool} id={hintId} showsRacks={overlay.showsRacks} />}
 			<PartitionPrompt onDone={() => containerRef.current?.focus()} />
 			{view !== null && (
 				<>

@@ -31,6 +31,7 @@ export interface Overlay {
 	readonly groups: "none" | "collapsed" | "expanded";
 	readonly hasHiddenNodes: boolean;
 	readonly showsWiring: boolean;
+	readonly showsRacks: boolean;
 	readonly isOversized: boolean;
 	/** The flows, gauges and shelves as text. Empty during play, when nobody could follow it. */
 	readonly work: readonly string[];
@@ -156,6 +157,7 @@ export class Scene implements Drawing {
 		const overlay: Overlay = {
 			legend: { ...legend, key: isTelling ? [] : [...legend.key, ...timers] },
 			showsWiring: layout.flowView === undefined,
+			showsRacks: layout.flowView?.racks !== undefined,
 			isOversized: this.#graph.isOversized,
 			work: isPlaying(state) ? [] : describeWork(layout, scene),
 			healAt: layout.boundary === undefined ? null : this.#graph.toStage(centreOf(layout.boundary.label)),
