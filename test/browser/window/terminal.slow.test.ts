@@ -124,7 +124,11 @@ test("letters typed after a click reach the prompt, until the user leaves with E
 	}
 	expect(await page.locator(".tool-hint").count()).toBe(0);
 
+	await page.mouse.click(second.x, second.y);
 	await keyboard.press("Escape");
+	// Had the machine stayed selected, this would slow it down.
+	await keyboard.type("s");
+	await page.getByText("Select a node, link or message first.").waitFor();
 	await page.mouse.click(second.x, second.y);
 	await keyboard.press("Space");
 	await page.locator(".transport").getByRole("button", { name: "Pause" }).click();

@@ -47,7 +47,10 @@ function watchInput({ terminal, selection }: RunController, signal: AbortSignal)
 		const { key, ctrlKey, metaKey, target } = event;
 		isTabbing = key === "Tab";
 		if (hasPopup() || modifierKeys.includes(key)) return;
-		if (key === "Escape" && isInTerminal(target) && selection.tool.kind !== "select") {
+		const isEscaping = key === "Escape" && isInTerminal(target);
+		// Otherwise a user who types on would crash, pause or slow the selected node with the shortcuts.
+		if (isEscaping && selection.tool.kind === "select") void selection.select(null);
+		if (isEscaping && selection.tool.kind !== "select") {
 			// The tool's hint promises this. The next Esc leaves the terminal.
 			selection.pick([]);
 			selection.arm(selectTool);
