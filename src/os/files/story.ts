@@ -79,7 +79,7 @@ export function explainOpening(
 			);
 			const left = needed === 1 ? "has no replica left" : `needs ${needed} shards and has ${listedCount}`;
 			return {
-				reasons: [reasonAt(node, "files.lost", `${node} cannot open ${file}:`, `one of its blocks ${left}.`)],
+				reasons: [reasonAt(node, "files.lost", `${node} cannot open ${file}:`, `a block ${left}.`)],
 				path: [asking, { text: `That block was stored on ${clauses.join(", and on ")}.` }],
 				notes: fates.flatMap(([, nodes]) => nodes.map(([holder]) => ({ node: holder, text: "had the block" }))),
 			};
@@ -92,8 +92,8 @@ export function explainOpening(
 		const nodes = holders.flat();
 		const detail =
 			needed === 1
-				? `one of its blocks is stored only on ${listText(nodes, many)}, ${whichClause(scene, nodes, atUs)}.`
-				: `one of its blocks needs ${needed} shards, and only ${reachedCount} can be reached.`;
+				? `a block is stored only on ${listText(nodes, many)}, ${whichClause(scene, nodes, atUs)}.`
+				: `a block needs ${needed} shards, and only ${reachedCount} can be reached.`;
 		const reasons = [reasonAt(node, "files.outOfReach", `${node} cannot open ${file}:`, detail)];
 		return {
 			reasons,
@@ -148,7 +148,7 @@ function explainMissingReplicas(scene: Scene): Tale | null {
 		settingsOf(scene, { node, service: "files-steward" }, asMap).repairs === "off"
 			? ", and repairs are turned off"
 			: "";
-	const detail = `one of its blocks has ${thin.standing} of ${thin.wanted}${cause}.`;
+	const detail = `a block has ${thin.standing} of ${thin.wanted}${cause}.`;
 	return { reasons: [reasonAt(node, "files.thin", `${thin.path} lacks replicas:`, detail)], path: [], atUs };
 }
 

@@ -8,7 +8,7 @@ const cases: readonly ReasonCase[] = [
 		lab: "three-copies",
 		variant: "one-copy",
 		until: "27500ms",
-		text: "laptop cannot open photo.jpg: one of its blocks is stored only on texas-1, which is down.",
+		text: "laptop cannot open photo.jpg: a block is stored only on texas-1, which is down.",
 	},
 	{
 		code: "files.lost",
@@ -16,7 +16,7 @@ const cases: readonly ReasonCase[] = [
 		variant: "no-sync",
 		until: "23s",
 		check: "opens",
-		text: "laptop cannot open photo.jpg: one of its blocks has no replica left.",
+		text: "laptop cannot open photo.jpg: a block has no replica left.",
 	},
 	{
 		code: "files.corrupted",
@@ -48,7 +48,7 @@ const cases: readonly ReasonCase[] = [
 		variant: "no-repairs",
 		until: "47s",
 		check: "whole-again",
-		text: "photo.jpg lacks replicas: one of its blocks has 1 of 3, and repairs are turned off.",
+		text: "photo.jpg lacks replicas: a block has 1 of 3, and repairs are turned off.",
 	},
 	{
 		code: "shell.fileGone",

@@ -59,7 +59,7 @@ const cases: readonly ReasonCase[] = [
 		commands: ["6s crash role:worker", "9s restart names-a names-b"],
 		until: "31s",
 		check: "no-error",
-		text: "laptop cannot open notes.txt: one of its blocks is stored only on b3, a3 and c3, which are down.",
+		text: "laptop cannot open notes.txt: a block is stored only on b3, a3 and c3, which are down.",
 	},
 	{
 		code: "files.corrupted",

@@ -82,7 +82,7 @@ const workerOf = ({ truth, node }: Told) => readWorkerConfig(truth.settingsOf(no
 
 export const storageOracles: Oracles = {
 	"files.lost": {
-		"NODE cannot open TEXT: one of its blocks (?:has no replica left|needs NUMBER shards and has NUMBER).": (
+		"NODE cannot open TEXT: a block (?:has no replica left|needs NUMBER shards and has NUMBER).": (
 			told,
 			node,
 			file,
@@ -96,18 +96,22 @@ export const storageOracles: Oracles = {
 		}),
 	},
 	"files.outOfReach": {
-		"NODE cannot open TEXT: one of its blocks is stored only on NODES, which (?:is|are) (?:down|paused|out of reach).":
-			(told, node, file, list) => {
-				const fitting = holdersByBlock(told).filter((holders) => isAmong(list, holders));
-				return {
-					...opens(told, node, file, ["unavailable", "lost", undefined]),
-					...areSilent(told, namesOf(list)),
-					"they have a block that no reachable machine has": fitting.some((holders) =>
-						holders.every((to) => !canAnswer(told, { from: node, to })),
-					),
-				};
-			},
-		"NODE cannot open TEXT: one of its blocks needs NUMBER shards, and only NUMBER can be reached.": (
+		"NODE cannot open TEXT: a block is stored only on NODES, which (?:is|are) (?:down|paused|out of reach).": (
+			told,
+			node,
+			file,
+			list,
+		) => {
+			const fitting = holdersByBlock(told).filter((holders) => isAmong(list, holders));
+			return {
+				...opens(told, node, file, ["unavailable", "lost", undefined]),
+				...areSilent(told, namesOf(list)),
+				"they have a block that no reachable machine has": fitting.some((holders) =>
+					holders.every((to) => !canAnswer(told, { from: node, to })),
+				),
+			};
+		},
+		"NODE cannot open TEXT: a block needs NUMBER shards, and only NUMBER can be reached.": (
 			told,
 			node,
 			file,
@@ -150,7 +154,7 @@ export const storageOracles: Oracles = {
 		}),
 	},
 	"files.thin": {
-		"TEXT lacks replicas: one of its blocks has NUMBER of NUMBER(, and repairs are turned off)?.": (
+		"TEXT lacks replicas: a block has NUMBER of NUMBER(, and repairs are turned off)?.": (
 			told,
 			file,
 			standing,
