@@ -94,3 +94,14 @@ test("the count of faults has each machine that is down or slow", () => {
 	];
 	expect(sentencesOf(30, faults).at(-1)).toMatch(/I\/O error\. 5 faults are active\.$/);
 });
+
+test("a lost majority is named if a long command leaves no room for its servers", () => {
+	const faults: Faults = [
+		typed(3, "echo milk > notes.txt"),
+		[6, "crash names-a names-b a1 a4 b3 c2"],
+		typed(7, "cat notes.txt notes.txt | grep milk | wc"),
+	];
+	expect(sentencesOf(30, faults).at(-1)).toBe(
+		"Not working: names-a and names-b are down. The name service needs 2 of its 3 servers.",
+	);
+});
