@@ -5,7 +5,7 @@ import { FileSummaries } from "../../../src/main/catalog/file-summaries.ts";
 import { listLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { listLabs } from "../../../src/main/log-queries/labs.ts";
 import { registry } from "../../../src/os/registry.ts";
-import { listEntries } from "../../../src/renderer/features/start/state/finder.ts";
+import { findLabs, listEntries } from "../../../src/renderer/features/start/state/finder.ts";
 import { correctQuery, searchItems } from "../../../src/shared/text/keyword-search.ts";
 import { CourseAuthor, quizLesson } from "../../support/teaching/course.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
@@ -46,6 +46,12 @@ test.each([
 test.each(["skew", "clock skew"])("a search for %s finds the labs in which a clock matters", (query) => {
 	const labs = ["split-brain", "failure-detectors", "which-came-first", "clock-sync"];
 	expect(find(query)).toEqual(expect.arrayContaining(labs.map((id) => `lab ${id}`)));
+});
+
+test("the page of labs puts the lab about Raft before those that merely use it", () => {
+	const found = findLabs(listings.labs, "Raft").flatMap(({ labs }) => labs.map(({ id }) => id));
+	expect(found[0]).toBe("leader-election");
+	expect(found).toContain("one-computer");
 });
 
 test("CAP in capitals does not find capacity", () => {

@@ -1,13 +1,11 @@
 /** The bundled labs as searchable cards, grouped by topic. */
 import { type ReactElement, useState } from "react";
-import { groupByTopic } from "../../../shared/lab/topics.ts";
-import { searchItems } from "../../../shared/text/keyword-search.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { LabCard } from "./LabCard.tsx";
 import { FileProblems } from "./Lessons.tsx";
-import { labEntry } from "./state/finder.ts";
+import { findLabs } from "./state/finder.ts";
 
 const labels = strings.start;
 /** Path prefix of the bundled lab files. */
@@ -18,8 +16,7 @@ export function Labs(): ReactElement {
 	const labs = useStore(app.store, (state) => state.labs).filter(({ isOwn }) => !isOwn);
 	const invalid = useStore(app.store, (state) => state.invalidLabs).filter(({ lab }) => lab === undefined);
 	const [search, setSearch] = useState("");
-	const found = new Set(searchItems(labs.map(labEntry), search).map(({ item }) => item.id));
-	const matches = search.trim() === "" ? labs : labs.filter(({ id }) => found.has(id));
+	const matches = findLabs(labs, search);
 	return (
 		<section aria-labelledby="labs-title">
 			<div className="section-head">
@@ -38,7 +35,7 @@ export function Labs(): ReactElement {
 				summary={strings.ownLabs.invalid(invalid.map(({ file }) => file.replace(labsFolder, "")))}
 				files={invalid}
 			/>
-			{groupByTopic(matches).map(({ topic, labs: group }) => {
+			{matches.map(({ topic, labs: group }) => {
 				const { title, question } = labels.topics[topic ?? "others"];
 				const key = topic ?? "others";
 				return (

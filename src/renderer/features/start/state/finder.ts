@@ -6,7 +6,7 @@ import type { CourseItem } from "../../../../application/course/course.ts";
 import type { LessonListing } from "../../../../application/lesson/lesson-listing.ts";
 import { positionOnPath } from "../../../../application/lesson/lesson-order.ts";
 import { groupByTopic } from "../../../../shared/lab/topics.ts";
-import type { Searchable } from "../../../../shared/text/keyword-search.ts";
+import { type Searchable, searchItems } from "../../../../shared/text/keyword-search.ts";
 import type { LabSummary } from "../../../state/contract-types.ts";
 import { strings } from "../../../strings.ts";
 import { coursePath } from "./course-path.ts";
@@ -27,7 +27,7 @@ export interface Entry extends Searchable {
 export const kindOfLesson = ({ isExercise, isDesign }: LessonListing): "lesson" | "exercise" | "design" =>
 	isDesign ? "design" : isExercise ? "exercise" : "lesson";
 
-export const labEntry = ({ id, title, shows, topic, keywords, isOwn }: LabSummary): Entry => ({
+const labEntry = ({ id, title, shows, topic, keywords, isOwn }: LabSummary): Entry => ({
 	kind: topic === "real-outages" ? "outage" : "lab",
 	id,
 	position: 0,
@@ -37,6 +37,15 @@ export const labEntry = ({ id, title, shows, topic, keywords, isOwn }: LabSummar
 	// A service's keywords also describe the labs that use it only in passing.
 	mentions: [...keywords, id, strings.start.topics[topic ?? "others"].title],
 });
+
+/** The matching labs by topic, with the best match first. An empty query keeps all, in their usual order. */
+export function findLabs(labs: readonly LabSummary[], query: string): ReturnType<typeof groupByTopic<LabSummary>> {
+	const groups = groupByTopic(labs);
+	if (query.trim() === "") return groups;
+	const entries = groups.flatMap((group) => group.labs).map((lab) => ({ ...labEntry(lab), lab }));
+	const matches = searchItems(entries, query).map(({ item }) => item.lab);
+	return [...Map.groupBy(matches, ({ topic }) => topic)].map(([topic, group]) => ({ topic, labs: group }));
+}
 
 /** One jump of a clock breaks this lab's card. */
 const clockToolLab = "split-brain";
