@@ -13,6 +13,7 @@ import { faultChangeOf } from "../shared/events/node-faults.ts";
 import { decodeOrNull } from "../shared/events/preview.ts";
 import type { Plan } from "../shared/plan/plan.ts";
 import { changeText, driftText, factorText, jumpText } from "./band-amounts.ts";
+import { required } from "../shared/errors.ts";
 
 export const bandKinds = ["down", "paused", "slow", "drift", "jump", "partition", "cut", "clogged", "changed"] as const;
 export type BandKind = (typeof bandKinds)[number];
@@ -192,7 +193,7 @@ export class BandFold {
 
 	/** Opens one band if both directions are in the same state, otherwise one per direction. */
 	#updateLinkBands(slot: string, link: number, position: LogPosition): void {
-		const { forward, backward } = this.#linkStates.get(slot) as { forward: string; backward: string };
+		const { forward, backward } = required(this.#linkStates.get(slot), "the state of a link");
 		const isSymmetric = forward === backward;
 		const stateByDirection: { readonly [direction in LinkDirection]: string } = {
 			both: isSymmetric ? forward : "",

@@ -2,6 +2,8 @@
  * Renders a time series chart as inline SVG. Lines are distinguished by dash pattern and label as well as by colour.
  * Pure.
  */
+
+import { required } from "../shared/errors.ts";
 import type { DrawingColour, DrawingPalette } from "./palette.ts";
 import { clipText, element, svgDocument, svgNumber, svgText } from "./svg.ts";
 import { computeTicks, xOf } from "./time-scale.ts";
@@ -61,8 +63,7 @@ export function chartSvg({
 	const drawnLines = lines.slice(0, chartLinesMax);
 	let largestValue = valueMin;
 	for (const { values } of drawnLines)
-		for (let i = 0; i < values.length; i++)
-			if ((values[i] as number) > largestValue) largestValue = values[i] as number;
+		for (const value of Array.from(values)) if (value > largestValue) largestValue = value;
 	const axisMax = roundUp(largestValue);
 	const scale = { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - marginLeft - marginRight };
 	const yOf = (value: number): number =>
@@ -103,7 +104,7 @@ export function chartSvg({
 		// A dashed line has rings, so that the solid line's dot at the same place stays visible.
 		const dot = dashes[lineIndex] === undefined ? { r: 2, fill: stroke } : { r: 4, fill: "none" };
 		const dots = isolatedIndexes(values).map((i) =>
-			element("circle", { cx: xAt(i), cy: yOf(values[i] as number), ...dot, stroke }),
+			element("circle", { cx: xAt(i), cy: yOf(required(values[i], "a value")), ...dot, stroke }),
 		);
 		return [line, ...dots];
 	});
@@ -142,8 +143,7 @@ export function isolatedIndexes(values: ArrayLike<number | null | undefined>): n
 function linePath(values: ArrayLike<number>, xAt: (index: number) => number, yOf: (value: number) => number): string {
 	let pathData = "";
 	let isPenDown = false;
-	for (let i = 0; i < values.length; i++) {
-		const value = values[i] as number;
+	for (const [i, value] of Array.from(values).entries()) {
 		if (!Number.isFinite(value)) {
 			isPenDown = false;
 			continue;

@@ -2,6 +2,7 @@
  * Positions and icons of in-flight messages on the topology, shared by the window and SVG exports. Pure.
  */
 
+import { required } from "../shared/errors.ts";
 import type { DropReason } from "../shared/events/event-schema.ts";
 import { isReplyType, messageLabel } from "../shared/events/program-messages.ts";
 import type { FlightWait } from "../shared/events/snapshot.ts";
@@ -114,8 +115,9 @@ export class InFlightPositions {
 		const ratio = this.#progressRatio(flight, atUs);
 		if (ratio === undefined) return undefined;
 		const points = vertices.slice(1).flatMap((vertex, hop) => {
-			const link =
-				flight.link >= 0 ? flight.link : (planIndexOf(this.#plan).linkBetween(vertices[hop] as number, vertex) ?? -1);
+			const previous = required(vertices[hop], "the start of a hop");
+			const link = flight.link >= 0 ? flight.link : planIndexOf(this.#plan).linkBetween(previous, vertex);
+			if (link === undefined) return [];
 			return this.#plan.links[link]?.b === vertex ? pathOf(link) : pathOf(link).toReversed();
 		});
 		return points.length < 2 ? undefined : pointBeside(points, ratio);

@@ -1,6 +1,10 @@
 /** A `Surface` that renders to SVG elements. Pure. */
+
+import { required } from "../shared/errors.ts";
 import type { Area, PathPlacement, ShapeStyle, Stroke, Surface, TextStyle } from "./surface.ts";
 import { type Attributes, element, escapeXml, svgNumber, svgText, textWidth } from "./svg.ts";
+
+const numberAt = (stroke: Stroke, index: number): number => required(stroke[index], "a coordinate");
 
 function styleAttributes({ fill, fillOpacity, stroke, strokeOpacity, widthPx, dash }: ShapeStyle): Attributes {
 	return {
@@ -38,8 +42,9 @@ export class SvgSurface implements Surface {
 	bars(areas: Stroke, style: ShapeStyle): void {
 		let pathData = "";
 		for (let i = 0; i + 3 < areas.length; i += 4) {
-			const width = areas[i + 2] as number;
-			pathData += `M${svgNumber(areas[i] as number)} ${svgNumber(areas[i + 1] as number)}h${svgNumber(width)}v${svgNumber(areas[i + 3] as number)}h${svgNumber(-width)}Z`;
+			const [x, y] = [numberAt(areas, i), numberAt(areas, i + 1)];
+			const [width, height] = [numberAt(areas, i + 2), numberAt(areas, i + 3)];
+			pathData += `M${svgNumber(x)} ${svgNumber(y)}h${svgNumber(width)}v${svgNumber(height)}h${svgNumber(-width)}Z`;
 		}
 		if (pathData !== "") this.#parts.push(element("path", { d: pathData, ...styleAttributes(style) }));
 	}
@@ -52,7 +57,7 @@ export class SvgSurface implements Surface {
 		let pathData = "";
 		for (const stroke of strokes) {
 			for (let i = 0; i + 1 < stroke.length; i += 2)
-				pathData += `${i === 0 ? "M" : "L"}${svgNumber(stroke[i] as number)} ${svgNumber(stroke[i + 1] as number)}`;
+				pathData += `${i === 0 ? "M" : "L"}${svgNumber(numberAt(stroke, i))} ${svgNumber(numberAt(stroke, i + 1))}`;
 			if (isClosed) pathData += "Z";
 		}
 		if (pathData !== "") this.#parts.push(element("path", { d: pathData, ...styleAttributes(style) }));

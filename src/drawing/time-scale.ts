@@ -2,6 +2,7 @@
  * Time axis arithmetic from microseconds to days: conversion between time and pixels, zooming, panning and ticks.
  * Independent of DOM and rendering. Pure.
  */
+import { required } from "../shared/errors.ts";
 
 /** A time range mapped onto a width in pixels. */
 export interface TimeScale {
@@ -107,7 +108,7 @@ export interface Tick {
 /** The smallest step whose ticks are at least `gapPxMin` apart. */
 function tickStepUs(scale: TimeScale, gapPxMin: number): number {
 	const stepUsMin = usPerPx(scale) * gapPxMin;
-	return tickStepsUs.find((step) => step >= stepUsMin) ?? (tickStepsUs.at(-1) as number);
+	return tickStepsUs.find((step) => step >= stepUsMin) ?? required(tickStepsUs.at(-1), "a step");
 }
 
 export function computeTicks(scale: TimeScale, gapPxMin = 90): readonly Tick[] {

@@ -1,4 +1,5 @@
 /** Order, visibility and layout of the timeline's lanes, one per node. Pure. */
+import { required } from "../../shared/errors.ts";
 
 export interface LaneOrder {
 	/** A permutation of all nodes. */
@@ -55,7 +56,7 @@ export function moveLane({ order, hidden }: LaneOrder, node: number, direction: 
 	const moved = [...order];
 	const from = moved.indexOf(node);
 	let to = from + direction;
-	while (to >= 0 && to < moved.length && hidden.has(moved[to] as number)) to += direction;
+	while (to >= 0 && to < moved.length && hidden.has(required(moved[to], "a lane"))) to += direction;
 	if (from < 0 || to < 0 || to >= moved.length) return { order, hidden };
 	moved.splice(from, 1);
 	moved.splice(to, 0, node);

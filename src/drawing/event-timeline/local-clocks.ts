@@ -1,4 +1,6 @@
 /** Converts between simulation time and the nodes' local clocks, by linear interpolation of sampled readings. Pure. */
+
+import { required } from "../../shared/errors.ts";
 import type { TimeBounds } from "../time-scale.ts";
 
 export interface ClockReadings {
@@ -58,7 +60,7 @@ export class LocalClocks {
 		let earliestUs = startUs;
 		let aheadUs = 0;
 		for (let i = 0; i < nodes.length * points; i++) {
-			const us = wallUs[i] as number;
+			const us = required(wallUs[i], "a clock reading");
 			earliestUs = Math.min(earliestUs, us);
 			aheadUs = Math.max(aheadUs, us - this.#sampleTimeUs(i % points));
 		}
@@ -76,8 +78,8 @@ export class LocalClocks {
 		let lastUs = Number.NEGATIVE_INFINITY;
 		for (let row = 0; row < nodes.length && points >= 2 && stepUs > 0; row++) {
 			for (let sampleIndex = 0; sampleIndex + 1 < points; sampleIndex++) {
-				const a = wallUs[row * points + sampleIndex] as number;
-				const b = wallUs[row * points + sampleIndex + 1] as number;
+				const a = required(wallUs[row * points + sampleIndex], "a clock reading");
+				const b = required(wallUs[row * points + sampleIndex + 1], "a clock reading");
 				const ratios = ratiosWithin(a, b, fromUs, toUs, sampleIndex + 2 === points);
 				if (ratios === undefined) continue;
 				const sampleUs = this.#sampleTimeUs(sampleIndex);

@@ -1,4 +1,5 @@
 /** Groups consecutive local events whose marks would overlap. Pure. */
+import { required } from "../../shared/errors.ts";
 
 export interface LocalEventGroup {
 	/** Inclusive index range in the input. */
@@ -16,13 +17,13 @@ export interface LocalEventGroup {
 export function groupLocalEvents(xs: readonly number[], gapPx: number): readonly LocalEventGroup[] {
 	const groups: LocalEventGroup[] = [];
 	let from = 0;
-	for (let i = 1; i <= xs.length; i++) {
-		const previousX = xs[i - 1] as number;
-		const x = xs[i] ?? Number.POSITIVE_INFINITY;
+	for (const [to, x] of xs.entries()) {
+		const firstX = required(xs[from], "the first event of a group");
+		const nextX = xs[to + 1] ?? Number.POSITIVE_INFINITY;
 		// A long chain in one circle would show all its events at one time.
-		if (x - previousX < gapPx && x - (xs[from] as number) < 2 * gapPx) continue;
-		groups.push({ from, to: i - 1, xPx: ((xs[from] as number) + previousX) / 2, count: i - from });
-		from = i;
+		if (nextX - x < gapPx && nextX - firstX < 2 * gapPx) continue;
+		groups.push({ from, to, xPx: (firstX + x) / 2, count: to + 1 - from });
+		from = to + 1;
 	}
 	return groups;
 }

@@ -1,4 +1,6 @@
 /** Draws the timeline of a range with too many events: a histogram on each lane, with losses and faults. Pure. */
+
+import { required } from "../../shared/errors.ts";
 import type { Surface } from "../surface.ts";
 import type { TimelineLayout } from "./timeline-layout.ts";
 import { isLaneVisible, isXVisible, type TimelineScene } from "./timeline-scene.ts";
@@ -30,7 +32,7 @@ export function drawDensity(
 	const pen = { surface, palette };
 	const symbols = new Set<TimelineSymbol>();
 	let countMax = 1;
-	for (let i = 0; i < counts.length; i++) countMax = Math.max(countMax, counts[i] as number);
+	for (let i = 0; i < counts.length; i++) countMax = Math.max(countMax, required(counts[i], "a count"));
 	/** The x of each bucket's start, and of the last one's end. */
 	const edgesOf = (node: number): Float64Array =>
 		new Float64Array(buckets + 1).map((_, bucket) => layout.xAt(node, Math.min(headUs, fromUs + bucket * bucketUs)));
@@ -43,11 +45,11 @@ export function drawDensity(
 		const bars: number[] = [];
 		const crossXs: number[] = [];
 		for (let bucket = 0; bucket < buckets; bucket++) {
-			const count = counts[row * buckets + bucket] as number;
-			const lostCount = lost[row * buckets + bucket] as number;
+			const count = required(counts[row * buckets + bucket], "a count");
+			const lostCount = required(lost[row * buckets + bucket], "a count of losses");
 			if ((count === 0 && lostCount === 0) || fromUs + bucket * bucketUs > headUs) continue;
-			const left = edges[bucket] as number;
-			const right = edges[bucket + 1] as number;
+			const left = required(edges[bucket], "the edge of a bucket");
+			const right = required(edges[bucket + 1], "the edge of a bucket");
 			if (!isXVisible(scene, left) && !isXVisible(scene, right)) continue;
 			const barHeight = lanes.laneHeightPx * barHeightRatio * densityBarRatio(count, countMax);
 			if (count > 0) bars.push(left, y - barHeight / 2, Math.max(0.8, right - left - 0.4), barHeight);

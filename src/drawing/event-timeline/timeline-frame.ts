@@ -3,6 +3,7 @@
  * Pure.
  */
 
+import { required } from "../../shared/errors.ts";
 import { drawingLabels } from "../labels.ts";
 import { drawPin } from "../note-pin.ts";
 import { fitText, type Surface, type TextStyle, textWithBackground } from "../surface.ts";
@@ -71,7 +72,7 @@ export function drawAxis(
 	if (layout.stamps !== null) {
 		const step = Math.max(1, Math.ceil(layout.stamps.length / Math.max(1, scale.widthPx / timestampGapPx)));
 		for (let i = 0; i < layout.stamps.length; i += step) {
-			const stamp = layout.stamps[i] as number;
+			const stamp = required(layout.stamps[i], "a timestamp");
 			drawTickLabel(rankText(scene, stamp), layout.xOfRank(stamp));
 		}
 		return;

@@ -4,6 +4,7 @@
  */
 
 import { controlMarkOf } from "../../shared/command/control-marks.ts";
+import { required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { type Surface, textWithBackground } from "../surface.ts";
 import { groupLocalEvents } from "./local-event-groups.ts";
@@ -82,7 +83,12 @@ export function drawEvents(surface: Surface, scene: TimelineScene, layout: Timel
 		symbols.add(symbol);
 		if (highlight === "past" || highlight === "future") symbols.add(highlight);
 		// If a group contains the selected event, a click refers to that event.
-		marks.push({ x, y, count, index: indices.find((index) => index === selected) ?? (indices[0] as number) });
+		marks.push({
+			x,
+			y,
+			count,
+			index: indices.find((index) => index === selected) ?? required(indices[0], "the event of a mark"),
+		});
 	}
 	if (layout.vectors.size > 0) drawVectorClocks(surface, scene, layout, marks);
 	return { marks, symbols };
@@ -121,12 +127,12 @@ function placeLocalEvents(
 	return groupLocalEvents(xs, groupGapPx).map(({ from, to, xPx, count }) => {
 		const reachPx = localRadiusPx(count) + markRadiusPx;
 		// Raise local events that would hide a message mark.
-		while (nextMarkIndex < takenXs.length && (takenXs[nextMarkIndex] as number) < xPx - reachPx) nextMarkIndex++;
+		while ((takenXs[nextMarkIndex] ?? Number.POSITIVE_INFINITY) < xPx - reachPx) nextMarkIndex++;
 		const isCovering = (takenXs[nextMarkIndex] ?? Number.POSITIVE_INFINITY) < xPx + reachPx;
 		return {
 			// Around a message mark, the circle of a group would look like a highlight.
 			symbol: count === 1 || (isCovering && raisePx === 0) ? "local" : "localGroup",
-			node: (events[from] as DiagramEvent).node,
+			node: required(events[from], "an event").node,
 			x: xPx,
 			y: isCovering ? laneY - raisePx : laneY,
 			count,

@@ -4,6 +4,7 @@
  * clocks start at one within it. Pure.
  * @source Fidge (1988), Mattern (1989)
  */
+import { required } from "../../shared/errors.ts";
 
 export interface OrderedEvent {
 	readonly index: number;
@@ -33,10 +34,12 @@ export function vectorClocks(
 	for (const { index, node } of events) {
 		if (node < 0 || node >= nodeCount) continue;
 		const clock = latestClockByNode[node]?.slice() ?? new Uint32Array(nodeCount);
-		const senderClock = clocks.get(sendIndexByDelivery.get(index) ?? -1);
+		const sendIndex = sendIndexByDelivery.get(index);
+		const senderClock = sendIndex === undefined ? undefined : clocks.get(sendIndex);
 		if (senderClock !== undefined)
-			for (let i = 0; i < nodeCount; i++) clock[i] = Math.max(clock[i] as number, senderClock[i] as number);
-		clock[node] = (clock[node] as number) + 1;
+			for (let i = 0; i < nodeCount; i++)
+				clock[i] = Math.max(required(clock[i], "a clock entry"), required(senderClock[i], "a clock entry"));
+		clock[node] = required(clock[node], "a clock entry") + 1;
 		latestClockByNode[node] = clock;
 		clocks.set(index, clock);
 	}

@@ -105,11 +105,10 @@ export const nearestIn = ({ left, top, right, bottom }: Box, { x, y }: Point): P
 const canvasMarginPx = 2;
 
 /** Moves a box that reaches over the edge of a canvas back inside. */
-export function keepInside(box: Box, { width, height }: Size): Box {
-	return moveBox(box, {
-		x: Math.max(0, canvasMarginPx - box.left) + Math.min(0, width - canvasMarginPx - box.right),
-		y: Math.max(0, canvasMarginPx - box.top) + Math.min(0, height - canvasMarginPx - box.bottom),
-	});
+export function keepInside({ left, top, right, bottom }: Box, { width, height }: Size): Box {
+	const x = Math.max(0, canvasMarginPx - left) + Math.min(0, width - canvasMarginPx - right);
+	const y = Math.max(0, canvasMarginPx - top) + Math.min(0, height - canvasMarginPx - bottom);
+	return { left: left + x, top: top + y, right: right + x, bottom: bottom + y };
 }
 
 /** How far from a line the centre of a box must be, so that the box only touches the line. */

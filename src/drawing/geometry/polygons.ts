@@ -1,6 +1,8 @@
 /** Geometry of convex polygons, whose corners run clockwise on the screen. Pure. */
+
+import { required } from "../../shared/errors.ts";
 import type { Box } from "./boxes.ts";
-import { distance, type Point } from "./points.ts";
+import { distance, endOf, type Point } from "./points.ts";
 
 export type Polygon = readonly Point[];
 
@@ -28,7 +30,7 @@ export function convexHull(points: readonly Point[]): Polygon {
 	return [sorted, sorted.toReversed()].flatMap((ordered) => {
 		const chain: Point[] = [];
 		for (const point of ordered) {
-			while (chain.length >= 2 && cross(chain.at(-2) as Point, chain.at(-1) as Point, point) <= 0) chain.pop();
+			while (chain.length >= 2 && cross(required(chain.at(-2), "a corner"), endOf(chain), point) <= 0) chain.pop();
 			chain.push(point);
 		}
 		return chain.slice(0, -1);
@@ -38,16 +40,19 @@ export function convexHull(points: readonly Point[]): Polygon {
 /** The corners, with the first one again at the end. */
 export const closed = (polygon: Polygon): readonly Point[] => [...polygon, ...polygon.slice(0, 1)];
 
+const cornerAfter = (polygon: Polygon, index: number): Point =>
+	required(polygon[(index + 1) % polygon.length], "a corner");
+
 /** False for a point on a side. */
 export function isInside(polygon: Polygon, point: Point): boolean {
-	return polygon.every((from, index) => cross(from, polygon[(index + 1) % polygon.length] as Point, point) > crossMin);
+	return polygon.every((from, index) => cross(from, cornerAfter(polygon, index), point) > crossMin);
 }
 
 /** How far `other` stays outside the side of `polygon` that separates them best. */
 function clearanceOutside(polygon: Polygon, other: Polygon): number {
 	let best = Number.NEGATIVE_INFINITY;
 	for (const [index, from] of polygon.entries()) {
-		const to = polygon[(index + 1) % polygon.length] as Point;
+		const to = cornerAfter(polygon, index);
 		const deepest = other.reduce((max, point) => Math.max(max, cross(from, to, point)), Number.NEGATIVE_INFINITY);
 		best = Math.max(best, -deepest / distance(from, to));
 	}

@@ -1,4 +1,6 @@
 /** The rows that belong to no node: the faults of the network, and the problems of the cluster as a whole. Pure. */
+
+import { required } from "../../shared/errors.ts";
 import { groupAdjacent, groupBy } from "../../shared/group-by.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { type Band, isNodeBand } from "../bands.ts";
@@ -148,7 +150,7 @@ export function outlinePartitions(
 			const blocks = groupAdjacent(lanes, (a, b) => isInside(a) && isInside(b)).filter(([first]) => isInside(first));
 			return blocks.map((block) => {
 				const top = block[0].box.top - outlineGapPx;
-				const bottom = (block.at(-1) as LanePlace).box.bottom + outlineGapPx;
+				const bottom = required(block.at(-1), "a lane").box.bottom + outlineGapPx;
 				return boxOfSpan(axis, spanOf(band, data), { top, bottom });
 			});
 		}),

@@ -1,4 +1,6 @@
 /** Decides which nodes get a lane, and which share one. Pure. */
+
+import { required } from "../../shared/errors.ts";
 import { groupBy } from "../../shared/group-by.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import type { Look, Sheet } from "./marks.ts";
@@ -68,7 +70,7 @@ function splitByHistory(nodes: readonly number[], { plan, axis, data, segments }
 		const groups: { readonly nodes: [number, ...number[]]; readonly edgesPx: readonly number[] }[] = [];
 		for (const { node, edgesPx } of similar) {
 			const equal = groups.find((group) =>
-				group.edgesPx.every((xPx, i) => Math.abs(xPx - (edgesPx[i] as number)) <= tolerancePx),
+				group.edgesPx.every((xPx, i) => Math.abs(xPx - required(edgesPx[i], "an edge")) <= tolerancePx),
 			);
 			if (equal === undefined) groups.push({ nodes: [node], edgesPx });
 			else equal.nodes.push(node);

@@ -1,4 +1,6 @@
 /** The row of a state timeline, just above its axis, that has the pins of the user's notes. Pure. */
+
+import { required } from "../../shared/errors.ts";
 import { type DiagramPin, drawPin, pinHeightPx } from "../note-pin.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
@@ -23,7 +25,7 @@ export function paintPins(surface: Surface, { pins, axis, axisTopPx }: PinRow, p
 	const xs = pins.length > spreadPinsMax ? timeXs : spread(timeXs, axis.rightPx);
 	const tipY = axisTopPx - stemPx;
 	for (const [position, { atUs, label }] of pins.entries()) {
-		const x = xs[position] as number;
+		const x = required(xs[position], "an x");
 		surface.lines([[x, tipY, axis.xOf(atUs), axisTopPx]], { stroke: palette.accent, widthPx: 1.5 });
 		drawPin({ surface, palette }, x, tipY, label);
 	}

@@ -1,4 +1,6 @@
 /** Places the badges of turning points above the lanes, and their list below the axis. Pure. */
+
+import { required } from "../../shared/errors.ts";
 import { formatListedTime } from "../../shared/time-text.ts";
 import { boxAround } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
@@ -66,7 +68,7 @@ export function placeBadges(
 		rightPx,
 	);
 	const placed = points.map((point, i) => {
-		const centre = { x: centresPx[i] as number, y: topPx + 1 + badgePx / 2 };
+		const centre = { x: required(centresPx[i], "the place of a badge"), y: topPx + 1 + badgePx / 2 };
 		const x = xOf(point.atUs);
 		const y = targetOf(point);
 		const pointer: readonly Mark[] = y === undefined ? [] : [{ kind: "pointer", tip: { x, y } }];

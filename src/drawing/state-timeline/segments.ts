@@ -1,4 +1,6 @@
 /** Combines a node's captions with its faults into one sequence of states. Pure. */
+
+import { required } from "../../shared/errors.ts";
 import { groupAdjacent } from "../../shared/group-by.ts";
 import { countUntil } from "../../shared/health/count-until.ts";
 import { importances } from "../../shared/narration/turning-point.ts";
@@ -20,7 +22,7 @@ export interface Segment extends TimeSpan {
 
 /** One segment for a run of them, in the state of the first. */
 export function joinSegments(run: readonly [Segment, ...Segment[]]): Segment {
-	return { ...run[0], toUs: (run.at(-1) as Segment).toUs };
+	return { ...run[0], toUs: required(run.at(-1), "a segment").toUs };
 }
 
 export const groupByLook = (segments: readonly Segment[]): readonly [Segment, ...Segment[]][] =>
@@ -30,7 +32,7 @@ function lookOf({ isLeading, isTroubled, isOverloaded, shade }: Partial<NodeChan
 	const hasTrouble = hasFault || isTroubled || isOverloaded;
 	if (isLeading) return hasTrouble ? "leadingTroubled" : "leading";
 	if (hasTrouble) return "troubled";
-	return shade === undefined ? "plain" : (shades[shade % shades.length] as Look);
+	return shade === undefined ? "plain" : required(shades[shade % shades.length], "a shade");
 }
 
 function stateOf(

@@ -3,6 +3,7 @@
  * It knows no lab and no service. Pure.
  */
 
+import { required } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { isNodeBand } from "../bands.ts";
 import type { Box } from "../geometry/boxes.ts";
@@ -247,5 +248,5 @@ export function layOutStateTimeline(input: StateTimelineInput): StateTimelineLay
 		layout = layOut(prepareAttempt({ ...input, data }, density));
 		if (layout.heightPx <= input.heightPxMax) break;
 	}
-	return layout as StateTimelineLayout;
+	return required(layout, "a layout of the timeline");
 }

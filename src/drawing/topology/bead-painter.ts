@@ -1,5 +1,6 @@
 /** Paints the members of a ring that is too full for labels, and the legend that counts them. Pure. */
 
+import { required } from "../../shared/errors.ts";
 import { type Box, overlapArea } from "../geometry/boxes.ts";
 import { drawingLabels } from "../labels.ts";
 import { loadTone, nodeTones } from "../node-state.ts";
@@ -90,7 +91,7 @@ export function paintBeads(painter: Painter, scene: TopologyScene, linkBoxes: re
 	const givenCount = taken.length;
 	const canvas = { left: 0, top: 0, right: size.width, bottom: size.height - beadLegendPx };
 	for (const item of beads) {
-		const vertex = vertices[item.vertices[0]] as PlacedVertex;
+		const vertex = required(vertices[item.vertices[0]], "a vertex");
 		const look = scene.nodes[item.vertices[0]];
 		if (look === undefined) continue;
 		paintBead(painter, vertex, look);

@@ -28,7 +28,8 @@ export function counterpartOf(
 /** The members of the folded groups in which a node has other settings than in `other`, or is missing there. */
 export function findDifferingFolds(plan: Plan, { groups }: LabOutline, other: Plan): readonly number[] {
 	const differs = (node: number): boolean => {
-		const counterpart = other.nodes[counterpartOf(node, { from: plan, to: other }) ?? -1];
+		const otherNode = counterpartOf(node, { from: plan, to: other });
+		const counterpart = otherNode === undefined ? undefined : other.nodes[otherNode];
 		return canonicalJson(plan.nodes[node]?.services ?? null) !== canonicalJson(counterpart?.services ?? null);
 	};
 	return groups.flatMap(({ isFolded, nodes }) => (isFolded && nodes.some(differs) ? nodes : []));

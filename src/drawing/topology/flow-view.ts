@@ -3,6 +3,7 @@
  * produces it, and `flow-painter` paints it. Pure.
  */
 
+import { required } from "../../shared/errors.ts";
 import type { GaugePlace, LabOutline, NodeGroup } from "../../shared/view/outline.ts";
 import type { ShelfPlace } from "../../shared/view/shelves.ts";
 import type { Box, Size } from "../geometry/boxes.ts";
@@ -81,6 +82,8 @@ export interface Terminal {
 	readonly name: string;
 	readonly nodes: readonly number[];
 }
+
+export const firstNodeOf = ({ nodes }: Terminal): number => required(nodes[0], "the node of a terminal");
 
 /** The line on which requests go from one terminal to another, whatever switches lie between them. */
 export interface Lane {

@@ -3,6 +3,7 @@
  * their failures. Pure.
  */
 
+import { required } from "../../shared/errors.ts";
 import type { Tone } from "../../shared/view/view.ts";
 import { areaOf, boxAround, contains, inflate } from "../geometry/boxes.ts";
 import { drawingLabels } from "../labels.ts";
@@ -212,7 +213,7 @@ export function paintGroupFrame(
 function paintRackNames(painter: Painter, names: ReadonlyMap<number, string>, y: number, scene: TopologyScene): void {
 	const { surface, palette, layout } = painter;
 	for (const [node, name] of names) {
-		const bead = layout.vertices[node] as PlacedVertex;
+		const bead = required(layout.vertices[node], "a vertex");
 		const isDown = scene.nodes[node]?.state === "down";
 		const run = textRun(painter, name, notePx(layout.style), isDown ? "bad" : "soft");
 		const halfPx = Math.max(run.widthPx / 2, bead.radius) + 1;
@@ -237,7 +238,7 @@ function paintFolded(painter: Painter, item: PlacedItem, scene: TopologyScene): 
 	paintGroupIcon(painter, item.kind, { x: box.right - sizePx / 2, y, sizePx });
 	for (const node of item.vertices) {
 		const look = scene.nodes[node];
-		if (look !== undefined) paintNode(painter, vertices[node] as PlacedVertex, look, () => true);
+		if (look !== undefined) paintNode(painter, required(vertices[node], "a vertex"), look, () => true);
 	}
 	for (const wall of painter.layout.boundary?.enclosures ?? []) {
 		const [node = -1] = wall.vertices;

@@ -1,5 +1,6 @@
 /** Finds places for the marks and labels of links. Pure. */
 
+import { required } from "../../shared/errors.ts";
 import { Board } from "../geometry/board.ts";
 import {
 	type Box,
@@ -59,7 +60,7 @@ export function placeLinkMarks(layout: TopologyLayout, lines: readonly LinkLine[
 		const marked = strands.filter(({ state }) => kind !== "bus" && linkIcons[state] !== undefined);
 		return marked.map(({ state, points, isOneWay }): LinkMark => {
 			const spots = markRatios[isOneWay ? "oneWay" : "bothWays"].map((ratio) => pointAlong(points, ratio));
-			const at = spots.find(isFree) ?? (spots[0] as Point);
+			const at = spots.find(isFree) ?? required(spots[0], "a spot");
 			own.push(boxAround(at, size));
 			return { state, at, isSmall: kind === "stub" };
 		});

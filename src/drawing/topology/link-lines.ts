@@ -2,10 +2,12 @@
  * The lines that stand for links, as plain data. A line has one strand for each state among its links and their
  * directions, so a solid strand is drawn exactly where a message can cross. Pure.
  */
+
+import { required } from "../../shared/errors.ts";
 import { groupBy } from "../../shared/group-by.ts";
 import { offsetFromLine, type Point } from "../geometry/points.ts";
 import { drawingLabels } from "../labels.ts";
-import { busGapPx, type PlacedEdge, type PlacedVertex, type TopologyLayout } from "./topology-layout.ts";
+import { busGapPx, type PlacedEdge, type TopologyLayout } from "./topology-layout.ts";
 import {
 	type DirectionState,
 	directionStates,
@@ -66,7 +68,7 @@ function strandsOf(kind: LinkLine["kind"], points: readonly Point[], looks: read
 			? (index - usable) * strandGapsPx.besideUsable
 			: (index - (groups.length - 1) / 2) * strandGapsPx.betweenDirections;
 	return groups.map((group, index): Strand => {
-		const { state, heading } = group[0] as (typeof parts)[number];
+		const { state, heading } = group[0];
 		const parallel = offsetOf(index) === 0 ? points : offsetLine(points, offsetOf(index));
 		return {
 			state,
@@ -114,7 +116,9 @@ function edgeLine(
 	scene: TopologyScene,
 	{ a, b, points, links }: PlacedEdge,
 ): LinkLine {
-	const looks = links.map((link) => orient(scene, link, vertices[startOf(link)]?.item === items[a]));
+	const isAlong = (link: number): boolean =>
+		vertices[required(startOf(link), "the start of a link")]?.item === items[a];
+	const looks = links.map((link) => orient(scene, link, isAlong(link)));
 	const isInMesh = discs.some(({ members }) => members.includes(a) && members.includes(b));
 	const line = { ...createLine("edge", points, looks), isInMesh };
 	if (flowView === undefined) return line;
@@ -126,7 +130,7 @@ function edgeLine(
 /** In an expanded group, a line above each row carries the links, and each member hangs from it. */
 function gridLines(layout: TopologyLayout, scene: TopologyScene, { body, vertices }: PlacedItem): readonly LinkLine[] {
 	const members = vertices.map((node) => {
-		const { x, y, radius } = layout.vertices[node] as PlacedVertex;
+		const { x, y, radius } = required(layout.vertices[node], "a vertex");
 		const looks = layout.linksOf(node).map((link) => orient(scene, link, layout.startOf(link) !== node));
 		return { top: { x, y: y - radius - busGapPx }, bottom: { x, y: y - radius * 0.7 }, looks };
 	});
@@ -199,8 +203,8 @@ export function linkLines(layout: TopologyLayout, scene: TopologyScene): readonl
 export function linkPaths(layout: TopologyLayout, scene: TopologyScene): (link: number) => readonly Point[] {
 	const paths = new Map<number, readonly Point[]>();
 	for (const { client, edges, trunk } of sharedLines(layout, scene))
-		for (const { a, b, links } of edges.map((edge) => layout.edges[edge] as PlacedEdge)) {
-			const path = [...trunk, layout.items[a === client ? b : a] as Point];
+		for (const { a, b, links } of edges.map((edge) => required(layout.edges[edge], "an edge"))) {
+			const path = [...trunk, required(layout.items[a === client ? b : a], "an item")];
 			for (const link of links)
 				paths.set(link, layout.startOf(link) === layout.items[client]?.vertices[0] ? path : path.toReversed());
 		}
@@ -212,7 +216,8 @@ export function linkPaths(layout: TopologyLayout, scene: TopologyScene): (link: 
 			const { forward, backward } = scene.links[link] ?? healthy;
 			const strand = strands.find(({ state, isOneWay }) => !isOneWay && state === forward && state === backward);
 			if (strand === undefined || forward === "up" || forward === "changed") continue;
-			const isAlong = layout.vertices[layout.startOf(link)]?.item === layout.items[a];
+			const start = layout.startOf(link);
+			const isAlong = start !== undefined && layout.vertices[start]?.item === layout.items[a];
 			paths.set(link, isAlong ? strand.points : strand.points.toReversed());
 		}
 	}
@@ -229,7 +234,7 @@ export function drawnSwitches(layout: TopologyLayout, scene: TopologyScene): rea
 	const undrawn = undrawnEdges(layout, scene);
 	const ends = new Set(
 		layout.edges.flatMap(({ a, b, links }, edge) =>
-			undrawn.has(edge) || layout.flowView?.innerLinks.has(links[0] ?? -1) ? [] : [a, b],
+			undrawn.has(edge) || layout.flowView?.innerLinks.has(required(links[0], "the link of an edge")) ? [] : [a, b],
 		),
 	);
 	return layout.items.filter(

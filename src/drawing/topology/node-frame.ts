@@ -1,5 +1,5 @@
 /** The box around a node and its label, which a lesson uses as its button and marks when it asks for a click. Pure. */
-import { type Box, boundingBox, inflate } from "../geometry/boxes.ts";
+import { type Box, enclose, inflate } from "../geometry/boxes.ts";
 import type { PlacedVertex } from "./topology-layout.ts";
 
 const paddingPx = 4;
@@ -7,5 +7,5 @@ const paddingPx = 4;
 export function nodeFrameOf({ x, y, radius, item, label }: PlacedVertex): Box {
 	const isCrowded = item.kind === "summary" || item.kind === "folded";
 	const symbol = inflate({ left: x, right: x, top: y, bottom: y }, radius * 1.15 + (isCrowded ? 0 : paddingPx));
-	return boundingBox([symbol, label]) as Box;
+	return enclose(symbol, label);
 }

@@ -151,12 +151,12 @@ class Notes {
 		return alternatives.some((text) => {
 			if (this.add(() => run(text))) return true;
 			if (upper === undefined || lower === undefined || lower.runs.length > 0) return false;
-			const breaks = [...text.matchAll(/ /g)].map(({ index }) => [
+			const breaks = [...text.matchAll(/ /g)].map(({ index }): readonly [Run, Run] => [
 				run(text.slice(0, index)),
 				run(text.slice(index + 1)),
 			]);
 			const widthOf = (halves: readonly Run[]): number => Math.max(...halves.map(({ widthPx }) => widthPx));
-			const fitting = breaks.filter(([start]) => (start as Run).widthPx <= upper.roomPx);
+			const fitting = breaks.filter(([start]) => start.widthPx <= upper.roomPx);
 			const [head, tail] = fitting.sort((a, b) => widthOf(a) - widthOf(b))[0] ?? [];
 			return lower.add(tail) && upper.add(head);
 		});

@@ -1,4 +1,6 @@
 /** The bubble that shows a note over the cluster while a session is watched. Any surface can paint it. Pure. */
+
+import { required } from "../../shared/errors.ts";
 import { areaOf, type Box, centreOf, inflate, overlapArea, type Size, segmentCrosses } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
 import type { DrawingPalette } from "../palette.ts";
@@ -115,7 +117,7 @@ export function layOutBubble(surface: Pick<Surface, "widthOf">, input: BubbleInp
 			if (best === undefined || cost < best.cost) best = { box, lines, sizePx, cost };
 		}
 	}
-	const { box, lines, sizePx } = best as NonNullable<typeof best>;
+	const { box, lines, sizePx } = required(best, "a place for the bubble");
 	const tail = target === undefined || overlapArea(box, target) > 0 ? undefined : tailOf(box, target);
 	return { heading, isUsers, box, lines, sizePx, tail, isRightToLeft: isRightToLeft(text) };
 }

@@ -4,8 +4,9 @@
  * run moves a node. Pure.
  */
 
+import { required } from "../../shared/errors.ts";
 import { type Box, boxAround, inflate, overlapArea, type Size } from "../geometry/boxes.ts";
-import { distance, type Point } from "../geometry/points.ts";
+import { distance, endOf, type Point, startOf } from "../geometry/points.ts";
 import type { FlowView, Lane } from "./flow-view.ts";
 import {
 	groupGrid,
@@ -89,7 +90,7 @@ export interface TopologyLayout {
 	routeOf(link: number): readonly Point[];
 	linksOf(vertex: number): readonly number[];
 	/** The vertex at a link's end `a`. */
-	startOf(link: number): number;
+	startOf(link: number): number | undefined;
 	/** The same layout with these items moved. Much cheaper than a new layout. */
 	withPinned(pinned: ReadonlyMap<number, Point>): TopologyLayout;
 	/** The same layout with walls around the groups; null gives it without walls. */
@@ -300,12 +301,13 @@ export function placeVerticesAndLinks(
 			radius: kind === "node" ? (item.card?.radius ?? style.radius) : body.right - x,
 		};
 		for (const [index, vertex] of (isGroupItem(item) ? placeMembers(item, context) : [single]).entries())
-			vertices[item.vertices[index] ?? -1] = vertex;
+			vertices[required(item.vertices[index], "a member of an item")] = vertex;
 	}
 	const edgeOfLink = new Map(edges.flatMap((edge) => edge.links.map((link) => [link, edge] as const)));
 	const routeOf = (link: number): readonly Point[] => {
-		const from = vertices[plan.links[link]?.a ?? -1];
-		const to = vertices[plan.links[link]?.b ?? -1];
+		const ends = plan.links[link];
+		if (ends === undefined) return [];
+		const [from, to] = [vertices[ends.a], vertices[ends.b]];
 		const edge = edgeOfLink.get(link);
 		if (from === undefined || to === undefined) return [];
 		if (edge === undefined) {
@@ -314,17 +316,13 @@ export function placeVerticesAndLinks(
 		}
 		const points = items[edge.a] === from.item ? edge.points : edge.points.toReversed();
 		if (from.item.kind !== "grid" && to.item.kind !== "grid") return points;
-		return [
-			...pathToMember(points[0] as Point, from).toReversed(),
-			...points,
-			...pathToMember(points.at(-1) as Point, to),
-		];
+		return [...pathToMember(startOf(points), from).toReversed(), ...points, ...pathToMember(endOf(points), to)];
 	};
 	return {
 		vertices,
 		routeOf,
 		linksOf: (vertex) => model.linksOfVertex[vertex] ?? [],
-		startOf: (link) => plan.links[link]?.a ?? -1,
+		startOf: (link) => plan.links[link]?.a,
 	};
 }
 
@@ -335,7 +333,10 @@ function describe(arrangement: Arrangement, { sharesLines }: LayoutRequest): Geo
 	const items = placeItems(arrangement, places);
 	const edges = model.edges.map((edge, index): PlacedEdge => {
 		const points = arrangement.routes[index]?.points.map((point) => shift(point, marginPx)) ?? [];
-		return { ...edge, points: trimRoute(points, items[edge.a] as PlacedItem, items[edge.b] as PlacedItem) };
+		return {
+			...edge,
+			points: trimRoute(points, required(items[edge.a], "an item"), required(items[edge.b], "an item")),
+		};
 	});
 	const regions = regionBoxes(items).map((box) => ({ ...box, name: plan.regions[box.region] ?? "" }));
 	const discs = findDiscs(model, items);

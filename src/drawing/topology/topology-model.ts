@@ -3,6 +3,7 @@
  * groups. Pure.
  */
 
+import { required } from "../../shared/errors.ts";
 import { groupBy } from "../../shared/group-by.ts";
 import type { DrawingPlan } from "../../shared/plan/plan.ts";
 import type { NodeGroup } from "../../shared/view/outline.ts";
@@ -75,7 +76,7 @@ export interface ModelOptions {
 
 /** Expands or collapses a group. */
 export function toggleExpanded(expanded: ReadonlySet<number>, members: readonly number[]): ReadonlySet<number> {
-	const isExpanded = expanded.has(members[0] ?? -1);
+	const isExpanded = members[0] !== undefined && expanded.has(members[0]);
 	return new Set(isExpanded ? [...expanded].filter((node) => !members.includes(node)) : [...expanded, ...members]);
 }
 
@@ -110,7 +111,7 @@ function findGroups({ nodes }: TopologyPlan, visible: readonly number[]): readon
 	for (const keyOf of groupKeys) {
 		let itemCount = visible.length;
 		collapsed = [];
-		for (const group of groupBy(visible, (node) => keyOf(nodes[node] as PlanNode)).sort(
+		for (const group of groupBy(visible, (node) => keyOf(required(nodes[node], "a node"))).sort(
 			(a, b) => b.length - a.length,
 		)) {
 			if (group.length < groupSizeMin || (itemCount <= collapsedItemsMax && group.length !== collapsed.at(-1)?.length))
@@ -144,7 +145,7 @@ function createItem(
 		const hint = position && { x: position[0], y: position[1] };
 		return { kind: "switch", vertices, name, role: "switch", region, hint };
 	}
-	const members = vertices.map((vertex) => nodes[vertex] as PlanNode);
+	const members = vertices.map((vertex) => required(nodes[vertex], "a node"));
 	const hints = members.flatMap(({ position }) => (position === undefined ? [] : [{ x: position[0], y: position[1] }]));
 	const item = {
 		vertices,
@@ -171,8 +172,8 @@ export function buildModel(plan: TopologyPlan, options: ModelOptions): TopologyM
 	for (const [link, { a, b }] of plan.links.entries()) for (const end of [a, b]) linksOfVertex[end]?.push(link);
 	const items = groupBy(vertices, (vertex) => foldOf(vertex)?.id ?? leaderOf.get(vertex) ?? vertex).map(
 		(group): Item => ({
-			...createItem(plan, group as [number, ...number[]], options),
-			...(foldOf(group[0] as number) && { kind: "folded", group: foldOf(group[0] as number) }),
+			...createItem(plan, group, options),
+			...(foldOf(group[0]) && { kind: "folded", group: foldOf(group[0]) }),
 			links: [...new Set(group.flatMap((vertex) => linksOfVertex[vertex] ?? []))],
 		}),
 	);
@@ -183,7 +184,7 @@ export function buildModel(plan: TopologyPlan, options: ModelOptions): TopologyM
 		return a === undefined || b === undefined || a === b ? [] : [{ a, b, link }];
 	});
 	const edges = groupBy(ends, ({ a, b }) => Math.min(a, b) * items.length + Math.max(a, b)).map((bundle): Edge => {
-		const { a, b } = bundle[0] as (typeof ends)[number];
+		const { a, b } = bundle[0];
 		return { a, b, links: bundle.map(({ link }) => link) };
 	});
 	const neighbours = items.map((): number[] => []);
@@ -203,9 +204,7 @@ export function findHub({ items, edges, neighbours }: TopologyModel): number | u
 	const [hub] = items
 		.flatMap(({ region }, item) => (region < 0 ? [item] : []))
 		.sort((a, b) => degreeOf(b) - degreeOf(a));
-	const otherCount =
-		groupBy([...items.keys()], (item) => ((items[item]?.region ?? -1) < 0 ? item : `region ${items[item]?.region}`))
-			.length - 1;
+	const otherCount = new Set(items.map(({ region }, item) => (region < 0 ? item : `region ${region}`))).size - 1;
 	if (hub === undefined || degreeOf(hub) < Math.max(3, otherCount * 0.6)) return undefined;
 	return items.some(({ region }) => region >= 0) || edges.length < degreeOf(hub) * 1.5 ? hub : undefined;
 }

@@ -1,6 +1,7 @@
 /** What a topology shows at one time: the state of each node and link, independent of the layout. Plain data. Pure. */
 
 import { commandKinds, descriptors } from "../../shared/command/command.ts";
+import { required } from "../../shared/errors.ts";
 import { labDriftPpm } from "../../shared/events/clock-steps.ts";
 import type { LinkSide, LinkView, NodeView, ProjectionSnapshot } from "../../shared/events/snapshot.ts";
 import type { Backlog, Flow } from "../../shared/events/traffic.ts";
@@ -188,7 +189,9 @@ function faultText(plan: Plan, link: number, view: LinkView): string {
 }
 
 function suspecterText({ nodes }: Plan, { by, observerCount }: Suspicion): string {
-	return by.length === 1 ? (nodes[by[0] as number]?.name ?? "") : drawingLabels.someOf(by.length, observerCount);
+	return by.length === 1
+		? (nodes[required(by[0], "a suspecter")]?.name ?? "")
+		: drawingLabels.someOf(by.length, observerCount);
 }
 
 const labelledKinds = commandKinds.filter((kind) => descriptors[kind].active?.nodeLabel !== undefined);
@@ -284,7 +287,7 @@ export function describeScene(source: SceneSource): TopologyScene {
 			backward: directionState(linkView, "backward"),
 			text: isUsable ? (texts[link] ?? "") : text,
 		};
-		return state === "up" && isBackground(plan.links[link] as Plan["links"][number])
+		return state === "up" && isBackground(required(plan.links[link], "a link"))
 			? { ...look, text: "", isBackground: true }
 			: look;
 	});

@@ -1,5 +1,6 @@
 /** Places the arrows of a close-up and their labels between the lanes. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import { Board } from "../../geometry/board.ts";
 import { type Box, boxAround } from "../../geometry/boxes.ts";
 import type { TimelineArrow } from "../timeline-data.ts";
@@ -54,7 +55,12 @@ export function layOutArrows(options: ArrowLayoutOptions): ArrowLayout {
 	const board = new Board([...lanes, ...obstacles, ...lines.map(({ to }) => boxAround(to, tipSize))]);
 	const labels: ArrowLabel[] = [];
 	for (const fan of fansOf(lines)) {
-		const place = placeLabel((fan[0] as ArrowLine).arrow.label, fan, { lines, board, bounds, measure });
+		const place = placeLabel(required(fan[0], "the line of a label").arrow.label, fan, {
+			lines,
+			board,
+			bounds,
+			measure,
+		});
 		if (place === undefined) continue;
 		board.take(place.box);
 		labels.push({ box: place.box, rows: place.rows, lines: fan });

@@ -1,5 +1,6 @@
 /** Paints the arrows of a close-up. Dashes, widths and tips say all that the colours say, for print in grey. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import { arrowhead } from "../../geometry/arrowhead.ts";
 import { areaOf, centreOf } from "../../geometry/boxes.ts";
 import { distance } from "../../geometry/points.ts";
@@ -42,7 +43,7 @@ function paintLine(surface: Surface, line: ArrowLine, palette: DrawingPalette): 
 }
 
 function paintLabel(surface: Surface, { box, rows, lines }: ArrowLabel, palette: DrawingPalette): void {
-	const fill = colourOf(lines[0] as ArrowLine, palette);
+	const fill = colourOf(required(lines[0], "the line of a label"), palette);
 	surface.rect(areaOf(box, 2), { fill: palette.surface, fillOpacity: 0.88 });
 	for (const [position, row] of rows.entries()) {
 		const y = box.top + baselinePx + position * labelRowPx;

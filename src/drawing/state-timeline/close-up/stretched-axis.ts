@@ -1,4 +1,6 @@
 /** The axis of a close-up. It keeps the order of all times, gives each arrow a slope, and shortens silences. Pure. */
+
+import { required } from "../../../shared/errors.ts";
 import { formatAccountDuration } from "../../../shared/time-text.ts";
 import { type OrderedAxis, orderedAxis } from "../../ordered-axis.ts";
 import { type Tick, tickLabel } from "../../time-scale.ts";
@@ -26,9 +28,9 @@ interface Step extends TimeSpan {
 
 function stepsOf({ timesUs }: OrderedAxis, arrows: readonly TimelineArrow[], data: StateTimelineData): readonly Step[] {
 	// A long wait at either end must not hide the silences between the messages.
-	const innerUs = (timesUs.at(-2) as number) - (timesUs[1] as number);
+	const innerUs = required(timesUs.at(-2), "a time of the axis") - required(timesUs[1], "a time of the axis");
 	return timesUs.slice(1).map((toUs, position) => {
-		const fromUs = timesUs[position] as number;
+		const fromUs = required(timesUs[position], "a time of the axis");
 		const isLast = toUs === data.toUs;
 		const isMargin = position === 0 || isLast;
 		const ratio = (toUs - fromUs) / (isMargin ? data.toUs - data.fromUs : innerUs);
@@ -48,8 +50,8 @@ function spread(axis: OrderedAxis, steps: readonly Step[], arrows: readonly Time
 	for (const { toUs, weight } of steps) {
 		const landings = arrows
 			.filter(({ sentUs, endUs }) => endUs === toUs && sentUs < toUs)
-			.map(({ sentUs }) => (positions[Math.max(0, axis.rankOf(sentUs) - 1)] as number) + weights.flight);
-		positions.push(Math.max((positions.at(-1) as number) + weight, ...landings));
+			.map(({ sentUs }) => required(positions[Math.max(0, axis.rankOf(sentUs) - 1)], "a position") + weights.flight);
+		positions.push(Math.max(required(positions.at(-1), "a position") + weight, ...landings));
 	}
 	return positions;
 }
@@ -91,16 +93,16 @@ export function stretchedAxis(data: StateTimelineData, edges: PlotEdges, moments
 
 	const widthPx = rightPx - leftPx;
 	const natural = stepsOf(axis, arrows, data);
-	const steps = widen(natural, spread(axis, natural, arrows).at(-1) as number, edges);
+	const steps = widen(natural, required(spread(axis, natural, arrows).at(-1), "the end of the axis"), edges);
 	const positions = spread(axis, steps, arrows);
 	const xOf = (atUs: number): number => {
 		const rank = axis.rankOf(atUs);
 		const step = steps[rank - 1];
 		if (step === undefined) return rank === 0 ? leftPx : rightPx;
-		const start = positions[rank - 1] as number;
+		const start = required(positions[rank - 1], "a position");
 		const ratio = (atUs - step.fromUs) / (step.toUs - step.fromUs);
-		const position = start + ((positions[rank] as number) - start) * ratio;
-		return leftPx + (widthPx * position) / (positions.at(-1) as number);
+		const position = start + (required(positions[rank], "a position") - start) * ratio;
+		return leftPx + (widthPx * position) / required(positions.at(-1), "a position");
 	};
 	const silences = steps
 		.filter(({ isSilence }) => isSilence)

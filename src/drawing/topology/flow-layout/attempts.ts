@@ -1,5 +1,6 @@
 /** The ways in which a lab can be composed, each with a cost for the clarity that it gives up. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { programNodesOf } from "../../../shared/projection/program-nodes.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
@@ -117,7 +118,9 @@ function shelfChoicesFor({ outline: { shelves }, keepsTokens }: FitRequest): rea
 	const choices = new Map<string, Choice>();
 	for (const [cost, shelfForm] of shelfCosts) {
 		if (keepsTokens && shelfForm === "bar") continue;
-		const rooms = shelves.map((place) => shelfRoom(place, { shelves, shelfForm, style: styles[0] as TopologyStyle }));
+		const rooms = shelves.map((place) =>
+			shelfRoom(place, { shelves, shelfForm, style: required(styles[0], "a style") }),
+		);
 		const wrapsSequence = rooms.some(({ place, rows }) => place.showsGaps && place.rowNames === undefined && rows > 1);
 		const key = rooms.map(({ width, height }) => `${width} ${height}`).join();
 		if (!choices.has(key)) choices.set(key, [cost + (wrapsSequence ? costs.wrappedSequence : 0), { shelfForm }]);
@@ -189,7 +192,7 @@ export function attemptsFor(structure: Structure, request: FitRequest): readonly
 		crowd: undefined,
 		plan: request.plan,
 		canvas: request.size,
-		style: styles.at(-1) as TopologyStyle,
+		style: required(styles.at(-1), "a style"),
 		noteWidthEm: 0,
 		places: request.outline.places,
 		shelves: request.outline.shelves,

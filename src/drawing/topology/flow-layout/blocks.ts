@@ -1,4 +1,6 @@
 /** Divides a lab into the blocks that the flow view places: single items, rings and frames. It knows no sizes. Pure. */
+
+import { required } from "../../../shared/errors.ts";
 import { groupBy } from "../../../shared/group-by.ts";
 import type { Calls, LabOutline, NodeGroup } from "../../../shared/view/outline.ts";
 import type { ShelfPlace } from "../../../shared/view/shelves.ts";
@@ -68,7 +70,7 @@ function inferCalls({ items, neighbours }: TopologyModel, declared: readonly Cal
 	for (const [item, depth] of depths)
 		for (const next of reachedFrom(item)) {
 			if (!depths.has(next)) depths.set(next, depth + 1);
-			const [from, to] = [items[item] as Item, items[next] as Item];
+			const [from, to] = [required(items[item], "an item"), required(items[next], "an item")];
 			if (depths.get(next) === depth + 1 && !(isKnown(from) && isKnown(to)))
 				calls.push({ from: from.vertices, to: to.vertices });
 		}
@@ -77,11 +79,11 @@ function inferCalls({ items, neighbours }: TopologyModel, declared: readonly Cal
 
 /** The index of the hinted tier that first names one of the nodes; -1 if none does. */
 const hintedTierOf = ({ tiers }: LabOutline, nodes: readonly number[]): number =>
-	tiers?.nodes.findIndex((tier) => tier.some((node) => nodes.includes(node))) ?? -1;
+	(tiers?.nodes ?? []).findIndex((tier) => tier.some((node) => nodes.includes(node)));
 
 /** The items of each ring. Peers that a frame, a hint or their positions keep apart form none. */
 function ringsOf({ model, outline, homes }: BlockSource, positions: readonly Point[] | undefined): readonly Item[][] {
-	const itemsAt = (indices: readonly number[]): Item[] => indices.map((item) => model.items[item] as Item);
+	const itemsAt = (indices: readonly number[]): Item[] => indices.map((item) => required(model.items[item], "an item"));
 	const peers = outline.peers.map((nodes) =>
 		model.items.filter(({ kind, vertices }) => kind === "node" && nodes.includes(vertices[0])),
 	);
@@ -96,7 +98,7 @@ function ringsOf({ model, outline, homes }: BlockSource, positions: readonly Poi
 	const rings: Item[][] = [];
 	for (const items of candidates) {
 		const spots = items.map(({ vertices }) => `${homes.get(vertices[0])?.id} ${hintedTierOf(outline, vertices)}`);
-		const home = homes.get(items[0]?.vertices[0] ?? -1);
+		const [home] = items.map(({ vertices }) => homes.get(vertices[0]));
 		const hasRoom = home === undefined || isOnlyFrame || home.isFolded;
 		const isFree = !rings.flat().some((item) => items.includes(item));
 		if (items.length >= ringSizeMin && new Set(spots).size === 1 && hasRoom && isFree) rings.push(items);
@@ -107,7 +109,9 @@ function ringsOf({ model, outline, homes }: BlockSource, positions: readonly Poi
 /** The groups of large families, such as `web-*`, by node. */
 function familyGroups({ model, outline, homes }: BlockSource): ReadonlyMap<number, NodeGroup> {
 	const groups = families(model).flatMap((members): NodeGroup[] => {
-		const items = members.map((item) => model.items[item] as Item).filter(({ vertices }) => !homes.has(vertices[0]));
+		const items = members
+			.map((item) => required(model.items[item], "an item"))
+			.filter(({ vertices }) => !homes.has(vertices[0]));
 		const nodes = items.map(({ vertices }) => vertices[0]);
 		if (nodes.length <= fanSizeMax || new Set(nodes.map((node) => hintedTierOf(outline, [node]))).size > 1) return [];
 		const name = globOf(items.map((item) => item.name));
@@ -123,8 +127,9 @@ function blocksOf(source: BlockSource, calls: readonly Calls[], positions: reado
 	const leaves = groupBy(drawn, (item) => (rings.find((ring) => ring.includes(item))?.[0] ?? item).vertices[0]).map(
 		(items): Block => {
 			const nodes = items.flatMap(({ vertices }) => vertices);
-			const position = positions && centroid(items.map((item) => positions[model.items.indexOf(item)] as Point));
-			const item = items[0] as Item;
+			const position =
+				positions && centroid(items.map((item) => required(positions[model.items.indexOf(item)], "a position")));
+			const item = items[0];
 			const ring = rings.find((members) => members.includes(item));
 			return ring ? { kind: "ring", items: ring, nodes, position } : { kind: "item", item, nodes, position };
 		},
@@ -137,14 +142,15 @@ function blocksOf(source: BlockSource, calls: readonly Calls[], positions: reado
 		return home ?? (block.kind === "item" ? ofFamilies?.get(block.item.vertices[0]) : undefined);
 	};
 	return groupBy(leaves, (block) => groupOf(block)?.id ?? block.nodes[0]).map((members): Block => {
-		const first = members[0] as Block;
+		const first = members[0];
 		const group = groupOf(first);
 		if (group === undefined) return first;
 		if (members.length === 1 && first.kind === "item") {
 			if (isGroupItem(first.item)) return { ...first, item: { ...first.item, group } };
 			if (isClient(first.item) && group.region !== undefined && group.nodes.length === 1) return first;
 		}
-		const position = positions && centroid(members.map((member) => member.position as Point));
+		const position =
+			positions && centroid(members.map((member) => required(member.position, "the position of a block")));
 		const nodes = members.flatMap((member) => member.nodes);
 		return { kind: "frame", group, tiers: rankInTiers(members, calls), nodes, position };
 	});
@@ -180,12 +186,13 @@ export function findStructure(source: BlockSource, followsPositions: boolean): S
 	const pairs = model.items.some(({ kind }) => kind === "switch") ? [] : callsBetween(blocks, outline.calls);
 	const working = new Set(pairs.flatMap(([from, to]) => (isOfClients(blocks[from]) ? [from, to] : [to])));
 	const isAside = ({ nodes }: Block, index: number): boolean =>
-		homes.get(nodes[0] ?? -1)?.isFolded === true &&
+		nodes[0] !== undefined &&
+		homes.get(nodes[0])?.isFolded === true &&
 		(outline.tiers === undefined ? !working.has(index) : hintedTierOf(outline, nodes) < 0);
 	const asides = blocks.every(isAside) ? [] : blocks.filter(isAside);
 	const main = blocks.filter((block) => !asides.includes(block));
 	const links = model.edges.flatMap(({ a, b }): Calls[] => {
-		const [from, to] = [model.items[a] as Item, model.items[b] as Item];
+		const [from, to] = [required(model.items[a], "an item"), required(model.items[b], "an item")];
 		return from.kind === "folded" || to.kind === "folded" ? [] : [{ from: from.vertices, to: to.vertices }];
 	});
 	const tiers = followsPositions ? [main] : tiersOf(main, outline, calls);

@@ -1,4 +1,6 @@
 /** Puts the blocks of a lab together in one given way, in tiers or at the lab's positions. Pure. */
+
+import { required } from "../../../shared/errors.ts";
 import type { Calls } from "../../../shared/view/outline.ts";
 import { type Box, boxAround, centreOf, inflate, type Size, sizeOf } from "../../geometry/boxes.ts";
 import { distance, type Point } from "../../geometry/points.ts";
@@ -122,7 +124,9 @@ function memberGrid(blocks: readonly Block[], composition: Composition): Piece {
 	const squareColumns = Math.max(1, Math.round(Math.sqrt((pieces.length * cell.height) / cell.width)));
 	const columns = { row: pieces.length, column: 1, grid: squareColumns }[shape];
 	const gapPx =
-		siblingGap[blocks.some((block) => composition.areJoined(blocks[0] as Block, block)) ? "corePx" : "boxPx"];
+		siblingGap[
+			blocks.some((block) => composition.areJoined(required(blocks[0], "a block"), block)) ? "corePx" : "boxPx"
+		];
 	const symbolPx = composition.style.radius * composition.symbolRatio * 2;
 	const pitch = { x: cell.width + gapPx, y: Math.max(cell.height + gapPx * 2, symbolPx * frame.ringRatio) };
 	return joinPieces(
@@ -217,12 +221,12 @@ function freeSide(sides: readonly LabelSide[], directions: readonly Point[]): La
 		const { x, y } = labelSides[side];
 		return directions.filter((to) => to.x * x + to.y * y > blockingCosine * distance(to, { x: 0, y: 0 })).length;
 	});
-	return sides[lineCounts.indexOf(Math.min(...lineCounts))] as LabelSide;
+	return required(sides[lineCounts.indexOf(Math.min(...lineCounts))], "a side");
 }
 
 function tierPieces(tiers: Tiers, index: number, composition: Composition): readonly Piece[] {
 	const { axis, areJoined, isLow } = composition;
-	const tier = tiers[index] as readonly Block[];
+	const tier = required(tiers[index], "a tier");
 	const preferredSides = (block: Block): readonly LabelSide[] => {
 		if (axis === "y") return tier.length === 1 ? ["right", "left"] : ["below", "above", "right", "left"];
 		const isLast = index === tiers.length - 1 && !composition.outwardsFrom?.(block).length;
@@ -303,13 +307,13 @@ export function composeTiers(given: Tiers, composition: Composition, room: Size 
 
 /** @returns a function that puts the blocks at their positions in a room; it gives undefined if they overlap there */
 export function positioner(blocks: readonly Block[], composition: Composition): (room: Size) => Piece | undefined {
-	const positions = blocks.map(({ position }) => position as Point);
+	const positions = blocks.map(({ position }) => required(position, "the position of a block"));
 	const rightmost = Math.max(...positions.map(({ x }) => x));
 	const hasRightColumn = positions.filter(({ x }) => x === rightmost).length > 1;
 	const pieces = blocks.map((block, index) => {
-		const { x, y } = positions[index] as Point;
+		const { x, y } = required(positions[index], "a position");
 		const directions = positions
-			.filter((_, other) => composition.areJoined(block, blocks[other] as Block))
+			.filter((_, other) => composition.areJoined(block, required(blocks[other], "a block")))
 			.map((other) => ({ x: other.x - x, y: other.y - y }));
 		const isBeside = composition.isLow || (hasRightColumn && x === rightmost);
 		const side = freeSide(isBeside ? ["right", "left", "below"] : ["below", "above", "right", "left"], directions);

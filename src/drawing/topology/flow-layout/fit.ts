@@ -1,7 +1,8 @@
 /** Searches for the clearest composition of a lab that fits its canvas. Text never shrinks to make it fit. Pure. */
 
-import { centreOf, inflate, overlapArea, type Size, segmentCrosses, sizeOf } from "../../geometry/boxes.ts";
-import { distance, type Point } from "../../geometry/points.ts";
+import { required } from "../../../shared/errors.ts";
+import { centreOf, inflate, overlapArea, polylineCrosses, type Size, sizeOf } from "../../geometry/boxes.ts";
+import { distance } from "../../geometry/points.ts";
 import type { TopologyStyle } from "../item-sizes.ts";
 import { mean } from "../topology-model.ts";
 import { boxesOfItem } from "../wiring-layout/placement.ts";
@@ -42,7 +43,9 @@ const roomIn = ({ width, height }: Size): Size => ({ width: width - marginPx * 2
 function withAside(piece: Piece, aside: Block, { structure, composition }: Attempt, size: Size): Piece | undefined {
 	const own = blockPiece(aside, "below", undefined, composition);
 	const parts = piece.items.map(({ vertices }) => ({ nodes: vertices }));
-	const lines = callsBetween(parts, structure.connections).map((ends) => ends.map((end) => piece.items[end] as Point));
+	const lines = callsBetween(parts, structure.connections).map((ends) =>
+		ends.map((end) => required(piece.items[end], "an item")),
+	);
 	const partners = piece.items.filter((item) =>
 		composition.areJoined(aside, { kind: "item", item, nodes: item.vertices, position: undefined }),
 	);
@@ -57,7 +60,7 @@ function withAside(piece: Piece, aside: Block, { structure, composition }: Attem
 			Math.min(x + leftCostPx, size.width - x) +
 			Math.min(y, size.height - y + 2) +
 			mean((clients.length > 0 ? clients : partners).map((partner) => distance(partner, { x, y }))) * partnerWeight,
-		accepts: (box) => !lines.some(([a, b]) => segmentCrosses(a as Point, b as Point, inflate(box, asideGapPx))),
+		accepts: (box) => !lines.some((line) => polylineCrosses(line, inflate(box, asideGapPx))),
 	});
 
 	return spot && joinPieces([piece, centrePiece(own, spot)]);

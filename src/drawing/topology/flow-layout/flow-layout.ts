@@ -3,6 +3,7 @@
  * only the plan and its outline, so no state of a run moves a node. Pure.
  */
 
+import { required } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
 import { type Box, centreOf, inflate, overlapArea, type Size, sizeOf } from "../../geometry/boxes.ts";
@@ -84,7 +85,7 @@ function withSwitches(model: TopologyModel, drawn: Omit<Piece, "box" | "core">, 
 			return { x: frame.box.right - switchSize.width, y: frame.box.top - 2 };
 		}
 		const near = (model.neighbours[index] ?? []).flatMap(
-			(item) => placed.get(model.items[item]?.vertices[0] ?? -1) ?? [],
+			(item) => placed.get(required(model.items[item], "a neighbour").vertices[0]) ?? [],
 		);
 		const goal = near.length === 0 ? centreOf(canvasOf(size)) : centroid(near);
 		for (const gapPx of switchGapsPx) {
@@ -95,7 +96,7 @@ function withSwitches(model: TopologyModel, drawn: Omit<Piece, "box" | "core">, 
 		return goal;
 	};
 	return model.items.map((item, index) => {
-		if (item.kind !== "switch") return placed.get(item.vertices[0]) as PlacedItem;
+		if (item.kind !== "switch") return required(placed.get(item.vertices[0]), "an item");
 		const own = moveItem(bareItem(item, switchSize), spotFor(index));
 		taken.push(inflate(own.body, 2));
 		return own;

@@ -1,5 +1,6 @@
 /** Routes the lines of the flow view: as smooth curves from tier to tier, and otherwise like links. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import { type Box, boxAround, centreOf, contains, inflate, polylineCrosses, type Size } from "../../geometry/boxes.ts";
 import { type Curve, curvePoints } from "../../geometry/curves.ts";
 import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
@@ -197,16 +198,16 @@ export function routeLine(board: RoutingBoard, from: End, to: End): readonly Poi
 		const arc = arcsBetween(centreOf(ports[0].box), centreOf(ports[1].box)).find(isFree);
 		if (arc !== undefined) return trim(arc);
 	}
-	const [a = -1, b = -1] = [nodesOf(from)[0], nodesOf(to)[0]];
+	const nodeOf = (end: End): number => required(nodesOf(end)[0], "a node at the end of a line");
+	const [a, b] = [nodeOf(from), nodeOf(to)];
 	const isInOneFrame = board.frames.some(({ nodes }) => nodes.includes(a) && nodes.includes(b));
 	const firstAxis = isInOneFrame ? "x" : board.axis;
-	const [source, target] = [from, to].map(
-		(end, index): Junction => ({
-			box: (ports[index] as Port).box,
-			overhangPx: (board.partners.get(end)?.size ?? 0) >= lead.fanSizeMin ? overhangOf(end) : 0,
-			partners: [...(board.partners.get(end) ?? [])].map((partner) => centreOf(bodyOf(partner))),
-		}),
-	) as [Junction, Junction];
+	const junctionOf = (end: End, { box }: Port): Junction => ({
+		box,
+		overhangPx: (board.partners.get(end)?.size ?? 0) >= lead.fanSizeMin ? overhangOf(end) : 0,
+		partners: [...(board.partners.get(end) ?? [])].map((partner) => centreOf(bodyOf(partner))),
+	});
+	const [source, target] = [junctionOf(from, ports[0]), junctionOf(to, ports[1])];
 	const { across } = axes[firstAxis];
 	const spanPx = (axis: Axis): number => Math.abs(centreOf(source.box)[axis] - centreOf(target.box)[axis]);
 	const shapes = [

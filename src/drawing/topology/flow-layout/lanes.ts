@@ -1,4 +1,6 @@
 /** The lanes of the flow view, and the edges that they stand for. Pure. */
+
+import { required } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { Routes } from "../../../shared/projection/routes.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
@@ -48,6 +50,7 @@ export function layOutLanes(source: LaneSource): {
 	readonly flowView: FlowView;
 } {
 	const { plan, outline, items, frames, freeShelves } = source;
+	const itemAt = (index: number): PlacedItem => required(items[index], "an item");
 	const itemOf = new Map(items.flatMap((item) => item.vertices.map((vertex) => [vertex, item] as const)));
 	const frameOf = new Map(frames.flatMap((frame) => frame.nodes.map((node) => [node, frame] as const)));
 	const endOf = (node: number, other: number): End | undefined => {
@@ -57,9 +60,10 @@ export function layOutLanes(source: LaneSource): {
 	const calledPairs = callsBetween(items.map(terminalOf), outline.calls).map(([a, b]) => ({ a, b }));
 	const partners = new Map<End, Set<End>>();
 	for (const pair of [...calledPairs, ...source.edges]) {
-		const [a, b] = [items[pair.a] as PlacedItem, items[pair.b] as PlacedItem];
+		const [a, b] = [itemAt(pair.a), itemAt(pair.b)];
 		if ([a, b].some(({ kind, isAside }) => kind === "switch" || isAside)) continue;
-		const [from, to] = [endOf(a.vertices[0], b.vertices[0]) as End, endOf(b.vertices[0], a.vertices[0]) as End];
+		const from = required(endOf(a.vertices[0], b.vertices[0]), "the start of a lane");
+		const to = required(endOf(b.vertices[0], a.vertices[0]), "the end of a lane");
 		partners.set(from, (partners.get(from) ?? new Set()).add(to));
 		partners.set(to, (partners.get(to) ?? new Set()).add(from));
 	}
@@ -96,26 +100,26 @@ export function layOutLanes(source: LaneSource): {
 	const idleLanes = new Set<Lane>();
 	const linkedPairs = new Set<string>();
 	const edges = source.edges.map((edge, index): PlacedEdge => {
-		const [a, b] = [items[edge.a] as PlacedItem, items[edge.b] as PlacedItem];
+		const [a, b] = [itemAt(edge.a), itemAt(edge.b)];
 		const [first, second] = [a.vertices[0], b.vertices[0]];
 		if ([a, b].some(({ kind }) => kind === "switch" || kind === "folded")) hiddenEdges.add(index);
 		else if (endOf(first, second) !== a || endOf(second, first) !== b) {
 			hiddenEdges.add(index);
-			idleLanes.add(laneOf(first, second) as Lane);
+			idleLanes.add(required(laneOf(first, second), "the lane of an edge"));
 		} else linkedPairs.add(keyOf(a, b)).add(keyOf(b, a));
-		if (!innerLinks.has(edge.links[0] ?? -1)) return { ...edge, points: lineOf(a, b) };
+		if (!innerLinks.has(required(edge.links[0], "the link of an edge"))) return { ...edge, points: lineOf(a, b) };
 		return { ...edge, points: a.kind === "switch" ? stubOf(b).toReversed() : stubOf(a) };
 	});
 	const switched = new Set<Lane>();
 	for (const pair of calledPairs) {
-		const [a, b] = [items[pair.a] as PlacedItem, items[pair.b] as PlacedItem];
+		const [a, b] = [itemAt(pair.a), itemAt(pair.b)];
 		if (linkedPairs.has(keyOf(a, b)) || switched.size > switchedLanesMax) continue;
 		const isSupport = [a, b].some(({ kind, isAside }) => isAside || (kind === "folded" && plan.switches.length > 0));
 		const lane = isSupport ? undefined : laneOf(a.vertices[0], b.vertices[0]);
 		if (lane !== undefined && lane.routes.length > 0) switched.add(lane);
 	}
 	for (const [a, b] of callsBetween(items.map(terminalOf), outline.shownCalls ?? [])) {
-		const lane = laneOf((items[a] as PlacedItem).vertices[0], (items[b] as PlacedItem).vertices[0]);
+		const lane = laneOf(itemAt(a).vertices[0], itemAt(b).vertices[0]);
 		if (lane !== undefined && lane.routes.length > 0) switched.add(lane);
 	}
 	if (switched.size <= switchedLanesMax) for (const lane of switched) idleLanes.add(lane);

@@ -1,4 +1,6 @@
 /** Measured parts of a drawing, and the ways to put them together. Each is built around the origin. Pure. */
+
+import { required } from "../../../shared/errors.ts";
 import {
 	type Box,
 	boundingBox,
@@ -156,7 +158,9 @@ export function lineUp(pieces: readonly Piece[], axis: Axis, { boxPx, corePx, st
 	while (pieces.length > 1 && fits(gapPx + stretchStepPx)) gapPx += stretchStepPx;
 	const offsets = offsetsFor(gapPx);
 	const middle = (offsets.at(-1) ?? 0) / 2;
-	return joinPieces(pieces.map((piece, index) => movePiece(piece, pointOn(axis, (offsets[index] as number) - middle))));
+	return joinPieces(
+		pieces.map((piece, index) => movePiece(piece, pointOn(axis, required(offsets[index], "an offset") - middle))),
+	);
 }
 
 /** Splits a list into this many parts of about the same length. */
@@ -174,13 +178,16 @@ export function scatter(pieces: readonly Piece[], positions: readonly Point[], r
 		let scale = Number.POSITIVE_INFINITY;
 		for (const [a, from] of positions.entries())
 			for (const [b, to] of positions.entries()) {
-				const sparePx = room[length] + (pieces[a] as Piece).box[start] - (pieces[b] as Piece).box[end];
+				const sparePx =
+					room[length] + required(pieces[a], "a piece").box[start] - required(pieces[b], "a piece").box[end];
 				if (to[axis] - from[axis] > 1e-6) scale = Math.min(scale, sparePx / (to[axis] - from[axis]));
 			}
 		return Number.isFinite(scale) ? Math.max(0, Math.floor(scale)) : 0;
 	};
 	const scale = { x: scaleOn("x"), y: scaleOn("y") };
-	return positions.map(({ x, y }, index) => movePiece(pieces[index] as Piece, { x: x * scale.x, y: y * scale.y }));
+	return positions.map(({ x, y }, index) =>
+		movePiece(required(pieces[index], "a piece"), { x: x * scale.x, y: y * scale.y }),
+	);
 }
 
 const nudgeRoundsMax = 24;
@@ -191,7 +198,7 @@ export function nudgeApart(given: readonly Piece[], room: Size, gapPx: number): 
 	const boxes = given.map(({ box }) => box);
 	const push = (index: number, axis: Axis, px: number): void => {
 		const { start, end } = axes[axis];
-		const box = boxes[index] as Box;
+		const box = required(boxes[index], "a box");
 		boxes[index] = moveBox(
 			box,
 			pointOn(axis, Math.max(bounds[start] - box[start], Math.min(bounds[end] - box[end], px))),
@@ -200,7 +207,7 @@ export function nudgeApart(given: readonly Piece[], room: Size, gapPx: number): 
 	for (let round = 0; round < nudgeRoundsMax; round++)
 		for (const a of boxes.keys())
 			for (let b = 0; b < a; b++) {
-				const [one, other] = [inflate(boxes[a] as Box, gapPx), boxes[b] as Box];
+				const [one, other] = [inflate(required(boxes[a], "a box"), gapPx), required(boxes[b], "a box")];
 				if (overlapArea(one, other) === 0) continue;
 				const wayOn = (axis: Axis): number => {
 					const { start, end } = axes[axis];
@@ -210,5 +217,5 @@ export function nudgeApart(given: readonly Piece[], room: Size, gapPx: number): 
 				push(a, axis, wayOn(axis) / 2);
 				push(b, axis, -wayOn(axis) / 2);
 			}
-	return given.map((piece, index) => centrePiece(piece, centreOf(boxes[index] as Box)));
+	return given.map((piece, index) => centrePiece(piece, centreOf(required(boxes[index], "a box"))));
 }

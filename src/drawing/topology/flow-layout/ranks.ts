@@ -1,5 +1,6 @@
 /** Sorts the parts of a drawing into tiers, from the clients to the data. Dagre ranks and orders them. Pure. */
 import { Graph, layout } from "@dagrejs/dagre";
+import { required } from "../../../shared/errors.ts";
 import { groupBy } from "../../../shared/group-by.ts";
 import type { Calls } from "../../../shared/view/outline.ts";
 import type { Point } from "../../geometry/points.ts";
@@ -42,12 +43,16 @@ export function rankInTiers<Part extends Ranked>(parts: readonly Part[], calls: 
 	for (const [index, members] of classes.entries()) graph.setNode(String(index), { width: members.length, height: 1 });
 	for (const [a, b] of pairs) graph.setEdge(classOf(a), classOf(b), {});
 	layout(graph);
-	const placed = classes.map((members, index) => ({ members, index, at: graph.node(String(index)) as Point }));
+	const placed = classes.map((members, index) => ({
+		members,
+		index,
+		at: required<Point>(graph.node(String(index)), "a ranked class"),
+	}));
 	placed.sort((a, b) => a.at.y - b.at.y || a.at.x - b.at.x);
 	const tiers = groupBy(placed, ({ at }) => at.y);
 	// The mirror image has as few crossings, and may be nearer to the order of the lab.
 	const ascent = tiers.reduce((sum, tier) => sum + (tier.at(-1)?.index ?? 0) - (tier[0]?.index ?? 0), 0);
 	const ordered = tiers.map((tier) => (ascent < 0 ? tier.toReversed() : tier).flatMap(({ members }) => members));
 	ordered.at(-1)?.push(...[...parts.keys()].filter((part) => !called.includes(part)));
-	return ordered.map((tier) => tier.map((part) => parts[part] as Part));
+	return ordered.map((tier) => tier.map((part) => required(parts[part], "a part")));
 }

@@ -1,4 +1,6 @@
 /** Measures a ring of peers, with their labels outside. Pure. */
+
+import { required } from "../../../shared/errors.ts";
 import { distance, type Point } from "../../geometry/points.ts";
 import { beadLegendPx, beadSize, type LabelSide } from "../item-sizes.ts";
 import type { Item } from "../topology-model.ts";
@@ -40,8 +42,8 @@ export function ringPiece(items: readonly Item[], options: RingOptions, context:
 		new Set(items.map(({ name }) => name.replace(/\d+$/, ""))).size === 1;
 	const offsets = circlePoints(count, hasBeads ? 0 : facing ? firstTurnFacing(facing, count) : firstTurnAlone(count));
 	const members = items.map((item, index) => {
-		const side = sideOf(offsets[index] as Point, count, context.isLow);
-		const { x, y } = offsets[index] as Point;
+		const { x, y } = required(offsets[index], "a place on a ring");
+		const side = sideOf({ x, y }, count, context.isLow);
 		const risesFromNode = facing !== undefined && facing.x * x > 0 && y < 0;
 		return hasBeads
 			? pieceOf({ ...bareItem(item, beadSize(context.style).body), side, isBead: true })
@@ -49,10 +51,12 @@ export function ringPiece(items: readonly Item[], options: RingOptions, context:
 	});
 	const hasShelves = members.some((member) => member.items[0]?.shelves?.length);
 	const placeAt = (radiusPx: number, verticalPx = radiusPx): readonly Piece[] =>
-		offsets.map(({ x, y }, index) => movePiece(members[index] as Piece, { x: x * radiusPx, y: y * verticalPx }));
+		offsets.map(({ x, y }, index) =>
+			movePiece(required(members[index], "a piece"), { x: x * radiusPx, y: y * verticalPx }),
+		);
 	const isClear = (radiusPx: number): boolean => areApart(placeAt(radiusPx), hasShelves ? shelfGaps : gaps);
 	const spacingPx = context.style.radius * spacingRatios[hasBeads ? "beads" : "named"];
-	let radiusPx = spacingPx / distance(offsets[0] as Point, offsets[1] as Point);
+	let radiusPx = spacingPx / distance(required(offsets[0], "an offset"), required(offsets[1], "an offset"));
 	for (let step = 0; step < growthStepsMax && !hasBeads && !isClear(radiusPx); step++) radiusPx *= growthRatio;
 	const grownBy = (px: number): number => radiusPx + extraPx + (hasShelves ? Math.min(px, radiusPx * ovalRatioMax) : 0);
 	const joined = joinPieces(placeAt(grownBy(ovalPx.x), grownBy(ovalPx.y)));

@@ -9,6 +9,7 @@ import {
 	type Point,
 	pointAlong,
 	polylineLength,
+	startOf,
 } from "../../geometry/points.ts";
 import type { DrawingColour } from "../../palette.ts";
 import { toStroke } from "../../surface.ts";
@@ -48,16 +49,15 @@ function paintOpenSwitch({ surface, palette }: Omit<Painter, "layout">, points: 
 	const middle = pointAlong(points, 0.5);
 	const untilGap = (line: readonly Point[], ratio: number): readonly Point[] => {
 		const end = pointAlong(points, ratio);
-		const passed = line.findIndex((point) => distance(point, line[0] as Point) >= distance(end, line[0] as Point));
+		const passed = line.findIndex((point) => distance(point, startOf(line)) >= distance(end, startOf(line)));
 		return [...line.slice(0, Math.max(1, passed)), end];
 	};
 	const halfRatio = gapPx / 2 / (lengthPx || 1);
 	const wires = [untilGap(points, 0.5 - halfRatio), untilGap(points.toReversed(), 0.5 + halfRatio)];
 	const [pivot = middle, contact = middle] = wires.map((wire) => wire.at(-1));
 	const reach = interpolate(pivot, contact, openSwitch.reachRatio);
-	const [upper, lower] = [1, -1].map((side) =>
-		offsetFromLine(pivot, contact, reach, side * gapPx * openSwitch.liftRatio),
-	) as [Point, Point];
+	const liftedBy = (ratio: number): Point => offsetFromLine(pivot, contact, reach, gapPx * ratio);
+	const [upper, lower] = [liftedBy(openSwitch.liftRatio), liftedBy(-openSwitch.liftRatio)];
 	const style = { stroke: palette[arrowStyles.open.colour], widthPx: arrowStyles.open.widthPx };
 	// The link under it must not close the gap.
 	surface.lines([toStroke([pivot, contact])], { ...style, stroke: palette.paper });

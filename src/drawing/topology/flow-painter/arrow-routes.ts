@@ -28,7 +28,7 @@ const crossingPx = 140;
 const preferencePx = 8;
 
 function boxOfNode({ vertices }: TopologyLayout, node: number | undefined): Box | undefined {
-	const vertex = vertices[node ?? -1];
+	const vertex = node === undefined ? undefined : vertices[node];
 	if (vertex === undefined) return undefined;
 	const sidePx = vertex.radius * 2;
 	const isTile = vertex.item.kind === "summary" || vertex.item.kind === "grid";

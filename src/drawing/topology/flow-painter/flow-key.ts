@@ -139,9 +139,9 @@ export function flowKey(layout: TopologyLayout, scene: TopologyScene): readonly 
 		.flatMap(({ card }) => [card?.gauges ?? [], card?.queue ?? []].flat())
 		.filter(({ place, form }) => gauges.has(place.id) && form === place.kind);
 	const entriesOf = (some: readonly GaugeRoom[]): readonly LegendEntry[] =>
-		groupBy(some, ({ place }) => place.legend)
-			.map(([room]) => room as GaugeRoom)
-			.map((room) => gaugeEntry(room, gauges.get(room.place.id)?.limit !== undefined));
+		groupBy(some, ({ place }) => place.legend).map(([room]) =>
+			gaugeEntry(room, gauges.get(room.place.id)?.limit !== undefined),
+		);
 	const hasAbandoned = rooms.some(({ form, place }) => form === "queue" && gauges.get(place.id)?.abandoned);
 	return [
 		...shelfKey(layout, scene),

@@ -26,6 +26,7 @@ import {
 } from "../../geometry/points.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { DrawingColour } from "../../palette.ts";
+import { firstNodeOf } from "../flow-view.ts";
 import { estimateWidth, notePx } from "../item-sizes.ts";
 import { boundaryBoxes, touchesWall } from "../link-annotations.ts";
 import { linkLines, worstState } from "../link-lines.ts";
@@ -92,8 +93,10 @@ function requestFor(flow: DrawnFlow, flows: readonly DrawnFlow[]): Request {
 function starvedRequests({ flowView }: TopologyLayout, scene: TopologyScene, flows: readonly DrawnFlow[]): Request[] {
 	const counts = new Map(flows.filter((flow) => !isFading(flow)).map(({ lane, count }) => [lane, count]));
 	const lanes = (flowView?.outline.calls ?? []).flatMap(({ from, to }) => {
-		if (from.length > 1 || new Set(to.map((node) => scene.nodes[node]?.role)).size > 1) return [];
-		const fan = [...new Set(to.flatMap((node) => flowView?.laneOf(from[0] ?? -1, node) ?? []))];
+		const [sender, otherSender] = from;
+		if (sender === undefined || otherSender !== undefined) return [];
+		if (new Set(to.map((node) => scene.nodes[node]?.role)).size > 1) return [];
+		const fan = [...new Set(to.flatMap((node) => flowView?.laneOf(sender, node) ?? []))];
 		const busyCount = fan.filter((lane) => (counts.get(lane) ?? 0) >= sharedRateMin).length;
 		return busyCount > fan.length / 2 ? fan.filter((lane) => !counts.has(lane) && lane.routes.length > 0) : [];
 	});
@@ -201,7 +204,7 @@ export function paintFlowLabels(painter: Painter, { scene, flows, arrows, taken 
 	};
 	// A slow flow between peers needs no label, because its messages are drawn.
 	const isBetweenPeers = ({ lane }: DrawnFlow): boolean =>
-		[lane.from, lane.to].every(({ nodes }) => layout.vertices[nodes[0] ?? -1]?.item.isInRing);
+		[lane.from, lane.to].every((end) => layout.vertices[firstNodeOf(end)]?.item.isInRing);
 	const ranked = flows
 		.filter((flow) => !isFading(flow) && (flow.count > envelopeRateMax || !isBetweenPeers(flow)))
 		.sort((a, b) => Number(a.failure === undefined) - Number(b.failure === undefined) || b.count - a.count);

@@ -7,7 +7,7 @@ import type { Arrow } from "../../../shared/view/shelves.ts";
 import type { Point } from "../../geometry/points.ts";
 import { drawingLabels } from "../../labels.ts";
 import { isClient } from "../flow-layout/blocks.ts";
-import type { Lane, NodeRoute } from "../flow-view.ts";
+import { firstNodeOf, type Lane, type NodeRoute } from "../flow-view.ts";
 import { offsetLine } from "../link-lines.ts";
 import { describeRacks } from "../racks/rack-text.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
@@ -43,11 +43,11 @@ function failureOf(flows: readonly Flow[]): FlowFailure | undefined {
 }
 
 const reverseOf = ({ flowView }: TopologyLayout, { from, to }: Lane): Lane | undefined =>
-	flowView?.laneOf(to.nodes[0] ?? -1, from.nodes[0] ?? -1);
+	flowView?.laneOf(firstNodeOf(to), firstNodeOf(from));
 
 /** Between a server and a folded group that is off the way of the work. Its flow is drawn only when it fails. */
 export function isHousekeeping({ vertices }: TopologyLayout, { from, to }: Lane): boolean {
-	const items = [from, to].flatMap(({ nodes }) => vertices[nodes[0] ?? -1]?.item ?? []);
+	const items = [from, to].flatMap((end) => vertices[firstNodeOf(end)]?.item ?? []);
 	return items.some(({ kind, isAside }) => kind === "folded" && isAside) && !items.some(isClient);
 }
 
@@ -74,7 +74,10 @@ export function switchedLanes(
 ): ReadonlyMap<Lane, Arrow> {
 	const switches = arrows
 		.filter(({ kind }) => kind === "open")
-		.map((arrow) => ({ arrow, from: holderOf(layout, arrow.from) ?? -1, to: holderOf(layout, arrow.to) ?? -1 }));
+		.flatMap((arrow) => {
+			const [from, to] = [holderOf(layout, arrow.from), holderOf(layout, arrow.to)];
+			return from === undefined || to === undefined ? [] : [{ arrow, from, to }];
+		});
 	if (switches.length === 0) return new Map();
 	const laneOf = ({ from, to }: Pick<Flow, "from" | "to">): Lane | undefined => layout.flowView?.laneOf(from, to);
 	const isSwitchedOff = (flow: Flow): boolean => switches.some(({ from, to }) => from === flow.from && to === flow.to);
@@ -200,7 +203,7 @@ export function describeWork(layout: TopologyLayout, scene: TopologyScene): read
 	const texts = new Map(scene.gauges?.map((gauge) => [gauge.place, gauge.texts[0]]));
 	const filled = layout.flowView?.outline.places.filter(({ id }) => texts.has(id)) ?? [];
 	const gauges = groupBy(filled, ({ node }) => node).map(
-		(places) => `${scene.nodes[places[0]?.node ?? -1]?.name}: ${places.map(({ id }) => texts.get(id)).join(", ")}`,
+		(places) => `${scene.nodes[places[0].node]?.name}: ${places.map(({ id }) => texts.get(id)).join(", ")}`,
 	);
 	const arrows = scene.arrows?.map(({ description }) => description) ?? [];
 	return [...flows, ...gauges, ...describeShelves(layout, scene), ...arrows];

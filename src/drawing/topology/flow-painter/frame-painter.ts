@@ -18,7 +18,8 @@ const downTintOpacity = 0.08;
 
 /** Whether the group is one side of a partition that names every node. */
 function isCutOff({ group }: Frame, { partition, nodes }: TopologyScene): boolean {
-	const side = partition?.find((members) => members.includes(group.nodes[0] ?? -1));
+	const [first] = group.nodes;
+	const side = first === undefined ? undefined : partition?.find((members) => members.includes(first));
 	const isExact = side?.length === group.nodes.length && group.nodes.every((node) => side.includes(node));
 	return isExact && partition?.flat().length === nodes.length && side.length * 2 <= nodes.length;
 }

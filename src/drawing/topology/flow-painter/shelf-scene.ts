@@ -1,5 +1,6 @@
 /** Puts a scene's tokens into the slots of a layout. Plain data. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import type { ArrowEnd, Shelf, ShelfPlace, Token } from "../../../shared/view/shelves.ts";
 import { type Box, inflate } from "../../geometry/boxes.ts";
@@ -59,7 +60,7 @@ function assignSlots({ tokens, unlistedCount = 0 }: Shelf, room: PlacedShelf): R
 	const troubled = tokens.filter((token) => token.slot >= length && isTroubledToken(token));
 	for (let slot = length - 1; slot >= 0 && troubled.length > 0; slot--) {
 		const holder = assigned.get(slot);
-		if (holder === undefined || !isTroubledToken(holder)) assigned.set(slot, troubled.pop() as Token);
+		if (holder === undefined || !isTroubledToken(holder)) assigned.set(slot, required(troubled.pop(), "a token"));
 	}
 	return assigned;
 }

@@ -2,6 +2,8 @@
  * Joins the separate walls of one partition group with corridors, so that they read as one room. A corridor keeps clear
  * of everything outside its group; where there is no such way, the walls stay apart. Pure.
  */
+
+import { required } from "../../../shared/errors.ts";
 import type { Size } from "../../geometry/boxes.ts";
 import {
 	distance,
@@ -62,12 +64,22 @@ export function findCorridors(walls: readonly Wall[], occupants: readonly Occupa
 	const middles = walls.map(({ outline }) => centroid(outline));
 	const pairs = walls.flatMap(({ group }, a) =>
 		walls.flatMap((other, b) =>
-			b > a && other.group === group ? [{ group, a, b, from: middles[a] as Point, to: middles[b] as Point }] : [],
+			b > a && other.group === group
+				? [
+						{
+							group,
+							a,
+							b,
+							from: required(middles[a], "the middle of a wall"),
+							to: required(middles[b], "the middle of a wall"),
+						},
+					]
+				: [],
 		),
 	);
 	let roomOfWall = walls.map((_, wall) => wall);
 	for (const { group, a, b, from, to } of pairs.sort((x, y) => distance(x.from, x.to) - distance(y.from, y.to))) {
-		const [roomA, roomB] = [roomOfWall[a], roomOfWall[b] as number];
+		const [roomA, roomB] = [roomOfWall[a], required(roomOfWall[b], "the room of a wall")];
 		if (roomA === roomB) continue;
 		const isForeign = (other: { readonly group: number }): boolean => other.group !== group;
 		const obstacles = [
@@ -89,7 +101,7 @@ function uncoveredStretches(outline: Polygon, others: readonly Polygon[]): reado
 	const corners = closed(outline);
 	const stretches: Point[][] = [[]];
 	for (const [index, from] of outline.entries()) {
-		const to = corners[index + 1] as Point;
+		const to = required(corners[index + 1], "a corner");
 		const steps = Math.max(1, Math.ceil(distance(from, to) / samplePx));
 		for (let step = 0; step <= steps; step++) {
 			const point = interpolate(from, to, step / steps);

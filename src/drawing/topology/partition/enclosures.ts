@@ -2,6 +2,8 @@
  * Finds walls around the groups of a partition without moving a node. A wall is convex and keeps clear of everything
  * outside its group, so a scattered group gets several, which corridors.ts joins. Pure.
  */
+
+import { required } from "../../../shared/errors.ts";
 import { type Box, boxOfPoints, inflate, overlapArea } from "../../geometry/boxes.ts";
 import { distance, type Point } from "../../geometry/points.ts";
 import { convexHull, gapBetween, type Polygon } from "../../geometry/polygons.ts";
@@ -57,7 +59,8 @@ function gapAround({ hull, bounds }: Area, others: Iterable<Area>, isCounted: (o
 
 /** The pairs to try to merge, the nearest first. Of many occupants, only those that follow each other. */
 function pairsOf(members: readonly Occupant[]): readonly (readonly [Occupant, Occupant])[] {
-	if (members.length > merging.allPairsMax) return members.slice(1).map((b, index) => [members[index] as Occupant, b]);
+	if (members.length > merging.allPairsMax)
+		return members.slice(1).map((b, index) => [required(members[index], "an occupant"), b]);
 	const lengthOf = ([a, b]: readonly [Occupant, Occupant]): number => distance(centroid(a.body), centroid(b.body));
 	const pairs = members.flatMap((a, index) => members.slice(index + 1).map((b) => [a, b] as const));
 	return pairs.sort((a, b) => lengthOf(a) - lengthOf(b));
@@ -79,7 +82,7 @@ export function findWalls(occupants: readonly Occupant[], walledGroups: readonly
 	}
 	/** Also takes in the group's other clusters that the common wall would touch. */
 	const merge = (parts: readonly Cluster[]): void => {
-		const { group } = parts[0] as Cluster;
+		const { group } = required(parts[0], "a cluster");
 		const area = areaOf(
 			group,
 			parts.flatMap(({ hull }) => hull),

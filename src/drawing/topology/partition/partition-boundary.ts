@@ -1,11 +1,12 @@
 /** The boundary of a partition: its walls, and free spots on them for letters, lost messages and its label. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import { groupBy } from "../../../shared/group-by.ts";
 import {
 	type Box,
-	boundingBox,
 	boxAround,
 	centreOf,
+	enclose,
 	inflate,
 	isWithin,
 	overlapArea,
@@ -82,7 +83,7 @@ function occupantOf(vertex: number, { x, y, radius, label, item }: Vertex, group
 	const body = item.isBead
 		? beadCorners.map((corner) => ({ x: x + corner.x * radius, y: y + corner.y * radius }))
 		: cornersOf(square);
-	const beside = boundingBox([label, item.queue ?? label]) as Box;
+	const beside = enclose(label, item.queue ?? label);
 	return { group, vertices: [vertex], body, label: label.right > label.left ? cornersOf(beside) : undefined };
 }
 
@@ -95,10 +96,16 @@ function occupantsOf({ items, vertices, flowView }: Drawing, groupOf: readonly n
 	const framed = new Set(frames.flatMap((frame) => frame.vertices));
 	const others = items.flatMap((item) => {
 		if (framed.has(item.vertices[0]) || (flowView !== undefined && item.kind === "switch")) return [];
-		const group = groupOf[item.vertices[0]] as number;
+		const group = required(groupOf[item.vertices[0]], "the group of a vertex");
 		return isGroupItem(item) && item.vertices.every((vertex) => groupOf[vertex] === group)
 			? { group, vertices: item.vertices, body: cornersOf(item.body), label: undefined }
-			: item.vertices.map((vertex) => occupantOf(vertex, vertices[vertex] as Vertex, groupOf[vertex] as number));
+			: item.vertices.map((vertex) =>
+					occupantOf(
+						vertex,
+						required(vertices[vertex], "a vertex"),
+						required(groupOf[vertex], "the group of a vertex"),
+					),
+				);
 	});
 	return [...frames, ...others];
 }
@@ -159,7 +166,7 @@ function bestSpot(spots: readonly Spot[], taken: readonly Box[], { size, edges }
 		const crossings = edges.filter(({ points }) => polylineCrosses(points, box)).length;
 		return overlap * costs.overlapPerPx2 + shift * costs.shift + crossings * costs.link;
 	});
-	return (spots[spotCosts.indexOf(Math.min(...spotCosts))] as Spot).box;
+	return required(spots[spotCosts.indexOf(Math.min(...spotCosts))], "a spot").box;
 }
 
 /** Such a wall has no room for a letter, which stands on its first bead instead. */
@@ -168,7 +175,7 @@ export const isInFold = (wall: Wall, { vertices }: Pick<Drawing, "vertices">): b
 
 /** Its header, and its members with their names. */
 function partsOfGrid({ body, vertices }: PlacedItem, drawing: Drawing): readonly Box[] {
-	const members = vertices.map((node) => drawing.vertices[node] as Vertex);
+	const members = vertices.map((node) => required(drawing.vertices[node], "a vertex"));
 	const cells = members.map(({ x, radius, label }) => ({ ...label, left: x - radius }));
 	return [{ ...body, bottom: cells[0]?.top ?? body.bottom }, ...cells];
 }
@@ -185,12 +192,12 @@ function uncover(label: Box, taken: readonly Box[], { size }: Drawing): Box {
  * The largest group is the rest of the cluster, and needs no wall. Servers in no group would seem to belong to it, so
  * then all groups get walls. The links of a client show whom it reaches.
  */
-function outsideGroupOf({ vertices }: Drawing, groups: readonly (readonly Occupant[])[]): number {
+function outsideGroupOf({ vertices }: Drawing, groups: readonly (readonly [Occupant, ...Occupant[]])[]): number {
 	const membersOf = (group: readonly Occupant[]): readonly number[] => group.flatMap((occupant) => occupant.vertices);
-	const ungrouped = membersOf(groups.find(([first]) => first?.group === noGroup) ?? []);
+	const ungrouped = membersOf(groups.find(([first]) => first.group === noGroup) ?? []);
 	if (ungrouped.some((vertex) => shapeForRole(vertices[vertex]?.item.role ?? "") !== "circle")) return noGroup;
-	const grouped = groups.filter(([first]) => (first as Occupant).group >= 0);
-	const numberOf = ([first]: readonly Occupant[]): number => (first as Occupant).group;
+	const grouped = groups.filter(([first]) => first.group >= 0);
+	const numberOf = ([first]: readonly [Occupant, ...Occupant[]]): number => first.group;
 	// Of equal groups, the account calls the first one cut off.
 	const largest = grouped.sort((a, b) => membersOf(a).length - membersOf(b).length || numberOf(a) - numberOf(b)).at(-1);
 	return largest === undefined ? noGroup : numberOf(largest);
@@ -210,8 +217,10 @@ export function describeBoundary(layout: Drawing, groupOf: readonly number[]): B
 	);
 	const walledGroups = drawnGroups.filter((group) => group !== outsideGroup);
 	const walls = findWalls([...occupants, ...headingsOf(drawing, groupOf)], walledGroups);
+	const firstOf = ({ vertices: [first] }: Wall): Vertex | undefined =>
+		first === undefined ? undefined : drawing.vertices[first];
 	// On the tiles of a collapsed group, letters hide nodes.
-	const isOnTiles = ({ vertices }: Wall): boolean => hasNamelessMembers(drawing.vertices[vertices[0] ?? -1]?.item);
+	const isOnTiles = (wall: Wall): boolean => hasNamelessMembers(firstOf(wall)?.item);
 	const corridors = walls.length > searchedWallsMax ? [] : findCorridors(walls, occupants, drawing.size);
 	const boxes = [...occupiedBoxes(drawing), ...corridors.flatMap(boxesAlong)];
 	const labelSpots = walls.slice(0, searchedWallsMax).flatMap((wall) => spotsOn(wall, labelSize, labelShifts));
@@ -241,11 +250,11 @@ export function describeBoundary(layout: Drawing, groupOf: readonly number[]): B
 		...grids.flatMap((item) => partsOfGrid(item, drawing)),
 	];
 	const placeLetter = (wall: Wall): Point => {
-		const first = drawing.vertices[wall.vertices[0] ?? -1];
+		const first = firstOf(wall);
 		if (first !== undefined && isInFold(wall, drawing)) return { x: first.x, y: first.y };
 		const onWall = bestSpot(spotsOn(wall, letterSize), covered, drawing);
 		const box =
-			flowView === undefined || drawing.vertices[wall.vertices[0] ?? -1]?.item.kind === "summary"
+			flowView === undefined || first?.item.kind === "summary"
 				? onWall
 				: uncover(inflate(onWall, -letterInsetPx), covered, drawing);
 		covered.push(box);
@@ -253,7 +262,7 @@ export function describeBoundary(layout: Drawing, groupOf: readonly number[]): B
 	};
 	const enclosures = walls.map((wall, index) => ({
 		...wall,
-		lossAt: crosses[index] as Point,
+		lossAt: required(crosses[index], "the cross of a wall"),
 		letterAt: hasLetters ? placeLetter(wall) : undefined,
 	}));
 	return { groupOf, enclosures, corridors, wallLines: traceWalls(walls, corridors), outsideGroup, label };

@@ -1,4 +1,6 @@
 /** Assigns every node and switch to a side of a network partition. Pure. */
+
+import { required } from "../../../shared/errors.ts";
 import type { TopologyPlan } from "../topology-model.ts";
 
 /** The node indices of each group. */
@@ -33,7 +35,7 @@ export function groupsOfVertices({ nodes, switches, links }: TopologyPlan, group
 	const isIsolated = (group: number): boolean => !hasUngrouped && groups[group]?.length === 1;
 	const ofSwitches = attached.map((served) => {
 		const users = served.size === 1 ? [...served] : [...served].filter((group) => !isIsolated(group));
-		return users.length === 1 ? (users[0] as number) : sharedSwitch;
+		return users.length === 1 ? required(users[0], "a group") : sharedSwitch;
 	});
 	return [...ofNodes, ...ofSwitches];
 }

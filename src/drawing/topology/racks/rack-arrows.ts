@@ -1,5 +1,6 @@
 /** The arrows over the racks: the steps of the latest command, and the tasks and copies that moved. Plain data. Pure. */
 
+import { groupBy } from "../../../shared/group-by.ts";
 import type { CommandWay, Handover } from "../../../shared/view/computer.ts";
 import { centreOf } from "../../geometry/boxes.ts";
 import type { Point } from "../../geometry/points.ts";
@@ -116,7 +117,7 @@ function commandArrows(board: Board, { second, third }: CommandWay): readonly Ra
 }
 
 function uniqueBy<Value>(values: readonly Value[], keyOf: (value: Value) => string): readonly Value[] {
-	return [...Map.groupBy(values, keyOf).values()].map(([first]) => first as Value);
+	return groupBy(values, keyOf).map(([first]) => first);
 }
 
 function arrowsBetweenRacks({ racks, machines }: RackView, handovers: readonly Handover[]): readonly RackArrow[] {

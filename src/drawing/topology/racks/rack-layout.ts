@@ -4,6 +4,7 @@
  * Nodes cannot be dragged. Pure.
  */
 
+import { required } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { ComputerOutline } from "../../../shared/view/computer.ts";
 import type { LabOutline, NodeGroup } from "../../../shared/view/outline.ts";
@@ -172,17 +173,17 @@ function placeMachines({ model, racks }: Cast, view: RackView): readonly PlacedI
 	const itemOf = new Map(model.items.map((item) => [item.vertices[0], item]));
 	if (view.form !== "cells")
 		return [...view.machines.values()].map(({ node, symbol, name, copies }) => ({
-			...itemAt(itemOf.get(node) as Item, symbol),
+			...itemAt(required(itemOf.get(node), "an item"), symbol),
 			side: "right",
 			label: { ...copies, top: name.top },
 		}));
 	return racks.map(({ group, nodes }) => {
-		const members = nodes.map((node) => itemOf.get(node) as Item);
+		const members = nodes.map((node) => required(itemOf.get(node), "an item"));
 		const item: Item = {
-			...(members[0] as Item),
+			...required(members[0], "an item"),
 			kind: "summary",
 			group,
-			vertices: nodes as Item["vertices"],
+			vertices: [required(nodes[0], "the first machine of a rack"), ...nodes.slice(1)],
 			name: globOf(members.map(({ name }) => name)),
 			links: members.flatMap(({ links }) => links),
 		};
@@ -228,7 +229,7 @@ export function layOutRacks(request: RackLayoutRequest, computer: ComputerOutlin
 	const { size, view } = fitRacks(content, header, request.size);
 	const names = placeNameServers(cast, view.header.nameServers);
 	const rackFrames = view.racks.map(({ box, title: heading }, index): Frame => {
-		const { group, nodes } = cast.racks[index] as Cast["racks"][number];
+		const { group, nodes } = required(cast.racks[index], "a rack");
 		return { group, nodes, box, heading, isOneTier: false, shelves: [] };
 	});
 	const frames = [...rackFrames, ...names.frames];

@@ -1,5 +1,6 @@
 /** Paints the racks with their machines, the card of the file in use, and the arrows over them. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import type { CommandWay } from "../../../shared/view/computer.ts";
 import { areaOf, type Box, centreOf, overlapArea, sizeOf } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
@@ -82,7 +83,7 @@ function paintHeading(painter: Painter, frame: Frame, rack: Rack, note: ReturnTy
 
 function paintRackCards(painter: Painter, view: RackView, scene: TopologyScene): void {
 	for (const [index, rack] of view.racks.entries()) {
-		const frame = painter.layout.flowView?.frames[index] as Frame;
+		const frame = required(painter.layout.flowView?.frames[index], "the frame of a rack");
 		paintFrameBox(painter, frame, scene);
 		paintHeading(painter, frame, rack, noteOfRack(painter.layout, frame, rack, scene));
 	}

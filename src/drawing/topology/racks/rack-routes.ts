@@ -1,5 +1,6 @@
 /** Routes arrows through the gutters between racks, so that they cross no other machine's row. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import { curvePoints } from "../../geometry/curves.ts";
 import { distance, interpolate, type Point } from "../../geometry/points.ts";
 import type { Gutters } from "./rack-view.ts";
@@ -20,7 +21,9 @@ const samePx = 0.5;
 
 /** Also drops points that repeat. */
 export function roundCorners(given: readonly Point[]): readonly Point[] {
-	const points = given.filter((point, index) => index === 0 || distance(point, given[index - 1] as Point) > samePx);
+	const points = given.filter(
+		(point, index) => index === 0 || distance(point, required(given[index - 1], "a point")) > samePx,
+	);
 	return points.flatMap((corner, index) => {
 		const [before, after] = [points[index - 1], points[index + 1]];
 		if (before === undefined || after === undefined) return corner;

@@ -1,11 +1,12 @@
 /** The switches and links of the racks. All are hidden until they have a fault, or the user points at them. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { Point } from "../../geometry/points.ts";
 import { bareItem } from "../flow-layout/cards.ts";
 import { moveItem } from "../flow-layout/pieces.ts";
 import type { FlowView, Frame, Lane } from "../flow-view.ts";
-import type { PlacedEdge, PlacedVertex, TopologyLayout } from "../topology-layout.ts";
+import type { PlacedEdge, TopologyLayout } from "../topology-layout.ts";
 import type { TopologyModel } from "../topology-model.ts";
 import type { PlacedItem } from "../wiring-layout/placement.ts";
 import { roundCorners } from "./rack-routes.ts";
@@ -63,12 +64,12 @@ export function wireRacks(source: WiringSource): Wiring {
 	const rackOfSwitch = new Map(switches.map(({ item, rack }) => [item.vertices[0], rack]));
 	const isStub = (machine: number, other: number): boolean => view.machines.has(machine) && rackOfSwitch.has(other);
 	const stubOf = (machine: number): readonly Point[] => {
-		const { x, y, radius } = vertices[machine] as PlacedVertex;
+		const { x, y, radius } = required(vertices[machine], "a vertex");
 		const startX = view.form === "cells" ? x + stubPx / 2 : x - radius;
 		return [startX, startX - stubPx].map((each) => ({ x: each, y }));
 	};
 	const upToBus = (vertex: number): readonly Point[] => {
-		const { x, y, item } = vertices[vertex] as PlacedVertex;
+		const { x, y, item } = required(vertices[vertex], "a vertex");
 		const rack = rackOfSwitch.get(vertex);
 		if (rack !== undefined) return wayToBus(view, rack, { x, y });
 		const gutterX = view.machines.get(vertex)?.gutters.leftX;
@@ -81,11 +82,12 @@ export function wireRacks(source: WiringSource): Wiring {
 		return roundCorners([...upToBus(a), ...upToBus(b).toReversed()]);
 	};
 	const indexOfItem = new Map(items.map((item, index) => [item, index]));
+	const indexOf = (item: PlacedItem): number => required(indexOfItem.get(item), "the item of a vertex");
 	// A link keeps its own edge, so that its mark shows which cell it belongs to.
 	const edges = plan.links.flatMap(({ a, b }, link): PlacedEdge[] => {
 		const [from, to] = [a, b].map((vertex) => vertices[vertex]?.item);
 		if (from === undefined || to === undefined || (from === to && from.kind === "folded")) return [];
-		return [{ a: indexOfItem.get(from) ?? -1, b: indexOfItem.get(to) ?? -1, links: [link], points: lineOf(a, b) }];
+		return [{ a: indexOf(from), b: indexOf(to), links: [link], points: lineOf(a, b) }];
 	});
 	const routes = new Map(edges.map(({ links, points }) => [links[0], points]));
 	const laneOf = (sender: number, receiver: number): Lane | undefined => {

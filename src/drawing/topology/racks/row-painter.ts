@@ -1,5 +1,6 @@
 /** Paints the row of a machine: its symbol, its name, its cores as pills, and its copies. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import type { CoreTask, TaskState } from "../../../shared/view/computer.ts";
 import { areaOf, type Box, centreOf, inflate, sizeOf } from "../../geometry/boxes.ts";
 import { nodeTones } from "../../node-state.ts";
@@ -8,7 +9,6 @@ import { type Stroke, toStroke } from "../../surface.ts";
 import { paintToken } from "../flow-painter/shelf-painter.ts";
 import { displayName, estimateWidth, notePx } from "../item-sizes.ts";
 import { dimOpacity, type Painter, paintNode, textRun } from "../node-painter.ts";
-import type { PlacedVertex } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 import { circlePoints } from "../wiring-layout/rings.ts";
 import type { PlacedText, Row } from "./row-scene.ts";
@@ -90,7 +90,7 @@ export function paintRow(painter: Painter, row: Row, scene: TopologyScene): void
 	const isFaded = scene.isQuiet === true && look.isDimmed === true;
 	surface.faded(isFaded ? dimOpacity : 1, () => {
 		paintRowTint(painter, row);
-		const vertex = layout.vertices[place.node] as PlacedVertex;
+		const vertex = required(layout.vertices[place.node], "a vertex");
 		paintNode(painter, vertex, isFaded ? { ...look, isDimmed: false } : look, () => true);
 		const name = textRun(painter, displayName(look.name), layout.style.fontPx, look.state === "off" ? "quiet" : "ink");
 		name.paint({ x: place.name.left, y: centreOf(place.name).y });

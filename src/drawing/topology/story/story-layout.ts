@@ -1,4 +1,6 @@
 /** Places a story's arrows, numbers, labels and bubbles on a drawing, so that none covers anything else. Pure. */
+
+import { required } from "../../../shared/errors.ts";
 import { groupBy } from "../../../shared/group-by.ts";
 import type { StoryReason } from "../../../shared/story/story.ts";
 import { Board, gridOver } from "../../geometry/board.ts";
@@ -316,7 +318,7 @@ export function layOutStory(backdrop: StoryBackdrop, parts: StoryParts): StoryLa
 			return { ...board.take(candidates, costs.away / 2, owner.points), owner, lines: [String(owner.number)] };
 		});
 	const labels = labelGroups(arrows).map((group) => {
-		const first = group[0] as DrawnArrow;
+		const first = required(group[0], "the arrow of a label");
 		const lines = wrapLabel(first.label);
 		const size = textSize(lines, fontPx);
 		const beside = group.flatMap((owner) =>

@@ -1,5 +1,6 @@
 /** Turns a story and its cluster into a quiet scene, and into the arrows and tags that are drawn over it. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import type { Story, StoryArrow } from "../../../shared/story/story.ts";
 import { type Box, boxAround, centreOf } from "../../geometry/boxes.ts";
 import type { Point } from "../../geometry/points.ts";
@@ -173,7 +174,7 @@ export function toldArrows(layout: TopologyLayout, scene: TopologyScene, story: 
 			strand,
 			from,
 			to,
-			step: steps[position] as number,
+			step: required(steps[position], "the step of an arrow"),
 			label: labelOf(arrow),
 			isReply: kind === "reply",
 			isEarlier: false,

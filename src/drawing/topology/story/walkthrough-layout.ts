@@ -1,5 +1,6 @@
 /** Places the arrows and labels of a lesson's walkthrough over any drawing, given where its parts are. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import { Board, type Candidate, type Costs, gridOver } from "../../geometry/board.ts";
 import {
 	type Box,
@@ -21,6 +22,7 @@ import {
 	type Point,
 	pointAlong,
 	polylineLength,
+	startOf,
 } from "../../geometry/points.ts";
 import { isInside, type Polygon } from "../../geometry/polygons.ts";
 import { estimateWidth } from "../item-sizes.ts";
@@ -169,17 +171,17 @@ function loop(box: Box): readonly Point[] {
 
 function cheapest<Item>(items: readonly Item[], costOf: (item: Item) => number): Item {
 	const costs = items.map(costOf);
-	return items[costs.indexOf(Math.min(...costs))] as Item;
+	return required(items[costs.indexOf(Math.min(...costs))], "the cheapest choice");
 }
 
 /** A lost message ends before the first wall on its way, with room for its cross. */
 function drawnPart(path: readonly Point[], { state, isCutOff }: Arrow, walls: readonly Polygon[]): readonly Point[] {
 	const isBeyondWall = (point: Point): boolean =>
-		walls.some((wall) => isInside(wall, point) !== isInside(wall, path[0] as Point));
+		walls.some((wall) => isInside(wall, point) !== isInside(wall, startOf(path)));
 	const atWall = state === "lost" ? path.findIndex(isBeyondWall) : -1;
 	const ratio = isCutOff ? cutOffRatio : drawnRatios[state];
 	if (atWall < 0) return path.slice(0, Math.round(curveSteps * ratio) + 1);
-	const [before, beyond] = [path[atWall - 1] as Point, path[atWall] as Point];
+	const [before, beyond] = [required(path[atWall - 1], "a point"), required(path[atWall], "a point")];
 	const wall = curvePoints([before, interpolate(before, beyond, 0.5), beyond], curveSteps).find(isBeyondWall) ?? beyond;
 	const clear = path.slice(0, atWall).filter((point) => distance(point, wall) > wallGapPx + 1);
 	const last = clear.at(-1);

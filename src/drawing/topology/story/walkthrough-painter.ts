@@ -1,7 +1,7 @@
 /** Paints the arrows, timers and labels of a lesson's walkthrough over a drawing, and lists their symbols. Pure. */
 
 import { arrowhead } from "../../geometry/arrowhead.ts";
-import { areaOf, type Box, boundingBox, centreOf, inflate, overlapArea } from "../../geometry/boxes.ts";
+import { areaOf, type Box, centreOf, enclose, inflate, overlapArea } from "../../geometry/boxes.ts";
 import { endOf, type Point } from "../../geometry/points.ts";
 import type { DrawingPalette } from "../../palette.ts";
 import { crossStrokes, type Surface, toStroke } from "../../surface.ts";
@@ -103,7 +103,7 @@ function paintLabel({ surface, palette }: Pen, { lines, box, owner, target }: Pl
 /** The frame of a node that has changed. It keeps clear of the node's own texts, which can reach beyond its box. */
 export function frameAround(node: Box, obstacles: readonly Box[]): Box {
 	const own = obstacles.filter((box) => overlapArea(box, node) > overlapArea(box, box) * ownAreaRatioMin);
-	return boundingBox([inflate(node, 1), ...own.map((box) => inflate(box, frameGapPx))]) as Box;
+	return own.map((box) => inflate(box, frameGapPx)).reduce(enclose, inflate(node, 1));
 }
 
 export function paintWalkthrough(pen: Pen, backdrop: Backdrop, scene: WalkthroughScene): void {

@@ -2,6 +2,8 @@
  * Searches for the clearest drawing of a model: tries each shape in each style, and keeps the best without overlaps.
  * Pure.
  */
+
+import { required } from "../../../shared/errors.ts";
 import { type Box, boundingBox, centreOf, type Size } from "../../geometry/boxes.ts";
 import { distance, type Point, polylineLength } from "../../geometry/points.ts";
 import {
@@ -63,7 +65,7 @@ const routePenalties: { readonly [kind in Route["kind"]]: number } = {
 };
 /** A drawing whose symbols and labels cover more of the canvas looks crowded. */
 const coveredRatioMax = 0.36;
-const smallestStyle = topologyStyles.at(-1) as TopologyStyle;
+const smallestStyle = required(topologyStyles.at(-1), "a style");
 
 /** The ways to set the labels, in steps of `topologyStyles`. */
 const labelPenalties = { withLoad: -2.2, plain: 0, wrapped: 1.6 };
@@ -110,7 +112,10 @@ function routeCost({ kind, points }: Route, [a, b]: readonly [Box, Box], { radiu
 const clearancePx = ({ radius }: TopologyStyle): number => 2 + radius * 0.25;
 
 const straightRoutes = ({ edges }: TopologyModel, places: readonly Place[]): readonly Route[] =>
-	edges.map(({ a, b }) => ({ kind: "straight", points: [places[a] as Place, places[b] as Place] }));
+	edges.map(({ a, b }) => ({
+		kind: "straight",
+		points: [required(places[a], "the place of an item"), required(places[b], "the place of an item")],
+	}));
 
 /** Routes for items that already have their places. */
 export function routeEdges(arrangement: Omit<Arrangement, "routes">): readonly Route[] {
@@ -124,7 +129,7 @@ const routeWeight = (model: TopologyModel, shape: Shape, edge: Edge): number =>
 	Math.min(1, 12 / model.edges.length) * (isClientLink(model, shape, edge) ? 0.25 : 1);
 
 function squeezeCost(items: readonly PlacedItem[], { width, height }: Size): number {
-	const { left, right } = boundingBox(items.map(({ body }) => body)) as Box;
+	const { left, right } = required(boundingBox(items.map(({ body }) => body)), "the box of the items");
 	return Math.max(0, squeezing.spanRatioMin - (right - left) / Math.min(width, height * 1.2)) * squeezing.penalty;
 }
 
@@ -201,7 +206,7 @@ function search(
 			if (cost >= costMax) break;
 			const next = route(edge);
 			routes.push(next);
-			const ends = [items[edge.a]?.body as Box, items[edge.b]?.body as Box] as const;
+			const ends = [required(items[edge.a], "an item").body, required(items[edge.b], "an item").body] as const;
 			cost += routeCost(next, ends, attempt.style) * routeWeight(model, attempt.shape, edge);
 		}
 		if (cost < costMax) best = { arrangement: { ...placement, routes }, cost };

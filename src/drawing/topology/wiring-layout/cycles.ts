@@ -1,4 +1,6 @@
 /** Finds rings of neighbours: nodes or switches of one kind, each linked to the next and to the previous one. Pure. */
+
+import { required } from "../../../shared/errors.ts";
 import { groupBy } from "../../../shared/group-by.ts";
 import type { Item, TopologyModel } from "../topology-model.ts";
 
@@ -44,7 +46,7 @@ function cyclesAmong(model: TopologyModel, members: readonly number[]): readonly
 
 /** Two equal items between two others, such as the web servers between a balancer and a database, are tiers. */
 function isRing({ items }: TopologyModel, cycle: readonly number[]): boolean {
-	const members = cycle.map((item) => items[item] as Item);
+	const members = cycle.map((item) => required(items[item], "an item"));
 	const stemCount = new Set(members.map(stemOf)).size;
 	if (cycle.length === squareLength) return stemCount === 1 || stemCount === squareLength;
 	return cycle.length >= lengthsMin[members[0]?.kind === "switch" ? "switch" : "node"];
@@ -61,7 +63,7 @@ export function findCycles(model: TopologyModel): readonly (readonly number[])[]
 	for (const keyOf of [roleKey, familyKey]) {
 		const taken = new Set(rings.flat());
 		const free = singles.filter((item) => !taken.has(item));
-		for (const members of groupBy(free, (item) => keyOf(items[item] as Item)))
+		for (const members of groupBy(free, (item) => keyOf(required(items[item], "an item"))))
 			rings.push(...cyclesAmong(model, members).filter((cycle) => isRing(model, cycle)));
 	}
 	return rings;

@@ -2,6 +2,8 @@
  * The most compact arrangement: two columns with their labels outside, so that all links run in the space between them.
  * A region is a block of one column, with its switch on the inner side. Pure.
  */
+
+import { required } from "../../../shared/errors.ts";
 import { groupBy } from "../../../shared/group-by.ts";
 import type { Size } from "../../geometry/boxes.ts";
 import type { Point } from "../../geometry/points.ts";
@@ -33,8 +35,8 @@ export function facingColumns(
 	canvas: Size,
 ): readonly Place[] {
 	const hub = findHub(model);
-	const itemAt = (item: number): Item => model.items[item] as Item;
-	const sizeAt = (item: number): ItemSize => sizes[item] as ItemSize;
+	const itemAt = (item: number): Item => required(model.items[item], "an item");
+	const sizeAt = (item: number): ItemSize => required(sizes[item], "the size of an item");
 	const others = [...model.items.keys()].filter((item) => item !== hub);
 	const blocks = groupBy(others, (item) => (itemAt(item).region < 0 ? -1 - item : itemAt(item).region)).map(
 		(members): Block => {
@@ -45,7 +47,13 @@ export function facingColumns(
 			const gatewayPx = gateway === undefined ? 0 : sizeAt(gateway).body.height + sizeAt(gateway).label.height + 4;
 			const paddingPx = isRegion ? regionPaddingPx + blockGapPx / 2 : 0;
 			const heightPx = Math.max(gatewayPx, sum(rows.map((item) => rowHeight(sizeAt(item))))) + paddingPx * 2;
-			return { rows, gateway, paddingPx, heightPx, centre: centroid(rows.map((item) => positions[item] as Point)) };
+			return {
+				rows,
+				gateway,
+				paddingPx,
+				heightPx,
+				centre: centroid(rows.map((item) => required(positions[item], "a position"))),
+			};
 		},
 	);
 	blocks.sort((a, b) => a.centre.x - b.centre.x);

@@ -1,4 +1,6 @@
 /** The disc behind a round mesh, and the one line that a client's links into it share. Pure. */
+
+import { required } from "../../../shared/errors.ts";
 import { segmentCrosses } from "../../geometry/boxes.ts";
 import { distance, interpolate, type Point } from "../../geometry/points.ts";
 import { shapeForRole } from "../../node-state.ts";
@@ -30,7 +32,7 @@ const towardsClientRatio = 0.2;
 
 export function findDiscs(model: TopologyModel, items: readonly PlacedItem[]): readonly Disc[] {
 	return findMeshes(model).flatMap((members) => {
-		const points = members.map((item) => items[item] as Point);
+		const points = members.map((item) => required(items[item], "an item"));
 		const centre = centroid(points);
 		const radius = mean(points.map((point) => distance(point, centre)));
 		const isRound = points.every((point) => Math.abs(distance(point, centre) - radius) < radius * rimToleranceRatio);
@@ -40,15 +42,17 @@ export function findDiscs(model: TopologyModel, items: readonly PlacedItem[]): r
 
 /** On the rim, in the nearest gap between two members to which the client has a free line. */
 function portOf(disc: Disc, client: PlacedItem, items: readonly PlacedItem[]): Point {
-	const members = disc.members.map((item) => items[item] as Point);
+	const members = disc.members.map((item) => required(items[item], "an item"));
 	const ports = members.map((member, index) => {
-		const gap = interpolate(member, members.at(index - 1) as Point, 0.5);
+		const gap = interpolate(member, required(members.at(index - 1), "a member"), 0.5);
 		const towards = interpolate(gap, client, towardsClientRatio);
 		return interpolate(disc, towards, disc.radius / distance(disc, towards));
 	});
 	ports.sort((a, b) => distance(a, client) - distance(b, client));
 	const obstacles = items.flatMap((item) => (item === client ? [item.label] : [item.body, item.label]));
-	return ports.find((port) => !obstacles.some((box) => segmentCrosses(client, port, box))) ?? (ports[0] as Point);
+	return (
+		ports.find((port) => !obstacles.some((box) => segmentCrosses(client, port, box))) ?? required(ports[0], "a port")
+	);
 }
 
 export function findFans(model: TopologyModel, items: readonly PlacedItem[], discs: readonly Disc[]): readonly Fan[] {

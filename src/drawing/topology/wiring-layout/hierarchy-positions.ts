@@ -1,5 +1,7 @@
 /** Arranges a network of switches as a textbook does: the core at the top, and each switch above its nodes. Pure. */
-import type { Point } from "../../geometry/points.ts";
+
+import { required } from "../../../shared/errors.ts";
+import { type Point, segmentsOf } from "../../geometry/points.ts";
 import { mean, type TopologyModel } from "../topology-model.ts";
 
 /** The number of links from the nearest root, by item. */
@@ -39,8 +41,8 @@ export function hierarchyPositions(model: TopologyModel): readonly Point[] | und
 	for (const root of core) place(root, 0);
 	// Switches that share their children, as the spines of a data centre do, would stand on one spot.
 	for (const row of Map.groupBy(positions.keys(), (item) => depths.get(item)).values()) {
-		const sorted = row.map((item) => ({ item, ...(positions[item] as Point) })).sort((a, b) => a.x - b.x);
-		if (sorted.every(({ x }, index) => x - (sorted[index - 1]?.x ?? -1) >= 1)) continue;
+		const sorted = row.map((item) => ({ item, ...required(positions[item], "a position") })).sort((a, b) => a.x - b.x);
+		if (segmentsOf(sorted).every(([left, right]) => right.x - left.x >= 1)) continue;
 		for (const [index, { item, y }] of sorted.entries())
 			positions[item] = { x: ((index + 0.5) * columnCount) / sorted.length - 0.5, y };
 	}
@@ -49,7 +51,10 @@ export function hierarchyPositions(model: TopologyModel): readonly Point[] | und
 
 /** The pairs of edges that would cross as straight lines. */
 export function countCrossings({ edges }: TopologyModel, positions: readonly Point[]): number {
-	const lines = edges.map(({ a, b }) => [positions[a], positions[b]] as [Point, Point]);
+	const lines = edges.map(({ a, b }): [Point, Point] => [
+		required(positions[a], "a position"),
+		required(positions[b], "a position"),
+	]);
 	const sideOf = ([from, to]: [Point, Point], { x, y }: Point): number =>
 		(to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x);
 	const separates = (line: [Point, Point], [from, to]: [Point, Point]): boolean =>

@@ -3,6 +3,7 @@
  * detour. Pure.
  */
 
+import { required } from "../../../shared/errors.ts";
 import { type Box, contains, inflate, polylineCrosses, type Size, segmentCrosses } from "../../geometry/boxes.ts";
 import { curvePoints } from "../../geometry/curves.ts";
 import { distance, interpolate, offsetFromLine, type Point } from "../../geometry/points.ts";
@@ -35,17 +36,22 @@ function findCurve(from: Point, to: Point, obstacles: readonly Box[], bounds: Bo
 	return undefined;
 }
 
+/** A corner, with the shortest path to it that is known so far. */
+interface Step {
+	readonly point: Point;
+	length: number;
+	path: readonly Point[];
+}
+
 /** A* over the corners of the obstacles. */
 function findDetour(from: Point, to: Point, obstacles: readonly Box[], bounds: Box): readonly Point[] | undefined {
 	const corners = obstacles
 		.map((box) => inflate(box, 1))
 		.flatMap(({ left, top, right, bottom }) => [left, right].flatMap((x) => [top, bottom].map((y) => ({ x, y }))))
 		.filter((corner) => contains(bounds, corner) && !obstacles.some((box) => contains(box, corner)));
-	const open = new Set(
-		[to, ...corners].map((point) => ({ point, length: Number.POSITIVE_INFINITY, path: [] as readonly Point[] })),
-	);
-	for (let current = { point: from, length: 0, path: [from] as readonly Point[] }; current.point !== to; ) {
-		let next: typeof current | undefined;
+	const open = new Set<Step>([to, ...corners].map((point) => ({ point, length: Number.POSITIVE_INFINITY, path: [] })));
+	for (let current: Step = { point: from, length: 0, path: [from] }; current.point !== to; ) {
+		let next: Step | undefined;
 		for (const step of open) {
 			const length = current.length + distance(current.point, step.point);
 			if (length < step.length && !obstacles.some((box) => segmentCrosses(current.point, step.point, box))) {
@@ -75,16 +81,16 @@ export function createRouter(
 ): (edge: Pick<Edge, "a" | "b">) => Route {
 	const bounds = inflate({ left: 0, top: 0, right: canvas.width, bottom: canvas.height }, 4);
 	const labels = items.flatMap(({ label }) => (label.right > label.left ? [inflate(label, 1)] : []));
-	const [nearBodies, farBodies] = [1.5, clearancePx].map((px) => items.map(({ body }) => inflate(body, px))) as [
-		Box[],
-		Box[],
-	];
+	const nearBodies = items.map(({ body }) => inflate(body, 1.5));
+	const farBodies = items.map(({ body }) => inflate(body, clearancePx));
+	const centreAt = (item: number): Point => ({ x: items[item]?.x ?? 0, y: items[item]?.y ?? 0 });
 	return ({ a, b }) => {
-		const [from, to] = [a, b].map((item) => ({ x: items[item]?.x ?? 0, y: items[item]?.y ?? 0 })) as [Point, Point];
-		const [near, far] = [nearBodies, farBodies].map((bodies) => [
+		const obstaclesAmong = (bodies: readonly Box[]): readonly Box[] => [
 			...bodies.filter((_, item) => item !== a && item !== b),
 			...labels,
-		]) as [Box[], Box[]];
+		];
+		const [from, to] = [centreAt(a), centreAt(b)];
+		const [near, far] = [obstaclesAmong(nearBodies), obstaclesAmong(farBodies)];
 		if (!near.some((box) => segmentCrosses(from, to, box))) return { kind: "straight", points: [from, to] };
 		const bent = findCurve(from, to, far, bounds) ?? findCurve(from, to, near, bounds);
 		if (bent !== undefined) return { kind: "curve", points: bent };
@@ -97,8 +103,8 @@ export function createRouter(
 export function trimStart(points: readonly Point[], isInside: (point: Point) => boolean): readonly Point[] {
 	const first = points.findIndex((point) => !isInside(point));
 	if (first < 1) return points;
-	let inside = points[first - 1] as Point;
-	let outside = points[first] as Point;
+	let inside = required(points[first - 1], "a point");
+	let outside = required(points[first], "a point");
 	while (distance(inside, outside) > 0.25) {
 		const middle = interpolate(inside, outside, 0.5);
 		if (isInside(middle)) inside = middle;

@@ -1,15 +1,8 @@
 /** Scales an arrangement to the canvas, chooses the side of each label, and finds the boxes that overlap. Pure. */
 
+import { required } from "../../../shared/errors.ts";
 import { groupBy } from "../../../shared/group-by.ts";
-import {
-	type Box,
-	boundingBox,
-	boxAround,
-	inflate,
-	overlapArea,
-	type Size,
-	segmentCrosses,
-} from "../../geometry/boxes.ts";
+import { type Box, boxAround, enclose, inflate, overlapArea, type Size, segmentCrosses } from "../../geometry/boxes.ts";
 import type { Point } from "../../geometry/points.ts";
 import type { Card, FlowView, PlacedShelf } from "../flow-view.ts";
 import { type ItemSize, type LabelSide, labelBox, labelSides, type Place } from "../item-sizes.ts";
@@ -59,8 +52,8 @@ export interface Board {
 
 export function placeItems({ model, sizes }: Board, places: readonly Place[]): readonly PlacedItem[] {
 	return model.items.map((item, index) => {
-		const place = places[index] as Place;
-		const size = sizes[index] as ItemSize;
+		const place = required(places[index], "the place of an item");
+		const size = required(sizes[index], "the size of an item");
 		return {
 			...item,
 			x: place.x,
@@ -108,7 +101,7 @@ export function fillCanvas(board: Board, places: readonly Unit[], ringPx = 0): r
 		side,
 	}));
 	const extents = placeItems(board, atOrigin).map(({ body, label, region }) =>
-		inflate(boundingBox([body, label]) as Box, region < 0 ? 1 : regionPaddingPx + 1),
+		inflate(enclose(body, label), region < 0 ? 1 : regionPaddingPx + 1),
 	);
 	const stretch = (
 		axis: "x" | "y",
@@ -118,8 +111,8 @@ export function fillCanvas(board: Board, places: readonly Unit[], ringPx = 0): r
 	): readonly number[] => {
 		const spans = places.map((place, item) => ({
 			at: place[axis],
-			start: (extents[item] as Box)[start],
-			end: (extents[item] as Box)[end],
+			start: required(extents[item], "the extent of an item")[start],
+			end: required(extents[item], "the extent of an item")[end],
 		}));
 		let scale = ringPx > 0 ? lengthPx * besideRingScaleMax : Number.POSITIVE_INFINITY;
 		for (const a of spans)
@@ -131,11 +124,11 @@ export function fillCanvas(board: Board, places: readonly Unit[], ringPx = 0): r
 				Math.min(...spans.map((span) => span.at * scale + span.start)) -
 				Math.max(...spans.map((span) => span.at * scale + span.end))) /
 			2;
-		return spans.map(({ at }, item) => at * scale + shift + (atOrigin[item] as Point)[axis]);
+		return spans.map(({ at }, item) => at * scale + shift + required(atOrigin[item], "the place of an item")[axis]);
 	};
 	const xs = stretch("x", "left", "right", board.canvas.width);
 	const ys = stretch("y", "top", "bottom", board.canvas.height);
-	return places.map(({ side }, item) => ({ x: xs[item] as number, y: ys[item] as number, side }));
+	return places.map(({ side }, item) => ({ x: required(xs[item], "an x"), y: required(ys[item], "a y"), side }));
 }
 
 const sideNames = Object.keys(labelSides) as readonly LabelSide[];
@@ -156,11 +149,14 @@ export function chooseSides(board: Board, initial: readonly Place[], canMove: bo
 	const costOf = (item: number, side: LabelSide, box: Box): number => {
 		let overlap = canMove ? 0 : areaOutside(box, board.canvas);
 		for (const [other, body] of bodies.entries())
-			if (other !== item) overlap += overlapArea(box, body) + overlapArea(box, labels[other] as Box);
+			if (other !== item) overlap += overlapArea(box, body) + overlapArea(box, required(labels[other], "a label"));
 		let cost = overlap > 0.01 ? costs.overlap * board.model.items.length + overlap * costs.overlapPerPx2 : 0;
 		const padded = inflate(box, 2);
 		for (const { a, b } of board.model.edges)
-			if (segmentCrosses(places[a] as Place, places[b] as Place, padded)) cost += costs.link;
+			if (
+				segmentCrosses(required(places[a], "the place of an item"), required(places[b], "the place of an item"), padded)
+			)
+				cost += costs.link;
 		const rank = sideNames.indexOf(side);
 		return side === initial[item]?.side
 			? cost
@@ -170,10 +166,10 @@ export function chooseSides(board: Board, initial: readonly Place[], canMove: bo
 		hasChanged = false;
 		for (const [item, place] of places.entries()) {
 			if (board.sizes[item]?.label.width === 0) continue;
-			let bestCost = costOf(item, place.side, labels[item] as Box);
+			let bestCost = costOf(item, place.side, required(labels[item], "a label"));
 			for (const side of bestCost === 0 ? [] : sideNames) {
 				if (board.allowsSide?.(item, side) === false) continue;
-				const box = labelBox({ ...place, side }, board.sizes[item] as ItemSize);
+				const box = labelBox({ ...place, side }, required(board.sizes[item], "the size of an item"));
 				const cost = costOf(item, side, box);
 				if (cost < bestCost) {
 					bestCost = cost;
@@ -190,8 +186,8 @@ export function chooseSides(board: Board, initial: readonly Place[], canMove: bo
 export function regionBoxes(items: readonly PlacedItem[]): readonly RegionBox[] {
 	const members = items.filter(({ region }) => region >= 0);
 	return groupBy(members, ({ region }) => region).map((group) => ({
-		...inflate(boundingBox(group.flatMap(({ body, label }) => [body, label])) as Box, regionPaddingPx),
-		region: group[0]?.region ?? -1,
+		...inflate(group.flatMap(({ body, label }) => [body, label]).reduce(enclose), regionPaddingPx),
+		region: group[0].region,
 	}));
 }
 

@@ -1,6 +1,7 @@
 /** Arranges a network around its ring of neighbours: what hangs on a member stands outside that member. Pure. */
+
+import { required } from "../../../shared/errors.ts";
 import { groupBy } from "../../../shared/group-by.ts";
-import type { Point } from "../../geometry/points.ts";
 import type { Place } from "../item-sizes.ts";
 import { fullTurn } from "../small-symbols.ts";
 import type { TopologyModel } from "../topology-model.ts";
@@ -46,7 +47,7 @@ export function radialPositions(model: TopologyModel, ring: readonly number[]): 
 	for (const siblings of groupBy([...spokes], ([, { member, depth }]) => `${member} ${depth}`))
 		for (const [index, [item, { member, depth }]] of siblings.entries()) {
 			const inSector = ((index + 0.5) / siblings.length - 0.5) * sectorRatio;
-			const direction = circlePoints(1, 1 + firstTurn + (member + inSector) / ring.length)[0] as Point;
+			const direction = required(circlePoints(1, 1 + firstTurn + (member + inSector) / ring.length)[0], "a point");
 			const radius = 1 + depth * Math.min(circleGapRatioMax, fullTurn / ring.length);
 			places[item] = { x: direction.x * radius, y: direction.y * radius, side: outerSide(direction) };
 		}

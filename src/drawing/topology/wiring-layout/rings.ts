@@ -2,6 +2,8 @@
  * Finds the items that stand in a ring, and the place of each on it. That depends only on the plan, so the editor and a
  * run agree. Pure.
  */
+
+import { required } from "../../../shared/errors.ts";
 import { groupBy } from "../../../shared/group-by.ts";
 import { distance, interpolate, type Point } from "../../geometry/points.ts";
 import type { LabelSide } from "../item-sizes.ts";
@@ -51,7 +53,9 @@ const nominalRadius = 0.1;
 export function families({ items }: TopologyModel): readonly (readonly number[])[] {
 	const nodes = [...items.keys()].filter((item) => items[item]?.kind === "node");
 	const keyOf = ({ region, role, name }: Item): string => `${region} ${role} ${name.replace(/\d+$/, "")}`;
-	return groupBy(nodes, (item) => keyOf(items[item] as Item)).filter(({ length }) => length >= ringSizeMin);
+	return groupBy(nodes, (item) => keyOf(required(items[item], "an item"))).filter(
+		({ length }) => length >= ringSizeMin,
+	);
 }
 
 export const isFullMesh = ({ neighbours }: TopologyModel, members: readonly number[]): boolean =>
@@ -83,7 +87,7 @@ export const firstTurnAlone = (count: number): number => (count % 2 === 0 ? 1 - 
 /** Rings of neighbouring nodes, unless the lab gives each member a place of its own. */
 export function findNodeCycles(model: TopologyModel): readonly (readonly number[])[] {
 	return findCycles(model).filter((members) => {
-		const items = members.toSorted((a, b) => a - b).map((item) => model.items[item] as Item);
+		const items = members.toSorted((a, b) => a - b).map((item) => required(model.items[item], "an item"));
 		const hints = items.map(({ hint }) => hint);
 		return items[0]?.kind === "node" && (hints.includes(undefined) || isEvenLine(hints));
 	});
@@ -91,7 +95,7 @@ export function findNodeCycles(model: TopologyModel): readonly (readonly number[
 
 /** The members with links to other items face these. */
 function ringOfCycle({ neighbours }: TopologyModel, members: readonly number[], positions: readonly Point[]): Ring {
-	const centre = centroid(members.map((item) => positions[item] as Point));
+	const centre = centroid(members.map((item) => required(positions[item], "a position")));
 	const exits = members.flatMap((item, index) =>
 		(neighbours[item] ?? []).filter((other) => !members.includes(other)).map((other) => ({ index, other })),
 	);
@@ -100,9 +104,9 @@ function ringOfCycle({ neighbours }: TopologyModel, members: readonly number[], 
 	);
 	const lengthOfExits = (offsets: readonly Point[]): number =>
 		exits.reduce((sum, { index, other }) => {
-			const { x, y } = offsets[index] as Point;
+			const { x, y } = required(offsets[index], "an offset");
 			const member = { x: centre.x + x * nominalRadius, y: centre.y + y * nominalRadius };
-			return sum + distance(member, positions[other] as Point);
+			return sum + distance(member, required(positions[other], "a position"));
 		}, 0);
 	const offsets = turned.reduce((best, next) => (lengthOfExits(next) < lengthOfExits(best) ? next : best));
 	return { members, offsets, hub: undefined };
@@ -118,14 +122,15 @@ export function findRings(model: TopologyModel, positions: readonly Point[]): re
 
 function findFamilyRings(model: TopologyModel, positions: readonly Point[]): readonly Ring[] {
 	const { items, neighbours } = model;
-	const middleOf = (group: readonly number[]): Point => centroid(group.map((item) => positions[item] as Point));
+	const middleOf = (group: readonly number[]): Point =>
+		centroid(group.map((item) => required(positions[item], "a position")));
 	return families(model).flatMap((members): Ring[] => {
 		const hints = members.map((item) => items[item]?.hint);
 		const linked = [...new Set(members.flatMap((item) => neighbours[item] ?? []))];
 		const outsiders = linked.filter((item) => !members.includes(item));
 		const isLine = isEvenLine(hints);
 		const isLongRow = isLine && members.length > rowLengthMax && hints[0]?.y === hints[1]?.y;
-		if (isLongRow && linked.length === 1 && items[linked[0] as number]?.kind === "switch")
+		if (isLongRow && linked.length === 1 && items[required(linked[0], "a linked item")]?.kind === "switch")
 			return [{ members, offsets: circlePoints(members.length), hub: linked[0] }];
 		const skipsMember = members.some((a, index) => members.slice(index + 2).some((b) => neighbours[a]?.includes(b)));
 		const isUnplacedMesh = hints.every((hint) => hint === undefined) && isFullMesh(model, members);

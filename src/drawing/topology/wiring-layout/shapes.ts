@@ -1,4 +1,6 @@
 /** The shapes that a drawing can have, and how one is scaled to a canvas. Pure. */
+
+import { required } from "../../../shared/errors.ts";
 import { inflate, segmentCrosses } from "../../geometry/boxes.ts";
 import { distance, interpolate, type Point } from "../../geometry/points.ts";
 import { shapeForRole } from "../../node-state.ts";
@@ -107,11 +109,12 @@ function ringPxMin({ model }: Board, { units }: Shape, { radius }: TopologyStyle
 function keepsOutOfRings(units: readonly Unit[], places: readonly Point[], ringPx: number): boolean {
 	return units.every(({ offset, x, y }, member) => {
 		if (offset === undefined) return true;
-		const place = places[member] as Point;
+		const place = required(places[member], "the place of an item");
 		const centre = { x: place.x - offset.x * ringPx, y: place.y - offset.y * ringPx };
 		return units.every(
 			(other, item) =>
-				(other.x === x && other.y === y) || distance(places[item] as Point, centre) >= ringPx * ring.clearanceRatio,
+				(other.x === x && other.y === y) ||
+				distance(required(places[item], "the place of an item"), centre) >= ringPx * ring.clearanceRatio,
 		);
 	});
 }
@@ -121,7 +124,8 @@ function areRingsStraight({ edges }: TopologyModel, units: readonly Unit[], item
 	const chords = edges.filter(({ a, b }) => units[a]?.offset !== undefined && units[b]?.offset !== undefined);
 	return chords.every(({ a, b }) =>
 		items.every(
-			({ label, isBead }) => isBead || !segmentCrosses(items[a] as Point, items[b] as Point, inflate(label, 1)),
+			({ label, isBead }) =>
+				isBead || !segmentCrosses(required(items[a], "an item"), required(items[b], "an item"), inflate(label, 1)),
 		),
 	);
 }
@@ -136,7 +140,11 @@ export function isClientLink({ items }: TopologyModel, { units }: Shape, { a, b 
 /** A client's link is hidden in a shared line, so the user aims halfway between its ends. No node may be there. */
 function areHalfwayPointsFree({ model }: Board, { shape, style }: Scaling, places: readonly Point[]): boolean {
 	return model.edges.every((edge) => {
-		const halfway = interpolate(places[edge.a] as Point, places[edge.b] as Point, 0.5);
+		const halfway = interpolate(
+			required(places[edge.a], "the place of an item"),
+			required(places[edge.b], "the place of an item"),
+			0.5,
+		);
 		const isFree = (): boolean => places.every((place) => distance(place, halfway) > style.radius * ring.halfwayRatio);
 		return !isClientLink(model, shape, edge) || isFree();
 	});
@@ -166,7 +174,7 @@ export function scaleShape(plain: Board, scaling: Scaling): readonly Place[] | u
 		let places = fillCanvas(board, units, ringPx);
 		if (!keepsSides) {
 			const sides = chooseSides(board, places, true);
-			const turned = units.map((unit, item) => ({ ...unit, side: (sides[item] as Place).side }));
+			const turned = units.map((unit, item) => ({ ...unit, side: required(sides[item], "the place of an item").side }));
 			places = chooseSides(board, fillCanvas(board, turned, ringPx), false);
 		}
 		const items = placeItems(board, places);

@@ -1,5 +1,7 @@
 /** Arrangements of items without a scale: the lab's positions with the gaps filled in, rings, and rows. Pure. */
-import { groupBy } from "../../../shared/group-by.ts";
+
+import { required } from "../../../shared/errors.ts";
+import { groupAdjacent, groupBy } from "../../../shared/group-by.ts";
 import { distance, type Point } from "../../geometry/points.ts";
 import { shapeForRole } from "../../node-state.ts";
 import type { Place } from "../item-sizes.ts";
@@ -30,8 +32,8 @@ export function withRings(model: TopologyModel, positions: readonly Point[]): re
 			? [...withOuterLabels(positions)]
 			: positions.map((position) => ({ ...position, side: position.y < 0.5 ? "above" : "below" }));
 	for (const { members, offsets, hub } of rings) {
-		const centre = centroid(members.map((item) => positions[item] as Point));
-		for (const [index, item] of members.entries()) units[item] = onRing(centre, offsets[index] as Point);
+		const centre = centroid(members.map((item) => required(positions[item], "a position")));
+		for (const [index, item] of members.entries()) units[item] = onRing(centre, required(offsets[index], "an offset"));
 		if (hub !== undefined) units[hub] = { ...centre, side: "below" };
 	}
 	return units;
@@ -109,14 +111,14 @@ export function hintedPositions(model: TopologyModel): readonly Point[] {
 			? inColumn
 			: freeSpot(neighbours[item]?.flatMap((other) => positions[other] ?? []) ?? [], placed);
 	}
-	return positions as readonly Point[];
+	return positions.map((position) => required(position, "the position of an item"));
 }
 
 /** Keeps the order on both axes, but spaces the rows and columns evenly. */
 export function spaceEvenly(positions: readonly Place[]): readonly Place[] {
 	const rankOn = (axis: "x" | "y"): ((position: Point) => number) => {
 		const sorted = positions.map((position) => position[axis]).sort((a, b) => a - b);
-		const starts = sorted.filter((value, index) => value - (sorted[index - 1] ?? -1) > 0.045);
+		const starts = groupAdjacent(sorted, (previous, value) => value - previous <= 0.045).map(([first]) => first);
 		return (position) => starts.findLastIndex((start) => start <= position[axis]);
 	};
 	const column = rankOn("x");
