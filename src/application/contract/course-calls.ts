@@ -24,6 +24,11 @@ export type CourseView = Infer<typeof courseView>;
 const ofCourse = z.strictObject({ course: courseId });
 const invalid = z.array(z.strictObject({ file: z.string(), problem: z.string() }));
 const findings = z.array(courseFinding);
+/**
+ * The totals that change if assignments get another class list or late rule. A reply with `effects` means that nothing
+ * was stored: the call must be repeated with them as `confirmed`.
+ */
+const classEffects = z.array(classEffect).optional();
 const platformOptions = z.strictObject({ reportsCompletion: z.boolean() });
 
 export const courseCalls = {
@@ -58,14 +63,13 @@ export const courseCalls = {
 	},
 	/** Creates the plan if it does not exist. */
 	"coursePlans.edit": {
-		request: z.strictObject({ course: courseId, edit: planEdit }),
-		/** `effects`: marks have changed, because an assignment now has another class list or late rule. */
-		reply: coursePlan.extend({ effects: z.array(classEffect).optional() }),
+		request: z.strictObject({ course: courseId, edit: planEdit, confirmed: classEffects }),
+		reply: coursePlan.extend({ effects: classEffects }),
 	},
 	/** Continues from a course file. Changes nothing if the plan has reached that edition already. */
 	"coursePlans.reopen": {
-		request: z.strictObject({ upload: uploadId }),
-		reply: z.strictObject({ course: courseId, relation: z.enum(editionRelations) }),
+		request: z.strictObject({ upload: uploadId, confirmed: classEffects }),
+		reply: z.strictObject({ course: courseId, relation: z.enum(editionRelations), effects: classEffects }),
 	},
 	/** Puts an uploaded assignment on offer. Those whose keys the library has are on offer anyway. */
 	"coursePlans.offerAssignment": {

@@ -12,6 +12,7 @@ import {
 	keepAcross,
 } from "../../application/marking/course-class.ts";
 import { isLateRuleSet } from "../../application/marking/rules.ts";
+import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { readClassesWith, readClassSettings, writeClassSettings } from "../marking/course-class-file.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
 
@@ -77,25 +78,37 @@ export function editClass(library: string, plan: CoursePlan, edit: ClassEdit): v
 	writeClassSettings(library, plan.id, settings);
 }
 
-/**
- * Call before the course's plan is stored with other items, or deleted.
- * @returns the totals that change, usually because an assignment joins the course
- * @throws QuorateError
- */
-export function followItems(
-	library: string,
-	plan: CoursePlan,
-	next: Pick<CoursePlan, "items">,
-): readonly ClassEffect[] {
+function prepareItems(library: string, plan: CoursePlan, next: Pick<CoursePlan, "items">): readonly PendingChange[] {
 	const [before, after] = [assignmentsOf(plan), assignmentsOf(next)];
 	const [leaving, joining] = [before.filter((id) => !after.includes(id)), after.filter((id) => !before.includes(id))];
 	if (leaving.length + joining.length === 0) return [];
 	const settings = readClassSettings(library, plan.id);
 	if (settings.students === null && !isLateRuleSet(settings.lateRule)) return [];
-	const changes = [
+	return [
 		...leaving.flatMap((assignment) => prepare(library, plan, { assignment, settings: null })),
 		...joining.flatMap((assignment) => prepare(library, plan, { assignment, settings })),
 	];
+}
+
+/**
+ * Call before the course's plan is stored with other items. Totals can change, usually because an assignment joins the
+ * course. Nothing is stored unless the teacher has confirmed exactly those changes.
+ * @returns the changes that need confirmation, in which case the plan must stay as it is
+ * @throws QuorateError
+ */
+export function followItems(
+	library: string,
+	plan: CoursePlan,
+	{ next, confirmed }: { readonly next: CoursePlan; readonly confirmed: readonly ClassEffect[] },
+): readonly ClassEffect[] {
+	const changes = prepareItems(library, plan, next);
+	const effects = effectsOf(changes);
+	if (effects.length > 0 && canonicalJson(effects) !== canonicalJson(confirmed)) return effects;
 	for (const change of changes) change.store();
-	return effectsOf(changes);
+	return [];
+}
+
+/** Call before the course's plan is deleted. @throws QuorateError */
+export function releaseItems(library: string, plan: CoursePlan): void {
+	for (const change of prepareItems(library, plan, { items: [] })) change.store();
 }

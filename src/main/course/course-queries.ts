@@ -27,7 +27,8 @@ export const courseQueries = {
 		return { course, relation: compareEditions(course, { to: installed }), formerEdition: installed?.edition ?? 0 };
 	},
 	coursePlans: ({ library }: InLibrary) => new PlanFolder(library).list(),
-	reopenCourse: ({ library, path, name }: OfFile) => new PlanFolder(library).reopen(readCourseFile(path, name)),
+	reopenCourse: ({ library, path, name, confirmed }: OfFile & Pick<CallRequest<"coursePlans.reopen">, "confirmed">) =>
+		new PlanFolder(library).reopen(readCourseFile(path, name), confirmed),
 	offerAssignment: ({ library, path, name }: OfFile) => ({
 		item: new PlanFolder(library).offerAssignment(readAssignmentFile({ path, name })),
 	}),

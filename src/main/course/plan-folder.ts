@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { Assignment } from "../../application/assignment/assignment.ts";
 import { newerAssignment } from "../../application/assignment/lineage.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
+import type { ClassEffect } from "../../application/contract/term-calls.ts";
 import {
 	type Course,
 	type CourseItem,
@@ -26,7 +27,7 @@ import { moveSync, removeSync } from "../files/held-file.ts";
 import { readCached } from "../marking/cached-json.ts";
 import { readKeyIfValid } from "../marking/key-file.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
-import { followItems } from "./course-classes.ts";
+import { followItems, releaseItems } from "./course-classes.ts";
 
 /** The subfolders. A plan is deleted last, so that an interrupted deletion can be repeated. */
 const fileKinds = [
@@ -98,12 +99,13 @@ export class PlanFolder {
 		return this.has(id) ? readPlanFile(this.#pathOf("plans", id)) : emptyPlan(id);
 	}
 
-	edit(id: string, edit: PlanEdit): CallReply<"coursePlans.edit"> {
+	edit(id: string, edit: PlanEdit, confirmed: readonly ClassEffect[] = []): CallReply<"coursePlans.edit"> {
 		const former = this.plan(id);
 		const plan = applyPlanEdit(former, edit);
-		const effects = followItems(this.#library, former, plan);
+		const effects = followItems(this.#library, former, { next: plan, confirmed });
+		if (effects.length > 0) return { ...former, effects };
 		this.create(plan);
-		return effects.length === 0 ? plan : { ...plan, effects };
+		return plan;
 	}
 
 	/** For an assignment, a course with only that item, in which it can go into a page or a package. */
@@ -118,7 +120,7 @@ export class PlanFolder {
 	}
 
 	delete(id: string): void {
-		if (existsSync(this.#pathOf("classes", id))) followItems(this.#library, this.plan(id), { items: [] });
+		if (existsSync(this.#pathOf("classes", id))) releaseItems(this.#library, this.plan(id));
 		for (const kind of fileKinds) removeSync(this.#pathOf(kind, id));
 	}
 
@@ -166,7 +168,7 @@ export class PlanFolder {
 	}
 
 	/** Items that were selected here, but are in no edition that the file continues, stay selected. */
-	reopen(course: Course): CallReply<"coursePlans.reopen"> {
+	reopen(course: Course, confirmed: readonly ClassEffect[] = []): CallReply<"coursePlans.reopen"> {
 		const { id, title, items } = course;
 		const last = this.has(id) ? this.lastEdition(id) : undefined;
 		const relation = compareEditions(course, { to: last });
@@ -177,8 +179,9 @@ export class PlanFolder {
 		let plan: CoursePlan = { id, title, items };
 		for (const item of this.plan(id).items)
 			if (!hasItem(superseded, item)) plan = applyPlanEdit(plan, { kind: "add", item });
+		const effects = followItems(this.#library, this.plan(id), { next: plan, confirmed });
+		if (effects.length > 0) return { course: id, relation, effects };
 		for (const assignment of course.assignments) this.offerAssignment(assignment);
-		followItems(this.#library, this.plan(id), plan);
 		this.create(plan);
 		this.keepEdition(course);
 		return { course: id, relation };

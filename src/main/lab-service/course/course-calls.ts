@@ -41,9 +41,9 @@ export function courseHandlers(
 		"courses.remove": async ({ course }) => emptyReply(await courses.remove(course)),
 
 		"coursePlans.list": () => fileReader.query("coursePlans", { library }),
-		"coursePlans.edit": ({ course, edit }) => plans.edit(course, edit),
-		"coursePlans.reopen": ({ upload }, connection) =>
-			withUpload(connection, upload, (file) => exporter.query("reopenCourse", { library, ...file })),
+		"coursePlans.edit": ({ course, edit, confirmed }) => plans.edit(course, edit, confirmed),
+		"coursePlans.reopen": ({ upload, confirmed }, connection) =>
+			withUpload(connection, upload, (file) => exporter.query("reopenCourse", { library, confirmed, ...file })),
 		"coursePlans.offerAssignment": ({ upload }, connection) => withUpload(connection, upload, offer),
 		"coursePlans.check": ({ course }, _, signal) => exporter.query("checkCourse", { library, course }, { signal }),
 		"coursePlans.checkPage": ({ course }) => exporter.query("checkCoursePage", { library, course }),

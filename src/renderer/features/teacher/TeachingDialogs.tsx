@@ -2,6 +2,7 @@
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
+import { PointsDialog } from "../term/PointsDialog.tsx";
 import { CopyCourseDialog } from "./CopyCourseDialog.tsx";
 import { CreateAssignmentDialog } from "./CreateAssignmentDialog.tsx";
 import { EditAssignmentDialog } from "./EditAssignmentDialog.tsx";
@@ -13,6 +14,8 @@ import { TakeChangesDialog } from "./TakeChangesDialog.tsx";
 export function TeachingDialogs(): ReactElement | null {
 	const app = useApp();
 	const dialog = useStore(app.store, (state) => state.dialog);
+	const pointsQuestion = useStore(app.teaching.store, (state) => state.pointsQuestion);
+	if (pointsQuestion !== null) return <PointsDialog {...pointsQuestion} />;
 	switch (dialog?.kind) {
 		case "makeAssignment":
 			return <CreateAssignmentDialog />;

@@ -93,7 +93,7 @@ export function ClassDialog({ term, settings, onClose }: ClassDialogProps): Reac
 					change={(lateRule: LateRule) => setEdit({ ...edit, lateRule })}
 				/>
 				<p className="soft">{labels.latenessHint}</p>
-				{effects.length > 0 && <Effects effects={effects} />}
+				{effects.length > 0 && <ClassEffects effects={effects} />}
 				<div className="dialog-foot">
 					<button type="button" className="button" onClick={onClose}>
 						{labels.cancel}
@@ -114,7 +114,7 @@ function describeList(students: SharedList | null): string {
 
 const scrollIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: "center" });
 
-function Effects({ effects }: { readonly effects: readonly ClassEffect[] }): ReactElement {
+export function ClassEffects({ effects }: { readonly effects: readonly ClassEffect[] }): ReactElement {
 	return (
 		<div ref={scrollIntoView} className="marking-preview term-effects" role="alert">
 			{effects.map(({ assignment, title, count, changes }) => (

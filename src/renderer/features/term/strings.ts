@@ -32,8 +32,10 @@ export const termStrings = {
 		warnings: (count: number) => pluralise(count, "warning"),
 		save: "Save the table…",
 		formats: { xlsx: "For Excel", csv: "As CSV" },
-		joined: (title: string, students: number) =>
-			`“${title}” now has another class list or late rule. That changes the points of ${pluralise(students, "student")}.`,
+		pointsDialog: {
+			title: "Change your students' points?",
+			reason: "An assignment uses the class list and the late rule of its course, unless it has its own.",
+		},
 		classDialog: {
 			open: "Class list and late rule…",
 			title: "Class list and late rule",

@@ -1,5 +1,6 @@
 /** The state of the teacher's course screen. Every edit is stored at once. No rendering. */
 import type { CallReply } from "../../../../application/contract/calls.ts";
+import type { ClassEffect } from "../../../../application/contract/term-calls.ts";
 import {
 	applyPlanEdit,
 	type CoursePlan,
@@ -10,9 +11,16 @@ import type { AppHost } from "../../../shell/app-host.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
 import { uploadParts } from "../../../state/upload.ts";
-import { strings } from "../../../strings.ts";
 
-type PlannerHost = Pick<AppHost, "client" | "attempt" | "notify">;
+/** A change of a course's assignments that waits for the teacher, because it changes students' points. */
+export interface PointsQuestion {
+	readonly effects: readonly ClassEffect[];
+	confirm(): Promise<void>;
+}
+
+interface PlannerHost extends Pick<AppHost, "client" | "attempt"> {
+	readonly teaching: { askAboutPoints(question: PointsQuestion): void };
+}
 
 interface PlannerState extends Omit<CallReply<"coursePlans.list">, "plans"> {
 	/** Null until it is loaded. */
@@ -52,8 +60,11 @@ export class CoursePlanner {
 		this.#check();
 	}
 
-	/** @throws QuorateError if the edit could not be stored; the stored plan is then shown again */
-	async edit(edit: PlanEdit): Promise<void> {
+	/**
+	 * An edit that changes students' points is stored only once the teacher has confirmed them.
+	 * @throws QuorateError if the edit could not be stored; the stored plan is then shown again
+	 */
+	async edit(edit: PlanEdit, confirmed: readonly ClassEffect[] = []): Promise<void> {
 		const { plan } = this.store.get();
 		if (plan === null) return;
 		const revision = ++this.#revision;
@@ -61,8 +72,10 @@ export class CoursePlanner {
 		this.store.set({ plan: applyPlanEdit(plan, edit), ...(changesMaterial && { check: null }) });
 		if (changesMaterial) this.#checks.abort();
 		try {
-			const { effects = [], ...stored } = await this.#host.client.call("coursePlans.edit", { course: plan.id, edit });
-			for (const { title, count } of effects) this.#host.notify("warning", strings.term.joined(title, count));
+			const request = { course: plan.id, edit, confirmed };
+			const { effects, ...stored } = await this.#host.client.call("coursePlans.edit", request);
+			if (effects !== undefined)
+				this.#host.teaching.askAboutPoints({ effects, confirm: () => this.edit(edit, effects) });
 			if (revision === this.#revision) this.store.set({ plan: stored });
 		} catch (error) {
 			await this.load();

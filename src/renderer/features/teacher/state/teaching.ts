@@ -1,6 +1,7 @@
 /** The teacher's list of courses and assignments, and the actions on its items. No rendering. */
 import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
 import type { TeachingItem } from "../../../../application/contract/teaching-calls.ts";
+import type { ClassEffect } from "../../../../application/contract/term-calls.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
 import type { ItemAction } from "../../../shell/app-state.ts";
 import type { Messages } from "../../../shell/messages.ts";
@@ -9,6 +10,7 @@ import { randomHex } from "../../../state/random-hex.ts";
 import { Store } from "../../../state/store.ts";
 import { uploadParts } from "../../../state/upload.ts";
 import { strings } from "../../../strings.ts";
+import type { PointsQuestion } from "../../course/state/course-planner.ts";
 import type { LessonEditors } from "../../lesson-editor/state/lesson-editors.ts";
 import type { Marking } from "../../marking/state/marking.ts";
 import { Corrections, hasChanges } from "./corrections.ts";
@@ -27,10 +29,17 @@ interface TeachingState extends CallReply<"teaching.list"> {
 	readonly isLoaded: boolean;
 	/** The items with changes that students do not have. */
 	readonly changedIds: readonly string[];
+	readonly pointsQuestion: PointsQuestion | null;
 }
 
 export class Teaching {
-	readonly store = new Store<TeachingState>({ items: [], invalid: [], isLoaded: false, changedIds: [] });
+	readonly store = new Store<TeachingState>({
+		items: [],
+		invalid: [],
+		isLoaded: false,
+		changedIds: [],
+		pointsQuestion: null,
+	});
 	readonly seedTests: SeedTests;
 	readonly corrections: Corrections;
 	readonly merges: Merges;
@@ -66,6 +75,11 @@ export class Teaching {
 	async #find(id: string): Promise<TeachingItem | undefined> {
 		await this.refresh();
 		return this.store.get().items.find((item) => item.id === id);
+	}
+
+	/** Null closes the question. */
+	askAboutPoints(pointsQuestion: PointsQuestion | null): void {
+		this.store.set({ pointsQuestion });
 	}
 
 	editCourse(course = randomHex(8)): void {
@@ -150,9 +164,12 @@ export class Teaching {
 	}
 
 	/** Continues a course from its file. @throws QuorateError */
-	async openCourse(file: File): Promise<void> {
+	async openCourse(file: File, confirmed: readonly ClassEffect[] = []): Promise<void> {
 		const { client } = this.#host;
-		const { relation } = await uploadParts(client, file, (upload) => client.call("coursePlans.reopen", { upload }));
+		const { relation, effects } = await uploadParts(client, file, (upload) =>
+			client.call("coursePlans.reopen", { upload, confirmed }),
+		);
+		if (effects !== undefined) return this.askAboutPoints({ effects, confirm: () => this.openCourse(file, effects) });
 		const isUsual = relation !== "older" && relation !== "diverged";
 		this.#host.notify(isUsual ? "note" : "warning", strings.teaching.courseOpened[isUsual ? "usual" : relation]);
 		await this.refresh();
