@@ -12,7 +12,13 @@ import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
 import { acquireFileLock } from "../database/file-lock.ts";
-import { type Computer, defaultLibraryFolder, findLibraryFolder, prepareLibrary } from "./library-place.ts";
+import {
+	type Computer,
+	defaultLibraryFolder,
+	findLibraryFolder,
+	findLibraryWarning,
+	prepareLibrary,
+} from "./library-place.ts";
 import { parseLibrarySetting } from "./library-setting.ts";
 
 describe("the setting", () => {
@@ -146,6 +152,17 @@ describe("the library's place", () => {
 		renameSync(root.file("disconnected"), root.file("drive"));
 		const { folder, notice } = await prepareLibrary(computerOf());
 		expect([folder, notice?.text]).toEqual([assigned, `You have a second library, in ${home}.`]);
+	});
+
+	test("the command line warns while the drive is missing, and uses the same library as the window", async () => {
+		expect(findLibraryWarning(computerOf())).toBeUndefined();
+		await prepareLibrary(computerOf());
+		expect(findLibraryWarning(computerOf())).toBeUndefined();
+
+		renameSync(root.file("drive"), root.file("disconnected"));
+		expect(findLibraryWarning(computerOf())).toContain(`${assigned} is missing`);
+		expect(findLibraryFolder(computerOf())).toBe(home);
+		expect(findLibraryWarning(computerOf("ida", { QUORATE_LIBRARY: "mine" }))).toBeUndefined();
 	});
 
 	test("a changed setting copies the library that was last in use", async () => {

@@ -7,7 +7,7 @@ import { cp, readdir } from "node:fs/promises";
 import { homedir, userInfo } from "node:os";
 import { dirname, join } from "node:path";
 import type { Push } from "../../application/contract/pushes.ts";
-import { QuorateError, type SerialisedError } from "../../shared/errors.ts";
+import { QuorateError, type SerialisedError, unlessInvalid } from "../../shared/errors.ts";
 import { acquireFileLock } from "../database/file-lock.ts";
 import { makeFolder, makePrivateFolder } from "../files/durable-folder.ts";
 import { translateFileSystemError } from "../files/file-errors.ts";
@@ -69,15 +69,31 @@ function previousLibrary(home: string, assigned: string): string {
 	return earlier !== undefined && earlier !== assigned && hasWork(earlier) ? earlier : home;
 }
 
+/** The assigned place was in use, and is gone. It must not be created again, or it would hide the real one. */
+const isMissing = (home: string, assigned: string): boolean =>
+	readLibraryMarker(home)?.folder === assigned && !existsSync(assigned);
+
+const describeMissing = (assigned: string): string =>
+	`Your library in ${assigned} is missing. Its drive may not be connected`;
+
 /** @throws QuorateError if the administrator's setting is invalid */
 export function findLibraryFolder(computer: Computer = thisComputer()): string {
 	if (computer.env.QUORATE_LIBRARY) return computer.env.QUORATE_LIBRARY;
 	const home = homeLibrary(computer);
 	const assigned = readLibrarySetting(computer.settingFolders, computer);
-	if (assigned === undefined) return home;
+	if (assigned === undefined || isMissing(home, assigned)) return home;
 	const isAssignedReady = hasWork(assigned) && !existsSync(join(assigned, completeCopy));
 	const previous = previousLibrary(home, assigned);
 	return isAssignedReady || !hasWork(previous) ? assigned : previous;
+}
+
+/** Undefined unless `findLibraryFolder` falls back to the home folder. It reports an invalid setting itself. */
+export function findLibraryWarning(computer: Computer = thisComputer()): string | undefined {
+	if (computer.env.QUORATE_LIBRARY) return undefined;
+	const home = homeLibrary(computer);
+	const assigned = unlessInvalid(() => readLibrarySetting(computer.settingFolders, computer));
+	if (!assigned || !isMissing(home, assigned)) return undefined;
+	return `${describeMissing(assigned)}. For now, Quorate looks for your labs and lessons in ${home}.`;
 }
 
 /** Like `findLibraryFolder`, for the error log, which must have a place in any case. */
@@ -154,9 +170,8 @@ function secondLibraryNotice(other: string, assigned: string): Push<"notice"> {
 }
 
 async function prepareAssigned(home: string, assigned: string): Promise<LibraryPlace> {
+	if (isMissing(home, assigned)) throw new QuorateError("not-here", describeMissing(assigned));
 	const marker = readLibraryMarker(home);
-	if (marker?.folder === assigned && !existsSync(assigned))
-		throw new QuorateError("not-here", `Your library in ${assigned} is missing. Its drive may not be connected`);
 	await makeFolder(dirname(assigned));
 	await makePrivateFolder(assigned);
 	// The administrator may have named the home library itself.
