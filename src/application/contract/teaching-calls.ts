@@ -23,6 +23,8 @@ const teachingItem = z.strictObject({
 	publication,
 	/** From this computer. */
 	isPublished: z.boolean(),
+	/** For an assignment: it was published, but not as it is stored now. `teaching.listChanged` finds other changes. */
+	isAhead: z.boolean(),
 	/** No student can have it. */
 	isDraft: z.boolean(),
 	/** For an assignment: the present key has not been saved to a file, nor opened from one. */

@@ -56,6 +56,11 @@ class TeachingLibrary {
 		return content === undefined ? inCourses : [content, ...inCourses];
 	}
 
+	isAhead(assignment: Assignment): boolean {
+		const contents = this.publishedContents(assignment);
+		return contents.length > 0 && !contents.includes(contentIdOf(assignment));
+	}
+
 	describeCourse({ id, title, items }: CoursePlan): TeachingItem {
 		const edition = orOnError(() => this.#folder.lastEdition(id)?.edition ?? 0, 0);
 		const assignments = items.flatMap(
@@ -72,6 +77,7 @@ class TeachingLibrary {
 			assignments: assignments.map((assignment) => ({ id: assignment.id, title: assignment.title })),
 			publication: this.#folder.lastPublication(id).publication,
 			isPublished: edition > 0,
+			isAhead: false,
 			isDraft: edition === 0,
 			lacksBackup: false,
 			canUndoMerge: false,
@@ -89,6 +95,7 @@ class TeachingLibrary {
 			assignments: [{ id, title }],
 			publication: this.#folder.lastPublication(id).publication,
 			isPublished: this.publishedContents(assignment).length > 0,
+			isAhead: this.isAhead(assignment),
 			isDraft: this.#drafts.has(id),
 			lacksBackup: !folder.hasBackup,
 			canUndoMerge: folder.canUndoMerge,
@@ -128,15 +135,12 @@ export function listChangedItems(library: string): readonly string[] {
 	};
 	const all = teaching.assignments.map(({ assignment }) => assignment);
 	const edited = all.map(({ id }) => id).filter((id) => orOnError(() => isEdited(id), true));
-	const isAhead = (assignment: Assignment): boolean => {
-		const contents = teaching.publishedContents(assignment);
-		return contents.length > 0 && !contents.includes(contentIdOf(assignment));
-	};
+	const ahead = all.filter((assignment) => teaching.isAhead(assignment));
 	const hasChanged = ({ id, items }: CoursePlan): boolean => {
 		const material = new CourseMaterial({ library, course: id });
 		if (material.previous === undefined) return false;
 		return items.some((item) => edited.includes(item.id)) || material.nextEdition() !== material.previous;
 	};
 	const courses = teaching.plans.filter((plan) => orOnError(() => hasChanged(plan), true));
-	return [...new Set([...edited, ...[...all.filter(isAhead), ...courses].map(({ id }) => id)])];
+	return [...new Set([...edited, ...[...ahead, ...courses].map(({ id }) => id)])];
 }

@@ -36,6 +36,7 @@ afterEach(() => lab.close());
 const storedKey = (id = assignment) => MarkingFolder.in(lab.folder, id).readKey();
 const editLesson = (text: string): void => writeFileSync(join(lab.folder, "lessons/quiz/lesson.md"), text);
 const changedIds = async () => (await client.call("teaching.listChanged", {})).ids.toSorted();
+const listedItem = async (id: string) => (await client.call("teaching.list", {})).items.find((item) => item.id === id);
 const requestWith = (choices: Partial<CorrectionChoices> = {}) => ({
 	assignment,
 	lessons: [],
@@ -63,8 +64,10 @@ test("a changed lesson marks its assignment and its course until the course is p
 	expect(await changedIds()).toEqual(both);
 	await correct();
 	expect(await changedIds()).toEqual(both);
+	expect(await listedItem(assignment)).toMatchObject({ isAhead: true });
 	await publish();
 	expect(await changedIds()).toEqual([]);
+	expect(await listedItem(assignment)).toMatchObject({ isAhead: false });
 });
 
 test("a changed answer is not stored without a decision", async () => {

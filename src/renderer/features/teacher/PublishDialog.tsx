@@ -62,6 +62,7 @@ export function PublishDialog({ item }: { readonly item: TeachingItem }): ReactE
 				refresh();
 				throw error;
 			});
+		if (isSaved) teaching.markPublished(item);
 		await teaching.refresh();
 		if (!isSaved) return;
 		const needsSetup = publication.form === "platform" && (!item.isPublished || item.publication.form !== "platform");

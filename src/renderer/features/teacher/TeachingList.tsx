@@ -73,7 +73,7 @@ interface RowProps {
 function Status({ item, course }: RowProps): ReactElement {
 	const { teaching } = useApp();
 	const { id, kind, edition, date, isPublished, assignments } = item;
-	const hasChanged = useStore(teaching.store, ({ changedIds }) => changedIds.includes(id));
+	const hasChanged = useStore(teaching.store, ({ changedIds }) => item.isAhead || changedIds.includes(id));
 	const hasInput = useStore(teaching.corrections.store, ({ pending }) =>
 		assignments.some((assignment) => hasEntries(pending.get(assignment.id) ?? noCorrection)),
 	);

@@ -60,7 +60,10 @@ export class Teaching {
 			fail,
 		});
 		this.#changeLists = new LatestRequest({
-			run: async () => this.store.set({ changedIds: (await client.call("teaching.listChanged", {})).ids }),
+			run: async (_, signal) => {
+				const { ids } = await client.call("teaching.listChanged", {});
+				if (!signal.aborted) this.store.set({ changedIds: ids });
+			},
 			fail,
 		});
 	}
@@ -70,6 +73,13 @@ export class Teaching {
 		this.#lists.request();
 		this.#changeLists.request();
 		return this.#lists.whenIdle();
+	}
+
+	/** Call before `refresh`, whose search for changes can take seconds. One that is in flight is out of date. */
+	markPublished({ id, assignments }: Pick<TeachingItem, "id" | "assignments">): void {
+		const published = [id, ...assignments.map((assignment) => assignment.id)];
+		this.#changeLists.abort();
+		this.store.set({ changedIds: this.store.get().changedIds.filter((other) => !published.includes(other)) });
 	}
 
 	async #find(id: string): Promise<TeachingItem | undefined> {
