@@ -19,6 +19,8 @@ const teachingItem = z.strictObject({
 	date: deadlineSchema.optional(),
 	/** Those whose keys the library has: the assignment itself, or those of the course. */
 	assignments: z.array(z.strictObject({ id: assignmentId, title })),
+	/** For an assignment: the ids of the library's lessons in which it is edited. */
+	lessons: z.array(z.string()),
 	/** The teacher's last choice, or the default. */
 	publication,
 	/** From this computer. */

@@ -1,5 +1,5 @@
 /** Lists a library's courses and assignments for their teacher, and finds those with unpublished changes. */
-import { type Assignment, editionOf } from "../../application/assignment/assignment.ts";
+import { type Assignment, type AssignmentKey, editionOf } from "../../application/assignment/assignment.ts";
 import { noChoices } from "../../application/assignment/correction/correction.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import type { TeachingItem } from "../../application/contract/teaching-calls.ts";
@@ -10,6 +10,7 @@ import { describeFileProblem, type InvalidFile } from "../catalog/catalog-folder
 import { readKeyFile } from "../marking/key-file.ts";
 import { LibraryCorrection } from "../marking/library-correction.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
+import { WorkingCopies } from "../marking/working-copies.ts";
 import { Drafts } from "./drafts.ts";
 import { CourseMaterial } from "./make-course.ts";
 import { PlanFolder } from "./plan-folder.ts";
@@ -24,16 +25,24 @@ function orOnError<Value>(read: () => Value, fallback: Value): Value {
 	}
 }
 
+interface OwnAssignment {
+	readonly key: AssignmentKey;
+	readonly assignment: Assignment;
+	readonly folder: MarkingFolder;
+}
+
 class TeachingLibrary {
 	readonly plans: readonly CoursePlan[];
-	readonly assignments: { readonly assignment: Assignment; readonly folder: MarkingFolder }[] = [];
+	readonly assignments: OwnAssignment[] = [];
 	readonly invalid: InvalidFile[];
+	readonly #library: string;
 	readonly #folder: PlanFolder;
 	readonly #drafts: Drafts;
 	/** The assignments in the courses' last editions. */
 	readonly #inCourses: readonly Assignment[];
 
 	constructor(library: string) {
+		this.#library = library;
 		this.#folder = new PlanFolder(library);
 		this.#drafts = new Drafts(library);
 		const { plans, invalid } = this.#folder.list();
@@ -41,7 +50,8 @@ class TeachingLibrary {
 		this.invalid = [...invalid];
 		for (const folder of MarkingFolder.listIn(library)) {
 			try {
-				this.assignments.push({ assignment: readKeyFile(folder.keyPath).assignment, folder });
+				const key = readKeyFile(folder.keyPath);
+				this.assignments.push({ key, assignment: key.assignment, folder });
 			} catch (error) {
 				this.invalid.push({ file: folder.keyPath, problem: describeFileProblem(error) });
 			}
@@ -75,6 +85,7 @@ class TeachingLibrary {
 			edition,
 			date,
 			assignments: assignments.map((assignment) => ({ id: assignment.id, title: assignment.title })),
+			lessons: [],
 			publication: this.#folder.lastPublication(id).publication,
 			isPublished: edition > 0,
 			isAhead: false,
@@ -84,7 +95,8 @@ class TeachingLibrary {
 		};
 	}
 
-	describeAssignment(assignment: Assignment, folder: MarkingFolder): TeachingItem {
+	describeAssignment({ key, assignment, folder }: OwnAssignment): TeachingItem {
+		const copies = new WorkingCopies(this.#library, key);
 		const { id, title, deadline } = assignment;
 		return {
 			kind: "assignment",
@@ -93,6 +105,7 @@ class TeachingLibrary {
 			edition: editionOf(assignment),
 			date: deadline,
 			assignments: [{ id, title }],
+			lessons: key.parts.flatMap((_, part) => orOnError(() => copies.find(part)?.id, undefined) ?? []),
 			publication: this.#folder.lastPublication(id).publication,
 			isPublished: this.publishedContents(assignment).length > 0,
 			isAhead: this.isAhead(assignment),
@@ -112,9 +125,7 @@ const byTitle = (a: TeachingItem, b: TeachingItem): number =>
 export function listTeachingItems(library: string): CallReply<"teaching.list"> {
 	const teaching = new TeachingLibrary(library);
 	const courses = teaching.plans.map((plan) => teaching.describeCourse(plan));
-	const assignments = teaching.assignments.map(({ assignment, folder }) =>
-		teaching.describeAssignment(assignment, folder),
-	);
+	const assignments = teaching.assignments.map((own) => teaching.describeAssignment(own));
 	return { items: [...courses.toSorted(byTitle), ...assignments.toSorted(byTitle)], invalid: teaching.invalid };
 }
 

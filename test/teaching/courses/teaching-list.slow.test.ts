@@ -176,6 +176,8 @@ test("an edit before the copy belongs to both terms, and a later one only to the
 	const copy = await copyCourse();
 	expect(await changedIds()).toEqual(expect.arrayContaining([assignment, copy]));
 	expect(await review()).toMatchObject({ lessons: [{ hasChanges: true, isForOthers: false, sharers: [] }] });
+	expect(await listedItem(copy)).toMatchObject({ lessons: ["quiz"] });
+	expect(await listedItem(assignment)).toMatchObject({ lessons: ["quiz-2"] });
 
 	editLesson(edited.replace("That is all", "That is all for next term"));
 	await correct({}, { isPublishing: true });

@@ -8,12 +8,13 @@ import { strings } from "../../strings.ts";
 import { SourceList } from "../lab-editor/BuildScreen.tsx";
 import { OpenFileButton } from "../start/OpenFileButton.tsx";
 import { DraftList } from "../start/OwnLabs.tsx";
+import { useListedLessons } from "../start/use-listed-lessons.ts";
 import { lessonEditorStrings as labels } from "./strings.ts";
 
 export function LessonSources(): ReactElement {
 	const app = useApp();
 	const { lessonEditors: editors } = app;
-	const lessons = useStore(app.store, (state) => state.lessons);
+	const lessons = useListedLessons();
 	const labs = useStore(app.store, (state) => state.labs).toSorted((a, b) => a.title.localeCompare(b.title));
 	const drafts = useStore(editors.store, (state) => state.drafts);
 	useEffect(() => void editors.refreshDrafts(), [editors]);

@@ -18,6 +18,7 @@ import { kindOfLesson } from "./state/finder.ts";
 import { isBegun, lessonStatus } from "./state/lesson-status.ts";
 import { chooseNextLesson } from "./state/next-lesson.ts";
 import { ClusterThumbnail } from "./Thumbnail.tsx";
+import { useListedLessons } from "./use-listed-lessons.ts";
 
 const labels = strings.startPage;
 type ListedLesson = AppState["lessons"][number];
@@ -48,7 +49,7 @@ export function LeadCard({
 }: Record<"lessons" | "numbered", readonly PathLesson[]>): ReactElement | null {
 	const { currentLesson, offeredLearner } = useLessonProgress(lessons);
 	if (offeredLearner !== undefined) return <ContinueCard learner={offeredLearner} />;
-	const position = currentLesson === undefined ? 0 : numbered.indexOf(currentLesson) + 1;
+	const position = currentLesson === undefined ? 0 : numbered.findIndex(({ id }) => id === currentLesson.id) + 1;
 	return lessons.length === 0 ? null : <NextLessonCard lesson={currentLesson} position={position} />;
 }
 
@@ -66,7 +67,7 @@ function groupByChapter(path: readonly ListedLesson[]): ReadonlyMap<string, read
 /** @param children the courses and assignments. They come first only if a course offers the next lesson. */
 export function Lessons({ children }: { readonly children: ReactElement }): ReactElement {
 	const app = useApp();
-	const path = useStore(app.store, (state) => state.lessons);
+	const path = useListedLessons();
 	const numbered = numberedLessons(useStore(app.store, (state) => state.allLessons));
 	const invalid = useStore(app.store, (state) => state.invalidLessons);
 	const courses = useStore(app.store, (state) => state.courses);
@@ -79,7 +80,7 @@ export function Lessons({ children }: { readonly children: ReactElement }): Reac
 		<Fragment key={lesson.id}>
 			<PathItem
 				lesson={lesson}
-				position={numbered.indexOf(lesson) + 1}
+				position={numbered.findIndex(({ id }) => id === lesson.id) + 1}
 				followedPosition={lesson.isExercise ? 0 : numbered.findIndex(({ id }) => id === lesson.follows) + 1}
 				isCurrent={lesson === currentLesson && offeredLearner === undefined && !isCourseFirst}
 			/>

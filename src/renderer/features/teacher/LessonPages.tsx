@@ -9,6 +9,7 @@ import { checkFrameAllows } from "../../shell/frame-limits.ts";
 import { useStore } from "../../state/store.ts";
 import { userLanguage } from "../../state/user-language.ts";
 import { strings } from "../../strings.ts";
+import { useListedLessons } from "../start/use-listed-lessons.ts";
 import { PrintPreview } from "./PrintPreview.tsx";
 
 const labels = strings.teacher;
@@ -24,7 +25,7 @@ const scrollIntoView = (element: HTMLElement | null): void => void element?.scro
 
 export function LessonPages(): ReactElement {
 	const app = useApp();
-	const lessons = ownFirst(useStore(app.store, (state) => state.lessons));
+	const lessons = ownFirst(useListedLessons());
 	const allLessons = useStore(app.store, (state) => state.allLessons);
 	const [preview, setPreview] = useState<Preview | null>(null);
 	/** Id of the most recently selected lesson; replies for earlier selections are ignored. */
