@@ -121,9 +121,9 @@ export function CorrectionForm({
 					</div>
 				)}
 			</fieldset>
-			{isComplete && !isBusy && <CorrectionPreview assignment={assignment} correction={correction} />}
 			<div role="status">{(!hasChanges || isBusy) && status}</div>
 			<div className="dialog-foot">
+				{isComplete && !isBusy && <CorrectionPreview assignment={assignment} correction={correction} />}
 				{undoButton}
 				<button type="submit" className="button primary" aria-disabled={!hasChanges || isBusy}>
 					{labels.apply}
