@@ -20,7 +20,7 @@ export function MaterialPicker({ planner, plan }: PlanProps): ReactElement {
 	const items = useStore(app.teaching.store, (state) => state.items);
 	const assignments = useStore(planner.store, (state) => state.assignments).map(({ item, addedMs }) => {
 		const courses = coursesWith(items, item.id);
-		return { item, remark: courses.length > 0 ? labels.inCourses(courses) : labels.addedOn(formatDate(addedMs)) };
+		return { item, remark: courses.length > 0 ? labels.inCourses(courses) : labels.changedOn(formatDate(addedMs)) };
 	});
 	const [search, setSearch] = useState("");
 	const renderGroup = (kind: CourseItem["kind"], offers: readonly Offer[]): ReactElement => (

@@ -47,7 +47,7 @@ export const courseStrings = {
 		tickedTitles: (titles: readonly string[]) => `Selected: ${titles.join("; ")}`,
 		addAssignment: "Add assignment file…",
 		inCourses: (titles: readonly string[]) => `in “${titles.join("”, “")}”`,
-		addedOn: (date: string) => `added on ${date}`,
+		changedOn: (date: string) => `last changed on ${date}`,
 		assignmentsHint: "The assignments that you make under “For teachers” are listed here.",
 		selected: "In this course",
 		empty: "Nothing is selected. Tick the lessons, labs and assignments that your students should get.",
