@@ -5,7 +5,8 @@ import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { Layout } from "../database/config.ts";
 import { serverService } from "../database/fact-names.ts";
 import { workerStepped } from "./fact-names.ts";
-import { type Fate, MessageFates, type TrackedMessage } from "./message-fates.ts";
+import { type Fate, MessageFates } from "./message-fates.ts";
+import type { TrackedMessage } from "./tracked-messages.ts";
 
 /** Feeds the fates, and returns the first violation that an event has brought. */
 abstract class FateFold implements InvariantFold {
@@ -44,9 +45,9 @@ abstract class FateFold implements InvariantFold {
 	}
 }
 
-function describeLoss({ number, queue, hadEffect, isUncommitted }: TrackedMessage): string {
+function describeLoss({ number, queue, hadEffect, state }: TrackedMessage): string {
 	const effect = hadEffect
-		? `the database has ${isUncommitted ? "not committed" : "lost"} the effect of message ${number}`
+		? `the database has ${state === "uncommitted" ? "not committed" : "lost"} the effect of message ${number}`
 		: `message ${number} has had no effect`;
 	return `${effect}, and neither ${queue} nor a worker has it any more`;
 }
@@ -56,6 +57,14 @@ class LostMessages extends FateFold {
 	#lostCount = 0;
 	/** The first version took any entry for an effect. */
 	#hasLostEffect = false;
+	/** A message was spared when the losses were counted, which they are with each violation and at the end. */
+	#hasSparedInCount = false;
+
+	protected override takeViolation(): string | null {
+		const violation = super.takeViolation();
+		if (violation !== null) this.#hasSparedInCount ||= this.fates.hasSpared;
+		return violation;
+	}
 
 	protected onFate(fate: Fate, message: TrackedMessage): string | null {
 		this.#hasAppend = true;
@@ -67,6 +76,7 @@ class LostMessages extends FateFold {
 
 	end(untilUs: number): string | null {
 		this.fates.advanceTo(untilUs);
+		this.#hasSparedInCount ||= this.fates.hasSpared;
 		const [unnoticed] = this.fates.listUnnoticedLosses();
 		return this.takeViolation() ?? (unnoticed === undefined ? null : describeLoss(unnoticed));
 	}
@@ -80,7 +90,8 @@ class LostMessages extends FateFold {
 	}
 
 	differsFromFirstVersion(): boolean {
-		return this.#hasLostEffect || this.fates.listUnnoticedLosses().length > 0 || this.fates.hasSpared;
+		const hasSpared = this.#hasSparedInCount || this.fates.hasSpared;
+		return this.#hasLostEffect || hasSpared || this.fates.listUnnoticedLosses().length > 0;
 	}
 }
 

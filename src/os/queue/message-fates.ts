@@ -4,34 +4,25 @@
  */
 import type { Fact, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
-import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { type Change, CommittedChanges } from "../database/committed-changes.ts";
 import type { Layout } from "../database/config.ts";
 import { writeAcknowledged } from "../database/fact-names.ts";
 import type { KeyEntry } from "../database/held-entries.ts";
 import { effectKey, queueChanged, queueLoaded, workerStepped } from "./fact-names.ts";
+import { isOutstanding, type MessageIdentity, type TrackedMessage, TrackedMessages } from "./tracked-messages.ts";
 
 /** A write that its worker has given up can still reach the database, so it gets this much time. */
 const lateWriteUs = 2_000_000;
 
-export interface TrackedMessage {
-	readonly id: string;
-	readonly queue: string;
-	readonly number: number;
-	/** As the queue believes. */
-	isInQueue: boolean;
-	isDead: boolean;
-	/** The first known entry that has put it into its slot, and the entry that has removed it. */
-	stored: KeyEntry | null;
-	removal: KeyEntry | null;
-	readonly workers: Set<string>;
-	/** The worker that last sent its effect to the database. `sentUs` is null once that has answered. */
-	saving: { readonly worker: string; sentUs: number | null } | null;
-	/** The database has had its effect, or an entry for it. */
-	hadEffect: boolean;
-	/** For a message that has left its queue: the entry for its effect still waits for replicas. */
-	isUncommitted: boolean;
-}
+/**
+ * Whether a write of a message's effect can still reach the database, or be there without a fact.
+ * - `expected`: it was sent within `lateWriteUs`, or a new primary has inherited its entry.
+ * - `stalled`: it is overdue, but a server was paused, or has restarted with an entry that it never published.
+ * - `unknown`: it is overdue, and the primary that may have it is down.
+ */
+type LateWrite = "none" | "expected" | "stalled" | "unknown";
+
+const isSparing = (write: LateWrite): boolean => write === "stalled" || write === "unknown";
 
 /**
  * `dead`: it is a dead letter, and no worker is still at it. `returned`: a dead letter waits again.
@@ -46,13 +37,8 @@ export class MessageFates {
 	static readonly facts = [queueChanged, queueLoaded, workerStepped, ...CommittedChanges.facts] as const;
 	readonly #listener: FateListener;
 	readonly #changes: CommittedChanges;
-	/** These three are by the key of the effect. A producer can append a message again after it has taken effect. */
-	readonly #owed = new Map<string, TrackedMessage>();
-	readonly #done = new RecentMap<string, TrackedMessage>();
-	readonly #lost = new RecentMap<string, TrackedMessage>();
-	/** The owed messages that have left their queue, or are dead letters. */
-	readonly #inDoubt = new Set<TrackedMessage>();
-	/** A repeat is reported when its worker has the answer, or has stopped waiting for it. */
+	readonly #messages = new TrackedMessages();
+	/** A repeat is reported when its worker has the answer, or has stopped waiting for it, in any state. */
 	readonly #repeats = new Set<TrackedMessage>();
 	/** By queue. A change of a queue follows the acknowledgement of its entry at once. */
 	readonly #latestWrites = new Map<string, { readonly entry: KeyEntry; readonly atUs: number }>();
@@ -60,6 +46,7 @@ export class MessageFates {
 	readonly #pausedServers = new Set<string>();
 	#resumedUs = 0;
 	#nowUs = 0;
+	/** Set only by `#judge`. */
 	#hasSpared = false;
 
 	constructor(layout: Layout, listener: FateListener) {
@@ -70,9 +57,9 @@ export class MessageFates {
 		});
 	}
 
-	/** Whether a message that left its queue and its workers was spared by a stopped server, or by a lost removal. */
+	/** Whether a stopped server or a lost removal has spared a message from counting as lost, or spares one now. */
 	get hasSpared(): boolean {
-		return this.#hasSpared;
+		return this.#hasSpared || [...this.#messages.outstanding].some((message) => isSparing(this.#lateWriteOf(message)));
 	}
 
 	onFact(fact: Fact): void {
@@ -88,7 +75,7 @@ export class MessageFates {
 		this.#changes.onNodeEvent(event);
 		if (event.kind === "crashed") {
 			this.setPaused(event.node, false, this.#resumedUs);
-			for (const { workers } of [...this.#owed.values(), ...this.#done.values()]) workers.delete(event.node);
+			for (const { workers } of [...this.#messages.outstanding, ...this.#messages.done]) workers.delete(event.node);
 		}
 		this.advanceTo(event.atUs);
 	}
@@ -102,7 +89,7 @@ export class MessageFates {
 	advanceTo(nowUs: number): void {
 		this.#nowUs = nowUs;
 		for (const message of this.#repeats) if (!this.#isAwaitingAnswer(message)) this.#reportRepeat(message);
-		for (const message of this.#inDoubt) this.#judge(message);
+		for (const message of this.#messages.inDoubt) this.#judge(message);
 	}
 
 	/** For the end of a run: the repeats whose worker still waits for the answer. */
@@ -120,8 +107,10 @@ export class MessageFates {
 			message.workers.size === 0 &&
 			!this.#changes.heldOf(effectKey(message.id)).some((change) => entries.hasCopy(change)) &&
 			!this.#isStillQueued(message);
-		const owed = [...this.#owed.values()].filter((message) => !this.#mayTakeEffect(message));
-		return [...owed, ...this.#done.values()].filter(isGone);
+		const mayTakeEffect = (message: TrackedMessage): boolean =>
+			["expected", "stalled"].includes(this.#lateWriteOf(message));
+		const owed = [...this.#messages.outstanding].filter((message) => !mayTakeEffect(message));
+		return [...owed, ...this.#messages.done].filter(isGone);
 	}
 
 	#isStillQueued({ isInQueue, stored, removal }: TrackedMessage): boolean {
@@ -130,53 +119,52 @@ export class MessageFates {
 		return entries.hasCopy(stored) && (isInQueue || (removal !== null && !entries.hasCopy(removal)));
 	}
 
-	#find(id: string): TrackedMessage | undefined {
-		return this.#owed.get(effectKey(id)) ?? this.#done.get(effectKey(id));
-	}
-
 	#onChange(queue: string, { did, message: changed }: FactValue<typeof queueChanged>, atUs: number): void {
 		if (changed === null || did === "expire") return;
 		const { id, number, copies } = changed;
-		const message =
-			this.#find(id) ?? (did === "miss" || did === "remove" ? undefined : this.#add({ id, queue, number }));
-		if (message === undefined) return;
+		const known = this.#messages.find(effectKey(id));
+		const isNew = known === undefined || known.state === "lost";
+		if (isNew && (did === "miss" || did === "remove")) return;
+		const message = isNew ? this.#add({ id, queue, number }) : known;
 		const write = this.#latestWrites.get(queue);
 		this.#latestWrites.delete(queue);
 		const entry = write?.atUs === atUs && did !== "miss" && did !== "find" ? write.entry : null;
 		const isReturning = copies > 0 && (!message.isInQueue || did === "append" || did === "find");
 		if (did !== "remove") message.stored = isReturning ? entry : (message.stored ?? entry);
 		message.removal = did === "remove" ? entry : null;
-		const isOwed = this.#owed.has(effectKey(id));
-		if (did === "redrive" && isOwed) this.#listener("returned", message);
+		if (did === "redrive" && isOutstanding(message)) this.#listener("returned", message);
 		message.isDead = did === "deadLetter";
 		message.isInQueue = copies > 0;
-		if (isOwed && (message.isDead || !message.isInQueue)) this.#inDoubt.add(message);
+		if (message.isDead || !message.isInQueue) this.#doubt(message);
 	}
 
-	#add(identity: Pick<TrackedMessage, "id" | "queue" | "number">): TrackedMessage {
-		const place = { isInQueue: true, isDead: false, stored: null, removal: null };
-		const effect = { saving: null, hadEffect: false, isUncommitted: false };
-		const message: TrackedMessage = { ...identity, ...place, ...effect, workers: new Set() };
-		const key = effectKey(message.id);
-		this.#lost.delete(key);
-		this.#owed.set(key, message);
+	#add(identity: MessageIdentity): TrackedMessage {
+		const message = this.#messages.add(identity);
 		this.#listener("appended", message);
-		if (this.#changes.heldOf(key).length > 0) this.#markDone(message);
+		if (this.#hasCommittedEffect(message)) this.#markDone(message);
 		return message;
 	}
 
+	#hasCommittedEffect({ id }: TrackedMessage): boolean {
+		return this.#changes.heldOf(effectKey(id)).length > 0;
+	}
+
+	#doubt(message: TrackedMessage): void {
+		if (message.state === "owed") this.#messages.moveTo(message, "inDoubt");
+	}
+
 	#onLoad(queue: string, ids: ReadonlySet<string>): void {
-		for (const message of [...this.#owed.values(), ...this.#done.values()]) {
+		for (const message of [...this.#messages.outstanding, ...this.#messages.done]) {
 			if (message.queue !== queue) continue;
 			message.isInQueue = ids.has(message.id);
 			message.removal = null;
-			if (!message.isInQueue && this.#owed.has(effectKey(message.id))) this.#inDoubt.add(message);
+			if (!message.isInQueue) this.#doubt(message);
 		}
 	}
 
 	#onStep(worker: string, { id, queue, number, step }: FactValue<typeof workerStepped>, atUs: number): void {
 		// A queue that restarts can deliver a message whose append it never published.
-		const message = this.#find(id) ?? this.#lost.get(effectKey(id)) ?? this.#add({ id, queue, number });
+		const message = this.#messages.find(effectKey(id)) ?? this.#add({ id, queue, number });
 		if (step === "received") message.workers.add(worker);
 		else if (step === "saving") message.saving = { worker, sentUs: atUs };
 		else if (step === "finished" || step === "failed") message.workers.delete(worker);
@@ -187,31 +175,25 @@ export class MessageFates {
 	}
 
 	#onEffect({ about: key, count }: Change): void {
-		const message = this.#owed.get(key) ?? this.#done.get(key) ?? this.#lost.get(key);
+		const message = this.#messages.find(key);
 		if (message === undefined) return;
 		this.#markDone(message);
 		if (count > 1) this.#repeats.add(message);
 	}
 
 	#markDone(message: TrackedMessage): void {
-		const key = effectKey(message.id);
-		if (!this.#owed.delete(key)) return;
+		if (!isOutstanding(message)) return;
 		message.hadEffect = true;
-		message.isUncommitted = false;
-		this.#inDoubt.delete(message);
-		this.#done.set(key, message);
+		this.#messages.moveTo(message, "done");
 		this.#listener("done", message);
 	}
 
 	#reviewEffects(): void {
-		for (const [key, message] of this.#done) {
-			if (this.#changes.heldOf(key).length > 0) continue;
-			this.#done.delete(key);
-			this.#owed.set(key, message);
-		}
-		for (const [key, message] of this.#owed) {
-			if (this.#changes.heldOf(key).length > 0) this.#markDone(message);
-			else if (!message.isInQueue) this.#inDoubt.add(message);
+		for (const message of this.#messages.done)
+			if (!this.#hasCommittedEffect(message)) this.#messages.moveTo(message, "owed");
+		for (const message of this.#messages.outstanding) {
+			if (this.#hasCommittedEffect(message)) this.#markDone(message);
+			else if (!message.isInQueue) this.#doubt(message);
 		}
 	}
 
@@ -224,39 +206,39 @@ export class MessageFates {
 		this.#listener("repeated", worker === undefined ? message : { ...message, saving: { worker, sentUs: null } });
 	}
 
+	/** Ends the doubt about a message, unless a worker or the database may still make it take effect. */
 	#judge(message: TrackedMessage): void {
-		const key = effectKey(message.id);
-		const isPending = this.#changes.isPending(key);
-		message.isUncommitted = isPending;
+		const isPending = this.#changes.isPending(effectKey(message.id));
 		message.hadEffect ||= isPending;
+		this.#messages.moveTo(message, isPending ? "uncommitted" : "inDoubt");
 		if (message.workers.size > 0 || isPending) return;
-		if (!message.isInQueue && this.#changes.entries.hasDisklessPrimary) return;
-		if (!message.isInQueue && (this.#mayTakeEffect(message) || this.#isUnseen(message) === "unknown")) return;
-		this.#inDoubt.delete(message);
 		if (message.isInQueue) {
+			this.#messages.moveTo(message, "owed");
 			if (message.isDead) this.#listener("dead", message);
-		} else if (this.#isStillStored(message)) this.#hasSpared = true;
-		else {
-			this.#owed.delete(key);
-			this.#lost.set(key, message);
-			this.#listener("lost", message);
+			return;
 		}
+		if (this.#changes.entries.hasDisklessPrimary) return;
+		const lateWrite = this.#lateWriteOf(message);
+		this.#hasSpared ||= isSparing(lateWrite);
+		if (lateWrite !== "none") return;
+		if (this.#isStillStored(message)) {
+			this.#hasSpared = true;
+			this.#messages.moveTo(message, "owed");
+			return;
+		}
+		this.#messages.moveTo(message, "lost");
+		this.#listener("lost", message);
 	}
 
-	#mayTakeEffect(message: TrackedMessage): boolean {
-		const { id, saving } = message;
-		if (this.#changes.isInherited(effectKey(id))) return true;
-		if (saving === null || saving.sentUs === null) return false;
-		if (this.#nowUs < saving.sentUs + lateWriteUs) return true;
+	#lateWriteOf({ id, saving }: TrackedMessage): LateWrite {
+		if (this.#changes.isInherited(effectKey(id))) return "expected";
+		if (saving === null || saving.sentUs === null) return "none";
+		const dueUs = saving.sentUs + lateWriteUs;
+		if (this.#nowUs < dueUs) return "expected";
 		const isInMailbox = this.#pausedServers.size > 0 || this.#nowUs < this.#resumedUs + lateWriteUs;
-		const isUnseen = this.#isUnseen(message);
-		this.#hasSpared ||= isInMailbox || isUnseen !== "no";
-		return isInMailbox || isUnseen === "yes";
-	}
-
-	#isUnseen({ saving }: TrackedMessage): ReturnType<CommittedChanges["mayBeUnseen"]> {
-		const sentUs = saving?.sentUs ?? null;
-		return sentUs === null ? "no" : this.#changes.mayBeUnseen(sentUs, sentUs + lateWriteUs);
+		const unseen = this.#changes.mayBeUnseen(saving.sentUs, dueUs);
+		if (isInMailbox || unseen === "yes") return "stalled";
+		return unseen === "unknown" ? "unknown" : "none";
 	}
 
 	/** After a failover has lost its removal, the queue finds the message again when it next uses the slot. */

@@ -34,7 +34,8 @@ import { tellLoss } from "../database/safety-story.ts";
 import { readQueueConfig } from "./config.ts";
 import { acknowledgeMessage, appendMessage, receiveMessage } from "./contract.ts";
 import { effectKey, queueChanged, queueService, workerService, workerStepped } from "./fact-names.ts";
-import { MessageFates, type TrackedMessage } from "./message-fates.ts";
+import { MessageFates } from "./message-fates.ts";
+import type { TrackedMessage } from "./tracked-messages.ts";
 import { feedNodeEvent, messageWorkId, nodeEventKinds, readWorkerLeniently } from "./work.ts";
 
 type Step = LoggedFact<FactValue<typeof workerStepped>>;
@@ -194,7 +195,8 @@ const lossTitle = "Why this message was lost";
 
 /** The queue has removed the message, and the database has not kept or not committed the entry with its effect. */
 function tellLostEffect(scene: Scene, message: TrackedMessage, atUs: number): Tale | null {
-	const { id, queue, number, isUncommitted } = message;
+	const { id, queue, number } = message;
+	const isUncommitted = message.state === "uncommitted";
 	const write = scene.log
 		.messages(secondsBefore(atUs, historySeconds), writeMessage)
 		.filter((call) => asMap(listIn(asMap(fieldsOf(call).transaction).run)[0]).key === effectKey(id))
