@@ -146,7 +146,9 @@ function markPart(
 	const parallel = edition === editionOf(source.handIn) ? null : { editionId, sharedEdition: edition };
 	// The recordings were made for the questions as the student had them.
 	const isOwn = (candidate: NumberedCase): boolean =>
-		candidate.editionIds?.includes(editionId) ?? (parallel === null && candidate.edition >= edition);
+		candidate.kind === "parallel"
+			? candidate.editionIds.includes(editionId)
+			: parallel === null && candidate.edition >= edition;
 	const own = editions.findLast(isOwn) ?? present;
 	const ownLog = readHandInLog(source, { ...assigned, lesson: own.asked });
 	const blockEndsUs = present.solved.steps.flatMap(({ blocks }) =>

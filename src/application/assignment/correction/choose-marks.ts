@@ -56,9 +56,12 @@ class MarkChooser {
 		const edition = editionOfInput(log, question);
 		const versions = this.#versionsOf(question);
 		if (parallel === null || edition <= parallel.sharedEdition) return versions.positionOfEdition(edition);
-		const position = versions.positions.findLast(
-			(each) => editions[each]?.editionIds?.includes(parallel.editionId) && editions[each].edition >= edition,
-		);
+		const position = versions.positions.findLast((each) => {
+			const version = required(editions[each], "an edition");
+			return (
+				version.kind === "parallel" && version.editionIds.includes(parallel.editionId) && version.edition >= edition
+			);
+		});
 		if (position !== undefined && versions.decisionAt(position) === "newQuestion") return position;
 		return versions.positionOfEdition(parallel.sharedEdition);
 	}

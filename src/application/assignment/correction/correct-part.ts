@@ -129,7 +129,7 @@ class PartCorrection {
 		this.#options = options;
 		this.#corrected = corrected;
 		this.#editions = corrected.map((_, index) =>
-			editionsOfCase(key, { part, index }).filter(({ editionIds }) => editionIds === undefined),
+			editionsOfCase(key, { part, index }).filter(({ kind }) => kind !== "parallel"),
 		);
 		this.#assigned = questionsOf(required(this.#editions[0]?.[0], "a case").solved).map(({ id }) => id);
 		const isSelected = (id: string): boolean =>

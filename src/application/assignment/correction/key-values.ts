@@ -92,9 +92,10 @@ function listVersions(
 		const value = canonicalJson(decision);
 		entries.push([`version ${question.name} ${nextId}`, { kind: "version", question, edition, decision, value }]);
 	}
-	for (const position of positions.filter((each) => versions.isParallel(each) && versions.hasOwnAnswer(each))) {
-		const { edition, editionIds = [] } = required(firstCase[position], "an edition");
-		entries.push([`answer ${question.name} ${editionIds.at(-1)}`, answerAt(position, edition)]);
+	for (const position of positions) {
+		const version = required(firstCase[position], "an edition");
+		if (version.kind !== "parallel" || !versions.hasOwnAnswer(position)) continue;
+		entries.push([`answer ${question.name} ${version.editionIds.at(-1)}`, answerAt(position, version.edition)]);
 	}
 	return entries;
 }

@@ -49,9 +49,9 @@ function extractEditions(keys: KeyPair, part: number): readonly ParallelPart[] {
 			versions.positions.some((each) => isBetween(each) && versions.hasOwnAnswer(each))
 		);
 	};
-	return firstCase.flatMap(({ edition, editionIds, solved }, position) => {
+	return firstCase.flatMap(({ kind, edition, solved }, position) => {
 		// Of several entries for one edition, the first has its corrected answers.
-		if (editionIds !== undefined || edition <= shared || firstCase[position - 1]?.edition === edition) return [];
+		if (kind === "parallel" || edition <= shared || firstCase[position - 1]?.edition === edition) return [];
 		const newQuestions = questionsOf(solved).filter(({ id }) => isNewSinceShared(id, position));
 		return {
 			edition,

@@ -3,7 +3,7 @@
  * own answer, so that a decision can change later. Positions are those in the result of `editionsOfCase`. Pure.
  */
 
-import { required } from "../../../shared/errors.ts";
+import { assert, required } from "../../../shared/errors.ts";
 import { ownValue } from "../../lesson/editions/history.ts";
 import { digestTexts, layoutOf, optionTexts } from "../../lesson/editions/layout.ts";
 import { findOptions } from "../../lesson/editions/resolve-work.ts";
@@ -15,13 +15,30 @@ import { describeAnswer, matchOptions, withAnswerOf } from "./right-answers.ts";
 
 export type VersionDecision = AnswerDecision | "undecided";
 
+/** The kinds of edition that can follow each kind in the list. */
+const nextKinds: { readonly [Kind in NumberedCase["kind"]]: readonly NumberedCase["kind"][] } = {
+	present: ["superseded", "parallel"],
+	superseded: ["superseded", "parallel"],
+	parallel: ["parallel"],
+};
+
+function assertOrder(editions: readonly NumberedCase[]): void {
+	let allowed: readonly NumberedCase["kind"][] = ["present"];
+	for (const { kind } of editions) {
+		assert(allowed.includes(kind), "editions are in the order present, superseded, parallel");
+		allowed = nextKinds[kind];
+	}
+}
+
 export class QuestionVersions {
+	/** Invariant: in the order of `nextKinds`. A successor has a lower position, so every chain of successors ends. */
 	readonly #editions: readonly NumberedCase[];
 	readonly #id: string;
 	readonly #assumed: AnswerDecision | undefined;
 
 	/** @param assumed stands in for the decisions that the teacher has not made */
 	constructor(editions: readonly NumberedCase[], id: string, assumed?: AnswerDecision) {
+		assertOrder(editions);
 		this.#editions = editions;
 		this.#id = id;
 		this.#assumed = assumed;
@@ -45,14 +62,22 @@ export class QuestionVersions {
 	}
 
 	isParallel(position: number): boolean {
-		return this.#caseAt(position).editionIds !== undefined;
+		return this.#caseAt(position).kind === "parallel";
 	}
 
-	/** The edition whose answer this one can follow. */
+	/** The edition whose answer this one can follow. Undefined if no later edition of this key has the question. */
 	#successorOf(position: number): number | undefined {
-		const own = this.positions.filter((other) => other < position && !this.isParallel(other));
-		const { sharedEdition } = this.#caseAt(position);
-		return own.findLast((other) => this.#caseAt(other).edition >= (sharedEdition ?? 0));
+		const version = this.#caseAt(position);
+		switch (version.kind) {
+			case "present":
+				return undefined;
+			case "superseded":
+				return this.positions.findLast((other) => other < position);
+			case "parallel":
+				return this.positions.findLast(
+					(other) => !this.isParallel(other) && this.#caseAt(other).edition >= version.sharedEdition,
+				);
+		}
 	}
 
 	/** Whether the students' file asks the question again after this edition. */
@@ -70,24 +95,24 @@ export class QuestionVersions {
 
 	/** Null if the next edition has the same question with the same answer. */
 	decisionAt(position: number): VersionDecision | null {
+		const version = this.#caseAt(position);
+		if (version.kind === "present") return null;
 		const successor = this.#successorOf(position);
-		if (successor === undefined) return position === 0 ? null : "newQuestion";
-		const recorded = ownValue(this.#caseAt(position).decisions, this.#id);
-		if (recorded === undefined && (this.isParallel(position) || !this.#isReplaced(position, successor))) return null;
+		if (successor === undefined) return "newQuestion";
+		const recorded = ownValue(version.decisions, this.#id);
+		if (recorded === undefined && (version.kind === "parallel" || !this.#isReplaced(position, successor))) return null;
 		if (!this.canFollow(position)) return "newQuestion";
 		return recorded === undefined || recorded === "undecided" ? (this.#assumed ?? "undecided") : recorded;
 	}
 
 	/** Whether the edition is marked with its own answer. */
 	hasOwnAnswer(position: number): boolean {
-		const successor = this.#successorOf(position);
+		const version = this.#caseAt(position);
 		const decision = this.decisionAt(position);
-		if (successor === undefined || decision === "newQuestion") return true;
-		if (decision === "wrongKey" || this.isParallel(position)) return false;
-		// Keys from before format 11 passed on the right options of the present version only.
-		const isLegacyChoice =
-			this.#caseAt(position).decisions === undefined && this.#ownQuestion(position).kind === "choice";
-		return this.#isReplaced(position, isLegacyChoice ? 0 : successor);
+		if (version.kind === "present" || decision === "newQuestion") return true;
+		if (version.kind === "parallel" || decision === "wrongKey") return false;
+		const followsPresent = version.choicesFollow === "present" && this.#ownQuestion(position).kind === "choice";
+		return this.#isReplaced(position, followsPresent ? 0 : required(this.#successorOf(position), "a successor"));
 	}
 
 	/** For each item of an order, its position in a later version; -1 if it is gone. */
@@ -159,7 +184,7 @@ export class QuestionVersions {
 			const decision = this.decisionAt(each);
 			if (decision !== null) decisions.push(decision);
 		}
-		const isReached = position === 0 || decisions.length > 0 || this.isParallel(position);
+		const isReached = this.#caseAt(position).kind !== "superseded" || decisions.length > 0;
 		return isReached && decisions.every((decision) => decision === "wrongKey");
 	}
 }

@@ -30,8 +30,8 @@ function listSupersededAnswers(key: AssignmentKey, current: KeyValue): readonly 
 	if (current.kind !== "answer") return [];
 	const { part, id } = current.question;
 	const cases = current.blocks.map((_, index) => editionsOfCase(key, { part, index }));
-	return (cases[0] ?? []).flatMap(({ edition, editionIds }, position) => {
-		if (editionIds !== undefined || edition < current.edition || position > current.position) return [];
+	return (cases[0] ?? []).flatMap(({ kind, edition }, position) => {
+		if (kind === "parallel" || edition < current.edition || position > current.position) return [];
 		return answerValueOf(
 			cases.flatMap((editions) => findQuestion(editions[position]?.solved ?? { steps: [] }, id) ?? []),
 		);
