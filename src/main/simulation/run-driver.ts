@@ -22,7 +22,6 @@ import type {
 	PauseReason,
 	RunMode,
 	RunOutcome,
-	RunStatus,
 	RunTask,
 	ToCluster,
 } from "./cluster-protocol.ts";
@@ -33,6 +32,7 @@ import { inspectNodeContents, LiveState } from "./live-state.ts";
 import { Pacer } from "./pacer.ts";
 import { PendingCommands } from "./pending-commands.ts";
 import { RunRecording } from "./run-recording.ts";
+import { StatusReporter } from "./status-reporter.ts";
 import { UnattendedLimit } from "./unattended-limit.ts";
 
 export interface RunDriverDependencies {
@@ -60,18 +60,7 @@ const sleepMsMin = 4;
 const pausedSleepMs = 2_000;
 /** Polling interval while a commit is pending. */
 const commitPollMs = 5;
-const paceSampleMs = 1_000;
-const firstPaceSampleMs = 250;
 const replayProgressIntervalMs = 200;
-/** Shortest time between two forecasts of a running run. */
-const forecastIntervalMs = 250;
-/**
- * With more messages in flight, a status is expensive to send and draw so a running run sends half as many, with fewer
- * messages.
- */
-const crowdedFlightCount = 200;
-/** A status lists every node and link, so the interval is multiplied by the number of hundreds of nodes, up to a limit. */
-const largeCluster = { nodesPerInterval: 100, intervalsMax: 5 };
 
 export class RunDriver {
 	readonly #dependencies: RunDriverDependencies;
@@ -88,6 +77,7 @@ export class RunDriver {
 	readonly #unattendedLimit: UnattendedLimit;
 	readonly #startMs: number;
 	readonly #pacer: Pacer;
+	readonly #status: StatusReporter;
 	/** Null if the run keeps its executor. */
 	readonly #fallback: FallbackExecutor | null;
 	#requests: ToCluster[] = [];
@@ -101,12 +91,6 @@ export class RunDriver {
 	#windowsPerSlice = 64;
 	/** Largest fraction of wall time that this run may use. */
 	#cpuShareRatio = 1;
-	/** 0 after a change that must be reported at once. Infinite while a paused run has nothing new to report. */
-	#statusDueMs = 0;
-	/** `committedEvents` of the last status report. */
-	#reportedCommittedEvents = 0;
-	#lastForecast = { revision: -1, atMs: Number.NEGATIVE_INFINITY };
-	#pace: { readonly fromMs: number; readonly fromUs: number; readonly ratio: number };
 
 	constructor(dependencies: RunDriverDependencies) {
 		const { task, executor } = dependencies;
@@ -134,7 +118,18 @@ export class RunDriver {
 		this.#recording.attach(this.#kernel);
 		this.#fallback = executor instanceof FallbackExecutor ? executor : null;
 		this.#pacer = new Pacer(task.speed, this.#startMs, 0);
-		this.#pace = { fromMs: this.#startMs, fromUs: 0, ratio: 0 };
+		this.#status = new StatusReporter({
+			task,
+			kernel: this.#kernel,
+			projection: this.#projection,
+			checks: this.#checks,
+			liveState: this.#liveState,
+			recording: this.#recording,
+			pacer: this.#pacer,
+			startMs: this.#startMs,
+			mode: () => this.#mode,
+			post: (message) => dependencies.post(message),
+		});
 	}
 
 	#makeKernel(executor: Executor): Kernel {
@@ -219,7 +214,7 @@ export class RunDriver {
 			);
 		this.#pacer.anchor(this.#dependencies.nowMs(), this.#kernel.nowUs);
 		// Exclude the replay from the pace measurement.
-		if (replayUntilUs > 0) this.#restartPace();
+		if (replayUntilUs > 0) this.#status.restartPace(this.#dependencies.nowMs());
 	}
 
 	#onCommand(command: FileCommand, rejectionReason: string): void {
@@ -307,7 +302,7 @@ export class RunDriver {
 				return;
 			case "speed":
 				this.#pacer.anchor(this.#dependencies.nowMs(), this.#kernel.nowUs, request.speed);
-				if (this.#mode === "paused") this.#statusDueMs = 0;
+				if (this.#mode === "paused") this.#status.makeDue();
 				return;
 			case "share":
 				this.#cpuShareRatio = request.ratio;
@@ -345,7 +340,7 @@ export class RunDriver {
 		this.#applyDueCommands(this.#pendingCommands.unanswered);
 		this.#breakpoints.isHit = false;
 		this.#mode = "paused";
-		this.#restartPace();
+		this.#status.restartPace(this.#dependencies.nowMs());
 		this.#syncState();
 		this.#dependencies.post({ kind: "paused", virtualUs: this.#kernel.nowUs, reason, sequence: this.#requestSequence });
 	}
@@ -360,15 +355,14 @@ export class RunDriver {
 
 	/** Makes a status report due and flushes the file, so that status, log and file agree while paused. */
 	#syncState(): void {
-		this.#statusDueMs = 0;
+		this.#status.makeDue();
 		this.#recording.flush(this.#kernel, this.#dependencies.nowMs());
 	}
 
 	/** Polls until the last commit is reported, because the recorder thread does not interrupt the sleep. */
 	#pausedSleepMs(): number {
 		if (this.#recording.isBehind(this.#kernel)) return commitPollMs;
-		const isStatusDue = this.#statusDueMs === 0 || this.#hasFileCaughtUp();
-		return isStatusDue && this.#task.statusEveryMs > 0 ? 0 : pausedSleepMs;
+		return this.#status.isDueAtOnce ? 0 : pausedSleepMs;
 	}
 
 	#resume(goalUs: number, { sequence = 0 }: { readonly sequence?: number }): void {
@@ -377,8 +371,8 @@ export class RunDriver {
 		this.#unattendedLimit.reset(goalUs);
 		this.#mode = "running";
 		this.#pacer.anchor(this.#dependencies.nowMs(), this.#kernel.nowUs);
-		this.#restartPace();
-		this.#statusDueMs = 0;
+		this.#status.restartPace(this.#dependencies.nowMs());
+		this.#status.makeDue();
 	}
 
 	#setBreakpoint(breakpoint: Breakpoint | null): void {
@@ -417,76 +411,13 @@ export class RunDriver {
 		const nowMs = this.#dependencies.nowMs();
 		this.#recording.serveFlushRequests(this.#kernel, nowMs);
 		this.#recording.flushIfDue(this.#kernel, nowMs);
-		const { statusEveryMs } = this.#task;
 		this.#reportLines();
-		if (statusEveryMs === 0 || (nowMs < this.#statusDueMs && !this.#hasFileCaughtUp())) return;
-		const { nodesPerInterval, intervalsMax } = largeCluster;
-		const sizeFactor = Math.min(intervalsMax, Math.floor(this.#kernel.plan.nodes.length / nodesPerInterval));
-		const intervalMs = statusEveryMs * Math.max(sizeFactor, this.#isCrowded ? 2 : 1);
-		this.#statusDueMs = this.#mode === "paused" ? Number.POSITIVE_INFINITY : nowMs + intervalMs;
-		this.#measurePace(nowMs);
-		this.#reportStatus(nowMs);
-	}
-
-	get #isCrowded(): boolean {
-		return this.#mode === "running" && this.#kernel.inFlightCount > crowdedFlightCount;
-	}
-
-	#hasFileCaughtUp(): boolean {
-		return this.#mode === "paused" && this.#recording.committedEvents !== this.#reportedCommittedEvents;
+		this.#status.reportIfDue(nowMs);
 	}
 
 	#reportLines(): void {
 		const batch = this.#lines.take();
 		if (batch.lines.length > 0) this.#dependencies.post({ kind: "lines", ...batch });
-	}
-
-	#reportStatus(nowMs: number): void {
-		this.#projection.advanceTo(this.#kernel.nowUs);
-		this.#reportedCommittedEvents = this.#recording.committedEvents;
-		this.#dependencies.post({
-			kind: "status",
-			status: {
-				mode: this.#mode,
-				virtualUs: this.#kernel.nowUs,
-				untilUs: this.#task.untilUs,
-				wallMs: nowMs - this.#startMs,
-				paceRatio: this.#pace.ratio,
-				speed: this.#pacer.speed,
-				view: this.#projection.snapshot(),
-				checks: this.#checks.verdicts(this.#kernel.nowUs),
-				committedEvents: this.#reportedCommittedEvents,
-				...this.#forecastIfDue(nowMs),
-				...(this.#liveState === null
-					? {}
-					: { renderState: this.#liveState.renderState(this.#viewerPaceRatio, { isSampled: this.#isCrowded }) }),
-			},
-		});
-	}
-
-	#forecastIfDue(nowMs: number): Pick<RunStatus, "plannedFaults"> {
-		const revision = this.#kernel.scheduleRevision;
-		const isTooSoon = this.#mode === "running" && nowMs - this.#lastForecast.atMs < forecastIntervalMs;
-		if (this.#liveState === null || revision === this.#lastForecast.revision || isTooSoon) return {};
-		this.#lastForecast = { revision, atMs: nowMs };
-		return { plannedFaults: this.#kernel.plannedFaults(this.#task.untilUs) };
-	}
-
-	/** Simulated seconds per wall second, as the viewer perceives it. */
-	get #viewerPaceRatio(): number {
-		return this.#pacer.speed === "max" ? Math.max(1, this.#pace.ratio) : this.#pacer.speed;
-	}
-
-	/** Neither a pause nor a replay counts towards the pace. */
-	#restartPace(): void {
-		this.#pace = { fromMs: this.#dependencies.nowMs(), fromUs: this.#kernel.nowUs, ratio: 0 };
-	}
-
-	#measurePace(nowMs: number): void {
-		const { fromMs, fromUs } = this.#pace;
-		const { nowUs } = this.#kernel;
-		if (nowMs - fromMs < (this.#pace.ratio > 0 ? paceSampleMs : firstPaceSampleMs)) return;
-		this.#pace = { fromMs: nowMs, fromUs: nowUs, ratio: (nowUs - fromUs) / 1_000 / (nowMs - fromMs) };
 	}
 
 	#end(): RunOutcome {
@@ -503,7 +434,7 @@ export class RunDriver {
 			verdicts: verdicts as unknown as readonly RecordedCheckResult[],
 		});
 		this.#reportLines();
-		if (this.#task.statusEveryMs > 0) this.#reportStatus(this.#dependencies.nowMs());
+		if (this.#task.statusEveryMs > 0) this.#status.report(this.#dependencies.nowMs());
 		this.#kernel.close();
 		const { failure } = this.#recording;
 		return {
