@@ -3,8 +3,9 @@ import { randomUUID } from "node:crypto";
 import { open, readdir, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { Readable } from "node:stream";
-import { type CallReply, uploadBytesMax } from "../../application/contract/calls.ts";
+import type { CallReply } from "../../application/contract/calls.ts";
 import { pickedFilesMax } from "../../application/contract/desktop-calls.ts";
+import { uploadBytesMax } from "../../application/contract/file-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 
 interface FoundFile {

@@ -3,8 +3,9 @@
  * the marking screen.
  */
 
-import { type CallReply, uploadPartBytesMax } from "../../../../application/contract/calls.ts";
+import type { CallReply } from "../../../../application/contract/calls.ts";
 import type { LabClient } from "../../../../application/contract/client.ts";
+import { uploadPartBytesMax } from "../../../../application/contract/file-calls.ts";
 import { type Attempt, editMark, type Mark, type MarkFields } from "../../../../application/marking/attempts.ts";
 import {
 	type ClassResults,
