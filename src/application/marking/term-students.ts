@@ -1,6 +1,6 @@
 /**
  * Recognises the same student in the assignments of a course. Their ids differ when an assignment has its own list or
- * none, and Moodle numbers the participants of each assignment anew. A doubtful student gets a separate row. Pure.
+ * none, and Moodle renumbers the participants for each assignment. A doubtful student gets a separate row. Pure.
  */
 import { likeness, rateLikeness } from "./name-likeness.ts";
 import { nameKey } from "./names.ts";

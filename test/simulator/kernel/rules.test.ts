@@ -162,7 +162,7 @@ test("a trigger fires once, after its delay, and counts from the time when it is
 	);
 });
 
-test("a repeating trigger counts anew after each command, whose own events do not count", () => {
+test("a repeating trigger resets its count after each command, whose own events do not count", () => {
 	const crashes = ["every 1s from 1s to 5s crash a for 100ms"];
 	const pauses = run([...crashes, "whenever crashes >= 2 pause b for 1ms"]).derived.filter((line) =>
 		/pause/.test(line),

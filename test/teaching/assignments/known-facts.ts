@@ -29,7 +29,7 @@ export class KnownFacts {
 		this.#facts.set(name, { ...fact, value });
 	}
 
-	/** For a fact that is empty until somebody enters it. */
+	/** Like `set`, for a fact whose initial value is null: the first value counts as a change from null. */
 	enter(name: string, value: Value): void {
 		if (!this.#facts.has(name)) this.set(name, null);
 		this.set(name, value);

@@ -225,7 +225,7 @@ test("an extension for a typed name waits for that student's hand-in, also when 
 	for (const key of [first, second]) expect(await resultOf(key, "Cleo Varga")).toMatchObject({ extension: 2 });
 });
 
-test("an assignment keeps its marks when it leaves its course, and the teacher is told if joining changes them", async () => {
+test("removing an assignment from its course keeps its marks, and adding it reports the marks that change", async () => {
 	await setClass(list);
 	await handIn(first, "Ana Ruiz, Ben Okoro", "041001, 41002");
 	await give(first, "Ben Okoro", { points: 2, daysLate: 1 });

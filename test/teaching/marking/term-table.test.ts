@@ -66,7 +66,7 @@ function resultOf({ name, number }: SharedList[number], automatic: number): Mark
 	};
 }
 
-/** Moodle numbers the participants of each assignment anew. */
+/** Moodle renumbers the participants for each assignment. */
 const participantOf = (person: number, week: number): number => 1 + ((person + week) % people.length);
 
 function ownRosterOf({ list, work }: Week, week: number): Roster | null {

@@ -167,7 +167,7 @@ export class TracedBranch {
 		this.#idlePlayer = player;
 	}
 
-	/** Lines that are closed before the call `end` start anew. */
+	/** Lines that were closed before the call `end` are traced again from the start. */
 	#linesOf(tape: Tape, end: number): TapeLines {
 		const known = this.#lines.get(tape);
 		if (known !== undefined && known.calls.length >= end) return known;

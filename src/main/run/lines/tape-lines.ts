@@ -59,7 +59,7 @@ export class TapeLines {
 	isClosed = false;
 	readonly #original: TapePlayer;
 	#copy: OpenSandbox | null = null;
-	/** Probed JavaScript cannot be copied anew, so its state stays in doubt after a difference. */
+	/** Probed JavaScript cannot be copied again, so its state stays in doubt after a difference. */
 	#hasStrayed = false;
 	/** The `await` of each suspended frame. */
 	readonly #waiting = new Map<number, StopPlace>();
@@ -131,7 +131,7 @@ export class TapeLines {
 		this.#copy = this.#original.copy();
 		// Most programs never need it again.
 		if (call === 0) this.#original.close();
-		// The new tracer numbers its frames anew.
+		// The new tracer restarts the numbering of frames.
 		this.copiedAtCall = call;
 		this.#waiting.clear();
 		this.#handlers.clear();
