@@ -30,6 +30,7 @@ import "./features/start/labs.css";
 import "./features/assignments/assignments.css";
 import "./style/code-text.css";
 import "./features/marking/marking.css";
+import "./features/marking/marking-answer.css";
 import "./features/marking/level-results.css";
 import "./features/marking/similar-answers.css";
 import "./features/teacher/teacher.css";
