@@ -2,7 +2,13 @@
 import { expect, test } from "vitest";
 import { required } from "../../../src/shared/errors.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
+import { checkScene } from "./drawing-checks.ts";
 import { type Moment, observeLab } from "./observed-lab.ts";
+import { Verifier } from "./oracle.ts";
+import { algorithmOracles } from "./oracles/algorithms.ts";
+import { replicationOracles } from "./oracles/replication.ts";
+import { webOracles } from "./oracles/web.ts";
+import { Truth } from "./truth.ts";
 
 function endOf(body: string): Moment {
 	const plan = labPlan("known", {}, `id: known\ntitle: Known\nshows: A known case.\n${body}`);
@@ -48,4 +54,17 @@ links: [{ between: [node-1, node-2], latency: 1ms }]
 scenario: [500ms pause node-1, 600ms drift node-1 200ppm]
 `);
 	expect(nodes[0]?.memories["logical-clocks"]?.wall).toBe("12:00:00.600");
+});
+
+test("a cart that has grown again after a crash still shows how many items it lacks", () => {
+	const parameters = { carts: "memory", shoppers: "9" };
+	const plan = labPlan("shopping-cart", { variant: "no-faults", parameters, story: ["5s crash web-2"] });
+	const observed = observeLab({ plan, seed: 42, typed: [], timesUs: [9_000_000] });
+	const moment = required(observed.moments[0], "the only moment");
+	const tokens = moment.window.scene.shelves?.flatMap((shelf) => shelf.tokens) ?? [];
+	const texts = tokens.filter(({ state }) => state === "bad").map(({ text }) => text);
+	expect(texts).toEqual(["cart 9: 4 of 7", "cart 4: 5 of 8"]);
+	const verifier = new Verifier([webOracles, replicationOracles, algorithmOracles]);
+	checkScene(new Truth(observed, moment), verifier, { withLinks: false });
+	expect(verifier.problems).toEqual([]);
 });

@@ -12,6 +12,9 @@ type Items = readonly string[];
 
 const listItems = (items: Items): string => (items.length === 0 ? "nothing" : items.join(", "));
 const listLacking = (items: Items): string => (items.length === 0 ? "" : `; it lacks ${listItems(items)}`);
+/** A shopper goes on adding items, so the count alone would not show a loss. */
+const countItems = (items: Items, lacking: Items): string =>
+	lacking.length === 0 ? pluralise(items.length, "item") : `${items.length} of ${items.length + lacking.length}`;
 const stops = {
 	noMajority: "no majority",
 	noLeader: "no leader",
@@ -25,7 +28,7 @@ export const cartsShelfStrings = {
 	/** A failover may since have lost these writes. */
 	written: "As last written",
 	cart: (number: string, { items, lacking }: { readonly items: Items; readonly lacking: Items }) => ({
-		text: `cart ${number}: ${pluralise(items.length, "item")}`,
+		text: `cart ${number}: ${countItems(items, lacking)}`,
 		legend: lacking.length === 0 ? "shopping cart" : "incomplete cart",
 		description: `cart ${number} with ${listItems(items)}${listLacking(lacking)}`,
 	}),

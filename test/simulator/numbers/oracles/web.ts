@@ -83,6 +83,16 @@ function cartOf({ truth, node, token, numbers: [number] }: Question): readonly n
 	return [key.endsWith(`-${number}`) ? Number(number) : -1, body && "items" in body ? body.items.length : -1];
 }
 
+/** The last number also counts the items that the cart's shopper has missed. */
+function incompleteCartOf(question: Question): readonly number[] {
+	const { truth, node, token } = question;
+	const isOwn = ({ body }: { readonly body: { readonly key: string } }): boolean => body.key === token?.key;
+	const kept = truth.facts(cartKept, node || undefined).findLast(isOwn)?.body;
+	const answer = truth.facts(cartAnswered).findLast(isOwn)?.body;
+	const items = [...(kept && "items" in kept ? kept.items : []), ...(answer && "lost" in answer ? answer.lost : [])];
+	return [...cartOf(question), new Set(items).size];
+}
+
 export const webOracles: OraclesByPlace = {
 	caption: {
 		"# requests? waits?": (question) => requestsOf(question).waitingCount,
@@ -155,8 +165,11 @@ export const webOracles: OraclesByPlace = {
 		},
 	},
 	"note film": { "# is on screen": pieceOnScreen, "waiting for #": (question) => pieceOnScreen(question) + 1 },
-	"token carts.memory": { "cart #: # (?:items?|lost)": cartOf },
-	"token carts.database": { "cart #: # items?": (question) => cartOf({ ...question, node: "" }) },
+	"token carts.memory": { "cart #: # (?:items?|lost)": cartOf, "cart #: # of #": incompleteCartOf },
+	"token carts.database": {
+		"cart #: # items?": (question) => cartOf({ ...question, node: "" }),
+		"cart #: # of #": (question) => incompleteCartOf({ ...question, node: "" }),
+	},
 	"token carts.missed": {
 		"(.+)": ({ truth, node, text }) =>
 			truth.facts(cartAnswered, node).some(({ body }) => "lost" in body && body.lost.includes(text)),

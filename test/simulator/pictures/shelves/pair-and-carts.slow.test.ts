@@ -87,7 +87,7 @@ function listCarts({ log, isRemembered }: LoggedMoment, server?: string) {
 }
 
 const countsOf = (tokens: readonly { readonly text: string }[]): readonly string[] =>
-	tokens.map(({ text }) => text.replace(/ [a-z]+$/, "")).sort();
+	tokens.map(({ text }) => text.replace(/ (?:[a-z]+|of \d+)$/, "")).sort();
 const shop = { lab: "shopping-cart", freePlay: false, variant: "no-faults", untilSeconds: 8 };
 
 test("a server shows the carts in its memory and those that it lost, and shoppers the items that they miss", () => {
