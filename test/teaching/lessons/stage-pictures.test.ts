@@ -33,6 +33,21 @@ test.each([
 	expect(pictureOfStartingRun({ ...tab.lesson.state, activity: "running" })?.heading).toBe(heading);
 });
 
+test("a run with a hidden fault plays on the chart of its question, not on the drawing", async () => {
+	const hidden = '::run[Again]{commands="20ms to 50ms crash one of web-*" until=100ms}';
+	const search = `${chart("Evidence")}\n\n:::select{#node condition=hiddenFault}\nWhich one?\n:::`;
+	const start = "## 1\n\n::run[Start]{until=100ms}";
+	await tab.practise(lessonWith(`${start}\n\n## 2\n\n::show[Old]\n\n${hidden}\n\n## 3\n\n${search}\n`), 2);
+	const headings = new Set<string | undefined>();
+	const unsubscribe = tab.lesson.store.subscribe(() => {
+		const { state } = tab.lesson;
+		if (state.activity === "running" && state.step.index === 1) headings.add(pictureOfStartingRun(state)?.heading);
+	});
+	await tab.lesson.performMainAction();
+	unsubscribe();
+	expect([...headings]).toEqual(["Evidence"]);
+});
+
 const seen = "Look.\n\n## 3\n\n";
 
 test.each([

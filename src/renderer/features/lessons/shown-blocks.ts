@@ -3,6 +3,7 @@ import type { BlockOf } from "../../../application/lesson/lesson.ts";
 import { type BlockProgress, findOpenBlock, type StepProgress } from "../../../application/lesson/progress/progress.ts";
 import { canContinueTo, isSameState, type RunPoint } from "../../../application/lesson/progress/simulation.ts";
 import type { RunState } from "../run/state/run-state.ts";
+import { isFaultHidden } from "./hidden-fault.ts";
 import { findAnnouncedRun, findOpeningPicture } from "./state/announced-run.ts";
 import type { LessonState } from "./state/lesson-state.ts";
 import { openBlockIndex } from "./state/step-view.ts";
@@ -90,9 +91,11 @@ export const isDescribed = ({ describes }: ShownBlock, drawn: RunPoint): boolean
 /**
  * While a new run plays, the picture with which the next step begins, if this step's pictures were chosen for something
  * else: a chart could stay empty, and the drawing of another lab could lack the run's subject. A chart does not replace
- * a drawing.
+ * a drawing, unless the run has a hidden fault: the drawing's flows would give that away.
  */
-export function pictureOfStartingRun(state: Position & Pick<LessonState, "activity">): BlockOf<"show"> | undefined {
+export function pictureOfStartingRun(
+	state: Position & Pick<LessonState, "activity" | "run">,
+): BlockOf<"show"> | undefined {
 	const { lesson, step, activity } = state;
 	const open = findOpenBlock(step);
 	if (activity !== "running" || open?.block.kind !== "run") return undefined;
@@ -100,5 +103,5 @@ export function pictureOfStartingRun(state: Position & Pick<LessonState, "activi
 	if (next === undefined) return undefined;
 	const hasOnlyCharts = shownBlocks(state).every(({ block }) => block.view === "chart");
 	const isOtherLab = open.before !== null && open.before.setup.lab !== open.block.lab;
-	return hasOnlyCharts || (isOtherLab && next.view !== "chart") ? next : undefined;
+	return hasOnlyCharts || isFaultHidden(state) || (isOtherLab && next.view !== "chart") ? next : undefined;
 }
