@@ -123,6 +123,7 @@ export const drawingLabels = {
 		routine: "heartbeat or health check",
 		timer: (name: string) => `timer: ${name}`,
 		troubled: "running, but failing or faulty",
+		failingClient: "its requests fail",
 		foldedGroup: "folded group",
 		oneWay: "one direction",
 		detour: "detour",

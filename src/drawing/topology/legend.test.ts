@@ -101,6 +101,14 @@ test("the legend gains entries only with their symbols", () => {
 	expect(added({ node: { cone: "both" } })).toEqual(["causes", "effects"]);
 });
 
+test("a client whose requests fail is not called faulty", () => {
+	const textsOf = (node: Partial<NodeLook>): readonly string[] =>
+		draw({ node }).texts.filter((text) => /fail/.test(text));
+	expect(textsOf({ role: "client", isFailing: true })).toEqual(["its requests fail"]);
+	expect(textsOf({ role: "client", faults: ["disk full"] })).toEqual(["running, but failing or faulty"]);
+	expect(textsOf({ isFailing: true })).toEqual(["running, but failing or faulty"]);
+});
+
 test("no icon has two meanings", () => {
 	const icons = [nodeIcons, linkIcons, messagePaths].flatMap((table) => Object.values(table));
 	expect(new Set(icons).size).toBe(icons.length);

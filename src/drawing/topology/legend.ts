@@ -11,6 +11,7 @@ import { type NodeState, nodeStates } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
 import { hasWrongClock } from "./clocks/clock-reading.ts";
+import { isClient } from "./flow-layout/blocks.ts";
 import { flowKey } from "./flow-painter/flow-key.ts";
 import { sceneForLayout } from "./flow-painter/flow-scene.ts";
 import { paintGroupIcon, paintTile } from "./group-painter.ts";
@@ -25,7 +26,13 @@ import { noGroup } from "./partition/partition-groups.ts";
 import { paintFloor, paintGroupLetter, paintWall } from "./partition/partition-painter.ts";
 import { paintClock, paintLoadBar, paintMessage, paintQueueBadge } from "./small-symbols.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
-import { type DirectionState, directionStates, type Emphasis, type TopologyScene } from "./topology-scene.ts";
+import {
+	type DirectionState,
+	directionStates,
+	type Emphasis,
+	type NodeLook,
+	type TopologyScene,
+} from "./topology-scene.ts";
 
 export type { LegendEntry };
 
@@ -151,6 +158,13 @@ function roleEntries(roles: readonly string[]): readonly LegendEntry[] {
 	});
 }
 
+/** A client whose requests fail has the same badge as a faulty node, but is not at fault. */
+function troubleEntries(nodes: readonly NodeLook[]): readonly LegendEntry[] {
+	const troubled = nodes.filter(isTroubled);
+	const hasOnlyClients = troubled.every((node) => isClient(node) && node.faults === undefined);
+	return when(troubled.length > 0, { ...entries.troubled, ...(hasOnlyClients && { text: labels.failingClient }) });
+}
+
 export interface LegendSource {
 	readonly layout: TopologyLayout;
 	readonly scene: TopologyScene;
@@ -195,7 +209,7 @@ export function legendOf(source: LegendSource): TopologyLegend {
 			messages.some(({ isRoutine }) => isRoutine),
 			entries.routine,
 		),
-		...when(nodes.some(isTroubled), entries.troubled),
+		...troubleEntries(nodes),
 		...when(layout.boundary !== undefined, entries.wall),
 		...when(layout.boundary?.outsideGroup === noGroup, entries.ungrouped),
 		...directionStates.filter((state) => state !== "up" && linkStates.has(state)).map(linkEntry),
