@@ -47,9 +47,9 @@ function requestOf(blocks: readonly LessonBlock[], leaders = "server-2"): string
 test.each([
 	["crash server-3", "click server-3 to crash it"],
 	["crash server-4; crash server-5 for 1s", "click server-4 or server-5 to crash both"],
-	["crash server-*; wipe server-*; restart server-*", "click one of the marked nodes to crash all 5"],
+	["crash server-*; wipe server-*; restart server-*", "click one of the marked nodes to crash all of them"],
 	["pause leader of server-*", "click server-2 to pause it"],
-	["slow followers of server-* 4x", "click one of the marked nodes to slow all 4 down"],
+	["slow followers of server-* 4x", "click one of the marked nodes to slow all of them down"],
 	["slow server-1 1x", "click server-1 to repair it"],
 	["clock server-1 +2s", "click server-1 to give it the wrong time"],
 	["restart server-4; crash server-1", "click server-1 to crash it"],

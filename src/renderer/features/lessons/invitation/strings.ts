@@ -4,7 +4,8 @@ import { capitalise } from "../../../../shared/check/check-sentence.ts";
 export const invitationStrings = {
 	otherEffect: (target: string) => `disturb ${target}`,
 	reset: (target: string) => `repair ${target}`,
-	pronoun: (count: number) => (count === 1 ? "it" : count === 2 ? "both" : `all ${count}`),
+	/** Without a number, because some of the targets may be folded or hidden. */
+	pronoun: (count: number) => (count === 1 ? "it" : count === 2 ? "both" : "all of them"),
 	anyOf: (names: readonly string[]) =>
 		names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} or ${names.at(-1)}`,
 	link: (ends: readonly string[]) => `the link between ${ends.join(" and ")}`,
