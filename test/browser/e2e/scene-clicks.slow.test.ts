@@ -54,7 +54,7 @@ test("copies-in-three-regions: a click on a region's frame stands for its nodes"
 			.click({ position: { x: 20, y: 12 } });
 	const burn = async (): Promise<void> => {
 		await clickFrame("Tokyo");
-		await page.getByText("That is tokyo-1.").waitFor();
+		await page.getByText("That is Tokyo.").waitFor();
 		await clickFrame("Texas");
 		await page.getByRole("heading", { name: "The photo is lost" }).waitFor();
 	};

@@ -12,6 +12,7 @@ import { nodeFrameOf } from "../../../drawing/topology/node-frame.ts";
 import type { TopologyLayout } from "../../../drawing/topology/topology-layout.ts";
 import { isGroupItem } from "../../../drawing/topology/topology-model.ts";
 import type { TopologyScene } from "../../../drawing/topology/topology-scene.ts";
+import { required } from "../../../shared/errors.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
 import { isSameToken } from "../../../shared/view/shelves.ts";
 import { strings } from "../../strings.ts";
@@ -78,7 +79,7 @@ const isWhollyInvited = (invited: InvitedTargets | null, nodes: readonly number[
 /** A group folds and unfolds, unless the student is asked to click nodes: then it stands for its own. */
 function GroupTargets({ run, layout, scene, onToggleGroup }: TargetsProps): ReactElement {
 	const invited = useInvitedTargets(run);
-	const asNode = (label: string, members: readonly number[], box: Box): ReactElement => (
+	const asNode = (group: string, members: readonly number[], box: Box, label = group): ReactElement => (
 		<rect
 			key={label}
 			{...rectProps(box)}
@@ -86,7 +87,7 @@ function GroupTargets({ run, layout, scene, onToggleGroup }: TargetsProps): Reac
 				isWhollyInvited(invited, members) ? "spot-hit is-invited" : "spot-hit",
 				label,
 				false,
-				() => run.selection.select({ kind: "node", node: members[0] as number }),
+				() => run.selection.select({ kind: "node", node: required(members[0], "the group's first node"), group }),
 			)}
 		/>
 	);
@@ -105,7 +106,7 @@ function GroupTargets({ run, layout, scene, onToggleGroup }: TargetsProps): Reac
 	const items = layout.items.filter(isGroupItem).map((item) => {
 		const label = [item.name, ...summariseGroup(item, scene).map(({ texts }) => texts[0])].join(", ");
 		return standsForNodes(item.vertices)
-			? asNode(label, item.vertices, item.body)
+			? asNode(item.name, item.vertices, item.body, label)
 			: toggle(label, item.vertices, item.body, item.kind === "grid");
 	});
 	const frames = (layout.flowView?.frames ?? []).map(({ group, nodes, heading, box }) => {

@@ -40,7 +40,9 @@ export function InvitationLine({ run, invitation }: InvitationLineProps): ReactE
 			} else if (isInvited(invitation, selection)) void lesson.performMainAction();
 			else {
 				const remark =
-					selection.kind === "node" ? labels.otherNode(nodeName(selection.node, run.plan)) : labels.otherPart;
+					selection.kind === "node"
+						? labels.otherNode(selection.group ?? nodeName(selection.node, run.plan))
+						: labels.otherPart;
 				setMiss({ kind: "elsewhere", remark });
 			}
 		});

@@ -27,7 +27,8 @@ import type {
 
 /** An item that commands can target. */
 export type Target =
-	| { readonly kind: "node"; readonly node: number }
+	/** `group` is the name of the clicked group, if that stands for its first node. */
+	| { readonly kind: "node"; readonly node: number; readonly group?: string }
 	| { readonly kind: "link"; readonly link: number }
 	/** A message in flight, as it was when selected. */
 	| { readonly kind: "message"; readonly flight: FlightView };
