@@ -232,7 +232,9 @@ function Figure({
 		selectionBeforeClick.current = run.state.selection;
 	};
 	// Every selection is a new object, even that of an element which is selected already.
-	const reportIfEmpty = ({ detail: pointerClickCount }: MouseEvent): void => {
+	const reportIfEmpty = ({ detail: pointerClickCount, target }: MouseEvent): void => {
+		const togglesGroup = target instanceof Element && target.hasAttribute("aria-expanded");
+		if (togglesGroup) return;
 		const { selection } = run.state;
 		if (pointerClickCount > 0 && (selection === null || selection === selectionBeforeClick.current))
 			lesson.reportEmptyClick();
