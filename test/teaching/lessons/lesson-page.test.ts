@@ -3,6 +3,7 @@ import type { ActionLog } from "../../../src/application/lesson/progress/action-
 import { flushJournals } from "../../../src/renderer/features/lessons/state/action-journal.ts";
 import { LessonController } from "../../../src/renderer/features/lessons/state/lesson-controller.ts";
 import {
+	canPostpone,
 	chooseMainAction,
 	currentInput,
 	playingComparison,
@@ -29,6 +30,14 @@ describe("a task", () => {
 });
 
 describe("in practice mode", () => {
+	test("a step cannot be postponed while its own button starts the run", async () => {
+		await tab.practise(parseTestLesson(pingLesson));
+		const offers = new Set<boolean>();
+		onTestFinished(tab.lesson.store.subscribe(() => void offers.add(canPostpone(tab.lesson.state))));
+		await tab.lesson.performMainAction();
+		expect([tab.lesson.state.step.index, ...offers]).toEqual([1, false]);
+	});
+
 	test("unparsable input does not count as an attempt, and a wrong answer can be retried", async () => {
 		await tab.practise(parseTestLesson(pingLesson.replace("answer=answers unit=messages", "answer=1.125")), 2);
 		await tab.answer({ text: "2 or 3" });

@@ -23,7 +23,14 @@ import { viewOf } from "./blocks/question-views.ts";
 import { useLesson, useLessonState } from "./context.ts";
 import { revealInput } from "./input-focus.ts";
 import { singleClick } from "./single-click.ts";
-import { canSkipRun, chooseMainAction, findSkippedStep, isAtEnd, type LessonState } from "./state/lesson-state.ts";
+import {
+	canPostpone,
+	canSkipRun,
+	chooseMainAction,
+	findSkippedStep,
+	isAtEnd,
+	type LessonState,
+} from "./state/lesson-state.ts";
 import { openBlockIndex } from "./state/step-view.ts";
 import { isAtLastMoment } from "./state/walk.ts";
 import { walkthroughStrings as walkLabels } from "./strings/walkthrough.ts";
@@ -122,7 +129,7 @@ export function StepFooter(): ReactElement {
 					)}
 				</div>
 			)}
-			{!isAnimating && openBlock !== undefined && !canSkip && step.index < state.work.reached && (
+			{openBlock !== undefined && !canSkip && canPostpone(state) && (
 				<button type="button" className="button quiet" onClick={singleClick(() => lesson.openStep(step.index + 1))}>
 					{labels.changes.later}
 				</button>

@@ -204,3 +204,13 @@ export function listPendingSteps({ progress, work }: Pick<LessonState, "progress
 /** A run is playing to a known end. The turns of a task are short, and cannot be skipped. */
 export const canSkipRun = ({ activity, step }: LessonState): boolean =>
 	activity === "running" && findOpenBlock(step)?.clock == null;
+
+/**
+ * Whether the student has been further, and may leave this step open. A run button logs the move to the next step
+ * before its run starts, which does not count.
+ */
+export function canPostpone(state: LessonState): boolean {
+	const { activity, step, work } = state;
+	const isLeaving = activity !== "idle" && work.step !== step.index;
+	return step.index < work.reached && !isLeaving && !canSkipRun(state);
+}
