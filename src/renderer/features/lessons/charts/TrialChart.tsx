@@ -13,7 +13,7 @@ import type { PlottedTrial, TrialPlot } from "../state/trial-plot.ts";
 import { trialChartStrings as labels } from "../strings/trial-chart.ts";
 import { useTryScales } from "../use-try-scales.ts";
 import { formatAxisValue } from "./chart-bars.ts";
-import { resultAxisMax, valueTicks } from "./trial-axes.ts";
+import { clearOfGoal, resultAxisMax, valueTicks } from "./trial-axes.ts";
 import "./trial-chart.css";
 
 const margin = { left: 84, right: 130, top: 44, bottom: 26 };
@@ -114,7 +114,7 @@ function Plot({ plot: { points, label, block }, goal, size, describe }: PlotProp
 				</g>
 			))}
 			{latest !== undefined && (
-				<text className="trial-label" x={latest.x} y={latest.y - pointRadiusPx - 5}>
+				<text className="trial-label" x={latest.x} y={clearOfGoal(latest.y - pointRadiusPx - 5, toY(goal.value))}>
 					{describe(latest.point)}
 				</text>
 			)}

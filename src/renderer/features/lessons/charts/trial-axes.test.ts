@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { resultAxisMax, valueTicks } from "./trial-axes.ts";
+import { clearOfGoal, resultAxisMax, valueTicks } from "./trial-axes.ts";
 
 test.each([
 	[[36], [35, 40]],
@@ -18,4 +18,8 @@ test.each([
 
 test("the goal stays clear of both ends of the axis, however high a result is", () => {
 	expect([[], [54], [159], [9_000]].map((results) => resultAxisMax(results, 10))).toEqual([20, 60, 80, 80]);
+});
+
+test("only a label near the goal's line is lifted above it", () => {
+	expect([40, 92, 110, 160].map((baselineY) => clearOfGoal(baselineY, 100))).toEqual([40, 85, 85, 160]);
 });

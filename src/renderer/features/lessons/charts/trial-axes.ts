@@ -4,6 +4,8 @@ import { axisMax } from "./chart-bars.ts";
 const gapsMax = 6;
 /** A higher axis would squeeze the results near the goal together. */
 const goalMultipleMax = 8;
+/** A label whose baseline is this close to the goal's line would touch the goal's own label. */
+const goalBandPx = { above: 15, below: 20 };
 
 /** Round numbers that reach beyond the tested values on both sides, but not below 0. */
 export function valueTicks(values: readonly number[]): readonly number[] {
@@ -22,4 +24,9 @@ export function valueTicks(values: readonly number[]): readonly number[] {
 export function resultAxisMax(results: readonly number[], goal: number): number {
 	const highest = Math.max(2 * goal, ...results) || 1;
 	return axisMax(goal > 0 ? Math.min(highest, goalMultipleMax * goal) : highest);
+}
+
+/** The baseline of a point's label, lifted above the goal's line if it would lie on that. */
+export function clearOfGoal(baselineY: number, goalY: number): number {
+	return baselineY < goalY + goalBandPx.below ? Math.min(baselineY, goalY - goalBandPx.above) : baselineY;
 }
