@@ -11,10 +11,11 @@ import {
 	type TransactionExcerpt,
 } from "../shared/check/anomaly-excerpt.ts";
 import { required } from "../shared/errors.ts";
-import { dependencyLabels, operationText, outcomeLabels, periodText, wrapText } from "./anomaly-text.ts";
+import { dependencyLabels, operationText, outcomeLabels, periodText } from "./anomaly-text.ts";
 import type { Point } from "./geometry/points.ts";
 import type { Area } from "./surface.ts";
-import { clipText } from "./svg.ts";
+import { wrapWords } from "./text/fit.ts";
+import { type Font, fonts, measureIn } from "./text/fonts.ts";
 
 export const anomalyMetrics = { textPx: 14, linePx: 18, paddingPx: 7, badgeRadiusPx: 9 } as const;
 const { textPx, linePx, paddingPx, badgeRadiusPx } = anomalyMetrics;
@@ -108,13 +109,12 @@ function rowIndex({ operation }: AnomalyPlace, edge: AnomalyEdge | null): number
 	return edge?.kind === "realtime" ? periodRow : headingRow;
 }
 
-function fitLines(text: string, widthPx: number): readonly string[] {
-	const lines = wrapText(text, textPx, widthPx);
-	if (lines.length <= rowLinesMax) return lines;
-	return [...lines.slice(0, rowLinesMax - 1), clipText(lines.slice(rowLinesMax - 1).join(" "), textPx, widthPx)];
-}
-
-function layOutRows(anomaly: AnomalyExcerpt, index: number, { x, y, width }: Omit<Area, "height">): AnomalyRow[] {
+function layOutRows(
+	anomaly: AnomalyExcerpt,
+	index: number,
+	{ x, y, width }: Omit<Area, "height">,
+	font: Font,
+): AnomalyRow[] {
 	const transaction = required(anomaly.transactions[index], "a transaction");
 	const { name, client, server, outcome, operations } = transaction;
 	const isHere = (place: AnomalyPlace): boolean => place.transaction === index;
@@ -123,8 +123,8 @@ function layOutRows(anomaly: AnomalyExcerpt, index: number, { x, y, width }: Omi
 	const heading = `${name}: ${client} → ${server}${outcome === "committed" ? "" : `, ${outcomeLabels[outcome]}`}`;
 	let top = y;
 	return [heading, periodText(transaction), ...operations.map(operationText)].map((text, i) => {
-		// The heading is bold, and so wider.
-		const lines = fitLines(text, (width - 2 * paddingPx) * (i === headingRow ? 0.9 : 1));
+		const measure = measureIn(i === headingRow ? font.bold : font.regular, textPx);
+		const lines = wrapWords(text, width - 2 * paddingPx, measure, rowLinesMax);
 		const area = { x, y: top, width, height: lines.length * linePx + 2 * rowPaddingPx };
 		top += area.height;
 		const role = i === headingRow ? "heading" : i === periodRow ? "period" : "operation";
@@ -160,7 +160,7 @@ function pointOf(port: Port, all: readonly Port[]): readonly [x: number, y: numb
 }
 
 /** @param widthPxWanted is exceeded only if the arrows leave too little room for the boxes */
-export function layOutAnomaly(whole: AnomalyExcerpt, widthPxWanted: number): AnomalyLayout {
+export function layOutAnomaly(whole: AnomalyExcerpt, widthPxWanted: number, font: Font = fonts.drawing): AnomalyLayout {
 	const anomaly = shortenAnomaly(whole, widthPxWanted >= wideFromPx ? wideSize : narrowSize);
 	const routes = planRoutes(anomaly);
 	const gutterPx = (side: Side): number => {
@@ -173,7 +173,7 @@ export function layOutAnomaly(whole: AnomalyExcerpt, widthPxWanted: number): Ano
 	const labelYs = new Map<Route, number>();
 	let y = marginPx;
 	const boxes = whole.transactions.map((transaction, i): AnomalyBox => {
-		const rows = layOutRows(anomaly, i, { x, y, width });
+		const rows = layOutRows(anomaly, i, { x, y, width }, font);
 		const area = { x, y, width, height: rows.reduce((sum, row) => sum + row.area.height, rowPaddingPx) };
 		y += area.height + marginPx;
 		for (const route of routes.filter(({ gap }) => gap === i)) {

@@ -2,10 +2,12 @@
 import type { AnomalyExcerpt } from "../shared/check/anomaly-excerpt.ts";
 import { anomalyMetrics, layOutAnomaly } from "./anomaly-layout.ts";
 import { paintAnomaly, paintBadge } from "./anomaly-paint.ts";
-import { anomalyLegend, anomalyTitle, wrapText } from "./anomaly-text.ts";
+import { anomalyLegend, anomalyTitle } from "./anomaly-text.ts";
 import { palettes } from "./palette.ts";
 import { element, headingPx, headingSvg, svgDocument } from "./svg.ts";
 import { SvgSurface } from "./svg-surface.ts";
+import { wrapWords } from "./text/fit.ts";
+import { fonts, measureIn } from "./text/fonts.ts";
 
 const { textPx, linePx, badgeRadiusPx } = anomalyMetrics;
 const marginPx = 20;
@@ -15,8 +17,8 @@ const paragraphGapPx = 12;
 
 export function anomalySvg(anomaly: AnomalyExcerpt): string {
 	const palette = palettes.light;
-	const layout = layOutAnomaly(anomaly, pictureWidthPx);
-	const surface = new SvgSurface("anomaly");
+	const layout = layOutAnomaly(anomaly, pictureWidthPx, fonts.print);
+	const surface = new SvgSurface("anomaly", fonts.print);
 	paintAnomaly(surface, layout, palette);
 	const badgeX = layout.widthPx + marginPx + badgeRadiusPx;
 	const x = badgeX + 2 * badgeRadiusPx;
@@ -24,7 +26,7 @@ export function anomalySvg(anomaly: AnomalyExcerpt): string {
 	let y = marginPx;
 	for (const [i, paragraph] of paragraphs.entries()) {
 		if (i < anomaly.edges.length) paintBadge(surface, { number: i + 1, x: badgeX, y: y - 5 }, palette);
-		for (const line of wrapText(paragraph, textPx, sentenceWidthPx)) {
+		for (const line of wrapWords(paragraph, sentenceWidthPx, measureIn(fonts.print.regular, textPx))) {
 			surface.text(line, { x, y, sizePx: textPx, fill: palette.ink });
 			y += linePx;
 		}

@@ -9,7 +9,6 @@ import {
 } from "../shared/check/anomaly-excerpt.ts";
 import { pluralise } from "../shared/plural.ts";
 import { formatDurationText } from "../shared/time-text.ts";
-import { textWidth } from "./svg.ts";
 
 export const dependencyLabels: { readonly [kind in DependencyKind]: string } = {
 	ww: "write → write (ww)",
@@ -66,17 +65,4 @@ export function transactionText(transaction: TransactionExcerpt): string {
 	const { name, client, server, outcome, operations } = transaction;
 	const head = `${name}, from ${client} to ${server}, ${periodText(transaction)}, ${outcomeLabels[outcome]}`;
 	return `${head}: ${operations.map(operationText).join("; ")}`;
-}
-
-/** Breaks text at spaces, and inside a word that is longer than a line. */
-export function wrapText(text: string, sizePx: number, widthPx: number): readonly string[] {
-	const charsMax = Math.max(1, Math.floor(widthPx / textWidth("0", sizePx)));
-	const lines: string[][] = [];
-	for (const word of text.split(" ")) {
-		const characters = [...word];
-		const line = lines.at(-1);
-		if (line !== undefined && line.length + 1 + characters.length <= charsMax) line.push(" ", ...characters);
-		else for (let i = 0; i < characters.length; i += charsMax) lines.push(characters.slice(i, i + charsMax));
-	}
-	return lines.map((line) => line.join(""));
 }

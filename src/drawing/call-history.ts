@@ -6,8 +6,9 @@
 import type { CallHistory, HistoryCall } from "../shared/check/call-history.ts";
 import { formatAccountTime, formatDurationText, formatTimestamp } from "../shared/time-text.ts";
 import type { DrawingPalette } from "./palette.ts";
-import { type Area, fitText, type Surface, textWithBackground } from "./surface.ts";
-import { clipText, textWidth } from "./svg.ts";
+import { type Area, measureOn, type Surface, textWithBackground } from "./surface.ts";
+import { truncate } from "./text/fit.ts";
+import { type Font, fonts, type Measure, measureIn } from "./text/fonts.ts";
 import { computeTicks, type TimeScale, xOf } from "./time-scale.ts";
 
 const textPx = 14;
@@ -65,21 +66,16 @@ interface Placed extends HistoryBar {
 	readonly rightPx: number;
 }
 
-function placeHorizontally(call: HistoryCall, number: number, scale: TimeScale): Placed {
+function placeHorizontally(call: HistoryCall, number: number, scale: TimeScale, measure: Measure): Placed {
 	const clampedX = (atUs: number): number => sidePx + Math.min(scale.widthPx, Math.max(0, xOf(scale, atUs)));
 	const x = clampedX(call.calledUs);
 	const area = { x, y: 0, width: Math.max(barWidthPxMin, clampedX(call.answeredUs ?? scale.toUs) - x), height: barPx };
 	if (!call.isConflicting) return { call, area, caption: null, leftPx: x, rightPx: x + area.width };
 	const badgeX = x + Math.min(area.width / 2, badgeRadiusPx);
 	const roomPx = { right: scale.widthPx + 2 * sidePx - badgeX - captionOffsetPx, left: badgeX - captionOffsetPx };
-	const side = roomPx.right >= Math.min(roomPx.left, textWidth(call.label, textPx)) ? 1 : -1;
-	const text = clipText(call.label, textPx, side === 1 ? roomPx.right : roomPx.left);
-	const edges = [
-		x,
-		x + area.width,
-		badgeX - side * badgeRadiusPx,
-		badgeX + side * (captionOffsetPx + textWidth(text, textPx)),
-	];
+	const side = roomPx.right >= Math.min(roomPx.left, measure(call.label)) ? 1 : -1;
+	const text = truncate(call.label, side === 1 ? roomPx.right : roomPx.left, measure);
+	const edges = [x, x + area.width, badgeX - side * badgeRadiusPx, badgeX + side * (captionOffsetPx + measure(text))];
 	return {
 		call,
 		area,
@@ -101,10 +97,15 @@ function packRows(bars: readonly Placed[]): readonly (readonly Placed[])[] {
 	return rows;
 }
 
-export function layOutHistory({ calls, fromUs, toUs }: CallHistory, widthPx: number): HistoryLayout {
+export function layOutHistory(
+	{ calls, fromUs, toUs }: CallHistory,
+	widthPx: number,
+	font: Font = fonts.drawing,
+): HistoryLayout {
 	const scale = { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - 2 * sidePx };
 	const conflicting = calls.filter(({ isConflicting }) => isConflicting);
-	const placed = calls.map((call) => placeHorizontally(call, conflicting.indexOf(call) + 1, scale));
+	const measure = measureIn(font.regular, textPx);
+	const placed = calls.map((call) => placeHorizontally(call, conflicting.indexOf(call) + 1, scale, measure));
 	const bars: HistoryBar[] = [];
 	let y = axisPx;
 	const lanes = [...new Set(calls.map(({ client }) => client))].sort().map((client) => {
@@ -149,7 +150,8 @@ function paintBar(
 	}
 	const font = { sizePx: textPx, fill: palette.ink };
 	if (caption === null) {
-		const label = width >= 4 * textPx ? fitText(surface, call.label, font, width - 2 * gapPx) : call.label.slice(0, 1);
+		const label =
+			width >= 4 * textPx ? truncate(call.label, width - 2 * gapPx, measureOn(surface, font)) : call.label.slice(0, 1);
 		if (width >= textPx + gapPx) surface.text(label, { ...font, fill: palette.soft, x: x + gapPx, y: y + 15 });
 		return;
 	}
@@ -199,7 +201,7 @@ export function paintHistory(
 		const font = { sizePx: textPx, weight: 650, fill: palette.ink };
 		textWithBackground(
 			surface,
-			fitText(surface, client, font, widthPx - 2 * gapPx),
+			truncate(client, widthPx - 2 * gapPx, measureOn(surface, font)),
 			{ ...font, x: gapPx, y: y + 16 },
 			palette.surface,
 		);

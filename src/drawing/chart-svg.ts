@@ -5,7 +5,9 @@
 
 import { required } from "../shared/errors.ts";
 import type { DrawingColour, DrawingPalette } from "./palette.ts";
-import { clipText, element, svgDocument, svgNumber, svgText } from "./svg.ts";
+import { element, svgDocument, svgNumber, svgText } from "./svg.ts";
+import { truncate } from "./text/fit.ts";
+import { estimateWidth, fonts, measureIn } from "./text/fonts.ts";
 import { computeTicks, xOf } from "./time-scale.ts";
 
 export interface ChartLine {
@@ -33,7 +35,11 @@ const colours: readonly DrawingColour[] = ["message", "bad", "accent", "good", "
 const dashes = [undefined, "7 4", "2 3", "10 3 2 3", "4 2", "1 3", "12 4", "6 2 2 2"];
 const widthPx = 880;
 const heightPx = 250;
-const marginLeft = 64;
+const marginLeftMin = 64;
+const tickPx = 11.5;
+const tickGapPx = 8;
+const legendPx = 12;
+const gridRatios = [0, 0.25, 0.5, 0.75, 1];
 const marginRight = 150;
 const marginTop = 16;
 const marginBottom = 34;
@@ -65,17 +71,21 @@ export function chartSvg({
 	for (const { values } of drawnLines)
 		for (const value of Array.from(values)) if (value > largestValue) largestValue = value;
 	const axisMax = roundUp(largestValue);
+	const valueWidthsPx = gridRatios.map((ratio) =>
+		estimateWidth(valueText(axisMax * ratio), tickPx, fonts.print.regular),
+	);
+	const marginLeft = Math.max(marginLeftMin, Math.ceil(Math.max(...valueWidthsPx)) + tickGapPx);
 	const scale = { fromUs, toUs: Math.max(toUs, fromUs + 1), widthPx: widthPx - marginLeft - marginRight };
 	const yOf = (value: number): number =>
 		heightPx - marginBottom - (value / axisMax) * (heightPx - marginTop - marginBottom);
-	const grid = [0, 0.25, 0.5, 0.75, 1].map((ratio) => {
+	const grid = gridRatios.map((ratio) => {
 		const y = yOf(axisMax * ratio);
 		return (
 			element("path", { d: `M${marginLeft} ${svgNumber(y)}H${widthPx - marginRight}`, stroke: palette.line }) +
 			svgText(valueText(axisMax * ratio), {
-				x: marginLeft - 8,
+				x: marginLeft - tickGapPx,
 				y: y + 4,
-				size: 11.5,
+				size: tickPx,
 				anchor: "end",
 				fill: palette.soft,
 			})
@@ -85,7 +95,7 @@ export function chartSvg({
 		svgText(label, {
 			x: marginLeft + xPx,
 			y: heightPx - marginBottom + 18,
-			size: 11.5,
+			size: tickPx,
 			anchor: "middle",
 			fill: palette.soft,
 		}),
@@ -117,17 +127,23 @@ export function chartSvg({
 					"stroke-width": 1.6,
 					"stroke-dasharray": "3 3",
 				}) +
-				svgText(limit.name, { x: marginLeft + 6, y: yOf(limit.value) - 5, size: 11.5, weight: 600, fill: palette.bad });
+				svgText(limit.name, {
+					x: marginLeft + 6,
+					y: yOf(limit.value) - 5,
+					size: tickPx,
+					weight: 600,
+					fill: palette.bad,
+				});
 	const legend = drawnLines.map(({ name }, lineIndex) => {
 		const y = marginTop + 12 + lineIndex * 19;
+		const label = truncate(name, marginRight - 52, measureIn(fonts.print.regular, legendPx));
 		return (
 			element("path", {
 				d: `M${widthPx - marginRight + 14} ${y - 4}h26`,
 				stroke: palette[colours[lineIndex] ?? "ink"],
 				"stroke-width": 2.4,
 				"stroke-dasharray": dashes[lineIndex],
-			}) +
-			svgText(clipText(name, 12, marginRight - 52), { x: widthPx - marginRight + 46, y, size: 12, fill: palette.ink })
+			}) + svgText(label, { x: widthPx - marginRight + 46, y, size: legendPx, fill: palette.ink })
 		);
 	});
 	const content = [...grid, ...ticks, ...paths, limitLine, ...legend].join("");

@@ -3,6 +3,7 @@
  * renderer serves both. Also has composite shapes. Pure.
  */
 import type { Point } from "./geometry/points.ts";
+import type { Measure } from "./text/fonts.ts";
 
 export interface ShapeStyle {
 	readonly fill?: string;
@@ -98,18 +99,8 @@ export function textWithBackground(
 	surface.text(text, style);
 }
 
-/** Truncates the text with an ellipsis to fit `widthPx`. */
-export function fitText(
-	surface: Surface,
-	text: string,
-	style: Pick<TextStyle, "sizePx" | "weight" | "isMono">,
-	widthPx: number,
-): string {
-	const width = surface.widthOf(text, style);
-	if (width <= widthPx) return text;
-	const characters = [...text];
-	const count = Math.max(1, Math.floor((characters.length * widthPx) / width) - 1);
-	return `${characters.slice(0, count).join("").trimEnd()}…`;
+export function measureOn(surface: Pick<Surface, "widthOf">, style: Parameters<Surface["widthOf"]>[1]): Measure {
+	return (text) => surface.widthOf(text, style);
 }
 
 const hatchPx = 8;

@@ -2,9 +2,12 @@
 
 import { required } from "../shared/errors.ts";
 import type { Area, PathPlacement, ShapeStyle, Stroke, Surface, TextStyle } from "./surface.ts";
-import { type Attributes, element, escapeXml, svgNumber, svgText, textWidth } from "./svg.ts";
+import { type Attributes, element, escapeXml, svgNumber, svgText } from "./svg.ts";
+import { estimateWidth, type Font, fonts } from "./text/fonts.ts";
 
 const numberAt = (stroke: Stroke, index: number): number => required(stroke[index], "a coordinate");
+
+const regularWeight = 400;
 
 function styleAttributes({ fill, fillOpacity, stroke, strokeOpacity, widthPx, dash }: ShapeStyle): Attributes {
 	return {
@@ -21,10 +24,15 @@ export class SvgSurface implements Surface {
 	#parts: string[] = [];
 	#clipCount = 0;
 	readonly #id: string;
+	readonly #font: Font;
 
-	/** @param id prefix that keeps ids unique when a page has several drawings */
-	constructor(id: string) {
+	/**
+	 * @param id prefix that keeps ids unique when a page has several drawings
+	 * @param font the font of the element that will contain the markup
+	 */
+	constructor(id: string, font: Font = fonts.drawing) {
 		this.#id = id;
+		this.#font = font;
 	}
 
 	/** Returns the markup drawn so far and clears it. */
@@ -90,8 +98,9 @@ export class SvgSurface implements Surface {
 		);
 	}
 
-	widthOf(text: string, { sizePx }: Pick<TextStyle, "sizePx">): number {
-		return textWidth(text, sizePx);
+	widthOf(text: string, { sizePx, weight, isMono }: Pick<TextStyle, "sizePx" | "weight" | "isMono">): number {
+		const { regular, bold } = isMono === true ? fonts.mono : this.#font;
+		return estimateWidth(text, sizePx, weight !== undefined && weight > regularWeight ? bold : regular);
 	}
 
 	clipped({ x, y, width, height }: Area, draw: () => void): void {

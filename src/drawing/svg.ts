@@ -4,6 +4,8 @@
  */
 import type { Plan } from "../shared/plan/plan.ts";
 import type { Point } from "./geometry/points.ts";
+import { truncate } from "./text/fit.ts";
+import { fonts, measureIn } from "./text/fonts.ts";
 
 export type Attributes = { readonly [name: string]: string | number | undefined };
 
@@ -39,9 +41,6 @@ export function element(name: string, attributes: Attributes, ...children: reado
 	return children.length === 0 ? `${text}/>` : `${text}>${children.join("")}</${name}>`;
 }
 
-const sansFontFamily = "system-ui, 'Segoe UI', 'Noto Sans', 'DejaVu Sans', sans-serif";
-const monoFontFamily = "ui-monospace, 'Cascadia Mono', 'DejaVu Sans Mono', Menlo, monospace";
-
 export interface SvgTextOptions {
 	readonly x: number;
 	readonly y: number;
@@ -53,35 +52,12 @@ export interface SvgTextOptions {
 }
 
 export function svgText(text: string, { x, y, size, fill, weight, anchor, isMono }: SvgTextOptions): string {
-	const family = isMono === true ? monoFontFamily : undefined;
+	const family = isMono === true ? fonts.mono.family : undefined;
 	return element(
 		"text",
 		{ x, y, "font-size": size, fill, "font-weight": weight, "text-anchor": anchor, "font-family": family },
 		escapeXml(text),
 	);
-}
-
-/** An estimate, because font metrics are not available without a DOM. */
-export function textWidth(text: string, size: number): number {
-	return [...text].length * size * 0.58;
-}
-
-/** Truncates the text with an ellipsis to fit `widthPx`. */
-export function clipText(text: string, size: number, widthPx: number): string {
-	const characters = [...text];
-	const lengthMax = Math.max(1, Math.floor(widthPx / (size * 0.58)));
-	return characters.length <= lengthMax ? text : `${characters.slice(0, lengthMax - 1).join("")}…`;
-}
-
-/** Breaks the text at spaces into rows that fit `widthPx`. */
-export function wrapText(text: string, size: number, widthPx: number): readonly string[] {
-	const rows: string[] = [];
-	for (const word of text.split(" ")) {
-		const longer = `${rows.at(-1)} ${word}`;
-		if (rows.length > 0 && textWidth(longer, size) <= widthPx) rows[rows.length - 1] = longer;
-		else rows.push(word);
-	}
-	return rows;
 }
 
 /** Path data of a polyline. */
@@ -98,20 +74,14 @@ export interface SvgDocumentOptions {
 	readonly background: string;
 	/** Prefix that keeps ids unique when a page has several drawings. */
 	readonly id?: string;
-	readonly fontFamily?: string;
 }
 
-/** Wraps content in a standalone SVG document or, with `isInline`, in an element for an HTML page. */
+/**
+ * Wraps content in a standalone SVG document or, with `isInline`, in an element for an HTML page. Its font is
+ * `fonts.print`: the widths of a system's own font are unknown, so no text could be fitted to them.
+ */
 export function svgDocument(
-	{
-		widthPx,
-		heightPx,
-		title,
-		description,
-		background,
-		id = "picture",
-		fontFamily = sansFontFamily,
-	}: SvgDocumentOptions,
+	{ widthPx, heightPx, title, description, background, id = "picture" }: SvgDocumentOptions,
 	content: string,
 	isInline = false,
 ): string {
@@ -126,7 +96,7 @@ export function svgDocument(
 			height: heightPx,
 			role: "img",
 			"aria-labelledby": `${titleId} ${descriptionId}`,
-			"font-family": fontFamily,
+			"font-family": fonts.print.family,
 		},
 		element("title", { id: titleId }, escapeXml(title)),
 		element("desc", { id: descriptionId }, escapeXml(description)),
@@ -156,14 +126,20 @@ export function runModeLabels({ variant, freePlay }: Pick<Plan, "variant" | "fre
 }
 
 export const headingPx = 58;
+const headingMarginPx = 20;
+const titlePx = 18;
+const detailsPx = 12.5;
 
 export function headingSvg(
 	{ title, details }: Heading,
 	colours: { readonly ink: string; readonly soft: string },
 	widthPx: number,
 ): string {
+	const roomPx = widthPx - 2 * headingMarginPx;
+	const titleText = truncate(title, roomPx, measureIn(fonts.print.bold, titlePx));
+	const detailsText = truncate(details.join("  ·  "), roomPx, measureIn(fonts.print.regular, detailsPx));
 	return (
-		svgText(clipText(title, 18, widthPx - 40), { x: 20, y: 28, size: 18, weight: 700, fill: colours.ink }) +
-		svgText(clipText(details.join("  ·  "), 12.5, widthPx - 40), { x: 20, y: 47, size: 12.5, fill: colours.soft })
+		svgText(titleText, { x: headingMarginPx, y: 28, size: titlePx, weight: 700, fill: colours.ink }) +
+		svgText(detailsText, { x: headingMarginPx, y: 47, size: detailsPx, fill: colours.soft })
 	);
 }

@@ -6,7 +6,8 @@
 import { required } from "../../shared/errors.ts";
 import { drawingLabels } from "../labels.ts";
 import { drawPin } from "../note-pin.ts";
-import { fitText, type Surface, type TextStyle, textWithBackground } from "../surface.ts";
+import { measureOn, type Surface, type TextStyle, textWithBackground } from "../surface.ts";
+import { splitGraphemes, truncate } from "../text/fit.ts";
 import { computeTicks } from "../time-scale.ts";
 import { stripHeightPx } from "./band-strip.ts";
 import { timelineLabels } from "./timeline-labels.ts";
@@ -44,14 +45,11 @@ export function drawAxis(
 	surface.rect({ x: 0, y: topPx, width: widthPx, height: axisPx }, { fill: palette.surface });
 	const axisBottom = topPx + axisPx - 0.5;
 	surface.lines([[0, axisBottom, widthPx, axisBottom]], { stroke: palette.line, widthPx: 1 });
-	surface.text(drawingLabels.axes[timeBase], {
-		x: nameColumnPx - 12,
-		y: topPx + 15.5,
-		sizePx: 11,
-		weight: 600,
-		anchor: "end",
-		fill: palette.soft,
-	});
+	const title = drawingLabels.axes[timeBase];
+	const titleFont = { sizePx: 11, weight: 600 };
+	// A title that is wider than the column of names reaches into the axis, instead of leaving the picture.
+	const titleEndPx = Math.max(nameColumnPx - 12, surface.widthOf(title, titleFont) + 2);
+	surface.text(title, { ...titleFont, x: titleEndPx, y: topPx + 15.5, anchor: "end", fill: palette.soft });
 	const drawTickLabel = (text: string, x: number): void => {
 		const style = {
 			x,
@@ -64,7 +62,7 @@ export function drawAxis(
 		};
 		const halfWidth = surface.widthOf(text, style) / 2;
 		const isFree =
-			x - halfWidth >= nameColumnPx - 4 &&
+			x - halfWidth >= titleEndPx + 8 &&
 			x + halfWidth <= widthPx - 2 &&
 			!occupiedRanges.some(({ from, to }) => x + halfWidth + 4 > from && x - halfWidth - 4 < to);
 		if (isFree) surface.text(text, style);
@@ -128,18 +126,17 @@ export function drawLaneNames(surface: Surface, scene: TimelineScene): void {
 /** A long name gets smaller, and then loses its middle, because names differ at the end: `participant-1`. */
 function drawLaneName(surface: Surface, name: string, style: TextStyle): void {
 	const roomPx = nameColumnPx - 22;
-	// Aim lower, because an export underestimates the width of bold text.
-	const aimPx = roomPx - 8;
 	const sizePx = Math.max(
 		nameSizePxMin,
-		Math.min(style.sizePx, Math.floor((style.sizePx * aimPx) / surface.widthOf(name, style))),
+		Math.min(style.sizePx, Math.floor((style.sizePx * roomPx) / surface.widthOf(name, style))),
 	);
 	const fitted = { ...style, sizePx };
-	const characters = [...name];
-	const tail = characters.splice(-nameTailChars).join("");
+	const characters = splitGraphemes(name);
+	const head = characters.slice(0, -nameTailChars).join("");
+	const tail = characters.slice(-nameTailChars).join("");
 	const isWhole = surface.widthOf(name, fitted) <= roomPx;
 	const headRoomPx = roomPx - surface.widthOf(tail, fitted);
-	surface.text(isWhole ? name : fitText(surface, characters.join(""), fitted, headRoomPx) + tail, fitted);
+	surface.text(isWhole ? name : truncate(head, headRoomPx, measureOn(surface, fitted)) + tail, fitted);
 }
 
 /** Marks the first event that differs from the compared run. */

@@ -15,12 +15,15 @@ import {
 	numberPoints,
 	placeBadges,
 } from "../state-timeline/point-marks.ts";
-import { measurePrintText, printFontFamily } from "../state-timeline/print-font.ts";
 import { linearAxis } from "../state-timeline/time-axis.ts";
 import { paintMarks } from "../state-timeline/timeline-painter.ts";
+import { measurePrintText } from "../state-timeline/timeline-style.ts";
 import { layOutWork } from "../state-timeline/work-rows.ts";
+import { measureOn } from "../surface.ts";
 import { headingPx, headingSvg, svgDocument } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";
+import { wrapWords } from "../text/fit.ts";
+import { fonts } from "../text/fonts.ts";
 import { type BandStrip, layOutStrip, logicalTimeStrip, stripHeightPx } from "./band-strip.ts";
 import { layOutLanes } from "./lanes.ts";
 import { cutSentence } from "./timeline-cut.ts";
@@ -40,7 +43,7 @@ export const timelineWidthPx = 1_600;
 const widthPxMin = 640;
 /** A shorter end without events is drawn, as a share of the range. */
 const quietRatioMin = 0.3;
-const footnotePx = 22;
+const footnote = { marginPx: 24, sizePx: 12, baselinePx: 10, rowPx: 16, bottomGapPx: 6 };
 const pointsMax = 8;
 const workRowPx = 17;
 const listGapPx = 10;
@@ -164,12 +167,21 @@ function layOutAccount(input: TimelineSvgInput, { scale, points, widthPx, topPx,
 	return { marks: [leaders, ...badges, ...work.marks, ...list.marks], bottomPx: list.bottomPx };
 }
 
+/** @returns its lower edge */
+function drawFootnote(surface: SvgSurface, text: string, { widthPx, palette }: ExportedScene, topPx: number): number {
+	const { marginPx, sizePx, baselinePx, rowPx, bottomGapPx } = footnote;
+	const rows = wrapWords(text, widthPx - 2 * marginPx, measureOn(surface, { sizePx }));
+	for (const [i, row] of rows.entries())
+		surface.text(row, { x: marginPx, y: topPx + baselinePx + i * rowPx, sizePx, fill: palette.soft });
+	return rows.length === 0 ? topPx : topPx + rows.length * rowPx + bottomGapPx;
+}
+
 /** @returns a standalone document, or with `isInline` an element for an HTML page */
 export function timelineSvg(input: TimelineSvgInput): string {
 	const { palette, heading, isInline, id = "timeline" } = input;
 	const scene = buildTimelineScene(input);
 	const layout = new TimelineLayout(scene);
-	const surface = new SvgSurface(id);
+	const surface = new SvgSurface(id, fonts.print);
 	const { symbols } = drawTimeline(surface, scene, layout);
 	const account = layOutAccount(input, scene);
 	paintMarks(surface, account.marks, palette);
@@ -178,17 +190,15 @@ export function timelineSvg(input: TimelineSvgInput): string {
 		topPx: account.bottomPx,
 		widthPx: scene.widthPx,
 	});
-	const footnote = describeOmissions(input, scene);
-	if (footnote !== "") surface.text(footnote, { x: 24, y: legendBottomPx + 10, sizePx: 12, fill: palette.soft });
+	const heightPx = drawFootnote(surface, describeOmissions(input, scene), scene, legendBottomPx);
 	return svgDocument(
 		{
 			widthPx: scene.widthPx,
-			heightPx: legendBottomPx + (footnote === "" ? 0 : footnotePx),
+			heightPx,
 			title: heading.title,
 			description: describeTimeline(input, cutSentence(scene, layout)),
 			background: palette.surface,
 			id,
-			fontFamily: printFontFamily,
 		},
 		`${headingSvg(heading, palette, scene.widthPx)}\n${surface.take()}`,
 		isInline,

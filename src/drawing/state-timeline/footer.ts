@@ -1,10 +1,11 @@
 /** The axis of a timeline, the key to the bands that have no room for their names, and the note. Pure. */
 import { groupBy } from "../../shared/group-by.ts";
+import { truncate, wrapWords } from "../text/fit.ts";
 import type { WordedBand } from "./lane-bands.ts";
 import { type Mark, marginPx, placeText, type Section, type Sheet, type TextMark } from "./marks.ts";
 import { mergeByShape } from "./shared-words.ts";
 import { stateTimelineStrings as strings } from "./strings.ts";
-import { linePx, textPx, truncate, wrapWords } from "./timeline-style.ts";
+import { linePx, textPx } from "./timeline-style.ts";
 
 const tickPx = 4;
 const labelGapPx = 6;
@@ -83,9 +84,7 @@ export function layOutKey(sheet: Sheet, unlabelled: readonly WordedBand[], topPx
 
 export function layOutNote(sheet: Sheet, note: string, topPx: number): Section {
 	const roomPx = sheet.widthPx - 2 * marginPx;
-	const rows = note === "" ? [] : wrapWords(note, roomPx, sheet.measure);
-	const marks = rows.map((row, i) =>
-		placeText(sheet, truncate(row, roomPx, sheet.measure), { x: marginPx, y: topPx + 1 + (i + 0.5) * linePx }),
-	);
+	const rows = wrapWords(note, roomPx, sheet.measure);
+	const marks = rows.map((row, i) => placeText(sheet, row, { x: marginPx, y: topPx + 1 + (i + 0.5) * linePx }));
 	return { marks, bottomPx: topPx + rows.length * linePx + marginPx };
 }

@@ -2,6 +2,7 @@
 import { type Box, centreOf, inflate, segmentCrosses } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
 import type { DrawingColour } from "../palette.ts";
+import { truncate, widestWordPx, wrapWords } from "../text/fit.ts";
 import { bandLane, type WordedBand } from "./lane-bands.ts";
 import { countFilled, countOverTime, countStates } from "./lane-counts.ts";
 import type { LaneGroup } from "./lane-groups.ts";
@@ -20,7 +21,7 @@ import { nameNodes } from "./node-names.ts";
 import type { Segment } from "./segments.ts";
 import { mergeByShape } from "./shared-words.ts";
 import { stateTimelineStrings as strings } from "./strings.ts";
-import { splitInTwo, textPx, truncate, wrapWords } from "./timeline-style.ts";
+import { splitInTwo, textPx } from "./timeline-style.ts";
 
 export interface LaneInput {
 	readonly group: LaneGroup;
@@ -62,10 +63,9 @@ function placeName(sheet: Sheet, { group, box, pitchPx }: LaneInput): readonly T
 	const names = nameNodes(sheet.plan, group.nodes);
 	const rowsMax = pitchPx > 2 * rowPx ? 2 : 1;
 	const rows = names
+		.filter((name) => widestWordPx(name, measure) <= roomPx)
 		.map((name) => wrapWords(name, roomPx, measure))
-		.find((each) => each.length <= rowsMax && each.every((row) => measure(row) <= roomPx)) ?? [
-		truncate(names[0], roomPx, measure),
-	];
+		.find((each) => each.length <= rowsMax) ?? [truncate(names[0], roomPx, measure)];
 	return rows.map((row, i) =>
 		placeRowName(sheet, row, { y: centreOf(box).y + rowOffsetPx(i, rows.length), colour: "ink", isBold: true }),
 	);

@@ -4,9 +4,10 @@ import { required } from "../../shared/errors.ts";
 import { formatListedTime } from "../../shared/time-text.ts";
 import { boxAround } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
+import { wrapWords } from "../text/fit.ts";
 import { type Mark, marginPx, placeText, type Section, type Sheet } from "./marks.ts";
 import type { TimelinePoint, TimeSpan } from "./timeline-data.ts";
-import { linePx, truncate, wrapWords } from "./timeline-style.ts";
+import { linePx } from "./timeline-style.ts";
 
 export interface NumberedPoint extends TimelinePoint {
 	/** "1" or "A" */
@@ -88,12 +89,10 @@ function wordPoint(
 	widthPx: number,
 ): readonly string[] {
 	const hasDetails = tone !== "recovery" || measure(text) <= widthPx;
-	const wrapped = [hasDetails ? text : sentence, sentence, label].map((wording) =>
-		wrapWords(wording, widthPx, measure),
+	const fitting = [hasDetails ? text : sentence, sentence].find(
+		(wording) => wrapWords(wording, widthPx, measure).length <= sentenceRowsMax,
 	);
-	const rows = wrapped.find((each) => each.length <= sentenceRowsMax) ?? wrapWords(label, widthPx, measure);
-	const kept = [...rows.slice(0, sentenceRowsMax - 1), rows.slice(sentenceRowsMax - 1).join(" ")];
-	return kept.filter((row) => row !== "").map((row) => truncate(row, widthPx, measure));
+	return wrapWords(fitting ?? label, widthPx, measure, sentenceRowsMax);
 }
 
 export function layOutPointList(

@@ -4,9 +4,10 @@ import { importances } from "../../shared/narration/turning-point.ts";
 import type { DrawingPalette } from "../palette.ts";
 import { type Heading, svgDocument } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";
+import { truncate, wrapWords } from "../text/fit.ts";
+import { fonts, measureIn } from "../text/fonts.ts";
 import { clipData } from "./clip-data.ts";
 import { marginPx, placeText, type Section } from "./marks.ts";
-import { measurePrintText as measure, printFontFamily } from "./print-font.ts";
 import { stateTimelineStrings as strings } from "./strings.ts";
 import type { StateTimelineData } from "./timeline-data.ts";
 import {
@@ -16,7 +17,7 @@ import {
 	type StateTimelineLayout,
 } from "./timeline-layout.ts";
 import { paintMarks, paintStateTimeline } from "./timeline-painter.ts";
-import { linePx, textPx, truncate, wrapWords } from "./timeline-style.ts";
+import { linePx, measurePrintText as measure } from "./timeline-style.ts";
 import { describeTimeline } from "./timeline-text.ts";
 
 export interface StateTimelineSvgInput
@@ -45,7 +46,7 @@ const quietRatioMax = 0.4;
 /** The last state keeps this share of the time before it, so that it has room for its name. */
 const tailRatio = 0.2;
 
-const measureTitle = (text: string): number => (measure(text, true) * titlePx) / textPx;
+const measureTitle = measureIn(fonts.print.bold, titlePx);
 
 /** The details stand beside the title, or below it if they are too long. */
 function layOutDetails({ title, details }: Heading): Section {
@@ -56,12 +57,9 @@ function layOutDetails({ title, details }: Heading): Section {
 			marks: [placeText({ measure }, text, { x: rightPx, y: headingPx / 2, anchor: "end" })],
 			bottomPx: headingPx,
 		};
-	const wrapped = wrapWords(text, rightPx, measure);
-	const rows = wrapped
-		.slice(0, detailRowsMax)
-		.map((row, i) => (i < detailRowsMax - 1 ? row : wrapped.slice(i).join(" ")));
+	const rows = wrapWords(text, rightPx, measure, detailRowsMax);
 	const marks = rows.map((row, i) =>
-		placeText({ measure }, truncate(row, rightPx, measure), { x: marginPx, y: headingPx + marginPx + i * linePx }),
+		placeText({ measure }, row, { x: marginPx, y: headingPx + marginPx + i * linePx }),
 	);
 	return { marks, bottomPx: headingPx + rows.length * linePx };
 }
@@ -136,7 +134,7 @@ export function stateTimelineSvg(input: StateTimelineSvgInput): string {
 	// In the light theme this is white, which needs no ink.
 	const palette = { ...input.palette, surface: input.palette.raised };
 	const layout = layOutForPrint(input);
-	const surface = new SvgSurface(id);
+	const surface = new SvgSurface(id, fonts.print);
 	if (style === "export") {
 		const title = truncate(heading.title, widthPx - 2 * marginPx, measureTitle);
 		surface.text(title, { x: marginPx, y: titleBaselinePx, sizePx: titlePx, weight: 700, fill: palette.ink });
@@ -159,7 +157,6 @@ export function stateTimelineSvg(input: StateTimelineSvgInput): string {
 			description,
 			background: palette.surface,
 			id,
-			fontFamily: printFontFamily,
 		},
 		surface.take(),
 		isInline,

@@ -3,9 +3,9 @@ import { expect, test } from "vitest";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { type Band, bandKinds } from "../bands.ts";
 import { inflate, isWithin, overlapArea } from "../geometry/boxes.ts";
-import { measurePrintText } from "./print-font.ts";
 import type { NodeChange, StateTimelineData, TimelinePoint } from "./timeline-data.ts";
 import { layOutStateTimeline, type StateTimelineInput, type StateTimelineLayout } from "./timeline-layout.ts";
+import { measurePrintText } from "./timeline-style.ts";
 
 const secondUs = 1_000_000;
 const endUs = 60 * secondUs;

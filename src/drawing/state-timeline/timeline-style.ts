@@ -1,4 +1,5 @@
 /** The measures that the parts of a state timeline share. An export is 700 units wide, so its text has 8 pt on 180 mm. */
+import { estimateWidth, fonts } from "../text/fonts.ts";
 
 export const textPx = 11;
 export const linePx = 13;
@@ -6,31 +7,8 @@ export const linePx = 13;
 /** The width of a text of size `textPx`. */
 export type MeasureText = (text: string, isBold?: boolean) => number;
 
-/** The spaces that do not stand between a number and its unit. */
-const breaks = /(?<!\d) | (?![mµ]?s\b|×)/;
-
-/** A row is wider than `widthPx` only if it is a single word. */
-export function wrapWords(text: string, widthPx: number, measure: MeasureText): readonly string[] {
-	const rows: string[] = [];
-	for (const word of text.split(breaks)) {
-		const longer = `${rows.at(-1)} ${word}`;
-		if (rows.length > 0 && measure(longer) <= widthPx) rows[rows.length - 1] = longer;
-		else rows.push(word);
-	}
-	return rows;
-}
-
-/** Cuts a text with an ellipsis, if it is wider than `widthPx`. */
-export function truncate(text: string, widthPx: number, measure: MeasureText): string {
-	const fullPx = measure(text);
-	if (fullPx <= widthPx) return text;
-	const characters = [...text];
-	for (let count = Math.ceil((characters.length * widthPx) / fullPx); count > 0; count--) {
-		const shortened = `${characters.slice(0, count).join("").trimEnd()}…`;
-		if (measure(shortened) <= widthPx) return shortened;
-	}
-	return "";
-}
+export const measurePrintText: MeasureText = (text, isBold = false) =>
+	estimateWidth(text, textPx, isBold ? fonts.print.bold : fonts.print.regular);
 
 /** The most even split into two rows, after a clause if the text has several. A single word stays one row. */
 export function splitInTwo(text: string, measure: MeasureText): readonly string[] {

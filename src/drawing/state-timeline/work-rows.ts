@@ -5,6 +5,7 @@ import { groupAdjacent } from "../../shared/group-by.ts";
 import type { Period } from "../../shared/health/health.ts";
 import type { DrawingColour } from "../palette.ts";
 import { crossStrokes } from "../surface.ts";
+import { truncate } from "../text/fit.ts";
 import {
 	boxOfSpan,
 	type Mark,
@@ -18,7 +19,6 @@ import {
 import { labelSparseRow } from "./sparse-labels.ts";
 import { stateTimelineStrings } from "./strings.ts";
 import type { FailedCheck, StateTimelineData, WorkHistory } from "./timeline-data.ts";
-import { truncate } from "./timeline-style.ts";
 
 const strings = stateTimelineStrings.work;
 

@@ -4,6 +4,8 @@
  */
 import { type Box, boxAround, type Size } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
+import { splitGraphemes, truncate } from "../text/fit.ts";
+import { estimateWidth } from "../text/fonts.ts";
 import { symbolExtent } from "./node-symbol.ts";
 import type { Item, TopologyPlan } from "./topology-model.ts";
 
@@ -42,41 +44,11 @@ const leadingPerFontPx = 0.25;
 export const lineHeight = ({ fontPx }: TopologyStyle): number =>
 	fontPx * tightLines.heightRatio + (fontPx - tightLines.fontPx) * leadingPerFontPx;
 
-/** Widths in multiples of the font size. */
-const ordinaryCharacterWidth = 0.6;
-const characterWidths: readonly (readonly [RegExp, number])[] = [
-	[/[ijlI.,:·' ]/, 0.31],
-	[/[frt-]/, 0.42],
-	[/[mwMW%…]/, 0.9],
-	[/[A-Z]/, 0.7],
-	// Chinese, Japanese and Korean, and then emoji.
-	[/[\u2e80-\ud7a3\uf900-\ufaff\uff00-\uff60\u{20000}-\u{3ffff}]/u, 1],
-	[/[\u2600-\u27bf\u{1f000}-\u{1faff}]/u, 1.3],
-];
-
-const characterWidth = (character: string): number =>
-	characterWidths.find(([pattern]) => pattern.test(character))?.[1] ?? ordinaryCharacterWidth;
-const asciiWidths = Array.from({ length: 128 }, (_, code) => characterWidth(String.fromCharCode(code)));
-
-/** An upper estimate for bold IBM Plex Sans. Measuring would make the layout depend on the host. */
-export function estimateWidth(text: string, sizePx: number): number {
-	let width = 0;
-	for (const character of text) width += asciiWidths[character.charCodeAt(0)] ?? characterWidth(character);
-	return width * sizePx;
-}
-
-const shortenedCharactersMax = 60;
-
-/** Keeps the end of a number and the beginning of a word. */
+/** Truncates a text of the cluster to a width in multiples of its size. A number keeps its end. */
 export function shortenToFit(text: string, widthEm: number): string {
-	if (estimateWidth(text, 1) <= widthEm) return text;
-	const isNumber = /^#?[\d,]+$/.test(text);
-	const characters = [...text];
-	for (let length = Math.min(shortenedCharactersMax, characters.length - 1); length > 0; length--) {
-		const short = isNumber ? `…${text.slice(-length)}` : `${characters.slice(0, length).join("").trimEnd()}…`;
-		if (estimateWidth(short, 1) <= widthEm) return short;
-	}
-	return "…";
+	const kept = /^#?[\d,]+$/.test(text) ? "end" : "start";
+	const short = truncate(text, widthEm, (each) => estimateWidth(each, 1), kept);
+	return short === "" && text !== "" ? "…" : short;
 }
 
 const nameLengthMax = 24;
@@ -84,8 +56,12 @@ const nameTailLength = 8;
 const nameHeadLength = nameLengthMax - nameTailLength - "…".length;
 
 /** Shortens a long name in the middle, because the names of a group differ at the end. */
-export const displayName = (name: string): string =>
-	name.length <= nameLengthMax ? name : `${name.slice(0, nameHeadLength)}…${name.slice(-nameTailLength)}`;
+export function displayName(name: string): string {
+	if (name.length <= nameLengthMax) return name;
+	const characters = splitGraphemes(name);
+	if (characters.length <= nameLengthMax) return name;
+	return [...characters.slice(0, nameHeadLength), "…", ...characters.slice(-nameTailLength)].join("");
+}
 
 /** Width of a load bar with its percentage. */
 export const loadWidthEm = 6.8;

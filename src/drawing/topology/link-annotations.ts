@@ -13,7 +13,8 @@ import {
 } from "../geometry/boxes.ts";
 import { distance, endOf, offsetFromLine, type Point, pointAlong, startOf } from "../geometry/points.ts";
 import { cornersOf } from "../geometry/polygons.ts";
-import { estimateWidth, notePx } from "./item-sizes.ts";
+import { estimateWidth } from "../text/fonts.ts";
+import { notePx } from "./item-sizes.ts";
 import { type LinkLine, type Strand, worstState } from "./link-lines.ts";
 import { linkIcons } from "./link-symbols.ts";
 import { letterRadiusPx } from "./partition/partition-boundary.ts";

@@ -9,9 +9,10 @@ import { drawingLabels } from "../labels.ts";
 import { loadLimitRatio, nodeTones } from "../node-state.ts";
 import type { DrawingColour, DrawingPalette } from "../palette.ts";
 import type { Surface } from "../surface.ts";
+import { splitGraphemes } from "../text/fit.ts";
+import { estimateWidth } from "../text/fonts.ts";
 import {
 	displayName,
-	estimateWidth,
 	type LabelSide,
 	labelSides,
 	lineHeight,
@@ -120,7 +121,7 @@ export class Line {
 /** From the longest: all fields, fewer fields, the first clause, and then its beginning. */
 function abbreviations(text: string, allowsStump = true): readonly string[] {
 	const fields = text.split(" · ");
-	const first = [...(fields[0] ?? "")];
+	const first = splitGraphemes(fields[0] ?? "");
 	const clause = /^[a-z ]+(?=, )/.exec(text)?.[0] ?? text;
 	const beginnings = [20, 18, 16, ...(allowsStump ? [12, 9, 7, 5] : [])].map(
 		(length) => `${first.slice(0, length).join("")}…`,

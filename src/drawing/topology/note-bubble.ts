@@ -4,8 +4,9 @@ import { required } from "../../shared/errors.ts";
 import { areaOf, type Box, centreOf, inflate, overlapArea, type Size, segmentCrosses } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
 import type { DrawingPalette } from "../palette.ts";
-import { type Surface, toStroke } from "../surface.ts";
-import { isRightToLeft, wrapUserText } from "../user-text.ts";
+import { measureOn, type Surface, toStroke } from "../surface.ts";
+import { isRightToLeft } from "../text/direction.ts";
+import { wrapWords } from "../text/fit.ts";
 
 export interface BubbleInput {
 	/** "Note 3 of 4" */
@@ -103,11 +104,12 @@ export function layOutBubble(surface: Pick<Surface, "widthOf">, input: BubbleInp
 	const headingWidthPx = surface.widthOf(heading, { sizePx: headingPx, weight: 700 });
 	let best: (Pick<Bubble, "box" | "lines" | "sizePx"> & { readonly cost: number }) | undefined;
 	for (const [rank, { widthPx, sizePx }] of shapes.entries()) {
-		const measure = (line: string): number => surface.widthOf(line, textStyleOf(sizePx));
+		const measure = measureOn(surface, textStyleOf(sizePx));
 		const framePx = 2 * paddingPx + headingRowPx;
 		const linesMax = Math.max(1, Math.floor((canvas.height * heightRatioMax - framePx) / (sizePx * lineRatio)));
 		const roomPx = Math.min(widthPx, canvas.width - 2 * marginPx) - 2 * paddingPx;
-		const { lines, isShortened } = wrapUserText(text, { widthPx: roomPx, linesMax, measure });
+		const lines = wrapWords(text, roomPx, measure, linesMax);
+		const isShortened = wrapWords(text, roomPx, measure, linesMax + 1).length > linesMax;
 		const width = Math.max(headingWidthPx, ...lines.map(measure)) + 2 * paddingPx;
 		const height = framePx + (lines.length - 1) * sizePx * lineRatio + sizePx;
 		// Of the shapes that shorten the text, the one with the smallest type shows the most.

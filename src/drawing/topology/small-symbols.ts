@@ -8,7 +8,8 @@ import type { Point } from "../geometry/points.ts";
 import { loadLimitRatio, loadTone } from "../node-state.ts";
 import type { DrawingPalette } from "../palette.ts";
 import type { Area, Surface } from "../surface.ts";
-import { estimateWidth, type TopologyStyle } from "./item-sizes.ts";
+import { estimateWidth } from "../text/fonts.ts";
+import type { TopologyStyle } from "./item-sizes.ts";
 import { paintIcon } from "./node-symbol.ts";
 
 export type SizedPoint = Point & { readonly sizePx: number };

@@ -1,7 +1,7 @@
 /** Measures the texts of a picture by painting it on nothing, so that no painter has to report its labels. Pure. */
 import { type Box, boxAround } from "../geometry/boxes.ts";
 import type { Surface } from "../surface.ts";
-import { estimateWidth } from "./item-sizes.ts";
+import { estimateWidth } from "../text/fonts.ts";
 
 export interface TextBox {
 	readonly text: string;

@@ -11,9 +11,11 @@ import type { Size } from "../geometry/boxes.ts";
 import type { Point } from "../geometry/points.ts";
 import { drawingLabels } from "../labels.ts";
 import type { DrawingPalette } from "../palette.ts";
-import type { Surface } from "../surface.ts";
-import { element, type Heading, headingPx, headingSvg, svgDocument, wrapText } from "../svg.ts";
+import { measureOn, type Surface } from "../surface.ts";
+import { element, type Heading, headingPx, headingSvg, svgDocument } from "../svg.ts";
 import { SvgSurface } from "../svg-surface.ts";
+import { truncate, wrapWords } from "../text/fit.ts";
+import { fonts } from "../text/fonts.ts";
 import { layOutCluster } from "./cluster-layout.ts";
 import { busyLanes, describeWork } from "./flow-painter/flow-scene.ts";
 import { type LegendEntry, legendOf, type TopologyLegend } from "./legend.ts";
@@ -56,8 +58,6 @@ export interface TopologySvgInput extends ClusterInput {
 	readonly id?: string;
 }
 
-/** Fonts that are no wider than the layout assumes, unlike some systems' default. */
-export const drawingFonts = "'IBM Plex Sans', Arial, 'Liberation Sans', Helvetica, 'Nimbus Sans', sans-serif";
 const exportSize = { width: 860, height: 480 };
 const planSize = { width: 520, heightMin: 260, heightPerRegion: 96 };
 const widthPxMin = 860;
@@ -142,14 +142,16 @@ function legendSvg(
 	{ plan, layout, palette, id = "topology" }: TopologySvgInput,
 	{ top, widthPx }: { readonly top: number; readonly widthPx: number },
 ): { readonly markup: string; readonly bottom: number } {
-	const surface = new SvgSurface(id);
+	const surface = new SvgSurface(id, fonts.print);
 	const latency = layout.flowView === undefined ? commonLinkLabel(plan) : "";
 	const notes = latency === "" ? [] : [{ text: drawingLabels.commonLatency(latency), widthPx: 0, paint: () => {} }];
 	let x = legend.marginPx;
 	let y = top + legend.rowPx / 2;
-	const parts = [...entries, ...notes].map(({ text, widthPx: symbolPx, paint }) => {
+	const measure = measureOn(surface, { sizePx: legend.fontPx });
+	const parts = [...entries, ...notes].map(({ text: fullText, widthPx: symbolPx, paint }) => {
 		const textX = symbolPx + legend.symbolGapPx;
-		const entryPx = textX + surface.widthOf(text, { sizePx: legend.fontPx });
+		const text = truncate(fullText, widthPx - 2 * legend.marginPx - textX, measure);
+		const entryPx = textX + measure(text);
 		if (x + entryPx > widthPx - legend.marginPx) {
 			x = legend.marginPx;
 			y += legend.rowPx;
@@ -166,7 +168,7 @@ function legendSvg(
 /** @returns the lower edge of the sentence, or of the heading if there is none */
 function paintSentence(surface: SvgSurface, { sentence, palette }: TopologySvgInput, widthPx: number): number {
 	if (sentence === undefined) return headingPx;
-	const rows = wrapText(sentence.text, sentenceFont.sizePx, widthPx - legend.marginPx * 2);
+	const rows = wrapWords(sentence.text, widthPx - legend.marginPx * 2, measureOn(surface, sentenceFont));
 	for (const [index, row] of rows.entries()) {
 		const y = headingPx + sentenceFont.sizePx + index * sentenceRowPx;
 		surface.text(row, { ...sentenceFont, x: legend.marginPx, y, fill: palette[sentence.tone] });
@@ -195,7 +197,7 @@ export function planSvg(
 	const description = plan.nodes.map(({ name }) => name).join(", ");
 	return svgDocument(
 		{ widthPx: layout.size.width, heightPx: layout.size.height, title, description, background: palette.paper, id },
-		element("g", { "font-family": drawingFonts }, surface.take()),
+		element("g", { "font-family": fonts.drawing.family }, surface.take()),
 		isInline,
 	);
 }
@@ -234,7 +236,7 @@ function footSvg(
 ): { readonly markup: string; readonly bottom: number } {
 	const { told, palette, isInline, id = "topology" } = input;
 	if (told !== undefined && isInline === true) return { markup: "", bottom: ruleY };
-	const surface = new SvgSurface(id);
+	const surface = new SvgSurface(id, fonts.print);
 	const area = { left: legend.marginPx, top: ruleY + legend.paddingPx, right: widthPx - legend.marginPx };
 	surface.lines([[area.left, ruleY, area.right, ruleY]], { stroke: palette.line });
 	if (told === undefined) {
@@ -250,9 +252,9 @@ export function topologySvg(input: TopologySvgInput): string {
 	const { view, heading, palette, isInline, id = "topology" } = input;
 	const layout = { ...input.layout.withPartition(view.partition), spreadClient: undefined };
 	const widthPx = Math.max(widthPxMin, layout.size.width) + marginPx * 2;
-	const surface = new SvgSurface(id);
-	const topPx = paintSentence(surface, input, widthPx);
-	const sentenceMarkup = surface.take();
+	const sentenceSurface = new SvgSurface(id, fonts.print);
+	const topPx = paintSentence(sentenceSurface, input, widthPx);
+	const surface = new SvgSurface(id, fonts.drawing);
 	const scene = input.scene ?? describeScene(input);
 	const { key, notable, ordinary } = paintCluster({ surface, palette, layout }, scene, input);
 	const entries = [...key, ...notable, ...ordinary];
@@ -260,13 +262,13 @@ export function topologySvg(input: TopologySvgInput): string {
 		"g",
 		{
 			transform: `translate(${Math.round((widthPx - layout.size.width) / 2)} ${topPx + marginPx})`,
-			"font-family": drawingFonts,
+			"font-family": fonts.drawing.family,
 		},
 		surface.take(),
 	);
 	const ruleY = Math.round(topPx + layout.size.height + marginPx * 2);
 	const { markup, bottom: heightPx } = footSvg(entries, input, { ruleY, widthPx });
-	const content = [headingSvg(heading, palette, widthPx), sentenceMarkup, drawing, markup].join("\n");
+	const content = [headingSvg(heading, palette, widthPx), sentenceSurface.take(), drawing, markup].join("\n");
 	return svgDocument(
 		{
 			widthPx,

@@ -15,12 +15,16 @@ import {
 } from "../../drawing/event-timeline/timeline-scene.ts";
 import type { DiagramArrow, DiagramEvent } from "../../drawing/event-timeline/timeline-types.ts";
 import { palettes } from "../../drawing/palette.ts";
-import { textWidth } from "../../drawing/svg.ts";
 import { SvgSurface } from "../../drawing/svg-surface.ts";
 import { type CanvasContext, CanvasSurface } from "./canvas-surface.ts";
 
 /** Uses the SVG surface's width estimate, so that text measurement causes no differences. */
-const measureWidth = (text: string, font: string): number => textWidth(text, parseFontSizePx(font));
+const measureWidth = (text: string, font: string): number =>
+	new SvgSurface("measure").widthOf(text, {
+		sizePx: parseFontSizePx(font),
+		weight: Number.parseInt(font, 10),
+		isMono: font.includes("monospace"),
+	});
 const parseFontSizePx = (font: string): number => Number(/([\d.]+)px/.exec(font)?.[1]);
 const round = (value: number): number => Math.round(value * 100) / 100 + 0;
 const describeShape = (

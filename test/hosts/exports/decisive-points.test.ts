@@ -1,7 +1,7 @@
 /** However little room a timeline has, its key names the causes of the outage and the repair that ended it. */
 import { expect, test } from "vitest";
-import { measurePrintText } from "../../../src/drawing/state-timeline/print-font.ts";
 import { layOutStateTimeline } from "../../../src/drawing/state-timeline/timeline-layout.ts";
+import { measurePrintText } from "../../../src/drawing/state-timeline/timeline-style.ts";
 import { TimelineRun } from "../../support/drawing/timeline-run.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";
 

@@ -1,6 +1,7 @@
 /** Reads the SVG picture of an anomaly as a user does: boxes, their lines of text, and where each arrow ends. */
 import type { Element } from "@xmldom/xmldom";
 import type { Point } from "../../../src/drawing/geometry/points.ts";
+import { trueWidthPx } from "../../support/drawing/text-extents.ts";
 import { descendants, type Label, labelsOf, outlinesOf, textOf } from "./markup.ts";
 
 export interface Bounds {
@@ -26,11 +27,13 @@ export interface SeenArrow {
 	readonly label: Label;
 }
 
-/** The widest common font, DejaVu Sans, at 14 px. */
-export function boundsOf({ text, x, y, anchor }: Label): Bounds {
-	const emOf = (character: string): number =>
-		/[ ,.:il]/.test(character) ? 0.33 : /[[\]()rtf-]/.test(character) ? 0.41 : /[…→mw]/.test(character) ? 0.95 : 0.64;
-	const width = 14 * [...text].reduce((sum, character) => sum + emOf(character), 0);
+const sizePx = 14;
+/** The window's IBM Plex Sans has wider digits than the Helvetica of a file. */
+const plexDigitExtraPx = sizePx * 0.044;
+
+export function boundsOf({ text, x, y, anchor }: Label, place: "window" | "file" = "window"): Bounds {
+	const widerCount = place === "window" ? text.replaceAll(/\D/g, "").length : 0;
+	const width = trueWidthPx(text, sizePx) + widerCount * plexDigitExtraPx;
 	const left = x - (anchor === "end" ? width : anchor === "middle" ? width / 2 : 0);
 	return { left, right: left + width, top: y - 12, bottom: y + 4 };
 }

@@ -50,7 +50,7 @@ function segmentsOf({ points }: SeenArrow): readonly Bounds[] {
 function expectLegible({ page, boxes, arrows }: Picture): void {
 	for (const { bounds, labels } of boxes) {
 		expect(labels.filter((label) => !contains(bounds, boundsOf(label)))).toEqual([]);
-		expect(pairs(labels.map(boundsOf)).filter(([a, b]) => overlap(a, b))).toEqual([]);
+		expect(pairs(labels.map((label) => boundsOf(label))).filter(([a, b]) => overlap(a, b))).toEqual([]);
 	}
 	const solids = [...boxes.map(({ bounds }) => bounds), ...arrows.map(({ label }) => boundsOf(label))];
 	const badges = arrows.map(badgeOf);
@@ -143,5 +143,5 @@ test("an SVG file holds the picture and every sentence in full, and a program's 
 	for (const [i, { sentence }] of cycle!.edges.entries()) expect(text).toContain(`${i + 1} ${sentence}`);
 	expect(text).toContain(conclusion);
 	const [right, bottom] = [Number(svg.getAttribute("width")) - 20, Number(svg.getAttribute("height")) - 58];
-	expect(labels.filter((label) => !contains({ left: 0, top: 0, right, bottom }, boundsOf(label)))).toEqual([]);
+	expect(labels.filter((label) => !contains({ left: 0, top: 0, right, bottom }, boundsOf(label, "file")))).toEqual([]);
 });

@@ -5,9 +5,9 @@ import { type ArrowLayout, layOutArrows } from "../../../src/drawing/state-timel
 import type { ArrowLine } from "../../../src/drawing/state-timeline/close-up/arrow-lines.ts";
 import { closeUpNote } from "../../../src/drawing/state-timeline/close-up/close-up-note.ts";
 import { stretchedAxis } from "../../../src/drawing/state-timeline/close-up/stretched-axis.ts";
-import { measurePrintText as measure } from "../../../src/drawing/state-timeline/print-font.ts";
 import { linearAxis } from "../../../src/drawing/state-timeline/time-axis.ts";
 import type { StateTimelineData } from "../../../src/drawing/state-timeline/timeline-data.ts";
+import { measurePrintText as measure } from "../../../src/drawing/state-timeline/timeline-style.ts";
 import type { CloseUpSource, FramedCloseUp } from "../../../src/engine/story/close-up/read-close-up.ts";
 import { serviceTables } from "../../../src/os/registry.ts";
 import type { ToldRun } from "../../support/runs/told-run.ts";

@@ -4,9 +4,9 @@
  */
 import { expect, test } from "vitest";
 import type { Kernel } from "../../../src/core/kernel.ts";
-import { measurePrintText } from "../../../src/drawing/state-timeline/print-font.ts";
 import type { StateTimelineData, TimeSpan } from "../../../src/drawing/state-timeline/timeline-data.ts";
 import { layOutStateTimeline, type StateTimelineLayout } from "../../../src/drawing/state-timeline/timeline-layout.ts";
+import { measurePrintText } from "../../../src/drawing/state-timeline/timeline-style.ts";
 import { decodeEvent } from "../../../src/main/export/source.ts";
 import { asMap } from "../../../src/shared/encoding/plain-value.ts";
 import { decodeOrNull } from "../../../src/shared/events/preview.ts";

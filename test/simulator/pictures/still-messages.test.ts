@@ -6,8 +6,8 @@ import { type Box, boxAround, overlapArea } from "../../../src/drawing/geometry/
 import { distance } from "../../../src/drawing/geometry/points.ts";
 import { outlineLab } from "../../../src/drawing/lab-outline.ts";
 import { palettes } from "../../../src/drawing/palette.ts";
+import { estimateWidth } from "../../../src/drawing/text/fonts.ts";
 import { layOutCluster } from "../../../src/drawing/topology/cluster-layout.ts";
-import { estimateWidth } from "../../../src/drawing/topology/item-sizes.ts";
 import { clearOfNumbers } from "../../../src/drawing/topology/message-clearance.ts";
 import { messagePaths } from "../../../src/drawing/topology/small-symbols.ts";
 import { topologySvg } from "../../../src/drawing/topology/topology-svg.ts";

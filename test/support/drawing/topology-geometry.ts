@@ -1,7 +1,8 @@
 /** Checks a topology layout geometrically. It samples the links instead of using the layout's own intersection code. */
 import { type Box, boxAround, contains, overlapArea } from "../../../src/drawing/geometry/boxes.ts";
 import { distance, interpolate, type Point } from "../../../src/drawing/geometry/points.ts";
-import { displayName, estimateWidth } from "../../../src/drawing/topology/item-sizes.ts";
+import { estimateWidth } from "../../../src/drawing/text/fonts.ts";
+import { displayName } from "../../../src/drawing/topology/item-sizes.ts";
 import type { TopologyLayout } from "../../../src/drawing/topology/topology-layout.ts";
 
 const sampleStepPx = 2;

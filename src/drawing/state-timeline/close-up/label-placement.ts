@@ -2,7 +2,8 @@
 import type { Board } from "../../geometry/board.ts";
 import { type Box, boxAround, segmentCrosses } from "../../geometry/boxes.ts";
 import type { Point } from "../../geometry/points.ts";
-import { type MeasureText, truncate, wrapWords } from "../timeline-style.ts";
+import { truncate, widestWordPx, wrapWords } from "../../text/fit.ts";
+import type { MeasureText } from "../timeline-style.ts";
 import type { ArrowLine } from "./arrow-lines.ts";
 
 export const labelRowPx = 12;
@@ -51,7 +52,8 @@ function shapesOf(text: string, measure: MeasureText): readonly Shape[] {
 	const widthPx = measure(text);
 	const breakAt = text.lastIndexOf(", ") + 1;
 	const clauses = [text.slice(0, breakAt), text.slice(breakAt + 1)];
-	const rows = breakAt > 0 ? clauses : wrapWords(text, widthPx * wrapRatio, measure);
+	const rowWidthPx = Math.max(widthPx * wrapRatio, widestWordPx(text, measure));
+	const rows = breakAt > 0 ? clauses : wrapWords(text, rowWidthPx, measure);
 	const shapes: Shape[] = [{ rows: [text], cost: Math.max(0, widthPx - widePx) }];
 	if (rows.length > 1) shapes.push({ rows, cost: costs.extraRow * (rows.length - 1) });
 	if (widthPx > truncatedPx) shapes.push({ rows: [truncate(text, truncatedPx, measure)], cost: costs.truncated });

@@ -14,7 +14,8 @@ import {
 	sizeOf,
 } from "../../geometry/boxes.ts";
 import type { Point } from "../../geometry/points.ts";
-import { estimateWidth, labelSides, lineHeight, notePx, type TopologyStyle } from "../item-sizes.ts";
+import { estimateWidth } from "../../text/fonts.ts";
+import { labelSides, lineHeight, notePx, type TopologyStyle } from "../item-sizes.ts";
 import { boundaryBoxes, touchesWall } from "../link-annotations.ts";
 import type { PlacedVertex, TopologyLayout } from "../topology-layout.ts";
 import { isGroupItem } from "../topology-model.ts";

@@ -2,10 +2,10 @@
 import type { GaugePlace } from "../../../shared/view/outline.ts";
 import { type Box, boxAround, inflate, type Size } from "../../geometry/boxes.ts";
 import { shapeForRole } from "../../node-state.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 import type { Card, GaugeRoom, ShelfRoom } from "../flow-view.ts";
 import {
 	displayName,
-	estimateWidth,
 	groupGrid,
 	groupPaddingPx,
 	type LabelSide,

@@ -4,16 +4,9 @@ import { required } from "../../../shared/errors.ts";
 import type { Calls } from "../../../shared/view/outline.ts";
 import { type Box, boxAround, centreOf, inflate, type Size, sizeOf } from "../../geometry/boxes.ts";
 import { distance, type Point } from "../../geometry/points.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 import type { Frame } from "../flow-view.ts";
-import {
-	displayName,
-	estimateWidth,
-	type LabelSide,
-	labelSides,
-	lineHeight,
-	notePx,
-	type TopologyStyle,
-} from "../item-sizes.ts";
+import { displayName, type LabelSide, labelSides, lineHeight, notePx, type TopologyStyle } from "../item-sizes.ts";
 import { centroid } from "../topology-model.ts";
 import { type Block, canSplit, type Tiers } from "./blocks.ts";
 import { type CardContext, itemPiece, type LabelForm } from "./cards.ts";

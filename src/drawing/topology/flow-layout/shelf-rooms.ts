@@ -2,8 +2,9 @@
 import type { ShelfPlace } from "../../../shared/view/shelves.ts";
 import { type Box, moveBox, type Size } from "../../geometry/boxes.ts";
 import type { Point } from "../../geometry/points.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 import type { PlacedShelf, ShelfRoom } from "../flow-view.ts";
-import { displayName, estimateWidth, lineHeight, notePx, type TopologyStyle } from "../item-sizes.ts";
+import { displayName, lineHeight, notePx, type TopologyStyle } from "../item-sizes.ts";
 
 /** From the most room. The slots wrap at `widthEm`. */
 const shelfForms = {

@@ -2,8 +2,9 @@
 import type { Arrow, ArrowEnd } from "../../../shared/view/shelves.ts";
 import { type Box, boxAround, centreOf, contains, inflate, polylineCrosses } from "../../geometry/boxes.ts";
 import { distance, interpolate, offsetFromLine, type Point, polylineLength } from "../../geometry/points.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 import { sampleCurve } from "../flow-layout/lane-routes.ts";
-import { estimateWidth, labelSides, lineHeight } from "../item-sizes.ts";
+import { labelSides, lineHeight } from "../item-sizes.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 import { trimStart } from "../wiring-layout/link-routes.ts";

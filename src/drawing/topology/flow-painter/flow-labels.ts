@@ -26,8 +26,9 @@ import {
 } from "../../geometry/points.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { DrawingColour } from "../../palette.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 import { firstNodeOf } from "../flow-view.ts";
-import { estimateWidth, notePx } from "../item-sizes.ts";
+import { notePx } from "../item-sizes.ts";
 import { boundaryBoxes, touchesWall } from "../link-annotations.ts";
 import { linkLines, worstState } from "../link-lines.ts";
 import { nodeFrameOf } from "../node-frame.ts";

@@ -5,7 +5,7 @@ import { closed, type Polygon } from "../../geometry/polygons.ts";
 import { drawingLabels } from "../../labels.ts";
 import type { DrawingPalette } from "../../palette.ts";
 import { type Surface, toStroke } from "../../surface.ts";
-import { estimateWidth } from "../item-sizes.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 import type { Painter } from "../node-painter.ts";
 import type { WallLine } from "./corridors.ts";
 import { type Boundary, isInFold, letterRadiusPx } from "./partition-boundary.ts";

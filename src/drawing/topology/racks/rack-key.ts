@@ -3,8 +3,8 @@
 import type { CoreTask } from "../../../shared/view/computer.ts";
 import { boxAround } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 import { paintStyledArrow } from "../flow-painter/arrow-painter.ts";
-import { estimateWidth } from "../item-sizes.ts";
 import type { LegendEntry } from "../legend-entry.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import type { TopologyScene } from "../topology-scene.ts";

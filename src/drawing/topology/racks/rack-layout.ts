@@ -10,18 +10,11 @@ import type { ComputerOutline } from "../../../shared/view/computer.ts";
 import type { LabOutline, NodeGroup } from "../../../shared/view/outline.ts";
 import { type Box, boxAround, centreOf, type Size, sizeOf } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 import { bareItem } from "../flow-layout/cards.ts";
 import { boundsOf, moveItem } from "../flow-layout/pieces.ts";
 import type { Frame } from "../flow-view.ts";
-import {
-	displayName,
-	estimateWidth,
-	groupGrid,
-	groupPaddingPx,
-	lineHeight,
-	type SizeContext,
-	shortenToFit,
-} from "../item-sizes.ts";
+import { displayName, groupGrid, groupPaddingPx, lineHeight, type SizeContext, shortenToFit } from "../item-sizes.ts";
 import { createLayout, type PlacedVertex, placeVerticesAndLinks, type TopologyLayout } from "../topology-layout.ts";
 import { buildModel, globOf, type Item, type ModelOptions, type TopologyModel } from "../topology-model.ts";
 import type { PlacedItem } from "../wiring-layout/placement.ts";

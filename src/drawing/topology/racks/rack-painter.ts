@@ -4,12 +4,14 @@ import { required } from "../../../shared/errors.ts";
 import type { CommandWay } from "../../../shared/view/computer.ts";
 import { areaOf, type Box, centreOf, overlapArea, sizeOf } from "../../geometry/boxes.ts";
 import { drawingLabels } from "../../labels.ts";
+import { widestWordPx, wrapWords } from "../../text/fit.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 import { clockTexts, hasWrongClock, readClocks } from "../clocks/clock-reading.ts";
 import { type ArrowStyle, arrowStyles, paintStyledArrow } from "../flow-painter/arrow-painter.ts";
 import { paintFrameBox, stateOfFrame } from "../flow-painter/frame-painter.ts";
 import { paintToken } from "../flow-painter/shelf-painter.ts";
 import type { Frame } from "../flow-view.ts";
-import { estimateWidth, notePx, shortenToFit } from "../item-sizes.ts";
+import { notePx, shortenToFit } from "../item-sizes.ts";
 import { anchorRatios, type Painter, textRun } from "../node-painter.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
 import { hasOwnFault, type TopologyScene } from "../topology-scene.ts";
@@ -91,13 +93,13 @@ function paintRackCards(painter: Painter, view: RackView, scene: TopologyScene):
 
 /** The first wording that fits on one line or on two. */
 function wrapStep(number: number, wordings: readonly string[], widthEm: number): readonly string[] {
-	const layouts = wordings.flatMap((wording) => {
-		const text = `${number}. ${wording}`;
-		if (text.includes("\n")) return [text.split("\n")];
-		const spaces = [...text.matchAll(/ /g)].slice(1).toReversed();
-		return [[text], ...spaces.map(({ index }) => [text.slice(0, index), text.slice(index + 1)])];
-	});
-	return layouts.find((lines) => lines.every((line) => estimateWidth(line, 1) <= widthEm)) ?? [`${number}.`];
+	const measure = (line: string): number => estimateWidth(line, 1);
+	const fitting = wordings
+		.map((wording) => `${number}. ${wording}`)
+		.filter((text) => widestWordPx(text, measure) <= widthEm)
+		.map((text) => wrapWords(text, widthEm, measure))
+		.find((lines) => lines.length <= 2 && lines[0] !== `${number}.`);
+	return fitting ?? [`${number}.`];
 }
 
 function placeSteps({ header }: RackView, { first, second, third }: CommandWay, sizePx: number): readonly PlacedText[] {

@@ -6,8 +6,9 @@ import { areaOf, type Box, centreOf, inflate, sizeOf } from "../../geometry/boxe
 import { nodeTones } from "../../node-state.ts";
 import type { DrawingColour } from "../../palette.ts";
 import { type Stroke, toStroke } from "../../surface.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 import { paintToken } from "../flow-painter/shelf-painter.ts";
-import { displayName, estimateWidth, notePx } from "../item-sizes.ts";
+import { displayName, notePx } from "../item-sizes.ts";
 import { dimOpacity, type Painter, paintNode, textRun } from "../node-painter.ts";
 import type { TopologyScene } from "../topology-scene.ts";
 import { circlePoints } from "../wiring-layout/rings.ts";

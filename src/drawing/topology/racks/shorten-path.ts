@@ -1,5 +1,7 @@
 /** Fits the path of a file into a width. Pure. */
-import { estimateWidth, shortenToFit } from "../item-sizes.ts";
+
+import { estimateWidth } from "../../text/fonts.ts";
+import { shortenToFit } from "../item-sizes.ts";
 
 /** Drops directories from the front, and only then the end of the file's name. */
 export function shortenPath(path: string, widthEm: number): string {

@@ -3,21 +3,13 @@
 import type { Story } from "../../../shared/story/story.ts";
 import type { LabOutline } from "../../../shared/view/outline.ts";
 import type { Size } from "../../geometry/boxes.ts";
-import type { TextStyle } from "../../surface.ts";
 import { element, svgDocument } from "../../svg.ts";
 import { SvgSurface } from "../../svg-surface.ts";
-import { estimateWidth } from "../item-sizes.ts";
+import { fonts } from "../../text/fonts.ts";
 import { paintBoundaryLabel } from "../partition/partition-painter.ts";
 import type { TopologyLayout } from "../topology-layout.ts";
-import {
-	describeTopology,
-	drawingFonts,
-	type ExportLayoutOptions,
-	layOutForExport,
-	type TopologySvgInput,
-} from "../topology-svg.ts";
+import { describeTopology, type ExportLayoutOptions, layOutForExport, type TopologySvgInput } from "../topology-svg.ts";
 import { findUnusedNodes } from "../unused-nodes.ts";
-import { regularWidthRatio } from "./story-layout.ts";
 import { paintStory } from "./story-painter.ts";
 
 interface PrintedStoryInput
@@ -42,13 +34,6 @@ const printScale = 0.73;
 /** Larger symbols would take the room of the arrows and bubbles. */
 const radiusMax = 22;
 
-/** Measures as the layout does. With the coarser estimate of its base class, the text of bubbles would shrink. */
-class PrintSurface extends SvgSurface {
-	override widthOf(text: string, { sizePx, weight }: Pick<TextStyle, "sizePx" | "weight">): number {
-		return estimateWidth(text, sizePx) * (weight === undefined ? regularWidthRatio : 1);
-	}
-}
-
 /** Growing sets of nodes to leave out: none, those that the story does not mention, those without an arrow or bubble. */
 function omissionsOf({ plan, story: { arrows, reasons, notes } }: PrintedStoryInput): readonly (readonly number[])[] {
 	const actors = [...arrows.flatMap(({ from, to }) => [from, to]), ...reasons.map(({ node }) => node)];
@@ -70,13 +55,13 @@ function paint(input: PrintedStoryInput, fitted: TopologyLayout, size: Size): st
 	const { plan, view, scene, story, palette, id } = input;
 	const { title } = story;
 	const layout = { ...fitted.withPartition(view.partition), spreadClient: undefined };
-	const painter = { surface: new PrintSurface(id), palette, layout };
+	const painter = { surface: new SvgSurface(id, fonts.drawing), palette, layout };
 	paintStory(painter, scene, { story });
 	paintBoundaryLabel(painter);
 	const description = describeTopology({ plan, layout, heading: { title, details: [] }, told: { story } }, scene);
 	return svgDocument(
 		{ widthPx: size.width, heightPx: size.height, title, description, background: palette.paper, id },
-		element("g", { transform: `scale(${printScale})`, "font-family": drawingFonts }, painter.surface.take()),
+		element("g", { transform: `scale(${printScale})`, "font-family": fonts.drawing.family }, painter.surface.take()),
 		true,
 	);
 }

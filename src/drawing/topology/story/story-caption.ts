@@ -1,8 +1,8 @@
 /** The words of a story below its picture in a file: the title, and the numbered sentences or else the reason. Pure. */
 import { reasonText, type Story, type StorySentence } from "../../../shared/story/story.ts";
 import type { DrawingColour, DrawingPalette } from "../../palette.ts";
-import type { Surface } from "../../surface.ts";
-import { wrapText } from "../../svg.ts";
+import { measureOn, type Surface } from "../../surface.ts";
+import { wrapWords } from "../../text/fit.ts";
 
 const titleFont = { sizePx: 16, weight: 700 };
 const sentenceFont = { sizePx: 15 };
@@ -25,8 +25,14 @@ export function paintStoryCaption(
 	const texts = sentences.length > 0 ? sentences.map(({ text }) => text) : reasons.map(reasonText);
 	const baselineOf = (rowTop: number, sizePx: number): number => rowTop + rowPx / 2 + sizePx * 0.35;
 	const textLeft = sentences.length === 0 ? left : left + rowPx + gapPx;
-	surface.text(title, { ...titleFont, x: left, y: baselineOf(top, titleFont.sizePx), fill: palette.ink });
-	let bottom = top + rowPx;
+	let bottom = top;
+	const paintRows = (text: string, font: typeof sentenceFont, x: number): void => {
+		for (const row of wrapWords(text, right - x, measureOn(surface, font))) {
+			surface.text(row, { ...font, x, y: baselineOf(bottom, font.sizePx), fill: palette.ink });
+			bottom += rowPx;
+		}
+	};
+	paintRows(title, titleFont, left);
 	for (const [position, text] of texts.entries()) {
 		bottom += gapPx;
 		const sentence = sentences[position];
@@ -36,15 +42,7 @@ export function paintStoryCaption(
 			surface.rect(badge, { fill: palette[badgeColourOf(sentence)] });
 			surface.text(String(sentence.number), { ...badgeFont, ...place, anchor: "middle", fill: palette.raised });
 		}
-		for (const row of wrapText(text, sentenceFont.sizePx, right - textLeft)) {
-			surface.text(row, {
-				...sentenceFont,
-				x: textLeft,
-				y: baselineOf(bottom, sentenceFont.sizePx),
-				fill: palette.ink,
-			});
-			bottom += rowPx;
-		}
+		paintRows(text, sentenceFont, textLeft);
 	}
 	return bottom;
 }

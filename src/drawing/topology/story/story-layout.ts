@@ -18,7 +18,8 @@ import {
 	type Size,
 } from "../../geometry/boxes.ts";
 import { distance, endOf, interpolate, offsetFromLine, type Point, pointAlong } from "../../geometry/points.ts";
-import { estimateWidth } from "../item-sizes.ts";
+import { widestWordPx, wrapWords } from "../../text/fit.ts";
+import { estimateWidth, fonts, measureIn } from "../../text/fonts.ts";
 import type { ToldArrow } from "./story-scene.ts";
 import {
 	type Backdrop,
@@ -79,10 +80,9 @@ export interface StoryLayout {
 
 export const bubbleEm = { padding: 0.7, line: 1.3 };
 const badgeEm = 1.55;
-/** Regular text is narrower than the bold text that the estimate is for. */
-export const regularWidthRatio = 0.93;
+const bubbleWidthsEm = [19, 14, 10, 27];
 /** The forms of a bubble, the preferred first. Its font is given in multiples of that of the labels. */
-const bubbleForms = [1.15, 1, 0.88].flatMap((fontRatio) => [19, 14, 10, 27].map((widthEm) => ({ fontRatio, widthEm })));
+const bubbleForms = [1.15, 1, 0.88].flatMap((fontRatio) => bubbleWidthsEm.map((widthEm) => ({ fontRatio, widthEm })));
 const bubbleFontPxMin = 13;
 const tailPx = 24;
 const tailHalfWidthPx = 11;
@@ -247,14 +247,11 @@ function labelGroups(arrows: readonly DrawnArrow[]): readonly (readonly DrawnArr
 	});
 }
 
-function wrap(text: string, widthEm: number): readonly string[] {
-	const lines: string[] = [];
-	for (const word of text.split(" ").filter((each) => each !== "")) {
-		const longer = `${lines.at(-1)} ${word}`;
-		if (lines.length > 0 && estimateWidth(longer, 1) <= widthEm) lines[lines.length - 1] = longer;
-		else lines.push(word);
-	}
-	return lines;
+/** A word such as a node's name widens a narrow bubble, and is broken only if it exceeds the widest. */
+function bubbleLines(text: string, widthEm: number): readonly string[] {
+	const measure = measureIn(fonts.drawing.bold, 1);
+	const wordEm = Math.min(widestWordPx(text, measure), Math.max(...bubbleWidthsEm));
+	return wrapWords(text, Math.max(widthEm, wordEm), measure);
 }
 
 function placeBubble(board: StoryBoard, owner: StoryReason, node: Box, backdrop: StoryBackdrop): Bubble {
@@ -262,10 +259,10 @@ function placeBubble(board: StoryBoard, owner: StoryReason, node: Box, backdrop:
 		backdrop.frames.some((frame) => overlapArea(frame, box) > 0) ? costs.line : 0;
 	const candidates = bubbleForms.flatMap(({ fontRatio, widthEm }, rank) => {
 		const fontPx = Math.max(bubbleFontPxMin, backdrop.fontPx * fontRatio);
-		const [headline, detail] = [wrap(owner.headline, widthEm), wrap(owner.detail, widthEm)];
+		const [headline, detail] = [bubbleLines(owner.headline, widthEm), bubbleLines(owner.detail, widthEm)];
 		const lines = [...headline, ...detail];
-		const widthsPx = lines.map(
-			(line, row) => estimateWidth(line, fontPx) * (row < headline.length ? 1 : regularWidthRatio),
+		const widthsPx = lines.map((line, row) =>
+			estimateWidth(line, fontPx, row < headline.length ? fonts.drawing.bold : fonts.drawing.regular),
 		);
 		const size = {
 			width: Math.max(...widthsPx) + fontPx * bubbleEm.padding * 2,

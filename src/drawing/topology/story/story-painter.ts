@@ -13,8 +13,9 @@ import {
 import { distance } from "../../geometry/points.ts";
 import type { DrawingPalette } from "../../palette.ts";
 import { type Surface, toStroke } from "../../surface.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 import { boundsOf } from "../flow-layout/pieces.ts";
-import { estimateWidth, notePx } from "../item-sizes.ts";
+import { notePx } from "../item-sizes.ts";
 import { markSizePx, placeLinkMarks } from "../link-annotations.ts";
 import { drawnSwitches, linkLines, worstState } from "../link-lines.ts";
 import type { Painter } from "../node-painter.ts";
@@ -134,7 +135,7 @@ function paintBubble({ surface, palette }: Painter, bubble: Bubble, hasTail: boo
 	];
 	for (const style of styles) surface.rect(areaOf(box, fontPx * 0.55), style);
 	if (hasTail) for (const style of styles) surface.lines([toStroke(tail)], style);
-	// A file may be shown with a wider font than the layout assumes.
+	// A canvas measures the real font, which may be wider than the layout assumes.
 	const widestPx = Math.max(...lines.map((line) => surface.widthOf(line, { sizePx: fontPx })));
 	const sizePx = fontPx * Math.min(1, (box.right - box.left - fontPx * bubbleEm.padding * 2) / widestPx);
 	for (const [row, line] of lines.entries())

@@ -25,7 +25,7 @@ import {
 	startOf,
 } from "../../geometry/points.ts";
 import { isInside, type Polygon } from "../../geometry/polygons.ts";
-import { estimateWidth } from "../item-sizes.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 
 export { nearestIn };
 

@@ -6,10 +6,10 @@
 import { required } from "../../../shared/errors.ts";
 import { type Box, boundingBox, centreOf, type Size } from "../../geometry/boxes.ts";
 import { distance, type Point, polylineLength } from "../../geometry/points.ts";
+import { estimateWidth } from "../../text/fonts.ts";
 import {
 	beadLegendPx,
 	beadSize,
-	estimateWidth,
 	hubSize,
 	type ItemSize,
 	itemSize,

@@ -5,6 +5,8 @@
 
 import { pagePalette } from "../../../drawing/palette.ts";
 import { stateTimelineSvg } from "../../../drawing/state-timeline/state-timeline-svg.ts";
+import { wrapWords } from "../../../drawing/text/fit.ts";
+import { fonts, type Measure, measureIn } from "../../../drawing/text/fonts.ts";
 import type { Story } from "../../../shared/story/story.ts";
 import { formatAccountTime, formatTimeRange } from "../../../shared/time-text.ts";
 import { buildHeading, filteredNodes } from "../drawings.ts";
@@ -23,8 +25,10 @@ interface Part {
 	readonly heightPx: number;
 }
 
-/** The mean width of a character, with an allowance for the ends of lines. */
-const characterEm = { prose: 0.47, code: 0.56 };
+/** The share of a line that regular text is assumed to fill, because some words are bold. */
+const lineFillRatio = 0.96;
+/** As in `report-style.ts`. */
+const codeFontRatio = 0.88;
 const paragraphGapPx = 3;
 /** An exported timeline is 700 units wide. */
 const timelineScale = sheet.widthPx / 700;
@@ -37,9 +41,9 @@ function paragraphsHeightPx(
 	html: string,
 	{
 		widthPx = sheet.widthPx,
-		characterPx = sheet.fontPx * characterEm.prose,
+		measure = measureIn(fonts.print.regular, sheet.fontPx),
 		linePx = sheet.linePx,
-	}: Partial<Record<"widthPx" | "characterPx" | "linePx", number>> = {},
+	}: { readonly widthPx?: number; readonly measure?: Measure; readonly linePx?: number } = {},
 ): number {
 	let heightPx = 0;
 	for (const [paragraph] of html.matchAll(/<p\b.*?<\/p>/gs)) {
@@ -47,7 +51,8 @@ function paragraphsHeightPx(
 			.replace(/<[^>]*>/g, "")
 			.replace(/&#?\w+;/g, "&")
 			.split("\n");
-		for (const line of lines) heightPx += Math.max(1, Math.ceil((line.length * characterPx) / widthPx)) * linePx;
+		for (const line of lines)
+			heightPx += Math.max(1, wrapWords(line, widthPx * lineFillRatio, measure).length) * linePx;
 		heightPx += paragraphGapPx;
 	}
 	return heightPx;
@@ -60,7 +65,7 @@ function sectionPart(html: string, measures?: Parameters<typeof paragraphsHeight
 function headerPart(data: ReportData, told: ToldFailure | undefined): Part {
 	const facts = factsLine(data) + damageLine(data);
 	const result = resultLine(data, told?.check ?? null);
-	const resultMeasures = { characterPx: sheet.resultFontPx * characterEm.prose, linePx: sheet.resultLinePx };
+	const resultMeasures = { measure: measureIn(fonts.print.regular, sheet.resultFontPx), linePx: sheet.resultLinePx };
 	return {
 		html: htmlElement("header", [titleRow(data), facts, result].join("\n")),
 		heightPx: sheet.titleLinePx + paragraphsHeightPx(facts) + paragraphsHeightPx(result, resultMeasures),
@@ -117,7 +122,9 @@ export function firstPage(data: ReportData, told: ToldFailure | undefined, figur
 		...(told ? [causeAndFixPart(data, told)] : []),
 	];
 	const written = [sectionPart(notesSection(data)), sectionPart(answersSection(data))];
-	const rerun = sectionPart(rerunSection(data), { characterPx: sheet.fontPx * characterEm.code });
+	const rerun = sectionPart(rerunSection(data), {
+		measure: measureIn(fonts.mono.regular, sheet.fontPx * codeFontRatio),
+	});
 	const roomPx = sheet.heightPx - sheet.headingPx - heightOf([...above, ...failure, rerun]);
 	// Notes that need a second page anyway come last, and take nothing from the timeline.
 	const doNotesFit = roomPx - heightOf(written) >= timelineHeightPx.min;

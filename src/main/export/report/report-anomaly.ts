@@ -7,6 +7,7 @@ import { anomalyLegend, anomalyTitle, transactionText } from "../../../drawing/a
 import { pagePalette } from "../../../drawing/palette.ts";
 import { svgDocument } from "../../../drawing/svg.ts";
 import { SvgSurface } from "../../../drawing/svg-surface.ts";
+import { fonts } from "../../../drawing/text/fonts.ts";
 import { figure, htmlElement, text } from "./report-html.ts";
 
 const widthPxWanted = 440;
@@ -19,8 +20,8 @@ export function anomalyFigure({ anomaly: stored }: RecordedCheckResult, position
 	const { data: anomaly } = anomalyView.safeParse(stored);
 	if (anomaly === undefined) return "";
 	const id = `anomaly-${position + 1}`;
-	const layout = layOutAnomaly(anomaly, widthPxWanted);
-	const surface = new SvgSurface(id);
+	const layout = layOutAnomaly(anomaly, widthPxWanted, fonts.print);
+	const surface = new SvgSurface(id, fonts.print);
 	paintAnomaly(surface, layout, pagePalette);
 	const title = anomalyTitle(anomaly);
 	const description = anomaly.transactions.map(transactionText).join(". ");

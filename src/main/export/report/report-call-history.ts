@@ -5,6 +5,7 @@ import { historyCallText, layOutHistory, paintHistory } from "../../../drawing/c
 import { pagePalette } from "../../../drawing/palette.ts";
 import { svgDocument } from "../../../drawing/svg.ts";
 import { SvgSurface } from "../../../drawing/svg-surface.ts";
+import { fonts } from "../../../drawing/text/fonts.ts";
 import { figure, htmlElement, text } from "./report-html.ts";
 
 const widthPx = 900;
@@ -17,8 +18,8 @@ export function callHistoryFigure({ history: stored }: RecordedCheckResult, posi
 	const { data: history } = callHistoryView.safeParse(stored);
 	if (history === undefined) return "";
 	const id = `history-${position + 1}`;
-	const layout = layOutHistory(history, widthPx);
-	const surface = new SvgSurface(id);
+	const layout = layOutHistory(history, widthPx, fonts.print);
+	const surface = new SvgSurface(id, fonts.print);
 	paintHistory(surface, layout, pagePalette);
 	const title = `Requests for ${history.key}`;
 	const description = "A bar lasts from a request to its answer. Numbered bars conflict. A dashed arrow has no answer.";

@@ -12,7 +12,8 @@ import {
 	type Size,
 } from "../../../drawing/geometry/boxes.ts";
 import { distance, type Point, pointAlong } from "../../../drawing/geometry/points.ts";
-import { displayName, estimateWidth, labelSides, lineHeight } from "../../../drawing/topology/item-sizes.ts";
+import { estimateWidth } from "../../../drawing/text/fonts.ts";
+import { displayName, labelSides, lineHeight } from "../../../drawing/topology/item-sizes.ts";
 import { placeLinkLabels } from "../../../drawing/topology/link-annotations.ts";
 import { plainLine } from "../../../drawing/topology/link-lines.ts";
 import {

@@ -10,7 +10,7 @@ import {
 import { nameColumnPx } from "../../../drawing/event-timeline/timeline-scene.ts";
 import type { DiagramArrow } from "../../../drawing/event-timeline/timeline-types.ts";
 import { pagePalette as palette } from "../../../drawing/palette.ts";
-import { estimateWidth } from "../../../drawing/topology/item-sizes.ts";
+import { estimateWidth } from "../../../drawing/text/fonts.ts";
 import type { FactHistory } from "../../../shared/view/view.ts";
 import { Painted } from "../../drawing/Painted.tsx";
 import { strings } from "../../strings.ts";

@@ -9,7 +9,7 @@ import {
 	isRunBlock,
 	type LessonProgress,
 } from "../../../../src/application/lesson/progress/progress.ts";
-import { textWidth } from "../../../../src/drawing/svg.ts";
+import { estimateWidth } from "../../../../src/drawing/text/fonts.ts";
 import { readLesson } from "../../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { isFaultHidden } from "../../../../src/renderer/features/lessons/hidden-fault.ts";
 import { isDescribed, shownBlocks } from "../../../../src/renderer/features/lessons/shown-blocks.ts";
@@ -42,7 +42,7 @@ vi.mock("../../../../src/renderer/views/drawing/use-run-facts.ts", () => import(
 vi.mock("../../../../src/renderer/views/caption-feed.ts", () => import("./loading-hooks.ts"));
 vi.mock("../../../../src/renderer/drawing/canvas.ts", async (importOriginal) => ({
 	...(await importOriginal<object>()),
-	measureTextWidth: (text: string) => textWidth(text, 17),
+	measureTextWidth: (text: string) => estimateWidth(text, 17),
 }));
 // The stage of a 1280x720 window.
 vi.mock("../../../../src/renderer/views/drawing/use-drawing-size.ts", () => ({

@@ -1,10 +1,11 @@
 /** Paints the frames of a clip: the status sentence, the cluster with its legend and a note, the terminal and the time. */
 import type { Size } from "../../../../../drawing/geometry/boxes.ts";
 import type { DrawingPalette } from "../../../../../drawing/palette.ts";
+import { measureOn } from "../../../../../drawing/surface.ts";
+import { truncate } from "../../../../../drawing/text/fit.ts";
 import type { LegendEntry } from "../../../../../drawing/topology/legend.ts";
 import type { TopologyLayout } from "../../../../../drawing/topology/topology-layout.ts";
 import { paintCluster } from "../../../../../drawing/topology/topology-svg.ts";
-import { wrapUserText } from "../../../../../drawing/user-text.ts";
 import { required } from "../../../../../shared/errors.ts";
 import { formatListedTime } from "../../../../../shared/time-text.ts";
 import { measureTextWidth } from "../../../../drawing/canvas.ts";
@@ -156,8 +157,8 @@ export class ClipCanvas {
 		const y = top + timeBar.heightPx / 2;
 		const font = { sizePx: timeBar.fontPx, weight: 600, y: y + timeBar.fontPx * 0.35, fill: palette.ink };
 		surface.rect({ x: 0, y: top, width: this.size.width, height: timeBar.heightPx }, { fill: palette.surface });
-		const measure = (text: string): number => surface.widthOf(text, font);
-		const [name = ""] = wrapUserText(title, { widthPx: timeBar.titlePx, linesMax: 1, measure }).lines;
+		const measure = measureOn(surface, font);
+		const name = truncate(title, timeBar.titlePx, measure);
 		surface.text(name, { ...font, x: marginPx * 1.5 });
 		const clockX = Math.round(marginPx * 1.5 + measure(name) + timeBar.clockPx);
 		const lengthUs = range.toUs - range.fromUs;

@@ -1,0 +1,8 @@
+/** The writing direction of a text that a user has written. Pure. */
+
+const rightToLeftLetter = /[\p{Script=Arabic}\p{Script=Hebrew}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}]/u;
+
+/** By its first letter, as `dir="auto"` decides. */
+export function isRightToLeft(text: string): boolean {
+	return rightToLeftLetter.test(/\p{L}/u.exec(text)?.[0] ?? "");
+}
