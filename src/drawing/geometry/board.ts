@@ -61,14 +61,19 @@ export class Board {
 		let best = { candidate: required(candidates[0], "a place for a label"), cost: Number.POSITIVE_INFINITY };
 		for (const candidate of candidates.toSorted((a, b) => a.cost - b.cost)) {
 			if (candidate.cost >= best.cost) break;
-			const padded = inflate(candidate.box, this.#marginPx);
-			const coveredPx2 = this.#taken.reduce((sum, other) => sum + overlapArea(padded, other), 0);
-			const costMin = candidate.cost + costs.ofCovering(coveredPx2);
+			const costMin = candidate.cost + costs.ofCovering(this.#coveredPx2(candidate.box));
 			if (costMin >= best.cost) continue;
 			const cost = costMin + costs.ofSurroundings(candidate, best.cost - costMin);
 			if (cost < best.cost) best = { candidate, cost };
 		}
 		return best.candidate;
+	}
+
+	#coveredPx2(box: Box): number {
+		const padded = inflate(box, this.#marginPx);
+		let coveredPx2 = 0;
+		for (const other of this.#taken) coveredPx2 += overlapArea(padded, other);
+		return coveredPx2;
 	}
 }
 
