@@ -6,6 +6,7 @@
 import type { LinkDirection } from "../shared/command/addresses.ts";
 import { describeFaults } from "../shared/command/fault-events.ts";
 import { isPlannedValue, parseLinkProperty } from "../shared/command/link-properties.ts";
+import { required } from "../shared/errors.ts";
 import { ClockSteps, labDriftPpm } from "../shared/events/clock-steps.ts";
 import type { DecodedEvent } from "../shared/events/event-record.ts";
 import type { EventKind } from "../shared/events/event-schema.ts";
@@ -13,7 +14,6 @@ import { faultChangeOf } from "../shared/events/node-faults.ts";
 import { decodeOrNull } from "../shared/events/preview.ts";
 import type { Plan } from "../shared/plan/plan.ts";
 import { changeText, driftText, factorText, jumpText } from "./band-amounts.ts";
-import { required } from "../shared/errors.ts";
 
 export const bandKinds = ["down", "paused", "slow", "drift", "jump", "partition", "cut", "clogged", "changed"] as const;
 export type BandKind = (typeof bandKinds)[number];

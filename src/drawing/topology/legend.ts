@@ -19,7 +19,7 @@ import { displayName } from "./item-sizes.ts";
 import type { LegendEntry } from "./legend-entry.ts";
 import { drawnSwitches, linkLines } from "./link-lines.ts";
 import { bundleWidthPx, detourPaths } from "./link-painter.ts";
-import { paintArrow, paintDetourBand, paintLinkMark, paintStrand } from "./link-symbols.ts";
+import { paintDetourBand, paintLinkArrowhead, paintLinkMark, paintStrand } from "./link-symbols.ts";
 import { hasSuspicionBadge, isTroubled, paintRings, suspicionStateOf } from "./node-painter.ts";
 import { paintAlertBadge, paintNodeSymbol, paintStateBadge, roleSymbolKey } from "./node-symbol.ts";
 import { noGroup } from "./partition/partition-groups.ts";
@@ -119,11 +119,11 @@ const entries = {
 	letter: icon(labels.letter, (surface, palette) => paintGroupLetter(surface, 0, { ...origin, radius: 8 }, palette)),
 	oneWay: line(labels.oneWay, (surface, palette) => {
 		paintStrand(surface, sampleLine, { state: "up", widthPx: 1.8, opacity: 1 }, palette);
-		paintArrow(surface, sampleLine, 0.9, palette.faint);
+		paintLinkArrowhead(surface, sampleLine, 0.9, palette.faint);
 	}),
 	detour: line(labels.detour, (surface, palette) => {
 		paintDetourBand(surface, [sampleLine], palette);
-		paintArrow(surface, sampleLine, 0.68, palette.message);
+		paintLinkArrowhead(surface, sampleLine, 0.68, palette.message);
 	}),
 	bundle: line(labels.bundle, (surface, palette) =>
 		paintStrand(surface, sampleLine, { state: "up", widthPx: bundleWidthPx, opacity: 1 }, palette),

@@ -5,7 +5,7 @@ import { linkTones } from "../node-state.ts";
 import { toStroke } from "../surface.ts";
 import { labelRowGapPx, markSizePx, placeLinkLabels, placeLinkMarks } from "./link-annotations.ts";
 import { type LinkLine, linkLines, plainEdgesMax, sharedLines, worstState } from "./link-lines.ts";
-import { paintArrow, paintDetourBand, paintLinkMark, paintStrand, strandColour } from "./link-symbols.ts";
+import { paintDetourBand, paintLinkArrowhead, paintLinkMark, paintStrand, strandColour } from "./link-symbols.ts";
 import { dimOpacity, type Painter, textRun } from "./node-painter.ts";
 import type { TopologyLayout } from "./topology-layout.ts";
 import type { TopologyScene } from "./topology-scene.ts";
@@ -38,7 +38,7 @@ function paintLine({ surface, palette, layout }: Painter, line: LinkLine): void 
 		const widthPx = kind === "edge" && linkCount > 1 ? bundleWidthPx : singleWidthPx;
 		const opacity = Math.min(isDimmed ? dimOpacity : 1, state === "up" ? upOpacity : 1);
 		paintStrand(surface, points, { state, widthPx, opacity }, palette);
-		if (isOneWay) paintArrow(surface, points, arrowRatios.oneWay, strandColour(state, palette));
+		if (isOneWay) paintLinkArrowhead(surface, points, arrowRatios.oneWay, strandColour(state, palette));
 	}
 }
 
@@ -78,7 +78,7 @@ export function paintLinks(painter: Painter, scene: TopologyScene, paintBetween:
 	for (const line of lines.filter(standsOut)) paintLine(painter, line);
 	for (const { trunk } of scene.isQuiet ? [] : sharedLines(layout, scene))
 		surface.circle(trunk[1].x, trunk[1].y, portRadiusPx, { fill: palette.faint });
-	for (const points of detours) paintArrow(surface, points, arrowRatios.detour, palette.message);
+	for (const points of detours) paintLinkArrowhead(surface, points, arrowRatios.detour, palette.message);
 	const marks = placeLinkMarks(layout, lines);
 	for (const { state, at, isSmall } of marks)
 		paintLinkMark(surface, state, { ...at, sizePx: markSizePx(layout) * (isSmall ? smallMarkRatio : 1) }, palette);

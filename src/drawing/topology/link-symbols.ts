@@ -58,7 +58,7 @@ export function paintStrand(
 }
 
 /** An arrowhead on a line, pointing to its end. */
-export function paintArrow(surface: Surface, points: readonly Point[], ratio: number, colour: string): void {
+export function paintLinkArrowhead(surface: Surface, points: readonly Point[], ratio: number, colour: string): void {
 	const { corners } = arrowhead([pointAlong(points, ratio - arrowLengthRatio), pointAlong(points, ratio)], smallHead);
 	surface.lines([toStroke(corners)], { fill: colour, stroke: colour, widthPx: 1.5 }, true);
 }
