@@ -1,12 +1,11 @@
 /** The geometry of real stories, at the sizes that the drawing has in the window. */
 import { describe, expect, test } from "vitest";
-import { type Box, overlapArea } from "../../../src/drawing/geometry/boxes.ts";
+import { type Box, nearestIn, overlapArea } from "../../../src/drawing/geometry/boxes.ts";
 import { distance, interpolate, type Point } from "../../../src/drawing/geometry/points.ts";
 import { closed } from "../../../src/drawing/geometry/polygons.ts";
 import { placeLinkMarks } from "../../../src/drawing/topology/link-annotations.ts";
 import { edgeLines } from "../../../src/drawing/topology/link-lines.ts";
 import { quietScene, symbolBoxOf } from "../../../src/drawing/topology/story/story-scene.ts";
-import { nearestIn } from "../../../src/drawing/topology/story/walkthrough-layout.ts";
 import type { Story } from "../../../src/shared/story/story.ts";
 import { drawStory } from "../../support/drawing/story-picture.ts";
 import { labPlan } from "../../support/runs/lab-run.ts";

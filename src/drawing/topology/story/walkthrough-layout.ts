@@ -27,8 +27,6 @@ import {
 import { isInside, type Polygon } from "../../geometry/polygons.ts";
 import { estimateWidth } from "../../text/fonts.ts";
 
-export { nearestIn };
-
 /** The drawing under the arrows. */
 export interface Backdrop {
 	readonly size: Size;
