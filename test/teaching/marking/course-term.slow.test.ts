@@ -235,9 +235,10 @@ test("removing an assignment from its course keeps its marks, and adding it repo
 	);
 	expect(await resultOf(first, "Ben Okoro")).toMatchObject({ points: 5 });
 	await setClass(list, { lateRule: noLateRule });
-	expect(await client.call("coursePlans.edit", { course, edit: { kind: "add", item } })).toMatchObject({
-		effects: [{ changes: [{ student: "Ben Okoro", before: 5, after: 6 }] }],
-	});
+	const { effects } = await client.call("coursePlans.edit", { course, edit: { kind: "add", item } });
+	expect(effects).toMatchObject([{ changes: [{ student: "Ben Okoro", before: 5, after: 6 }] }]);
+	await client.call("coursePlans.edit", { course, edit: { kind: "add", item }, confirmed: effects });
+	expect(await resultOf(first, "Ben Okoro")).toMatchObject({ points: 6 });
 	await setClass(list);
 	await client.call("teaching.delete", { id: course });
 	expect(await resultOf(first, "Ben Okoro")).toMatchObject({ points: 5 });
