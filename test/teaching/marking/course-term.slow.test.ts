@@ -15,6 +15,7 @@ import { deriveClassResults, type StudentResult } from "../../../src/application
 import type { Change } from "../../../src/application/marking/overrides.ts";
 import { noLateRule } from "../../../src/application/marking/rules.ts";
 import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
+import { buildPageFirst } from "../../browser/one-file/page-fixture.ts";
 import { openKey, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
 import { createHandIn, goodAnswers, makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { CourseAuthor } from "../../support/teaching/course.ts";
@@ -31,6 +32,7 @@ let client: LabClient;
 let author: CourseAuthor;
 let course: string;
 
+buildPageFirst();
 beforeEach(async () => {
 	lab = testLab();
 	client = lab.connectClient();
