@@ -65,3 +65,17 @@ test("one side's new question and the other's added question both count, and can
 	lecturer.folder.correct({ question: "one-link/leaders", answer: "1" });
 	expect(await lecturer.totals()).toEqual([4, 6]);
 });
+
+test("the same rewording on both sides does not turn one side's corrected answer into a conflict", async () => {
+	const reworded = lesson.replace("majorty", "majority");
+	const lecturer = await publish(reworded.replace("answer=2", "answer=1"), { confirmed: ["one-link/failures"] });
+	const assistant = await publish(reworded);
+	expect(assistant.key.assignment).toEqual(lecturer.key.assignment);
+	assistant.receive(handIn("Ada", assistant, { failures: "1" }));
+	expect(await assistant.totals()).toEqual([0]);
+	const [fromLecturer, fromAssistant] = [lecturer.save(), assistant.save()];
+	expect(listConflicts(await assistant.merge(fromLecturer))).toEqual([]);
+	expect(await assistant.totals()).toEqual([2]);
+	expect(listConflicts(await lecturer.merge(fromAssistant))).toEqual([]);
+	expect(lecturer.key.parts[0]?.cases).toEqual(assistant.key.parts[0]?.cases);
+});

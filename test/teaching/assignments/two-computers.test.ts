@@ -5,6 +5,7 @@
 import { mkdtempSync, readFileSync } from "node:fs";
 import { afterAll, expect, onTestFailed, test } from "vitest";
 import type { AnswerDecision, AssignmentKey } from "../../../src/application/assignment/assignment.ts";
+import { copyKey } from "../../../src/application/assignment/copy-key.ts";
 import { compareAssignments } from "../../../src/application/assignment/lineage.ts";
 import { sides } from "../../../src/application/assignment/replaced-values.ts";
 import { listCorrectableQuestions } from "../../../src/application/marking/correctable-questions.ts";
@@ -311,7 +312,9 @@ test.each(firstSeeds(4, 300))("seed %i: both computers end with the marks that t
 		facts.set(`full points ${id}`, false);
 	}
 	const lesson = writeLesson({ count: written(1), pick: written(2), rank: written(3) });
-	const term = new Term(seed, await makeTestAssignment({ seeds: 1, lesson }), facts);
+	// The id decides the order of items and ties between editions, so it must follow from the seed too.
+	const key = copyKey(await makeTestAssignment({ seeds: 1, lesson }), seed.toString(16).padStart(16, "0"));
+	const term = new Term(seed, key, facts);
 	onTestFailed(() => void process.stderr.write(`${term.steps.join("\n")}\n`));
 	term.begin();
 	for (let step = 0; step < stepCount; step++) await term.step();

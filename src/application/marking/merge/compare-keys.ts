@@ -38,6 +38,23 @@ function listSupersededAnswers(key: AssignmentKey, current: KeyValue): readonly 
 	});
 }
 
+/**
+ * Both sides can make the same edition, while only one corrects its answer. Neither has then replaced the other's value
+ * for that edition, so the previous edition decides, if both sides mark the two with one answer.
+ * @param earlier the values so far, in the order of `readKeyValues`
+ */
+function findInheritedSide(current: KeyValue, earlier: readonly ComparedValue[]): Side | null {
+	const [answer, version] = [earlier.at(-2), earlier.at(-1)];
+	if (current.kind !== "answer" || answer === undefined || version === undefined) return null;
+	const leadsHere = (value: KeyValue): boolean =>
+		value.kind === "version" &&
+		value.decision === "wrongKey" &&
+		value.question.name === current.question.name &&
+		value.edition === current.edition - 1;
+	if (!sides.every((side) => leadsHere(version[side]))) return null;
+	return answer.mine.value === answer.theirs.value ? null : answer.later;
+}
+
 export class KeyComparison {
 	readonly #keys: KeysToMerge;
 	readonly #replaced: Sides<ReadonlySet<string>>;
@@ -71,20 +88,24 @@ export class KeyComparison {
 		return wasEverReplaced(subject, { value, replaced: this.#replaced[side] }) ? null : side;
 	}
 
-	#findLater(subject: string, values: Sides<KeyValue>): Side | null {
+	/** @param inherited the later side of the previous edition's answer, if this is the same answer */
+	#findLater(subject: string, values: Sides<KeyValue>, inherited: Side | null): Side | null {
 		if (values.mine.value === values.theirs.value) return "mine";
 		const track = (side: Side): TrackedValue => ({ value: values[side].value, replaced: this.#replaced[side] });
 		const later = findLaterSide(subject, { mine: track("mine"), theirs: track("theirs") });
 		if (later === "opposed") return null;
-		return later === "concurrent" ? this.#inferLaterSide(subject, values) : later;
+		return later === "concurrent" ? (this.#inferLaterSide(subject, values) ?? inherited) : later;
 	}
 
 	/** The subjects that both keys have. */
 	listValues(): readonly ComparedValue[] {
-		return [...readKeyValues(this.#keys.mine)].flatMap(([subject, mine]) => {
+		const compared: ComparedValue[] = [];
+		for (const [subject, mine] of readKeyValues(this.#keys.mine)) {
 			const theirs = readKeyValues(this.#keys.theirs).get(subject);
-			if (theirs === undefined) return [];
-			return { subject, mine, theirs, later: this.#findLater(subject, { mine, theirs }) };
-		});
+			if (theirs === undefined) continue;
+			const inherited = findInheritedSide(mine, compared);
+			compared.push({ subject, mine, theirs, later: this.#findLater(subject, { mine, theirs }, inherited) });
+		}
+		return compared;
 	}
 }
