@@ -79,3 +79,13 @@ test("the same rewording on both sides does not turn one side's corrected answer
 	expect(listConflicts(await lecturer.merge(fromAssistant))).toEqual([]);
 	expect(lecturer.key.parts[0]?.cases).toEqual(assistant.key.parts[0]?.cases);
 });
+
+test("two corrections of one answer are asked about, although one of them equals a new question's answer", async () => {
+	const seven = lesson.replace("answer=3", "answer=4").replace("five votes", "seven votes");
+	const lecturer = await publish(seven, { replaced: ["one-link/majority"] });
+	lecturer.folder.correct({ question: "one-link/majority", answer: "5", earlier: 1 });
+	const assistant = new Marker(mkdtempSync(folder.file("marker-")), key);
+	assistant.folder.correct({ question: "one-link/majority", answer: "4" });
+	const conflicts = listConflicts(await lecturer.merge(assistant.save()));
+	expect(conflicts).toMatchObject([{ mine: expect.stringContaining("5"), theirs: expect.stringContaining("4") }]);
+});

@@ -1,7 +1,9 @@
 /** Finds the values in which two keys of one assignment differ, and which side has the later one. Pure. */
+import { required } from "../../../shared/errors.ts";
 import { type AssignmentKey, lineageVersion } from "../../assignment/assignment.ts";
 import { editionsOfCase } from "../../assignment/correction/case-editions.ts";
 import { answerValueOf, type KeyValue, readKeyValues } from "../../assignment/correction/key-values.ts";
+import { QuestionVersions } from "../../assignment/correction/question-versions.ts";
 import { findQuestion } from "../../assignment/questions.ts";
 import {
 	findLaterSide,
@@ -25,13 +27,16 @@ export interface ComparedValue extends Sides<KeyValue> {
 	readonly later: Side | null;
 }
 
-/** The answers that the key's earlier versions of a question still have. */
+/** The answers that the key's earlier versions of a question still have. A new question's answer replaces none. */
 function listSupersededAnswers(key: AssignmentKey, current: KeyValue): readonly string[] {
 	if (current.kind !== "answer") return [];
 	const { part, id } = current.question;
 	const cases = current.blocks.map((_, index) => editionsOfCase(key, { part, index }));
-	return (cases[0] ?? []).flatMap(({ kind, edition }, position) => {
-		if (kind === "parallel" || edition < current.edition || position > current.position) return [];
+	const firstCase = required(cases[0], "a case");
+	const newestPosition = new QuestionVersions(firstCase, id).answerPositionOf(current.position);
+	return firstCase.flatMap(({ kind, edition }, position) => {
+		if (kind === "parallel" || edition < current.edition) return [];
+		if (position < newestPosition || position > current.position) return [];
 		return answerValueOf(
 			cases.flatMap((editions) => findQuestion(editions[position]?.solved ?? { steps: [] }, id) ?? []),
 		);
