@@ -301,19 +301,36 @@ async function actualMarks(computer: Computer): Promise<readonly string[]> {
 	});
 }
 
+const written = (premise: number): Written => ({ premise, answer: 0, typos: 0, optionTypos: 0 });
+const firstLesson = writeLesson({ count: written(1), pick: written(2), rank: written(3) });
+
+test("a corrected order reaches a hand-in from before the question was asked again and its items reworded", async () => {
+	const computer = new Computer(await makeTestAssignment({ seeds: 1, lesson: firstLesson }), new KnownFacts());
+	const pupil = new Pupil("Ada", computer.key);
+	pupil.answer("rank", orderOf(written(3), 0));
+	computer.receive({ "Ada.quorate": readFileSync(pupil.handIn(folder.path)) });
+	await computer.edit("rank", { answer: 1 }, "newQuestion");
+	computer.correct("rank", { decision: "wrongKey" });
+	await computer.edit("rank", { optionTypos: 1 }, null);
+	expect(await computer.totals()).toEqual([0]);
+	computer.correctAnswer("rank", 0);
+	expect(await computer.totals()).toEqual([2]);
+	computer.correct("rank", { decision: "newQuestion" });
+	expect(await computer.totals()).toEqual([0]);
+});
+
 const stepCount = 18;
 
 test.each(firstSeeds(4, 300))("seed %i: both computers end with the marks that the teachers meant", async (seed) => {
-	const written = (premise: number): Written => ({ premise, answer: 0, typos: 0, optionTypos: 0 });
 	const facts = new KnownFacts();
 	for (const [index, id] of ids.entries()) {
 		facts.set(`answer ${index + 1}`, 0);
 		facts.set(`points ${id}`, 2);
 		facts.set(`full points ${id}`, false);
 	}
-	const lesson = writeLesson({ count: written(1), pick: written(2), rank: written(3) });
 	// The id decides the order of items and ties between editions, so it must follow from the seed too.
-	const key = copyKey(await makeTestAssignment({ seeds: 1, lesson }), seed.toString(16).padStart(16, "0"));
+	const assignmentId = seed.toString(16).padStart(16, "0");
+	const key = copyKey(await makeTestAssignment({ seeds: 1, lesson: firstLesson }), assignmentId);
 	const term = new Term(seed, key, facts);
 	onTestFailed(() => void process.stderr.write(`${term.steps.join("\n")}\n`));
 	term.begin();
