@@ -81,10 +81,10 @@ const raftFailure: Scene = {
 	lab: "leader-election",
 	isFreePlay: true,
 	seed: 42,
-	until: "11900ms",
-	commands: ["5s partition {server-1 server-2} {server-3 server-4 server-5 clients-1 clients-2}", "8s crash server-3"],
+	until: "14s",
+	commands: ["4s crash server-3", "7s crash server-4", "10s crash server-2"],
 	showsWhy: true,
-	readyText: "Both faults were needed",
+	readyText: "All 3 faults were needed",
 };
 
 export const screenshots: readonly Screenshot[] = [
