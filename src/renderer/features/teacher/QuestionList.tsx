@@ -50,7 +50,7 @@ function Row({
 	const action = counts ? actions.remove : actions.include;
 	return (
 		<li>
-			<span title={text} className={counts ? undefined : "soft"}>
+			<span className={counts ? undefined : "soft"}>
 				{text} <small className="soft">{name}</small>
 			</span>
 			{counts ? (
