@@ -74,6 +74,18 @@ test("a restart of the step removes those lines, but keeps the text at the promp
 	expect(typedLines()).toEqual(["echo b > b"]);
 });
 
+test("a line runs after another tab has finished its task, and is rejected if that tab has left the step", async () => {
+	await tab.practise(parseTestLesson(lessonText), 2);
+	const other = await tab.duplicate();
+	await other.lesson.command(laptopCommand("echo a > a"));
+	await type("echo b > b");
+	expect(typedLines()).toEqual(["echo a > a", "echo b > b"]);
+	await other.lesson.performMainAction();
+	await type("echo c > c");
+	expect(tab.rejections).toEqual([expect.stringContaining("“echo c > c” had no effect")]);
+	other.close();
+});
+
 test("a hand-in with such lines is marked on the run that the student saw", async () => {
 	const key = await makeTestAssignment({ lesson: lessonText, seeds: 1 });
 	await tab.openAssignment(key);

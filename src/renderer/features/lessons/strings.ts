@@ -89,6 +89,7 @@ export const lessonStrings = {
 			later: "Do this later",
 		},
 		unsaved: "Your latest work is not saved yet. Keep this window open.",
+		continuedElsewhere: "you have gone on with this lesson in another window",
 		repeatLesson: (title: string) => `Do “${title}” again`,
 		repeatEffect: "This clears your answers in this lesson. It stays marked as done.",
 		confirmRepeat: "Clear my answers",

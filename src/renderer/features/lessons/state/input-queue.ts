@@ -85,12 +85,11 @@ export class InputQueue {
 	 * Queues lines for a terminal that waits for each answer. They are typed ahead, so they go to whatever takes lines in
 	 * this step by their turn.
 	 */
-	addForTerminal(operation: (target: BlockProgress) => Promise<void>): Promise<void> {
+	addForTerminal(operation: () => Promise<void>): Promise<void> {
 		const stepIndex = this.#store.get().step.index;
 		return this.add(async () => {
 			const state = this.#store.get();
-			const target = findLineTarget(state);
-			if (target !== undefined && state.step.index === stepIndex) await operation(target);
+			if (findLineTarget(state) !== undefined && state.step.index === stepIndex) await operation();
 		});
 	}
 

@@ -36,6 +36,7 @@ import {
 import { isTypedLine } from "../../../../application/lesson/progress/turns.ts";
 import { findCorrectSelection } from "../../../../application/lesson/questions/select.ts";
 import { resolveWalkthrough } from "../../../../application/lesson/walkthrough/resolve.ts";
+import { askedText } from "../../../../shared/command/command-grammar.ts";
 import type { ProgramLanguage } from "../../../../shared/program/language.ts";
 import type { RunView } from "../../../state/contract-types.ts";
 import { ignoreEndedRun } from "../../../state/ignore-rejection.ts";
@@ -198,6 +199,10 @@ export class LessonController {
 		return this.#inputs.settled;
 	}
 
+	get #isBehindLog(): boolean {
+		return countProgressActions(this.#journal.log) !== this.#derivedActionCount;
+	}
+
 	get #isClosed(): boolean {
 		return this.#closing.signal.aborted;
 	}
@@ -237,8 +242,7 @@ export class LessonController {
 	async refresh(): Promise<void> {
 		await this.#journal.sync();
 		if (this.state.walk !== null) return;
-		if (this.#inputs.length === 0 && countProgressActions(this.#journal.log) !== this.#derivedActionCount)
-			await this.#inputs.add(() => this.#apply([]));
+		if (this.#inputs.length === 0 && this.#isBehindLog) await this.#inputs.add(() => this.#apply([]));
 	}
 
 	/**
@@ -351,8 +355,17 @@ export class LessonController {
 			}
 			await this.#apply(buildCommandActions(target, commandLines), target);
 		};
+		// A line that is logged for a task which another tab has finished would never run.
+		const catchUpAndIssue = async (): Promise<void> => {
+			await this.#journal.sync();
+			if (this.#isBehindLog) await this.#apply([]);
+			const target = findLineTarget(this.state);
+			if (target !== undefined) return issue(target);
+			const typed = commandLines.map((line) => askedText(line) ?? line).join("; ");
+			this.#host.showRejection(strings.run.rejected(typed, strings.lesson.continuedElsewhere));
+		};
 		const isTyped = commandLines.some(isTypedLine) && findLineTarget(this.state)?.clock?.lineTurnUs !== undefined;
-		return isTyped ? this.#inputs.addForTerminal(issue) : this.#inputs.addForOpenBlock(issue);
+		return isTyped ? this.#inputs.addForTerminal(catchUpAndIssue) : this.#inputs.addForOpenBlock(issue);
 	}
 
 	/**
