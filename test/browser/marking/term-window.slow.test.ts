@@ -26,7 +26,7 @@ test("a course's list and rule reach its assignment, whose marks reach the cours
 	await driver.button(/For teachers/).click();
 	await driver.button("Make a course").click();
 	await page.getByLabel("Title of the course").fill("Networks");
-	await page.getByRole("checkbox", { name: /^One link added/ }).check();
+	await page.getByRole("checkbox", { name: /^One link last changed/ }).check();
 	await driver.button(/For teachers/).click();
 
 	await teacher.rowButton("Networks", "Mark").first().click();
