@@ -27,7 +27,7 @@ if ! "$program/node" --version >/dev/null; then
 	exit 1
 fi
 
-QUORATE_LAUNCHER=$here/$(basename -- "$0")
+QUORATE_LAUNCHER=$here/${0##*/}
 export QUORATE_LAUNCHER
 case ${1-} in
 "" | *.quorate | --self-test | --self-test=*) exec "$program/node" "$program/out/main/web.js" "$@" ;;
