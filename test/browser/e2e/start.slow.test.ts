@@ -263,8 +263,11 @@ describe("without Electron", () => {
 	});
 
 	test("closing the window stops the server", async () => {
-		writeStub("bin/chromium", "exit 0", "");
+		writeStub("bin/chromium", 'until [ -e "$0.closed" ]; do sleep 0.1; done', "");
 		const { ended, out } = spawnInGroup(startCommand);
+		await waitForStubArgs("bin/chromium");
+		(await connectClient(out().trim())).close();
+		writeFileSync(join(folder, "bin/chromium.closed"), "");
 		expect(await ended).toBe(0);
 		await expect(fetch(out().trim())).rejects.toThrow();
 	});
