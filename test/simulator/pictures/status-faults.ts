@@ -9,9 +9,10 @@ const asidePrefix = "Meanwhile, ";
 /** The nodes that the name of a node or of a group stands for. */
 function nodesNamed(subject: string, { plan }: LabMoment): readonly number[] {
 	const node = plan.nodes.findIndex(({ name }) => name === subject);
-	return node >= 0
-		? [node]
-		: (outlineLab(plan, captionsByName).groups.find(({ name }) => name === subject)?.nodes ?? []);
+	if (node >= 0) return [node];
+	// At the start of a sentence, "the group of name servers" has a capital.
+	const groupName = subject.replace(/^The /, "the ");
+	return outlineLab(plan, captionsByName).groups.find(({ name }) => name === groupName)?.nodes ?? [];
 }
 
 /** Beside a lost quorum, only the faults of its members are named. */
