@@ -23,7 +23,7 @@ test.each([
 	["their courses", [...course("Autumn", ["quiz-2"]), ...course("Spring", ["quiz", "other"])], "Spring", "Autumn"],
 	["their ids without a course", course("Spring", ["quiz"]), "Spring", "quiz-2"],
 	["their ids within one course", course("Spring", ["quiz", "quiz-2"]), "quiz", "quiz-2"],
-])("the library's lessons with the same title are told apart by %s", (_, items, first, second) => {
+])("the library's lessons with the same title are distinguished by %s", (_, items, first, second) => {
 	const titles = withDistinctTitles(lessons, items).map(({ title }) => title);
 	expect(titles).toEqual([`Quiz · ${first}`, `Quiz · ${second}`, "Other", "Quiz"]);
 });
