@@ -69,7 +69,7 @@ export interface FailedCheck {
 export interface TimelinePoint extends TurningPoint {
 	/** That of its occurrences. Points with one topic are repeats. */
 	readonly topic: string;
-	/** `text` without its detail, period or check. */
+	/** `text` without its detail, period or check. If it covers several times, it ends with the last. */
 	readonly sentence: string;
 }
 

@@ -2,11 +2,12 @@
 
 import { type Occurrence, type TurningPoint, who } from "../narration/turning-point.ts";
 import { type NodeNoun, nodeNouns, plainNodeNoun } from "../plan/node-noun.ts";
-import { type Line, linesAt, toTurningPoint } from "./turning-point-selection.ts";
+import { formatAccountTime } from "../time-text.ts";
+import { isOneTime, type Line, linesAt, toTurningPoint } from "./turning-point-selection.ts";
 
 interface BriefPoint extends TurningPoint {
 	readonly topic: string;
-	/** `text` without its detail, period or count. */
+	/** `text` without its detail, period or count. If it covers several times, it ends with the last. */
 	readonly sentence: string;
 }
 
@@ -31,14 +32,23 @@ function joinFaults(earlier: Line, { first, count, ending, importance }: Line): 
 	return { ...earlier, sentence, ending, importance: Math.max(earlier.importance, importance) };
 }
 
+/** A timeline prints the time of the first occurrence, which must not seem to be that of all. */
+function lastTimeText({ first, trueFromUs }: Line): string {
+	return isOneTime(first.atUs, trueFromUs) ? "" : ` (the last at ${formatAccountTime(trueFromUs)})`;
+}
+
+function toBriefPoint(line: Line): BriefPoint {
+	const { topic, briefText } = line.first;
+	const point = toTurningPoint(line);
+	const lastTime = lastTimeText(line);
+	return { ...point, topic, sentence: briefText || `${line.sentence}${lastTime}`, label: `${point.label}${lastTime}` };
+}
+
 /** Like `turningPointsAt`. Faults that hit the same nodes at the same time share a line. */
 export function briefPointsAt(occurrences: readonly Occurrence[], atUs: number, fromUs: number): readonly BriefPoint[] {
 	const told = occurrences.filter((occurrence) => !isRoutineReply(occurrence));
 	const groups = Map.groupBy(linesAt(told, atUs, fromUs), (line) =>
 		isNodeFault(line) ? `${line.lastUs} ${line.nodes.toSorted((a, b) => a - b)}` : line,
 	);
-	return [...groups.values()].map((lines) => {
-		const line = lines.reduce(joinFaults);
-		return { ...toTurningPoint(line), topic: line.first.topic, sentence: line.first.briefText || line.sentence };
-	});
+	return [...groups.values()].map((lines) => toBriefPoint(lines.reduce(joinFaults)));
 }

@@ -5,6 +5,7 @@ import { OccurrenceList, topicOccurrencesMax } from "../narration/occurrence-lis
 import { type Occurrence, type TurningPoint, who } from "../narration/turning-point.ts";
 import { plainNodeNoun } from "../plan/node-noun.ts";
 import { formatAccountTime } from "../time-text.ts";
+import { briefPointsAt } from "./brief-points.ts";
 import { isFaultOrRepair, listedChangeTimesMax } from "./phases.ts";
 import { mostImportant, turningPointsAt } from "./turning-point-selection.ts";
 
@@ -205,5 +206,32 @@ describe("folding among faults and repairs", () => {
 			"web-1 crashed",
 			"an item was lost",
 		]);
+	});
+});
+
+describe("a timeline's wording, which stands beside the time of the first occurrence", () => {
+	const wordingsOf = (entries: readonly Entry[]): readonly (readonly string[])[] =>
+		briefPointsAt(occurrencesOf(entries), 1e9, 0).map(({ sentence, label }) => [sentence, label]);
+	const together = { label: `${who} down`, togetherUs: 500_000 };
+
+	test("gives the last time of nodes that acted one after the other", () => {
+		expect(
+			wordingsOf([
+				[6.9, 1, together],
+				[7.2, 2, together],
+			]),
+		).toEqual([["web-1 and web-2 crashed (the last at 7.2 s)", "2 nodes down (the last at 7.2 s)"]]);
+	});
+
+	test("gives the last time of the occurrences that it counts", () => {
+		const sentences = wordingsOf(repeat(50, (node) => [node, node])).map(([sentence]) => sentence);
+		expect(sentences[3]).toBe("44 more crashes (the last at 46.0 s)");
+	});
+
+	test("adds no time if the sentence is true from the first occurrence on", () => {
+		expect(wordingsOf(repeat(2, (node) => [6.9, node, together]))).toEqual([
+			["web-0 and web-1 crashed", "2 nodes down"],
+		]);
+		expect(wordingsOf(repeat(12, (turn) => [turn, 3, together]))).toEqual([["web-3 crashed", "web-3 down"]]);
 	});
 });

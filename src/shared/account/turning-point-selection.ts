@@ -32,6 +32,8 @@ export interface Line {
 	/** The sentence without its ending, and the ending: a detail, a period or a count. */
 	readonly sentence: string;
 	readonly ending: string;
+	/** The time by which the sentence is true. Later than that of `first` if it names or counts later occurrences. */
+	readonly trueFromUs: number;
 	/** The sentence with its subjects in the order of the plan, so that it is the same whichever was first. */
 	readonly likeness: string;
 	readonly importance: number;
@@ -64,7 +66,9 @@ function distinctNodes(parts: readonly { readonly nodes: readonly number[] }[]):
 	return [...new Set(parts.flatMap(({ nodes }) => nodes))].slice(0, nodesMax);
 }
 
-const isOneTime = (fromUs: number, lastUs: number): boolean => formatAccountTime(fromUs) === formatAccountTime(lastUs);
+export function isOneTime(fromUs: number, lastUs: number): boolean {
+	return formatAccountTime(fromUs) === formatAccountTime(lastUs);
+}
 
 /** Names both ends, so that a count of "more" cannot be read as leaving out the line's own time. */
 function periodText(fromUs: number, lastUs: number): string {
@@ -92,6 +96,7 @@ function burstLine(burst: readonly Occurrence[]): Line {
 		nodes: distinctNodes(burst),
 		count: burst.length,
 		lastUs,
+		trueFromUs: lastUs,
 	};
 	if (burst.length === 1) {
 		const sentence = withSubject(first.text, first.subject);
@@ -141,7 +146,8 @@ function countRepetitions(lines: readonly Line[], example?: Line): Line {
 	const count = isMore ? `${times} more` : times;
 	const period = periodText(merged.first.atUs, merged.lastUs);
 	const { commonText, countedText } = merged.first;
-	if (!isUniform && countedText !== "") return { ...merged, sentence: `${count} ${countedText}`, ending: ` ${period}` };
+	if (!isUniform && countedText !== "")
+		return { ...merged, sentence: `${count} ${countedText}`, ending: ` ${period}`, trueFromUs: merged.lastUs };
 	const sentence = isUniform ? merged.sentence : commonText;
 	// Straight after a second clause, the count would seem to belong to that clause.
 	const counting = /[,:;]/.test(sentence) ? ` (${count} times ${period})` : ` ${count} times ${period}`;
@@ -181,6 +187,7 @@ function abridgeTopic(lines: readonly Line[]): readonly Line[] {
 		...merged,
 		importance: importances.minor,
 		sentence: `${formatThousands(merged.count)} more ${merged.first.topic}`,
+		trueFromUs: merged.lastUs,
 		ending: ` ${periodText(merged.first.atUs, merged.lastUs)}${firstSubjectText(merged)}`,
 	};
 	return [...lines.slice(0, topicFirstLines), counting, ...lines.slice(-topicLastLines)];
