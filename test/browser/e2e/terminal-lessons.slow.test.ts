@@ -104,3 +104,19 @@ test("the first lesson begins with the terminal alone, and a click on a command 
 	expect(await page.locator(".notice").count()).toBe(0);
 	expect(await driver.axe()).toEqual([]);
 });
+
+test("a reload keeps the unfinished line of a lesson, and brings back no line that has run", async () => {
+	const { page } = driver;
+	await driver.openLesson("Many machines, one computer");
+	await driver.button("Log in").click();
+	await prompt().fill("echo half a li");
+	await settle();
+	await page.reload();
+	await expect.poll(() => prompt().inputValue(), eventually).toBe("echo half a li");
+	await prompt().press("Enter");
+	const transcript = page.getByRole("log", { name: "Commands and answers" });
+	await expect.poll(() => transcript.innerText(), eventually).toMatch(/\nhalf a li$/);
+	await page.reload();
+	await expect.poll(() => transcript.innerText(), eventually).toMatch(/\nhalf a li$/);
+	expect(await prompt().inputValue()).toBe("");
+});

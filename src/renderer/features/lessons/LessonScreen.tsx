@@ -29,6 +29,7 @@ import { displayedRunPoint, visibleProgram, visibleStageQuestion } from "./state
 import { TimeBar } from "./TimeBar.tsx";
 import { type Term, Terms } from "./terms.ts";
 import { useClicker } from "./use-clicker.ts";
+import { useKeptPrompt } from "./use-kept-prompt.ts";
 import { WalkBar } from "./walkthrough/WalkthroughText.tsx";
 import "./lesson.css";
 import "./program.css";
@@ -68,6 +69,7 @@ function Page(): ReactElement {
 	const lessonNumber = useStore(app.store, ({ courses, allLessons: lessons }) =>
 		positionOnPath(lessons, lesson.id, coursePath({ courses, lessons }, lesson.id)),
 	);
+	useKeptPrompt();
 	const title = lessonNumber === 0 ? lesson.title : `${lessonNumber}. ${lesson.title}`;
 	const body = isOnSummary ? (
 		<Summary />

@@ -61,10 +61,14 @@ export class TerminalController {
 		if (isSameSession) this.shownLaptops = previous.shownLaptops;
 	}
 
-	/** Restores the text that the prompt had before a reload, and stores every change. @returns a function that stops */
-	keepDraft(session: string): () => void {
+	/**
+	 * Restores the text that the prompt had before a reload, and stores every change.
+	 * @param owner identifies the session or lesson
+	 * @returns a function that stops
+	 */
+	keepDraft(owner: string): () => void {
 		const { input } = this;
-		const key = `quorate.terminalDraft ${session}`;
+		const key = `quorate.terminalDraft ${owner}`;
 		if (input.get().draft === "") input.set({ draft: readStored(key) ?? "" });
 		const save = (): void => writeStored(key, input.get().draft || null);
 		save();
