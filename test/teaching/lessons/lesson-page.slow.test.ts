@@ -94,12 +94,17 @@ describe("in practice mode", () => {
 	test("playback is locked while a prediction is open, and a stale tab cannot change a submitted prediction", async () => {
 		await tab.practise("commit", 3);
 		const staleTab = await tab.duplicate();
+		const agreeingTab = await tab.duplicate();
 		await tab.lesson.player.seek(0);
 		expect([isPlaybackLocked(tab.lesson.state), runStateOf(tab)?.cursorUs]).toEqual([true, null]);
 		await tab.answer({ chosen: [0] });
 		await staleTab.answer({ chosen: [1] });
+		await agreeingTab.answer({ chosen: [0] });
 		expect(staleTab.block("silent").answer?.chosen).toEqual([0]);
+		expect(staleTab.notices).toEqual([expect.stringContaining("already answered this question in another window")]);
+		expect([tab.notices, agreeingTab.notices]).toEqual([[], []]);
 		staleTab.close();
+		agreeingTab.close();
 	});
 
 	test("a student can open a session with a hidden fault only after finishing the lesson's questions about that fault", async () => {

@@ -90,6 +90,7 @@ export const lessonStrings = {
 		},
 		unsaved: "Your latest work is not saved yet. Keep this window open.",
 		continuedElsewhere: "you have gone on with this lesson in another window",
+		answeredElsewhere: "You have already answered this question in another window, and that answer counts.",
 		repeatLesson: (title: string) => `Do “${title}” again`,
 		repeatEffect: "This clears your answers in this lesson. It stays marked as done.",
 		confirmRepeat: "Clear my answers",

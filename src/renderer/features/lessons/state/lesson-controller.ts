@@ -54,6 +54,7 @@ import { buildMainActions } from "./main-action.ts";
 import { type Animation, RunPlayer } from "./run-player.ts";
 import { SimulationClient } from "./simulation-client.ts";
 import { displayedRunPoint, queryStepValues, visibleComparison } from "./step-view.ts";
+import { hasSupersededAnswer } from "./superseded-answer.ts";
 import { WalkthroughController } from "./walkthrough-controller.ts";
 import { watchSelection } from "./watch-selection.ts";
 
@@ -420,8 +421,12 @@ export class LessonController {
 		if (actions.length > 0) await this.#journal.append(actions);
 		if (this.#isClosed) return;
 		const previousState = this.state;
+		const expectedCount = this.#derivedActionCount + countProgressActions(actions);
 		this.#derivedActionCount = countProgressActions(this.#journal.log);
+		const hasOtherTabsActions = this.#derivedActionCount > expectedCount;
 		const progress = await this.#simulation.run(deriveProgress(previousState, previousState.work));
+		if (hasOtherTabsActions && hasSupersededAnswer(actions, progress))
+			this.#host.notify("note", strings.lesson.answeredElsewhere);
 		const finishing = buildPassedExerciseActions(previousState, this.state.work, progress);
 		this.#derivedActionCount += finishing.length;
 		if (finishing.length > 0) await this.#journal.append(finishing);

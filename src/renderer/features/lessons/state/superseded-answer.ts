@@ -1,0 +1,16 @@
+/** Detects an answer that does not count, because another tab answered its question first. Pure. */
+import type { ActionLog, AnswerInput } from "../../../../application/lesson/progress/action-log.ts";
+import type { LessonProgress } from "../../../../application/lesson/progress/progress.ts";
+
+const isSameAnswer = (a: AnswerInput, b: AnswerInput): boolean =>
+	a.text === b.text && a.chosen.join() === b.chosen.join();
+
+/** @param progress derived from a log that includes `actions` */
+export function hasSupersededAnswer(actions: ActionLog, progress: LessonProgress): boolean {
+	const blocks = progress.flatMap((step) => step.blocks);
+	return actions.some((action) => {
+		if (action.kind !== "answer") return false;
+		const accepted = blocks.find(({ key }) => key === action.block)?.answer ?? null;
+		return accepted !== null && !isSameAnswer(accepted, action);
+	});
+}
