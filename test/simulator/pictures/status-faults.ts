@@ -25,13 +25,16 @@ const membersByNeed: readonly (readonly [need: RegExp, services: readonly string
 	[/no machine with files/i, ["files-blocks"]],
 ];
 
+/** It may be wrong, so it claims no fault. test/simulator/numbers compares it with the balancer's memory. */
+const isBelief = (clause: string): boolean => /^the balancer believes /i.test(clause);
+
 /** @param text the sentence without its headline
  * @param need the lost quorum; empty if there is none
  */
 export function checkFaultClaims(text: string, moment: LabMoment, context: string, need: string): void {
 	const { kernel, plan, canTalk } = moment;
 	const all = [...plan.nodes.keys()];
-	const sentences = text.split(/\.(?: |$)/);
+	const sentences = text.split(/\.(?: |$)/).filter((one) => !isBelief(one));
 	const aside = sentences.find((one) => one.startsWith(asidePrefix))?.slice(asidePrefix.length);
 	// A failure of the user's command comes before the faults.
 	const faults = aside ?? sentences.find((one) => !/I\/O error$|(?:unusually long|still waiting)$/.test(one)) ?? "";
@@ -40,7 +43,7 @@ export function checkFaultClaims(text: string, moment: LabMoment, context: strin
 		members === undefined || plan.nodes[node]!.services.some(({ service }) => members.includes(service));
 	for (const clause of faults.split(", and ")) {
 		const [, subject, state] = /^(.+) (?:is|are) (down|paused|cut off)$/.exec(clause) ?? [];
-		if (subject === undefined) continue;
+		if (subject === undefined || isBelief(clause)) continue;
 		const named = subject.split(/, | and /).flatMap((name) => nodesNamed(name, moment));
 		// A rack is down even if its spares are only off.
 		const switchedOn = named.filter((node) => kernel.nodes[node]?.status !== "off");
