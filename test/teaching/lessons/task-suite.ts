@@ -18,7 +18,7 @@ export function describeTasks(lesson: string): void {
 		longLessons.includes(lesson) && !isDeep ? cases.slice(0, 1) : cases;
 	describe.each(Object.entries(taskCases[lesson] ?? {}))(
 		`${lesson} %s`,
-		(task, { solutions, mistakes, deadEnds = [], lateSolutionSkipReason }) => {
+		(task, { solutions, mistakes, deadEnds = [], lateSolutionSkipReason, lateSolution }) => {
 			const attemptWith = (inputs: readonly string[]): "open" | "stuck" | "solved" | readonly string[] => {
 				const { isSolved, progress, wasStuck, findings } = attemptTask({ lesson, task, inputs });
 				if (findings.length > 0) return findings;
@@ -40,14 +40,20 @@ export function describeTasks(lesson: string): void {
 				task.startsWith("wait:") || blocks.some((block) => block.kind === "task" && block.id === task);
 			if (!acceptsCommands) return;
 
+			if (lateSolutionSkipReason === "completes") {
+				test("is solved if the student only lets time pass", () => expect(attemptWith(waitsPastLabEnd)).toBe("solved"));
+				return;
+			}
+
 			test("stays unsolved if the student only lets time pass", () => {
 				if (lateSolutionSkipReason === "expires") expect(attemptWith(waitsPastLabEnd)).toBe("stuck");
 				else expect(attemptWith(lateSolutionSkipReason === "costly" ? waits(1) : lateStart)).toBe("open");
 			});
 
+			const afterLateStart = isDeep && lateSolution !== undefined ? lateSolution : solutions[0];
 			if (lateSolutionSkipReason === undefined)
 				test("can still be solved after the student has waited", () =>
-					expect(attemptWith([...lateStart, ...solutions[0]])).toBe("solved"));
+					expect(attemptWith([...lateStart, ...afterLateStart])).toBe("solved"));
 		},
 	);
 }

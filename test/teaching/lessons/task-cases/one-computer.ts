@@ -75,10 +75,13 @@ export const oneComputer: TaskCases = {
 		resume: {
 			solutions: [["crash a1"], ["crash c4", wait, background, "crash a1"]],
 			mistakes: [[wait], ["crash c4"], [laptopCommand("kill 1"), "crash a1"]],
+			// The process has ended by then, and a remark asks for a new one.
+			lateSolution: [background, "crash a1"],
 		},
 		"wait:6": {
 			solutions: [[wait], waits(6), [laptopCommand("kill 1"), background, wait]],
 			mistakes: [typed("ps"), typed("kill 1", "wait")],
+			lateSolutionSkipReason: "completes",
 		},
 		"wait:7": {
 			solutions: [[parallel], typed("primes -j 100 5000000"), typed("primes 12000000 -j 240")],

@@ -11,9 +11,12 @@ export interface TaskCase {
 	/**
 	 * By default, the first solution is also tested after waiting past the end of the lab's duration. This field skips
 	 * that test and gives the reason. `expires`: the task can only be solved early in the run, so waiting must be
-	 * reported as a dead end. `costly`: the simulation takes too long.
+	 * reported as a dead end. `costly`: the simulation takes too long. `completes`: the goal is the end of work that is
+	 * under way, so waiting must solve the task.
 	 */
-	readonly lateSolutionSkipReason?: "expires" | "costly";
+	readonly lateSolutionSkipReason?: "expires" | "costly" | "completes";
+	/** Replaces the first solution after such a wait, if the lesson then gives other advice. */
+	readonly lateSolution?: Inputs;
 }
 
 export const laptopCommand = (line: string): string => `ask laptop "${line}"`;
