@@ -21,12 +21,12 @@ export interface Computation {
 }
 
 const messageNames = ["files.read", "files.write", "jobs.new"];
-const observedKinds = new Set((["messageSent", "computeFinished", "spanStarted", "factStated"] as const).map(kindId));
+const observedKinds = new Set((["messageSent", "computeFinished", "factStated"] as const).map(kindId));
 
 export class ComputerTruth {
 	readonly sent: Sent[] = [];
 	readonly computations: Computation[] = [];
-	/** When the laptop began its latest line. */
+	/** When the laptop began its latest line. A waiting line that Ctrl+C discards has a span, but never begins. */
 	lineStartUs = 0;
 	/** The paths that a save or a rename has given to each file id. */
 	readonly paths = new Map<string, string[]>();
@@ -40,7 +40,7 @@ export class ComputerTruth {
 				const name = plan.names[Number(fields.name)] ?? "";
 				const readBody = () => asMap(decodeOrNull(event.body) ?? null);
 				if (kind === "computeFinished") this.computations.push({ node, fromUs: Number(fields.startedUs), toUs: atUs });
-				if (kind === "spanStarted" && name === "shell.command") this.lineStartUs = atUs;
+				if (kind === "factStated" && name === "shell.line" && readBody().state === "running") this.lineStartUs = atUs;
 				if (kind === "factStated" && name === "files.changing") {
 					const { id, path } = readBody();
 					this.paths.set(String(id), [...(this.paths.get(String(id)) ?? []), String(path)]);
