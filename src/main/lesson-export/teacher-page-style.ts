@@ -12,6 +12,7 @@ body{margin:0;background:#fff}
 .size-1{font-size:10pt}
 .size-2{font-size:9pt}
 .size-3{font-size:8pt;line-height:1.3}
+.size-4{font-size:8pt;line-height:1.2}
 .sheet h1,.sheet h2,.sheet p,.sheet ul,.sheet ol{margin:0}
 .sheet header{display:flex;align-items:baseline;justify-content:space-between;gap:6mm;border-bottom:.6mm solid ${ink};padding-bottom:1.5mm}
 .sheet h1{font-size:1.9em;line-height:1.15}

@@ -32,8 +32,8 @@ function teacherPage(lesson: FilledLesson): string {
 	return serialiseFragment([new PageWriter(lesson).page()]);
 }
 
-/** Character counts above which the font shrinks by one size, so that long lessons fit the page. */
-const fontSizeThresholds = [1_700, 2_200, 2_700] as const;
+/** Character counts above which the text is set one size tighter, so that long lessons fit the page. */
+const fontSizeThresholds = [1_700, 2_200, 2_700, 6_000] as const;
 
 class PageWriter {
 	readonly #tree = new XmlTree();

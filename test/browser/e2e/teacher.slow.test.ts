@@ -32,7 +32,7 @@ describe("on paper", () => {
 	});
 	afterAll(() => browser.close());
 
-	test.each(sample(lessonIds(), [...lessonsWithEveryBlock, "design-shop", "exercise-broadcast"]))(
+	test.each(sample(lessonIds(), [...lessonsWithEveryBlock, "review", "design-shop", "exercise-broadcast"]))(
 		"the lesson %s has only true claims, questions for Moodle, and a teacher page that fits both sides of an A4 or Letter sheet",
 		async (id) => {
 			// Throws if a claim is false.
