@@ -10,6 +10,7 @@ import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts
 import type { BlockProgress } from "../../../src/application/lesson/progress/progress.ts";
 import { buildCommandActions } from "../../../src/application/lesson/progress/student-actions.ts";
 import { solutionAt } from "../../../src/application/lesson/progress/tasks.ts";
+import { expressionsInTexts } from "../../../src/application/lesson/text/expression-syntax.ts";
 import { expressionsInLesson } from "../../../src/application/lesson/text/expressions.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
@@ -77,7 +78,9 @@ test.each(cases)("$id has no dead end, and its hand-in is marked (seed $seed)", 
 				if (progress().status === "open")
 					pupil.act(...buildCommandActions(progress(), line === letTimePass ? [] : [line]));
 		};
-		const solve = (): void => give([...simulator.run(solutionAt(block, required(progress().after, "a run")), watch)]);
+		// A goal that names a machine means the one in the task's text. Otherwise the hints point to the present one.
+		const moment = expressionsInTexts([block.condition]).length > 0 ? "before" : "after";
+		const solve = (): void => give([...simulator.run(solutionAt(block, required(progress()[moment], "a run")), watch)]);
 		const strays = [strayLines, strayLines, strayFaults].map((list) => required(list[below(list.length)], "a line"));
 		give(strays.filter(() => below(3) > 0));
 		for (let round = 0; round < 3 && progress().status === "open"; round++) {
