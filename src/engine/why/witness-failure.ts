@@ -100,8 +100,11 @@ class WitnessComparison {
 		return harmsWithin(harms, { fromUs: this.toUs, toUs: this.nextFaultUsIn(run) - 1 });
 	}
 
-	/** Compares the witness's own stream. If the run has no such work then, its key stands in, or else its kind. */
-	fateIn(run: ObservedRun): Fate {
+	/**
+	 * Compares the witness's own stream. If the run has no such work then, its key stands in, or else its kind.
+	 * @param servedByUs a later answer does not count, because the saved run is not known for that long
+	 */
+	fateIn(run: ObservedRun, servedByUs: number): Fate {
 		const { work } = this.#witness;
 		const knownUs = this.knownUsIn(run);
 		const all = this.harmsIn(run, knownUs).flatMap(({ units }) => units);
@@ -121,10 +124,9 @@ class WitnessComparison {
 			const bad = isFresh ? fresh : inScope;
 			const total = bad.length + timelyCount;
 			if (total === 0) continue;
-			const lateCount = bad.filter(
-				({ hasFailed, endUs }) => !hasFailed && endUs < Math.min(knownUs, run.untilUs),
-			).length;
-			const stillRatio = this.#standstillRatio(inScope, streams, Math.min(knownUs, run.untilUs));
+			const comparedUs = Math.min(knownUs, servedByUs, run.untilUs);
+			const lateCount = bad.filter(({ hasFailed, endUs }) => !hasFailed && endUs < comparedUs).length;
+			const stillRatio = this.#standstillRatio(inScope, streams, comparedUs);
 			const badRatio = bad.some((unit) => this.#suffersAsMuch(unit)) ? Math.max(bad.length / total, stillRatio) : 0;
 			const failedRatio = bad.filter(({ hasFailed }) => hasFailed).length / total;
 			return { badRatio, failedRatio, servedRatio: Math.min((timelyCount + lateCount) / total, 1 - stillRatio) };
@@ -197,7 +199,7 @@ export function trackWitness(witness: IncidentWitness, original: ObservedRun, to
 	const comparison = new WitnessComparison(witness, original, toleranceUs);
 	const knownUs = comparison.knownUsIn(original);
 	const own = comparison.harmsIn(original, knownUs);
-	const ownFate = comparison.fateIn(original);
+	const ownFate = comparison.fateIn(original, knownUs);
 	const severity = sizeUsOf(own);
 	const title = count === 1 ? incident.text : describeHarms(harms);
 	const isOpen = endUs === null && phase.toUs > original.untilUs;
@@ -240,7 +242,7 @@ export function trackWitness(witness: IncidentWitness, original: ObservedRun, to
 			const comparable = harmsWithin(found, { fromUs: comparison.fromUs, toUs: knownUs });
 			const measured = comparable.length > 0 ? comparable : found;
 			const amount = describeHarms(measured);
-			const fate = comparison.fateIn(run);
+			const fate = comparison.fateIn(run, knownUs);
 			const isServed = isOnlySlow(ownFate, fate);
 			const isLasting = lastUsOf(found) >= lastUsOf(own) - reactionUs;
 			// The delays that another fault adds do not make that fault a cause of the errors.
