@@ -120,6 +120,33 @@ test.each([
 			fault("crash", "store-2", 8_257, 11_865),
 		],
 	},
+	{
+		claim: "answers that come only without the next fault do not make a bystander a cause",
+		lab: "fifty-servers",
+		seed: 705,
+		faults: [
+			fault("pause", "balancer", 2_500, 7_851),
+			fault("cut", "balancer web-1", 5_294),
+			fault("partition", "balancer", 7_836, 11_732),
+		],
+	},
+	{
+		claim: "a check that counts crashes is not told through a request that another fault has stopped",
+		lab: "misbehaving",
+		seed: 1507,
+		faults: [fault("partition", "good", 5_432, 8_640), fault("crash", "bad", 7_617)],
+	},
+	{
+		claim: "a task that its node's crash has ended is not told through the task of another node",
+		lab: "deadlock",
+		seed: 408,
+		faults: [
+			fault("crash", "node-4", 2_500, 6_965),
+			fault("crash", "node-5", 2_500, 6_965),
+			fault("crash", "node-1", 3_537, 8_161),
+			fault("crash", "node-2", 3_537, 8_161),
+		],
+	},
 ])("$claim", ({ lab, seed, faults }) => {
 	const { failures, contradictions } = compareStoriesWithBlame({
 		lab,
