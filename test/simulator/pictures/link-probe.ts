@@ -4,6 +4,7 @@
  */
 import { InFlightMessage } from "../../../src/core/network/in-flight-message.ts";
 import { Network } from "../../../src/core/network/network.ts";
+import { encodeTransient } from "../../../src/shared/codec.ts";
 import type { Command } from "../../../src/shared/command/command.ts";
 import type { LinkModel, NodePlan, Plan } from "../../../src/shared/plan/plan.ts";
 
@@ -49,7 +50,8 @@ function sendProbe(plan: Plan, commands: readonly Command[], from: number, to: n
 		messageForwarded: () => {},
 	});
 	for (const command of commands) network.apply(command, 0);
-	network.send(Object.assign(new InFlightMessage(), { from, to, sequence: 1 }));
+	// A link's filter decodes the body. This one has no digits, so it passes.
+	network.send(Object.assign(new InFlightMessage(), { from, to, sequence: 1, body: encodeTransient(null) }));
 	const directions: number[] = [];
 	for (const _hop of [0, ...plan.switches]) {
 		const [flight] = network.inFlight();
