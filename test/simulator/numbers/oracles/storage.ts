@@ -12,9 +12,17 @@ import { rangeOf, sizeOf, sumOf, type Truth } from "../truth.ts";
 const partsOf = ({ copies = [] }: Memory): readonly string[] =>
 	(copies as readonly Memory[]).map(({ part }) => String(part));
 
+/** A store that does not sync can forget files in a crash. Once a steward has listed some since, only that list counts. */
+function blockFacts(truth: Truth) {
+	const all = truth.facts(blockStated);
+	const canForget = truth.running("store").some((name) => truth.setting(name, "store", "sync") === "off");
+	const remembered = truth.remembered(all);
+	return canForget && remembered.length > 0 ? remembered : all;
+}
+
 /** The blocks that the steward lists, without those of the files that a later save has replaced. */
 function listedBlocks(truth: Truth) {
-	const latest = new Map(truth.facts(blockStated).map(({ body }) => [body.key, body]));
+	const latest = new Map(blockFacts(truth).map(({ body }) => [body.key, body]));
 	const listed = [...latest.values()].flatMap((body) => ("path" in body ? [body] : []));
 	const saves = truth.facts(changeBegun).map(({ body }) => body.id);
 	const orderOf = (key: string): number => saves.indexOf(key.split("/")[0] ?? "");
