@@ -44,19 +44,27 @@ async function readWineVersion(): Promise<string> {
 	}
 }
 
+/**
+ * Wine's server begins to shut down when its last program ends. A program that starts meanwhile can lose its connection
+ * to it, so call this between two programs. The server also saves the registry when it exits.
+ */
+export async function waitForServerExit(prefix: string): Promise<void> {
+	await runProgram("wineserver", ["--wait"], { env: wineEnvironment(prefix) });
+}
+
 async function setUp(prefix: string): Promise<void> {
 	const micromamba = findMicromamba();
 	if (micromamba === undefined) throw new NodeUnavailableError("This test needs micromamba, to get Windows' Node.");
 	const env = wineEnvironment(prefix);
 	await runProgram("wine", ["winecfg", "-v", "win10"], { env });
+	await waitForServerExit(prefix);
 	mkdirSync(join(prefix, "drive_c", ...tempFolderNames), { recursive: true });
 	const tempFolder = win32.join("C:\\", ...tempFolderNames);
 	await runProgram("wine", ["reg", "add", "HKCU\\Environment", "/v", "TEMP", "/d", tempFolder, "/f"], { env });
 	const scratchFolder = join(prefix, "scratch");
 	await createEnvironment(pin, { micromamba, prefix: join(prefix, "drive_c", "nodejs"), scratchFolder });
 	rmSync(scratchFolder, { recursive: true, force: true });
-	// The server saves the registry when it exits.
-	await runProgram("wineserver", ["--wait"], { env });
+	await waitForServerExit(prefix);
 }
 
 /**

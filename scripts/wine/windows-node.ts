@@ -5,7 +5,7 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { NodeUnavailableError } from "../get-node/errors.mjs";
-import { nodeFolder, providePrefix, wineEnvironment } from "./prefix.ts";
+import { nodeFolder, providePrefix, waitForServerExit, wineEnvironment } from "./prefix.ts";
 
 export interface RunOptions {
 	readonly cwd: string;
@@ -44,6 +44,7 @@ function follow(path: string): () => void {
 
 export class WindowsNode {
 	readonly prefix: string;
+	#hasRun = false;
 
 	private constructor(prefix: string) {
 		this.prefix = prefix;
@@ -62,6 +63,8 @@ export class WindowsNode {
 
 	/** Runs node.exe with an empty input. Under Wine it cannot write to a pipe of Linux, so the output goes to a file. */
 	async run(args: readonly string[], { cwd, env, isLive = false }: RunOptions): Promise<RunResult> {
+		if (this.#hasRun) await waitForServerExit(this.prefix);
+		this.#hasRun = true;
 		const folder = mkdtempSync(join(tmpdir(), "quorate-wine-"));
 		const outputPath = join(folder, "output");
 		const output = openSync(outputPath, "a");
