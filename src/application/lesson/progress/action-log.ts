@@ -41,6 +41,10 @@ const answerInput = z.strictObject({
 });
 export type AnswerInput = Infer<typeof answerInput>;
 
+export function isSameAnswer(a: AnswerInput, b: AnswerInput): boolean {
+	return a.text === b.text && a.chosen.join() === b.chosen.join();
+}
+
 /** Show-of-hands counts per option, before and after the class discussed the question. */
 export const votes = list(list(z.int().min(0).max(logLimits.hands), lessonLimits.options), 2);
 export type Votes = Infer<typeof votes>;

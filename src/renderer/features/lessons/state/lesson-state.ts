@@ -7,7 +7,7 @@
  */
 
 import type { ResolvedWork } from "../../../../application/lesson/editions/resolve-work.ts";
-import type { AnswerInput } from "../../../../application/lesson/progress/action-log.ts";
+import { type AnswerInput, isSameAnswer } from "../../../../application/lesson/progress/action-log.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -93,8 +93,8 @@ export function currentInput(state: LessonState, { key, block, status, answer }:
 /** Whether the last attempt was wrong or unreadable, and the input has not been edited since. */
 export function isRejected(state: LessonState, blockProgress: BlockProgress): boolean {
 	const { status, verdict, answer } = blockProgress;
-	const { text, chosen } = currentInput(state, blockProgress);
-	return status === "open" && verdict !== null && answer?.text === text && answer.chosen.join() === chosen.join();
+	if (status !== "open" || verdict === null || answer === null) return false;
+	return isSameAnswer(answer, currentInput(state, blockProgress));
 }
 
 function canSubmit(state: LessonState, blockProgress: BlockProgress): boolean {

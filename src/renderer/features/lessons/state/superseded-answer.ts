@@ -1,9 +1,6 @@
 /** Detects an answer that does not count, because another tab answered its question first. Pure. */
-import type { ActionLog, AnswerInput } from "../../../../application/lesson/progress/action-log.ts";
+import { type ActionLog, isSameAnswer } from "../../../../application/lesson/progress/action-log.ts";
 import type { LessonProgress } from "../../../../application/lesson/progress/progress.ts";
-
-const isSameAnswer = (a: AnswerInput, b: AnswerInput): boolean =>
-	a.text === b.text && a.chosen.join() === b.chosen.join();
 
 /** @param progress derived from a log that includes `actions` */
 export function hasSupersededAnswer(actions: ActionLog, progress: LessonProgress): boolean {
