@@ -33,7 +33,7 @@ function teacherPage(lesson: FilledLesson): string {
 }
 
 /** Character counts above which the text is set one size tighter, so that long lessons fit the page. */
-const fontSizeThresholds = [1_700, 2_200, 2_700, 6_000] as const;
+const tighterTextThresholds = [1_700, 2_200, 2_700, 6_000] as const;
 
 class PageWriter {
 	readonly #tree = new XmlTree();
@@ -66,7 +66,7 @@ class PageWriter {
 			}),
 		];
 		const body = this.#element("div", "steps", content);
-		const size = fontSizeThresholds.filter((chars) => (body.textContent ?? "").length > chars).length;
+		const size = tighterTextThresholds.filter((chars) => (body.textContent ?? "").length > chars).length;
 		return this.#element("article", `sheet size-${size}`, [
 			this.#element("header", "", [
 				this.#element("h1", "", [title]),
