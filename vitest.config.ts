@@ -135,6 +135,9 @@ export default defineConfig({
 		// A worker closes its browser and its host before it exits.
 		teardownTimeout: timeoutMs,
 		expect: { poll: { timeout: 60_000 } },
+		// A shared server would hand one project the modules that it transformed for another, ignoring `viteLoader`. Such a
+		// module is then loaded twice, and `instanceof` fails.
+		sharedViteServer: false,
 		// Vitest runs projects in the order of their names, so the long integration files start first.
 		projects: [
 			project("node", {
