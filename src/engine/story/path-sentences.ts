@@ -163,6 +163,17 @@ export function toSummary(exchanges: readonly Exchange[], stage: Stage, sentence
 	return leg === undefined ? [summary] : [summary, leg];
 }
 
+/** The messages that were sent together with a troubled one, and accepted. They show how the request got past it. */
+function acceptedBeside({ message }: Exchange, exchanges: readonly Exchange[], stage: Stage): readonly Exchange[] {
+	return exchanges.filter(
+		(other) =>
+			other.message.from === message.from &&
+			other.message.atUs === message.atUs &&
+			other.outcome === "answered" &&
+			!isRefusal(other.reply, stage),
+	);
+}
+
 /** Divides a path by sender and message, and gives a sentence to the most telling parts. */
 export function toLegs(exchanges: readonly Exchange[], stage: Stage, sentencesMax: number): readonly Leg[] {
 	const keyOf = ({ message }: Exchange): string => `${message.from} ${message.isReply} ${labelOf(message, stage)}`;
@@ -173,8 +184,13 @@ export function toLegs(exchanges: readonly Exchange[], stage: Stage, sentencesMa
 		message.isReply &&
 		!exchanges.some((other) => other.message.from === message.to && other.message.index > message.index);
 	const isCall = (exchange: Exchange): boolean => !exchange.message.isReply && !isRoutine(exchange, stage);
+	const isServed = exchanges.some(
+		(one) => isFinalAnswer(one) && one.message.to === exchanges[0]?.message.from && !isRefusal(one.message, stage),
+	);
+	const accepted = trouble !== undefined && isServed ? acceptedBeside(trouble, exchanges, stage) : [];
+	const leading = accepted[0] ?? trouble;
 	const ranked = new Set([
-		...groups.filter((group) => trouble !== undefined && group.includes(trouble)),
+		...groups.filter((group) => leading !== undefined && group.includes(leading)),
 		...groups.slice(0, 1),
 		...groups.filter((group) => group.some((one) => isFinalAnswer(one) && !isMoot(one))).slice(-1),
 		...groups.filter((group) => group.some((one) => isTroubled(one) && !isMoot(one))),

@@ -145,3 +145,16 @@ test("a query that reaches its limit says so, because a reason must not rest on 
 	});
 	expect(truncations).toEqual([0, 1]);
 });
+
+test("a request that worked despite two crashes tells who answered, and one send has one number", () => {
+	const pause = ["8869457us pause server-4", "10536883us resume server-4"];
+	const crashes = ["1855829us crash server-3", "11379158us crash server-1", "12815060us crash server-5"];
+	const plan = labPlan("leader-election", { freePlay: true });
+	const run = new ToldRun(plan, { seed: 42, commands: [...crashes, ...pause], untilUs: 15_600_000 });
+	const { sentences, arrows } = run.tell({ subject: run.outageStory(run.outagesUs.length - 1).worked! })!;
+	expect(sentences[1]!.text).toBe(
+		"server-2 sends a heartbeat to server-1, which is down, and to server-4 and server-5, which answer “OK”.",
+	);
+	const toFollowers = arrows.filter(({ label }) => label === "heartbeat" || label === "new entry");
+	expect(toFollowers.map(({ number }) => number)).toEqual([2, 2, 2, 2]);
+});
