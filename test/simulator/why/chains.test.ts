@@ -189,3 +189,12 @@ test("the chain of a check ends before a later fault, whose outage is another fa
 	expect(failure.steps.length).toBeGreaterThan(1);
 	expect(failure.steps.filter(({ atUs }) => atUs >= secondPauseUs)).toEqual([]);
 });
+
+test("a silence that an earlier crash began is not listed under a later one", () => {
+	const typed = ["1856ms crash server-3", "11379ms crash server-1", "12815ms crash server-5", "12815ms crash server-4"];
+	const plan = { ...labPlan("leader-election", { freePlay: true }), untilUs: 17_600_000 };
+	const { failures } = expectTrueChains(saveRun(labText("leader-election"), { plan, seed: 42, typed }));
+	const { steps } = failures.find(({ chainTwins }) => chainTwins === "allFaults")!;
+	const silences = steps.filter(({ text }) => /sent no .* to server-3|^server-3 sent no/.test(text));
+	expect([...new Set(silences.map(({ fault }) => fault?.line))]).toEqual(["crash server-3"]);
+});

@@ -122,15 +122,16 @@ export class Chains {
 		const key = keyOf(failure);
 		if (this.#links.get(tracked)?.key === key) return;
 		const faults = followedFaults(failure);
-		const trials = faults.map((fault) => {
-			const omitted = twinsOf(failure) === "eachFault" ? [fault] : contrast.faults;
-			return suspects.trialWith(suspects.all.filter((suspect) => !omitted.includes(suspect.fault)));
-		});
+		const omittedWith = (fault: ExplainedFault): readonly ExplainedFault[] =>
+			twinsOf(failure) === "eachFault" ? [fault] : contrast.faults;
+		const trials = faults.map((fault) =>
+			suspects.trialWith(suspects.all.filter((suspect) => !omittedWith(fault).includes(suspect.fault))),
+		);
 		const [failing, ...others] = yield* this.#runs.traced([savedTrial, ...trials], traceRequestOf(all));
 		if (failing?.traced === undefined) return;
 		const twins = faults.flatMap((fault, position) => {
 			const run = others[position]?.traced;
-			return run === undefined ? [] : { fault, run };
+			return run === undefined ? [] : { fault, run, divergesUs: firstUsOf(omittedWith(fault)) };
 		});
 		this.#links.set(tracked, {
 			key,

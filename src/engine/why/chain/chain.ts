@@ -14,12 +14,15 @@ import { areAlike, type Effect, type Link } from "./link.ts";
 import type { NamedRuns } from "./link-text.ts";
 import { findPath } from "./path.ts";
 import { type Line, pathLines } from "./path-lines.ts";
+import { channelKey } from "./trace.ts";
 import type { TracedRun } from "./tracer.ts";
 
 /** A fault, and the run without it. */
 export interface Twin {
 	readonly fault: ExplainedFault;
 	readonly run: TracedRun;
+	/** The time of the first fault that the run lacks, which can be an earlier one. */
+	readonly divergesUs: number;
 }
 
 const linesMax = 9;
@@ -47,8 +50,30 @@ function hadNoChoice(difference: Difference, plan: Plan): boolean {
 	return about >= 0 && !plan.nodes.some((_, node) => node !== about && areAlike([node, about], plan));
 }
 
-function linesOfFault(start: ChainStart, later: readonly ChainStart[], runs: NamedRuns, harm: Effect): readonly Line[] {
-	const differences = findDifferences(runs).filter((difference) => !hadNoChoice(difference, runs.plan));
+/** Identifies a silence, or a loss of messages to a node that the fault has not hit; null for any other difference. */
+function inheritableKey(difference: Difference, { nodes }: ChainStart): string | null {
+	if (difference.kind !== "silent" && difference.kind !== "lost") return null;
+	const { kind, channel } = difference;
+	const isHit = kind === "lost" && (nodes.length === 0 || nodes.includes(channel.to));
+	return isHit ? null : `${kind} ${channelKey(channel)}`;
+}
+
+/** If the twin lacks an earlier fault too, a silence or a loss that began before this fault did not follow it. */
+function differencesAfter(start: ChainStart, runs: NamedRuns, divergesUs: number): readonly Difference[] {
+	const earlier = divergesUs < start.atUs ? findDifferences({ ...runs, fromUs: divergesUs, toUs: start.atUs - 1 }) : [];
+	const inherited = new Set<string | null>(earlier.flatMap((difference) => inheritableKey(difference, start) ?? []));
+	return findDifferences(runs).filter(
+		(difference) => !inherited.has(inheritableKey(difference, start)) && !hadNoChoice(difference, runs.plan),
+	);
+}
+
+function linesOfFault(
+	start: ChainStart,
+	later: readonly ChainStart[],
+	runs: NamedRuns,
+	{ harm, divergesUs }: { readonly harm: Effect; readonly divergesUs: number },
+): readonly Line[] {
+	const differences = differencesAfter(start, runs, divergesUs);
 	const pathTo = (ends: readonly Effect[]): readonly Link[] =>
 		ends.length === 0
 			? []
@@ -81,13 +106,13 @@ export function chainSteps(subject: FailureInRun, failing: TracedRun, twins: rea
 	const clients = new Set(plan.nodes.flatMap(({ role }, node) => (role === "client" ? node : [])));
 	const harm: Effect = { kind, nodes, askedUs: atUs, beganUs: atUs, differences: [] };
 	const starts = twins.map(({ fault }) => chainStartOf(fault, subject, harmUs));
-	const lines = twins.flatMap(({ fault, run: twin }, position) => {
+	const lines = twins.flatMap(({ fault, run: twin, divergesUs }, position) => {
 		const start = starts[position] as ChainStart;
 		const runs = { plan, failing, twin, clients, fromUs: start.atUs, toUs: harmUs };
 		// A count that ended before the harm would be too low.
 		const isRecorded = Math.min(failing.untilUs, twin.untilUs) >= Math.min(harmUs + 1, subject.failing.untilUs);
 		const own = start.steps.map((step) => ({ step, key: "", worth: Number.POSITIVE_INFINITY }));
-		const links = isRecorded ? linesOfFault(start, starts.slice(position + 1), runs, harm) : [];
+		const links = isRecorded ? linesOfFault(start, starts.slice(position + 1), runs, { harm, divergesUs }) : [];
 		const origin = fault.command === null ? {} : { fault: fault.command };
 		return [...own, ...links].map((line): Line => ({ ...line, step: { ...line.step, ...origin } }));
 	});
