@@ -39,7 +39,7 @@ const statusTexts = {
 type ErrorStatus = keyof typeof statusTexts;
 /** Messages for errors that a user can reach by following a link. */
 const userMessages: { readonly [S in ErrorStatus]?: string } = {
-	403: "This address works only once. Use the open window, or start Quorate again.",
+	403: "This address works only once. Use the open window, or the new address that Quorate prints when it starts.",
 	421: "Wrong address. Open exactly the address that Quorate printed.",
 };
 
