@@ -27,7 +27,8 @@ async function bundleEntry(name: string): Promise<string> {
 			minify: { mangle: false, compress: false, codegen: { removeWhitespace: true } },
 		},
 	});
-	return chunk?.code ?? "";
+	// The minifier prints 2 ** 53 in hexadecimal, whereas the released text has it in decimal.
+	return (chunk?.code ?? "").replaceAll("0x20000000000000", String(2 ** 53));
 }
 
 export async function generateGuestCode(): Promise<string> {

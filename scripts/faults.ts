@@ -127,7 +127,7 @@ function searchAsWorker({ services, from, seeds, parts }: Settings, part: number
 			process.send?.(report);
 		}
 	}
-	process.disconnect();
+	process.disconnect?.();
 }
 
 /** @returns the number of failed seeds */

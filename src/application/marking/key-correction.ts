@@ -13,6 +13,7 @@ import {
 	answerDecisions,
 	assignmentLimits,
 	assignmentVersionFor,
+	newestVersion,
 } from "../assignment/assignment.ts";
 import {
 	decideVersion,
@@ -96,9 +97,8 @@ function applyCorrection(
 export function withDeadline(answerKey: AssignmentKey, deadline: string | null): AssignmentKey {
 	const { deadline: _previous, ...assignment } = answerKey.assignment;
 	if (deadline === null) return { ...answerKey, assignment };
-	const versionMin = assignmentVersionFor(assignment.parts);
-	const version = assignment.version > versionMin ? assignment.version : versionMin;
-	const keyVersion = answerKey.version > version ? answerKey.version : version;
+	const version = newestVersion(assignment.version, assignmentVersionFor(assignment.parts));
+	const keyVersion = newestVersion(answerKey.version, version);
 	return { ...answerKey, version: keyVersion, assignment: { ...assignment, version, deadline } };
 }
 

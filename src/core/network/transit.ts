@@ -175,7 +175,7 @@ export class Transit {
 		}
 		const arrivesUs = departsUs + direction.floorUs + jitterUs + message.extraDelayUs;
 		message.extraDelayUs = 0;
-		message.atUs = direction.enforceFifo(arrivesUs > notBeforeUs ? arrivesUs : notBeforeUs);
+		message.atUs = direction.enforceFifo(Math.max(arrivesUs, notBeforeUs));
 		this.#scheduleArrival(message);
 		if (duplicate !== null) {
 			duplicate.atUs = direction.enforceFifo(Math.max(duplicate.atUs, notBeforeUs));

@@ -25,7 +25,7 @@ export function serveQueries(port: ThreadPort): void {
 	const scheduler = new RequestScheduler({
 		handle: runQuery,
 		drop: ({ id }) => void reply(port, id, () => Promise.reject(cancelledError())),
-		pollMessages: () => new Promise(setImmediate),
+		pollMessages: () => new Promise((resolve) => setImmediate(resolve)),
 	});
 	receiveRequests(
 		port,

@@ -84,7 +84,7 @@ export class RecorderClient implements SessionRecorder {
 		port1.unref();
 		this.#worker = standbyRecorderThread.take();
 		this.#worker.postMessage({ target, control: shared, port: port2 }, [port2]);
-		this.#worker.on("error", (error) =>
+		this.#worker.on("error", (error: Error) =>
 			this.#fail(new QuorateError("internal", `${target.path} could not be written: ${error.message}`)),
 		);
 		this.#worker.unref();

@@ -97,6 +97,7 @@ function trapForgottenAwait(): void {
 	const refuse = (use: string) => (): never => {
 		throw new UsageError(`${use}. Did you forget await?`);
 	};
+	// biome-ignore-start lint/nursery/noFloatingPromises: these calls return the prototype, not a pending promise
 	for (const field of ["ok", "body", "error"])
 		Object.defineProperty(Promise.prototype, field, {
 			get: refuse(`a promise has no field "${field}"`),
@@ -110,6 +111,7 @@ function trapForgottenAwait(): void {
 		value: refuse("a promise is used as a list"),
 		configurable: true,
 	});
+	// biome-ignore-end lint/nursery/noFloatingPromises: see the start
 }
 
 export function startWithNode(main: Callback): void {
