@@ -13,9 +13,7 @@ const shown = { view: { ...starting, nodes: starting.nodes.map((view) => ({ ...v
 class Element {}
 
 type Selected =
-	| { readonly kind: "node"; readonly node: number }
-	| { readonly kind: "link"; readonly link: number }
-	| null;
+	{ readonly kind: "node"; readonly node: number } | { readonly kind: "link"; readonly link: number } | null;
 
 /** The module needs DOM globals, so it is imported after they are stubbed. */
 interface KeysModule {

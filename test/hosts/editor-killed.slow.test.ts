@@ -21,7 +21,7 @@ test("two processes lose no save, and a killed one leaves its draft whole and th
 	const [victim, survivor] = await Promise.all([startHost({ library }), startHost({ library })]);
 	await victim.client.call("editor.save", { document: newLabDocument("0"), newName: "counter" });
 	const incrementTenTimes = async (client: LabClient): Promise<void> => {
-		for (let saves = 0; saves < 10; ) {
+		for (let saves = 0; saves < 10;) {
 			const document = await readCounter(client);
 			// The writer's mark keeps two increments of one version from being the same bytes.
 			const text = `${Number.parseInt(document.text, 10) + 1} ${client === victim.client}`;

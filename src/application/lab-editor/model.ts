@@ -38,16 +38,7 @@ export interface ServiceDescription extends Partial<ServiceProfile> {
 export type Catalogue = readonly ServiceDescription[];
 
 export type PartKind =
-	| "client"
-	| "balancer"
-	| "server"
-	| "backend"
-	| "database"
-	| "monitor"
-	| "program"
-	| "switch"
-	| "group"
-	| "region";
+	"client" | "balancer" | "server" | "backend" | "database" | "monitor" | "program" | "switch" | "group" | "region";
 
 export type LabEdit =
 	/** Sets a value, and creates missing parents. */

@@ -30,7 +30,7 @@ export const isClosing = ({ text }: Token): boolean => /^[)\]}]$/.test(text);
 /** @returns the offset after a field of an f-string, or after the colon of its format, which is text again */
 function skipField(source: string, start: number, depth: number): number {
 	let openCount = 0;
-	for (let at = start; at < source.length && depth < depthMax; ) {
+	for (let at = start; at < source.length && depth < depthMax;) {
 		const token = readToken(source, at, depth + 1);
 		if (openCount === 0 && /^[:}]/.test(token.text)) return at + 1;
 		openCount += Number(isOpening(token)) - Number(isClosing(token));
@@ -48,7 +48,7 @@ function readToken(source: string, from: number, depth = 0): Token {
 	if (kind !== "string") return { kind, text, from, to: from + text.length };
 	const quote = text.replace(/\w/g, "");
 	const hasFields = /[ft]/i.test(text);
-	for (let at = from + text.length; at < source.length && (quote.length > 1 || source[at] !== "\n"); ) {
+	for (let at = from + text.length; at < source.length && (quote.length > 1 || source[at] !== "\n");) {
 		if (source.startsWith(quote, at)) return { kind, text, from, to: at + quote.length };
 		if (/^(\\[^{]|\{\{)/.test(source.slice(at, at + 2))) at += 2;
 		else at = hasFields && source[at] === "{" ? skipField(source, at + 1, depth) : at + 1;
@@ -60,7 +60,7 @@ function readToken(source: string, from: number, depth = 0): Token {
 export function readLines(source: string): readonly Line[] {
 	const lines: Line[number][][] = [[]];
 	const brackets: number[] = [];
-	for (let at = 0; at < source.length; ) {
+	for (let at = 0; at < source.length;) {
 		const token = readToken(source, at);
 		const line = lines.at(-1) ?? [];
 		at = token.to;

@@ -43,7 +43,7 @@ const sortedByTime = (faults: Faults): Faults => [...faults].sort((a, b) => a.at
 /** One pass from the end of the list, because the faults after the violation go first. */
 function* removeChunks<Item>(items: readonly Item[], size: number): Shrinking<Item> {
 	let remaining = items;
-	for (let end = remaining.length; end > 0 && remaining.length > size; ) {
+	for (let end = remaining.length; end > 0 && remaining.length > size;) {
 		const ends = Array.from({ length: Math.ceil(end / size) }, (_, index) => end - index * size);
 		const candidates = ends.map((chunkEnd) =>
 			remaining.filter((_, index) => index < chunkEnd - size || index >= chunkEnd),
@@ -61,7 +61,7 @@ function* removeChunks<Item>(items: readonly Item[], size: number): Shrinking<It
  * tried.
  */
 function* removeSingleItems<Item>(items: readonly Item[]): Shrinking<Item> {
-	for (let remaining = items; ; ) {
+	for (let remaining = items; ;) {
 		const fewer = yield* removeChunks(remaining, 1);
 		if (fewer.length === remaining.length) return remaining;
 		remaining = fewer;

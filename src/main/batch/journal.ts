@@ -68,7 +68,7 @@ function* readJsonLines(path: string): Generator<unknown, void> {
 		pieceBytes = 0;
 		return line;
 	};
-	for (let offset = 0; ; ) {
+	for (let offset = 0; ;) {
 		let block = readBlock(path, offset);
 		if (block.length === 0) break;
 		offset += block.length;

@@ -22,7 +22,7 @@ export type PartialWrite = (bytes: Uint8Array, offset: number) => number;
  * @throws QuorateError `disk-full` if a write makes no progress
  */
 export function writeFully(bytes: Uint8Array, partialWrite: PartialWrite): void {
-	for (let offset = 0; offset < bytes.length; ) {
+	for (let offset = 0; offset < bytes.length;) {
 		const written = partialWrite(bytes, offset);
 		if (!(written > 0))
 			throw new QuorateError("disk-full", "Disk full", {

@@ -12,8 +12,7 @@ import type { StoredEvent } from "../session-store/reader.ts";
 import { type ScanContext, scanInSlices } from "./sliced-scan.ts";
 
 type Parsed<Result> =
-	| { readonly value: Result; readonly problem: "" }
-	| { readonly value: null; readonly problem: string };
+	{ readonly value: Result; readonly problem: "" } | { readonly value: null; readonly problem: string };
 
 function tryParse<Result>(parse: () => Result): Parsed<Result> {
 	try {

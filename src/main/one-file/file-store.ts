@@ -51,7 +51,7 @@ export function openShared(databaseName: string): Promise<IDBDatabase> {
  * @param onBlocked called if another tab has the database, but only when this one is first in the connection queue
  */
 export async function openExclusive(databaseName: string, onBlocked: () => void): Promise<IDBDatabase> {
-	for (let database = await openShared(databaseName); ; ) {
+	for (let database = await openShared(databaseName); ;) {
 		database.close();
 		const request = indexedDB.open(databaseName, database.version + 1);
 		request.onblocked = onBlocked;

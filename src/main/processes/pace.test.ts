@@ -5,7 +5,7 @@ import { type Lag, Pace } from "./pace.ts";
 function lagOf(pauseMs: (atUs: number) => number): Lag | null {
 	const pace = new Pace(0);
 	let wallMs = 0;
-	for (let atUs = 0; atUs < 60_000_000; ) {
+	for (let atUs = 0; atUs < 60_000_000;) {
 		wallMs += pauseMs(atUs);
 		atUs += pace.step({ wallMs, atUs });
 	}

@@ -316,7 +316,7 @@ function areRecordsEqual(a: RecordSlice, b: RecordSlice): boolean {
 
 function splitRecords(words: Int32Array): RecordSlice[] {
 	const records: RecordSlice[] = [];
-	for (let start = 0; start < words.length; ) {
+	for (let start = 0; start < words.length;) {
 		const length = words[start + recordLengthWord] as number;
 		records.push({ words, start, length });
 		start += length;

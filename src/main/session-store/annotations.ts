@@ -154,7 +154,7 @@ export function labFilePaths(database: Database, run: number): readonly string[]
 /** Verifies the checksum of every file, including those of later versions. */
 export function filesAreIntact(database: Database): boolean {
 	const nextRowClause = "FROM files WHERE id > ? ORDER BY id LIMIT 1";
-	for (let afterId = 0; ; ) {
+	for (let afterId = 0; ;) {
 		const size = database.prepare(`SELECT id, octet_length(content) AS bytes ${nextRowClause}`).get(afterId);
 		if (size === undefined) return true;
 		if (!isIntegerInRange(size.id, afterId + 1) || !isIntegerInRange(size.bytes, 0, sessionLimits.labFileBytes))

@@ -228,7 +228,7 @@ export class Session {
 		rowAfter: (database: Database, run: number, after: number) => Annotation | string | undefined,
 	): Generator<Annotation> {
 		if (this.damage !== null) return; // only the seal authenticates them
-		for (let afterId = 0; ; ) {
+		for (let afterId = 0; ;) {
 			const row = this.#read(() => rowAfter(this.#database, this.run, afterId));
 			if (row === undefined) return;
 			if (typeof row === "string") throw this.#damagedError(row);

@@ -8,8 +8,7 @@ export interface WorkerRequest {
 }
 
 export type ToWorker =
-	| ({ readonly kind: "request" } & WorkerRequest)
-	| { readonly kind: "cancel"; readonly id: number };
+	({ readonly kind: "request" } & WorkerRequest) | { readonly kind: "cancel"; readonly id: number };
 
 /** Errors are plain data, because a cloned `Error` loses its code. */
 export type FromWorker =

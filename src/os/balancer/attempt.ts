@@ -8,8 +8,7 @@ import type { Backend } from "./backend.ts";
 import { OpenTry } from "./open-tries.ts";
 
 export type Outcome =
-	| { readonly kind: "answered"; readonly response: HttpResponse }
-	| { readonly kind: "timeout" | "down" };
+	{ readonly kind: "answered"; readonly response: HttpResponse } | { readonly kind: "timeout" | "down" };
 
 const timedOut: Outcome = { kind: "timeout" };
 const wentDown: Outcome = { kind: "down" };

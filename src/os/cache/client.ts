@@ -17,8 +17,7 @@ export const cacheClientNames: readonly string[] = [getMessage, setMessage, inva
 /** Identifies a miss, on the cache's clock. The client returns it with the value that it has read. */
 export type Miss = { readonly incarnation: number; readonly atUs: number; readonly lease: number | null };
 export type Lookup =
-	| { readonly kind: "hit"; readonly version: number }
-	| { readonly kind: "miss"; readonly miss: Miss };
+	{ readonly kind: "hit"; readonly version: number } | { readonly kind: "miss"; readonly miss: Miss };
 export type ItemRequest = { readonly item: string };
 export type SetRequest = ItemRequest & { readonly version: number; readonly miss: Miss };
 

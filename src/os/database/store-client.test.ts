@@ -116,7 +116,7 @@ describe("a client", () => {
 	test("adds 1 a hundred times despite lost and duplicated messages and two crashes, and the result is 100", () => {
 		const { said } = run(
 			function* (store, ctx) {
-				for (let i = 1; i <= 100; ) {
+				for (let i = 1; i <= 100;) {
 					const now = yield* store.get("count");
 					if (!now.ok) continue;
 					const condition =

@@ -112,7 +112,7 @@ class Customer implements Service {
 	}
 
 	*#payUntilSettled(): Task {
-		for (let settledLeft = settledPayments; settledLeft > 0; ) {
+		for (let settledLeft = settledPayments; settledLeft > 0;) {
 			yield* sleepBetween(this.#ctx, gap);
 			const isSettled = this.#ctx.monoUs() >= this.#config.settledUs;
 			if (isSettled) settledLeft--;

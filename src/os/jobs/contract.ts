@@ -16,8 +16,7 @@ export const pollUs = 250_000;
 export type JobRequest = { readonly id: string };
 /** `unavailable`: this worker cannot reach the shared database now. */
 export type StatusReply =
-	| { readonly kind: "job"; readonly job: JobRecord }
-	| { readonly kind: "noJob" | "unavailable" | "refused" };
+	{ readonly kind: "job"; readonly job: JobRecord } | { readonly kind: "noJob" | "unavailable" | "refused" };
 
 export function isJobRequest(body: unknown): body is JobRequest {
 	return typeof body === "object" && body !== null && /^\d{1,6}$/.test(String((body as { readonly id?: unknown }).id));

@@ -9,8 +9,7 @@ import { effectKey, type JobRecord, jobKey, putJob, unchanged, type VersionedJob
 
 /** `lost`: another change was first. `unavailable`: it is not known whether the record was changed. */
 export type Change =
-	| { readonly kind: "made"; readonly current: VersionedJob }
-	| { readonly kind: "lost" | "unavailable" };
+	{ readonly kind: "made"; readonly current: VersionedJob } | { readonly kind: "lost" | "unavailable" };
 
 export class JobTable {
 	readonly #store: StoreClient;

@@ -83,7 +83,7 @@ function observeOrder(store: string): { readonly staleCount: number; readonly re
 			}
 		},
 		function* (ask, ctx) {
-			for (let previous = 0; acknowledged < 100; ) {
+			for (let previous = 0; acknowledged < 100;) {
 				yield* ctx.sleep(20_000, "pause");
 				const before = acknowledged;
 				const y = Number(yield* ask({ type: "read", key: "y" })) || 0;
@@ -109,11 +109,11 @@ test("lin-kv is never stale, seq-kv is stale but keeps the order, and lww-kv doe
 test("seq-kv loses no increment, and a node that has written reads the latest state", () => {
 	let finishedCount = 0;
 	const increment: Script = function* (ask, ctx) {
-		for (let count = 0; count < 15; ) {
+		for (let count = 0; count < 15;) {
 			const from = Number(yield* ask({ type: "read", key: "sum" })) || 0;
 			if ((yield* ask({ type: "cas", key: "sum", from, to: from + 1, create_if_not_exists: true })) === "ok") count++;
 		}
-		for (finishedCount++; finishedCount < 3; ) yield* ctx.sleep(100_000, "pause");
+		for (finishedCount++; finishedCount < 3;) yield* ctx.sleep(100_000, "pause");
 		yield* ask({ type: "write", key: "barrier", value: ctx.self.name });
 		expect(yield* ask({ type: "read", key: "sum" })).toBe(45);
 	};

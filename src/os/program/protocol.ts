@@ -47,8 +47,7 @@ export type MessageEffect =
 	| readonly [kind: "reply", to: string, type: string, body: JsonObject, inReplyTo: number];
 
 export type TimerEffect =
-	| readonly [kind: "after" | "every" | "sleep", id: number, delayUs: number]
-	| readonly [kind: "cancel", id: number];
+	readonly [kind: "after" | "every" | "sleep", id: number, delayUs: number] | readonly [kind: "cancel", id: number];
 
 export type Effect =
 	| MessageEffect

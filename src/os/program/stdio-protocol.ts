@@ -20,8 +20,7 @@ export type ProtocolVersion = 1 | 2;
 export const latestProtocolVersion = 2 satisfies ProtocolVersion;
 
 export type StdoutLine =
-	| { readonly src: string; readonly dest: string; readonly body: MaelstromBody }
-	| { readonly problem: string };
+	{ readonly src: string; readonly dest: string; readonly body: MaelstromBody } | { readonly problem: string };
 
 /** A node that runs a Maelstrom program. */
 export interface Endpoint {

@@ -93,7 +93,7 @@ class QuorumNode {
 	}
 
 	*#copyFrom(other: string): Task<boolean> {
-		for (let after = ""; ; ) {
+		for (let after = ""; ;) {
 			const answer = yield* this.#ctx.call(other, copiesMessage, after, { timeoutUs: this.#config.timeoutUs });
 			if (!answer.ok) return false;
 			const copies = copiesIn(answer.body);

@@ -16,8 +16,7 @@ export const layoutOptions: readonly Option[] = [
 ];
 
 export type ParsedLayout =
-	| { readonly ok: true; readonly layout: SaveOptions }
-	| { readonly ok: false; readonly why: string };
+	{ readonly ok: true; readonly layout: SaveOptions } | { readonly ok: false; readonly why: string };
 
 /** Without an option, the file system decides. */
 export function parseLayout(options: Options): ParsedLayout {

@@ -43,7 +43,7 @@ function hasUsedNoMore(a: readonly number[], b: readonly number[], writeGroups: 
 	if (a === b) return true;
 	if (a.length > b.length) return false;
 	let next = 0;
-	for (let i = 0; i < a.length; ) {
+	for (let i = 0; i < a.length;) {
 		const writeGroup = writeGroups[a[i] as number] as number;
 		let unmatchedCount = 0;
 		for (; i < a.length && (a[i] as number) <= writeGroup; i++) {

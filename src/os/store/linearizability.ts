@@ -61,9 +61,9 @@ function shrink(history: readonly Effect[], untilUs: number, budget: Budget): re
 		budget.steps -= trialStepsMax - trial.steps + trialStepsPerCall * effects.length;
 		return result.kind === "impossible";
 	};
-	for (let size = conflict.length; size > 1; ) {
+	for (let size = conflict.length; size > 1;) {
 		size = Math.ceil(Math.min(size, conflict.length) / 2);
-		for (let start = 0; start < conflict.length && budget.steps > 0; ) {
+		for (let start = 0; start < conflict.length && budget.steps > 0;) {
 			const rest = [...conflict.slice(0, start), ...conflict.slice(start + size)];
 			if (isImpossible(rest)) conflict = rest;
 			else start += size;

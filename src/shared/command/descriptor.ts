@@ -304,16 +304,7 @@ export interface MenuContexts {
 
 /** The window arranges the sections. Within one, the items are in the order of the registry. */
 export type MenuSection =
-	| "partition"
-	| "status"
-	| "load"
-	| "network"
-	| "requests"
-	| "disk"
-	| "clock"
-	| "ask"
-	| "flow"
-	| "properties";
+	"partition" | "status" | "load" | "network" | "requests" | "disk" | "clock" | "ask" | "flow" | "properties";
 
 /** The items that a command adds to each menu, given the current state of the target. */
 export type Menu<Fields> = { readonly section: MenuSection } & MenuItems<Fields>;

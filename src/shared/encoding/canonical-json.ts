@@ -6,12 +6,7 @@ import { assert } from "../errors.ts";
 
 /** Undefined properties are omitted on serialisation. */
 export type JsonValue =
-	| null
-	| boolean
-	| number
-	| string
-	| readonly JsonValue[]
-	| { readonly [key: string]: JsonValue | undefined };
+	null | boolean | number | string | readonly JsonValue[] | { readonly [key: string]: JsonValue | undefined };
 
 /**
  * Keys are sorted by UTF-16 code units; numbers use ECMAScript formatting (-0 becomes 0).

@@ -55,7 +55,7 @@ function partialAnswers(saved: SavedRun): readonly Explanation[] {
 	const answers: Explanation[] = [];
 	const explainer = new Explainer(serviceTables, saved);
 	const experiments = explainer.experiments();
-	for (let step = experiments.next(); step.done !== true; ) {
+	for (let step = experiments.next(); step.done !== true;) {
 		answers.push(explainer.result("cancelled"));
 		const input = explainer.inputOf(step.value.trials[0]!);
 		step = experiments.next([executeInline(engineContext, observedRun(serviceTables, input))]);

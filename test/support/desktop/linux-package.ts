@@ -42,8 +42,7 @@ export function buildDebianPackage(output: string): Promise<string> {
 }
 
 type AsarEntry =
-	| { readonly files: { readonly [name: string]: AsarEntry } }
-	| { readonly size: number; readonly unpacked?: boolean };
+	{ readonly files: { readonly [name: string]: AsarEntry } } | { readonly size: number; readonly unpacked?: boolean };
 
 export interface AsarFile {
 	readonly path: string;

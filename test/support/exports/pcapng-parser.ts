@@ -32,7 +32,7 @@ const commentCode = 1;
 /** @param comments collects all comments, the only option that may repeat */
 function parseOptions(bytes: Buffer, comments: string[] = []): ReadonlyMap<number, Buffer> {
 	const options = new Map<number, Buffer>();
-	for (let offset = 0; offset < bytes.length; ) {
+	for (let offset = 0; offset < bytes.length;) {
 		const code = bytes.readUInt16LE(offset);
 		const length = bytes.readUInt16LE(offset + 2);
 		if (code === 0) {
@@ -49,7 +49,7 @@ function parseOptions(bytes: Buffer, comments: string[] = []): ReadonlyMap<numbe
 
 function parseNameRecords(body: Buffer): readonly (readonly [string, string])[] {
 	const names: (readonly [string, string])[] = [];
-	for (let offset = 0; ; ) {
+	for (let offset = 0; ;) {
 		const type = body.readUInt16LE(offset);
 		const length = body.readUInt16LE(offset + 2);
 		if (type === 0) return names;
@@ -80,7 +80,7 @@ export function parsePcapng(file: Buffer): PcapFile {
 	let section: ReadonlyMap<number, Buffer> = new Map();
 	const names = new Map<string, string>();
 	const packets: PcapPacket[] = [];
-	for (let offset = 0; offset < file.length; ) {
+	for (let offset = 0; offset < file.length;) {
 		const type = file.readUInt32LE(offset);
 		const length = file.readUInt32LE(offset + 4);
 		if (length % 4 !== 0 || offset + length > file.length || file.readUInt32LE(offset + length - 4) !== length)

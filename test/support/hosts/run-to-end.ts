@@ -22,7 +22,7 @@ export async function runToEnd(
 
 export async function readAllEvents(client: LabClient, runId: string): Promise<PagedEvent[]> {
 	const events: PagedEvent[] = [];
-	for (let from: number | null = 0; from !== null; ) {
+	for (let from: number | null = 0; from !== null;) {
 		const page: EventPage = await client.call("log.events", {
 			runId,
 			fromIndex: from,

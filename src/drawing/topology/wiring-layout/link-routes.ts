@@ -50,7 +50,7 @@ function findDetour(from: Point, to: Point, obstacles: readonly Box[], bounds: B
 		.flatMap(({ left, top, right, bottom }) => [left, right].flatMap((x) => [top, bottom].map((y) => ({ x, y }))))
 		.filter((corner) => contains(bounds, corner) && !obstacles.some((box) => contains(box, corner)));
 	const open = new Set<Step>([to, ...corners].map((point) => ({ point, length: Number.POSITIVE_INFINITY, path: [] })));
-	for (let current: Step = { point: from, length: 0, path: [from] }; current.point !== to; ) {
+	for (let current: Step = { point: from, length: 0, path: [from] }; current.point !== to;) {
 		let next: Step | undefined;
 		for (const step of open) {
 			const length = current.length + distance(current.point, step.point);

@@ -66,10 +66,7 @@ export interface DecisionDifference extends Common {
 }
 
 export type Difference =
-	| TrafficDifference
-	| StateDifference
-	| DecisionDifference
-	| (Common & { readonly kind: "overload" | "backlog" });
+	TrafficDifference | StateDifference | DecisionDifference | (Common & { readonly kind: "overload" | "backlog" });
 
 /** Any change to a run shifts its timing, so the twin can have the same decision this much earlier or later. */
 export const shiftUs = usPerSecond / 2;

@@ -28,7 +28,7 @@ const restoreGoReceiver = (name: string): string => name.replace(/\.__(\w+)_\./,
 function demangle(name: string): string {
 	if (!name.startsWith("_ZN")) return name.replace(/::h[\da-f]{16}$/, "");
 	const parts: string[] = [];
-	for (let rest = name.slice("_ZN".length); /^[1-9]/.test(rest); ) {
+	for (let rest = name.slice("_ZN".length); /^[1-9]/.test(rest);) {
 		const length = Number.parseInt(rest, 10);
 		const start = String(length).length;
 		parts.push(rest.slice(start, start + length));

@@ -197,7 +197,7 @@ export class ThreadsExecutor implements Executor {
 		const { barrier } = this.#requireOpen();
 		// The window needs a core too.
 		const spins = proxies.length + 1 < this.#cores ? gateSpins : 0;
-		for (let waiting = proxies; ; ) {
+		for (let waiting = proxies; ;) {
 			const wasSignalled = barrier.waitForSignal(seenGate, spins, this.#watchdog.sliceMs);
 			seenGate = barrier.gate; // read before polling, so that no later signal is missed
 			waiting = waiting.filter((proxy) => !proxy.exchange());

@@ -32,8 +32,7 @@ interface NamedBlock {
 }
 
 export type BlocksRead =
-	| { readonly ok: true; readonly blocks: readonly NamedBlock[] }
-	| { readonly ok: false; readonly isGone: boolean };
+	{ readonly ok: true; readonly blocks: readonly NamedBlock[] } | { readonly ok: false; readonly isGone: boolean };
 
 /** The records of a file's blocks, in order. If some are missing, the file was removed. */
 export function* readBlocks(store: StoreClient, file: FileRecord): Task<BlocksRead> {

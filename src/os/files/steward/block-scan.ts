@@ -14,7 +14,7 @@ export function* readRemainingBlocks(
 	firstPage: readonly Versioned[],
 ): Task<readonly ScannedBlock[] | null> {
 	const blocks = [...firstPage];
-	for (let page = firstPage; page.length === pageMax; ) {
+	for (let page = firstPage; page.length === pageMax;) {
 		const next = yield* store.range(`${(page.at(-1) as Versioned).key}\u0000`, afterPrefix(keys.blocks), pageMax);
 		if (!next.ok) return null;
 		page = next.value;

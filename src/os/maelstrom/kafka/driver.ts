@@ -145,7 +145,7 @@ export class KafkaDriver implements Driver {
 		const remaining: Positions = new Map([...this.#unpolled, ...this.#sent.keys()].map((key) => [key, 0]));
 		if (config.generatorVersion > 1) yield* this.#pollAtOnce(ownServer, remaining);
 		yield* this.#drain(ownServer, remaining);
-		for (let isLastRound = false; remaining.size > 0 && !isLastRound; ) {
+		for (let isLastRound = false; remaining.size > 0 && !isLastRound;) {
 			yield* this.#client.sleep(Math.max(1, Math.min(finalPauseUs, deadlineUs - node.monoUs())));
 			isLastRound = node.monoUs() >= deadlineUs;
 			for (const server of new Set([ownServer, ...servers])) yield* this.#drain(server, remaining);

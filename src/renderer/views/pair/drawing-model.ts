@@ -38,8 +38,7 @@ export interface PairRecordModel {
  * write after the other server took over, and `tookOver` is that other server.
  */
 export type WriteArrow =
-	| { readonly kind: "writes" }
-	| { readonly kind: "first" | "second" | "late" | "tookOver"; readonly atUs: number };
+	{ readonly kind: "writes" } | { readonly kind: "first" | "second" | "late" | "tookOver"; readonly atUs: number };
 
 export interface PairServerModel extends Pick<PairServer, "node" | "name" | "status" | "role"> {
 	/** Names of the nodes whose vote it has. */

@@ -60,15 +60,7 @@ export type DrawerView = "timeline" | "charts" | "requests" | "steps" | "changes
 export type StageView = DrawerView | "topology" | "split" | "services";
 
 export type SidePanelTab =
-	| "overview"
-	| "service"
-	| "nodes"
-	| "events"
-	| "inspect"
-	| "checks"
-	| "notes"
-	| "guide"
-	| "whatIf";
+	"overview" | "service" | "nodes" | "events" | "inspect" | "checks" | "notes" | "guide" | "whatIf";
 
 export const timeBases = ["true", "local", "causal", "vector"] as const;
 /** The clock on the timeline's horizontal axis. */

@@ -13,8 +13,7 @@ export type Age = keyof typeof agesMs;
 const largeLibraryBytes = 2e9;
 
 type DiskSpaceDialog =
-	| { readonly kind: "oldRuns" }
-	| { readonly kind: "emptyTrash"; readonly sessions: readonly SessionEntry[] };
+	{ readonly kind: "oldRuns" } | { readonly kind: "emptyTrash"; readonly sessions: readonly SessionEntry[] };
 
 export interface DiskSpaceHost {
 	readonly client: LabClient;

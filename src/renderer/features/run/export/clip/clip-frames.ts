@@ -54,7 +54,7 @@ function framesAtStep({ fromUs, toUs, stops, landmarksUs }: ClipCourse, stepUs: 
 	const ends = [fromUs, toUs, ...stops.map(({ atUs }) => atUs), ...landmarksUs].sort((a, b) => a - b);
 	const leapUsMax = Math.max(stepUs, (toUs - fromUs) * leapRatioMax);
 	const frames: ClipFrame[] = [];
-	for (let atUs = fromUs; frames.length < framesMax; ) {
+	for (let atUs = fromUs; frames.length < framesMax;) {
 		const here = stops.filter((stop) => stop.atUs === atUs);
 		frames.push(...here.map((stop) => ({ atUs, durationMs: readingMs(stop), stop })));
 		if (atUs === toUs)

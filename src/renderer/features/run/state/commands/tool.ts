@@ -7,10 +7,7 @@ import type { LinksTarget, Target } from "../run-state.ts";
 
 /** One thing on the topology. The wall stands for the current partition. */
 export type DrawnTarget =
-	| Target
-	| { readonly kind: "wall" }
-	| { readonly kind: "group"; readonly group: NodeGroup }
-	| LinksTarget;
+	Target | { readonly kind: "wall" } | { readonly kind: "group"; readonly group: NodeGroup } | LinksTarget;
 
 export const isSelectable = (target: DrawnTarget): target is Target | LinksTarget =>
 	target.kind !== "group" && target.kind !== "wall";
