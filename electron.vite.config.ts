@@ -16,6 +16,7 @@ import { engineAssets } from "./scripts/sandbox/engine-assets.ts";
 import { licenseListName } from "./scripts/third-party-notices.mjs";
 
 const root = import.meta.dirname;
+/** The bundles also run in the Node 24 of the tests' Electron, and in the Node 22 of the tests under Wine. */
 const nodeTarget = "node22";
 /**
  * Everything else is bundled. The database is native code, Electron brings itself, and the sockets do without their two

@@ -7,7 +7,7 @@ import { licenseListName } from "./third-party-notices.mjs";
 
 export interface BundleOptions {
 	readonly root: string;
-	/** Node version to target, such as `node24`. */
+	/** Node version to target, such as `node26`. */
 	readonly target: string;
 	/** Entry files by program name. */
 	readonly input: { readonly [name: string]: string };

@@ -5,7 +5,6 @@
 import { spawn } from "node:child_process";
 import { constants } from "node:os";
 import { delimiter, dirname } from "node:path";
-import { isCheckout } from "../ensure-built.mjs";
 import { exitWithNpm } from "../under-npm.mjs";
 import { NodeUnavailableError } from "./errors.mjs";
 import { findNodeProblem } from "./requirements.mjs";
@@ -28,8 +27,9 @@ function report(text) {
  * @returns {Promise<string | null>} the path of the pinned Node; null if `version` is suitable
  */
 export async function findReplacementNode(version) {
-	const problem = findNodeProblem(version, { runs: isCheckout ? "sources" : "program", platform: process.platform });
-	if (problem === null) return null;
+	const problem = findNodeProblem(version);
+	// `npm run test:wine` brings an older Node, because the pinned one does not start in Wine.
+	if (problem === null || process.env.QUORATE_IS_WINE === "1") return null;
 	const { getNode } = await import("./get-node.mjs");
 	const interrupted = new AbortController();
 	const interrupt = () => interrupted.abort();

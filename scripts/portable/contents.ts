@@ -25,12 +25,12 @@ export interface PortableSystem {
 }
 
 const linux: Omit<PortableSystem, "name"> = {
-	requirements: "glibc 2.34 or newer (Ubuntu 22.04, Debian 12, Fedora 35)",
+	requirements: "glibc 2.34 or newer (Ubuntu 22.04, Debian 12, Fedora 35), and libatomic",
 	command: "sh Quorate.sh",
 	launchers: { "Quorate.sh": "Quorate.sh", "Quorate.desktop": "Quorate.desktop" },
 };
 const darwin: Omit<PortableSystem, "name"> = {
-	requirements: "macOS 11 or newer",
+	requirements: "macOS 13.5 or newer",
 	command: "sh Quorate.command",
 	launchers: { "Quorate.command": "Quorate.sh" },
 };

@@ -7,7 +7,6 @@ import { unzipSync } from "fflate";
 import { NodeUnavailableError } from "../get-node/errors.mjs";
 import { readFromNpm } from "../get-node/from-npm.mjs";
 import { type NpmPin, nodePins } from "../get-node/pins.mjs";
-import { findNodeProblem } from "../get-node/requirements.mjs";
 import { readTarball } from "../get-node/tar.mjs";
 import type { ContentsOptions } from "./contents.ts";
 
@@ -68,8 +67,6 @@ export function identifyArchive(path: string): NodeArchive {
 	const [major] = pinOf(system).version.split(".");
 	if (!version.startsWith(`${major}.`))
 		throw new NodeUnavailableError(`The folder for ${system} needs Node ${major}, not ${version}. ${advice}`);
-	const problem = findNodeProblem(version, { runs: "program", platform });
-	if (problem !== null) throw new NodeUnavailableError(`${problem}. ${advice}`);
 	return { path, system, version };
 }
 

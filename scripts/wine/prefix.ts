@@ -1,15 +1,14 @@
 /** Sets up a Wine prefix with Windows' Node, once per user. It is kept beside the cache of pinned Nodes. */
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, win32 } from "node:path";
-import { required } from "../../src/shared/errors.ts";
 import { cacheDirectory } from "../get-node/cache.mjs";
 import { NodeUnavailableError } from "../get-node/errors.mjs";
 import { createEnvironment, findMicromamba } from "../get-node/from-conda.mjs";
-import { nodePins } from "../get-node/pins.mjs";
+import type { CondaPin } from "../get-node/pins.mjs";
 import { runProgram } from "../get-node/run-program.mjs";
 
-/** The npm pin is Node 24, which does not start in Wine 8. */
-const pin = required(nodePins["win32-x64"], "the pin for Windows").conda;
+/** Older than Quorate requires, because Node 24 and 26 do not start in Wine 8. */
+const pin: CondaPin = { platform: "win-64", version: "22.22.2" };
 
 export const nodeFolder = "C:\\nodejs";
 

@@ -13,7 +13,7 @@ export type RingUsage = Infer<typeof ringUsage>;
 export const threadUsage = z.strictObject({
 	/** Unique in the process. */
 	threadId: count,
-	/** User and system time since the thread started. Null before Node 22.19, which cannot measure it. */
+	/** User and system time since the thread started. Null in the one-file page, which cannot measure it. */
 	cpuUs: count.nullable(),
 	/** Null if all nodes share the kernel's thread. */
 	rings: z.strictObject({ inbox: ringUsage, outbox: ringUsage }).nullable(),

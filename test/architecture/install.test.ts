@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { nodePins } from "../../scripts/get-node/pins.mjs";
-import { findNodeProblem } from "../../scripts/get-node/requirements.mjs";
+import { findNodeProblem, minNodeMajor } from "../../scripts/get-node/requirements.mjs";
 import { rootDirectory } from "./files.ts";
 
 interface LockEntry {
@@ -24,6 +24,7 @@ function readJson(path: string): unknown {
 describe("npm ci on a fresh machine", () => {
 	const manifest = readJson("package.json") as LockEntry & {
 		readonly allowScripts: Readonly<Record<string, boolean>>;
+		readonly engines: { readonly node: string };
 		readonly scripts: Readonly<Record<string, string>>;
 	};
 	const entries = (readJson("package-lock.json") as { readonly packages: Readonly<Record<string, LockEntry>> })
@@ -63,8 +64,7 @@ describe("npm ci on a fresh machine", () => {
 		"has a suitable pinned Node and a prebuilt better-sqlite3 on %s %s",
 		(os, cpu) => {
 			const pin = nodePins[`${os}-${cpu}`];
-			for (const version of [pin?.conda.version, pin?.npm.version])
-				expect(findNodeProblem(version ?? "", { runs: "sources", platform: os })).toBeNull();
+			for (const version of [pin?.conda.version, pin?.npm.version]) expect(findNodeProblem(version ?? "")).toBeNull();
 			expect(pin?.npm.integrity).toMatch(/^sha512-[\w+/]{86}==$/);
 			expect(existsSync(join(rootDirectory, `node_modules/better-sqlite3/prebuilds/${os}-${cpu}.node`))).toBe(true);
 		},
@@ -81,22 +81,16 @@ describe("npm ci on a fresh machine", () => {
 		expect(Object.values(manifest.scripts).filter((command) => /\bnode \S+\.ts\b/.test(command))).toEqual([]);
 	});
 
-	test.each([
-		["program", ["22.15.0", "22.21.9", "22.22.0", "23.8.0", "24.0.0"]],
-		["sources", ["22.22.0", "23.8.0", "24.0.0"]],
-	] as const)("the Node versions that run the %s include %j", (runs, expected) => {
-		const versions = ["20.20.2", "22.14.0", "22.15.0", "22.21.9", "22.22.0", "23.0.0", "23.7.0", "23.8.0", "24.0.0"];
-		expect(versions.filter((version) => findNodeProblem(version, { runs, platform: "linux" }) === null)).toEqual(
-			expected,
-		);
+	test("accepts Node 26 and later", () => {
+		const versions = ["8.17.0", "20.20.2", "22.22.0", "24.21.0", "25.9.0", "26.0.0", "27.1.0"];
+		expect(versions.filter((version) => findNodeProblem(version) === null)).toEqual(["26.0.0", "27.1.0"]);
 	});
 
-	test("rejects Node versions that cannot delete non-ASCII paths, on Windows only", () => {
-		const versions = ["22.23.2", "23.11.0", "24.12.0", "24.13.0", "24.13.1", "24.21.0", "25.0.0", "26.0.0"];
-		const rejectedOn = (platform: string): readonly string[] =>
-			versions.filter((version) => findNodeProblem(version, { runs: "program", platform }) !== null);
-		expect(rejectedOn("win32")).toEqual(["23.11.0", "24.12.0", "24.13.0", "25.0.0"]);
-		expect(rejectedOn("linux")).toEqual([]);
+	test("finds the same Node in package.json, its types and the workflow as the scripts require", () => {
+		expect(manifest.engines.node).toBe(`>=${minNodeMajor}`);
+		expect(entries["node_modules/@types/node"]?.version).toMatch(new RegExp(`^${minNodeMajor}\\.`));
+		const workflow = readFileSync(join(rootDirectory, ".github/workflows/ci.yml"), "utf8");
+		expect(new Set(workflow.match(/node-version: .*/g))).toEqual(new Set([`node-version: ${minNodeMajor}`]));
 	});
 
 	test("runs no install script that allowScripts does not list", () => {

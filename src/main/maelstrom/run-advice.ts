@@ -7,7 +7,7 @@ import type { NodeError, RunSummary } from "../../engine/search/run-summary.ts";
 import { nullOnError } from "../../shared/errors.ts";
 import type { SandboxObstacle } from "../../shared/events/recorded-texts.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
-import { isPythonPath, isScriptPath, isTypeScriptPath, isWasmPath } from "../../shared/program/source-path.ts";
+import { isPythonPath, isScriptPath, isWasmPath } from "../../shared/program/source-path.ts";
 import { readProgram } from "../programs/program-files.ts";
 
 const missingGlobalPattern = /ReferenceError: '?(\w+)'? is not defined/;
@@ -70,10 +70,9 @@ export function processAdvice(
 	// A program for Quorate's own API does not speak the protocol of a process.
 	if (!matchesAny(files, readsStdinPattern)) return null;
 	const runtime = [...otherRuntimes].find(([name]) => matchesAny(files, new RegExp(`\\b${name}\\.`)))?.[1];
-	const condition = runtime === undefined && isTypeScriptPath(file) ? " with Node 22.18 or later" : "";
 	// Node has one thread too, so a loop that never waits would not end there either.
 	const reason = reasons[obstacle === "step" ? "work" : obstacle];
-	return `${reason} Run${condition}: ${commandWith(["--bin", ...(runtime ?? ["node"]), file])}`;
+	return `${reason} Run: ${commandWith(["--bin", ...(runtime ?? ["node"]), file])}`;
 }
 
 /** The sandbox has what programs commonly use of these modules. It lacks most of `fs`, `os`, `crypto` and `stream`. */

@@ -4,10 +4,7 @@ import type { ThreadUsage } from "../../shared/thread-usage.ts";
 
 export type ThreadSample = Pick<ThreadUsage, "threadId" | "cpuUs">;
 
-/**
- * `threadCpuUsage` was added in Node 22.19 and 23.9. Event loop utilisation is no substitute on older versions, because
- * it counts the time in `Atomics.wait` as busy.
- */
+/** The one-file page has no `threadCpuUsage`, because a browser cannot measure a thread's CPU time. */
 export function sampleCurrentThread(): ThreadSample {
 	if (typeof process.threadCpuUsage !== "function") return { threadId, cpuUs: null };
 	const { user, system } = process.threadCpuUsage();

@@ -1,6 +1,5 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { Worker } from "node:worker_threads";
 import { expect, test } from "vitest";
 
 /**
@@ -19,9 +18,6 @@ async function runWorker(megabytes: number): Promise<string> {
 	return (await promisify(execFile)(process.execPath, ["--max-old-space-size=1024", "-e", script])).stdout;
 }
 
-// Electron's Node has this method; early releases of Node 22 do not.
-const canSample = "getHeapStatistics" in Worker.prototype;
-
-test.runIf(canSample)("a busy worker above an unenforced heap limit is terminated with Node's error code", async () => {
+test("a busy worker above an unenforced heap limit is terminated with Node's error code", async () => {
 	expect(await runWorker(100)).toBe("ERR_WORKER_OUT_OF_MEMORY\nexit 1\n");
 });

@@ -28,7 +28,7 @@ test.each(Object.keys(portableSystems))("the archive that the workflow downloads
 });
 
 test("Node and its licence are found in a tarball, among long paths and other licences", () => {
-	const top = "node-v22.20.0-darwin-arm64";
+	const top = "node-v26.2.0-darwin-arm64";
 	const tarball = createTarball({
 		[`${top}/lib/${"node_modules/npm/".repeat(8)}LICENSE`]: "x".repeat(513),
 		[`${top}/LICENSE`]: "licence",
@@ -39,7 +39,7 @@ test("Node and its licence are found in a tarball, among long paths and other li
 });
 
 test("Node and its licence are found in a zip for Windows", () => {
-	const top = "node-v24.21.0-win-x64";
+	const top = "node-v26.15.0-win-x64";
 	const zip = zipSync({ [`${top}/node.exe`]: Buffer.from("program"), [`${top}/LICENSE`]: Buffer.from("licence") });
 	expect(readTexts(writeNodeArchive(folder.path, `${top}.zip`, zip))).toEqual(["program", "licence"]);
 });
@@ -62,10 +62,9 @@ test.each<[string, (path: string) => void, RegExp]>([
 
 test.each([
 	["node.tar.gz", /not named like/],
-	["node-v24.21.0-linux-x64.tar.xz", /not named like/],
-	["node-v24.21.0-darwin-x64.tar.gz", /needs Node 22/],
-	["node-v22.14.0-darwin-x64.tar.gz", /older than the 22\.15/],
-	["node-v24.12.0-win-x64.zip", /cannot delete/],
+	["node-v26.15.0-linux-x64.tar.xz", /not named like/],
+	["node-v24.21.0-darwin-x64.tar.gz", /needs Node 26, not 24\.21\.0/],
+	["node-v27.0.0-win-x64.zip", /needs Node 26, not 27\.0\.0/],
 ])("%s is refused", (name, message) => {
 	expect(() => identifyArchive(name)).toThrow(message);
 });

@@ -36,10 +36,10 @@ describe.skipIf(process.platform === "win32")("with an old Node", () => {
 	}
 
 	test.each([
-		["22.22.0", "the sources", 0],
-		["22.21.9", "the sources", 1],
-		["22.15.0", "a package", 0],
-		["22.14.0", "a package", 1],
+		["26.0.0", "the sources", 0],
+		["25.9.0", "the sources", 1],
+		["26.0.0", "a package", 0],
+		["24.21.0", "a package", 1],
 	])("Node %s runs %s after %d downloads", (version, installation, downloadCount) => {
 		installNode(version);
 		if (installation === "a package") rmSync(computer.folder.file("quorate/src"), { recursive: true });
@@ -85,7 +85,7 @@ describe.skipIf(process.platform === "win32")("with an old Node", () => {
 		for (const name of ["micromamba", "npm"]) rmSync(computer.folder.file(`bin/${name}`));
 		const { status, stderr } = run(writeScript(""));
 		expect(stderr).toMatch(
-			/^quorate: Node 20\.0\.0 is older than the 22\.22 .*nodejs\.org, Quorate needs no download\.\n$/s,
+			/^quorate: Node 20\.0\.0 is older than the 26 .*nodejs\.org, Quorate needs no download\.\n$/s,
 		);
 		expect(status).toBe(70);
 	});
@@ -98,7 +98,7 @@ describe.skipIf(process.platform === "win32")("with an old Node", () => {
 			expect(run("scripts/link-node.mjs").status).toBe(0);
 			expect(readlinkSync(link)).toContain(computer.cache);
 		}
-		installNode("24.21.0");
+		installNode("26.0.0");
 		expect(run("scripts/link-node.mjs").status).toBe(0);
 		expect(existsSync(link)).toBe(false);
 	});

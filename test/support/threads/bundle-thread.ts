@@ -18,7 +18,7 @@ export interface BundledThread {
 export async function bundleThread(source: URL): Promise<BundledThread> {
 	const [chunk] = await bundleInMemory({
 		root: fileURLToPath(new URL("../../..", import.meta.url)),
-		target: "node24",
+		target: "node26",
 		input: { thread: fileURLToPath(source) },
 		external: builtinModules.flatMap((name) => [name, `node:${name}`]),
 		output: { format: "es", codeSplitting: false },

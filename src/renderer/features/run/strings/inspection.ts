@@ -86,7 +86,7 @@ export const inspectionStrings = {
 			shared: (id: number) => `thread ${id}, shared`,
 			cpu: "Real CPU time",
 			sharedCpu: (time: string) => `${time}, all nodes`,
-			cpuUnknown: "not measured: needs Node 22.19",
+			cpuUnknown: "a browser cannot measure it",
 			inbox: "Ring to node",
 			outbox: "Ring from node",
 			ringFill: ({ used, capacity, peak, peakShare }: Record<"used" | "capacity" | "peak" | "peakShare", string>) =>

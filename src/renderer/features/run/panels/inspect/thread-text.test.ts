@@ -38,7 +38,7 @@ describe("the description of a node's thread", () => {
 	});
 
 	test("gives no time where Node cannot measure it", () => {
-		expect(textFor({}, { ...shared, cpuUs: null })).toContain("Real CPU time: not measured: needs Node 22.19\n");
+		expect(textFor({}, { ...shared, cpuUs: null })).toContain("Real CPU time: a browser cannot measure it\n");
 	});
 
 	test("shows no earlier measurement in the past, after the end or for a session", () => {
