@@ -52,7 +52,7 @@ export const rendererConfig = {
 		target: `chrome${oldestVersions.chrome}`,
 		cssTarget: buildTarget,
 		// The page is served locally, so a large chunk needs no warning.
-		chunkSizeWarningLimit: 2_048,
+		chunkSizeWarningLimit: 5_120,
 		minify: true,
 		license: { fileName: licenseListName("page") },
 	},
