@@ -9,8 +9,8 @@ import { printRunError } from "./crash-report.ts";
 import { Terminal } from "./terminal.ts";
 
 function createTerminal(): { readonly terminal: Terminal; stderr(): string } {
-	const out = new PassThrough();
-	const err = new PassThrough();
+	const out = new PassThrough({ encoding: "utf8" });
+	const err = new PassThrough({ encoding: "utf8" });
 	return {
 		terminal: new Terminal(out as unknown as WriteStream, err as unknown as WriteStream, {}),
 		stderr: () => String(err.read() ?? ""),
@@ -90,7 +90,7 @@ describe("crash report", () => {
 
 describe("Terminal", () => {
 	test("ignores EPIPE and notifies listeners that the pipe is closed", () => {
-		const out = new PassThrough();
+		const out = new PassThrough({ encoding: "utf8" });
 		const terminal = new Terminal(out as unknown as WriteStream, new PassThrough() as unknown as WriteStream, {});
 		let notifications = 0;
 		terminal.onPipeClosed(() => notifications++);
@@ -102,7 +102,7 @@ describe("Terminal", () => {
 
 	test("uses colour only on a TTY, and respects NO_COLOR", () => {
 		const stream = (isTTY: boolean): WriteStream =>
-			Object.assign(new PassThrough(), { isTTY }) as unknown as WriteStream;
+			Object.assign(new PassThrough({ encoding: "utf8" }), { isTTY }) as unknown as WriteStream;
 		const styled = (isTTY: boolean, env: NodeJS.ProcessEnv): string =>
 			new Terminal(stream(isTTY), stream(false), env).style("x", "red");
 		expect(styled(true, {})).toBe("\x1b[31mx\x1b[39m");

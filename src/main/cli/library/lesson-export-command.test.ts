@@ -12,7 +12,7 @@ const folder = mkdtempSync(join(tmpdir(), "quorate-lessons-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 function createTerminal(isTty = false): { readonly out: PassThrough; readonly terminal: Terminal } {
-	const out = Object.assign(new PassThrough(), { isTTY: isTty });
+	const out = Object.assign(new PassThrough({ encoding: "utf8" }), { isTTY: isTty });
 	return {
 		out,
 		terminal: new Terminal(out as unknown as WriteStream, new PassThrough() as unknown as WriteStream, {}),

@@ -16,7 +16,7 @@ function runCommand(
 	file: string | undefined,
 	flags: LessonsFlags = {},
 ): { readonly code: number; readonly output: string } {
-	const out = new PassThrough();
+	const out = new PassThrough({ encoding: "utf8" });
 	const code = lessonsCommand(
 		file,
 		flags,
