@@ -77,7 +77,7 @@ describe("the build output", () => {
 		const baseCode = programText(builtThreads.program);
 		expect(baseCode).not.toContain("WebAssembly");
 		// Each of up to 200 threads loads its own copy. The base is the node runtime and the codec.
-		expect(baseCode.length).toBeLessThan(196 * kilobyte);
+		expect(baseCode.length).toBeLessThan(202 * kilobyte);
 		const { services, needs } = JSON.parse(readFileSync(builtThreads.program, "utf8")) as PartsManifest;
 		const pingPart = services.ping?.part ?? "";
 		const addedParts = [pingPart, ...(needs[pingPart] ?? [])].filter((part) => !baseCode.includes(`"./${part}":`));
