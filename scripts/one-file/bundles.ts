@@ -59,16 +59,6 @@ const fixModuleLocation: Plugin = {
 	},
 };
 
-/** Every browser that can run the page reads WOFF2. */
-const dropOldFonts: Plugin = {
-	name: "quorate:drop-old-fonts",
-	enforce: "pre",
-	transform: {
-		filter: { id: /@fontsource.*\.css$/ },
-		handler: (css) => css.replaceAll(/, url\([^)]*\.woff\) format\('woff'\)/g, ""),
-	},
-};
-
 /** Large packages that the start page does not use. Loading them must have no side effects. */
 const deferredPackages = ["cytoscape", "temml", "sucrase", "@lezer/python", "yaml", "mdast-util-from-markdown"];
 
@@ -135,7 +125,7 @@ async function bundle(entry: string, options: Rolldown.OutputOptions, plugins: P
 export const bundleLoader = (): Promise<Bundle> =>
 	bundle("src/main/one-file/loader.ts", { format: "es" }, [fixModuleLocation]);
 export const bundleWindow = (): Promise<Bundle> =>
-	bundle("src/renderer/main.tsx", windowChunks, [dropOldFonts, react()]);
+	bundle("src/renderer/main.tsx", windowChunks, [react()]);
 /** A classic script, because a page from a file cannot start a module as a worker. */
 export const bundleWorker = (): Promise<Bundle> =>
 	bundle("src/main/one-file/worker.ts", { format: "iife" }, [fixModuleLocation, replaceNode()]);
