@@ -15,7 +15,11 @@ export async function startSqlite(wasmBinary: Uint8Array): Promise<void> {
 	const vfs = { opfs: true, "opfs-sahpool": true, "opfs-wl": true, kvvfs: true };
 	Object.assign(globalThis, { sqlite3ApiConfig: { disable: { vfs }, warn: () => {} } });
 	const start: (options: object) => Promise<Sqlite3Static> = initSqlite;
-	sqlite = await start({ wasmBinary, locateFile: (name: string) => name });
+	const compiled = await WebAssembly.compile(new Uint8Array(wasmBinary));
+	// Without this hook, SQLite fetches its module by URL.
+	const instantiateWasm = (imports: WebAssembly.Imports, onReady: (instance: WebAssembly.Instance) => void): void =>
+		onReady(new WebAssembly.Instance(compiled, imports));
+	sqlite = await start({ instantiateWasm });
 	installSqliteFiles(sqlite);
 }
 
@@ -81,7 +85,8 @@ export default class Sqlite {
 	}
 
 	pragma(text: string, _options?: { readonly simple: true }): unknown {
-		return translatingErrors(() => this.#database.selectValues(`PRAGMA ${text}`)[0]);
+		// Not `selectValues`, which rejects a pragma without a result column.
+		return translatingErrors(() => this.#database.selectArrays(`PRAGMA ${text}`)[0]?.[0]);
 	}
 
 	/** A copy of the bytes is a snapshot, because no commit can be under way on this worker. */
