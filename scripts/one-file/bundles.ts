@@ -124,8 +124,7 @@ async function bundle(entry: string, options: Rolldown.OutputOptions, plugins: P
 
 export const bundleLoader = (): Promise<Bundle> =>
 	bundle("src/main/one-file/loader.ts", { format: "es" }, [fixModuleLocation]);
-export const bundleWindow = (): Promise<Bundle> =>
-	bundle("src/renderer/main.tsx", windowChunks, [react()]);
+export const bundleWindow = (): Promise<Bundle> => bundle("src/renderer/main.tsx", windowChunks, [react()]);
 /** A classic script, because a page from a file cannot start a module as a worker. */
 export const bundleWorker = (): Promise<Bundle> =>
 	bundle("src/main/one-file/worker.ts", { format: "iife" }, [fixModuleLocation, replaceNode()]);
