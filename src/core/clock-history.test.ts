@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { randomLab } from "../../test/support/kernel/random-lab.ts";
 import { chatter } from "../os/chatter/chatter.ts";
@@ -8,7 +8,7 @@ import { Kernel } from "./kernel.ts";
 
 const registry = new Map([[chatter.name, chatter]]);
 
-test("ClockHistory matches the kernel's clocks under random commands, queried forwards and backwards", () => {
+test("ClockHistory matches the kernel's clocks under random commands, queried forwards and backwards", async () => {
 	const timedCommands = fc.array(
 		fc.tuple(
 			fc.nat(60_000),
@@ -18,7 +18,7 @@ test("ClockHistory matches the kernel's clocks under random commands, queried fo
 			maxLength: 6,
 		},
 	);
-	fc.assert(
+	await fc.assert(
 		fc.property(randomLab(3), timedCommands, (lab, script) => {
 			const kernel = new Kernel({ ...lab, executor: new InlineExecutor(registry) });
 			const { plan, seed } = lab;

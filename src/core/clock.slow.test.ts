@@ -1,5 +1,5 @@
 /** Properties of the clock under random models and commands. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ClockModel } from "../shared/plan/plan.ts";
 import { NodeClock } from "./clock.ts";
@@ -79,8 +79,8 @@ function referenceOscillator(
 }
 
 describe("properties", () => {
-	test("mono never decreases, and wall minus mono changes only at steps", () => {
-		fc.assert(
+	test("mono never decreases, and wall minus mono changes only at steps", async () => {
+		await fc.assert(
 			fc.property(model, sortedTimes, driftOverrideArbitrary, (anyModel, times, driftOverride) => {
 				const clock = createClock(anyModel, times[0]);
 				let previous = { monoUs: 0, gapUs: null as number | null };
@@ -103,8 +103,8 @@ describe("properties", () => {
 		);
 	});
 
-	test("simulationUsAtMono returns the earliest time at which mono reaches the target, without side effects", () => {
-		fc.assert(
+	test("simulationUsAtMono returns the earliest time at which mono reaches the target, without side effects", async () => {
+		await fc.assert(
 			fc.property(
 				model,
 				sortedTimes,
@@ -132,8 +132,8 @@ describe("properties", () => {
 		);
 	});
 
-	test("a reading is the exact sum of its segments, regardless of intermediate reads", () => {
-		fc.assert(
+	test("a reading is the exact sum of its segments, regardless of intermediate reads", async () => {
+		await fc.assert(
 			fc.property(fc.integer({ min: -999_999, max: 999_999 }), periodUs, sortedTimes, (amplitudePpm, period, times) => {
 				const anyModel: ClockModel = { kind: "periodic", offsetUs: 0, amplitudePpm, periodUs: period };
 				const lastUs = (times.at(-1) as number) % 30_000;
@@ -154,8 +154,8 @@ describe("properties", () => {
 		);
 	});
 
-	test("skipping whole periods agrees with stepping through them", () => {
-		fc.assert(
+	test("skipping whole periods agrees with stepping through them", async () => {
+		await fc.assert(
 			fc.property(
 				fc.integer({ min: -999_999, max: 999_999 }),
 				fc.integer({ min: 1, max: 3_000 }),
@@ -175,8 +175,8 @@ describe("properties", () => {
 		);
 	});
 
-	test("nextChangeUs is the start of the next segment", () => {
-		fc.assert(
+	test("nextChangeUs is the start of the next segment", async () => {
+		await fc.assert(
 			fc.property(model, sortedTimes, (anyModel, times) => {
 				const clock = createClock(anyModel);
 				for (const atUs of times) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { DeliveryQueue } from "./delivery-queue.ts";
 import { InFlightMessage } from "./network/in-flight-message.ts";
@@ -7,10 +7,10 @@ function messageWithSequence(sequence: number): InFlightMessage {
 	return Object.assign(new InFlightMessage(), { sequence });
 }
 
-test("stays FIFO under any mix of push and dequeue", () => {
+test("stays FIFO under any mix of push and dequeue", async () => {
 	/** Either a push, or the number of messages to dequeue. */
 	const operationArbitrary = fc.oneof(fc.constant("push" as const), fc.nat(5));
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.array(operationArbitrary, { maxLength: 100 }), (operations) => {
 			const queue = new DeliveryQueue();
 			let expected: number[] = [];

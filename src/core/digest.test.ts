@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { computeBlockDigest, DigestChain, toHex } from "./digest.ts";
 import { blockEvents } from "./log-sink.ts";
@@ -16,8 +16,8 @@ function computeDigest(records: readonly (readonly number[])[], header = "h"): s
 }
 
 describe("the digest", () => {
-	test("changes with any bit of any event", () => {
-		fc.assert(
+	test("changes with any bit of any event", async () => {
+		await fc.assert(
 			fc.property(
 				fc.array(recordArbitrary, { minLength: 1, maxLength: 5 }),
 				fc.nat(),

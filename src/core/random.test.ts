@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Philox, purposes, wordToIntBelow, wordToRatio } from "./random.ts";
 
@@ -47,8 +47,8 @@ test.each<{ counter: Words; key: readonly [number, number]; words: Words }>([
 
 const wordArbitrary = fc.integer({ min: 0, max: 0xffffffff });
 
-test("Philox agrees with the reference for every seed and counter", () => {
-	fc.assert(
+test("Philox agrees with the reference for every seed and counter", async () => {
+	await fc.assert(
 		fc.property(fc.maxSafeNat(), wordArbitrary, wordArbitrary, wordArbitrary, wordArbitrary, (seed, c0, c1, c2, c3) => {
 			const key = [seed % 4_294_967_296, Math.floor(seed / 4_294_967_296)] as const;
 			expect(drawWords(new Philox(seed), [c0, c1, c2, c3])).toEqual(referencePhilox([c0, c1, c2, c3], key));
@@ -126,10 +126,10 @@ describe("statistics for counters that differ in one small component", () => {
 	});
 });
 
-test("wordToRatio maps a word into [0, 1) and wordToIntBelow into [0, bound)", () => {
+test("wordToRatio maps a word into [0, 1) and wordToIntBelow into [0, bound)", async () => {
 	expect([wordToRatio(0), wordToRatio(0x80000000)]).toEqual([0, 0.5]);
 	expect(wordToRatio(0xffffffff)).toBeLessThan(1);
-	fc.assert(
+	await fc.assert(
 		fc.property(wordArbitrary, fc.integer({ min: 1, max: 1_000_000 }), (value, bound) => {
 			const result = wordToIntBelow(value, bound);
 			expect(Number.isInteger(result) && result >= 0 && result < bound).toBe(true);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { writeFrame } from "../../test/support/threads/ring-frames.ts";
 import { QuorateError } from "../shared/errors.ts";
@@ -45,14 +45,14 @@ function peek(reader: RingReader): number[] | null {
 }
 
 describe("a ring", () => {
-	test("delivers frames intact and in order for any ring size, frame sizes and interleaving", () => {
+	test("delivers frames intact and in order for any ring size, frame sizes and interleaving", async () => {
 		const step = fc.oneof(
 			fc.record({ operation: fc.constant("write" as const), share: fc.nat(1_000) }),
 			fc.constant({ operation: "publish" as const }),
 			fc.constant({ operation: "read" as const }),
 			fc.constant({ operation: "release" as const }),
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				fc.integer({ min: 7, max: 12 }),
 				fc.boolean(),
@@ -169,10 +169,10 @@ describe("a ring", () => {
 		expect(() => writer.commit(1)).toThrow(/reservation/);
 	});
 
-	test("with corrupt memory, returns only in-bounds frames or fails an assertion", () => {
+	test("with corrupt memory, returns only in-bounds frames or fails an assertion", async () => {
 		const anyWord = fc.oneof(fc.integer({ min: -3, max: 40 }), fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }));
 		const sizeWords = ringBytesMin / 4;
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				anyWord,
 				anyWord,

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { writeFrame } from "../../test/support/threads/ring-frames.ts";
 import { RingWriter, ringFootprintBytes } from "./ring-buffer.ts";
@@ -20,7 +20,7 @@ function currentMessage({ words, start, length }: RingReceiver): number[] {
 }
 
 describe("a channel", () => {
-	test("delivers messages of any length in order for any ring size and interleaving", () => {
+	test("delivers messages of any length in order for any ring size and interleaving", async () => {
 		const step = fc.oneof(
 			{
 				weight: 4,
@@ -29,7 +29,7 @@ describe("a channel", () => {
 			{ weight: 2, arbitrary: fc.constant({ operation: "flush" as const, length: 0 }) },
 			{ weight: 4, arbitrary: fc.constant({ operation: "receive" as const, length: 0 }) },
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.integer({ min: 7, max: 14 }), fc.array(step, { maxLength: 200 }), (sizeBits, steps) => {
 				const { sender, receiver } = makeChannel(2 ** sizeBits);
 				const expected: number[][] = [];

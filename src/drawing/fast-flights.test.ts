@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fastFlightsPerDirectionMax, isTooFastToFollow, sampleFastFlights } from "./fast-flights.ts";
 
@@ -19,7 +19,7 @@ test("the sample spreads over the whole link", () => {
 	);
 });
 
-test("sampling omits only fast originals on busy link directions, and keeps the order", () => {
+test("sampling omits only fast originals on busy link directions, and keeps the order", async () => {
 	const flight = fc.record({
 		link: fc.nat(1),
 		direction: fc.constantFrom("forward" as const, "backward" as const),
@@ -27,7 +27,7 @@ test("sampling omits only fast originals on busy link directions, and keeps the 
 		enteredUs: fc.constant(0),
 		arrivesUs: fc.constantFrom(1_000, 20_000, 60_000, Number.POSITIVE_INFINITY),
 	});
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.array(flight, { maxLength: 400, size: "max" }), (flights) => {
 			const sample = sampleFastFlights(flights, 1);
 			expect(sample).toEqual(

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { clampScale, computeTicks, panBy, reveal, type TimeScale, tickLabel, usAt, xOf, zoomAt } from "./time-scale.ts";
 
@@ -11,8 +11,8 @@ describe("a time scale", () => {
 		expect(usAt(fullScale, 250)).toBe(5_000_000);
 	});
 
-	test("zooming in keeps the time under the pointer fixed, away from the edges", () => {
-		fc.assert(
+	test("zooming in keeps the time under the pointer fixed, away from the edges", async () => {
+		await fc.assert(
 			fc.property(
 				fc.double({ min: 1, max: 100, noNaN: true }),
 				fc.double({ min: 100, max: 900, noNaN: true }),
@@ -26,7 +26,7 @@ describe("a time scale", () => {
 		);
 	});
 
-	test("stays within the run after any sequence of pans and zooms", () => {
+	test("stays within the run after any sequence of pans and zooms", async () => {
 		const gesture = fc.oneof(
 			fc.record({
 				factor: fc.double({ min: 0.001, max: 1_000, noNaN: true }),
@@ -34,7 +34,7 @@ describe("a time scale", () => {
 			}),
 			fc.double({ min: -1e6, max: 1e6, noNaN: true }),
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(gesture, { maxLength: 30 }), (gestures) => {
 				let scale = fullScale;
 				for (const step of gestures)
@@ -80,8 +80,8 @@ describe("ticks", () => {
 		]);
 	});
 
-	test("keep their spacing and have distinct labels at every zoom level", () => {
-		fc.assert(
+	test("keep their spacing and have distinct labels at every zoom level", async () => {
+		await fc.assert(
 			fc.property(
 				fc.double({ min: 2, max: 10.5, noNaN: true }),
 				fc.integer({ min: 0, max: 3_600_000_000 }),

@@ -1,5 +1,5 @@
 import { Buffer as PortableBuffer } from "buffer/index.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { anyCharacter } from "../../test/support/any-text.ts";
 import { decode, decodeAny, decodeRange, encode, encodeAny, encodeTransient, type PlainValue } from "./codec.ts";
@@ -39,8 +39,8 @@ describe("the codec", () => {
 		expect(decode(encode({ bytes }))).toEqual({ bytes: Uint8Array.of(1, 2, 3) });
 	});
 
-	test("round-trips any plain value", () => {
-		fc.assert(
+	test("round-trips any plain value", async () => {
+		await fc.assert(
 			fc.property(plainValue, (input) => {
 				expect(decode(encode(input))).toEqual(input);
 			}),
@@ -48,8 +48,8 @@ describe("the codec", () => {
 		);
 	});
 
-	test("encodeTransient produces the same bytes as encode, and decodeRange reads them in place", () => {
-		fc.assert(
+	test("encodeTransient produces the same bytes as encode, and decodeRange reads them in place", async () => {
+		await fc.assert(
 			fc.property(plainValue, plainValue, (input, other) => {
 				const encoded = encode(input);
 				encode(other);
@@ -63,7 +63,7 @@ describe("the codec", () => {
 		);
 	});
 
-	test("the small-value fast path agrees with the general codec", () => {
+	test("the small-value fast path agrees with the general codec", async () => {
 		const integer = fc.oneof(fc.nat(300), fc.integer({ min: -300, max: 70_000 }), fc.maxSafeInteger());
 		const text = fc.oneof(
 			fc.string({ maxLength: 40 }),
@@ -78,7 +78,7 @@ describe("the codec", () => {
 			),
 		})).value;
 		let fastPathCount = 0;
-		fc.assert(
+		await fc.assert(
 			fc.property(smallValue, (input) => {
 				const { bytes, start, end } = encodeAny(input);
 				const general = { bytes: bytes.slice(start, end), start: 0, end: end - start };
@@ -112,8 +112,8 @@ describe("the codec", () => {
 		},
 	);
 
-	test("encodes equal values to equal bytes, regardless of earlier calls", () => {
-		fc.assert(
+	test("encodes equal values to equal bytes, regardless of earlier calls", async () => {
+		await fc.assert(
 			fc.property(plainValue, plainValue, (input, other) => {
 				const first = [...encode(input)];
 				encode(other);
@@ -131,8 +131,8 @@ describe("the codec", () => {
 		expect((decode(encoded) as { bulk: Uint8Array }).bulk[0]).toBe(7);
 	});
 
-	test("arbitrary bytes decode to a value or throw an internal error", () => {
-		fc.assert(
+	test("arbitrary bytes decode to a value or throw an internal error", async () => {
+		await fc.assert(
 			fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
 				let outcome: unknown;
 				try {
@@ -147,8 +147,8 @@ describe("the codec", () => {
 		expect(() => decode(encode("whole").subarray(0, 3))).toThrow(/undecodable/);
 	});
 
-	test("a corrupted encoding does not affect later calls", () => {
-		fc.assert(
+	test("a corrupted encoding does not affect later calls", async () => {
+		await fc.assert(
 			fc.property(
 				plainValue,
 				plainValue,
@@ -188,8 +188,8 @@ describe("the codec", () => {
 			});
 	});
 
-	test("accepts its own output and only ever decodes to plain data", () => {
-		fc.assert(
+	test("accepts its own output and only ever decodes to plain data", async () => {
+		await fc.assert(
 			fc.property(plainValue, (input) => void expect(() => decode(encode(input))).not.toThrow()),
 			{ numRuns: 300, seed: 5 },
 		);
@@ -222,7 +222,7 @@ describe("the codec", () => {
 			0,
 			1,
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(markers, { maxLength: 12 }), (bytes) => {
 				let input: unknown;
 				try {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { seedCount } from "../../test/support/depth.ts";
 import { SerialQueue } from "./serial-queue.ts";
@@ -62,7 +62,7 @@ class Trial {
 
 test("every task runs once, in order and alone, whichever tasks fail or add further tasks", async () => {
 	const bursts = fc.array(fc.array(taskPlan(2), { maxLength: 3 }), { maxLength: 4 });
-	const property = fc.asyncProperty(fc.scheduler(), bursts, async (scheduler, plans) => {
+	const property = fc.property(fc.scheduler(), bursts, async (scheduler, plans) => {
 		const trial = new Trial(scheduler);
 		const runBurst = async (burst: readonly TaskPlan[]): Promise<void> => {
 			await scheduler.schedule(Promise.resolve());

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
 	formatAccountTime,
@@ -108,9 +108,9 @@ const anyDurationUs = fc
 	.tuple(fc.constantFrom(...Object.values(unitsUs)), fc.nat(365), fc.integer({ min: -999, max: 999 }), fc.boolean())
 	.map(([unitUs, count, offset, isClose]) => Math.abs(Math.round(unitUs * (count + offset / (isClose ? 1e5 : 1e3)))));
 
-test("a short duration is within 1% of the truth, and its second part is less than the unit of the first", () => {
+test("a short duration is within 1% of the truth, and its second part is less than the unit of the first", async () => {
 	const partsMax: Record<string, number> = { s: 60, min: 60, h: 24 };
-	fc.assert(
+	await fc.assert(
 		fc.property(anyDurationUs, (us) => {
 			const parts = [...formatShortDuration(us).matchAll(/([\d.]+) (\S+)/g)].map(([, amount, unit]) => ({
 				amount: Number(amount),
@@ -134,8 +134,8 @@ test("an instant is written as in the account, unless another one would read the
 	expect(formatTimeAmong(3 * day + 60e6, [3 * day])).toBe("3 d 00:01:00.000");
 });
 
-test("two instants read differently, unless they are within a millisecond in a long run", () => {
-	fc.assert(
+test("two instants read differently, unless they are within a millisecond in a long run", async () => {
+	await fc.assert(
 		fc.property(anyDurationUs, anyDurationUs, (firstUs, gapUs) => {
 			const timesUs = [firstUs, firstUs + gapUs];
 			fc.pre(gapUs >= (firstUs < 600e6 ? 1 : 1_000));

@@ -152,7 +152,8 @@ test("the web host survives hostile frames on its socket", async () => {
 		const { origin } = new URL(lab.host.url);
 		const { headers } = await fetch(lab.host.url, { redirect: "manual" });
 		const cookie = String(headers.get("set-cookie")).split(";")[0] ?? "";
-		const responseCounts = await sendAll(hostileFrames({ seed, count: frameCount }), async (onFrame) => {
+		const hostile = await hostileFrames({ seed, count: frameCount });
+		const responseCounts = await sendAll(hostile, async (onFrame) => {
 			const socket = new WebSocket(`${origin.replace("http", "ws")}/lab`, { headers: { cookie, origin } });
 			socket.on("message", (data: Buffer) => onFrame(readLabFrame(data)));
 			await new Promise((resolve, reject) => socket.once("open", resolve).once("error", reject));
@@ -215,7 +216,8 @@ test("the Electron host survives hostile IPC messages", async () => {
 		const { ElectronWindows } = await import("../../src/main/desktop/electron-windows.ts");
 		const windows = new ElectronWindows(lab.service, (url) => url === "app://quorate/", pageListener);
 		let windowCount = 0;
-		const responseCounts = await sendAll(hostileFrames({ seed: seed + 1, count: frameCount }), async (onFrame) => {
+		const hostile = await hostileFrames({ seed: seed + 1, count: frameCount });
+		const responseCounts = await sendAll(hostile, async (onFrame) => {
 			const contents = new FakeContents(++windowCount, onFrame);
 			void windows.add(contents as never);
 			// Messages that are not frames are ignored.

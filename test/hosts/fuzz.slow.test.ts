@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { setImmediate as turn } from "node:timers/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type CallName, callNames, calls, contractVersion } from "../../src/application/contract/calls.ts";
 import { type LabFrame, readLabFrame, writeFrame } from "../../src/application/contract/frames.ts";
@@ -172,7 +172,7 @@ describe("hostile frames", () => {
 		await client.call("runs.start", startRequest("ping", { startPaused: true, session: "victim" }));
 		const { run } = await client.call("runs.start", startRequest("ping", { startPaused: true, session: "precious" }));
 
-		const frames = fc.sample(frameArbitrary, { seed: 20_26, numRuns: frameCount });
+		const frames = await fc.sample(frameArbitrary, { seed: 20_26, numRuns: frameCount });
 		const usageBefore = lab.service.resourceUsage.transient;
 		const weakRefs: WeakRef<object>[] = [];
 		for (let batchStart = 0; batchStart < frames.length; batchStart += framesPerWindow) {
@@ -221,7 +221,7 @@ describe("hostile frames", () => {
 	}, async () => {
 		const codes: ReadonlySet<string> = new Set(errorCodes);
 		await fc.assert(
-			fc.asyncProperty(fc.array(callArbitrary, { minLength: 1, maxLength: 20 }), async (batch) => {
+			fc.property(fc.array(callArbitrary, { minLength: 1, maxLength: 20 }), async (batch) => {
 				const window = new RawWindow(lab.service);
 				window.connection.receive(writeFrame({ kind: "hello", contractVersion }));
 				for (const [index, value] of batch.entries())

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { levelPoints, levelShareText, levelsSummary } from "./level-credit.ts";
 
@@ -7,7 +7,7 @@ const lowerLevels = fc.array(fc.record({ weight: fc.integer({ min: 0, max: 100 }
 	maxLength: 5,
 });
 
-test("without the full test, the points are the exact share rounded down to hundredths, and below the maximum", () => {
+test("without the full test, the points are the exact share rounded down to hundredths, and below the maximum", async () => {
 	const check = (lower: readonly { weight: number; isPassed: boolean }[], weight: number, hundredths: number): void => {
 		const levels = [...lower, { weight, isPassed: false }];
 		const total = levels.reduce((sum, level) => sum + BigInt(level.weight), 0n);
@@ -16,10 +16,13 @@ test("without the full test, the points are the exact share rounded down to hund
 		expect(points).toBe(Number((BigInt(hundredths) * passed) / total) / 100);
 		expect(points).toBeLessThan(hundredths / 100);
 	};
-	fc.assert(fc.property(lowerLevels, fc.integer({ min: 1, max: 100 }), fc.integer({ min: 1, max: 10_000 }), check), {
-		seed: 1,
-		numRuns: 2_000,
-	});
+	await fc.assert(
+		fc.property(lowerLevels, fc.integer({ min: 1, max: 100 }), fc.integer({ min: 1, max: 10_000 }), check),
+		{
+			seed: 1,
+			numRuns: 2_000,
+		},
+	);
 });
 
 test("all levels give the maximum, whatever its digits", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ParameterDescription } from "../../shared/lab/describe.ts";
 import { combinationAt, resolveGrid, runAt, runCount, type SweepGrid } from "./sweep-spec.ts";
@@ -77,11 +77,11 @@ test("runs are ordered by the first parameter, then the next, then the seed", ()
 	expect(labels).toEqual(["3a5", "3a6", "3b5", "3b6", "4a5", "4a6", "4b5", "4b6"]);
 });
 
-test("any text is refused as a usage error, or gives values that mean the same when typed again", () => {
+test("any text is refused as a usage error, or gives values that mean the same when typed again", async () => {
 	const text = fc
 		.array(fc.constantFrom("0", "1", "25", ".", "..", ",", ":", "-", "%", "ms", "s", " ", "e"), { maxLength: 7 })
 		.map((pieces) => pieces.join(""));
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.constantFrom("servers", "loss", "think"), text, (name, values) => {
 			let grid: SweepGrid;
 			try {

@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { shownOrder, shuffledItems, shuffledOptions, sortedNumbers } from "./shuffle.ts";
 
 const salts = Array.from({ length: 300 }, (_, seed) => String(seed));
 const options = (...texts: readonly string[]) => texts.map((text) => ({ text }));
 
-test("items to put in order are permuted, but never into the correct order", () => {
+test("items to put in order are permuted, but never into the correct order", async () => {
 	const property = fc.property(
 		fc.uniqueArray(fc.string(), { minLength: 2, maxLength: 5 }),
 		fc.string(),
@@ -15,7 +15,7 @@ test("items to put in order are permuted, but never into the correct order", () 
 			expect(order.toSorted()).toEqual([...items.keys()]);
 		},
 	);
-	fc.assert(property, { seed: 1 });
+	await fc.assert(property, { seed: 1 });
 });
 
 test("each option comes first about equally often", () => {
@@ -38,12 +38,12 @@ test.each([
 	[["1 server", "3 servers", "11 servers", "None of these"]],
 	[["8 kB", "64 kB"]],
 	[["None", "One", "Three", "Twelve"]],
-])("the numbers %j are sorted, whatever the author's order", (sorted) => {
+])("the numbers %j are sorted, whatever the author's order", async (sorted) => {
 	const orders = fc.shuffledSubarray(sorted, { minLength: sorted.length });
 	const property = fc.property(orders, (texts) => {
 		expect(sortedNumbers(options(...texts))?.map((index) => texts[index])).toEqual(sorted);
 	});
-	fc.assert(property, { seed: 1, numRuns: 20 });
+	await fc.assert(property, { seed: 1, numRuns: 20 });
 });
 
 test.each([[["2", "It depends"]], [["2 kB", "1 MB"]], [["2 votes in term 1", "1 vote in term 2"]]])(

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { seedCount } from "../../../test/support/depth.ts";
 import { frontPlan } from "../../../test/support/kernel/plans.ts";
@@ -329,9 +329,9 @@ describe("percentiles", () => {
 		});
 	});
 
-	test("agree with a sorted list, and the reported value is at most 1/128 too high", () => {
+	test("agree with a sorted list, and the reported value is at most 1/128 too high", async () => {
 		const durations = fc.array(fc.integer({ min: 0, max: 10_000_000 }), { minLength: 1, maxLength: 60 });
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				durations,
 				fc.integer({ min: 1, max: 100 }),
@@ -434,9 +434,9 @@ describe("utilisation", () => {
 				return busyIntervals.sort((a, b) => a.to - b.to || a.from - b.from);
 			});
 
-	test.each([1, 3])("agrees with a brute-force sum over every window, with %i cores", (cores) => {
+	test.each([1, 3])("agrees with a brute-force sum over every window, with %i cores", async (cores) => {
 		const multiCorePlan = frontPlan({ nodes: plan.nodes.map((node) => ({ ...node, cores })) });
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				intervals(cores),
 				fc.constantFrom(100, 300, 1_000, 5_000),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/kernel/plans.ts";
 import { LogBuilder } from "../../../test/support/kernel/records.ts";
@@ -84,7 +84,7 @@ function expectedAt(nowUs: number, outcomes: readonly Outcome[], { percent, peri
 	return { ...measured, result: final || nowUs === runUs ? "failed" : "undecided", failedUs };
 }
 
-test("a time limit and its clone agree with the outcome of each request at every time", () => {
+test("a time limit and its clone agree with the outcome of each request at every time", async () => {
 	const property = fc.property(scenarios, (scenario) => {
 		const { percent, limitUs, period, clonedUs } = scenario;
 		const { buffer, starts } = buildLog(scenario);
@@ -104,5 +104,5 @@ test("a time limit and its clone agree with the outcome of each request at every
 			}
 		}
 	});
-	fc.assert(property, { seed: 1, numRuns: 400 });
+	await fc.assert(property, { seed: 1, numRuns: 400 });
 });

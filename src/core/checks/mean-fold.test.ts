@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/kernel/plans.ts";
 import { LogBuilder } from "../../../test/support/kernel/records.ts";
@@ -41,7 +41,7 @@ function read(expression: string, log: LogBuilder): ValueReading {
 	return fold.read(endUs);
 }
 
-test("the mean and every comparison with the nearest limits agree with a sum of the list", () => {
+test("the mean and every comparison with the nearest limits agree with a sum of the list", async () => {
 	const durations = fc.array(fc.integer({ min: 0, max: 10_000_000 }), { minLength: 1, maxLength: 12 });
 	const property = fc.property(durations, (durationsUs) => {
 		const log = spans(durationsUs);
@@ -59,7 +59,7 @@ test("the mean and every comparison with the nearest limits agree with a sum of 
 			]);
 		}
 	});
-	fc.assert(property, { seed: 7, numRuns: 25 });
+	await fc.assert(property, { seed: 7, numRuns: 25 });
 });
 
 test("a sum beyond the precision of a double is still compared exactly", () => {

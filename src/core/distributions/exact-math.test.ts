@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { exponential, naturalLog } from "./exact-math.ts";
 
 /** 4 ulp, because the reference (`Math.log`, `Math.exp`) may itself be off by one. */
 const tolerance = 4 * Number.EPSILON;
 
-test("naturalLog agrees with Math.log within the tolerance", () => {
-	fc.assert(
+test("naturalLog agrees with Math.log within the tolerance", async () => {
+	await fc.assert(
 		fc.property(fc.double({ min: Number.MIN_VALUE, max: Number.MAX_VALUE, noNaN: true }), (x) => {
 			const reference = Math.log(x);
 			expect(Math.abs(naturalLog(x) - reference)).toBeLessThanOrEqual(tolerance * Math.abs(reference));
@@ -16,8 +16,8 @@ test("naturalLog agrees with Math.log within the tolerance", () => {
 	expect(naturalLog(1)).toBe(0);
 });
 
-test("exponential agrees with Math.exp within the tolerance", () => {
-	fc.assert(
+test("exponential agrees with Math.exp within the tolerance", async () => {
+	await fc.assert(
 		fc.property(fc.double({ min: -700, max: 709, noNaN: true }), (x) => {
 			const reference = Math.exp(x);
 			expect(Math.abs(exponential(x) - reference)).toBeLessThanOrEqual(tolerance * reference);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { JitterModel } from "../../shared/plan/plan.ts";
 import { createJitterSampler, JitterSamplers, sampleExponential, sampleNormal } from "./samplers.ts";
@@ -148,8 +148,8 @@ const word = fc.oneof(
 	fc.integer({ min: wordCount - 300, max: wordCount - 1 }),
 );
 
-test("every sampler is monotonic and returns non-negative integers", () => {
-	fc.assert(
+test("every sampler is monotonic and returns non-negative integers", async () => {
+	await fc.assert(
 		fc.property(model, word, word, (anyModel, first, second) => {
 			const sampler = createJitterSampler(anyModel);
 			const low = sampler(Math.min(first, second));

@@ -1,5 +1,5 @@
 /** Compares the forecast with the events that the kernel then logs. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { EventList } from "../../../test/support/kernel/event-list.ts";
 import { registryOf, service, type TinyPlan, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
@@ -54,7 +54,7 @@ const line = fc
 	.map((parts) => parts.join(" ").trim());
 const time = fc.integer({ min: 0, max: 12 }).map((step) => step * 5_000);
 
-test("at any time, the forecast lists exactly the faults and repairs that follow", () => {
+test("at any time, the forecast lists exactly the faults and repairs that follow", async () => {
 	const property = fc.property(
 		fc.array(fc.tuple(time, line), { maxLength: 6 }),
 		time,
@@ -71,7 +71,7 @@ test("at any time, the forecast lists exactly the faults and repairs that follow
 			expect(forecast).toEqual(faults.map(({ atUs, kind, node }) => `${atUs} ${kind} ${node}`));
 		},
 	);
-	fc.assert(property, { seed: 1, numRuns: 150 });
+	await fc.assert(property, { seed: 1, numRuns: 150 });
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { layoutOf, RecordBuffer, readUs, recordAtWord } from "../../shared/events/event-record.ts";
 import type { NodeFailure } from "../executor.ts";
@@ -49,8 +49,8 @@ function mergeStreams(streams: readonly WindowStream[]): {
 
 const timesArbitrary = fc.array(fc.nat(20), { maxLength: 12 });
 
-test("records are ordered by time, node and per-node order, regardless of the order in which nodes are added", () => {
-	fc.assert(
+test("records are ordered by time, node and per-node order, regardless of the order in which nodes are added", async () => {
+	await fc.assert(
 		fc.property(fc.array(timesArbitrary, { maxLength: 12 }), fc.nat(), (perNode, shift) => {
 			const streams = perNode.map((nodeTimes, node) => createStream(node, nodeTimes));
 			const rotated = streams.map((_, index) => streams[(index + shift) % streams.length] as WindowStream);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { InFlightHeap } from "./in-flight-heap.ts";
 import { compareByArrival, InFlightMessage } from "./in-flight-message.ts";
@@ -36,8 +36,8 @@ function compareTuples(a: number[], b: number[]): number {
 	return 0;
 }
 
-test("pops messages in key order regardless of insertion order", () => {
-	fc.assert(
+test("pops messages in key order regardless of insertion order", async () => {
+	await fc.assert(
 		fc.property(
 			distinctKeys.chain((keys) => fc.tuple(fc.constant(keys), fc.shuffledSubarray(keys, { minLength: keys.length }))),
 			([keys, shuffled]) => {
@@ -51,8 +51,8 @@ test("pops messages in key order regardless of insertion order", () => {
 	);
 });
 
-test("extract leaves the remaining messages in order", () => {
-	fc.assert(
+test("extract leaves the remaining messages in order", async () => {
+	await fc.assert(
 		fc.property(distinctKeys, fc.integer({ min: 0, max: 3 }), (keys, sequence) => {
 			const heap = new InFlightHeap();
 			for (const messageKey of keys) heap.push(Object.assign(new InFlightMessage(), messageKey));

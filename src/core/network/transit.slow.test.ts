@@ -1,5 +1,5 @@
 /** Properties of a link under random models and schedules. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { graph, NetworkHarness } from "../../../test/support/kernel/network-harness.ts";
 import { linkPlan } from "../../../test/support/kernel/plans.ts";
@@ -50,8 +50,8 @@ const sendSchedule = fc.array(
 );
 
 describe("properties", () => {
-	test("inFlight(limit) is a prefix of the full list, and inFlightCount is its length", () => {
-		fc.assert(
+	test("inFlight(limit) is a prefix of the full list, and inFlightCount is its length", async () => {
+		await fc.assert(
 			fc.property(
 				fc.array(fc.tuple(fc.nat(500), fc.nat(3)), { minLength: 1, maxLength: 60 }),
 				fc.nat(70),
@@ -83,8 +83,8 @@ describe("properties", () => {
 		expect(harness.arrivals).toHaveLength(heldMessagesMax);
 	});
 
-	test("a FIFO direction preserves order under any link model and clog", () => {
-		fc.assert(
+	test("a FIFO direction preserves order under any link model and clog", async () => {
+		await fc.assert(
 			fc.property(
 				anyLinkModel,
 				sendSchedule,
@@ -118,8 +118,8 @@ describe("properties", () => {
 		);
 	});
 
-	test("every copy is delivered or dropped exactly once, never faster than floorUs, and logged in time order", () => {
-		fc.assert(
+	test("every copy is delivered or dropped exactly once, never faster than floorUs, and logged in time order", async () => {
+		await fc.assert(
 			fc.property(anyLinkModel, anyLinkModel, sendSchedule, fc.boolean(), (first, second, sends, exploreRaces) => {
 				const plan = graph(
 					[
@@ -153,8 +153,8 @@ describe("properties", () => {
 		);
 	});
 
-	test("omitting one message does not change the outcome of any other", () => {
-		fc.assert(
+	test("omitting one message does not change the outcome of any other", async () => {
+		await fc.assert(
 			fc.property(anyLinkModel, sendSchedule, fc.integer({ min: 0, max: 59 }), (overrides, sends, omitted) => {
 				// Without FIFO and a bandwidth limit, messages could interact only through their draws.
 				const independentModel = { ...overrides, fifo: false, bitsPerSecond: 0 };
@@ -193,8 +193,8 @@ describe("properties", () => {
 		expect(run(true)).toEqual(run(false));
 	});
 
-	test("window boundaries do not affect the result", () => {
-		fc.assert(
+	test("window boundaries do not affect the result", async () => {
+		await fc.assert(
 			fc.property(
 				anyLinkModel,
 				sendSchedule,

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LocalEvent, LocalEvents } from "./local-events.ts";
 import { noTrace } from "./trace.ts";
@@ -30,8 +30,8 @@ const keys = fc.uniqueArray(fc.tuple(fc.nat(5), fc.nat(3), fc.nat(2), fc.nat(30)
 });
 
 describe("LocalEvents", () => {
-	test("pops events in key order regardless of insertion order", () => {
-		fc.assert(
+	test("pops events in key order regardless of insertion order", async () => {
+		await fc.assert(
 			fc.property(keys, (parts) => {
 				const queue = new LocalEvents();
 				for (const [atUs, rank, tie, sequence] of parts) {
@@ -49,8 +49,8 @@ describe("LocalEvents", () => {
 		);
 	});
 
-	test("excludes cancelled events from pop and size", () => {
-		fc.assert(
+	test("excludes cancelled events from pop and size", async () => {
+		await fc.assert(
 			fc.property(keys, fc.array(fc.nat(59)), (parts, cancellations) => {
 				const queue = new LocalEvents();
 				const events = parts.map(([atUs, rank, tie, sequence]) => createEvent(atUs, rank, sequence, tie));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { clampScale, panBy, xOf } from "../time-scale.ts";
 import { LocalClocks } from "./local-clocks.ts";
@@ -75,9 +75,9 @@ test("a local time range maps to the simulation times at which any clock was in 
 	expect(skewed.simulationRange(-9_000_000, -8_000_000)).toEqual({ fromUs: -9_000_000, toUs: -8_000_000 });
 });
 
-test("the simulation range covers every time whose reading is in the local range, for any clocks", () => {
+test("the simulation range covers every time whose reading is in the local range, for any clocks", async () => {
 	const readings = fc.array(fc.integer({ min: -5_000, max: 15_000 }), { minLength: 6, maxLength: 6 });
-	fc.assert(
+	await fc.assert(
 		fc.property(
 			readings,
 			fc.integer({ min: -6_000, max: 16_000 }),

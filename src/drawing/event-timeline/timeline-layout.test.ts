@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { EventKind } from "../../shared/events/event-schema.ts";
 import { LocalClocks } from "./local-clocks.ts";
@@ -94,8 +94,8 @@ const eventSequences = fc.array(fc.record({ node: fc.nat(2), from: fc.option(fc.
 	maxLength: 40,
 });
 
-test("the cut is consistent: no message crosses it backwards", () => {
-	fc.assert(
+test("the cut is consistent: no message crosses it backwards", async () => {
+	await fc.assert(
 		fc.property(
 			eventSequences,
 			fc.nat(420),

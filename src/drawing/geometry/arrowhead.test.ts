@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { arrowhead } from "./arrowhead.ts";
 import { distance, endOf, interpolate, nearestOnPolyline } from "./points.ts";
@@ -30,7 +30,7 @@ test("a line without a length gets a head without an area", () => {
 	expect(arrowhead(line(5, 5), size).corners).toEqual(line(5, 5, 5));
 });
 
-test("on any polyline, the head has its size and its base lies on the line", () => {
+test("on any polyline, the head has its size and its base lies on the line", async () => {
 	const coordinate = fc.integer({ min: 0, max: 20 });
 	const ends = fc.array(fc.record({ x: coordinate, y: coordinate }), { minLength: 1, maxLength: 6 });
 	const fits = fc.property(ends, (others) => {
@@ -44,5 +44,5 @@ test("on any polyline, the head has its size and its base lies on the line", () 
 		expect(distance(base, endOf(shaft))).toBeCloseTo(0);
 		expect(distance(base, nearestOnPolyline(base, points))).toBeCloseTo(0);
 	});
-	fc.assert(fits, { seed: 1, numRuns: 300 });
+	await fc.assert(fits, { seed: 1, numRuns: 300 });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Board } from "./board.ts";
 import { type Box, overlapArea } from "./boxes.ts";
@@ -16,7 +16,7 @@ test("the first box that is free and accepted is taken, and only once", () => {
 	expect([take(), take(), take()]).toEqual([20, 30, undefined]);
 });
 
-test("the search finds the lowest total cost, although it skips candidates", () => {
+test("the search finds the lowest total cost, although it skips candidates", async () => {
 	const number = fc.integer({ min: 0, max: 60 });
 	const box = number.map(boxAt);
 	const candidates = fc.array(fc.record({ box, cost: number, extra: number }), { minLength: 1 });
@@ -29,5 +29,5 @@ test("the search finds the lowest total cost, although it skips candidates", () 
 		});
 		expect(totalOf(found)).toBe(Math.min(...given.map(totalOf)));
 	});
-	fc.assert(findsLowest, { seed: 1, numRuns: 200 });
+	await fc.assert(findsLowest, { seed: 1, numRuns: 200 });
 });

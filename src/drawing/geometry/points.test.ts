@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { distance, offsetFromLine, pointAlong } from "./points.ts";
 
@@ -16,8 +16,8 @@ describe("a point on a route", () => {
 		expect(pointAlong(line, 0.5, [1, 1])).toEqual({ x: 100, y: 0 });
 	});
 
-	test("moves continuously", () => {
-		fc.assert(
+	test("moves continuously", async () => {
+		await fc.assert(
 			fc.property(fc.double({ min: 0, max: 0.99, noNaN: true }), (ratio) => {
 				expect(distance(pointAlong(line, ratio), pointAlong(line, ratio + 0.01))).toBeLessThanOrEqual(4.001);
 			}),

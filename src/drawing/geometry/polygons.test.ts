@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { convexHull } from "./polygons.ts";
 
@@ -8,7 +8,7 @@ const coordinate = fc
 	.map(([px, errorPx]) => px + errorPx);
 const points = fc.array(fc.record({ x: coordinate, y: coordinate }), { minLength: 4, maxLength: 16 });
 
-test("a convex hull leaves no point outside, also if points are almost in line", () => {
+test("a convex hull leaves no point outside, also if points are almost in line", async () => {
 	const containsAll = fc.property(points, (given) => {
 		const hull = convexHull(given);
 		for (const [index, from] of hull.entries()) {
@@ -18,5 +18,5 @@ test("a convex hull leaves no point outside, also if points are almost in line",
 				expect(dx * (y - from.y) - dy * (x - from.x)).toBeGreaterThanOrEqual(-0.01 * Math.hypot(dx, dy));
 		}
 	});
-	fc.assert(containsAll, { seed: 1, numRuns: 300 });
+	await fc.assert(containsAll, { seed: 1, numRuns: 300 });
 });

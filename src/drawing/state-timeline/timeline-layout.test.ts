@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { type Band, bandKinds } from "../bands.ts";
@@ -181,7 +181,7 @@ const contents = fc.record({
 	failedChecks: fc.array(fc.record({ atUs: time, text: words })).map(byTime),
 });
 
-test("any run fits the page, and no text overlaps another or leaves the picture", () => {
+test("any run fits the page, and no text overlaps another or leaves the picture", async () => {
 	const property = fc.property(fc.array(history, { minLength: 3, maxLength: 16 }), contents, (histories, data) => {
 		const layout = layOut(histories, { ...data, work });
 		const texts = textsOf(layout);
@@ -192,5 +192,5 @@ test("any run fits the page, and no text overlaps another or leaves the picture"
 			[],
 		);
 	});
-	fc.assert(property, { seed: 1, numRuns: 60, endOnFailure: true });
+	await fc.assert(property, { seed: 1, numRuns: 60, endOnFailure: true });
 });

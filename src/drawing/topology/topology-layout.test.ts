@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { layoutProblems, runsThrough } from "../../../test/support/drawing/topology-geometry.ts";
 import { boxAround } from "../geometry/boxes.ts";
@@ -36,7 +36,7 @@ test.each([0, 1, 2, 7, 20])(
 	},
 );
 
-test("any links and positions of up to 20 nodes give a clear drawing, at full size in the smallest window", () => {
+test("any links and positions of up to 20 nodes give a clear drawing, at full size in the smallest window", async () => {
 	const window = { width: 600, height: 520 };
 	const ratio = fc.integer({ min: 0, max: 10 }).map((tenths) => tenths / 10);
 	const positions = fc.array(fc.option(fc.tuple(ratio, ratio), { nil: undefined }), {
@@ -44,7 +44,7 @@ test("any links and positions of up to 20 nodes give a clear drawing, at full si
 		maxLength: 20,
 		size: "max",
 	});
-	fc.assert(
+	await fc.assert(
 		fc.property(positions, fc.integer({ min: 2, max: 9 }), (hints, modulus) => {
 			const plan = createPlan(hints.length, (a, b) => (a * 7 + b * b) % modulus === 0);
 			const placed = { ...plan, nodes: plan.nodes.map((node, index) => ({ ...node, position: hints[index] })) };

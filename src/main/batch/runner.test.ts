@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { QuorateError } from "../../shared/errors.ts";
 import { type Batch, runBatch } from "./runner.ts";
@@ -40,7 +40,7 @@ test("only the chunks after the last job are told that they are not needed", asy
 test("any threads and chunks deliver the results of a sequential loop, up to the first stop or error", async () => {
 	const jobs = fc.record({ resumeAt: fc.nat(20), stops: someJobs, errors: someJobs, heavy: someJobs });
 	await fc.assert(
-		fc.asyncProperty(schedule, jobs, async ({ threads, noise }, { resumeAt, stops, errors, heavy }) => {
+		fc.property(schedule, jobs, async ({ threads, noise }, { resumeAt, stops, errors, heavy }) => {
 			const resultOf = (index: number): number => (heavy.includes(index) ? -1 : index);
 			const job = (index: number): number => {
 				if (errors.includes(index)) throw new Error(`job ${index}`);
@@ -71,7 +71,7 @@ test("any threads and chunks deliver the results of a sequential loop, up to the
 
 test("a cancelled batch starts no chunk, ignores the errors of its closed pool, and can be resumed", async () => {
 	await fc.assert(
-		fc.asyncProperty(schedule, fc.nat(50), async ({ threads, noise }, cancelAt) => {
+		fc.property(schedule, fc.nat(50), async ({ threads, noise }, cancelAt) => {
 			const controller = new AbortController();
 			const delivered: number[] = [];
 			const runChunk = erraticPool(noise, (index) => {

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { parse } from "csv-parse/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { TempFolder } from "../../../test/support/temp-folder.ts";
 import { isInPart } from "../../application/batch/part.ts";
@@ -132,7 +132,7 @@ test("a sweep executes exactly the runs that no earlier sweep has, and delivers 
 		["a", "b", "c"].flatMap((combination) => Array.from({ length: count }, (_, seed) => `${combination}${seed}`));
 	const rowOf = (reason = ""): SweepRow => ({ status: "error", reason });
 	const earlierSweep = fc.tuple(fc.integer({ min: 1, max: 9 }), fc.nat(2), fc.nat(2), fc.nat(30));
-	const property = fc.asyncProperty(fc.array(earlierSweep, { maxLength: 3 }), async (sweeps) => {
+	const property = fc.property(fc.array(earlierSweep, { maxLength: 3 }), async (sweeps) => {
 		const saved = new Set<string>();
 		const sources = sweeps.map(([count, partsBefore, partsAfter, done]): RowSource => {
 			const part = { part: partsBefore + 1, parts: partsBefore + 1 + partsAfter };

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { anyCharacter } from "../../../test/support/any-text.ts";
 import { MemorySource } from "../../../test/support/exports/memory-source.ts";
@@ -211,7 +211,7 @@ describe("jsonl", () => {
 describe("csv", () => {
 	it("conforms to RFC 4180 for arbitrary text", async () => {
 		await fc.assert(
-			fc.asyncProperty(fc.array(fc.string({ unit: anyCharacter }), { minLength: 1, maxLength: 5 }), async (lines) => {
+			fc.property(fc.array(fc.string({ unit: anyCharacter }), { minLength: 1, maxLength: 5 }), async (lines) => {
 				const source = new MemorySource();
 				for (const line of lines) logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
 				const [header, ...rows] = parseCsv(await exportText(source, "csv"));
@@ -248,7 +248,7 @@ describe("csv", () => {
 	it("produces no formula cell for any text or separator", async () => {
 		const text = fc.string({ unit: fc.constantFrom(..."=+-@'\"; ,\t\r\na1＝"), maxLength: 12 });
 		await fc.assert(
-			fc.asyncProperty(text, async (line) => {
+			fc.property(text, async (line) => {
 				const source = new MemorySource();
 				logEvent(source.log, "logLine", { atUs: 0, node: 0 }, { level: 1 }, line);
 				logEvent(source.log, "messageSent", { atUs: 0, node: 0 }, messageSent, { text: line, [line]: 1 });
@@ -351,7 +351,7 @@ describe("shiviz", () => {
 	it("produces valid vector clocks under any filter", async () => {
 		const source = syntheticSource(1_500);
 		await fc.assert(
-			fc.asyncProperty(
+			fc.property(
 				fc.subarray([...eventKinds]),
 				fc.option(fc.subarray([0, 1, 2, -1])),
 				fc.nat(200_000),
@@ -473,14 +473,9 @@ describe("trace", () => {
 	it("is structurally valid under any filter", async () => {
 		const source = syntheticSource(1_500);
 		await fc.assert(
-			fc.asyncProperty(
-				fc.subarray([...eventKinds]),
-				fc.nat(200_000),
-				fc.nat(300_000),
-				async (kinds, fromUs, duration) => {
-					checkTrace(await exportText(source, "trace", { kinds: new Set(kinds), fromUs, toUs: fromUs + duration }));
-				},
-			),
+			fc.property(fc.subarray([...eventKinds]), fc.nat(200_000), fc.nat(300_000), async (kinds, fromUs, duration) => {
+				checkTrace(await exportText(source, "trace", { kinds: new Set(kinds), fromUs, toUs: fromUs + duration }));
+			}),
 			{ seed: 13, numRuns: 60 },
 		);
 	});

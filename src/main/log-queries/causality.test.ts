@@ -3,7 +3,7 @@
  * search over the happened-before relation.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/runs/memory-log.ts";
 import { decodeRecord } from "../../shared/events/event-record.ts";
@@ -100,7 +100,7 @@ describe.each(runs)("in %s", (lab, overrides) => {
 	test("the cone has exactly the events that happened before and after an event", async () => {
 		expect(indexes.length).toBeGreaterThan(200);
 		await fc.assert(
-			fc.asyncProperty(fc.constantFrom(...indexes), async (index) => {
+			fc.property(fc.constantFrom(...indexes), async (index) => {
 				const cone = await queryCone(openLog, index, 20_000);
 				expect(cone.truncated).toBe(false);
 				// Commands are reported in addition; they have no happened-before edges.
@@ -116,7 +116,7 @@ describe.each(runs)("in %s", (lab, overrides) => {
 	test("the cone's nodes, links and messages match its events", async () => {
 		const names = planIndexOf(log.kernel.plan).vertexNames;
 		await fc.assert(
-			fc.asyncProperty(fc.constantFrom(...indexes), async (index) => {
+			fc.property(fc.constantFrom(...indexes), async (index) => {
 				const { past, future, nodes, links, messages } = await queryCone(openLog, index, 20_000);
 				const originIndexes = transitKinds.has(events[index]?.kind ?? "") ? [] : [index];
 				const nodesOfEvents = (list: readonly number[]): ReadonlySet<number> =>
@@ -194,7 +194,7 @@ test("nodes are listed in the order in which the cone reaches them", async () =>
 		node >= 0 && !transitKinds.has(kind) && !commandKinds.has(kind) ? [index] : [],
 	);
 	await fc.assert(
-		fc.asyncProperty(fc.constantFrom(...nodeEventIndexes), async (index) => {
+		fc.property(fc.constantFrom(...nodeEventIndexes), async (index) => {
 			const { past, future, nearest } = await queryCone(log.open(), index, 20_000);
 			const originNode = events[index]?.node;
 			const inOrder = (side: readonly number[]): readonly number[] => [

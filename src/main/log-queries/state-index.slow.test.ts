@@ -2,7 +2,7 @@
  * Regardless of earlier queries, the state at a time equals the state computed from the start of the log, and costs a
  * bounded number of events.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MemoryLog } from "../../../test/support/runs/memory-log.ts";
 import { storedKinds } from "../../application/session/session.ts";
@@ -32,13 +32,13 @@ describe.each(runs)("seeking in %s", (lab, overrides) => {
 	const log = new MemoryLog(lab, overrides);
 	const names = log.kernel.plan.names.map((_, index) => index);
 
-	test("matches a fold from the start, in any query order, while the log grows", () => {
+	test("matches a fold from the start, in any query order, while the log grows", async () => {
 		const seek = fc.record({
 			growthEvents: fc.integer({ min: 0, max: 400 }),
 			positionPermille: fc.integer({ min: 0, max: 1_100 }),
 			isAtEvent: fc.boolean(),
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				fc.array(seek, { minLength: 1, maxLength: 8 }),
 				fc.integer({ min: 20, max: 400 }),

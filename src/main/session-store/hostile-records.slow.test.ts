@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { zstdCompressSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { syntheticSession } from "../../../test/support/sessions/synthetic-run.ts";
 import { sessionDetails } from "../../application/session/session.ts";
@@ -73,7 +73,7 @@ const plausibleWords = fc
 it("forged records are either read or rejected as damaged", async () => {
 	let fileCount = 0;
 	await fc.assert(
-		fc.asyncProperty(
+		fc.property(
 			plausibleWords,
 			fc.integer({ min: 1, max: 8 }),
 			fc.constantFrom(...sessionDetails),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
 	type DriverHarness,
@@ -85,7 +85,7 @@ test("commands and steps before and after a switch give the digest of an undistu
 	);
 	let switchCount = 0;
 	await fc.assert(
-		fc.asyncProperty(
+		fc.property(
 			fc.array(fc.tuple(fc.integer({ min: 1, max: 140 }), requests), { minLength: 5, maxLength: 12 }),
 			async (schedule) => {
 				const { harness, outcome, executors } = await runWithFallback(20, (current) => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { usPerSecond } from "../../shared/units.ts";
 import { CostEstimate } from "./cost-estimate.ts";
@@ -61,10 +61,10 @@ function serve(budget: CpuBudget, costs: readonly number[], delays: readonly num
 }
 
 describe("a server's CPU budget", () => {
-	test("keeps a saturated server at or below 80 % in every second, for any costs", () => {
+	test("keeps a saturated server at or below 80 % in every second, for any costs", async () => {
 		const costs = fc.array(fc.integer({ min: 100, max: 40_000 }), { minLength: 50, maxLength: 400 });
 		const delays = fc.array(fc.nat(10_000), { minLength: 1, maxLength: 7 });
-		fc.assert(
+		await fc.assert(
 			fc.property(costs, delays, (work, roads) => {
 				expect(fullestSecondUs(serve(budgetOf({ expectedWorkUs: 40_000 }), work, roads))).toBeLessThanOrEqual(
 					0.8 * usPerSecond,
@@ -164,8 +164,8 @@ describe("the estimate of a cost", () => {
 		expect(estimate.largestUs).toBeLessThan(2_000);
 	});
 
-	test("never has a largest value below the mean or the newest one", () => {
-		fc.assert(
+	test("never has a largest value below the mean or the newest one", async () => {
+		await fc.assert(
 			fc.property(fc.array(fc.integer({ min: 1, max: 1_000_000 }), { minLength: 1 }), (costs) => {
 				const estimate = new CostEstimate(1);
 				for (const cost of costs) {

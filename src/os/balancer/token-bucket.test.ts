@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { usPerSecond } from "../../shared/units.ts";
 import { SlowStart } from "./slow-start.ts";
@@ -50,12 +50,12 @@ function fullestWindowUs(admissions: readonly Admission[], windowUs: number): nu
 }
 
 describe("a token bucket", () => {
-	test("admits in any second at most its rate plus its capacity", () => {
+	test("admits in any second at most its rate plus its capacity", async () => {
 		const offers = fc.array(
 			fc.record({ gapUs: fc.oneof(fc.constant(0), fc.nat(20_000)), costUs: fc.integer({ min: 1, max: 30_000 }) }),
 			{ maxLength: 400 },
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				fc.double({ min: 0.05, max: 8, noNaN: true }),
 				fc.integer({ min: 30_000, max: 200_000 }),
@@ -105,8 +105,8 @@ describe("a token bucket", () => {
 		expect(bucket.levelUs(40_000)).toBe(10_000);
 	});
 
-	test("is not changed by reading, not even by rounding", () => {
-		fc.assert(
+	test("is not changed by reading, not even by rounding", async () => {
+		await fc.assert(
 			fc.property(
 				fc.double({ min: 0.05, max: 2, noNaN: true }),
 				fc.array(fc.nat(9_999), { maxLength: 30 }),
@@ -143,10 +143,10 @@ describe("slow start", () => {
 		]);
 	});
 
-	test("has the exact integral, also across its end and in several parts", () => {
+	test("has the exact integral, also across its end and in several parts", async () => {
 		expect(slowStart.areaUs(1_000_000, 5_000_000)).toBe(2_400_000);
 		expect(slowStart.areaUs(1_000_000, 6_000_000)).toBe(3_400_000);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.integer({ min: 1_000_000, max: 7_000_000 }), (cutUs) => {
 				const parts = slowStart.areaUs(1_000_000, cutUs) + slowStart.areaUs(cutUs, 7_000_000);
 				expect(parts).toBeCloseTo(4_400_000, 3);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { firstSeeds } from "../../../test/support/depth.ts";
 import { plainDisk } from "../../../test/support/kernel/tiny-plan.ts";
@@ -188,8 +188,8 @@ describe("an acceptor", () => {
 		isPrepared: fc.boolean(),
 	});
 
-	test("promises a ballot once, and never accepts a lower one", () => {
-		fc.assert(
+	test("promises a ballot once, and never accepts a lower one", async () => {
+		await fc.assert(
 			fc.property(fc.array(action, { maxLength: 30 }), (actions) => {
 				const acceptor = new Acceptor();
 				const promised = new Set<number>([0]);

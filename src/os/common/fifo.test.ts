@@ -1,9 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Fifo } from "./fifo.ts";
 
-test("a queue returns its items in order, for any sequence of pushes and shifts", () => {
-	fc.assert(
+test("a queue returns its items in order, for any sequence of pushes and shifts", async () => {
+	await fc.assert(
 		fc.property(fc.array(fc.integer({ min: -40, max: 40 }), { maxLength: 200 }), (moves) => {
 			const queue = new Fifo<number>();
 			const model: number[] = [];

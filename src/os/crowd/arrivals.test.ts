@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sampleExponential } from "../../core/distributions/samplers.ts";
 import type { Random } from "../../core/node-api.ts";
@@ -81,9 +81,9 @@ test("a burst has the configured multiple of the normal rate", () => {
 	expect((9 * rush) / quiet).toBeLessThan(5.3);
 });
 
-test("the transformation does not change the ends of periods and the order of arrivals", () => {
+test("the transformation does not change the ends of periods and the order of arrivals", async () => {
 	const shapes = fc.constantFrom("wave" as const, "burst" as const);
-	fc.assert(
+	await fc.assert(
 		fc.property(
 			shapes,
 			fc.double({ min: 0, max: 1, noNaN: true }),

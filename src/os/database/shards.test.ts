@@ -1,5 +1,5 @@
 /** Several shards: moving keys, and what a crash or a wipe costs. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { seedCount } from "../../../test/support/depth.ts";
 import { DatabaseRun, type DatabaseSetup, safeSettings } from "../../../test/support/services/database-run.ts";
@@ -104,7 +104,7 @@ test("the monitor says why it refuses a change", () => {
 	]);
 });
 
-test("the check counts exactly the writes that clients cannot read back, through moves, failovers and wipes", () => {
+test("the check counts exactly the writes that clients cannot read back, through moves, failovers and wipes", async () => {
 	const server = fc.constantFrom("a1", "a2", "b1", "b2", "c1");
 	const atMs = fc.integer({ min: 200, max: 2_500 });
 	const fault = fc.oneof(
@@ -131,7 +131,7 @@ test("the check counts exactly the writes that clients cannot read back, through
 		expect(run.audit).toMatchObject({ missing: run.lostCount, unreadable: 0 });
 		if (run.lostCount > 0) lossyRuns++;
 	});
-	fc.assert(property, { seed: 1, numRuns: seedCount(20, 200) });
+	await fc.assert(property, { seed: 1, numRuns: seedCount(20, 200) });
 	expect(lossyRuns).toBeGreaterThan(3);
 });
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { bufferMapOf, nextRendition } from "./adaptation.ts";
 
@@ -38,18 +38,18 @@ describe("by the buffer alone", () => {
 		expect(nextRendition([800, 400, 200, 100], 3, 6 * second, map)).toBe(1);
 	});
 
-	test("a single rendition is always used", () => {
-		fc.assert(
+	test("a single rendition is always used", async () => {
+		await fc.assert(
 			fc.property(fc.nat(20), (seconds) => nextRendition([300], 0, seconds * second, map) === 0),
 			{ seed: 1 },
 		);
 	});
 
-	test("the result is always valid, and a fuller buffer never gives a lower rendition", () => {
+	test("the result is always valid, and a fuller buffer never gives a lower rendition", async () => {
 		const falling = fc
 			.uniqueArray(fc.integer({ min: 1, max: 10_000 }), { minLength: 1, maxLength: 5 })
 			.map((list) => list.sort((a, b) => b - a));
-		fc.assert(
+		await fc.assert(
 			fc.property(falling, fc.nat(5), fc.nat(10 * second), fc.nat(10 * second), (list, previous, oneUs, otherUs) => {
 				const before = (previous % (list.length + 1)) - 1;
 				const [less, more] = [Math.min(oneUs, otherUs), Math.max(oneUs, otherUs)].map((us) =>

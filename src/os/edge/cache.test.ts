@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Philox, wordToIntBelow, wordToRatio } from "../../core/random.ts";
 import { Cache, type CachePolicy, cachePolicies } from "./cache.ts";
@@ -86,8 +86,8 @@ const acts: fc.Arbitrary<Act[]> = fc.array(
 );
 
 describe.each(cachePolicies)("%s", (policy) => {
-	test("has the same content as the simple implementation, for any operations", () => {
-		fc.assert(
+	test("has the same content as the simple implementation, for any operations", async () => {
+		await fc.assert(
 			fc.property(
 				acts,
 				fc.integer({ min: 40, max: 200 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Candidate, choosePlaces, type PlacementRequest, regionShare } from "./placement.ts";
 
@@ -36,12 +36,12 @@ const kinds = (chosen: readonly Candidate[], of: (machine: Candidate) => string)
 	new Set(chosen.map(of)).size;
 
 describe("copies of a block", () => {
-	test("are in as many regions as possible, within them in as many racks, each on a different node", () => {
-		fc.assert(
+	test("are in as many regions as possible, within them in as many racks, each on a different node", async () => {
+		await fc.assert(
 			fc.property(
 				fc.shuffledSubarray(hall, { minLength: 1 }),
 				fc.integer({ min: 1, max: 9 }),
-				fc.infiniteStream(fc.nat()),
+				fc.iterator(fc.nat(), { minLength: Infinity }),
 				(machines, count, draws) => {
 					const below = (limit: number): number => (draws.next().value as number) % limit;
 					const chosen = choose(machines, count, { below });

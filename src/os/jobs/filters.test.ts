@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { anyCharacter } from "../../../test/support/any-text.ts";
 import { encodeUtf8 } from "../common/utf8.ts";
@@ -20,13 +20,13 @@ const anyFilter: fc.Arbitrary<Filter> = fc.record({
 	flags: fc.subarray(["i", "c", "v"]).map((letters) => letters.join("")),
 });
 
-test("blocks of every size give the tally of the whole text", () => {
+test("blocks of every size give the tally of the whole text", async () => {
 	const property = fc.property(anyFilter, anyText, (filter, text) => {
 		const whole = JSON.stringify(tallyText(filter, text));
 		for (let blockBytes = 1; blockBytes <= encodeUtf8(text).length + 1; blockBytes++)
 			expect(JSON.stringify(tallyInBlocks(filter, text, blockBytes)), `blocks of ${blockBytes} bytes`).toBe(whole);
 	});
-	fc.assert(property, { numRuns: 200 });
+	await fc.assert(property, { numRuns: 200 });
 });
 
 test.each([1, 2, 3, 7, 100])("a word or a character that crosses blocks of %i bytes counts once", (blockBytes) => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
 import type { ClockModel } from "../../shared/plan/plan.ts";
@@ -71,8 +71,8 @@ describe("hybrid clocks, after figure 5 of the paper", () => {
 		expect(clock.receive(message, wallUs)).toEqual(expected);
 	});
 
-	test("theorems 1 to 3: increase with every event, and are never ahead of the fastest wall clock", () => {
-		fc.assert(
+	test("theorems 1 to 3: increase with every event, and are never ahead of the fastest wall clock", async () => {
+		await fc.assert(
 			fc.property(
 				fc.array(fc.tuple(fc.nat(2), fc.nat(2), fc.nat(50)), { maxLength: 60 }),
 				fc.array(fc.nat(500), { minLength: 3, maxLength: 3 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
 import { normalQuantile } from "../../core/distributions/normal-quantile.ts";
@@ -47,8 +47,8 @@ describe("opinions", () => {
 	});
 	const better = (a: Opinion, b: Opinion): Opinion => (overrides(a, b) ? a : b);
 
-	test("opinions do not depend on the order of the news (SWIM 4.2)", () => {
-		fc.assert(
+	test("opinions do not depend on the order of the news (SWIM 4.2)", async () => {
+		await fc.assert(
 			fc.property(fc.array(opinion, { minLength: 1, maxLength: 8 }), fc.nat(1_000), (news, seed) => {
 				expect(
 					drawsOf(seed)
@@ -95,10 +95,10 @@ describe("news on its way", () => {
 		for (const member of [1, 2, 3]) expect(taken.flat().filter((other) => other === member)).toHaveLength(3);
 	});
 
-	test("is unchanged after it was sent, and invalid news is left out", () => {
+	test("is unchanged after it was sent, and invalid news is left out", async () => {
 		const update = { member: 2, state: "suspected", life: 1, incarnation: 4 } as const;
 		expect(decodeUpdates(encodeUpdates([update]), 3)).toEqual([update]);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.anything(), (value) => {
 				for (const { member, life } of decodeUpdates([value, [3, 0, 1, 1], [1, 9, 1, 1], [1, 0, -1, 0]], 3))
 					expect([member < 3, life >= 0]).toEqual([true, true]);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type QuorumLab, type QuorumRun, quorumStores, runQuorum } from "../../../test/support/services/quorum-run.ts";
 import { HashRing } from "../../shared/hashing/hash-ring.ts";
@@ -16,8 +16,8 @@ const version: fc.Arbitrary<Version> = fc.record({
 const versions = fc.array(version, { maxLength: 6 });
 
 describe("versions", () => {
-	test("inclusion of versions is a partial order, and joining two gives their least upper bound (Dynamo 4.4)", () => {
-		fc.assert(
+	test("inclusion of versions is a partial order, and joining two gives their least upper bound (Dynamo 4.4)", async () => {
+		await fc.assert(
 			fc.property(vector, vector, vector, (a, b, c) => {
 				expect(includes(merged(a, b), a) && includes(merged(a, b), b)).toBe(true);
 				if (includes(c, a) && includes(c, b)) expect(includes(c, merged(a, b))).toBe(true);
@@ -28,8 +28,8 @@ describe("versions", () => {
 
 	test.each(["vector", "clock"] as const)(
 		"the order of versions and repeated versions do not matter (Dynamo 4.4): %s",
-		(by) => {
-			fc.assert(
+		async (by) => {
+			await fc.assert(
 				fc.property(versions, versions, (some, others) => {
 					const once = reconcile([...some, ...others], by);
 					expect(sameVersions(reconcile([...reconcile(others, by), ...reconcile(some, by), ...some], by), once)).toBe(
@@ -62,9 +62,9 @@ describe("versions", () => {
 		expect(reconcile([milk, both, bread], "clock")).toEqual([bread]);
 	});
 
-	test("an invalid list of versions is refused", () => {
+	test("an invalid list of versions is refused", async () => {
 		expect(readVersions([milk])).toEqual([milk]);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.anything(), (anything) => {
 				const read = readVersions([anything] as never);
 				if (read !== null)

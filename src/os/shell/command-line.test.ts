@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { anyCharacter } from "../../../test/support/any-text.ts";
 import { type Command, good } from "./command.ts";
@@ -95,8 +95,8 @@ describe("an invalid line gets a clear answer", () => {
 		expect(parseLine(line, words)).toEqual({ ok: false, why });
 	});
 
-	test("for any text", () => {
-		fc.assert(
+	test("for any text", async () => {
+		await fc.assert(
 			fc.property(fc.string({ maxLength: 60, unit: anyCharacter }), (line) => {
 				const parsed = parseLine(line, words);
 				if (!parsed.ok) expect(parsed.why.length).toBeGreaterThan(0);

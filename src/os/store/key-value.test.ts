@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { decode, encode } from "../../shared/codec.ts";
 import type { Operation, Transaction } from "./contract.ts";
@@ -67,13 +67,13 @@ test("ranges are sorted, end before `to` and are limited", () => {
 	expect(keys("x", "z", 10)).toEqual([]);
 });
 
-test("behaves like a map, also after it was saved and restored", () => {
+test("behaves like a map, also after it was saved and restored", async () => {
 	const key = fc.constantFrom("a", "b", "c", "d", "e");
 	const operation = fc.oneof(
 		fc.record({ do: fc.constant("put" as const), key, value: fc.integer() }),
 		fc.record({ do: fc.constant("delete" as const), key }),
 	);
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.array(operation, { maxLength: 30 }), (operations) => {
 			const store = new KeyValue(1_000_000);
 			const map = new Map<string, number>();

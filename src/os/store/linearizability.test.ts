@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { generateHistory, type HistoryOptions } from "../../../test/support/services/register-histories.ts";
 import { explain } from "./linearizability.ts";
@@ -186,7 +186,7 @@ test("for nearly valid histories with many unanswered calls, the search and tryi
 	expect(new Set(verdicts)).toEqual(new Set(["explained", "impossible"]));
 });
 
-test("for arbitrary small histories, the search and trying every order give the same result", () => {
+test("for arbitrary small histories, the search and trying every order give the same result", async () => {
 	const value = fc.constantFrom("x", "y", null);
 	const found = fc.constantFrom("x", null, undefined, undefined);
 	const operation: fc.Arbitrary<RegisterOperation> = fc.oneof(
@@ -210,7 +210,7 @@ test("for arbitrary small histories, the search and trying every order give the 
 				what.kind === "swap" ? { ...what, succeeded: undefined, found: undefined } : { ...what, found: undefined },
 			);
 		});
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.array(anyCall, { maxLength: 6 }), (calls) => {
 			expectRightVerdict(calls);
 		}),

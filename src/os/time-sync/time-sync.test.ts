@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { emptyCluster } from "../../../test/support/kernel/empty-cluster.ts";
 import { runService, type ServiceRun, type ServiceRunOptions } from "../../../test/support/services/service-run.ts";
@@ -19,8 +19,8 @@ const exchanges = fc.record({
 });
 
 describe("estimates", () => {
-	test("the error of Cristian's algorithm is at most half the round trip minus the minimum latency", () => {
-		fc.assert(
+	test("the error of Cristian's algorithm is at most half the round trip minus the minimum latency", async () => {
+		await fc.assert(
 			fc.property(exchanges, ({ there, back, offsetUs }) => {
 				const serverUs = 10_000_000 + there + offsetUs;
 				const estimate = cristian(
@@ -43,8 +43,8 @@ describe("estimates", () => {
 		expect(Math.abs(estimate.offsetUs)).toBe(estimate.boundUs);
 	});
 
-	test("the error of NTP is at most half the delay, without the time at the server", () => {
-		fc.assert(
+	test("the error of NTP is at most half the delay, without the time at the server", async () => {
+		await fc.assert(
 			fc.property(exchanges, fc.nat(500_000), ({ there, back, offsetUs }, atServerUs) => {
 				const receivedUs = 10_000_000 + there + offsetUs;
 				const sentUs = receivedUs + atServerUs;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Telling } from "../narration/narration.ts";
 import { OccurrenceList, topicOccurrencesMax } from "../narration/occurrence-list.ts";
@@ -177,20 +177,20 @@ describe("folding among faults and repairs", () => {
 		return points;
 	}
 
-	test("no line spans a fault or a repair", () => {
+	test("no line spans a fault or a repair", async () => {
 		const property = fc.property(randomRun({ minLength: 10, maxLength: listedChangeTimesMax }, 60), (occurrences) => {
 			const points = checkedAccount(occurrences);
 			for (const { atUs } of occurrences.filter(isFaultOrRepair))
 				expect(points.filter((point) => point.atUs < atUs && atUs <= point.lastUs)).toEqual([]);
 		});
-		fc.assert(property, { seed: 1, numRuns: 30 });
+		await fc.assert(property, { seed: 1, numRuns: 30 });
 	});
 
-	test("hundreds of faults give a short account that counts everything", () => {
+	test("hundreds of faults give a short account that counts everything", async () => {
 		const property = fc.property(randomRun({ minLength: 300, maxLength: 600 }, 4), (occurrences) => {
 			expect(checkedAccount(occurrences).length).toBeLessThan(100);
 		});
-		fc.assert(property, { seed: 1, numRuns: 10 });
+		await fc.assert(property, { seed: 1, numRuns: 10 });
 	});
 
 	test("a single fault within a long series still separates the lines", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { frontPlan } from "../../../test/support/kernel/plans.ts";
 import { GrammarError } from "../text/scanner.ts";
@@ -131,7 +131,7 @@ test("errors give the position, the expected token and a suggestion", () => {
 	);
 });
 
-test("any input yields a check or an error positioned within the line", () => {
+test("any input yields a check or an error positioned within the line", async () => {
 	const words = [
 		...checkSubjects,
 		"of",
@@ -154,7 +154,7 @@ test("any input yields a check or an error positioned within the line", () => {
 		"{",
 		'"x"',
 	];
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.array(fc.oneof(fc.constantFrom(...words), fc.string()), { maxLength: 10 }), (parts) => {
 			const line = parts.join(" ");
 			try {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { anyCharacter } from "../../../test/support/any-text.ts";
 import { frontPlan } from "../../../test/support/kernel/plans.ts";
@@ -250,8 +250,8 @@ const anyCommand: fc.Arbitrary<Command> = fc.oneof(
 	}),
 );
 
-test("every command round-trips through its canonical line", () => {
-	fc.assert(
+test("every command round-trips through its canonical line", async () => {
+	await fc.assert(
 		fc.property(anyCommand, (command) => {
 			const line = formatCommand(command, plan);
 			const reparsed = parse(line);
@@ -262,7 +262,7 @@ test("every command round-trips through its canonical line", () => {
 	);
 });
 
-test("any input yields a command or an error positioned within the line", () => {
+test("any input yields a command or an error positioned within the line", async () => {
 	const ruleWords = [
 		"every",
 		"from",
@@ -299,7 +299,7 @@ test("any input yields a command or an error positioned within the line", () => 
 		),
 		fc.string(),
 	);
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.array(word, { maxLength: 8 }), (words) => {
 			const line = words.join(" ");
 			try {

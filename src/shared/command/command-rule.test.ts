@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { frontPlan, nodePlan } from "../../../test/support/kernel/plans.ts";
 import type { Plan } from "../plan/plan.ts";
@@ -147,9 +147,9 @@ const timing = fc.oneof(
 	),
 );
 
-test("every rule keeps its meaning in its canonical line", () => {
+test("every rule keeps its meaning in its canonical line", async () => {
 	const command = fc.oneof(fault, line(fault, "for", duration), line("ask", target, "wait for 3s"), line("heal", ends));
-	fc.assert(
+	await fc.assert(
 		fc.property(line(timing, command), (text) => {
 			const canonical = canonicalLine(text, plan);
 			const before = parseRule(text, plan);

@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ByteArena, type ByteRange, copyBytes, lengthOf } from "./byte-range.ts";
 
 const bytesOf = ({ bytes, start, end }: ByteRange): number[] => [...bytes.slice(start, end)];
 
 describe("ByteArena", () => {
-	test("stored copies survive later allocations and changes to the source", () => {
-		fc.assert(
+	test("stored copies survive later allocations and changes to the source", async () => {
+		await fc.assert(
 			fc.property(fc.array(fc.uint8Array({ maxLength: 6_000 }), { maxLength: 60 }), (values) => {
 				const arena = new ByteArena();
 				const ranges = values.map((value) => {
@@ -32,8 +32,8 @@ describe("ByteArena", () => {
 	});
 });
 
-test("copyBytes copies exactly the requested range, short or long", () => {
-	fc.assert(
+test("copyBytes copies exactly the requested range, short or long", async () => {
+	await fc.assert(
 		fc.property(
 			fc.uint8Array({ minLength: 1, maxLength: 300 }),
 			fc.nat(300),

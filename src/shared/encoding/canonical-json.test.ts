@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { canonicalJson } from "./canonical-json.ts";
 
 describe("canonical JSON", () => {
-	it("parses to the same value as JSON.stringify output", () => {
-		fc.assert(
+	it("parses to the same value as JSON.stringify output", async () => {
+		await fc.assert(
 			fc.property(fc.jsonValue(), (value) => {
 				expect(JSON.parse(canonicalJson(value))).toEqual(JSON.parse(JSON.stringify(value)));
 			}),

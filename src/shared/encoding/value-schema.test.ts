@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { z } from "./schema.ts";
 import { is, matchesSchema, type Schema } from "./value-schema.ts";
@@ -62,9 +62,9 @@ function mutations(value: unknown): readonly unknown[] {
 	return [...replacements, ...changed];
 }
 
-test("a random schema accepts its values, and agrees with zod on every value that differs in one place", () => {
+test("a random schema accepts its values, and agrees with zod on every value that differs in one place", async () => {
 	const casesWithValue = cases(3).chain((schemaCase) => fc.tuple(fc.constant(schemaCase), schemaCase.values));
-	fc.assert(
+	await fc.assert(
 		fc.property(casesWithValue, ([{ schema, oracle }, value]) => {
 			expect(matchesSchema(schema, value)).toBe(true);
 			const disagreements = mutations(value).filter(

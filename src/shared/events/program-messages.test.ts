@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { anyCharacter } from "../../../test/support/any-text.ts";
 import { encode, type PlainValue } from "../codec.ts";
@@ -12,8 +12,8 @@ import {
 	readMessageType,
 } from "./program-messages.ts";
 
-test("any type becomes a short, printable, non-empty label", () => {
-	fc.assert(
+test("any type becomes a short, printable, non-empty label", async () => {
+	await fc.assert(
 		fc.property(fc.string({ unit: anyCharacter, maxLength: 200, size: "max" }), (type) => {
 			const label = readMessageType(encode([type, "{}"]));
 			expect(label).toMatch(/^[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]+$/u);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
 	formatDrainAnswer,
@@ -24,11 +24,14 @@ const name = fc.stringMatching(/^[a-z][\w/-]{0,12}$/);
 const count = fc.nat();
 const oneOf = <const Value extends string>(...values: Value[]): fc.Arbitrary<Value> => fc.constantFrom(...values);
 
-function expectRoundTrip<Value>(values: fc.Arbitrary<Value>, roundTrip: (value: Value) => unknown): void {
+async function expectRoundTrip<Value>(
+	values: fc.Arbitrary<Value>,
+	roundTrip: (value: Value) => unknown,
+): Promise<void> {
 	const property = fc.property(values, (value) => {
 		expect(roundTrip(value)).toEqual(value);
 	});
-	fc.assert(property, { seed: 1, numRuns: 300 });
+	await fc.assert(property, { seed: 1, numRuns: 300 });
 }
 
 describe("stop reasons", () => {
@@ -69,13 +72,13 @@ describe("stop reasons", () => {
 		`main.js:3 failed\nThe recording ends here. ${playbackEnd}`,
 	])("are not read from the program error %j", (text) => expect(parseStopReason(text)).toBeNull());
 
-	test("survive formatting and parsing", () => {
+	test("survive formatting and parsing", async () => {
 		const error = oneOf("full", "readError", "notFound", "corrupt", "dead");
 		const reasons = fc.oneof(
 			fc.record({ code: oneOf("diskError"), subject: fc.string(), error }),
 			fc.record({ code: oneOf("powerCut"), controller: name }),
 		);
-		expectRoundTrip<StopReason>(reasons, (reason) => parseStopReason(eventText(reason)));
+		await expectRoundTrip<StopReason>(reasons, (reason) => parseStopReason(eventText(reason)));
 	});
 });
 
@@ -112,7 +115,7 @@ describe("log entries", () => {
 		(line) => expect(parseLogEntry(line)).toBeNull(),
 	);
 
-	test("survive formatting and parsing", () => {
+	test("survive formatting and parsing", async () => {
 		const entries = fc.oneof(
 			fc.record({ code: oneOf("serverDown"), server: name, failures: count }),
 			fc.record({ code: oneOf("serverUp", "serverUndrained"), server: name, slowStartUs: count }),
@@ -124,7 +127,7 @@ describe("log entries", () => {
 			fc.record({ code: oneOf("steppedDown"), server: name, reason: fc.string() }),
 			fc.record({ code: oneOf("sandboxObstacle"), obstacle: oneOf("step", "work", "files", "signals", "node") }),
 		);
-		expectRoundTrip<LogEntry>(entries, (entry) => parseLogEntry(formatLogEntry(entry)));
+		await expectRoundTrip<LogEntry>(entries, (entry) => parseLogEntry(formatLogEntry(entry)));
 	});
 });
 
@@ -153,9 +156,9 @@ describe("posts", () => {
 		expect(parsePost(text)).toEqual(post);
 	});
 
-	test("keep any text of a user", () => {
+	test("keep any text of a user", async () => {
 		const texts = fc.string({ unit: oneOf("re: ", " asks ", "0", "7", "a", "\n") });
-		expectRoundTrip(texts, (text) => formatPost(parsePost(text)));
+		await expectRoundTrip(texts, (text) => formatPost(parsePost(text)));
 	});
 });
 
@@ -191,7 +194,7 @@ describe("findings", () => {
 		expect(parseFinding({ observed, reason: "", hasAnomaly: true })).toEqual({ code: "anomaly", headline });
 	});
 
-	test("survive formatting and parsing", () => {
+	test("survive formatting and parsing", async () => {
 		const value = fc.integer().map((hundredths) => hundredths / 100);
 		const measurements = fc.oneof(
 			fc.record({ code: oneOf("number"), value }),
@@ -201,7 +204,7 @@ describe("findings", () => {
 			fc.record({ code: oneOf("duration"), durationUs: count, count }),
 			fc.record({ code: oneOf("time"), atUs: count }),
 		);
-		expectRoundTrip<Measurement>(measurements, (measurement) => parseObserved(formatMeasurement(measurement)));
+		await expectRoundTrip<Measurement>(measurements, (measurement) => parseObserved(formatMeasurement(measurement)));
 	});
 });
 

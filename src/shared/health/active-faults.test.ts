@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { commandExamples } from "../../../test/support/kernel/command-examples.ts";
 import { type ProbedRun, probeRegistry, startProbedRun } from "../../../test/support/kernel/fault-probe.ts";
@@ -59,7 +59,7 @@ const timedLine = fc
 	)
 	.map(([timing, line, duration]) => `${timing}${line}${/^(restart|resume|heal)/.test(line) ? "" : duration}`);
 
-test("after any faults, the buttons leave nothing broken that a service could notice", () => {
+test("after any faults, the buttons leave nothing broken that a service could notice", async () => {
 	const property = fc.property(
 		fc.array(timedLine, { minLength: 1, maxLength: 8 }),
 		fc.array(fc.nat(), { minLength: 1, maxLength: 5 }),
@@ -80,7 +80,7 @@ test("after any faults, the buttons leave nothing broken that a service could no
 			expect(faults()).toEqual([]);
 		},
 	);
-	fc.assert(property, { seed: 1, numRuns: 40 });
+	await fc.assert(property, { seed: 1, numRuns: 40 });
 });
 
 test("each fault reads as a sentence, with the command that ends it", () => {

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: lab files use this syntax for parameters
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
 	basicLab,
@@ -243,7 +243,7 @@ describe("a hostile file", () => {
 		expect((Object.prototype as { polluted?: boolean }).polluted).toBeUndefined();
 	});
 
-	test("any mutation of a valid file yields a plan or a list of problems", () => {
+	test("any mutation of a valid file yields a plan or a list of problems", async () => {
 		const edits = fc.array(
 			fc.record({
 				at: fc.nat(labWithParameters.length - 1),
@@ -255,7 +255,7 @@ describe("a hostile file", () => {
 			}),
 			{ minLength: 1, maxLength: 4 },
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(edits, fc.constantFrom(undefined, "many", "broken", "silent"), (mutations, variant) => {
 				let text = labWithParameters;
 				for (const { at, length, text: added } of mutations) text = text.slice(0, at) + added + text.slice(at + length);

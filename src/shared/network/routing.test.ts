@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Edge, Routing } from "./routing.ts";
 
@@ -26,8 +26,8 @@ function distancesTo(destination: number, edges: readonly Edge[]): number[] {
 	return distances;
 }
 
-test("the next hop is the lowest-index edge on a shortest live path through switches", () => {
-	fc.assert(
+test("the next hop is the lowest-index edge on a shortest live path through switches", async () => {
+	await fc.assert(
 		fc.property(fc.array(edge, { maxLength: 40 }), (edges) => {
 			const routing = new Routing(edges, nodeCount, vertexCount);
 			for (let destination = 0; destination < nodeCount; destination++) {

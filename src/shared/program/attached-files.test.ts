@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { attachedSourceCharsMax, attachFiles, detachFiles, type SourceFiles } from "./attached-files.ts";
 
@@ -12,7 +12,7 @@ test("the trailer has a fixed format, because sessions and assignments store it"
 	expect(attachFiles(lab, new Map())).toBe(lab);
 });
 
-test("any lab text and sources come back unchanged, even sources that look like a trailer", () => {
+test("any lab text and sources come back unchanged, even sources that look like a trailer", async () => {
 	const pieces = ["\n", "\r\n", '"', "\\", "\0", "\ud800", "é😀", "---", "{}", " "];
 	const textOf = (...others: readonly string[]) =>
 		fc.array(fc.constantFrom(...pieces, ...others)).map((parts) => parts.join(""));
@@ -24,7 +24,7 @@ test("any lab text and sources come back unchanged, even sources that look like 
 		sources,
 		(text, files) => void expect(detachFiles(attachFiles(text, files))).toEqual({ text, files, sandboxVersion: 3 }),
 	);
-	fc.assert(property, { seed: 1, numRuns: 200 });
+	await fc.assert(property, { seed: 1, numRuns: 200 });
 });
 
 test("attaching a file replaces its earlier version and keeps the others", () => {

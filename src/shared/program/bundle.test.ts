@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Bundle, bundleProgram, findProblems, formatProgramProblem } from "./bundle.ts";
 import type { Program } from "./program.ts";
@@ -160,14 +160,14 @@ describe("imports", () => {
 		expect(problem).toContain(reason);
 	});
 
-	test("no specifier makes the bundler look outside the program's folder", () => {
+	test("no specifier makes the bundler look outside the program's folder", async () => {
 		const segment = fc.constantFrom("..", ".", "", "src", "a", "a.js", "src2", "\\\\..", "...", "a.json");
 		const staysInside = (segments: readonly string[]): void =>
 			void bundleProgram({ path: "src/main.js", source: `require("./${segments.join("/")}")` }, (path) => {
 				expect([path.startsWith("src/"), findPathProblem(path)]).toEqual([true, undefined]);
 				return undefined;
 			});
-		fc.assert(fc.property(fc.array(segment, { maxLength: 6 }), staysInside), { seed: 1, numRuns: 300 });
+		await fc.assert(fc.property(fc.array(segment, { maxLength: 6 }), staysInside), { seed: 1, numRuns: 300 });
 	});
 
 	test("a computed name is an error, unless `require` is the program's own function", () => {
@@ -215,7 +215,7 @@ describe("problems", () => {
 		]);
 	});
 
-	test("any text gives a program or a problem inside the file", () => {
+	test("any text gives a program or a problem inside the file", async () => {
 		const piece = fc.constantFrom(
 			...'import export default require await enum class async ( ) { } < > ` ${ " / \\ => . meta x * from "./a" : ; \n'.split(
 				" ",
@@ -227,7 +227,7 @@ describe("problems", () => {
 			expect(program === undefined).toBe(problems.length > 0);
 			expect(problems.filter(({ from }) => !(from >= 0 && from <= source.length))).toEqual([]);
 		};
-		fc.assert(fc.property(fc.array(piece, { maxLength: 10 }), fc.constantFrom("a.js", "a.ts"), isHandled), {
+		await fc.assert(fc.property(fc.array(piece, { maxLength: 10 }), fc.constantFrom("a.js", "a.ts"), isHandled), {
 			seed: 1,
 			numRuns: 500,
 		});

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LogBuilder } from "../../../test/support/kernel/records.ts";
 import type { PlainValue } from "../codec.ts";
@@ -133,7 +133,7 @@ describe("the fact table", () => {
 		expect(table.entries(allNames, 10).map(({ key }) => key.length)).toEqual([256, 0, 0, 0]);
 	});
 
-	test("matches a reference model for any sequence of facts, also when cloned", () => {
+	test("matches a reference model for any sequence of facts, also when cloned", async () => {
 		const fact = fc.record({
 			node: fc.nat(2),
 			name: fc.nat(2),
@@ -142,7 +142,7 @@ describe("the fact table", () => {
 				fc.record({ key: fc.constantFrom("a", "b", "a b"), gone: fc.boolean(), n: fc.nat(9) }),
 			),
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(fact, { maxLength: 60 }), fc.nat(60), (facts, cloneAt) => {
 				const latest = new Map<string, unknown[]>();
 				for (const { node, name, value } of facts) {

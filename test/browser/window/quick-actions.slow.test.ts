@@ -1,5 +1,5 @@
 /** The window's controllers on a real lab service: actions in quick succession, Undo and Redo, and "What if?". */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, expect, test, vi } from "vitest";
 import type { LabClient } from "../../../src/application/contract/client.ts";
 import { AppController } from "../../../src/renderer/app/app-controller.ts";
@@ -157,8 +157,8 @@ const steps: { readonly [name: string]: Step } = {
 test.each(firstSeeds(1, 12))("all actions in quick random succession act in their order, seed %i", async (seed) => {
 	const app = await startRaft(100_000);
 	const names = [...Object.keys(steps), "command", "command", "command", "undo", "undo", "redo"];
-	const [order = []] = fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), { seed, numRuns: 1 });
-	const waits = fc.sample(fc.nat(3), { seed, numRuns: order.length });
+	const [order = []] = await fc.sample(fc.shuffledSubarray(names, { minLength: names.length }), { seed, numRuns: 1 });
+	const waits = await fc.sample(fc.nat(3), { seed, numRuns: order.length });
 	const { links, nodes } = current(app).plan;
 	let model: Model = { lines: [], isLive: true, beforeUndo: null };
 	const checks: Promise<unknown>[] = [];

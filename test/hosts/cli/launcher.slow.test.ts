@@ -2,7 +2,7 @@
 import { execFileSync, execSync } from "node:child_process";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ownCommand } from "../../../src/main/cli/own-command.ts";
 
@@ -21,9 +21,9 @@ test.each([
 });
 
 // Windows has no sh.
-test.skipIf(process.platform === "win32")("sh reads back every word of a printed command", () => {
+test.skipIf(process.platform === "win32")("sh reads back every word of a printed command", async () => {
 	const word = fc.string({ unit: fc.constantFrom(..."a1 \t\n\\/\"'`$!#%&*,;<(){}[@~=-.é“"), maxLength: 6 });
-	const words = fc.sample(word, { seed: 1, numRuns: 3_000 });
+	const words = await fc.sample(word, { seed: 1, numRuns: 3_000 });
 	const command = ownCommand(words, { platform: "linux", env: { QUORATE_COMMAND: "printf '%s\\0'" }, cwd: "/" });
 	expect(execFileSync("sh", ["-c", command], { encoding: "utf8" }).split("\0").slice(0, -1)).toEqual(words);
 });

@@ -1,5 +1,5 @@
 /** The frames of a clip, and its encoding, against Skia's decoder. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
 	type ClipFrame,
@@ -17,10 +17,10 @@ const totalMs = (frames: readonly { readonly durationMs: number }[]): number =>
 	frames.reduce((sum, { durationMs }) => sum + durationMs, 0);
 
 describe("the frames", () => {
-	test("are few, in order, and show both ends and every note, for any range", () => {
+	test("are few, in order, and show both ends and every note, for any range", async () => {
 		const ratios = (maxLength: number) => fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength });
 		const lengths = fc.integer({ min: 0, max: 13 }).map((exponent) => 10 ** exponent);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.nat(), lengths, ratios(stopsMax), ratios(500), (fromUs, lengthUs, notes, landmarks) => {
 				const timeOf = (ratio: number): number => fromUs + Math.round(ratio * lengthUs);
 				const stops = notes.toSorted((a, b) => a - b).map((ratio) => note(timeOf(ratio)));

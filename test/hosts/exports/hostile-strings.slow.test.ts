@@ -5,7 +5,7 @@
 import { parseChunked } from "@discoveryjs/json-ext";
 import { DOMParser } from "@xmldom/xmldom";
 import { parse } from "csv-parse/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { HtmlValidate } from "html-validate";
 import { describe, expect, test } from "vitest";
 import { closeBidiControls } from "../../../src/main/export/well-formed.ts";
@@ -39,7 +39,7 @@ const exportJsonl = async (source: MemorySource): Promise<readonly JsonlEvent[]>
 };
 const forAllRuns = (check: (run: HostileRun, source: MemorySource) => Promise<void>, numRuns: number): Promise<void> =>
 	fc.assert(
-		fc.asyncProperty(hostileRuns, (run) => check(run, buildSource(run))),
+		fc.property(hostileRuns, (run) => check(run, buildSource(run))),
 		{ seed: 41, numRuns },
 	);
 

@@ -1,6 +1,6 @@
 /** Formats that correlate events stay valid under any filter and with an inconsistent log. */
 import { DOMParser } from "@xmldom/xmldom";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ExportFilter } from "../../../src/main/export/export.ts";
 import { type EventKind, eventKinds, eventSchema } from "../../../src/shared/events/event-schema.ts";
@@ -89,14 +89,14 @@ describe("pcapng, otlp and timeline exports", () => {
 		const source = new MemorySource();
 		playSyntheticRun(source.log, { eventCount: 700 });
 		await fc.assert(
-			fc.asyncProperty(filters, (filter) => checkAll(source, filter)),
+			fc.property(filters, (filter) => checkAll(source, filter)),
 			{ seed: 31, numRuns: 15 },
 		);
 	});
 
 	test("are valid for an inconsistent log", async () => {
 		await fc.assert(
-			fc.asyncProperty(inconsistentEvents, (events) => checkAll(inconsistentSource(events), {})),
+			fc.property(inconsistentEvents, (events) => checkAll(inconsistentSource(events), {})),
 			{ seed: 32, numRuns: 50 },
 		);
 	});

@@ -1,5 +1,5 @@
 /** No text leaves an exported picture, whatever the titles, names and durations. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { anomalySvg } from "../../../src/drawing/anomaly-svg.ts";
 import { chartSvg } from "../../../src/drawing/chart-svg.ts";
@@ -73,14 +73,14 @@ test.each([
 	["the timeline of vector clocks", "svg-timeline", { timeBase: "vector" }],
 	["the report", "html", {}],
 ] as const)("no text leaves %s", async (_, format, drawing) => {
-	const property = fc.asyncProperty(anySource, async (source) =>
+	const property = fc.property(anySource, async (source) =>
 		expectTextsInside(await exportText(source, format, { drawing })),
 	);
 	await fc.assert(property, options);
 });
 
 test("no text leaves a story, in a file or in a report", async () => {
-	const property = fc.asyncProperty(anySource, anyStory, async (source, story) => {
+	const property = fc.property(anySource, anyStory, async (source, story) => {
 		expectTextsInside(await exportText(source, "svg-topology", { drawing: { story } }));
 		const { plan } = source;
 		const cluster = { plan, view: new Projection(plan).snapshot(), scene: describeStartingScene(plan, "up") };
@@ -91,7 +91,7 @@ test("no text leaves a story, in a file or in a report", async () => {
 	await fc.assert(property, options);
 });
 
-test("no text leaves a chart", () => {
+test("no text leaves a chart", async () => {
 	const anyDurationUs = fc.integer({ min: 0, max: 130 }).map((tenths) => Math.round(10 ** (tenths / 10)));
 	const property = fc.property(anyTitle, anyDurationUs, anyDurationUs, (name, valueUs, toUs) => {
 		const texts = { id: "chart", title: name, description: name, valueText: formatShortDuration };
@@ -99,10 +99,10 @@ test("no text leaves a chart", () => {
 			chartSvg({ ...texts, fromUs: 0, toUs, lines: [{ name, values: [valueUs] }], valueMin: 1, palette }),
 		);
 	});
-	fc.assert(property, { ...options, numRuns: seedCount(100, 2_000) });
+	await fc.assert(property, { ...options, numRuns: seedCount(100, 2_000) });
 });
 
-test("no text leaves an anomaly, in a file or in a report", () => {
+test("no text leaves an anomaly, in a file or in a report", async () => {
 	const property = fc.property(randomCycle(3), anyTitle, titleUpTo(60), (cycle, text, name) => {
 		const anomaly = {
 			...cycle,
@@ -114,10 +114,10 @@ test("no text leaves an anomaly, in a file or in a report", () => {
 		expectTextsInside(anomalySvg({ ...anomaly, title: text }));
 		expectTextsInside(anomalyFigure({ ...failedCheck, anomaly: excerptOf(anomaly) }, 0));
 	});
-	fc.assert(property, options);
+	await fc.assert(property, options);
 });
 
-test("no text leaves a history of calls", () => {
+test("no text leaves a history of calls", async () => {
 	const anyCall = fc.record({
 		client: titleUpTo(60),
 		label: titleUpTo(100),
@@ -129,5 +129,5 @@ test("no text leaves a history of calls", () => {
 		const history = { key: "k", fromUs: 0, toUs: 1_000, omittedCount: 0, calls };
 		expectTextsInside(callHistoryFigure({ ...failedCheck, history }, 0));
 	});
-	fc.assert(property, options);
+	await fc.assert(property, options);
 });

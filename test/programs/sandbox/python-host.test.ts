@@ -1,5 +1,5 @@
 /** The interpreter's imports are all that connects a Python program to the computer. A program can forge any argument. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readPythonFile } from "../../../scripts/sandbox/python/build.ts";
 import { pythonFileNames } from "../../../src/main/sandbox/python/python-engine.ts";
@@ -75,7 +75,7 @@ const word = fc.oneof(
 );
 const long = fc.oneof(fc.bigInt(-4_000n, 4_000n), fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n));
 
-test.each(Object.keys(signatures) as Name[])("%s accepts any arguments, and charges for its work", (name) => {
+test.each(Object.keys(signatures) as Name[])("%s accepts any arguments, and charges for its work", async (name) => {
 	const values = fc.tuple(...[...signatures[name]].map((type) => (type === "i" ? word : long)));
 	const words = fc.array(word, { minLength: 110, maxLength: 110 });
 	const property = fc.property(values, words, (given, contents) => {
@@ -94,7 +94,7 @@ test.each(Object.keys(signatures) as Name[])("%s accepts any arguments, and char
 		expect(Buffer.compare(system.library, library)).toBe(0);
 		expect(system.libraryOffset >= 0 && system.libraryOffset <= library.length).toBe(true);
 	});
-	fc.assert(property, { numRuns: isDeep ? 10_000 : 300 });
+	await fc.assert(property, { numRuns: isDeep ? 10_000 : 300 });
 });
 
 const end = memoryBytes;

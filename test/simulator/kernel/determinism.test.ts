@@ -2,7 +2,7 @@
  * A run is a function of lab, seed and commands: for random labs, faults and seeds, the log must not depend on how the
  * run is advanced. Set `QUORATE_CASES=5000` for a long search.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../src/core/kernel.ts";
@@ -27,8 +27,8 @@ function runAtOnce(lab: RandomLab): string {
 	return fingerprint(kernel);
 }
 
-test("the same lab and seed give the same digest when run at once, in slices or step by step", () => {
-	fc.assert(
+test("the same lab and seed give the same digest when run at once, in slices or step by step", async () => {
+	await fc.assert(
 		fc.property(randomLabWithRules(6), fc.integer({ min: 1, max: 7_000 }), (lab, sliceUs) => {
 			const expected = runAtOnce(lab);
 			expect(runAtOnce(lab)).toBe(expected);
@@ -47,12 +47,12 @@ test("the same lab and seed give the same digest when run at once, in slices or 
 	);
 });
 
-test("a run with interactive commands replays from its recorded commands", () => {
+test("a run with interactive commands replays from its recorded commands", async () => {
 	const lines = fc.oneof(
 		fc.constantFrom("crash n0", "restart n0", "pause n1", "resume n1", "heal all", "restart n1", 'ask n0 "hm"'),
 		randomRule({ hasDisk: false }),
 	);
-	fc.assert(
+	await fc.assert(
 		fc.property(
 			randomLabWithRules(5),
 			fc.array(fc.tuple(fc.integer({ min: 0, max: 40_000 }), fc.integer({ min: 0, max: 3 }), lines), { maxLength: 6 }),

@@ -2,7 +2,7 @@
  * The threads executor produces the same log as the inline one, byte for byte. Uses random labs, faults, seeds and
  * ring sizes, including large messages, crashes and restarts. Set `QUORATE_CASES=2000` for a long search.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Executor } from "../../../src/core/executor.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
@@ -32,7 +32,7 @@ test(
 	"threads and inline give the same digest for any ring size and slice length",
 	async () => {
 		await fc.assert(
-			fc.asyncProperty(
+			fc.property(
 				randomLabWithRules(4),
 				ringBytes,
 				ringBytes,

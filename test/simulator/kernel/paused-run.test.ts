@@ -3,7 +3,7 @@
  * in-flight messages, both between windows and between events of the same time. Set `QUORATE_CASES=5000` for a long
  * search.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../src/core/kernel.ts";
@@ -48,9 +48,9 @@ function buildCommand(
 		: `delay n${chosen.from}#${chosen.sequence} ${delayUs}us`;
 }
 
-test("commands to a paused run, including those on in-flight messages, replay from the record", () => {
+test("commands to a paused run, including those on in-flight messages, replay from the record", async () => {
 	const counts = { applied: 0, refused: 0 };
-	fc.assert(
+	await fc.assert(
 		fc.property(randomLab(5), fc.array(randomAction, { maxLength: 8 }), (lab, actions) => {
 			const live = inlineKernel(lab);
 			const { untilUs } = lab.plan;
@@ -76,8 +76,8 @@ test("commands to a paused run, including those on in-flight messages, replay fr
 	expect(counts.applied).toBeGreaterThan(caseCount / 4);
 });
 
-test("a dropped message is never delivered, and a delayed one arrives later by the delay", () => {
-	fc.assert(
+test("a dropped message is never delivered, and a delayed one arrives later by the delay", async () => {
+	await fc.assert(
 		fc.property(
 			randomLab(4),
 			fc.nat(40_000),

@@ -1,5 +1,5 @@
 /** A run with `skip` is compared with the run of a lab that never had the skipped lines. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel, type RecordedCommand } from "../../../src/core/kernel.ts";
@@ -75,10 +75,10 @@ test("skip spares the user's commands and hidden faults, even if it names them",
 	expect(run.finish()).toEqual(start(plan, typed(["8s crash c"])).finish());
 });
 
-test("a skip at any step of a run is repeated exactly from the recorded commands", () => {
+test("a skip at any step of a run is repeated exactly from the recorded commands", async () => {
 	const lines = ["crash a", "crash b", "restart a b", "cut a b for 1s", "heal all", "every 1s 3 times pause c for 1s"];
 	const line = fc.tuple(fc.nat(4), fc.constantFrom(...lines));
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.array(line, { maxLength: 8 }), fc.nat(15), (story, stepCount) => {
 			const plan = planOf(story.toSorted(([a], [b]) => a - b).map(([second, text]) => `${second}s ${text}`));
 			const run = start(plan);

@@ -1,5 +1,5 @@
 /** Spares stay off until a command names them, and neither being off nor starting is a fault. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
@@ -59,7 +59,7 @@ test.each(["crash a3", "pause a3", "slow a3 2x", "wipe a3", "clock a3 +1s", "fai
 	},
 );
 
-test("the projection and the forecast agree with the kernel under random commands", () => {
+test("the projection and the forecast agree with the kernel under random commands", async () => {
 	const command = fc.tuple(
 		fc.constantFrom("crash X", "crash X for 1500ms", "restart X", "pause X", "slow X 2x for 1s", "slow X 3x"),
 		fc.constantFrom("*", "a*", "b*", "a1", "a3", "a2 b1"),
@@ -73,7 +73,7 @@ test("the projection and the forecast agree with the kernel under random command
 			faults.map(({ atUs, kind, node }) => `${atUs} ${kind} ${node}`),
 		);
 	});
-	fc.assert(property, { seed: 1, numRuns: 150 });
+	await fc.assert(property, { seed: 1, numRuns: 150 });
 });
 
 test("a hidden fault never falls on a spare", () => {

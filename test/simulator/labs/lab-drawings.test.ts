@@ -1,6 +1,6 @@
 /** The geometry of every lab's wiring, at the sizes that its canvas has in the window. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Outline } from "../../../src/application/lab-editor/model.ts";
 import { readOutline } from "../../../src/application/lab-editor/outline.ts";
@@ -73,10 +73,11 @@ const layOutRun = (plan: Plan, size: Size): TopologyLayout =>
 	layOutTopology({ plan, size, hasLoad: true, noteWidthEm: stateWidthEm, sharesLines: true });
 
 /** Two or three groups that are not empty, and sometimes nodes in no group. */
-function randomPartitions(nodeCount: number): readonly (readonly (readonly number[])[])[] {
-	const groupOfNodes = [fc.nat(1), fc.nat(2), fc.integer({ min: -1, max: 2 })].flatMap((group) =>
+async function randomPartitions(nodeCount: number): Promise<readonly (readonly (readonly number[])[])[]> {
+	const samples = [fc.nat(1), fc.nat(2), fc.integer({ min: -1, max: 2 })].map((group) =>
 		fc.sample(fc.array(group, { minLength: nodeCount, maxLength: nodeCount }), { seed: 49, numRuns: seedCount(1, 2) }),
 	);
+	const groupOfNodes = (await Promise.all(samples)).flat();
 	return groupOfNodes
 		.map((groupOf) => [0, 1, 2].map((group) => [...groupOf.keys()].filter((node) => groupOf[node] === group)))
 		.map((groups) => groups.filter(({ length }) => length > 0))
@@ -149,9 +150,9 @@ describe.each([...labIds.map((lab) => [lab, {}] as const), ...sample(largerLabs,
 				);
 		});
 
-		test("keeps its nodes in place in a partition, whose walls enclose exactly their groups", () => {
+		test("keeps its nodes in place in a partition, whose walls enclose exactly their groups", async () => {
 			for (const { name, layout } of sample(layouts.slice(0, 2), layouts.slice(0, 1)))
-				for (const groups of randomPartitions(plan.nodes.length)) {
+				for (const groups of await randomPartitions(plan.nodes.length)) {
 					const partitioned = layout.withPartition(groups);
 					expect(centresOf(partitioned)).toEqual(centresOf(layout));
 					expect(wallProblems(partitioned, groups, plan.nodes.length), `${name} ${groups.join(" | ")}`).toEqual([]);

@@ -1,5 +1,5 @@
 /** The picture of random anomalies, read from its SVG: it is legible, and it shows what the anomaly says. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { anomalyView } from "../../../src/application/contract/anomaly-view.ts";
 import { layOutAnomaly } from "../../../src/drawing/anomaly-layout.ts";
@@ -102,7 +102,7 @@ function expectTrueOperations({ boxes }: Picture, anomaly: Anomaly): void {
 
 test.each([2, 3, 4, 5, 6, 7, 8])(
 	"a cycle of %i transactions is legible and true, and its arrows never cross",
-	(count) => {
+	async (count) => {
 		const property = fc.property(randomCycle(count), widths, (anomaly, widthPx) => {
 			const picture = draw(anomaly, widthPx);
 			expect(picture.page.right).toBe(widthPx);
@@ -114,11 +114,11 @@ test.each([2, 3, 4, 5, 6, 7, 8])(
 			);
 			expect(crossing).toEqual([]);
 		});
-		fc.assert(property, { ...options, endOnFailure: true });
+		await fc.assert(property, { ...options, endOnFailure: true });
 	},
 );
 
-test("anomalies without a cycle are legible and true", () => {
+test("anomalies without a cycle are legible and true", async () => {
 	const shapes = fc.integer({ min: 1, max: 4 }).chain((count) => {
 		const link = fc.tuple(fc.nat(count - 1), fc.nat(count - 1));
 		const links = fc.array(link, { maxLength: 4 }).map((all) => all.filter(([from, to]) => from !== to));
@@ -129,11 +129,11 @@ test("anomalies without a cycle are legible and true", () => {
 		expectLegible(picture);
 		expectArrowsMatchSentences(picture, anomaly);
 	});
-	fc.assert(property, { ...options, numRuns: 60, endOnFailure: true });
+	await fc.assert(property, { ...options, numRuns: 60, endOnFailure: true });
 });
 
-test("an SVG file holds the picture and every sentence in full, and a program's text stays text", () => {
-	const [cycle] = fc.sample(randomCycle(3), { ...options, numRuns: 1 });
+test("an SVG file holds the picture and every sentence in full, and a program's text stays text", async () => {
+	const [cycle] = await fc.sample(randomCycle(3), { ...options, numRuns: 1 });
 	const conclusion = `It read <script>alert(1)</script> & ${"more and ".repeat(400)}more.`;
 	const svg = parseMarkup(anomalySvg({ ...cycle!, conclusion }), "image/svg+xml");
 	expect(descendants(svg, "script")).toEqual([]);

@@ -26,9 +26,10 @@ const labs = ["leader-election", "split-brain", "two-phase-commit", "leaderless"
 
 test.each(labs.flatMap((lab) => [1, 2].map((seed) => ({ lab, seed }))))(
 	"under random faults, the close-ups of $lab agree with the log (seed $seed)",
-	({ lab, seed }) => {
+	async ({ lab, seed }) => {
 		const plan = labPlan(lab, { freePlay: true });
-		const commands = randomLabFaults(plan, { seed, untilSeconds: 8 }).map(([second, line]) => `${second}s ${line}`);
+		const faults = await randomLabFaults(plan, { seed, untilSeconds: 8 });
+		const commands = faults.map(([second, line]) => `${second}s ${line}`);
 		const run = new ToldRun(plan, { seed, commands, untilUs: 8_000_000 });
 		const truth = new RunTruth(run);
 		const samples = truth.messages.filter((_, position, all) => position % Math.ceil(all.length / 6) === 0);

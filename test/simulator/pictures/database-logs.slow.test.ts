@@ -1,5 +1,5 @@
 /** Compares the picture of the database's logs, and its captions, with the servers' memory under random faults. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
@@ -164,9 +164,9 @@ function checkShard(shard: ShardLogs, { props, events, memories, canTalk }: Mome
 	return [...texts, conclusion?.text ?? ""];
 }
 
-test("the roles, logs, lag and acknowledged entries are those of the servers", () => {
+test("the roles, logs, lag and acknowledged entries are those of the servers", async () => {
 	const texts = new Set<string>();
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.noBias(setups), (setup) => {
 			for (const moment of observe(setup))
 				for (const shard of readShardLogs(moment.props)) for (const text of checkShard(shard, moment)) texts.add(text);

@@ -1,6 +1,6 @@
 /** The operation that a lesson's drawing of a history highlights, compared with a brute force over its bars. */
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { registry } from "../../../src/os/registry.ts";
@@ -68,7 +68,7 @@ test("of a new and then an old value, the second read is highlighted", () => {
 	expect(highlighted.map((index) => plain[index])).toMatchObject([{ client: "bob", label: "read 1" }]);
 });
 
-test(`the highlighted call is the first whose answer no order explains (seed ${seed})`, () => {
+test(`the highlighted call is the first whose answer no order explains (seed ${seed})`, async () => {
 	const request = fc.record({ client: fc.constantFrom("ann", "bob"), isWrite: fc.boolean(), gapMs: fc.nat(600) });
 	const scenario = fc.record({
 		requests: fc.array(request, { minLength: 7, maxLength: 7 }),
@@ -76,7 +76,8 @@ test(`the highlighted call is the first whose answer no order explains (seed ${s
 		clientLatency: fc.constantFrom("50ms", "400ms"),
 		faults: fc.subarray(["1s cut server-1 server-3", "2s cut server-1 server-2"]),
 	});
-	const labels = fc.sample(scenario, { seed, numRuns: 80 }).flatMap(({ requests, faults, ...parameters }) => {
+	const scenarios = await fc.sample(scenario, { seed, numRuns: 80 });
+	const labels = scenarios.flatMap(({ requests, faults, ...parameters }) => {
 		let atMs = 100;
 		const story = requests.map(({ client, isWrite, gapMs }, index) => {
 			atMs += 50 + gapMs;

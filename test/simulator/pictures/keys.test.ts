@@ -1,5 +1,5 @@
 /** Compares the picture of keys with the servers' own state and with the answers to reads, under random faults. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
@@ -69,7 +69,7 @@ const cases = fc.record({
 	}),
 });
 
-test("the picture has every key where the servers have it, and calls exactly the missing keys lost", () => {
+test("the picture has every key where the servers have it, and calls exactly the missing keys lost", async () => {
 	const seen = new Set<string>();
 	const property = fc.property(cases, ({ seed, parameters, steps }) => {
 		const { kernel, run } = startCluster(seed, parameters);
@@ -109,7 +109,7 @@ test("the picture has every key where the servers have it, and calls exactly the
 		}
 		kernel.close();
 	});
-	fc.assert(property, { seed: 1, numRuns: seedCount(12, 120) });
+	await fc.assert(property, { seed: 1, numRuns: seedCount(12, 120) });
 	expect([...seen].sort()).toEqual(["arrived", "down", "leaving", "lost", "noPrimary", "stays", "up"]);
 });
 

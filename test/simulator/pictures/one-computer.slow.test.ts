@@ -159,13 +159,13 @@ function compareRun(faults: LabCase["faults"]): readonly ComputerState[] {
 
 test.each(firstSeeds(8, 120))(
 	"the racks agree with the kernel under the random lines and faults of seed %i",
-	(seed) => {
+	async (seed) => {
 		const choices = new Choices(seed);
 		const lines = [...firstLines, ...Array.from({ length: 18 }, () => randomLine(choices))];
 		compareRun([
 			...lines.map((line, index) => [3 + index * 2, askLine(line)] as const),
 			[4 + choices.below(30), "restart a5 c6"],
-			...randomLabFaults(plan, { seed, untilSeconds }),
+			...(await randomLabFaults(plan, { seed, untilSeconds })),
 		]);
 	},
 );

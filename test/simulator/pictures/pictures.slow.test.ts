@@ -3,7 +3,7 @@
  * number of runs. A failure prints its seed and lab.
  */
 import type { Element } from "@xmldom/xmldom";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { BandFold } from "../../../src/drawing/bands.ts";
 import { isLost } from "../../../src/drawing/flights.ts";
@@ -107,7 +107,7 @@ function situationsOf({ moments, journeys }: RunTruth): readonly string[] {
 test("the topology, tables, timeline, SVG files and report show what the kernel did", async () => {
 	const situations = new Set<string>();
 	await fc.assert(
-		fc.asyncProperty(pictureCase, async (randomCase) => {
+		fc.property(pictureCase, async (randomCase) => {
 			const truth = runCase(randomCase);
 			checkWindow(truth);
 			for (const moment of truth.moments) {

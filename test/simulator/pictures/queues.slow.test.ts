@@ -1,5 +1,5 @@
 /** Compares the picture of queues, its shelves and its captions, with the messages of runs under random faults. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
@@ -243,9 +243,9 @@ const setups: fc.Arbitrary<DatabaseSetup> = fc
 		return setUp(workerCount, worker, { capacity }, scenario.sort(byTime));
 	});
 
-test("the messages, the workers' steps and the effects are those that the nodes have sent each other", () => {
+test("the messages, the workers' steps and the effects are those that the nodes have sent each other", async () => {
 	const texts = new Set<string>();
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.noBias(setups), (setup) => {
 			for (const [props, truth] of observe(setup)) for (const text of checkPicture(props, truth)) texts.add(text);
 		}),

@@ -1,5 +1,5 @@
 /** Random labs, faults and times at which their pictures are compared with the kernel. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import type { RandomLab } from "../../support/kernel/random-lab.ts";
 import { randomLabWithRules } from "../../support/kernel/random-rules.ts";

@@ -1,5 +1,5 @@
 /** Seeded faults for a built-in lab. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { planIndexOf } from "../../../src/shared/plan/plan-index.ts";
 import type { LabCase } from "./lab-truth.ts";
@@ -27,15 +27,14 @@ function randomFault(plan: Plan): fc.Arbitrary<string> {
 }
 
 /** The first fault is repaired before the other two add up. */
-export function randomLabFaults(
+export async function randomLabFaults(
 	plan: Plan,
 	{ seed, untilSeconds }: { readonly seed: number; readonly untilSeconds: number },
-): LabCase["faults"] {
-	return fc
-		.sample(randomFault(plan), { seed, numRuns: 3 })
-		.map((line, position) =>
-			position === 0
-				? [untilSeconds / 8, `${line} for ${untilSeconds * 250}ms`]
-				: [(untilSeconds * (position + 1)) / 4, line],
-		);
+): Promise<LabCase["faults"]> {
+	const lines = await fc.sample(randomFault(plan), { seed, numRuns: 3 });
+	return lines.map((line, position) =>
+		position === 0
+			? [untilSeconds / 8, `${line} for ${untilSeconds * 250}ms`]
+			: [(untilSeconds * (position + 1)) / 4, line],
+	);
 }

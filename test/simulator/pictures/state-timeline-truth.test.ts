@@ -75,7 +75,7 @@ test.each(labs.flatMap((lab) => seeds.map((seed) => ({ ...lab, seed }))))(
 		const plan = labPlan(labCase.lab, { untilUs });
 		const run = new TimelineRun(plan);
 		const { kernel } = run.recording;
-		for (const [atSeconds, line] of randomLabFaults(plan, { seed: labCase.seed, untilSeconds }))
+		for (const [atSeconds, line] of await randomLabFaults(plan, { seed: labCase.seed, untilSeconds }))
 			kernel.command(line, Math.round(atSeconds * usPerSecond));
 		const moments = new Map<number, readonly string[]>();
 		for (let atUs = 77_777; atUs < untilUs; atUs += 77_777) {

@@ -12,10 +12,10 @@ const secondsMax = 12;
 
 const runs = labIds.flatMap((lab, index) => firstSeeds(1, 5).map((round) => [lab, round * 1000 + index] as const));
 
-test.each(runs)("the status of %s is short and true under the faults of seed %i", (lab, seed) => {
+test.each(runs)("the status of %s is short and true under the faults of seed %i", async (lab, seed) => {
 	const plan = labPlan(lab, { parameters: reducedParameters[lab] ?? {} });
 	const untilSeconds = Math.min(secondsMax, plan.untilUs / usPerSecond);
-	const faults = randomLabFaults(plan, { seed, untilSeconds });
+	const faults = await randomLabFaults(plan, { seed, untilSeconds });
 	const labCase = { title: lab, lab, variant: undefined, untilSeconds, faults, labels: [] };
 	let oracle: StatusOracle | undefined;
 	const sentences = new Set<string>();

@@ -1,5 +1,5 @@
 /** Measuring, wrapping and truncating random texts, checked with a font's own widths and the host's segmenter. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { splitGraphemes, truncate, widestWordPx, wrapWords } from "../../../src/drawing/text/fit.ts";
 import { estimateWidth, fonts, measureIn } from "../../../src/drawing/text/fonts.ts";
@@ -16,12 +16,12 @@ const withoutSpaces = (text: string): readonly string[] => graphemesOf(text).fil
 /** Each character is one unit wide. */
 const countCharacters = (text: string): number => graphemesOf(text).length;
 
-test.each(["regular", "bold"] as const)("%s print is never wider than its estimate", (weight) => {
+test.each(["regular", "bold"] as const)("%s print is never wider than its estimate", async (weight) => {
 	const property = fc.property(anyTitle, (text) => {
 		const estimatePx = estimateWidth(text, sizePx, fonts.print[weight]);
 		expect(trueWidthPx(text, sizePx, weight)).toBeLessThanOrEqual(estimatePx + 1e-6);
 	});
-	fc.assert(property, options);
+	await fc.assert(property, options);
 });
 
 test.each(Object.entries(fonts))("in the %s font, a Chinese letter is square and an accent has no width", (_, font) => {
@@ -29,32 +29,32 @@ test.each(Object.entries(fonts))("in the %s font, a Chinese letter is square and
 	expect(estimateWidth("e\u0301", sizePx, font.regular)).toBe(estimateWidth("e", sizePx, font.regular));
 });
 
-test("graphemes are those of Unicode", () => {
+test("graphemes are those of Unicode", async () => {
 	for (const text of ["क्षत्रिय", "น้ำกำลัง", "한글".normalize("NFD"), "🇩🇪🇫🇷🇮", "می‌خواهم"])
 		expect(splitGraphemes(text)).toEqual(graphemesOf(text));
-	fc.assert(
+	await fc.assert(
 		fc.property(anyTitle, (text) => void expect(splitGraphemes(text)).toEqual(graphemesOf(text))),
 		options,
 	);
 });
 
-test("wrapped rows fit, and hold every character whole and in order", () => {
+test("wrapped rows fit, and hold every character whole and in order", async () => {
 	const property = fc.property(anyTitle, anyWidthPx, (text, widthPx) => {
 		const rows = wrapWords(text, widthPx, measure);
 		expect(rows.filter((row) => measure(row) > widthPx || row === "" || row !== row.trim())).toEqual([]);
 		expect(rows.flatMap(withoutSpaces)).toEqual(withoutSpaces(text));
 		expect(wrapWords(text, widestWordPx(text, measure), measure).join(" ")).toBe(text);
 	});
-	fc.assert(property, options);
+	await fc.assert(property, options);
 });
 
-test("a truncated text is the longest beginning that fits", () => {
+test("a truncated text is the longest beginning that fits", async () => {
 	const property = fc.property(anyTitle, anyWidthPx, (text, widthPx) => {
 		const characters = graphemesOf(text);
 		const beginnings = characters.map((_, i) => `${characters.slice(0, i).join("").trimEnd()}…`);
 		expect(truncate(text, widthPx, measure)).toBe([...beginnings, text].findLast((each) => measure(each) <= widthPx));
 	});
-	fc.assert(property, options);
+	await fc.assert(property, options);
 });
 
 test("truncation can keep the end, and leaves nothing if no character fits", () => {

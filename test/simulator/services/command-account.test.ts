@@ -1,5 +1,5 @@
 /** What the account says about commands: whose they are, and whether they changed anything. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { registry, serviceTables } from "../../../src/os/registry.ts";
 import { TurningPointFold } from "../../../src/shared/account/turning-point-fold.ts";
@@ -66,7 +66,7 @@ describe("a command that changes nothing", () => {
 		expect(listActiveFaults(projection.clone().snapshot(), plan)).toEqual([]);
 	});
 
-	test("can be left out without any service noticing", () => {
+	test("can be left out without any service noticing", async () => {
 		const line = fc.constantFrom(
 			...["cut a b", "cut a -> b", "hold a b", "heal a b", "heal b -> a", "heal all", "heal partition"],
 			...["partition {a} {c}", "set link a b loss 0.5", "set link a b loss 0", "set link a -> b loss default"],
@@ -86,7 +86,7 @@ describe("a command that changes nothing", () => {
 			omittedCount += lines.length - effective.length;
 			expect(startProbedRun(...effective).observe()).toEqual(observed);
 		});
-		fc.assert(property, { seed: 1, numRuns: 30 });
+		await fc.assert(property, { seed: 1, numRuns: 30 });
 		expect(omittedCount).toBeGreaterThan(30);
 	});
 });

@@ -12,17 +12,19 @@ const untilUs = 18_000_000;
 const labsWithRequests = labIds.filter((lab) => lab !== "ten-thousand-drives");
 const sampledLabs = ["leader-election", "leaderless", "paxos", "shards", "split-brain", "two-phase-commit", "web-shop"];
 
-function scheduleOf(lab: string, seed: number): Schedule {
+async function scheduleOf(lab: string, seed: number): Promise<Schedule> {
 	const parameters = reducedParameters[lab] ?? {};
-	const faults = overlappingFaults(labPlan(lab, { freePlay: true, parameters }), seed);
+	const faults = await overlappingFaults(labPlan(lab, { freePlay: true, parameters }), seed);
 	return { lab, parameters, seed, untilUs, faults };
 }
 
 test("no cause is later than its story, and at most one run in twenty has another contradiction", {
 	timeout: 3_000_000,
-}, () => {
-	const schedules = sample(labsWithRequests, sampledLabs).flatMap((lab) =>
-		firstSeeds(6, 8).map((seed) => scheduleOf(lab, 100 * labIds.indexOf(lab) + seed)),
+}, async () => {
+	const schedules = await Promise.all(
+		sample(labsWithRequests, sampledLabs).flatMap((lab) =>
+			firstSeeds(6, 8).map((seed) => scheduleOf(lab, 100 * labIds.indexOf(lab) + seed)),
+		),
 	);
 	const runs = schedules.map((schedule) => {
 		const { failures, contradictions } = compareStoriesWithBlame(schedule);

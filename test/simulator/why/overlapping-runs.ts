@@ -1,5 +1,5 @@
 /** Runs with two or three overlapping faults, as a student gives them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { ExplainedFailure } from "../../../src/application/batch/explanation.ts";
 import type { SavedRun } from "../../../src/engine/why/saved-run.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
@@ -62,7 +62,7 @@ function stepsOf(plan: Plan): fc.Arbitrary<readonly Target[]> {
 }
 
 /** Each fault is still active when the next one begins. No node is stopped twice, and there is one partition at most. */
-export function overlappingFaults(plan: Plan, seed: number): readonly Fault[] {
+export async function overlappingFaults(plan: Plan, seed: number): Promise<readonly Fault[]> {
 	const gapUs = fc.integer({ min: 800, max: 3_500 }).map((ms) => ms * 1_000);
 	const step = fc.record({ targets: stepsOf(plan), gapUs, overlapUs: fc.option(gapUs, { freq: 2 }) });
 	const keysOf = ({ kind, nodes }: Target): string => (kind === "partition" ? kind : nodes.join());
@@ -70,8 +70,9 @@ export function overlappingFaults(plan: Plan, seed: number): readonly Fault[] {
 		const keys = steps.flatMap(({ targets }) => targets.map(keysOf));
 		return new Set(keys).size === keys.length;
 	});
+	const [steps] = await fc.sample(fc.noBias(list), { seed, numRuns: 1 });
 	let nextUs = 2_500_000;
-	return fc.sample(list, { seed, numRuns: 1, unbiased: true })[0]!.flatMap(({ targets, gapUs, overlapUs }) => {
+	return steps!.flatMap(({ targets, gapUs, overlapUs }) => {
 		const atUs = nextUs;
 		nextUs += gapUs;
 		const endUs = overlapUs === null ? Number.POSITIVE_INFINITY : nextUs + overlapUs;

@@ -1,5 +1,5 @@
 /** Checks the answers of `quorate why` with plain runs of the lab's text, which share none of its code. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ExplainedFailure, ExplainedFault } from "../../../src/application/batch/explanation.ts";
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
@@ -300,12 +300,12 @@ function verifyAnswers(lab: Lab, commands: { story: string[]; typed: string[] },
 /** The deep tier's 500 cases take about ten minutes beside other tests. */
 const timeout = 1_800_000;
 
-test("the named faults give a failure of about that size or onset, and each is needed", { timeout }, () => {
+test("the named faults give a failure of about that size or onset, and each is needed", { timeout }, async () => {
 	const seen = new Set<string>();
 	const property = fc.property(randomLab, randomCommands, fc.nat(1_000), (lab, commands, seed) => {
 		for (const kind of verifyAnswers(lab, commands, seed)) seen.add(kind);
 	});
-	fc.assert(property, { seed: 1, numRuns: seedCount(30, 500), endOnFailure: true, unbiased: true });
+	await fc.assert(property, { seed: 1, numRuns: seedCount(30, 500), endOnFailure: true, plugins: [fc.unbiased()] });
 	const kinds = ["alternatives", "check", "joint cause", "outage", "single cause", "cured", "later", "milder"];
 	expect([...seen]).toEqual(expect.arrayContaining([...kinds, "when", "leader of"]));
 });

@@ -1,5 +1,5 @@
 /** Random texts as people in any country may write them, with and without spaces. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const wordOf = (characters: readonly string[], maxLength: number): fc.Arbitrary<string> =>
 	fc.string({ unit: fc.constantFrom(...characters), minLength: 1, maxLength, size: "max" });

@@ -2,7 +2,7 @@
  * Fuzz input for the lab service, generated from the contract's schemas: valid but meaningless requests, requests with
  * one corrupted field, and random bytes.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { z } from "zod";
 import { type CallName, callNames, calls } from "../../../src/application/contract/calls.ts";
 import { encode, type PlainValue } from "../../../src/shared/codec.ts";
@@ -209,14 +209,14 @@ const noise: fc.Arbitrary<Uint8Array> = fc.oneof(
 );
 
 /** Deterministic for a seed. Every call has a unique ID. */
-export function hostileFrames({
+export async function hostileFrames({
 	seed,
 	count,
 }: {
 	readonly seed: number;
 	readonly count: number;
-}): readonly HostileFrame[] {
-	const samples = fc.sample(fc.oneof({ arbitrary: randomCall, weight: 4 }, { arbitrary: noise, weight: 1 }), {
+}): Promise<readonly HostileFrame[]> {
+	const samples = await fc.sample(fc.oneof({ arbitrary: randomCall, weight: 4 }, { arbitrary: noise, weight: 1 }), {
 		seed,
 		numRuns: count,
 	});

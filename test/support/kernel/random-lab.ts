@@ -2,7 +2,7 @@
  * fast-check generators of random clusters: chatter nodes, every clock model, faulty links, switches, failing disks and
  * a scenario. A failing case shrinks and is reproducible from its seed.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { chatter } from "../../../src/os/chatter/chatter.ts";
 import type {
 	ClockModel,

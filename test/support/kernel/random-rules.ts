@@ -1,5 +1,5 @@
 /** Random labs whose scenarios also have durations, repetitions, triggers, patterns and degraded nodes. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type RandomLab, randomLab } from "./random-lab.ts";
 
 /** Valid in every random lab. */

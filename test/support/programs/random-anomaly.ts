@@ -1,5 +1,5 @@
 /** Random anomalies of any shape. They need not be possible: they are for the code that shortens and draws them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
 	type Anomaly,
 	type AnomalyEdge,

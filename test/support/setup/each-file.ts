@@ -1,5 +1,5 @@
 /** Vitest runs this before each test file. Most files share a process, so none may leave anything replaced. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, vi } from "vitest";
 import "../../../scripts/sandbox/install-from-source.ts";
 

@@ -1,5 +1,5 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { courseJson, readCourse } from "../../../src/application/course/course.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
@@ -132,7 +132,7 @@ test.each([
 	expect([code, out + err]).toEqual([2, expect.stringMatching(message)]);
 });
 
-test("a damaged file is either refused with a message or read exactly", () => {
+test("a damaged file is either refused with a message or read exactly", async () => {
 	const isHandled = (at: number, length: number, inserted: string): void => {
 		const json = fixtureJson.slice(0, at) + inserted + fixtureJson.slice(at + length);
 		try {
@@ -141,5 +141,8 @@ test("a damaged file is either refused with a message or read exactly", () => {
 			if (!(error instanceof QuorateError)) throw error;
 		}
 	};
-	fc.assert(fc.property(fc.nat(fixtureJson.length), fc.nat(20), fc.string(), isHandled), { seed: 1, numRuns: 300 });
+	await fc.assert(fc.property(fc.nat(fixtureJson.length), fc.nat(20), fc.string(), isHandled), {
+		seed: 1,
+		numRuns: 300,
+	});
 });

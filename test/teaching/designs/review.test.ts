@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { buildDesignLab, requireValidTask } from "../../../src/engine/design-test/design-lab.ts";
 import { compile, type LabText } from "../../../src/engine/run/lab-text.ts";
@@ -98,7 +98,7 @@ describe("a design", () => {
 		expect(planOf(startingDesign(taskLab, { includesChecks }))).toEqual(compile(labOf(taskLab), registry, {}).plan);
 	});
 
-	test("after a random edit is refused, or has the task's users, links and machines", () => {
+	test("after a random edit is refused, or has the task's users, links and machines", async () => {
 		const fixedPartsOf = ({ nodes, links, untilUs, checks, story }: Plan): unknown => ({
 			crowd: nodes.find(({ name }) => name === "crowd"),
 			machines: new Set(nodes.slice(2).map(({ name: _, region: _region, ...node }) => JSON.stringify(node))),
@@ -118,7 +118,7 @@ describe("a design", () => {
 				if (!(error instanceof QuorateError) || error.code !== "lab-invalid") throw error;
 			}
 		});
-		fc.assert(property, { seed: 1, numRuns: seedCount(120, 400) });
+		await fc.assert(property, { seed: 1, numRuns: seedCount(120, 400) });
 	});
 
 	test.each(["", "[", "- 1", "nodes: 5", designs.right.replace(": 20", ": .inf")])(

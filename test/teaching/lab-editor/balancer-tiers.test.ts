@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
 import type { LabEdit, PartKind } from "../../../src/application/lab-editor/model.ts";
@@ -19,7 +19,7 @@ const links = [
 	[right, servers[2]],
 ] as [string, string][];
 
-test("tiers that are drawn in any order send requests down every link, without a warning", () => {
+test("tiers that are drawn in any order send requests down every link, without a warning", async () => {
 	const property = fc.property(fc.shuffledSubarray(links, { minLength: links.length }), (order) => {
 		const text = edit(unlinked, ...order.map((between): LabEdit => ({ kind: "connect", between })));
 		expect(checkLab({ text, services: registry.values() }).problems).toEqual([]);
@@ -33,7 +33,7 @@ test("tiers that are drawn in any order send requests down every link, without a
 			new Set(links.map((link) => link.join(" "))),
 		);
 	});
-	fc.assert(property, { seed: 53, numRuns: 25 * Number(process.env.QUORATE_SEEDS ?? 1) });
+	await fc.assert(property, { seed: 53, numRuns: 25 * Number(process.env.QUORATE_SEEDS ?? 1) });
 });
 
 test("servers that the user has named stay", () => {

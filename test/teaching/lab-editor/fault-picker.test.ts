@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { conditionKey, offeredConditions } from "../../../src/application/lab-editor/scenario/conditions.ts";
 import {
@@ -74,7 +74,7 @@ test("a fault that no node of the lab can have has no item", () => {
 	expect(unavailable.map(({ kind }) => kind)).toEqual(["failRequests"]);
 });
 
-test("whatever is picked compiles, and means what was picked", () => {
+test("whatever is picked compiles, and means what was picked", async () => {
 	const pick = fc.record({
 		names: fc.shuffledSubarray(nodeNames, { minLength: 1, maxLength: nodeNames.length - 1 }),
 		ends: fc.constantFrom(...links),
@@ -129,7 +129,7 @@ test("whatever is picked compiles, and means what was picked", () => {
 			const { template } = parseRule(labPlan("", {}, editing.document.text).story[0]?.line ?? "", plan);
 			expect(valueFieldOf(template, plan)?.input).toBe(input);
 		});
-		fc.assert(property, { seed, numRuns: seedCount(1, 2) });
+		await fc.assert(property, { seed, numRuns: seedCount(1, 2) });
 	}
 });
 

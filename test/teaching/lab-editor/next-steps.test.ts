@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
 import { findEmptyRegion, findNextSteps, isUnfinished } from "../../../src/application/lab-editor/advice/next-steps.ts";
@@ -37,7 +37,7 @@ function finish(start: string): string {
 	throw new Error(`the steps do not end:\n${text}`);
 }
 
-test("the next steps turn any choice of parts into a lab that runs and loses no message", () => {
+test("the next steps turn any choice of parts into a lab that runs and loses no message", async () => {
 	const part = fc.constantFrom<PartKind>(
 		"client",
 		"balancer",
@@ -53,7 +53,7 @@ test("the next steps turn any choice of parts into a lab that runs and loses no 
 		expect(problemsOf(text)).toEqual([]);
 		expect(lostMessages(text)).toBe(0);
 	});
-	fc.assert(property, { seed: 37, numRuns: 20 * Number(process.env.QUORATE_SEEDS ?? 1) });
+	await fc.assert(property, { seed: 37, numRuns: 20 * Number(process.env.QUORATE_SEEDS ?? 1) });
 });
 
 test("a client that was added before the balancer is linked to the balancer", () => {

@@ -1,6 +1,6 @@
 /** Whatever the pickers for checks and parameters produce compiles. `QUORATE_SEEDS=20` tries more cases for each lab. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { newCheckEdits, offeredInvariants } from "../../../src/application/lab-editor/edits/check-edits.ts";
 import {
@@ -41,11 +41,11 @@ import { catalogue, edit, outlineOf, readyParts, templateText } from "./editing.
 const numRuns = Number(process.env.QUORATE_SEEDS ?? 1);
 type Choose = <Item>(items: readonly Item[]) => Item;
 
-function forSeeds(seed: number, check: (choose: Choose) => void): void {
-	const property = fc.property(fc.infiniteStream(fc.noBias(fc.nat())), (stream) => {
-		check((items) => items[stream.next().value % items.length] as never);
+async function forSeeds(seed: number, check: (choose: Choose) => void): Promise<void> {
+	const property = fc.property(fc.iterator(fc.noBias(fc.nat()), { minLength: Infinity }), (stream) => {
+		check((items) => items[stream.next().value! % items.length] as never);
 	});
-	fc.assert(property, { seed, numRuns, endOnFailure: true });
+	await fc.assert(property, { seed, numRuns, endOnFailure: true });
 }
 
 /** Changes one field, as the form's controls do. */
@@ -114,14 +114,14 @@ describe.each(labs.map((lab, index) => ({ ...lab, seed: index + 1 })))("$lab", (
 	const outline = outlineOf(original);
 	const compile = (text: string): Plan => labPlan(lab, {}, text);
 
-	test("every offered check compiles with any choices, reopens in its form, and has a sentence of its own", () => {
+	test("every offered check compiles with any choices, reopens in its form, and has a sentence of its own", async () => {
 		const plan = compile(original);
 		const offers = [
 			...offeredInvariants(outline, catalogue),
 			...offeredMeasures({ nodes: nodesWithConfigs(outline) }, catalogue),
 		];
 		const meanings = new Map<string, unknown>();
-		forSeeds(seed, (choose) => {
+		await forSeeds(seed, (choose) => {
 			const forms = offers.map(({ form: offered }) => {
 				let form = offered;
 				for (let step = choose([0, 2, 6]); step > 0 && form.subject !== "invariant"; step--)
@@ -147,9 +147,9 @@ describe.each(labs.map((lab, index) => ({ ...lab, seed: index + 1 })))("$lab", (
 		});
 	});
 
-	test("a setting that becomes a parameter, and a fixed value again, leaves the run as it is", () => {
+	test("a setting that becomes a parameter, and a fixed value again, leaves the run as it is", async () => {
 		const expected = behaviourOf(compile(original));
-		forSeeds(seed, (choose) => {
+		await forSeeds(seed, (choose) => {
 			const candidates = [...outline.entries.keys(), -1].flatMap((entryIndex) =>
 				adjustablesOf(outline, entryIndex).map((adjustable) => ({ entryIndex, adjustable })),
 			);
@@ -169,11 +169,11 @@ describe.each(labs.map((lab, index) => ({ ...lab, seed: index + 1 })))("$lab", (
 		});
 	});
 
-	test("the settings that a sweep offers become parameters under their names", () => {
+	test("the settings that a sweep offers become parameters under their names", async () => {
 		const settings = sweepSettings(outline, catalogue).filter(
 			({ adjustable }) => !["", "off"].includes(adjustable.input),
 		);
-		forSeeds(seed, (choose) => {
+		await forSeeds(seed, (choose) => {
 			const names = [choose(settings), choose(settings)].map(({ parameter }) => parameter.name);
 			const plan = compile(withSettingsAsParameters(original, names, catalogue));
 			expect(Object.keys(plan.parameters)).toEqual(expect.arrayContaining(names));

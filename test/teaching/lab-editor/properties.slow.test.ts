@@ -1,7 +1,7 @@
 /** Properties of the lab editor's model on every shipped lab. `QUORATE_SEEDS=50` tries more cases for each. */
 import { history, undo } from "@codemirror/commands";
 import { EditorState } from "@codemirror/state";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
@@ -18,14 +18,14 @@ import { labIds, labPlan, labText } from "../../support/runs/lab-run.ts";
 import { catalogue, edit, linksOf, outlineOf } from "./editing.ts";
 
 const numRuns = Number(process.env.QUORATE_SEEDS ?? 1);
-const numbers = fc.infiniteStream(fc.noBias(fc.nat()));
+const numbers = fc.iterator(fc.noBias(fc.nat()), { minLength: Infinity });
 type Choose = <Item>(items: readonly Item[]) => Item;
 
-function forSeeds(seed: number, check: (choose: Choose) => void): void {
+async function forSeeds(seed: number, check: (choose: Choose) => void): Promise<void> {
 	const property = fc.property(numbers, (stream) => {
-		check((items) => items[stream.next().value % items.length] as never);
+		check((items) => items[stream.next().value! % items.length] as never);
 	});
-	fc.assert(property, { seed, numRuns, endOnFailure: true });
+	await fc.assert(property, { seed, numRuns, endOnFailure: true });
 }
 
 function pathsIn(value: unknown, path: Path = []): readonly Path[] {
@@ -111,9 +111,9 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 		expect(shapeOf(outlinePlan(outlineOf(original)))).toEqual(shapeOf(labPlan(lab)));
 	});
 
-	test("edits that change no value change no byte", () => {
+	test("edits that change no value change no byte", async () => {
 		const outline = outlineOf(original);
-		forSeeds(seed, (choose) => {
+		await forSeeds(seed, (choose) => {
 			const { path } = choose(outline.entries);
 			const { fields } = choose(
 				fieldGroups(outline, choose(outline.entries), catalogue).filter((group) => group.fields.length > 0),
@@ -127,8 +127,8 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 		});
 	});
 
-	test("setting or removing a value changes only that value, and keeps the comments outside it", () => {
-		forSeeds(seed, (choose) => {
+	test("setting or removing a value changes only that value, and keeps the comments outside it", async () => {
+		await forSeeds(seed, (choose) => {
 			const text = choose([commented(original), commented(original).replaceAll("\n", "\r\n"), ...restyled]);
 			const outline = outlineOf(text);
 			for (let step = 0; step < 3; step++) {
@@ -156,8 +156,8 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 		});
 	});
 
-	test("a renamed node, group or region leaves the lab the same in all but names", () => {
-		forSeeds(seed, (choose) => {
+	test("a renamed node, group or region leaves the lab the same in all but names", async () => {
+		await forSeeds(seed, (choose) => {
 			const { path } = choose(outlineOf(original).vertices).entry;
 			const result = applyEdit(original, { kind: "rename", path, name: "renamed" }, catalogue);
 			if (!result.isApplied) return expect(["in-use", "parameterised"]).toContain(result.code);
@@ -165,8 +165,8 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 		});
 	});
 
-	test("disconnecting a pair removes exactly its link", () => {
-		forSeeds(seed, (choose) => {
+	test("disconnecting a pair removes exactly its link", async () => {
+		await forSeeds(seed, (choose) => {
 			const edge = choose(outlineOf(original).edges);
 			const result = applyEdit(original, { kind: "disconnect", between: edge.between }, catalogue);
 			if (!result.isApplied) return expect(result.message).toMatch(/parameter|region|direction/);
@@ -176,8 +176,8 @@ describe.each(labIds.map((lab, seed) => ({ lab, seed })))("$lab", ({ lab, seed }
 		});
 	});
 
-	test("random edits followed by undo restore the bytes", () => {
-		forSeeds(seed, (choose) => {
+	test("random edits followed by undo restore the bytes", async () => {
+		await forSeeds(seed, (choose) => {
 			const lineBreaks = choose([["\n"], ["\r\n"], ["\n", "\r\n"]]);
 			const file = choose([original, original, ...restyled]).replaceAll("\n", () => choose(lineBreaks));
 			let state = EditorState.create({ doc: toEditorText(file), extensions: history() });

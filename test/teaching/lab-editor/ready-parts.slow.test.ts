@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
 import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
@@ -95,7 +95,7 @@ test.each(services)("the service %s runs on an empty plan and passes its checks"
 	expectHealthy(text);
 });
 
-test("any three ready-wired parts and services work together", () => {
+test("any three ready-wired parts and services work together", async () => {
 	// More visitors overload a web tier, as they should.
 	const others = services.filter((service) => service !== "crowd");
 	const items = fc.constantFrom(...readyParts.map(({ id }) => add(id)), ...others.map(addNode));
@@ -104,7 +104,7 @@ test("any three ready-wired parts and services work together", () => {
 		if (!result.isApplied) expect(result.message).toMatch(/^A lab needs this service only once/);
 		return result.isApplied ? result.text : text;
 	};
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.noBias(fc.tuple(items, items, items)), (edits) =>
 			// A pair that switches off its peer has no use for the witness of a second pair.
 			expectHealthy(edits.reduce(addUnlessPresent, empty), { mayHaveIdleNodes: true }),

@@ -1,6 +1,6 @@
 /** Moving nodes between regions, and deleting members of groups. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
 import type { LabEdit } from "../../../src/application/lab-editor/model.ts";
@@ -65,7 +65,7 @@ test("two of five servers in another region are as far away as that region, and 
 	expect(problemsOf(text)).toEqual([]);
 });
 
-test("after any moves and deletions, nodes have the latencies of their regions and still reach each other", () => {
+test("after any moves and deletions, nodes have the latencies of their regions and still reach each other", async () => {
 	const node = fc.constantFrom("db-1", "db-2", "db-3", "db-4", "db-5", "crowd");
 	const step = fc.record({
 		names: fc.uniqueArray(node, { minLength: 1, maxLength: 3 }),
@@ -100,7 +100,7 @@ test("after any moves and deletions, nodes have the latencies of their regions a
 			for (const [b, to] of placed.filter(([name]) => name !== a))
 				expect(latency(a, b)).toBe(Number(accessMs.get(from)) + (from === to ? 0 : 40) + Number(accessMs.get(to)));
 	});
-	fc.assert(property, { seed: 37, numRuns: seedCount(12, 30) });
+	await fc.assert(property, { seed: 37, numRuns: seedCount(12, 30) });
 });
 
 test("a link with settings of its own survives a move", () => {

@@ -1,5 +1,5 @@
 /** Spares in the editor's forms, edits and time track. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { labPlan } from "../../support/runs/lab-run.ts";
 import { edit, outlineOf } from "./editing.ts";
@@ -40,10 +40,10 @@ test("the track tells the start of a spare from a restart, and knows that a cras
 	]);
 });
 
-test("the track agrees with the runs of random scenarios", () => {
+test("the track agrees with the runs of random scenarios", async () => {
 	const property = fc.property(randomScenario(), (lines) => {
 		const text = withSpares([...lines, "1s restart db-4"]).replace("duration: 6s", "duration: 2200ms");
 		expect(findMismatches(trackOf(text), labPlan("", {}, text), 1)).toEqual([]);
 	});
-	fc.assert(property, { seed: 1, numRuns: 20 });
+	await fc.assert(property, { seed: 1, numRuns: 20 });
 });

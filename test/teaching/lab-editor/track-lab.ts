@@ -1,5 +1,5 @@
 /** A small lab that can have every fault, and the actions of the time track on its text. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { applyEdit } from "../../../src/application/lab-editor/edits/apply-edit.ts";
 import type { Track } from "../../../src/application/lab-editor/scenario/track.ts";
 import { editsFor, type TrackAction } from "../../../src/application/lab-editor/scenario/track-edits.ts";

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: parameters of labs
 
 import { readdirSync, readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { TrackRow } from "../../../src/application/lab-editor/scenario/track.ts";
 import type { TrackAction } from "../../../src/application/lab-editor/scenario/track-edits.ts";
@@ -76,8 +76,8 @@ describe("the bars", () => {
 		expect(barsOf(lines)).toEqual(bars);
 	});
 
-	test("agree with the runs of random scenarios", () => {
-		fc.assert(
+	test("agree with the runs of random scenarios", async () => {
+		await fc.assert(
 			fc.property(randomScenario(), (lines) => {
 				const text = trackLab(lines).replace("duration: 6s", "duration: 2200ms");
 				expect(findMismatches(trackOf(text), labPlan("", {}, text), 1)).toEqual([]);

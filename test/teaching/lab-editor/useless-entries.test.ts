@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: parameters of labs
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { checkLab } from "../../../src/application/lab-editor/advice/check-lab.ts";
 import { registry } from "../../../src/os/registry.ts";
@@ -57,10 +57,10 @@ test.each([
 	expect(problemsOf(trackLab(lines))).toEqual([]);
 });
 
-test("a run has the same faults without the commands that are said to have no effect", () => {
+test("a run has the same faults without the commands that are said to have no effect", async () => {
 	const labOf = (lines: readonly string[]): string => trackLab(lines).replace("duration: 6s", "duration: 2400ms");
 	const seen = new Set<string | undefined>();
-	fc.assert(
+	await fc.assert(
 		fc.property(randomScenario(), (lines) => {
 			const text = labOf(lines);
 			const warnings = checkLab({ text, services: registry.values() }).problems.filter(({ cause }) =>

@@ -2,7 +2,7 @@
  * Random edits, editions and answers, compared with a model in which every step and option has a hidden id. The model
  * knows nothing of digests or stamps.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { stampActions } from "../../../src/application/lesson/editions/layout.ts";
 import { continueHistory, findRewordedOptions } from "../../../src/application/lesson/editions/next-edition.ts";
@@ -155,11 +155,11 @@ class Model {
 	}
 }
 
-test("through any editions, an answer stays the same options or is outdated, and no unseen step is done", () => {
+test("through any editions, an answer stays the same options or is outdated, and no unseen step is done", async () => {
 	const seen = { outdated: 0, missed: 0, carried: 0 };
-	fc.assert(
-		fc.property(fc.noBias(fc.infiniteStream(fc.nat(9_999))), (numbers) => {
-			const pick = (count: number): number => numbers.next().value % count;
+	await fc.assert(
+		fc.property(fc.noBias(fc.iterator(fc.nat(9_999), { minLength: Infinity })), (numbers) => {
+			const pick = (count: number): number => numbers.next().value! % count;
 			const model = new Model(pick);
 			for (let round = 0; round < 10; round++) {
 				// Several editions in a row are skipped ones.

@@ -1,5 +1,5 @@
 /** Wherever the cursor is, Insert adds something that is displayed, and leaves the rest of the lesson as it was. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { textsIn } from "../../../src/application/lesson/pictures/pictures.ts";
 import { allTokensOf } from "../../../src/application/lesson/text/markdown-tokens.ts";
@@ -145,7 +145,7 @@ test.each(sample(lessonIds(), ["quorum", "exercise-load-balancer"]))(
 	"they can be inserted at random positions (seed 1) of %s",
 	async (id) => {
 		const copy = tasks.readDocument({ kind: "copy", id, library });
-		const cursors = fc.sample(fc.noBias(fc.nat(copy.text.length)), { seed: 1, numRuns: 8 });
+		const cursors = await fc.sample(fc.noBias(fc.nat(copy.text.length)), { seed: 1, numRuns: 8 });
 		await expectSnippets({ ...copy, files: [...copy.files, dot] }, cursors);
 	},
 );

@@ -4,7 +4,7 @@
  * answer that a tab has acknowledged, and checks that a task reports a dead end exactly if it is in one.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
 import { questionsOf } from "../../../src/application/assignment/questions.ts";
@@ -285,7 +285,7 @@ async function checkLesson(lab: TestLab, id: string, { seed }: { readonly seed: 
 		cases: cases.map((assignedCase) => ({ ...assignedCase, seeds: [defaultLessonSeed] })),
 	}));
 	const key: AssignmentKey = { ...originalKey, assignment: { ...originalKey.assignment, parts } };
-	const property = fc.asyncProperty(fc.array(command, { minLength: 45, maxLength: 60 }), async (commands) => {
+	const property = fc.property(fc.array(command, { minLength: 45, maxLength: 60 }), async (commands) => {
 		for (const isAssigned of [false, true]) {
 			const firstTab = new LessonTab(lab);
 			await (isAssigned ? firstTab.openAssignment(key) : firstTab.practise(solved));

@@ -1,6 +1,6 @@
 /** The walkthrough block: its selectors, its errors, and stepping through it on the lesson page. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { deriveProgress } from "../../../src/application/lesson/progress/engine.ts";
 import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
@@ -112,7 +112,7 @@ describe("selectors", () => {
 		expect(one("last reply")).toBe(one("reply", "after=2s"));
 	});
 
-	test("any text is either parsed or refused with a position inside it", () => {
+	test("any text is either parsed or refused with a position inside it", async () => {
 		const plan = planOf({ lab: "ping", variant: null, parameters: {}, commands: [] });
 		const words =
 			"every any 2nd sent running message reply timer event ping.echo from to at with within as $a a=1 = 5ms client-* x";
@@ -125,7 +125,7 @@ describe("selectors", () => {
 				expect(error.position).toBeLessThanOrEqual(text.length);
 			}
 		});
-		fc.assert(property, { seed: 1, numRuns: 500 });
+		await fc.assert(property, { seed: 1, numRuns: 500 });
 	});
 });
 

@@ -1,6 +1,6 @@
 /** Anonymous marking that the teacher turns on for a platform that shows the names. */
 import { readdirSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { MarkFlags } from "../../../src/main/cli/marking/mark-command.ts";
 import { seedCount } from "../../support/depth.ts";
@@ -64,7 +64,7 @@ const work = fc.record({
 test.each(Object.entries(platforms))(
 	"for generated classes from %s, no output has a name and no mark moves",
 	async (platform, { list, path }) => {
-		const property = fc.asyncProperty(
+		const property = fc.property(
 			fc.array(work, { minLength: people.length, maxLength: people.length }),
 			async (works) => {
 				fc.pre(works.some(({ content }) => content === "strong"));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { strToU8, zipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
 import { readClassList } from "../../../src/application/marking/class-list.ts";
@@ -43,7 +43,7 @@ describe("student numbers from a spreadsheet", () => {
 		expect(await course.mark({ for: "moodle-gradebook", roster })).toContain("needs the exact student number");
 	});
 
-	test("never give one listed student the hand-ins of two students, or of another one", () => {
+	test("never give one listed student the hand-ins of two students, or of another one", async () => {
 		const person = fc.record({
 			name: fc.constantFrom("Ana Ruiz", "Ben Okoro"),
 			number: fc.constantFrom("41", "041", "0041", "42", "042"),
@@ -65,7 +65,7 @@ describe("student numbers from a spreadsheet", () => {
 			if (new Set(authors.map(({ number }) => Number(number))).size === authors.length)
 				expect(matchedIds).toHaveLength(authors.length);
 		});
-		fc.assert(property, { seed: 36, numRuns: 500 });
+		await fc.assert(property, { seed: 36, numRuns: 500 });
 	});
 });
 

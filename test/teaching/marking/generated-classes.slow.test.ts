@@ -1,5 +1,5 @@
 import { mkdirSync, renameSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { seedCount } from "../../support/depth.ts";
@@ -27,7 +27,7 @@ function moodleStatus(lateMinutes: number): string {
 }
 
 test("for randomly generated classes, every output matches independently computed marks", async () => {
-	const property = fc.asyncProperty(
+	const property = fc.property(
 		fc.array(teamSpec, { minLength: 2, maxLength: 5 }),
 		fc.integer({ min: 1, max: 3 }),
 		rulesSpec,

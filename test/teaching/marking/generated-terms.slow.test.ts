@@ -1,5 +1,5 @@
 /** Generated classes with lateness, attempts, levels and key corrections, against marks that this file computes. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { zipSync } from "fflate/browser";
 import { afterAll, expect, test } from "vitest";
 import { seedCount } from "../../support/depth.ts";
@@ -165,7 +165,7 @@ async function markTerm(term: Term, teacher: Teacher): Promise<readonly unknown[
 
 test("for randomly generated terms, the command line and the window give the independently computed marks", async () => {
 	const windowTeacher = new WindowTeacher(lab);
-	const property = fc.asyncProperty(termSpec, async (term) => {
+	const property = fc.property(termSpec, async (term) => {
 		const commandLineTables = await markTerm(term, new CommandLineTeacher());
 		expect(await markTerm(term, windowTeacher)).toEqual(commandLineTables);
 	});

@@ -1,5 +1,5 @@
 /** Changing the class list keeps the teacher's work. A hand-in earns 4 of 10 points, and a day late costs 1. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { seedCount } from "../../support/depth.ts";
 import { buildHandIn, Course, keyWithGroupSize, moodlePath } from "./course.ts";
@@ -55,7 +55,7 @@ test("decisions give the same points after any changes to other lists of the cla
 		late: fc.nat(3),
 		extension: fc.nat(2),
 	});
-	const property = fc.asyncProperty(
+	const property = fc.property(
 		fc.record({
 			first: list,
 			later: fc.array(fc.oneof(list, fc.constant("otherClass")), { maxLength: 2 }),

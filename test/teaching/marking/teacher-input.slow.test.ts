@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, renameSync, rmSync, truncateSync, utimesSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { unzipSync, zipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
 import { deriveClassResults } from "../../../src/application/marking/class-results.ts";
@@ -113,9 +113,9 @@ describe("texts.csv, the spreadsheet in which the teacher marks free-text answer
 		expect([escapeTextCell("2 of 3 causes"), escapeCustomCell("1,5")]).toEqual(["2 of 3 causes", "1,5"]);
 	});
 
-	test("escapes formulas so that unescaping returns the original cell", () => {
+	test("escapes formulas so that unescaping returns the original cell", async () => {
 		const cells = fc.string({ unit: fc.constantFrom(..."'\"=-+;\n 1a") });
-		fc.assert(
+		await fc.assert(
 			fc.property(cells, (cell) =>
 				[escapeFormulaCell, escapeCustomCell, escapeTextCell].every(
 					(escapeCell) => unescapeCell(escapeCell(cell)) === cell,

@@ -1,5 +1,5 @@
 /** A course's table of marks, against a model that knows each student's work and shares no code with the marking. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { MarkedHandIn } from "../../../src/application/assignment/marked-hand-in.ts";
 import { editMark } from "../../../src/application/marking/attempts.ts";
@@ -157,7 +157,7 @@ function expectedCell(week: Week, person: number): number | string {
 const anyTerm = fc.array(anyWeek, { minLength: 1, maxLength: 3 });
 const runs = { seed: 122, numRuns: seedCount(150, 3_000) };
 
-test("every cell and total is that of the model, whichever lists and rules the assignments have", () => {
+test("every cell and total is that of the model, whichever lists and rules the assignments have", async () => {
 	const property = fc.property(anyTerm, (weeks) => {
 		const rows = termSheet(tableOf(weeks))
 			.slice(1)
@@ -181,15 +181,15 @@ test("every cell and total is that of the model, whichever lists and rules the a
 			if (tenths.length === 0 && total === "") expect(soFar).toBe("");
 		}
 	});
-	fc.assert(property, runs);
+	await fc.assert(property, runs);
 });
 
-test("the table is the same whatever was handed in for an anonymous assignment", () => {
+test("the table is the same whatever was handed in for an anonymous assignment", async () => {
 	const property = fc.property(anyWeek, anyWeek, anyWeek, (named, first, second) => {
 		const hidden = { ...first, isAnonymous: true as const };
 		expect(tableOf([named, { ...hidden, work: second.work }])).toEqual(tableOf([named, hidden]));
 	});
-	fc.assert(property, { ...runs, numRuns: runs.numRuns / 3 });
+	await fc.assert(property, { ...runs, numRuns: runs.numRuns / 3 });
 });
 
 const done = { automatic: 6, written: 4, daysLate: 0, extension: null, total: null } as const;

@@ -1,7 +1,7 @@
 /** What the platform's copy holds, what it leaves out when it is full, and which copies it refuses to read. */
 import { readFileSync } from "node:fs";
 import { zstdCompressSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { LearnerView } from "../../../src/application/contract/progress-calls.ts";
 import { stampActions } from "../../../src/application/lesson/editions/layout.ts";
@@ -75,7 +75,7 @@ test("the sample of format 1 opens with its practice, code and assignment", asyn
 	expect(await device.log("homework", assignment)).toEqual([answer("three")]);
 });
 
-test("a copy that is cut or has a changed character is damaged, or gives the same work", () => {
+test("a copy that is cut or has a changed character is damaged, or gives the same work", async () => {
 	const read = (text: string) => {
 		const copy = parseCopy(text);
 		return typeof copy === "string" ? copy : decodeCopyBody(copy.body);
@@ -86,7 +86,7 @@ test("a copy that is cut or has a changed character is damaged, or gives the sam
 		const result = read(sample.slice(0, index) + inserted + (isCut ? "" : sample.slice(index + 1)));
 		if (typeof result !== "string") expect(result).toEqual(original);
 	});
-	fc.assert(property, { seed: 1, numRuns: 500 });
+	await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 test.each([

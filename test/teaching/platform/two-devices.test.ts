@@ -2,7 +2,7 @@
  * A student does a course on two devices, at random, with reloads, offline periods, expired logins and a new edition.
  * The oracle is the list of the answers that were given.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Course, courseJson } from "../../../src/application/course/course.ts";
 import { stampActions } from "../../../src/application/lesson/editions/layout.ts";
@@ -103,7 +103,7 @@ test.each(firstSeeds(6, 200))(
 			written.push(text);
 		}
 
-		const steps = fc.sample(randomStep, { seed, numRuns: stepCount, unbiased: true });
+		const steps = await fc.sample(fc.noBias(randomStep), { seed, numRuns: stepCount });
 		for (const [index, { kind, device: position, option }] of steps.entries()) {
 			if (index === stepCount / 2) {
 				course = publish(author, 2);

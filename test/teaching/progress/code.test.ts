@@ -1,5 +1,5 @@
 /** Tests how the code of programs is compacted in a log, and carried by a progress file. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { codeDigest } from "../../../src/application/lesson/exercise.ts";
 import { type LessonAction, logLimits } from "../../../src/application/lesson/progress/action-log.ts";
@@ -56,7 +56,7 @@ test("the latest versions keep their results, and the last one that passed outla
 	]);
 });
 
-test("logs with code merge to the same result in any order", () => {
+test("logs with code merge to the same result in any order", async () => {
 	const action = fc.constantFrom<LessonAction>(
 		code("a"),
 		{ kind: "tested", block: "counter", digest: codeDigest("a"), isPassed: true },
@@ -80,5 +80,5 @@ test("logs with code merge to the same result in any order", () => {
 		expect(mergeEntries(a, mergeEntries(c, b))).toEqual(merged);
 		expect(mergeEntries(merged, a)).toEqual(merged);
 	});
-	fc.assert(property, { seed: 1, numRuns: 100 });
+	await fc.assert(property, { seed: 1, numRuns: 100 });
 });

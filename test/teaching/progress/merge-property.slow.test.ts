@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { answer, Computer, computerWithAda, draft, newWriter } from "./fixtures.ts";
 
 const exportFile = (computer: Computer): Uint8Array => computer.transfer.exportFile("ada");
 
-test("computers that exchange progress files in any order converge, and neither lose nor duplicate an answer", () => {
+test("computers that exchange progress files in any order converge, and neither lose nor duplicate an answer", async () => {
 	const step = fc.record({
 		kind: fc.constantFrom("answer", "draft", "draft", "reload", "export", "import"),
 		on: fc.nat(2),
@@ -45,5 +45,5 @@ test("computers that exchange progress files in any order converge, and neither 
 		expect(readAnswers(firstComputer).sort()).toEqual(answers.sort());
 		for (const text of lastDrafts.values()) expect(merged).toContainEqual(draft(text));
 	});
-	fc.assert(property, { seed: 1, numRuns: 40 });
+	await fc.assert(property, { seed: 1, numRuns: 40 });
 });

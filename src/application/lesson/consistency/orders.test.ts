@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { explain } from "../../../os/store/linearizability.ts";
 import {
@@ -32,8 +32,9 @@ const step = fc.record({
 });
 
 /** Valid histories in a random list order. A read returns 0 or any value that is written, even in its future. */
-function sampleHistories(count: number, length: number): readonly (readonly Operation[])[] {
-	return fc.sample(fc.array(step, { minLength: length, maxLength: length }), { seed, numRuns: count }).map((steps) => {
+async function sampleHistories(count: number, length: number): Promise<readonly (readonly Operation[])[]> {
+	const samples = await fc.sample(fc.array(step, { minLength: length, maxLength: length }), { seed, numRuns: count });
+	return samples.map((steps) => {
 		const operations: Operation[] = [];
 		for (const { client, kind, variable, pause, duration } of steps) {
 			const start = (operations.findLast((other) => other.client === client)?.end ?? 0) + pause;
@@ -116,13 +117,13 @@ function createOracle({ model, operations }: HistoryProblem): (order: readonly n
 	};
 }
 
-test(`the search and the marking agree with a brute force over all permutations (seed ${seed})`, () => {
+test(`the search and the marking agree with a brute force over all permutations (seed ${seed})`, async () => {
 	const verdicts = new Set<string | undefined>();
 	for (const operations of [
 		...shapes.flatMap(enumerateHistories),
-		...sampleHistories(200, 4),
-		...sampleHistories(120, 5),
-		...sampleHistories(20, 6),
+		...(await sampleHistories(200, 4)),
+		...(await sampleHistories(120, 5)),
+		...(await sampleHistories(20, 6)),
 	]) {
 		const solvable = problemsOf(operations).map((problem) => {
 			const { model, client } = problem;
@@ -146,8 +147,9 @@ test(`the search and the marking agree with a brute force over all permutations 
 	expect(verdicts).toEqual(new Set(["linearizable", "sequential", "causal", undefined]));
 });
 
-test(`the search agrees with the store's linearizability checker on the largest histories (seed ${seed})`, () => {
-	const results = sampleHistories(500, historyLimits.operations).map((operations) => {
+test(`the search agrees with the store's linearizability checker on the largest histories (seed ${seed})`, async () => {
+	const histories = await sampleHistories(500, historyLimits.operations);
+	const results = histories.map((operations) => {
 		// Linearizability is local, so each variable is checked alone. That checker lets touching calls overlap.
 		const expected = ["x", "y"].every((key) => {
 			const calls = operations
@@ -203,8 +205,9 @@ function expectDrawable(problem: HistoryProblem, placement: Placement): void {
 	expect(readPlacement(problem, writePlacement(placement))).toEqual(placement);
 }
 
-test(`every allowed order has moments in the allowed slots (seed ${seed})`, () => {
-	for (const problem of sampleHistories(40, historyLimits.operations).flatMap(problemsOf))
+test(`every allowed order has moments in the allowed slots (seed ${seed})`, async () => {
+	const histories = await sampleHistories(40, historyLimits.operations);
+	for (const problem of histories.flatMap(problemsOf))
 		for (const order of allowedOrders(problem).take(10)) {
 			const placement = placeInOrder(problem, order);
 			expect(orderOf(placement)).toEqual(order);
@@ -212,9 +215,10 @@ test(`every allowed order has moments in the allowed slots (seed ${seed})`, () =
 		}
 });
 
-test(`moved moments stay in their allowed slots, never share one, and survive being saved (seed ${seed})`, () => {
-	const moves = fc.sample(fc.tuple(fc.nat(), fc.integer({ min: -3, max: 85 })), { seed, numRuns: 30 });
-	for (const problem of sampleHistories(20, historyLimits.operations).flatMap(problemsOf)) {
+test(`moved moments stay in their allowed slots, never share one, and survive being saved (seed ${seed})`, async () => {
+	const moves = await fc.sample(fc.tuple(fc.nat(), fc.integer({ min: -3, max: 85 })), { seed, numRuns: 30 });
+	const histories = await sampleHistories(20, historyLimits.operations);
+	for (const problem of histories.flatMap(problemsOf)) {
 		const ordered = orderedOperations(problem);
 		let placement: Placement = { moments: new Map(), deniesOrder: false };
 		for (const [pick, slot] of moves) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { encode } from "fast-png";
 import { expect, test } from "vitest";
 import {
@@ -118,7 +118,7 @@ test("a stored picture is checked again", () => {
 	expect(urls.map((url) => picturesSchema.safeParse({ "a.png": url }).success)).toEqual([true, false, false, false]);
 });
 
-test("any formula reaches the renderer as typed, and becomes MathML or a problem", () => {
+test("any formula reaches the renderer as typed, and becomes MathML or a problem", async () => {
 	const parts = ["{", "}", "\\{", "{errors}", "^", "_", "*", "$", "<b>", "&", "\\frac", "\\left(", " ", "x", "\\\\"];
 	const anyTex = fc.string({ unit: fc.constantFrom(...parts), minLength: 1 });
 	const property = fc.property(anyTex, (tex) => {
@@ -128,5 +128,5 @@ test("any formula reaches the renderer as typed, and becomes MathML or a problem
 		const math = toMathMl(formulas[0]!);
 		expect("problem" in math ? math.problem : math.name).not.toBe("");
 	});
-	fc.assert(property, { seed: 1, numRuns: 300 });
+	await fc.assert(property, { seed: 1, numRuns: 300 });
 });

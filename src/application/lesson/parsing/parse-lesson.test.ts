@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { labIds, labPlan } from "../../../../test/support/runs/lab-run.ts";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -396,7 +396,7 @@ test.each([
 	expect(parseErrors(lessonWithBody(block))).toEqual([expect.stringMatching(new RegExp(`^16:1: ${field}: `))]);
 });
 
-test("arbitrary input either parses or is rejected with lesson errors", () => {
+test("arbitrary input either parses or is rejected with lesson errors", async () => {
 	const pieces = [
 		"\n",
 		"\n\n",
@@ -424,7 +424,7 @@ test("arbitrary input either parses or is rejected with lesson errors", () => {
 		"\\",
 	];
 	const arbitraryText = fc.array(fc.constantFrom(...pieces), { maxLength: 60 }).map((list) => list.join(""));
-	fc.assert(
+	await fc.assert(
 		fc.property(arbitraryText, fc.boolean(), (text, hasFrontMatter) => {
 			parseErrors(hasFrontMatter ? frontMatter + text : text);
 		}),

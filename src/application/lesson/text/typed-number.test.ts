@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { valueText } from "../../../shared/check/value-text.ts";
 import { readPrintedNumber, readTypedNumber } from "./typed-number.ts";
@@ -64,7 +64,7 @@ test("the message for an ambiguous number suggests two unambiguous spellings", (
 	);
 });
 
-test("a value typed exactly as the UI formats it is read as that value", () => {
+test("a value typed exactly as the UI formats it is read as that value", async () => {
 	const kindAndUnit = fc.constantFrom(
 		...([
 			["count", "errors"],
@@ -79,13 +79,13 @@ test("a value typed exactly as the UI formats it is read as that value", () => {
 		const printed = valueText(value, kind);
 		expect(readTypedNumber(printed, unit)).toMatchObject({ value: readPrintedNumber(printed, unit)?.value });
 	});
-	fc.assert(property, { seed: 1, numRuns: 500 });
+	await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
-test("any input gives a finite number or a correction message", () => {
+test("any input gives a finite number or a correction message", async () => {
 	const property = fc.property(fc.string({ unit: fc.constantFrom(..."019.,/ -ek%s½'") }), (typed) => {
 		const parsed = readTypedNumber(typed, "");
 		return "problem" in parsed || Number.isFinite(parsed.value);
 	});
-	fc.assert(property, { seed: 1, numRuns: 2_000 });
+	await fc.assert(property, { seed: 1, numRuns: 2_000 });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { centresOf, wallProblems } from "../../../../test/support/drawing/topology-geometry.ts";
 import { distance, type Point } from "../../geometry/points.ts";
@@ -23,7 +23,7 @@ function createPlan(shape: "chain" | "star" | "regions", count: number): Topolog
 	return { nodes, regions, switches, links: [...links, { a: count, b: count + 1 }] };
 }
 
-test("no node moves, and the walls enclose exactly their groups, for any grouping and canvas", () => {
+test("no node moves, and the walls enclose exactly their groups, for any grouping and canvas", async () => {
 	const cases = fc.record({
 		shape: fc.constantFrom("chain", "star", "regions"),
 		others: fc.oneof(
@@ -43,7 +43,7 @@ test("no node moves, and the walls enclose exactly their groups, for any groupin
 		expect(wallProblems(layout, groups, plan.nodes.length)).toEqual([]);
 		expect(layout.withPartition(null)).toBe(whole);
 	});
-	fc.assert(check, { seed: 32, numRuns: 12 });
+	await fc.assert(check, { seed: 32, numRuns: 12 });
 });
 
 function enclosed(plan: TopologyPlan, groups: PartitionGroups): readonly (readonly number[])[] | undefined {

@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { Lanes } from "./lanes.ts";
 
-it("intervals on a lane never overlap, and the lane count is at most the peak concurrency", () => {
+it("intervals on a lane never overlap, and the lane count is at most the peak concurrency", async () => {
 	const spans = fc.array(fc.tuple(fc.nat(1_000), fc.nat(200)), { maxLength: 200 });
-	fc.assert(
+	await fc.assert(
 		fc.property(spans, (pairs) => {
 			const lanes = new Lanes();
 			// Sorted by end time, as in a log.

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeLab, encodeLab } from "./lab-bytes.ts";
 import { labIdFor } from "./lab-files.ts";
@@ -7,12 +7,12 @@ const seed = 22;
 const characters = fc.constantFrom(..."ab: -#\t\n\r", "\r\n", "ä", "€", "“", "\u00a0", "\ufeff", "Ж", "😀");
 const texts = fc.array(characters, { maxLength: 30 }).map((parts) => `t${parts.join("")}`);
 
-test("decoding and encoding a Unicode file gives the same bytes", () => {
+test("decoding and encoding a Unicode file gives the same bytes", async () => {
 	const files = fc.tuple(texts, fc.boolean(), fc.constantFrom("utf8", "le", "be")).map(([text, hasBom, encoding]) => {
 		const bytes = Buffer.from(`${hasBom ? "\ufeff" : ""}${text}`, encoding === "utf8" ? "utf8" : "utf16le");
 		return encoding === "be" ? bytes.swap16() : bytes;
 	});
-	fc.assert(
+	await fc.assert(
 		fc.property(files, (bytes) => bytes.equals(encodeLab(decodeLab(bytes, "lab.yaml")).bytes)),
 		{ seed, numRuns: 500 },
 	);
@@ -27,8 +27,8 @@ test("every character of Windows-1252 keeps its byte", () => {
 	}
 });
 
-test("any text reads back as typed, in UTF-8 if its encoding cannot hold it", () => {
-	fc.assert(
+test("any text reads back as typed, in UTF-8 if its encoding cannot hold it", async () => {
+	await fc.assert(
 		fc.property(
 			fc.array(characters),
 			fc.constantFrom("utf-8", "utf-16le", "utf-16be", "windows-1252"),
@@ -48,7 +48,7 @@ test("a text that no file can hold is refused with its line", () => {
 		expect(() => encodeLab({ text: `a: b\nc: ${character}`, encoding: "utf-8", hasBom: false })).toThrow("Line 2 has");
 });
 
-test("any name becomes a lab id that is a safe folder name", () => {
+test("any name becomes a lab id that is a safe folder name", async () => {
 	const names = ["Größe 2!", "../../etc/passwd", "C:\\x", "CON", "..", "", "лаб", "mine.yaml", "3 servers"];
 	expect(names.map(labIdFor)).toEqual([
 		"grosse-2",
@@ -61,7 +61,7 @@ test("any name becomes a lab id that is a safe folder name", () => {
 		"mine",
 		"lab-3-servers",
 	]);
-	fc.assert(
+	await fc.assert(
 		fc.property(
 			fc.string({ unit: fc.oneof(characters, fc.constantFrom(..."./\\\0İßZ9")), maxLength: 300, size: "max" }),
 			(name) => /^[a-z0-9][a-z0-9-]{0,57}$/.test(labIdFor(name)),

@@ -2,7 +2,7 @@ import * as nodeFs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { constants, zstdCompressSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { testNeeding } from "../../../../test/support/system-needs.ts";
 import { decompressAtMost, startZstd } from "../zstd.ts";
@@ -31,7 +31,7 @@ function outcomeOf(action: () => unknown): unknown {
 	}
 }
 
-testNeeding("posixErrors", "random file operations have the outcomes that they have on a disk", () => {
+testNeeding("posixErrors", "random file operations have the outcomes that they have on a disk", async () => {
 	const name = fc.constantFrom("a", "ab", "a/b");
 	const step = fc.tuple(fc.constantFrom(...Object.entries(operations)), name, name, fc.nat(9));
 	const property = fc.property(fc.array(step, { minLength: 40, maxLength: 60 }), (steps) => {
@@ -49,10 +49,10 @@ testNeeding("posixErrors", "random file operations have the outcomes that they h
 			nodeFs.rmSync(folder, { recursive: true });
 		}
 	});
-	fc.assert(property, { seed: 1, endOnFailure: true });
+	await fc.assert(property, { seed: 1, endOnFailure: true });
 });
 
-test("buffers convert any bytes and any text as Node's do", () => {
+test("buffers convert any bytes and any text as Node's do", async () => {
 	const property = fc.property(fc.uint8Array(), fc.uint16Array(), (bytes, units) => {
 		for (const encoding of ["utf8", "base64url", "latin1"] as const)
 			expect(PageBuffer.from(bytes).toString(encoding, 1)).toBe(Buffer.from(bytes).toString(encoding, 1));
@@ -62,7 +62,7 @@ test("buffers convert any bytes and any text as Node's do", () => {
 		expect([...written]).toEqual([...Buffer.from(text)]);
 		expect(PageBuffer.from(text).toString()).toBe(text.toWellFormed());
 	});
-	fc.assert(property, { seed: 1 });
+	await fc.assert(property, { seed: 1 });
 });
 
 test("a zstd frame is read up to its limit, whether it declares its size or not", async () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
 	callImport,
@@ -137,7 +137,7 @@ describe("isolation", () => {
 		expect(resultOf(`i32.const 1 memory.grow drop ${callImport("random_get", 65_533, 4)}`)).toBe(0);
 	});
 
-	test("no arguments of any import make the host fail", () => {
+	test("no arguments of any import make the host fail", async () => {
 		const numbers = fc.oneof(fc.nat(3), fc.nat(70_000), fc.integer({ min: 65_500, max: 65_540 }), fc.integer());
 		const calls = fc
 			.tuple(fc.constantFrom(...Object.entries(wasiSignatures)), fc.array(numbers, { minLength: 9, maxLength: 9 }))
@@ -151,7 +151,7 @@ describe("isolation", () => {
 			});
 		const contents = fc.array(numbers, { minLength: 32, maxLength: 32 });
 		const inputs = [line("a"), timer(1e9), line("b", 1e9)];
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(calls, { minLength: 30, maxLength: 30 }), contents, (code, words) => {
 				const data = { 0: new Uint8Array(Int32Array.from(words).buffer) };
 				expect(run(code.join("\n"), { inputs }, { data }).steps.length).toBeGreaterThan(0);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Random } from "../../../core/node-api.ts";
 import { Philox, wordToRatio } from "../../../core/random.ts";
@@ -64,8 +64,8 @@ function countsOf(chosen: readonly number[], servers: number): number[] {
 }
 
 describe.each(algorithms)("%s", (algorithm) => {
-	test("never chooses a server that the gate does not admit", () => {
-		fc.assert(
+	test("never chooses a server that the gate does not admit", async () => {
+		await fc.assert(
 			fc.property(
 				fc.integer({ min: 1, max: 12 }),
 				fc.array(fc.boolean(), { minLength: 12, maxLength: 12 }),
@@ -112,8 +112,8 @@ test("weighted round robin has the order that nginx documents: 5, 1, 1 gives a a
 	expect(choices("weighted", serversOf(3, [5, 1, 1]), everybody, 7)).toEqual([0, 0, 1, 0, 2, 0, 0]);
 });
 
-test("weighted round robin gives exact shares over every full round", () => {
-	fc.assert(
+test("weighted round robin gives exact shares over every full round", async () => {
+	await fc.assert(
 		fc.property(fc.array(fc.integer({ min: 1, max: 20 }), { minLength: 1, maxLength: 10 }), (weights) => {
 			const round = weights.reduce((sum, weight) => sum + weight, 0);
 			expect(
@@ -124,13 +124,13 @@ test("weighted round robin gives exact shares over every full round", () => {
 	);
 });
 
-test("least connections chooses a server with the fewest outstanding requests for its weight", () => {
+test("least connections chooses a server with the fewest outstanding requests for its weight", async () => {
 	// Counting the new request too would choose the strong server. Random loads rarely tell the two rules apart.
 	const idleBesideStrong = [
 		{ load: 2, weight: 4 },
 		{ load: 0, weight: 1 },
 	];
-	fc.assert(
+	await fc.assert(
 		fc.property(
 			fc.array(fc.record({ load: fc.nat(30), weight: fc.integer({ min: 1, max: 4 }) }), {
 				minLength: 1,
@@ -225,8 +225,8 @@ describe("consistent hashing", () => {
 		expect([5, 10, 11, 20, 21].map((key) => ring[ringIndex(ring, key)]?.server)).toEqual([0, 0, 1, 1, 0]);
 	});
 
-	test("limits the load of a server to the load factor times the mean, even for a popular key", () => {
-		fc.assert(
+	test("limits the load of a server to the load factor times the mean, even for a popular key", async () => {
+		await fc.assert(
 			fc.property(
 				fc.integer({ min: 1, max: 20 }),
 				fc.array(fc.nat(5), { minLength: 1, maxLength: 400 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { addMultiple, inverse, multiply } from "./gf256.ts";
 import { allShards, dataShards, encodeShards, restoreContent, restoreShard, shardBytesOf } from "./reed-solomon.ts";
@@ -16,9 +16,9 @@ describe("the field of 256 elements", () => {
 		expect(() => inverse(0)).toThrow();
 	});
 
-	test("multiplication is associative and distributes over exclusive or", () => {
+	test("multiplication is associative and distributes over exclusive or", async () => {
 		const byte = fc.integer({ min: 0, max: 255 });
-		fc.assert(
+		await fc.assert(
 			fc.property(byte, byte, byte, (a, b, c) => {
 				expect(multiply(a, multiply(b, c))).toBe(multiply(multiply(a, b), c));
 				expect(multiply(a, b ^ c)).toBe(multiply(a, b) ^ multiply(a, c));
@@ -45,10 +45,10 @@ function choices(): number[][] {
 }
 
 describe("Reed-Solomon (6,3)", () => {
-	test("any six of nine shards restore the content and every other shard", () => {
+	test("any six of nine shards restore the content and every other shard", async () => {
 		const all = choices();
 		expect(all).toHaveLength(84);
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				fc.uint8Array({ maxLength: 100 }),
 				fc.constantFrom(...all),

@@ -1,5 +1,5 @@
 /** The checker's sentences, and its verdicts against a search for a log that explains all replies. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Outcome, ReplyValue, RequestBody } from "../fact-names.ts";
 import type { Operation } from "../history.ts";
@@ -191,8 +191,9 @@ const histories = fc
 		}),
 	);
 
-test("a history fails exactly if no log explains it", () => {
-	const verdicts = fc.sample(histories, { seed: 1, numRuns: 3_000 }).map((calls) => {
+test("a history fails exactly if no log explains it", async () => {
+	const samples = await fc.sample(histories, { seed: 1, numRuns: 3_000 });
+	const verdicts = samples.map((calls) => {
 		const verdict = check(calls);
 		const isValid = logs.some((log) => isExplainedBy(log, calls));
 		expect(/^(passed|undecided)/.test(verdict), `${verdict}: ${JSON.stringify(calls)}`).toBe(isValid);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { anyCharacter } from "../../../../test/support/any-text.ts";
 import { seedCount } from "../../../../test/support/depth.ts";
@@ -121,9 +121,9 @@ describe("any line gets an answer or a refusal", () => {
 		expect(outcome?.message.length ?? 0).toBeLessThan(250);
 	}
 
-	test("a short one", () => {
+	test("a short one", async () => {
 		const property = fc.property(command, words, (word, rest) => expectAnswer(word + rest));
-		fc.assert(property, { numRuns: seedCount(5_000, 50_000) });
+		await fc.assert(property, { numRuns: seedCount(5_000, 50_000) });
 	});
 
 	// With exponential or cubic matching, these would exceed the test's time limit.

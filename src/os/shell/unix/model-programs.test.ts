@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { required } from "../../../shared/errors.ts";
 import { answerOf, programs } from "../../jobs/programs.ts";
@@ -35,11 +35,11 @@ test.each([
 test.each([
 	["primes", 500_000],
 	["collatz", 7_000],
-] as const)("the model and the steps of %s agree on random arguments", (program, max) => {
+] as const)("the model and the steps of %s agree on random arguments", async (program, max) => {
 	const steps = required(programs.get(program), "the program");
 	const anyArgument = fc.oneof(fc.integer({ min: 2, max: 200 }), fc.integer({ min: 2, max }));
 	const property = fc.property(anyArgument, (argument) => {
 		expect(expectedAnswer({ program, argument, tasks: 1 })).toBe(answerOf(steps, argument));
 	});
-	fc.assert(property, { numRuns: 100, examples: [[1_999], [2_000], [2_001], [49_999], [50_000]] });
+	await fc.assert(property, { numRuns: 100, examples: [[1_999], [2_000], [2_001], [49_999], [50_000]] });
 });

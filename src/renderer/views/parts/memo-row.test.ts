@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { createElement } from "react";
 import { describe, expect, test } from "vitest";
 import { isDeepEqual } from "./memo-row.ts";
@@ -35,10 +35,10 @@ describe("isDeepEqual", () => {
 		expect(isDeepEqual(after, before)).toBe(expected);
 	});
 
-	test("matches structural equality for arbitrary JSON values", () => {
+	test("matches structural equality for arbitrary JSON values", async () => {
 		const jsonValue = fc.jsonValue({ maxDepth: 4 });
 		const roundTrip = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
-		fc.assert(
+		await fc.assert(
 			fc.property(jsonValue, jsonValue, (a, b) => {
 				expect(isDeepEqual(roundTrip(a), roundTrip(a))).toBe(true);
 				expect(isDeepEqual(roundTrip(a), roundTrip(b))).toBe(JSON.stringify(sorted(a)) === JSON.stringify(sorted(b)));

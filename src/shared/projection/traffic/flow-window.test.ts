@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { FlowWindow } from "./flow-window.ts";
 
@@ -12,7 +12,7 @@ test("ten requests a second count as ten, both before and after the request at t
 	expect(window.flowsAt(2_000_001)).toMatchObject([{ count: 10 }]);
 });
 
-test("the counts are those of the marks in the last second, in the window and in its clone", () => {
+test("the counts are those of the marks in the last second, in the window and in its clone", async () => {
 	const step = fc.record({
 		gapUs: fc.constantFrom(0, 1, 250_000, 500_000, 1_500_000),
 		to: fc.integer({ min: 1, max: 3 }),
@@ -43,5 +43,5 @@ test("the counts are those of the marks in the last second, in the window and in
 			}
 		}
 	});
-	fc.assert(property, { seed: 1, numRuns: 50 });
+	await fc.assert(property, { seed: 1, numRuns: 50 });
 });

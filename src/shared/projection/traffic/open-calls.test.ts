@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Call, OpenCalls } from "./open-calls.ts";
 
@@ -15,7 +15,7 @@ const randomStep = fc.record({
 	}),
 });
 
-test("the indexes agree with a plain list of the calls", () => {
+test("the indexes agree with a plain list of the calls", async () => {
 	const property = fc.property(fc.array(randomStep, { minLength: 30, maxLength: 60 }), (steps) => {
 		let calls = new OpenCalls();
 		let list: readonly Call[] = [];
@@ -53,5 +53,5 @@ test("the indexes agree with a plain list of the calls", () => {
 			]);
 		}
 	});
-	fc.assert(property, { seed: 1, numRuns: 50 });
+	await fc.assert(property, { seed: 1, numRuns: 50 });
 });

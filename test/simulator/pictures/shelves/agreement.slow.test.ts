@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { inspectAll } from "../service-truth.ts";
 import { compareShelves, textsOf } from "./algorithm-truth.ts";
 
-test("clients show their latest tickets, with the duplicates red, and the server shows its count", () => {
+test("clients show their latest tickets, with the duplicates red, and the server shows its count", async () => {
 	const faults = [[3, "crash server for 1s"]] as const;
 	const cases = ["disk", "memory"].map((storage) => ({
 		lab: "tickets",
@@ -11,7 +11,7 @@ test("clients show their latest tickets, with the duplicates red, and the server
 		parameters: { storage },
 		faults,
 	}));
-	const seen = compareShelves(cases, (moment) => {
+	const seen = await compareShelves(cases, (moment) => {
 		const { tokensOf, context } = moment;
 		const received = moment.published<{ ticket: string }>("tickets.received").map(({ value }) => value.ticket);
 		const clients = inspectAll(moment, "ticket-client");
@@ -31,12 +31,12 @@ test("clients show their latest tickets, with the duplicates red, and the server
 	expect(seen).toEqual(["bad", "held", "missing"]);
 });
 
-test("acceptors show their promise and proposal, and a value is chosen once two have accepted one ballot", () => {
+test("acceptors show their promise and proposal, and a value is chosen once two have accepted one ballot", async () => {
 	const wipe = [
 		[1.4, "crash acceptor-* for 100ms"],
 		[1.45, "wipe acceptor-*"],
 	] as const;
-	const seen = compareShelves(
+	const seen = await compareShelves(
 		[[], wipe].map((faults) => ({ lab: "paxos", untilSeconds: 8, faults })),
 		(moment) => {
 			for (const { node, state } of inspectAll(moment, "paxos-acceptor").filter((each) =>
@@ -57,12 +57,12 @@ test("acceptors show their promise and proposal, and a value is chosen once two 
 	expect(seen).toEqual(["bad", "held", "new"]);
 });
 
-test("a participant shows its decisions, and points at the coordinator while it is in doubt", () => {
+test("a participant shows its decisions, and points at the coordinator while it is in doubt", async () => {
 	const cases = [
 		{ lab: "two-phase-commit", untilSeconds: 4, freePlay: false },
 		{ lab: "two-phase-commit", untilSeconds: 10, parameters: { mistake: "ignore-votes", yesRatio: "0.7" } },
 	];
-	const seen = compareShelves(cases, (moment) => {
+	const seen = await compareShelves(cases, (moment) => {
 		const { tokensOf, context } = moment;
 		const decisions = moment.published<{ transaction: number; outcome: string }>("commit.decided");
 		for (const { node, state } of inspectAll(moment, "commit").filter(
@@ -88,7 +88,7 @@ test("a participant shows its decisions, and points at the coordinator while it 
 	expect(seen).toEqual(["bad", "held", "missing", "moved", "pending", "stuck", "wait"]);
 });
 
-test("a store has a row for each of its carts, whose items are held if it has stored them", () => {
+test("a store has a row for each of its carts, whose items are held if it has stored them", async () => {
 	const faults = [[2, "partition {bob store-5} {*} for 3s"]] as const;
 	const cases = ["vector", "clock"].map((versions) => ({
 		lab: "leaderless",
@@ -96,7 +96,7 @@ test("a store has a row for each of its carts, whose items are held if it has st
 		faults,
 		parameters: { versions, read: "1", write: "1" },
 	}));
-	const seen = compareShelves(cases, (moment) => {
+	const seen = await compareShelves(cases, (moment) => {
 		const { shelves, tokensOf, context } = moment;
 		const stored = moment.published<{ key: string; versions: { items: string[] }[] }>("quorum.holds");
 		const itemsAt = (node: number, key: unknown): readonly string[] =>

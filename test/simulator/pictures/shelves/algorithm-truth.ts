@@ -24,10 +24,10 @@ interface AlgorithmMoment extends ShelfMoment {
 const syncUs = 10_000;
 
 /** @returns the states of tokens and the kinds of arrows that occurred, sorted */
-export function compareShelves(
+export async function compareShelves(
 	cases: readonly Parameters<typeof observeShelves>[0][],
 	compare: (moment: AlgorithmMoment) => void,
-): readonly string[] {
+): Promise<readonly string[]> {
 	const seen = new Set<string>();
 	let facts: (RawFact<unknown> & { readonly name: string | undefined })[] = [];
 	const record: Parameters<typeof observeShelves>[1] = ({ log, plan }) => {
@@ -42,7 +42,7 @@ export function compareShelves(
 		});
 	};
 	for (const labCase of cases)
-		for (const moment of observeShelves(labCase, record)) {
+		for await (const moment of observeShelves(labCase, record)) {
 			const { shelves, plan, atUs, deliveredUs, window } = moment;
 			const { arrows = [] } = moment.captions;
 			for (const { state } of shelves.flatMap(({ tokens }) => tokens)) seen.add(state);

@@ -5,8 +5,8 @@ import { compareShelves, textsOf } from "./algorithm-truth.ts";
 
 const numberOf = (name: unknown): string => String(name).replace("node-", "");
 
-test("locks and waits are those in the lock tables, and only a cycle or a stopped node makes an arrow red", () => {
-	const seen = compareShelves([{ lab: "deadlock", untilSeconds: 8 }], (moment) => {
+test("locks and waits are those in the lock tables, and only a cycle or a stopped node makes an arrow red", async () => {
+	const seen = await compareShelves([{ lab: "deadlock", untilSeconds: 8 }], (moment) => {
 		const { plan, tokensOf, arrowsFrom, context } = moment;
 		const all = inspectAll(moment, "deadlock");
 		const find = (name: unknown) => all.find((member) => member.name === name);
@@ -26,28 +26,31 @@ test("locks and waits are those in the lock tables, and only a cycle or a stoppe
 	expect(seen).toEqual(["held", "pending", "stuck", "wait"]);
 });
 
-test("a follower points at the leader in its memory", () => {
-	const seen = compareShelves([{ lab: "elections", untilSeconds: 8, faults: [[3, "crash node-5"]] }], (moment) => {
-		const all = inspectAll(moment, "elections");
-		for (const node of [...moment.plan.nodes.keys()].filter(moment.isSettled)) {
-			const own = all.find((member) => member.node === node && member.isUp);
-			const name = own?.state.leader;
-			const isFollowing = own !== undefined && !own.state.electing && name !== "none" && name !== own.name;
-			const isHeard = all.some((other) => other.name === name && other.isUp && moment.canTalk(node, other.node));
-			expect(moment.arrowsFrom(node), moment.context).toEqual(
-				isFollowing ? [`${isHeard ? "follow" : "stuck"} ${name}`] : [],
-			);
-		}
-	});
+test("a follower points at the leader in its memory", async () => {
+	const seen = await compareShelves(
+		[{ lab: "elections", untilSeconds: 8, faults: [[3, "crash node-5"]] }],
+		(moment) => {
+			const all = inspectAll(moment, "elections");
+			for (const node of [...moment.plan.nodes.keys()].filter(moment.isSettled)) {
+				const own = all.find((member) => member.node === node && member.isUp);
+				const name = own?.state.leader;
+				const isFollowing = own !== undefined && !own.state.electing && name !== "none" && name !== own.name;
+				const isHeard = all.some((other) => other.name === name && other.isUp && moment.canTalk(node, other.node));
+				expect(moment.arrowsFrom(node), moment.context).toEqual(
+					isFollowing ? [`${isHeard ? "follow" : "stuck"} ${name}`] : [],
+				);
+			}
+		},
+	);
 	expect(seen).toEqual(["follow", "stuck"]);
 });
 
-test("a member has a token for each opinion in its memory", () => {
+test("a member has a token for each opinion in its memory", async () => {
 	const faults = [
 		[1, "crash node-3"],
 		[1, "pause node-5"],
 	] as const;
-	const seen = compareShelves([{ lab: "failure-detectors", untilSeconds: 8, faults }], (moment) => {
+	const seen = await compareShelves([{ lab: "failure-detectors", untilSeconds: 8, faults }], (moment) => {
 		const all = inspectAll(moment, "membership");
 		const stateOf = (name: string, opinion: string): string => {
 			if (opinion.startsWith("dead")) return all.some((member) => member.name === name) ? "bad" : "missing";
@@ -66,13 +69,13 @@ test("a member has a token for each opinion in its memory", () => {
 	expect(seen).toEqual(["bad", "held", "missing", "pending"]);
 });
 
-test("the lock is drawn with those inside, and a waiting member lacks the permissions that it awaits", () => {
+test("the lock is drawn with those inside, and a waiting member lacks the permissions that it awaits", async () => {
 	const cases = ["none", "never-defer"].map((mistake) => ({
 		lab: "mutual-exclusion",
 		untilSeconds: 6,
 		parameters: { mistake, think: "500ms" },
 	}));
-	const seen = compareShelves(cases, (moment) => {
+	const seen = await compareShelves(cases, (moment) => {
 		const { plan, tokensOf, kernel, context } = moment;
 		const all = inspectAll(moment, "mutual-exclusion");
 		const inside = all.filter(({ state }) => state.state === "inside").map(({ name }) => name);
@@ -94,13 +97,13 @@ test("the lock is drawn with those inside, and a waiting member lacks the permis
 	expect(seen).toEqual(["bad", "held", "missing", "moved", "new", "pending", "stuck"]);
 });
 
-test("a post is drawn as delivered once the member's vector clock includes it", () => {
+test("a post is drawn as delivered once the member's vector clock includes it", async () => {
 	const cases = ["causal", "fifo"].map((order) => ({
 		lab: "causal-broadcast",
 		untilSeconds: 10,
 		parameters: { order },
 	}));
-	const seen = compareShelves(cases, (moment) => {
+	const seen = await compareShelves(cases, (moment) => {
 		const { context } = moment;
 		const posts = moment.published<{ number: number; text: string; vector: number[] }>("broadcast.posted");
 		for (const { node, state } of inspectAll(moment, "broadcast").filter((each) => moment.isSettled(each.node))) {
@@ -125,14 +128,14 @@ test("a post is drawn as delivered once the member's vector clock includes it", 
 	expect(seen).toEqual(["bad", "held", "missing", "pending"]);
 });
 
-test("a branch shows its part of the latest snapshot, and a total is the sum of all five parts", () => {
+test("a branch shows its part of the latest snapshot, and a total is the sum of all five parts", async () => {
 	const cases = ["none", "forget-channels"].map((mistake) => ({
 		lab: "bank-snapshot",
 		untilSeconds: 9,
 		parameters: { mistake },
 	}));
 	const numbersIn = (text: string): number[] => (text.replaceAll(",", "").match(/\d+/g) ?? []).map(Number);
-	const seen = compareShelves(cases, (moment) => {
+	const seen = await compareShelves(cases, (moment) => {
 		const { published, tokensOf, context } = moment;
 		const latest = published<{ snapshot: number }>("snapshot.begun").at(-1)?.value.snapshot;
 		const partsOf = (snapshot: unknown) =>

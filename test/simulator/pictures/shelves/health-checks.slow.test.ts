@@ -3,10 +3,14 @@ import { expect, test } from "vitest";
 import { asMap } from "../../../../src/shared/encoding/plain-value.ts";
 import { observeShelves } from "./observe-shelves.ts";
 
-test("a server is red exactly while the balancer has it down", () => {
+test("a server is red exactly while the balancer has it down", async () => {
 	const seen = new Set<string>();
 	const faults = [[2, "pause home-page for 3s"]] as const;
-	for (const { shelves, kernel, context } of observeShelves({ lab: "stack-overflow-2016", untilSeconds: 8, faults })) {
+	for await (const { shelves, kernel, context } of observeShelves({
+		lab: "stack-overflow-2016",
+		untilSeconds: 8,
+		faults,
+	})) {
 		for (const {
 			nodes: [node = -1],
 			tokens,

@@ -12,17 +12,17 @@ export interface LoggedMoment extends ShelfMoment {
 }
 
 /** @returns the states of all tokens and tiles that occurred, sorted */
-export function checkMoments(
+export async function checkMoments(
 	labCase: Parameters<typeof observeShelves>[0],
 	check: (moment: LoggedMoment) => void,
-): readonly string[] {
+): Promise<readonly string[]> {
 	let list: EventList | undefined;
 	const states = new Set<string>();
 	const moments = observeShelves(labCase, (kernel) => {
 		list = new EventList(kernel.plan);
 		kernel.log.observe(list);
 	});
-	for (const moment of moments) {
+	for await (const moment of moments) {
 		const log = required(list, "the log");
 		const crashes = log.of("nodeCrashed");
 		check({

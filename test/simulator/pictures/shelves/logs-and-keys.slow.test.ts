@@ -17,10 +17,14 @@ interface RaftMemory {
 	readonly recent?: readonly (readonly [index: number, term: number])[];
 }
 
-test("each Raft server shows the terms of its last entries, in the same slots as the others", () => {
+test("each Raft server shows the terms of its last entries, in the same slots as the others", async () => {
 	const seen = new Set<string>();
 	const faults = [[6, "crash server-3 for 4s"]] as const;
-	for (const { shelves, kernel, context } of observeSettled({ lab: "leader-election", untilSeconds: 20, faults })) {
+	for await (const { shelves, kernel, context } of observeSettled({
+		lab: "leader-election",
+		untilSeconds: 20,
+		faults,
+	})) {
 		const memories = shelves.map(({ nodes: [node = -1] }) => kernel.inspect(node)?.store as RaftMemory | undefined);
 		const firstIndexes = shelves.flatMap(({ tokens }) =>
 			tokens.map(({ description, slot }) => Number(/\d+/.exec(description)) - slot),
@@ -63,9 +67,9 @@ function listAcknowledged({ events }: SettledMoment) {
 test.each([
 	{ lab: "github-2018", faults: [[3, "cut east west for 4s"]], states: ["held", "bad", "missing"] },
 	{ lab: "primary-replicas", faults: [[4, "crash db-1 for 4s"]], states: ["held", "pending"] },
-] as const)("$lab shows the end of each log, and counts the lost writes", ({ lab, faults, states }) => {
+] as const)("$lab shows the end of each log, and counts the lost writes", async ({ lab, faults, states }) => {
 	const seen = new Set<string>();
-	for (const moment of observeSettled({ lab, untilSeconds: 12, faults })) {
+	for await (const moment of observeSettled({ lab, untilSeconds: 12, faults })) {
 		const { shelves, kernel, events, context } = moment;
 		// The log with which the latest primary began decides which entries of earlier epochs survive.
 		const start = events.facts(entryAppended).findLast(({ body }) => body.kind === "epoch");
@@ -93,7 +97,7 @@ test.each([
 	expect([...seen]).toEqual(expect.arrayContaining([...states]));
 });
 
-test("each shard shows the keys that it has stored or pulled, and arrows follow the pulled keys", () => {
+test("each shard shows the keys that it has stored or pulled, and arrows follow the pulled keys", async () => {
 	const seen = new Set<string>();
 	const faults = [
 		[2, "ask monitor add"],
@@ -101,7 +105,7 @@ test("each shard shows the keys that it has stored or pulled, and arrows follow 
 		[7, "crash c-*"],
 		[7.001, "wipe c-*"],
 	] as const;
-	for (const moment of observeSettled({ lab: "shards", untilSeconds: 8, faults })) {
+	for await (const moment of observeSettled({ lab: "shards", untilSeconds: 8, faults })) {
 		const { shelves, kernel, events, captions, atUs, context } = moment;
 		const pulled = events.of("messageSent").flatMap(({ node, fields, body }) => {
 			const reply = fields.name === pullMessage ? (body as PullReply) : undefined;

@@ -7,13 +7,13 @@ export interface SettledMoment extends ShelfMoment {
 	readonly events: EventList;
 }
 
-export function* observeSettled(labCase: Parameters<typeof observeShelves>[0]): Generator<SettledMoment> {
+export async function* observeSettled(labCase: Parameters<typeof observeShelves>[0]): AsyncGenerator<SettledMoment> {
 	let list: EventList | undefined;
 	const moments = observeShelves(labCase, (kernel) => {
 		list = new EventList(kernel.plan);
 		kernel.log.observe(list);
 	});
-	for (const moment of moments) {
+	for await (const moment of moments) {
 		const events = required(list, "the events");
 		const unsynced = new Set<string>();
 		for (const { kind, node } of events.events) {

@@ -38,12 +38,18 @@ function readMoment(moment: LabMoment, context: string): ShelfMoment {
 }
 
 /** One run has only the case's commands, and the others have random faults as well. */
-export function* observeShelves(given: ShelfCase, onStart?: Parameters<typeof observeLab>[1]): Generator<ShelfMoment> {
+export async function* observeShelves(
+	given: ShelfCase,
+	onStart?: Parameters<typeof observeLab>[1],
+): AsyncGenerator<ShelfMoment> {
 	const labCase = { title: given.lab, variant: undefined, freePlay: true, faults: [], labels: [], ...given };
 	const { lab, variant, untilSeconds } = labCase;
 	const parameters = { ...reducedParameters[lab], ...given.parameters };
 	const plan = labPlan(lab, { parameters, ...(variant && { variant }) });
-	for (const added of [[], ...firstSeeds(3, 20).map((seed) => randomLabFaults(plan, { seed, untilSeconds }))]) {
+	const randomFaults = await Promise.all(
+		firstSeeds(3, 20).map((seed) => randomLabFaults(plan, { seed, untilSeconds })),
+	);
+	for (const added of [[], ...randomFaults]) {
 		const faults = [...labCase.faults, ...added];
 		for (const moment of observeLab({ ...labCase, faults }, onStart))
 			yield readMoment(moment, `at ${moment.atUs} µs with ${JSON.stringify(faults)}`);

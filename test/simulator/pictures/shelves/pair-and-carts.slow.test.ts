@@ -28,23 +28,26 @@ function checkRecords({ log, tokensOf, shelves, context }: LoggedMoment): void {
 
 const split = [[2, "cut server-1 server-2 for 5s"]] as const;
 
-test("each order is in its writer's row, and overwritten ones stay in view", () => {
+test("each order is in its writer's row, and overwritten ones stay in view", async () => {
 	const parameters = { tokens: "ignored", think: "500ms" };
-	const states = checkMoments({ lab: "split-brain", parameters, untilSeconds: 12, faults: split }, checkRecords);
+	const states = await checkMoments({ lab: "split-brain", parameters, untilSeconds: 12, faults: split }, checkRecords);
 	expect(states).toEqual(["held", "missing"]);
 });
 
-test("a wiped database is drawn with only the records that it has written since", () => {
-	const states = checkMoments({ lab: "split-brain", untilSeconds: 8, faults: [[3, "wipe database"]] }, (moment) => {
-		const held = moment.tokensOf("pair.records").filter(({ state }) => state === "held");
-		for (const { state } of inspectAll(moment, "pair-database"))
-			expect(held.length, moment.context).toBeLessThanOrEqual(Number(state.records));
-	});
+test("a wiped database is drawn with only the records that it has written since", async () => {
+	const states = await checkMoments(
+		{ lab: "split-brain", untilSeconds: 8, faults: [[3, "wipe database"]] },
+		(moment) => {
+			const held = moment.tokensOf("pair.records").filter(({ state }) => state === "held");
+			for (const { state } of inspectAll(moment, "pair-database"))
+				expect(held.length, moment.context).toBeLessThanOrEqual(Number(state.records));
+		},
+	);
 	expect(states).toContain("missing");
 });
 
-test("a server shows the fencing token in its memory, as outdated only if the database has a newer one", () => {
-	const states = checkMoments({ lab: "split-brain", untilSeconds: 12, faults: split }, (moment) => {
+test("a server shows the fencing token in its memory, as outdated only if the database has a newer one", async () => {
+	const states = await checkMoments({ lab: "split-brain", untilSeconds: 12, faults: split }, (moment) => {
 		checkRecords(moment);
 		const [database] = inspectAll(moment, "pair-database");
 		for (const node of [0, 1]) {
@@ -57,10 +60,10 @@ test("a server shows the fencing token in its memory, as outdated only if the da
 	expect(states).toEqual(["held", "moved", "new"]);
 });
 
-test("a vote is drawn once, and the elected server has those of all voters in reach", () => {
+test("a vote is drawn once, and the elected server has those of all voters in reach", async () => {
 	const counts = new Set<number>();
 	const faults = [...split, [4, "cut server-1 witness for 3s"]] as const;
-	checkMoments({ lab: "quorum-of-three", untilSeconds: 12, faults }, (moment) => {
+	await checkMoments({ lab: "quorum-of-three", untilSeconds: 12, faults }, (moment) => {
 		const servers = inspectAll(moment, "pair");
 		const voters = [...servers, ...inspectAll(moment, "pair-witness")].filter(({ isUp }) => isUp);
 		const votes = [0, 1].map((node) => moment.tokensOf(`pair.votes:${node}`).map(({ text }) => text));
@@ -90,9 +93,9 @@ const countsOf = (tokens: readonly { readonly text: string }[]): readonly string
 	tokens.map(({ text }) => text.replace(/ (?:[a-z]+|of \d+)$/, "")).sort();
 const shop = { lab: "shopping-cart", freePlay: false, variant: "no-faults", untilSeconds: 8 };
 
-test("a server shows the carts in its memory and those that it lost, and shoppers the items that they miss", () => {
+test("a server shows the carts in its memory and those that it lost, and shoppers the items that they miss", async () => {
 	const parameters = { carts: "memory", shoppers: "5" };
-	const states = checkMoments({ ...shop, parameters, faults: [[3, "crash web-2 for 2s"]] }, (moment) => {
+	const states = await checkMoments({ ...shop, parameters, faults: [[3, "crash web-2 for 2s"]] }, (moment) => {
 		const { plan, kernel, log, tokensOf, context } = moment;
 		for (const [node, { name }] of plan.nodes.entries()) {
 			const drawn = Object.groupBy(tokensOf(`carts.memory:${node}`), ({ state }) => String(state === "missing"));
@@ -115,9 +118,9 @@ test("a server shows the carts in its memory and those that it lost, and shopper
 	expect(states).toEqual(["bad", "held", "missing"]);
 });
 
-test("the database shows each cart as last written, and in reach only while it has a working leader", () => {
+test("the database shows each cart as last written, and in reach only while it has a working leader", async () => {
 	const labCase = { ...shop, parameters: { shoppers: "5" }, faults: [[5, "crash db-1 db-2"]] } as const;
-	const states = checkMoments(labCase, (moment) => {
+	const states = await checkMoments(labCase, (moment) => {
 		const tokens = moment.tokensOf("carts.database");
 		expect(countsOf(tokens), moment.context).toEqual(countsOf(listCarts(moment)));
 		const leader = findWorkingLeader(inspectAll(moment, "store"), moment);

@@ -51,7 +51,7 @@ function readDisk({ kernel }: ShelfMoment, node: number): { intact: string[]; co
 	return found;
 }
 
-test("the blocks on each machine are those on its disk, and each arrow is a read between machines", () => {
+test("the blocks on each machine are those on its disk, and each arrow is a read between machines", async () => {
 	const reads = collect("messageSent", "files.read");
 	const holdings = collect("factStated", "files.held");
 	const onStart = (kernel: Kernel): void => {
@@ -69,7 +69,10 @@ test("the blocks on each machine are those on its disk, and each arrow is a read
 	] as const;
 	const seen = new Set<string>();
 	// The 53rd of the 60 moments falls into a repair.
-	for (const moment of observeShelves({ lab: "three-copies", untilSeconds: (17.6 * 60.37) / 53, faults }, onStart)) {
+	for await (const moment of observeShelves(
+		{ lab: "three-copies", untilSeconds: (17.6 * 60.37) / 53, faults },
+		onStart,
+	)) {
 		const { kernel, context, atUs, captions } = moment;
 		const machines = moment.shelves.filter(({ id }) => id.startsWith("blocks:"));
 		for (const {
@@ -123,13 +126,13 @@ test("the blocks on each machine are those on its disk, and each arrow is a read
 
 const blockOf = (part: unknown): string => String(Number(String(part).split("/")[1]) + 1);
 
-test("each server shows its version of the file, and the laptop the outcome of its last command", () => {
+test("each server shows its version of the file, and the laptop the outcome of its last command", async () => {
 	const faults = [
 		[5, "pause texas-1"],
 		[9, "crash tokyo-1"],
 	] as const;
 	const seen = new Set<string>();
-	for (const moment of observeShelves({ lab: "budget-pdf", untilSeconds: 18, faults })) {
+	for await (const moment of observeShelves({ lab: "budget-pdf", untilSeconds: 18, faults })) {
 		for (const { node, state } of inspectAll(moment, "store").filter((each) => Number(each.state.version) > 0)) {
 			const tokens = tokensOf(moment, `files:${node}`);
 			if (readDisk(moment, node) === undefined) continue;
@@ -147,14 +150,14 @@ test("each server shows its version of the file, and the laptop the outcome of i
 	expect([...seen].sort()).toEqual(["held", "missing", "new"]);
 });
 
-test("the film's shelf starts at the player's position, and has no gap within its buffer", () => {
+test("the film's shelf starts at the player's position, and has no gap within its buffer", async () => {
 	const requests = collect("messageSent", "http.request");
 	const faults = [
 		[12, "crash chicago-door"],
 		[17, "crash ohio-door"],
 	] as const;
 	const seen = new Set<string>();
-	for (const moment of observeShelves({ lab: "movie-night", untilSeconds: 26, faults }, requests.onStart)) {
+	for await (const moment of observeShelves({ lab: "movie-night", untilSeconds: 26, faults }, requests.onStart)) {
 		const tokens = tokensOf(moment, "film:0");
 		const [player] = inspectAll(moment, "player");
 		if (player === undefined) expect(tokens, moment.context).toEqual([]);
@@ -175,12 +178,12 @@ test("the film's shelf starts at the player's position, and has no gap within it
 	expect([...seen].sort()).toEqual(["held", "missing", "new"]);
 });
 
-test("a worker's steps end where its runner is, and a crash loses those after the checkpoint", () => {
+test("a worker's steps end where its runner is, and a crash loses those after the checkpoint", async () => {
 	const saves = collect("factStated", "files.changing");
 	const faults = [[9.8, "crash machine-3"]] as const;
 	const seen = new Set<string>();
 	const lastStepOf = (token: Token | undefined): number => Number(token?.text.split("–").at(-1) ?? 0);
-	for (const moment of observeShelves({ lab: "server-on-fire", untilSeconds: 15, faults }, saves.onStart)) {
+	for await (const moment of observeShelves({ lab: "server-on-fire", untilSeconds: 15, faults }, saves.onStart)) {
 		const { context, kernel } = moment;
 		for (const {
 			nodes: [node = -1],
@@ -207,7 +210,7 @@ test("a worker's steps end where its runner is, and a crash loses those after th
 	expect([...seen].sort()).toEqual(["arrow", "held", "missing", "pending"]);
 });
 
-test("the counts of stripes follow the coordinator's measure, and tiles mark the failed drives", () => {
+test("the counts of stripes follow the coordinator's measure, and tiles mark the failed drives", async () => {
 	const measured = collect("measured", "drives.missing");
 	const failures = collect("driveFailed");
 	const onStart = (kernel: Kernel): void => {
@@ -217,7 +220,7 @@ test("the counts of stripes follow the coordinator's measure, and tiles mark the
 	const parameters = { annualFailures: "10", drivesEach: "100" };
 	const faults = [[200, "crash texas-a-1"]] as const;
 	const seen = new Set<string>();
-	for (const moment of observeShelves(
+	for await (const moment of observeShelves(
 		{ lab: "ten-thousand-drives", parameters, untilSeconds: 4_000, faults },
 		onStart,
 	)) {

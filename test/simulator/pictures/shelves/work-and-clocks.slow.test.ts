@@ -20,12 +20,12 @@ function listJobs({ log, isRemembered }: LoggedMoment, node: string): readonly s
 	});
 }
 
-test("each job shows its duration until a crash loses it, and each worker its last part", () => {
+test("each job shows its duration until a crash loses it, and each worker its last part", async () => {
 	const faults = [
 		[1.6, "crash worker-2 for 3s"],
 		[3, "crash box for 1s"],
 	] as const;
-	const states = checkMoments({ lab: "one-box-or-many", untilSeconds: 8, faults }, (moment) => {
+	const states = await checkMoments({ lab: "one-box-or-many", untilSeconds: 8, faults }, (moment) => {
 		const { plan, log, tokensOf, isRemembered, context } = moment;
 		const drawnAt = (place: string) => tokensOf(place).map(({ state, text }) => `${state} ${text}`);
 		expect(drawnAt("coupling.results:box"), context).toEqual(listJobs(moment, "box"));
@@ -42,26 +42,29 @@ test("each job shows its duration until a crash loses it, and each worker its la
 	expect(states).toEqual(["held", "missing", "moved", "pending"]);
 });
 
-test("a counter that loses updates is drawn as wrong, and only that job", () => {
-	const states = checkMoments({ lab: "one-box-or-many", parameters: { atomics: "off" }, untilSeconds: 1 }, (moment) => {
-		for (const { state, event = -1 } of moment.tokensOf("coupling.results:box")) {
-			const { got, expected } = Object(moment.log.events[event]?.body);
-			if (state !== "missing") expect(state === "bad", moment.context).toBe(got !== expected);
-		}
-	});
+test("a counter that loses updates is drawn as wrong, and only that job", async () => {
+	const states = await checkMoments(
+		{ lab: "one-box-or-many", parameters: { atomics: "off" }, untilSeconds: 1 },
+		(moment) => {
+			for (const { state, event = -1 } of moment.tokensOf("coupling.results:box")) {
+				const { got, expected } = Object(moment.log.events[event]?.body);
+				if (state !== "missing") expect(state === "bad", moment.context).toBe(got !== expected);
+			}
+		},
+	);
 	expect(states).toContain("bad");
 });
 
 test.each([
 	{ repeatAfter: "off", expected: ["bad", "held", "missing"] },
 	{ repeatAfter: "p50", expected: ["bad", "held", "missing", "new"] },
-])("with hedging $repeatAfter, tiles show late and unreachable servers", ({ repeatAfter, expected }) => {
+])("with hedging $repeatAfter, tiles show late and unreachable servers", async ({ repeatAfter, expected }) => {
 	const parameters = { servers: "6", slowRatio: "0.2", repeatAfter };
 	const faults = [
 		[6, "crash server-6"],
 		[7, "cut search server-1"],
 	] as const;
-	const states = checkMoments({ lab: "slowest-answer", parameters, untilSeconds: 10, faults }, (moment) => {
+	const states = await checkMoments({ lab: "slowest-answer", parameters, untilSeconds: 10, faults }, (moment) => {
 		const { kernel, log, captions, tokensOf, context } = moment;
 		if (kernel.inspect(0)?.search === undefined) return void expect(captions.tiles, context).toBeUndefined();
 		const query = log.facts(queryAnswered).findLast(moment.isRemembered)?.body;
@@ -85,9 +88,9 @@ test.each([
 	{ stamp: "wall", expected: ["held", "missing", "new"] },
 	{ stamp: "lamport", expected: ["held", "new"] },
 	{ stamp: "hybrid", expected: ["held", "new"] },
-])("with $stamp clocks, a node shows its note, and the table both times of each write", ({ stamp, expected }) => {
+])("with $stamp clocks, a node shows its note, and the table both times of each write", async ({ stamp, expected }) => {
 	const parameters = { stamp, period: "1s" };
-	const states = checkMoments({ lab: "which-came-first", parameters, untilSeconds: 8 }, (moment) => {
+	const states = await checkMoments({ lab: "which-came-first", parameters, untilSeconds: 8 }, (moment) => {
 		const { plan, kernel, log, tokensOf, isRemembered, context } = moment;
 		for (const [node, { name }] of plan.nodes.entries()) {
 			const drawn = /“(.*)”/.exec(tokensOf(`clocks.note:${node}`)[0]?.text ?? "")?.[1];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
 	pannedUs,
@@ -10,9 +10,9 @@ import {
 } from "./causal-order-window.ts";
 
 describe("causal order window", () => {
-	test("takes as many events as allowed, and no more than each side has", () => {
+	test("takes as many events as allowed, and no more than each side has", async () => {
 		const sizes = fc.record({ before: fc.nat(5_000), after: fc.nat(5_000) });
-		fc.assert(
+		await fc.assert(
 			fc.property(sizes, fc.boolean(), fc.integer({ min: 1, max: 3_000 }), (available, isPlaying, countMax) => {
 				const { before, after } = windowAround(available, { countMax, isPlaying });
 				expect(before + after).toBe(Math.min(countMax, available.before + available.after));

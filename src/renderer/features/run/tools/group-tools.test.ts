@@ -1,5 +1,5 @@
 /** The tools on groups and hidden links, against a real kernel and its network. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { probeRoundTrip } from "../../../../../test/simulator/pictures/link-probe.ts";
 import { seedCount } from "../../../../../test/support/depth.ts";
@@ -89,7 +89,7 @@ describe.each([regions, shards, planOf("github-2018")])("in $labId", (plan) => {
 	const anyGroup = fc.constantFrom(...groupsOf(plan));
 	const options = { seed: 1, numRuns: seedCount(6, 100) };
 
-	test("exactly the groups that were cut off and not repaired are out of reach", () => {
+	test("exactly the groups that were cut off and not repaired are out of reach", async () => {
 		const clicks = fc
 			.uniqueArray(anyGroup, { minLength: 2, maxLength: 3 })
 			.chain((cut) => fc.tuple(fc.constant(cut), fc.shuffledSubarray(cut, { minLength: cut.length })));
@@ -110,10 +110,10 @@ describe.each([regions, shards, planOf("github-2018")])("in $labId", (plan) => {
 			}
 			expect(cluster.faults()).toEqual([]);
 		});
-		fc.assert(property, options);
+		await fc.assert(property, options);
 	});
 
-	test("a typed partition stays as it is between all other nodes", () => {
+	test("a typed partition stays as it is between all other nodes", async () => {
 		const { length } = plan.nodes;
 		// Side 2 is left unnamed.
 		const anySides = fc
@@ -132,7 +132,7 @@ describe.each([regions, shards, planOf("github-2018")])("in $labId", (plan) => {
 			const isOutside = (pair: readonly number[]): boolean => !pair.some((node) => group.nodes.includes(node));
 			expect(cluster.separated().filter(isOutside)).toEqual(before.filter(isOutside));
 		});
-		fc.assert(property, options);
+		await fc.assert(property, options);
 	});
 });
 

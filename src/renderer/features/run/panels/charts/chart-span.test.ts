@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { chartEndUs, countCompletePoints } from "./chart-span.ts";
 
@@ -7,8 +7,8 @@ const second = 1_000_000;
 const createGrid = (toUs: number, points = 120) => ({ fromUs: 0, stepUs: (toUs + 1) / points, points });
 
 describe("completePoints", () => {
-	test("counts all points once the log reaches the end, for any length", () => {
-		fc.assert(
+	test("counts all points once the log reaches the end, for any length", async () => {
+		await fc.assert(
 			fc.property(fc.integer({ min: 120, max: 1e13 }), (toUs) => countCompletePoints(createGrid(toUs), toUs) === 120),
 			{ seed: 1 },
 		);
@@ -30,8 +30,8 @@ describe("chartEndUs", () => {
 		expect(chartEndUs(3_700_123, true)).toBe(3_700_123);
 	});
 
-	test("never exceeds the run and lags by at most 1%", () => {
-		fc.assert(
+	test("never exceeds the run and lags by at most 1%", async () => {
+		await fc.assert(
 			fc.property(fc.integer({ min: 0, max: 1e13 }), (us) => {
 				const end = chartEndUs(us, false);
 				return end <= us && us - end <= us / 100;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { tinyPlan } from "../../../../../../test/support/kernel/tiny-plan.ts";
 import { readLayout, writeLayout } from "./saved-layout.ts";
@@ -58,7 +58,7 @@ describe("an invalid layout text", () => {
 		});
 	});
 
-	test("always yields each lane once, a visible lane and finite positions", () => {
+	test("always yields each lane once, a visible lane and finite positions", async () => {
 		const names = fc.array(fc.oneof(fc.constantFrom("a", "b", "c", "a", "nobody"), fc.jsonValue()), { maxLength: 6 });
 		const fields = fc.record(
 			{
@@ -68,7 +68,7 @@ describe("an invalid layout text", () => {
 			},
 			{ requiredKeys: [] },
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(fields, (input) => {
 				const layout = readLayout(layoutText(input), plan);
 				if (layout === undefined) throw new Error("a layout of the current version must parse");
