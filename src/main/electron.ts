@@ -63,6 +63,9 @@ installSandbox();
 registerPageScheme();
 // Quorate needs no proxy, and looking for one can use the network.
 app.commandLine.appendSwitch("no-proxy-server");
+// Local storage has the backup of unfinished notes. Chromium limits its commits to about one a minute; with this
+// switch, it commits after a second (`StorageAreaImpl::ComputeCommitDelay`).
+app.commandLine.appendSwitch("enable-aggressive-domstorage-flushing");
 // The AppImage passes this switch where the system forbids Chromium's sandbox, as Ubuntu 24.04 does. `enableSandbox`
 // would remove it, and no page could start (Electron, `App::EnableSandbox` in electron_api_app.cc).
 if (!app.commandLine.hasSwitch("no-sandbox")) app.enableSandbox();

@@ -104,6 +104,25 @@ describe("with unsaved work", () => {
 		expect(app.dialogs).toHaveLength(2);
 	});
 
+	test("every change to an unfinished note reaches the disk, and the note returns after a kill", async () => {
+		const storage = join(computer.profile, "Local Storage");
+		const isOnDisk = (text: string): boolean =>
+			readdirSync(storage, { recursive: true, withFileTypes: true }).some(
+				(entry) => entry.isFile() && readFileSync(join(entry.parentPath, entry.name)).includes(text),
+			);
+		// With Chromium's default rate limit, these writes would wait about a minute each.
+		for (const text of ["One thought", "Two thoughts", "Three thoughts", "Four thoughts"]) {
+			await noteField().fill(text);
+			await expect.poll(() => isOnDisk(text), { timeout: 30_000 }).toBe(true);
+		}
+		await app.dispose();
+
+		app = await computer.start();
+		await app.driver.openSession();
+		await app.driver.showPanel("Notes");
+		expect(await noteField().inputValue()).toBe("Four thoughts");
+	});
+
 	test("an uncaught error closes recordings without asking, and names a log with the stack trace", async () => {
 		await app.evaluate(() => {
 			setImmediate(() => {
