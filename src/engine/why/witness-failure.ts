@@ -101,6 +101,26 @@ class WitnessComparison {
 	}
 
 	/**
+	 * Whether the witness's kind of work fails before the phase and after it, with none served and no repair in between.
+	 * A run can lack work in a short phase, or have only void units there, which shows no cure.
+	 */
+	failsAroundPhaseIn(run: ObservedRun): boolean {
+		if (!this.#witness.work.hasFailed) return false;
+		const knownUs = this.knownUsIn(run);
+		const failedAskedUs = harmsOf(run)
+			.flatMap(({ units }) => units)
+			.filter((unit) => this.#isAlike(unit) && unit.hasFailed && unit.endUs <= knownUs)
+			.map(({ askedUs }) => askedUs)
+			.sort((a, b) => a - b);
+		const beforeUs = failedAskedUs.findLast((us) => us < this.fromUs);
+		const afterUs = failedAskedUs.find((us) => us >= this.toUs);
+		if (beforeUs === undefined || afterUs === undefined) return false;
+		const isRepaired = run.changes.some(({ atUs, isRepair }) => isRepair && atUs > beforeUs && atUs <= afterUs);
+		const streams = run.timelyWork.filter((stream) => this.#isAlike(stream));
+		return !isRepaired && countTimely(streams, beforeUs, afterUs) === 0;
+	}
+
+	/**
 	 * Compares the witness's own stream. If the run has no such work then, its key stands in, or else its kind.
 	 * @param servedByUs a later answer does not count, because the saved run is not known for that long
 	 */
@@ -235,6 +255,8 @@ export function trackWitness(witness: IncidentWitness, original: ObservedRun, to
 			if (run === null) return { kind: "undecided" };
 			const found = comparison.harmsIn(run, comparison.knownUsIn(run));
 			if (found.length === 0) {
+				if (comparison.failsAroundPhaseIn(run))
+					return { kind: "same", amount: describeHarms(own), severity, isSooner: false };
 				const rest = comparison.earlierHarmsIn(run);
 				return { kind: "cured", ...(rest.length > 0 && { restAmount: describeHarms(rest) }) };
 			}

@@ -147,6 +147,17 @@ test.each([
 			fault("crash", "node-2", 3_537, 8_161),
 		],
 	},
+	{
+		claim: "a phase in which an experiment has only void work does not excuse a crash",
+		lab: "two-phase-commit",
+		seed: 3607,
+		faults: [
+			fault("crash", "participant-2", 2_500),
+			fault("crash", "participant-3", 2_500),
+			fault("pause", "participant-1", 4_486, 7_089),
+			fault("cut", "coordinator participant-1", 5_539, 11_527),
+		],
+	},
 ])("$claim", ({ lab, seed, faults }) => {
 	const { failures, contradictions } = compareStoriesWithBlame({
 		lab,
