@@ -24,6 +24,13 @@ test("a folder offers each of its files once, under the path that a browser woul
 	expect(await picked.take(folder.file("class/group é/work.txt"))).toBeNull();
 });
 
+test("a picked file that no longer exists cannot be read, but the others are still offered", async () => {
+	const folder = makeClassFolder();
+	const files = await picked.offer([folder.file("gone.quorate"), folder.file("class")]);
+	expect(files).toMatchObject([{ name: "gone.quorate" }, { name: "work.txt" }]);
+	expect(await picked.take(files[0]?.url ?? "")).toBeNull();
+});
+
 testNeeding("junctions", "a link to a parent folder is not followed", async () => {
 	const folder = makeClassFolder();
 	symlinkSync(folder.path, folder.file("class/cycle"), "junction");

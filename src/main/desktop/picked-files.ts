@@ -1,5 +1,6 @@
 /** Lets the page read the files that the user has picked in a native dialog, and no others. Independent of Electron. */
 import { randomUUID } from "node:crypto";
+import type { Stats } from "node:fs";
 import { open, readdir, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { Readable } from "node:stream";
@@ -13,6 +14,9 @@ interface FoundFile {
 	readonly relativePath: string;
 }
 
+/** The page reports a file that cannot be read, such as a broken link, or one that was deleted after it was picked. */
+const statOrNull = (path: string): Promise<Stats | null> => stat(path).catch(() => null);
+
 /** Does not enter linked folders, which could form a cycle. */
 async function* walk(folder: FoundFile): AsyncGenerator<FoundFile> {
 	for (const entry of await readdir(folder.path, { withFileTypes: true })) {
@@ -24,7 +28,7 @@ async function* walk(folder: FoundFile): AsyncGenerator<FoundFile> {
 
 async function* expandFolders(paths: readonly string[]): AsyncGenerator<FoundFile> {
 	for (const path of paths) {
-		if ((await stat(path)).isDirectory()) yield* walk({ path, relativePath: basename(path) });
+		if ((await statOrNull(path))?.isDirectory()) yield* walk({ path, relativePath: basename(path) });
 		else yield { path, relativePath: "" };
 	}
 }
@@ -49,8 +53,7 @@ export class PickedFiles {
 		const files: FoundFile[] = [];
 		let bytes = 0;
 		for await (const found of expandFolders(paths)) {
-			// The page reports a file that cannot be read, such as a broken link.
-			const stats = await stat(found.path).catch(() => null);
+			const stats = await statOrNull(found.path);
 			if (stats?.isFile() === false) continue;
 			files.push(found);
 			bytes += stats?.size ?? 0;
