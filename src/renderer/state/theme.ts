@@ -22,7 +22,8 @@ export function savedTheme(): Theme {
 	}
 }
 
-const darkSchemeQuery = matchMedia("(prefers-color-scheme: dark)");
+const darkScheme = "(prefers-color-scheme: dark)";
+const darkSchemeQuery = matchMedia(darkScheme);
 const reducedMotionQuery = matchMedia("(prefers-reduced-motion: reduce)");
 
 /** The effective theme, with "system" resolved. */
@@ -54,7 +55,8 @@ const listeners = new Set<() => void>();
 const notifyListeners = (): void => {
 	for (const listener of [...listeners]) listener();
 };
-darkSchemeQuery.addEventListener("change", notifyListeners);
+// Not `darkSchemeQuery`: Chromium drops the event of a query whose `matches` was read since the change.
+matchMedia(darkScheme).addEventListener("change", notifyListeners);
 
 /** Subscribes to theme changes by the user or the system. @returns a function that unsubscribes */
 export function onThemeChange(listener: () => void): () => void {
