@@ -21,7 +21,7 @@ export const labStrings = {
 		undoHint: "Undo your last command in a new branch",
 		redo: "Redo",
 		redoHint: "Go back to where you were before Undo",
-		forking: "Creating branch…",
+		forking: "Branching…",
 		undoing: "Undoing…",
 		redoing: "Redoing…",
 		repeating: "Repeating…",

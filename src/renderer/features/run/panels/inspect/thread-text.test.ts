@@ -51,7 +51,7 @@ describe("the description of a node's thread", () => {
 		const run = { kind: "recorded", mode: "ended" } as RunView;
 		expect(describeThread(threadSituationOf({ run, cursorUs: 5, busy: "forking" }, host), own)).toEqual({
 			rows: [],
-			note: "Creating branch…",
+			note: "Branching…",
 		});
 	});
 
