@@ -18,7 +18,8 @@ test("split-brain: a click on the link cuts it, and another heals it", async () 
 	};
 	await page.clock.install();
 	const selectOrder = async (): Promise<void> => {
-		await page.locator(".pair-record .pair-customer").click();
+		// Until the drawing has left the walkthrough's last moment, the order is unconfirmed, and is no button.
+		await page.locator(".pair-record button.pair-customer").click();
 		await page.getByText("That order is still in the database.").waitFor();
 		await page.locator(".pair-lost").click();
 		await page.getByText("Now the record holds someone else's order.").waitFor();
