@@ -39,3 +39,9 @@ test("lists a laptop's commands in input order with their output, and ignores ot
 		{ key: "10", line: "ls", output: null, ok: true, span: 4, durationUs: 0, atUs: 9, eventIndex: 9 },
 	]);
 });
+
+test("a Unix shell has its commands without publishing them", () => {
+	const nodes = [{ name: "laptop", services: [{ service: "shell", config: { unix: "on" } }] }];
+	const [laptop] = readLaptops({ plan: { ...plan, nodes } as unknown as Plan, facts: [], nameOf: () => "" });
+	expect(laptop?.commands).toContainEqual({ word: "whereis", options: [] });
+});
