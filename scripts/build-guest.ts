@@ -1,8 +1,8 @@
 /**
  * `node scripts/build-guest.ts` bundles src/os/program/guest, the runtime inside the sandbox, into
- * src/os/program/guest-code.ts, and src/os/program/python into python-guest-code.ts. The results are committed, because
- * their exact text decides where a program runs out of fuel: sources and bundles must use the same one. A test fails
- * when they are out of date.
+ * src/os/program/guest-code.ts, src/os/program/python into python-guest-code.ts, and src/os/jobs/python/guest into
+ * runtime-code.ts. The results are committed, because their exact text decides where a program runs out of fuel: sources
+ * and bundles must use the same one. A test fails when they are out of date.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,6 +11,7 @@ import { bundleInMemory } from "./bundle.ts";
 const root = join(import.meta.dirname, "..");
 export const guestCodePath = join(root, "src/os/program/guest-code.ts");
 export const pythonGuestCodePath = join(root, "src/os/program/python-guest-code.ts");
+export const processRuntimeCodePath = join(root, "src/os/jobs/python/runtime-code.ts");
 
 async function bundleEntry(name: string): Promise<string> {
 	const [chunk] = await bundleInMemory({
@@ -41,22 +42,34 @@ export const guestCode: { readonly basic: string; readonly withNode: string } = 
 }
 
 /** Adds a module after those that it imports, which is the order in which the engine runs them. */
-function addPythonModule(name: string, sources: Map<string, string>): Map<string, string> {
-	const source = readFileSync(join(root, "src/os/program/python", `${name}.py`), "utf8").replaceAll("\r\n", "\n");
+function addPythonModule(folder: string, name: string, sources: Map<string, string>): Map<string, string> {
+	const source = readFileSync(join(root, folder, `${name}.py`), "utf8").replaceAll("\r\n", "\n");
 	for (const [, imported = ""] of source.matchAll(/^(?:from|import) (_?quorate\w*)/gm))
-		if (!sources.has(imported)) addPythonModule(imported, sources);
+		if (!sources.has(imported)) addPythonModule(folder, imported, sources);
 	return sources.set(name, source);
 }
 
+function bundlePython(folder: string): string {
+	const sources = addPythonModule(folder, "_quorate_main", new Map());
+	return JSON.stringify([...sources].map(([name, code]) => ({ name: `<quorate>/${name}.py`, code })));
+}
+
 export function generatePythonGuestCode(): string {
-	const sources = addPythonModule("_quorate_main", new Map());
-	const scripts = [...sources].map(([name, code]) => ({ name: `<quorate>/${name}.py`, code }));
 	return `/** Generated from python/ by \`node scripts/build-guest.ts\`. Do not edit. */
-export const pythonGuestCode: readonly { readonly name: string; readonly code: string }[] = ${JSON.stringify(scripts)};
+export const pythonGuestCode: readonly { readonly name: string; readonly code: string }[] = ${bundlePython("src/os/program/python")};
+`;
+}
+
+export function generateProcessRuntimeCode(): string {
+	return `/** Generated from guest/ by \`node scripts/build-guest.ts\`. Do not edit. */
+import type { SandboxScript } from "../../../core/node-api.ts";
+
+export const processRuntimeCode: readonly SandboxScript[] = ${bundlePython("src/os/jobs/python/guest")};
 `;
 }
 
 if (process.argv[1] === import.meta.filename) {
 	writeFileSync(guestCodePath, await generateGuestCode());
 	writeFileSync(pythonGuestCodePath, generatePythonGuestCode());
+	writeFileSync(processRuntimeCodePath, generateProcessRuntimeCode());
 }

@@ -7,7 +7,7 @@ import type { DecisionNarration, DecisionNarrator } from "../../src/shared/narra
 import { who } from "../../src/shared/narration/turning-point.ts";
 import { type FileTree, isTestFile, readTree, rootDirectory } from "./files.ts";
 
-const isServiceCode = (path: string): boolean => !isTestFile(path) && !/guest-code\.ts$|\/guest\//.test(path);
+const isServiceCode = (path: string): boolean => !isTestFile(path) && !/(guest|runtime)-code\.ts$|\/guest\//.test(path);
 const tree: FileTree = new Map(
 	[...readTree(rootDirectory, ["src/os"], [".ts"])].filter(([path]) => isServiceCode(path)),
 );
