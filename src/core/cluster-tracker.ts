@@ -2,7 +2,9 @@
  * Follows boots, crashes, wipes and clock commands in the event log, so that invariants can compare facts with the true
  * state.
  */
+
 import { kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/events/event-record.ts";
+import { requireAttachment } from "../shared/plan/attachments.ts";
 import { listInstances, type Plan, type ServiceInstance } from "../shared/plan/plan.ts";
 import { NodeClock } from "./clock.ts";
 import type { ClusterView, NodeEvent } from "./node-api.ts";
@@ -65,6 +67,10 @@ export class ClusterTracker implements ClusterView {
 	wallUs(node: string, atUs: number): number {
 		const nowUs = this.#advance(atUs);
 		return this.#clockOf(node).wallUs(nowUs) - (nowUs - atUs);
+	}
+
+	attachment(id: string): Uint8Array {
+		return requireAttachment(this.#plan.attachments, id);
 	}
 
 	/** A clock cannot be read backwards, but the end of the lab is evaluated again when a run continues past it. */

@@ -46,7 +46,7 @@ export function applyCommand(command: Command, atUs: number, targets: CommandTar
 function applyToNodes(command: Exclude<Command, NetworkCommand>, atUs: number, cluster: Cluster): void {
 	switch (command.kind) {
 		case "ask":
-			cluster.ask(atUs, command.node, command.line);
+			cluster.ask(atUs, command);
 			break;
 		case "halt":
 		case "skip":

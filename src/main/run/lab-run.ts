@@ -5,9 +5,12 @@
  * records a `halt` command, and starts a new thread that replays the run and halts the node at that handler. This is
  * correct because a run is a function of lab, seed and commands.
  */
+
 import type { RecordedCommand } from "../../core/kernel.ts";
 import { formatCommand } from "../../shared/command/command-grammar.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
+import { type Attachments, withAttachments } from "../../shared/plan/attachments.ts";
+import type { Plan } from "../../shared/plan/plan.ts";
 import { ClusterClient, type ClusterDeath } from "../simulation/cluster-client.ts";
 import type {
 	EventLine,
@@ -37,7 +40,7 @@ export interface RunListener {
 export class LabRun {
 	/** Rejects with a QuorateError if the run fails. */
 	readonly outcome: Promise<RunOutcome>;
-	readonly #task: RunTask;
+	#task: RunTask;
 	readonly #listener: RunListener;
 	readonly #commands: RecordedCommand[];
 	/** Unanswered requests, resent after a watchdog restart. */
@@ -94,6 +97,19 @@ export class LabRun {
 		if (kind === "speed" || kind === "share" || kind === "pauseWhen") this.#controlRequests.set(kind, request);
 		if (kind === "pause" || kind === "resume" || kind === "runUntil") this.#controlRequests.set("move", request);
 		if (kind === "step") this.#controlRequests.set("move", { ...request, kind: "pause" });
+	}
+
+	/** The task's plan, with the attachments that were added since. */
+	get plan(): Plan {
+		return this.#task.plan;
+	}
+
+	/** Lets later commands name these attachments. @throws as `withAttachments` */
+	attach(attachments: Attachments): void {
+		const plan = withAttachments(this.plan, attachments);
+		if (plan === this.plan) return;
+		this.#task = { ...this.#task, plan };
+		this.#client.send({ kind: "attach", attachments });
 	}
 
 	/** Sends a user command. `onMessage` reports its acceptance and its result. @returns the request id */

@@ -13,6 +13,7 @@ function startFold(name: string, { rules = "strict", backendCount = 3 } = {}): I
 			({ [visitorService]: [{ name: "visitor", config: { rules } }], "exercise-backend": backends })[service] ?? [],
 		bootOf: () => ({ incarnation: 1, atUs: 0 }),
 		wallUs: (_node, atUs) => atUs,
+		attachment: () => new Uint8Array(),
 	};
 	const invariant = balancingInvariants.find((candidate) => candidate.name === name);
 	return required(invariant, "the invariant").start(cluster);

@@ -12,6 +12,7 @@ import type { Plan, ScheduledCommand } from "../plan/plan.ts";
 import { Cursor, GrammarError } from "../text/scanner.ts";
 import { escapeNormalised, normaliseLine } from "../text/typed-text.ts";
 import { formatDurationUs } from "../units.ts";
+import { attachmentClause, withoutAttachmentId } from "./attachment-clause.ts";
 import type { Command } from "./command.ts";
 import {
 	formatRule,
@@ -81,14 +82,14 @@ export function parseLiveLine(line: string, plan: Plan): Rule {
 	return { ...rule, startUs: startUs ?? rule.startUs };
 }
 
-/** The command that hands `request` to a node character for character. */
-export function askLine(node: string, request: string): string {
-	return escapeNormalised(`ask ${node} ${JSON.stringify(request)}`);
+/** The command that hands `request` to a node character for character, and with it an attachment. */
+export function askLine(node: string, request: string, attachmentId?: string): string {
+	return escapeNormalised(`ask ${node} ${JSON.stringify(request)}`) + attachmentClause(attachmentId);
 }
 
 /** The request of an `ask` command as it is written, without its quotes. Null for any other command. */
 export function askedText(line: string): string | null {
-	const request = /^\s*ask\s+\S+\s+(.*?)\s*$/s.exec(line)?.[1];
+	const request = /^\s*ask\s+\S+\s+(.*?)\s*$/s.exec(withoutAttachmentId(line))?.[1];
 	return request?.replace(/^"(.*)"$/s, "$1") ?? null;
 }
 

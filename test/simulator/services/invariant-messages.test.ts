@@ -1,15 +1,17 @@
 /** Messages of violated invariants use correct plurals and suitable units. */
+
 import { describe, expect, test } from "vitest";
 import type { ClusterView, Fact } from "../../../src/core/node-api.ts";
 import { registry } from "../../../src/os/registry.ts";
+import { emptyCluster } from "../../support/kernel/empty-cluster.ts";
 
 type FactTuple = readonly [name: string, value: unknown, node?: string, atUs?: number];
 
 const members = ["a", "b", "c"].map((name) => ({ name, config: null }));
 const runningCluster: ClusterView = {
+	...emptyCluster,
 	nodesWith: (service) => (service === "broadcast" ? members : []),
 	bootOf: () => ({ incarnation: 1, atUs: 0 }),
-	wallUs: (_, atUs) => atUs,
 };
 
 /** The message of the first violation, including violations found at the end of the run. */

@@ -1,10 +1,13 @@
 /** Runs the lab `one-computer` with typed lines and faults, and generates random lines for it. */
+
 import { CheckSet } from "../../../src/core/checks/check-set.ts";
 import { InlineExecutor } from "../../../src/core/inline-executor.ts";
 import { Kernel } from "../../../src/core/kernel.ts";
 import type { Choices } from "../../../src/engine/faults/choices.ts";
+import { sha256Hex } from "../../../src/main/files/hash.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { lineTyped } from "../../../src/os/shell/fact-names.ts";
+import { attachmentClause } from "../../../src/shared/command/attachment-clause.ts";
 import type { FactValue } from "../../../src/shared/fact.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { FactList } from "../../simulator/faults/fact-list.ts";
@@ -14,8 +17,8 @@ export type Answered = FactValue<typeof lineTyped> & { readonly answer: string }
 
 export const secondUs = 1_000_000;
 
-export function askLine(line: string): string {
-	return `ask laptop ${JSON.stringify(line)}`;
+export function askLine(line: string, attachmentId?: string): string {
+	return `ask laptop ${JSON.stringify(line)}${attachmentClause(attachmentId)}`;
 }
 
 export function answeredLines(facts: FactList): readonly Answered[] {
@@ -38,9 +41,12 @@ export class OneComputer {
 	readonly kernel: Kernel;
 	readonly facts: FactList;
 	readonly #checks: CheckSet;
+	readonly #attachments: Map<string, Uint8Array>;
 	#nowUs = 0;
 
-	constructor({ seed = 1, plan = oneComputerPlan() } = {}) {
+	constructor({ seed = 1, plan: labPlan = oneComputerPlan() } = {}) {
+		this.#attachments = new Map(labPlan.attachments);
+		const plan = { ...labPlan, attachments: this.#attachments };
 		this.kernel = new Kernel({ plan, seed, executor: new InlineExecutor(registry) });
 		this.facts = new FactList(plan);
 		this.#checks = new CheckSet(plan, registry);
@@ -76,17 +82,25 @@ export class OneComputer {
 		this.kernel.command(line);
 	}
 
+	/** Lets later commands name these bytes. @returns their id */
+	attach(content: Uint8Array | string): string {
+		const bytes = typeof content === "string" ? new TextEncoder().encode(content) : content;
+		const id = sha256Hex(bytes);
+		this.#attachments.set(id, bytes);
+		return id;
+	}
+
 	/** Does not wait for the answer. */
-	send(line: string): void {
-		this.command(askLine(line));
+	send(line: string, attachment?: Uint8Array | string): void {
+		this.command(askLine(line, attachment === undefined ? undefined : this.attach(attachment)));
 	}
 
 	/** Types a line, and waits for its answer. */
-	run(line: string): Answered {
+	run(line: string, attachment?: Uint8Array | string): Answered {
 		// Lines that were just sent must arrive first.
 		this.wait(0.001);
 		const before = this.facts.exchangesWith("laptop").length;
-		this.send(line);
+		this.send(line, attachment);
 		do this.wait(0.25);
 		while (this.facts.exchangesWith("laptop")[before]?.answer == null && this.#nowUs < this.kernel.plan.untilUs);
 		return this.answers.findLast((answered) => answered.line === line && answered.isResult !== true) as Answered;

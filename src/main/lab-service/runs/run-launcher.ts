@@ -1,13 +1,16 @@
 /**
  * Starts the threads and the recording of a prepared task, registers the run, and forwards its events to the listener.
  */
+
 import { availableParallelism } from "node:os";
 import { statusIntervalMs } from "../../../application/contract/pushes.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { withAttachments } from "../../../shared/plan/attachments.ts";
 import type { RunTask } from "../../simulation/cluster-protocol.ts";
 import { FileWatch } from "./file-watch.ts";
 import { LiveRun } from "./live-run.ts";
 import { fingerprintOfTask, newFileRecording } from "./new-recording.ts";
+import type { RunAttachments } from "./run-attachments.ts";
 import type { RunsDependencies } from "./run-dependencies.ts";
 import { type RunEntry, toRunView } from "./run-entry.ts";
 import type { RunRegistry } from "./run-registry.ts";
@@ -32,15 +35,17 @@ export function withFastReplay(task: RunTask, replayedEvents: number): RunTask {
 export class RunLauncher {
 	readonly #dependencies: RunsDependencies;
 	readonly #registry: RunRegistry;
+	readonly #attachments: RunAttachments;
 	/** Session file watches of live runs, by run id. */
 	readonly fileWatches = new Map<string, FileWatch>();
 	/** Runs whose threads exist, but which the registry does not have yet. */
 	readonly #starting = new Set<LiveRun>();
 	#isClosed = false;
 
-	constructor(dependencies: RunsDependencies, registry: RunRegistry) {
+	constructor(dependencies: RunsDependencies, registry: RunRegistry, attachments: RunAttachments) {
 		this.#dependencies = dependencies;
 		this.#registry = registry;
+		this.#attachments = attachments;
 	}
 
 	/** Adds a recording into a new session file to the task. */
@@ -73,9 +78,10 @@ export class RunLauncher {
 		};
 		if (setup.scratch === undefined) await this.#registry.limit.ensureLiveSlot({ isStarting: true });
 		if (this.#isClosed) throw new QuorateError("cancelled", "Quorate is closing");
+		const plan = withAttachments(task.plan, this.#attachments.namedBy([...task.commands, ...task.initialCommands]));
 		readyThreads.cancel();
 		const live = new LiveRun(
-			{ ...task, statusEveryMs: statusIntervalMs, reportsLines: true, tracksLiveState: true },
+			{ ...task, plan, statusEveryMs: statusIntervalMs, reportsLines: true, tracksLiveState: true },
 			{
 				onStatus: (_, status) => {
 					withEntry((current) => {

@@ -13,6 +13,7 @@ import { fingerprintOf, type LogLocation } from "../../session-store/log-locatio
 import { toInspectReply } from "./inspect-reply.ts";
 import { LiveRenames } from "./live-renames.ts";
 import type { LiveRun } from "./live-run.ts";
+import { RunAttachments } from "./run-attachments.ts";
 import type { RunsDependencies } from "./run-dependencies.ts";
 import { isActive, type RunEntry, requireLive, toRunView } from "./run-entry.ts";
 import { forkRun, forkWithoutFault } from "./run-forks.ts";
@@ -30,6 +31,7 @@ import {
 import { ScratchRuns } from "./scratch-runs.ts";
 
 export class Runs {
+	readonly attachments: RunAttachments;
 	readonly #dependencies: RunsDependencies;
 	readonly #registry: RunRegistry;
 	readonly #context: RunContext;
@@ -48,7 +50,8 @@ export class Runs {
 				listener.onClosed(run);
 			},
 		});
-		const launcher = new RunLauncher(dependencies, this.#registry);
+		this.attachments = new RunAttachments(this.#registry);
+		const launcher = new RunLauncher(dependencies, this.#registry, this.attachments);
 		this.#context = {
 			...dependencies,
 			registry: this.#registry,

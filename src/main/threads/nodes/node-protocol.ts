@@ -52,7 +52,7 @@ function readValue({ bytes, words, start }: RingReceiver): PlainValue {
 }
 
 export function encodeControl(sender: RingSender, control: NodeControl): void {
-	sendBytes(sender, messageTags.control, encode({ ...control }));
+	sendBytes(sender, messageTags.control, encode(control as unknown as PlainValue));
 }
 
 export function readControl(receiver: RingReceiver): NodeControl {
