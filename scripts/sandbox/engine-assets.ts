@@ -4,11 +4,12 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import type { Plugin } from "vite";
 import { quickJsFileName } from "../../src/main/sandbox/install.ts";
+import { processImageName } from "../../src/main/sandbox/process/process-engine.ts";
 import { pythonFileNames } from "../../src/main/sandbox/python/python-engine.ts";
 import { sandboxVersions } from "../../src/shared/program/sandbox-version.ts";
 import { type LicenseEntry, licenseListName } from "../third-party-notices.mjs";
 import { instrumentedQuickJs, quickJsPackage } from "./instrument.ts";
-import { readPythonFile } from "./python/build.ts";
+import { readProcessFile } from "./python/process-image.ts";
 
 /** The package's licence file covers quickjs-emscripten and QuickJS-ng. */
 export function quickJsLicense(): LicenseEntry {
@@ -63,8 +64,8 @@ export function engineAssets(): Plugin {
 				fileName: licenseListName("quickjs"),
 				source: JSON.stringify([quickJsLicense()]),
 			});
-			for (const fileName of Object.values(pythonFileNames))
-				this.emitFile({ type: "asset", fileName, source: readPythonFile(fileName) });
+			for (const fileName of [...Object.values(pythonFileNames), processImageName])
+				this.emitFile({ type: "asset", fileName, source: readProcessFile(fileName) });
 			this.emitFile({ type: "asset", fileName: licenseListName("python"), source: pythonLicenseList() });
 		},
 	};

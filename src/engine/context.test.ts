@@ -94,7 +94,12 @@ const constantEngine: SandboxEngine = {
 
 const context: EngineContext = {
 	services: deriveServiceTables([descriptor]),
-	sandbox: { javascript: () => constantEngine, python: () => fail("no Python"), module: () => fail("no modules") },
+	sandbox: {
+		javascript: () => constantEngine,
+		python: () => fail("no Python"),
+		module: () => fail("no modules"),
+		process: () => fail("no processes"),
+	},
 	sha256: (bytes) => createHash("sha256").update(bytes).digest(),
 	sha256Hex: (text) => createHash("sha256").update(text).digest("hex"),
 };

@@ -84,16 +84,16 @@ function boot(
 	const instance = new PythonInstance(module);
 	const limits = { ...pythonLimits, outputBytes: Number.POSITIVE_INFINITY };
 	const process = new PythonProcess(instance, { image: { module, library, bytes, heapStart: stack.top }, limits });
+	const { calls } = process;
 	const exports = instance.exports as unknown as Record<(typeof bootFunctions)[number], InterpreterFunction>;
 	const { output, stop } = process.run(bootFuel, () => {
-		process.memory.writeWord(process.call(exports.emscripten_get_sbrk_ptr), stack.top);
-		process.call(exports.__wasm_call_ctors);
-		process.call(exports.Py_InitializeEx, 0);
+		process.memory.writeWord(calls.call(exports.emscripten_get_sbrk_ptr), stack.top);
+		calls.call(exports.__wasm_call_ctors);
+		calls.call(exports.Py_InitializeEx, 0);
 		const low = stack.low + stackReserveBytes;
-		const threadState = process.call(exports.PyThreadState_Get);
-		process.call(exports.PyUnstable_ThreadState_SetStackProtection, threadState, low, stack.top - low);
-		if (process.call(exports.PyRun_SimpleString, process.writeText(code)) !== 0)
-			throw new Error("Python raised an error");
+		const threadState = calls.call(exports.PyThreadState_Get);
+		calls.call(exports.PyUnstable_ThreadState_SetStackProtection, threadState, low, stack.top - low);
+		if (calls.call(exports.PyRun_SimpleString, calls.writeText(code)) !== 0) throw new Error("Python raised an error");
 	});
 	if (stop !== null) throw new Error(`Python did not boot: ${stop.message}`);
 	return { output, image: process.image.bytes.fill(0, stack.low, stack.top) };

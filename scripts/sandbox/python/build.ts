@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { interpreterHash, pythonFileNames } from "../../../src/main/sandbox/python/python-engine.ts";
 import { rootDirectory } from "../../build-state.mjs";
 import { buildInterpreter } from "./boot.ts";
@@ -26,23 +26,28 @@ function readInput(name: keyof typeof inputHashes): Uint8Array {
 	return bytes;
 }
 
+/** For a file that depends on the pinned interpreter. */
+export const cachePathOf = (fileName: string): string => join(folderOf(interpreterHash), fileName);
+
+/** Several processes may build at once, and none may read a partial file. */
+export function writeIntoCache(path: string, bytes: Uint8Array): void {
+	mkdirSync(dirname(path), { recursive: true });
+	writeFileSync(`${path}.${process.pid}`, bytes);
+	renameSync(`${path}.${process.pid}`, path);
+}
+
 /** @returns the output's hash */
 function buildIntoCache(): string {
 	const built = buildInterpreter(readInput("pyodide.asm.wasm"), readInput("python_stdlib.zip"));
 	const hash = hashOf([built.module, built.library, built.image]);
-	mkdirSync(folderOf(hash), { recursive: true });
-	for (const part of ["module", "library", "image"] as const) {
-		// Several processes may build at once, and none may read a partial file.
-		const path = join(folderOf(hash), pythonFileNames[part]);
-		writeFileSync(`${path}.${process.pid}`, built[part]);
-		renameSync(`${path}.${process.pid}`, path);
-	}
+	for (const part of ["module", "library", "image"] as const)
+		writeIntoCache(join(folderOf(hash), pythonFileNames[part]), built[part]);
 	return hash;
 }
 
 /** Takes some seconds if the cache is empty. */
 export function readPythonFile(fileName: string): Uint8Array {
-	const path = join(folderOf(interpreterHash), fileName);
+	const path = cachePathOf(fileName);
 	const hash = existsSync(path) ? interpreterHash : buildIntoCache();
 	if (hash !== interpreterHash)
 		throw new Error(`The Python interpreter was built with the hash ${hash}, not the pinned one`);

@@ -5,7 +5,7 @@
  * Each input is one line of JSON, `[monoUs, wallUs, value]`, and sets the process's clocks. Between two inputs they
  * advance with its fuel and its sleeps. The first value is `["start", { seed, pid, ... }]`, and is passed to the hook
  * `sys.quorate_step`. The process reads each later input from descriptor 3. Each write to that descriptor is one effect,
- * except that `["sleep",MICROSECONDS]` ends the step.
+ * except that `["sleep",MICROSECONDS]`, with a whole number that is not negative, ends the step instead.
  */
 import type { SandboxStop } from "./sandbox-api.ts";
 
@@ -19,7 +19,7 @@ export type ProcessPause =
 	| { readonly kind: "sleep"; readonly durationUs: number }
 	/** The next step needs an input. */
 	| { readonly kind: "read" }
-	/** `stop` is null if the hook has returned. */
+	/** `stop` is null if the hook has returned. No step may follow. */
 	| { readonly kind: "end"; readonly stop: SandboxStop | null };
 
 export interface ProcessStep {

@@ -6,6 +6,7 @@ import { assert, QuorateError } from "../../shared/errors.ts";
 import type { PackedModule } from "../../shared/program/program.ts";
 import type { SandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { isPythonPath } from "../../shared/program/source-path.ts";
+import type { ProcessSandbox } from "./process-api.ts";
 import type { Sandbox, SandboxScript } from "./sandbox-api.ts";
 
 export interface OpenSandbox extends Sandbox {
@@ -34,11 +35,16 @@ export interface ModuleEngine {
 	open(module: PackedModule, options: SandboxOptions): OpenSandbox;
 }
 
+export interface ProcessEngine {
+	open(): ProcessSandbox;
+}
+
 /** The engines with which a node runs programs. Each is asked for only when a program needs it. */
 export interface SandboxEngines {
 	javascript(version: SandboxVersion): SandboxEngine;
 	python(): SandboxEngine;
 	module(): ModuleEngine;
+	process(): ProcessEngine;
 }
 
 let createModuleEngine: (() => ModuleEngine) | null = null;
@@ -57,6 +63,15 @@ let pythonEngine: SandboxEngine | null = null;
 export function installPythonEngine(create: () => SandboxEngine): void {
 	createPythonEngine = create;
 	pythonEngine = null;
+}
+
+let createProcessEngine: (() => ProcessEngine) | null = null;
+let processEngine: ProcessEngine | null = null;
+
+/** `create` is called when the thread opens its first Python process. */
+export function installProcessEngine(create: () => ProcessEngine): void {
+	createProcessEngine = create;
+	processEngine = null;
 }
 
 let createEngine: ((version: SandboxVersion) => SandboxEngine) | null = null;
@@ -86,6 +101,11 @@ export const installedEngines: SandboxEngines = {
 		assert(createModuleEngine !== null, "this thread's entry point installs a module engine");
 		moduleEngine ??= createModuleEngine();
 		return moduleEngine;
+	},
+	process() {
+		assert(createProcessEngine !== null, "this thread's entry point installs a process engine");
+		processEngine ??= createProcessEngine();
+		return processEngine;
 	},
 };
 
@@ -135,6 +155,12 @@ export function openSandbox(
 /** @throws SandboxFailure, also from the sandbox's methods */
 export function openModule(engines: SandboxEngines, module: PackedModule, options: SandboxOptions): OpenSandbox {
 	return guardSandbox(() => engines.module().open(module, options));
+}
+
+/** @throws SandboxFailure, also from the sandbox's methods */
+export function openProcess(engines: SandboxEngines): ProcessSandbox {
+	const sandbox = onHost(() => engines.process().open());
+	return { step: (input) => onHost(() => sandbox.step(input)), close: () => sandbox.close() };
 }
 
 function guardSandbox(open: () => OpenSandbox): OpenSandbox {

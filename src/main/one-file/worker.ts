@@ -1,5 +1,5 @@
 /** Entry of every worker of the one-file page. It becomes the lab service, or one of that service's threads. */
-import { installModuleEngine, installPythonEngine } from "../../core/sandbox/sandbox-engine.ts";
+import { installModuleEngine, installProcessEngine, installPythonEngine } from "../../core/sandbox/sandbox-engine.ts";
 import { installSandbox } from "../threads/install-sandbox.ts";
 import { disk } from "./memory-disk.ts";
 import { refuse } from "./node/left-out.ts";
@@ -41,6 +41,7 @@ async function start({ files, role }: WorkerStart): Promise<void> {
 	}
 	installSandbox();
 	installPythonEngine(() => refuse("run Python programs"));
+	installProcessEngine(() => refuse("run Python programs"));
 	installModuleEngine(() => refuse("run WebAssembly programs"));
 	installThreadHost({
 		route: routeMessage,

@@ -4,6 +4,7 @@ import {
 	installedEngines,
 	type ModuleEngine,
 	type OpenSandbox,
+	type ProcessEngine,
 	type SandboxEngine,
 	type SandboxEngines,
 } from "../../core/sandbox/sandbox-engine.ts";
@@ -25,6 +26,11 @@ export class MeteredEngines implements SandboxEngines {
 
 	module(): ModuleEngine {
 		return { open: (module, options) => this.#meter(installedEngines.module().open(module, options)) };
+	}
+
+	/** Only the programs of nodes are metered. */
+	process(): ProcessEngine {
+		return installedEngines.process();
 	}
 
 	#meter(sandbox: OpenSandbox): OpenSandbox {

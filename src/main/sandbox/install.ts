@@ -1,11 +1,18 @@
 /** Gives the kernel of this thread its sandbox engines. Nothing is read or compiled until a node runs a program. */
 
-import { installModuleEngine, installPythonEngine, installSandboxEngine } from "../../core/sandbox/sandbox-engine.ts";
+import {
+	installModuleEngine,
+	installProcessEngine,
+	installPythonEngine,
+	installSandboxEngine,
+} from "../../core/sandbox/sandbox-engine.ts";
 import type { SandboxVersion } from "../../shared/program/sandbox-version.ts";
 import { sandboxLimits } from "./limits.ts";
 import type { MemoryBudget } from "./memory-budget.ts";
 import { WasiEngine, type WasiEngineOptions } from "./module-engine.ts";
+import { PythonProcessEngine, readProcessImage } from "./process/process-engine.ts";
 import { PythonEngine, type PythonEngineOptions } from "./python/python-engine.ts";
+import type { PythonImage } from "./python/python-process.ts";
 import { QuickJsEngine } from "./quickjs-engine.ts";
 
 /** The instrumented module, beside the built entry files. It has not changed since version 2. */
@@ -13,6 +20,8 @@ export const quickJsFileName = (version: SandboxVersion): string => `quickjs-${M
 
 export interface EngineOptions extends Pick<WasiEngineOptions, "load">, Pick<PythonEngineOptions, "programs"> {
 	readonly memories: MemoryBudget;
+	/** Gets the image of Python processes from another thread. */
+	readonly borrowProcessImage?: () => PythonImage | null;
 }
 
 /** Finds a file of the build. */
@@ -25,9 +34,14 @@ export function createPythonEngine(locate: Locate, options: EngineOptions): Pyth
 	return new PythonEngine({ ...options, entry, readFile: (fileName) => readFile(locate(fileName)) });
 }
 
+export const loadProcessImage = (locate: Locate): PythonImage => readProcessImage((name) => readFile(locate(name)));
+
 export function installEngines(locate: Locate, options: EngineOptions): void {
 	installModuleEngine(() => new WasiEngine({ ...options, entry: locate("module-thread.js") }));
 	installPythonEngine(() => createPythonEngine(locate, options));
+	installProcessEngine(
+		() => new PythonProcessEngine(options.borrowProcessImage?.() ?? loadProcessImage(locate), options.memories),
+	);
 	// V8 shares the compiled code between the threads that load the same bytes.
 	installSandboxEngine((version) => {
 		const wasm = readFile(locate(quickJsFileName(version)));

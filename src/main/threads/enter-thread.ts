@@ -11,6 +11,7 @@ import { WindowBarrier } from "./nodes/window-barrier.ts";
 function serve(
 	{ barrierMemory, slotCount, slot, memory, sizes, plan, seed, modules, pythonPrograms }: NodeThreadJob,
 	services: ServiceSource,
+	loadSandbox: (() => void) | undefined,
 ): void {
 	for (const [hash, module] of modules) sharedModules.set(hash, module);
 	sharedPythonPrograms.push(...pythonPrograms);
@@ -18,12 +19,15 @@ function serve(
 		plan,
 		seed,
 		services,
+		loadSandbox,
 		barrier: new WindowBarrier(barrierMemory, slotCount),
 		slot,
 		memory: new ThreadMemory(memory, sizes),
 	}).serve();
 }
 
-export function enterThread(services: ServiceSource): void {
-	required(parentPort, "the port of a node thread").once("message", (job: NodeThreadJob) => serve(job, services));
+export function enterThread(services: ServiceSource, loadSandbox?: () => void): void {
+	required(parentPort, "the port of a node thread").once("message", (job: NodeThreadJob) =>
+		serve(job, services, loadSandbox),
+	);
 }

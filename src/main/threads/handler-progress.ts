@@ -25,6 +25,7 @@ export interface RunningHandler {
 export class HandlerProgress {
 	readonly memory: SharedArrayBuffer;
 	readonly #words: Int32Array;
+	#wasInside = 0;
 
 	constructor(memory: SharedArrayBuffer = new SharedArrayBuffer(wordCount * Int32Array.BYTES_PER_ELEMENT)) {
 		this.memory = memory;
@@ -44,6 +45,17 @@ export class HandlerProgress {
 
 	leave(): void {
 		Atomics.store(this.#words, insideWord, 0);
+	}
+
+	/** Hides the running handler, if there is one. */
+	pause(): void {
+		this.#wasInside = Atomics.exchange(this.#words, insideWord, 0);
+	}
+
+	/** To a reader, the handler has just started. */
+	resume(): void {
+		Atomics.add(this.#words, countWord, 1);
+		Atomics.store(this.#words, insideWord, this.#wasInside);
 	}
 
 	/** The running handler, or null. */

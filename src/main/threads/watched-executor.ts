@@ -11,6 +11,7 @@ import type { ThreadUsage } from "../../shared/thread-usage.ts";
 import { sampleCurrentThread } from "./current-thread.ts";
 import type { HandlerProgress } from "./handler-progress.ts";
 import { findProgramNodes } from "./program-nodes.ts";
+import { withUnwatchedProcesses } from "./unwatched-processes.ts";
 
 export class WatchedExecutor implements Executor {
 	readonly name = "inline";
@@ -22,6 +23,7 @@ export class WatchedExecutor implements Executor {
 	constructor(registry: ServiceRegistry, progress: HandlerProgress) {
 		this.#progress = progress;
 		this.#inner = new InlineExecutor(registry, {
+			sandbox: withUnwatchedProcesses(progress),
 			onHandlerStart: (node, step, atUs) => {
 				if (this.#programNodes.has(node)) progress.leave();
 				else progress.enter(node, this.#incarnations[node] as number, step, atUs);

@@ -28,8 +28,22 @@ const readStored = (): { readonly [version: string]: string } => JSON.parse(read
 /** The Python of version 3 has a hash of its own, because it joined that version after its release. */
 type Version = SandboxVersion | "python";
 
+/**
+ * Builds of the interpreter that count like an earlier one, whose fingerprints they therefore keep. List a build only if
+ * test/programs/sandbox/python-fuel.test.ts passes with it, unchanged.
+ */
+const equivalentInterpreters: { readonly [hash: string]: string } = {
+	// With time slices for processes, and that of 0.8.0.
+	"3e52e2b1d09b8de0956cea07b58e0beb7d414956efc5df025c4c5c835ed4b99f":
+		"824c348a9eec9841988ebe0e9059cfa3a57bf4aa5cd190fdf0ab416e0e424309",
+};
+
 const describePython = (version: SandboxVersion): string =>
-	JSON.stringify([interpreterHash, pythonLimits, pythonGuestCodeOf(version)]);
+	JSON.stringify([
+		equivalentInterpreters[interpreterHash] ?? interpreterHash,
+		pythonLimits,
+		pythonGuestCodeOf(version),
+	]);
 
 function fingerprintOf(version: Version): string {
 	if (version === "python") return createHash("sha256").update(describePython(pythonSandboxVersion)).digest("hex");

@@ -53,6 +53,7 @@ export class Tapes implements StateRecorder {
 	recording(engines: SandboxEngines): SandboxEngines {
 		return {
 			module: engines.module,
+			process: engines.process,
 			python: () => this.#recordingEngine(engines.python()),
 			javascript: (version) => this.#recordingEngine(engines.javascript(version)),
 		};

@@ -37,10 +37,11 @@ export function canProbe(plan: Plan): boolean {
 }
 
 function wrappedEngines({ wrap, isTraced = false }: Probe): SandboxEngines {
-	const { javascript, python, module } = engineContext.sandbox;
+	const { javascript, python, module, process } = engineContext.sandbox;
 	const wrapping = (engine: SandboxEngine): SandboxEngine => ({ open: (...args) => wrap(engine.open(...args)) });
 	return {
 		module,
+		process,
 		python: (...args) => wrapping(python(...args)),
 		javascript: (version) =>
 			wrapping({

@@ -7,7 +7,7 @@ import { type MemoryBudget, type MemorySlot, sandboxFullError } from "../memory-
 import { GuestMemory } from "../wasi/guest-memory.ts";
 import { accessorsOf, type CounterAccessors } from "../wasm/metered-instance.ts";
 import { pageBytes } from "../wasm/module-limits.ts";
-import { type CompiledModule, type ModuleMemory, webAssembly } from "../wasm/web-assembly.ts";
+import { type CompiledModule, type ModuleMemory, type WebAssemblyApi, webAssembly } from "../wasm/web-assembly.ts";
 import { bindImports, type PythonSystem } from "./python-imports.ts";
 
 /** The functions of CPython and its C library that the engine calls. */
@@ -38,6 +38,12 @@ const headroomBytes = 1_048_576;
 
 const memoryBytesFor = (heapEnd: number): number => Math.ceil((heapEnd + headroomBytes) / pageBytes) * pageBytes;
 
+/** For an instance whose calls can be suspended. */
+export interface InstanceOptions {
+	readonly api?: WebAssemblyApi;
+	readonly wrapRefuel?: (refuel: () => void) => object;
+}
+
 export class PythonInstance {
 	readonly exports: Exports;
 	readonly memory: GuestMemory;
@@ -47,16 +53,23 @@ export class PythonInstance {
 	readonly stackTop: number;
 	/** Receives the calls of the imports. */
 	system: PythonSystem | undefined;
+	readonly #api: WebAssemblyApi;
 
 	/** @throws RangeError if the process has no address space left */
-	constructor(module: CompiledModule) {
-		const host = bindImports(() => required(this.system, "the user of an interpreter"));
-		this.exports = new webAssembly.Instance(module, { host }).exports as Exports;
+	constructor(module: CompiledModule, { api = webAssembly, wrapRefuel = (refuel) => refuel }: InstanceOptions = {}) {
+		const systemOf = (): PythonSystem => required(this.system, "the user of an interpreter");
+		const host = { ...bindImports(systemOf), refuel: wrapRefuel(() => systemOf().refuel()) };
+		this.#api = api;
+		this.exports = new api.Instance(module, { host }).exports as Exports;
 		this.memory = new GuestMemory(this.exports.memory);
 		this.fuel = accessorsOf(this.exports.fuel);
 		this.frameBytesLeft = accessorsOf(this.exports.frameBytesLeft);
 		this.stackPointer = accessorsOf(this.exports.__stack_pointer);
 		this.stackTop = this.stackPointer.get();
+	}
+
+	isTrap(error: unknown): boolean {
+		return error instanceof this.#api.RuntimeError;
 	}
 
 	/** @throws RangeError if this computer has no memory left */

@@ -9,7 +9,7 @@ export interface ModuleMemory {
 	grow(pageCount: number): void;
 }
 
-interface WebAssemblyApi {
+export interface WebAssemblyApi {
 	readonly validate: (bytes: Uint8Array) => boolean;
 	readonly Module: new (bytes: Uint8Array) => CompiledModule;
 	readonly Memory: new (pages: { readonly initial: number; readonly maximum: number }) => ModuleMemory;

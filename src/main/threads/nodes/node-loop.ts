@@ -9,11 +9,11 @@
 import type { ServiceSource } from "../../../core/node-api.ts";
 import { NodeRuntime } from "../../../core/node-runtime.ts";
 import { RingReceiver, RingSender } from "../../../core/ring-channel.ts";
-import { installedEngines } from "../../../core/sandbox/sandbox-engine.ts";
 import { ByteArena } from "../../../shared/encoding/byte-range.ts";
 import { assert } from "../../../shared/errors.ts";
 import type { ProgramPlan } from "../../../shared/plan/plan.ts";
 import { sampleCurrentThread } from "../current-thread.ts";
+import { withUnwatchedProcesses } from "../unwatched-processes.ts";
 import {
 	encodeInspection,
 	encodeRecords,
@@ -34,6 +34,8 @@ export interface NodeLoopOptions {
 	readonly plan: ProgramPlan;
 	readonly seed: number;
 	readonly services: ServiceSource;
+	/** Installs the sandbox engines, if the thread has not done so yet. */
+	readonly loadSandbox?: (() => void) | undefined;
 	readonly barrier: WindowBarrier;
 	readonly slot: number;
 	readonly memory: ThreadMemory;
@@ -114,11 +116,12 @@ export class NodeLoop {
 
 	#boot(): void {
 		assert(this.#runtime === null, "a thread lives for one incarnation");
-		const { plan, seed, services } = this.#options;
+		const { plan, seed, services, memory, loadSandbox } = this.#options;
 		const boot = readBoot(this.#inbox);
 		// Load the code before the first handler, in which a file error would count as a failure of the node.
 		for (const { service } of plan.nodes[boot.node]?.services ?? []) services.get(service);
-		const runtime = new NodeRuntime({ plan, seed, services, sandbox: installedEngines, boot });
+		const sandbox = withUnwatchedProcesses(memory, loadSandbox);
+		const runtime = new NodeRuntime({ plan, seed, services, sandbox, boot });
 		runtime.onHandlerStart = (step, atUs) => this.#startHandler(runtime, step, atUs);
 		this.#runtime = runtime;
 	}

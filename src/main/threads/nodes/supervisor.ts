@@ -13,6 +13,7 @@ import type { ProgramPlan } from "../../../shared/plan/plan.ts";
 import { isPythonPath } from "../../../shared/program/source-path.ts";
 import type { LoadedModule } from "../../sandbox/load-module.ts";
 import type { LoadedProgram } from "../../sandbox/python/python-engine.ts";
+import type { PythonImage } from "../../sandbox/python/python-process.ts";
 import { StandbyWorker } from "../standby-worker.ts";
 import { NodeProgram } from "./node-program.ts";
 import { nodeHeapMbDefault, type RingSizes, ThreadMemory, threadStates } from "./thread-memory.ts";
@@ -33,13 +34,18 @@ export interface RunSetup {
 	readonly seed: number;
 }
 
-/** The only message to a node thread. */
+/** The first message to a node thread. */
 export interface NodeThreadJob extends RunSetup {
 	readonly slot: number;
 	readonly memory: SharedArrayBuffer;
 	/** The plan's WebAssembly programs, by hash. */
 	readonly modules: ReadonlyMap<string, LoadedModule>;
 	readonly pythonPrograms: readonly LoadedProgram[];
+}
+
+/** A node thread asks for the image of Python processes. The answer is a message, and then a 1 in this word. */
+export interface ImageRequest {
+	readonly isAnswered: Int32Array;
 }
 
 export type SupervisorCommand =
@@ -109,6 +115,7 @@ export class ThreadSupervisor {
 	readonly #threads = new Map<number, SupervisedThread>();
 	#run: (OpenCommand & { readonly programs: SharedPrograms; readonly barrier: WindowBarrier }) | null = null;
 	#createdCount = 0;
+	#processImage: PythonImage | null = null;
 
 	constructor(data: NodeThreadData) {
 		this.#data = data;
@@ -169,6 +176,7 @@ export class ThreadSupervisor {
 		const thread: SupervisedThread = { worker, memory: new ThreadMemory(memory, setup.sizes) };
 		this.#threads.set(id, thread);
 		let exitState: number = threadStates.exited;
+		worker.on("message", (request: ImageRequest) => this.#lendProcessImage(worker, request));
 		worker.on("error", (error: Error & { readonly code?: string }) => {
 			exitState = error.code === "ERR_WORKER_OUT_OF_MEMORY" ? threadStates.outOfMemory : threadStates.failed;
 			if (exitState === threadStates.failed) reports.postMessage(describeThreadError(id, error));
@@ -178,6 +186,18 @@ export class ThreadSupervisor {
 			thread.memory.state = exitState;
 			barrier.signalKernel();
 		});
+	}
+
+	/** Loaded at the first request, so that a run without Python pays nothing. */
+	#lendProcessImage(worker: Worker, { isAnswered }: ImageRequest): void {
+		try {
+			this.#processImage ??= this.#program.sandboxPart().loadProcesses();
+		} catch {
+			// The node loads the image again, and reports the error as under any executor.
+		}
+		worker.postMessage(this.#processImage);
+		Atomics.store(isAnswered, 0, 1);
+		Atomics.notify(isAnswered, 0);
 	}
 
 	#terminateLater(id: number): void {

@@ -21,6 +21,8 @@ const completedWord = 32;
 const threadIdWord = 33;
 const hasCpuTimeWord = 34;
 const cpuTimeWord = 35;
+/** Counts each pause and each resumption of the watchdog, so it is odd during a pause. */
+const pausesWord = 37;
 /** Checkpoints taken at the start of a handler: one cache line for even steps, one for odd. */
 const checkpointsWord = 48;
 const checkpointWords = 16;
@@ -93,6 +95,23 @@ export class ThreadMemory {
 	/** Compare-and-exchange. Returns false if the other side changed the word first. */
 	moveProgress(from: number, to: number): boolean {
 		return Atomics.compareExchange(this.#words, progressWord, from, to) === from;
+	}
+
+	/** Node side: takes the running handler out of the watchdog's view. */
+	pause(): void {
+		Atomics.add(this.#words, pausesWord, 1);
+	}
+
+	resume(): void {
+		Atomics.add(this.#words, pausesWord, 1);
+	}
+
+	get pauseMark(): number {
+		return Atomics.load(this.#words, pausesWord);
+	}
+
+	get isPaused(): boolean {
+		return (this.pauseMark & 1) === 1;
 	}
 
 	/** Number of requests that the node has not completed. */

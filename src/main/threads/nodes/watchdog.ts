@@ -42,9 +42,9 @@ export class Watchdog {
 	 */
 	poll(waiting: readonly ThreadMemory[]): boolean {
 		const snapshot = waiting
-			.map(({ progress, state, pendingRequests }) => `${progress}/${state}/${pendingRequests}`)
+			.map(({ progress, state, pendingRequests, pauseMark }) => `${progress}/${state}/${pendingRequests}/${pauseMark}`)
 			.join();
-		if (snapshot !== this.#snapshot) {
+		if (snapshot !== this.#snapshot || waiting.some(({ isPaused }) => isPaused)) {
 			this.#snapshot = snapshot;
 			this.#stalledMs = 0;
 			return false;

@@ -1,0 +1,95 @@
+/**
+ * The Python processes of one thread. All start from one image, which the build has made. Each gets an instance of its
+ * own while those are plentiful, and otherwise takes turns with others, which changes only the speed.
+ */
+import type { ProcessSandbox, ProcessStep } from "../../../core/sandbox/process-api.ts";
+import type { ProcessEngine } from "../../../core/sandbox/sandbox-engine.ts";
+import { assert } from "../../../shared/errors.ts";
+import { type MemoryBudget, type MemorySlot, sandboxFullError, unlimitedMemories } from "../memory-budget.ts";
+import { type ReadFile, readImage } from "../python/python-engine.ts";
+import type { PythonImage } from "../python/python-process.ts";
+import { Realm } from "./realm.ts";
+import { SharedInstance } from "./shared-instance.ts";
+import { SlicedProcess } from "./sliced-process.ts";
+
+/** The output of scripts/sandbox/python/process-image.ts, beside the built entry files. */
+export const processImageName = "python-process.image";
+
+export const readProcessImage = (readFile: ReadFile): PythonImage => readImage(readFile, processImageName);
+
+const instancesMax = 32;
+/** An instance whose memory has grown by more is replaced after its use, because a memory never shrinks. */
+const pooledGrowthBytesMax = 16 * 1_048_576;
+
+export class PythonProcessEngine implements ProcessEngine {
+	readonly #image: PythonImage;
+	readonly #memories: MemoryBudget;
+	readonly #realm = new Realm();
+	readonly #instances = new Set<SharedInstance>();
+	/** Only garbage collection frees the memory of a dropped instance. */
+	readonly #collected = new FinalizationRegistry<MemorySlot>((slot) => slot.release());
+
+	constructor(image: PythonImage, memories: MemoryBudget = unlimitedMemories) {
+		this.#image = image;
+		this.#memories = memories;
+	}
+
+	open(): ProcessSandbox {
+		let running: { readonly process: SlicedProcess; readonly shared: SharedInstance } | null = null;
+		let isClosed = false;
+		const close = (): void => {
+			running?.process.close();
+			if (running !== null) this.#replaceIfGrown(running.shared);
+			running = null;
+			isClosed = true;
+		};
+		const step = (input: string | null): ProcessStep => {
+			assert(!isClosed, "a process that has ended takes no steps");
+			if (running === null) {
+				assert(input !== null, "the first input of a process is its start");
+				const shared = this.#chooseInstance();
+				running = { shared, process: new SlicedProcess({ image: this.#image, realm: this.#realm, shared }, input) };
+			}
+			const result = running.process.step(input);
+			if (result.pause.kind === "end") close();
+			return result;
+		};
+		return { step, close };
+	}
+
+	/** @throws QuorateError `sandbox-full` if the thread has no instance and cannot get one */
+	#chooseInstance(): SharedInstance {
+		const [emptiest] = [...this.#instances].sort((left, right) => left.tenantCount - right.tenantCount);
+		if (emptiest?.tenantCount === 0) return emptiest;
+		const chosen = emptiest === undefined ? this.#create(this.#memories.take()) : (this.#createSpare() ?? emptiest);
+		if (chosen === null) throw sandboxFullError();
+		return chosen;
+	}
+
+	#replaceIfGrown(shared: SharedInstance): void {
+		const growthBytes = shared.instance.memory.size - this.#image.bytes.length;
+		if (shared.tenantCount > 0 || growthBytes <= pooledGrowthBytesMax) return;
+		this.#instances.delete(shared);
+		if (this.#createSpare() === null) this.#instances.add(shared);
+	}
+
+	#createSpare(): SharedInstance | null {
+		const slot = this.#instances.size < instancesMax ? this.#memories.takeSpare() : null;
+		return slot === null ? null : this.#create(slot);
+	}
+
+	/** Null if V8 refuses a memory. */
+	#create(slot: MemorySlot): SharedInstance | null {
+		try {
+			const shared = new SharedInstance(this.#image, this.#realm);
+			this.#collected.register(shared.instance, slot);
+			this.#instances.add(shared);
+			return shared;
+		} catch (error) {
+			slot.release();
+			// The error is the realm's, so `instanceof` would miss it.
+			if ((error as Error).name === "RangeError") return null;
+			throw error;
+		}
+	}
+}
