@@ -4,8 +4,9 @@ import { count, emptyObject, type Infer, labId, list, runId, text, ticket, z } f
 import { settingCodes, uselessEntryCodes } from "../../shared/lab/problem-cause.ts";
 import type { ServiceNeeds } from "../../shared/lab/service-needs.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
+import { attachmentCountMax } from "../../shared/plan/attachments.ts";
 import type { SourceFiles } from "../../shared/program/attached-files.ts";
-import { findPathProblem, isWasmPath, programLimits } from "../../shared/program/source-path.ts";
+import { isLabFilePath, isPackedPath, programLimits } from "../../shared/program/source-path.ts";
 import { isWasmText } from "../../shared/program/wasm-text.ts";
 import { textEncodings } from "../../shared/text/text-decoding.ts";
 import { exampleKinds } from "../lesson-editor/examples.ts";
@@ -43,22 +44,23 @@ const labOrigin = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("run"), runId }),
 ]);
 
-const programPath = text(programLimits.pathChars).refine((path) => findPathProblem(path) === undefined);
+const labFilesMax = programLimits.files + attachmentCountMax;
+const programPath = text(programLimits.pathChars).refine(isLabFilePath);
 const programFileOf = (charsMax: number) =>
 	z
 		.strictObject({
 			path: programPath,
-			/** With line feeds only. For a WebAssembly module, a reference (program/module-references.ts). */
+			/** With line feeds only. For a WebAssembly module or an attachment, a reference (program/module-references.ts). */
 			text: text(charsMax),
 			/** Of the file on disk that the text is based on, whatever its encoding and line ends. Null for a new file. */
 			version: fileVersion.nullable(),
 		})
-		.refine(({ path, text }) => !isWasmPath(path) || isWasmText(text));
+		.refine(({ path, text }) => !isPackedPath(path) || isWasmText(text));
 const sourceCharsMax = 2 * programLimits.chars + 2;
 const programFile = programFileOf(sourceCharsMax);
 export type ProgramFile = Infer<typeof programFile>;
 /** Leaves room for edited files that the lab no longer uses. */
-export const programFilesOf = (charsMax: number) => list(programFileOf(charsMax), 4 * programLimits.files);
+export const programFilesOf = (charsMax: number) => list(programFileOf(charsMax), 4 * labFilesMax);
 const programFiles = programFilesOf(sourceCharsMax);
 
 export const labDocument = z.strictObject({
@@ -182,13 +184,13 @@ export const editorCalls = {
 			programs: z
 				.strictObject({
 					/** The files that the lab runs or imports. */
-					used: list(programPath, programLimits.files),
+					used: list(programPath, labFilesMax),
 					/** The programs that the lab names and that do not exist. */
 					missing: list(programPath, 1_000),
 					/** The names that the programs measure. Absent if the lab has errors. */
 					measures: list(text(200), 10_000).optional(),
 					/** The disk's version of the used files and of the request's. */
-					saved: list(programFile, 5 * programLimits.files),
+					saved: list(programFile, 5 * labFilesMax),
 				})
 				.optional(),
 		}),
@@ -231,8 +233,12 @@ export const editorCalls = {
 	/** The commands that users gave in a run and that took effect, as scenario lines such as `6.25s crash web-3`. */
 	"editor.scenario": {
 		request: z.strictObject({ runId }),
-		/** `hasSkips`: the run skipped faults, which a scenario cannot do. */
-		reply: z.strictObject({ lines: list(text(65_536), 100_000), hasSkips: z.boolean().optional() }),
+		/** `hasSkips`: the run skipped faults, which a scenario cannot do. `files`: attachments that the lab lacks. */
+		reply: z.strictObject({
+			lines: list(text(65_536), 100_000),
+			hasSkips: z.boolean().optional(),
+			files: programFiles.optional(),
+		}),
 	},
 
 	/** Newest first. */

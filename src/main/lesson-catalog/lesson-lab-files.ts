@@ -27,7 +27,7 @@ import { QuorateError } from "../../shared/errors.ts";
 import { findProgramEntries } from "../../shared/lab/program-references.ts";
 import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts";
 import { programLanguages } from "../../shared/program/language.ts";
-import { isWasmPath } from "../../shared/program/source-path.ts";
+import { diskPathOf, isAttachmentPath, isPackedPath, isWasmPath } from "../../shared/program/source-path.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
 import { listEntries } from "../catalog/catalog-folders.ts";
 import { lstatIfExists } from "../files/stat.ts";
@@ -51,6 +51,15 @@ function checkLab(text: string, fileName: string): string {
 			`${fileName} runs ${module}, but a lesson cannot contain a WebAssembly module`,
 			{
 				advice: "Use a JavaScript, TypeScript or Python program, or hand the lab out as a folder.",
+			},
+		);
+	const attachment = [...detachFiles(text).files.keys()].find(isAttachmentPath);
+	if (attachment !== undefined)
+		throw new QuorateError(
+			"lab-invalid",
+			`${fileName} uses ${diskPathOf(attachment)}, but a lesson cannot contain attachments`,
+			{
+				advice: "Hand the lab out as a folder.",
 			},
 		);
 	if (text.length <= lessonLimits.labChars) return text;
@@ -161,7 +170,7 @@ export function attachPickedPrograms(picked: LabFiles, lessonText: string): LabF
 	const texts = new Map(Object.entries(picked));
 	const attach = (labText: string): string => {
 		const { files } = collectProgramFiles(labText, (path) =>
-			isWasmPath(path) ? undefined : (texts.get(path) ?? texts.get(baseNameOf(path))),
+			isPackedPath(path) ? undefined : (texts.get(path) ?? texts.get(baseNameOf(path))),
 		);
 		const paths = [...files.keys()];
 		const namesakes = paths.filter(

@@ -6,7 +6,7 @@ import { reopenTask, type TaskFiles } from "../../application/design-task/saved-
 import type { ServiceRegistry } from "../../core/node-api.ts";
 import { buildDesignLab } from "../../engine/design-test/design-lab.ts";
 import type { LabText } from "../../engine/run/lab-text.ts";
-import { recoverOverrides } from "../../engine/run/recover-overrides.ts";
+import { recoverOverrides, withAttachmentNames } from "../../engine/run/recover-overrides.ts";
 import { prepareSearch } from "../../engine/search/search-setup.ts";
 import { prepareSweep } from "../../engine/sweep/sweep-setup.ts";
 import { type FailedRun, findDesignRemedies } from "../../engine/why/design-remedies.ts";
@@ -79,7 +79,7 @@ export function createLabQueries(registry: ServiceRegistry, summaries: FileSumma
 				variant,
 				parameters: { ...parameters },
 				untilUs,
-				story: [...story],
+				story: [...withAttachmentNames(story, plan, labText)],
 				...(freePlay && { freePlay }),
 				...(withoutScenario && { withoutScenario }),
 				...(invariants && { invariants }),

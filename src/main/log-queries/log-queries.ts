@@ -4,13 +4,15 @@ import type { CallName, CallReply, CallRequest } from "../../application/contrac
 import { pageBytesMax } from "../../application/contract/views.ts";
 import { toHex } from "../../core/digest.ts";
 import type { ServiceRegistry } from "../../core/node-api.ts";
-import { addedCommandLines } from "../../engine/run/recover-overrides.ts";
+import { addedCommandLines, withAttachmentNames } from "../../engine/run/recover-overrides.ts";
 import type { SavedRun } from "../../engine/why/saved-run.ts";
 import { serviceTables } from "../../os/registry.ts";
 import { scenarioLine, withRestGroup } from "../../shared/command/command-grammar.ts";
 import { isSkipLine } from "../../shared/command/descriptors/skip.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { ScenarioAttachments } from "../../shared/lab/scenario-attachments.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
+import { detachFiles } from "../../shared/program/attached-files.ts";
 import { explainShownRun, type ShownQuestion, shownRunOf } from "../batch/why/shown-failures.ts";
 import { SeriesFold } from "../export/series.ts";
 import { externalCommands } from "../run/external-commands.ts";
@@ -254,9 +256,15 @@ export function createLogQueries({ logs, registry, sliceEvents }: LogQueryDepend
 			}),
 		scenario: async ({ location, plan, labText }: InLog & { readonly plan: Plan; readonly labText: string }, hooks) => {
 			const commands = await manualCommands(scanContext(location, hooks));
-			const given = commands.filter(({ line }) => !isSkipLine(line)).map((command) => withRestGroup(command, plan));
-			const lines = [...addedCommandLines(serviceTables, plan, labText), ...given.map(scenarioLine)];
-			return { lines, ...(given.length < commands.length && { hasSkips: true }) };
+			const attachments = new ScenarioAttachments(detachFiles(labText).files, plan);
+			// A `save` that only asked for its file would now get one.
+			const given = commands.filter(({ line }) => !isSkipLine(line) && !attachments.lacksFile(line));
+			const files = attachments.adopt(given);
+			const lines = [
+				...withAttachmentNames(addedCommandLines(serviceTables, plan, labText), plan, labText),
+				...given.map(({ atUs, line }) => scenarioLine(withRestGroup({ atUs, line: attachments.unbind(line) }, plan))),
+			];
+			return { lines, files, ...(commands.some(({ line }) => isSkipLine(line)) && { hasSkips: true }) };
 		},
 		/** The input of `causes`, or why there is none. */
 		shownRun: ({ location, question }: InLog & { readonly question: ShownQuestion }) =>

@@ -41,6 +41,8 @@ export class OpenLogs {
 	/** Most recently used first. */
 	#files: OpenFile[] = [];
 	#indexes: LogIndexes[] = [];
+	/** By path. A file is opened again when it gets an attachment, and its indexes see the new one through their plan. */
+	readonly #attachments = new Map<string, Map<string, Uint8Array>>();
 
 	constructor(registry: ServiceRegistry) {
 		this.#registry = registry;
@@ -116,13 +118,21 @@ export class OpenLogs {
 	}
 
 	#openFile(path: string, salvage: boolean): OpenFile {
+		const isUsed = (used: string): boolean =>
+			this.#files.some((file) => file.path === used) || this.#indexes.some(({ key }) => key.endsWith(` ${used}`));
+		for (const known of this.#attachments.keys()) if (!isUsed(known)) this.#attachments.delete(known);
+		const attachments = this.#attachments.get(path) ?? new Map<string, Uint8Array>();
+		this.#attachments.set(path, attachments);
 		return {
 			path,
 			salvage,
 			session: openSession(path, {
 				damaged: salvage ? "prefix" : "refuse",
 				depth: "structure",
-				completePlan,
+				completePlan(plan, labText) {
+					for (const [id, bytes] of plan.attachments ?? []) attachments.set(id, bytes);
+					return { ...completePlan(plan, labText), attachments };
+				},
 			}),
 		};
 	}

@@ -11,7 +11,7 @@ import { attachFiles } from "../../shared/program/attached-files.ts";
 import { measuresOf } from "../../shared/program/measures.ts";
 import { mapFileModules, toReference } from "../../shared/program/module-references.ts";
 import type { FindSource } from "../../shared/program/resolve-import.ts";
-import { isWasmPath, normaliseSource } from "../../shared/program/source-path.ts";
+import { isPackedPath, normaliseSource } from "../../shared/program/source-path.ts";
 import { parseWasmText } from "../../shared/program/wasm-text.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { collectProgramFiles, findOnDisk } from "./program-files.ts";
@@ -25,7 +25,7 @@ export type EditorCheck = Omit<CallRequest<"editor.check">, "place"> & {
 
 /** Independent of the encoding and the line ends, and of how a module is packed. */
 export const sourceVersion = ({ path, text }: Pick<ProgramFile, "path" | "text">): string =>
-	isWasmPath(path) ? parseWasmText(text).sha256 : sha256Hex(normaliseSource(text));
+	isPackedPath(path) ? parseWasmText(text).sha256 : sha256Hex(normaliseSource(text));
 
 const isMissingFile = ({ cause }: LabProblem): boolean =>
 	cause?.code === "program-not-found" || cause?.code === "import-not-found";
@@ -68,11 +68,11 @@ export function checkEditedLab(
 			variant: problem.variant.slice(0, 1_024),
 		}));
 	const entries = findProgramEntries(text);
-	if (entries.length + unsaved.length === 0) return { problems };
+	if (entries.length + unsaved.length + files.size === 0) return { problems };
 	const saved = [...new Set([...files.keys(), ...unsaved.map(({ path }) => path)])].flatMap((path) => {
 		const source = findSaved(path, "");
 		if (typeof source !== "string") return [];
-		const file = { path, text: isWasmPath(path) ? source : normaliseSource(source) };
+		const file = { path, text: isPackedPath(path) ? source : normaliseSource(source) };
 		return [{ ...file, version: sourceVersion(file) }];
 	});
 	const missing = entries.filter((entry) => find(entry, "") === undefined);

@@ -2,13 +2,22 @@
  * Reads the source files of programs from disk. A lab may come from a stranger and its session may go back to one, so
  * only imported files are read, and only regular files that really are inside the program's folder.
  */
+
 import { readdirSync, realpathSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { basename, dirname, join, posix, relative, sep } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
+import { findAttachmentPaths } from "../../shared/lab/attachment-references.ts";
 import type { ProblemContent } from "../../shared/lab/problem-cause.ts";
 import { findProgramEntries, parseProgramReference, unusableProgram } from "../../shared/lab/program-references.ts";
+import {
+	areWithinLimits,
+	attachmentBytesMax,
+	attachmentLimitsText,
+	requireAttachmentSize,
+} from "../../shared/plan/attachments.ts";
 import { attachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
+import { toAttachmentText } from "../../shared/program/attachment-files.ts";
 import {
 	bundleProgram,
 	findExceededLimit,
@@ -19,8 +28,10 @@ import {
 } from "../../shared/program/bundle.ts";
 import { caseRefusal, type FindSource, type Refusal } from "../../shared/program/resolve-import.ts";
 import {
+	diskPathOf,
 	findPathProblem,
 	folderOf,
+	isAttachmentPath,
 	isEntryPath,
 	isJsonPath,
 	isPythonPath,
@@ -29,9 +40,11 @@ import {
 	programLimits,
 } from "../../shared/program/source-path.ts";
 import { stripTypes } from "../../shared/program/transform-module.ts";
+import { parseWasmText } from "../../shared/program/wasm-text.ts";
+import { sha256Hex } from "../files/hash.ts";
 import { joinLocalWords } from "../files/local-shell.ts";
 import { statIfExists } from "../files/stat.ts";
-import { readTextFile } from "../files/text-file.ts";
+import { readBytes, readTextFile } from "../files/text-file.ts";
 import { adviseOnFile, readWasmFile } from "./wasm-files.ts";
 
 /** UTF-16 takes two bytes for a character. */
@@ -69,6 +82,24 @@ function locateFile(
 	return actual.join("/").normalize("NFC") === path ? join(root, ...actual) : caseRefusal(actual.join("/"));
 }
 
+function readAttachmentFile(root: string, realFile: string, fileName: string): ReturnType<FindSource> {
+	const stat = statIfExists(realFile);
+	if (stat === undefined || stat.isDirectory()) return undefined;
+	if (!stat.isFile()) return { refusal: "it is not a regular file" };
+	if (isSharedFolder(root))
+		return {
+			refusal: `files in ${basename(root)} may be private; move the lab and its files to a folder of their own`,
+		};
+	try {
+		requireAttachmentSize("it", stat.size);
+		const bytes = readBytes(realFile, { fileName, bytesMax: attachmentBytesMax });
+		return toAttachmentText(sha256Hex(bytes), bytes);
+	} catch (error) {
+		if (!(error instanceof QuorateError)) throw error;
+		return { refusal: error.message };
+	}
+}
+
 function readSource(
 	root: string,
 	file: string,
@@ -82,6 +113,8 @@ function readSource(
 		!target.startsWith("../") &&
 		join(root, target).normalize("NFC") === realFile.normalize("NFC");
 	if (!isInside) return { refusal: "it is a link that leaves the program's folder" };
+	if (isAttachmentPath(path))
+		return target === diskPathOf(path) ? readAttachmentFile(root, realFile, target) : { refusal: "it is a link" };
 	const isSameKind = [isJsonPath, isPythonPath, isWasmPath].every((isKind) => isKind(target) === isKind(path));
 	if (findPathProblem(target) !== undefined || !isSameKind) return { refusal: "it is a link to another kind of file" };
 	const stat = statIfExists(realFile);
@@ -116,7 +149,7 @@ export function findOnDisk(folder: string): FindSource {
 	return (path, programFolder) => {
 		const key = `${programFolder}\0${path}`;
 		if (!results.has(key)) {
-			const file = locateFile(root, path, listFolder);
+			const file = locateFile(root, diskPathOf(path), listFolder);
 			results.set(key, typeof file === "string" ? readSource(root, file, { path, programFolder }) : file);
 		}
 		return results.get(key);
@@ -132,7 +165,22 @@ export interface CollectedFiles {
 	readonly refusals: readonly ProblemContent[];
 }
 
-/** The files of the programs that a lab can run, as far as they exist. */
+function collectAttachments(labText: string, find: FindSource): CollectedFiles {
+	const files = new Map<string, string>();
+	const refusals: ProblemContent[] = [];
+	const sizes: number[] = [];
+	for (const path of findAttachmentPaths(labText)) {
+		const source = find(path, "");
+		if (typeof source === "object") refusals.push({ message: `cannot use ${diskPathOf(path)}: ${source.refusal}` });
+		if (typeof source !== "string") continue;
+		files.set(path, source);
+		sizes.push(Buffer.byteLength(parseWasmText(source).data, "base64"));
+		if (!areWithinLimits(sizes)) return { files: new Map(), refusals: [{ message: `a lab ${attachmentLimitsText}` }] };
+	}
+	return { files, refusals };
+}
+
+/** The files of the programs that a lab can run, and the attachments of its scenario, as far as they exist. */
 export function collectProgramFiles(labText: string, find: FindSource): CollectedFiles {
 	const files = new Map<string, string>();
 	const refusals: ProblemContent[] = [];
@@ -149,7 +197,11 @@ export function collectProgramFiles(labText: string, find: FindSource): Collecte
 	}
 	// Several programs can import the same refused file.
 	const distinct = new Map(refusals.map((refusal) => [refusal.message, refusal]));
-	return { files, refusals: [...distinct.values()] };
+	const attachments = collectAttachments(labText, find);
+	return {
+		files: new Map([...files, ...attachments.files]),
+		refusals: [...distinct.values(), ...attachments.refusals],
+	};
 }
 
 /**
@@ -166,7 +218,7 @@ export function attachProgramFiles(
 ): string {
 	let find: FindSource | undefined;
 	const { files, refusals } = collectProgramFiles(labText, (path, programFolder) => {
-		beforeLookup?.(join(dirname(labPath), path));
+		beforeLookup?.(join(dirname(labPath), diskPathOf(path)));
 		find ??= findOnDisk(dirname(labPath));
 		return find(path, programFolder);
 	});

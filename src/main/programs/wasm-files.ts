@@ -3,13 +3,14 @@
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { LRUCache } from "lru-cache";
+import { unpackAttachment } from "../../shared/program/attachment-files.ts";
 import {
 	adviseOnProgram,
 	goBuildCommand,
 	type UnsupportedProgramAdvice,
 } from "../../shared/program/other-languages.ts";
 import type { Refusal } from "../../shared/program/resolve-import.ts";
-import { isWasmPath, programLimits, wasmBytesMax } from "../../shared/program/source-path.ts";
+import { isAttachmentPath, isWasmPath, programLimits, wasmBytesMax } from "../../shared/program/source-path.ts";
 import { parseWasmText, toWasmText } from "../../shared/program/wasm-text.ts";
 import { encodeSource } from "../../shared/text/python-encoding.ts";
 import { sha256Hex } from "../files/hash.ts";
@@ -79,5 +80,7 @@ export function readWasmFile(path: string, fileName: string): string | Refusal {
 }
 
 /** The content of a lab's file on disk. @throws QuorateError `lab-invalid` for a damaged module */
-export const programFileBytes = ({ path, text }: { readonly path: string; readonly text: string }): Uint8Array =>
-	isWasmPath(path) ? unpackModule(parseWasmText(text)) : encodeSource(text, path);
+export function programFileBytes({ path, text }: { readonly path: string; readonly text: string }): Uint8Array {
+	if (isAttachmentPath(path)) return unpackAttachment(parseWasmText(text));
+	return isWasmPath(path) ? unpackModule(parseWasmText(text)) : encodeSource(text, path);
+}

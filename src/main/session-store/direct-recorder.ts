@@ -1,9 +1,15 @@
 /** Recorder that writes synchronously on the kernel's thread. */
 
-import type { NoteChange, RecordedCommand } from "../../application/session/session.ts";
+import type { NoteChange } from "../../application/session/session.ts";
 import type { LogBlock } from "../../core/log-sink.ts";
 import type { QuorateError } from "../../shared/errors.ts";
-import { BlockSelector, type RecordingEnd, type RecordingTarget, type SessionRecorder } from "./recording.ts";
+import {
+	BlockSelector,
+	type CommandToRecord,
+	type RecordingEnd,
+	type RecordingTarget,
+	type SessionRecorder,
+} from "./recording.ts";
 import { asQuorateError, RecordingJob } from "./recording-job.ts";
 
 export class DirectRecorder implements SessionRecorder {
@@ -41,7 +47,7 @@ export class DirectRecorder implements SessionRecorder {
 		this.#try(() => this.#job.block(this.#selector.input(block, this.#selector.select(block))));
 	}
 
-	onCommand(command: RecordedCommand): void {
+	onCommand(command: CommandToRecord): void {
 		this.#try(() => this.#job.command(command));
 	}
 

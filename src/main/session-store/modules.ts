@@ -13,24 +13,24 @@ import {
 	toReference,
 } from "../../shared/program/module-references.ts";
 import type { PackedModule } from "../../shared/program/program.ts";
-import { programLimits } from "../../shared/program/source-path.ts";
+import { isWasmPath, programLimits } from "../../shared/program/source-path.ts";
 import type { Database } from "../database/database.ts";
 import { sha256, sha256Hex } from "../files/hash.ts";
 import { unpackModule } from "../sandbox/packed-module.ts";
 import { isIntegerInRange } from "./rows.ts";
 
 /** In the column `run` of a file that belongs to every run. */
-const allRuns = -1;
+export const allRuns = -1;
 const selectModule = `FROM files WHERE run = ${allRuns} AND path = ? ORDER BY id LIMIT 1`;
 const pathOf = (hash: string): string => `modules/${hash}`;
 
-interface LabAndPlan {
+export interface LabAndPlan {
 	readonly labText: string;
 	readonly plan: Plan;
 }
 
 const mapModules = ({ labText, plan }: LabAndPlan, map: ModuleMapper): LabAndPlan => ({
-	labText: mapLabModules(labText, map),
+	labText: mapLabModules(labText, (module, path) => (isWasmPath(path) ? map(module, path) : module)),
 	plan: mapPlanModules(plan, map),
 });
 

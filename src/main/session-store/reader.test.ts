@@ -53,11 +53,11 @@ describe("an invalid session file", () => {
 	it("is rejected with its format version if a later version wrote it", () => {
 		record(path, "full", 100);
 		const database = Database.open(path, "write");
-		database.execute("PRAGMA user_version = 6");
+		database.execute("PRAGMA user_version = 7");
 		database.close();
 		expect(catchQuorateError(() => openSession(path))).toMatchObject({
 			code: "session-unsupported",
-			message: expect.stringContaining("format 6"),
+			message: expect.stringContaining("format 7"),
 		});
 		expect(catchQuorateError(() => SessionWriter.open(path)).code).toBe("session-unsupported");
 	});

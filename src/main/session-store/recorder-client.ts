@@ -7,7 +7,7 @@
  */
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
-import { type NoteChange, type RecordedCommand, sessionDetails } from "../../application/session/session.ts";
+import { type NoteChange, sessionDetails } from "../../application/session/session.ts";
 import type { LogBlock } from "../../core/log-sink.ts";
 import { deserialiseError, QuorateError } from "../../shared/errors.ts";
 import { StandbyWorker } from "../threads/standby-worker.ts";
@@ -20,7 +20,13 @@ import {
 	type RecorderWarmUp,
 	recorderStates,
 } from "./recorder-protocol.ts";
-import { BlockSelector, type RecordingEnd, type RecordingTarget, type SessionRecorder } from "./recording.ts";
+import {
+	BlockSelector,
+	type CommandToRecord,
+	type RecordingEnd,
+	type RecordingTarget,
+	type SessionRecorder,
+} from "./recording.ts";
 
 /** Back-pressure limit: beyond this, the kernel waits for the recorder. */
 const queuedBytesMax = 33_554_432;
@@ -129,9 +135,10 @@ export class RecorderClient implements SessionRecorder {
 		if (!block.complete) this.#send("nothing");
 	}
 
-	onCommand(command: RecordedCommand): void {
+	onCommand(command: CommandToRecord): void {
 		if (this.failure !== null || this.#isClosed) return;
-		this.#add({ kind: "command", command }, command.line.length * 2);
+		const attachedBytes = [...(command.attachments?.values() ?? [])].reduce((sum, { length }) => sum + length, 0);
+		this.#add({ kind: "command", command }, command.line.length * 2 + attachedBytes);
 	}
 
 	onNote(note: NoteChange): void {

@@ -4,9 +4,9 @@
  * message costs more than a copy.
  */
 
-import type { NoteChange, RecordedCommand } from "../../application/session/session.ts";
+import type { NoteChange } from "../../application/session/session.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
-import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";
+import type { BlockInput, CommandToRecord, RecordingEnd, RecordingTarget } from "./recording.ts";
 
 /** Word indices in the shared control block. */
 export const control = {
@@ -49,7 +49,7 @@ export type RecorderItem =
 			readonly storedCount: number;
 			readonly prefixed: boolean;
 	  }
-	| { readonly kind: "command"; readonly command: RecordedCommand }
+	| { readonly kind: "command"; readonly command: CommandToRecord }
 	| { readonly kind: "note"; readonly note: NoteChange };
 
 export interface RecorderBatch {

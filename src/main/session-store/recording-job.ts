@@ -3,10 +3,10 @@
  * thread and the direct recorder.
  */
 
-import type { NoteChange, RecordedCommand } from "../../application/session/session.ts";
+import type { NoteChange } from "../../application/session/session.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { packRecords } from "./compression.ts";
-import type { BlockInput, RecordingEnd, RecordingTarget } from "./recording.ts";
+import type { BlockInput, CommandToRecord, RecordingEnd, RecordingTarget } from "./recording.ts";
 import { translateError } from "./session-errors.ts";
 import { SessionWriter } from "./writer.ts";
 
@@ -71,7 +71,7 @@ export class RecordingJob {
 		return this.#dirtySinceMs >= 0;
 	}
 
-	command(command: RecordedCommand): void {
+	command(command: CommandToRecord): void {
 		this.writer.writeCommand(this.branch, command);
 		this.#markDirty();
 	}

@@ -4,6 +4,7 @@
  */
 
 import {
+	attachmentSessionFormatVersion,
 	moduleSessionFormatVersion,
 	skipSessionFormatVersion,
 	spareSessionFormatVersion,
@@ -14,7 +15,7 @@ import { applicationIds } from "../../shared/text/file-kind.ts";
 export const applicationId = applicationIds.session;
 /** `user_version` of a new file; equals sessionFormatVersion. */
 export const schemaVersion = 2;
-export const sessionFormatLimit = { name: "session format", versionMax: spareSessionFormatVersion } as const;
+export const sessionFormatLimit = { name: "session format", versionMax: attachmentSessionFormatVersion } as const;
 
 type Tables = readonly (readonly [name: string, sql: string])[];
 
@@ -117,6 +118,7 @@ const formats: ReadonlyMap<unknown, { readonly created: Tables; readonly isExten
 	[moduleSessionFormatVersion, { created: tables, isExtensible: true }],
 	[skipSessionFormatVersion, { created: tables, isExtensible: true }],
 	[spareSessionFormatVersion, { created: tables, isExtensible: true }],
+	[attachmentSessionFormatVersion, { created: tables, isExtensible: true }],
 ]);
 
 export function isKnownFormat(version: unknown): version is number {

@@ -3,10 +3,10 @@
  * while running, and completely on a pause. Runs on the cluster thread; the recorder does the writing.
  */
 
-import type { NoteChange, RecordedCommand } from "../../application/session/session.ts";
+import type { NoteChange } from "../../application/session/session.ts";
 import type { Kernel } from "../../core/kernel.ts";
 import { QuorateError } from "../../shared/errors.ts";
-import type { RecordingEnd, RecordingTarget, SessionRecorder } from "../session-store/recording.ts";
+import type { CommandToRecord, RecordingEnd, RecordingTarget, SessionRecorder } from "../session-store/recording.ts";
 import type { FromCluster, RunTask } from "./cluster-protocol.ts";
 import { ReplaySink } from "./replay-sink.ts";
 
@@ -23,7 +23,7 @@ export class RunRecording {
 	readonly #dependencies: RunRecordingDependencies;
 	readonly #replaySink: ReplaySink | null;
 	/** Commands before the branch point, buffered until the recorder opens. */
-	readonly #earlyCommands: RecordedCommand[] = [];
+	readonly #earlyCommands: CommandToRecord[] = [];
 	#recorder: SessionRecorder | null = null;
 	#flushedMs = 0;
 	#flushedEvents = 0;
@@ -63,7 +63,7 @@ export class RunRecording {
 		this.#replaySink?.forwardTo(recorder);
 	}
 
-	onCommand(command: RecordedCommand): void {
+	onCommand(command: CommandToRecord): void {
 		if (this.#recorder !== null) this.#recorder.onCommand(command);
 		else if (this.#dependencies.task.recording !== null) this.#earlyCommands.push(command);
 	}

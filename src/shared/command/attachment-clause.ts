@@ -1,37 +1,62 @@
 /**
- * The end of an `ask` command that names an attachment: `ask laptop "save a.pdf" with sha256:HASH`. It follows the
- * quoted request, so typed text that looks like it stays text. Pure.
+ * The end of an `ask` command that names an attachment. It follows the quoted request, so typed text that looks like it
+ * stays text. Pure.
+ *
+ *     ask laptop "save a.pdf" with sha256:HASH       in a run
+ *     ask laptop "save a.pdf" with file "b.pdf"      in a lab, whose compiler replaces it with the hash
  */
+import { QuorateError } from "../errors.ts";
 import { type Attachments, requireAttachment } from "../plan/attachments.ts";
 import type { ScheduledCommand } from "../plan/plan.ts";
 import type { Cursor } from "../text/scanner.ts";
 
+/** Has at most one of them. */
+export interface AttachmentClause {
+	readonly attachmentId?: string | undefined;
+	readonly attachmentName?: string;
+}
+
 const idPattern = /^sha256:([0-9a-f]{64})$/;
-const clausePattern = /" with sha256:([0-9a-f]{64})$/;
+const idClausePattern = /" with sha256:([0-9a-f]{64})$/;
+/** In a quoted request, the second quotation mark would follow a backslash. */
+const nameClausePattern = /" with file "(?:[^"\\]|\\.)*"$/;
 
-export const attachmentClause = (id: string | undefined): string => (id === undefined ? "" : ` with sha256:${id}`);
+export function formatAttachmentClause({ attachmentId, attachmentName }: AttachmentClause): string {
+	if (attachmentName !== undefined) return ` with file ${JSON.stringify(attachmentName)}`;
+	return attachmentId === undefined ? "" : ` with sha256:${attachmentId}`;
+}
 
-/** The id, if the line ends with a clause from the token `ahead` on. */
-export function peekAttachmentId(cursor: Cursor, ahead: number): string | undefined {
-	const [word, id, end] = [cursor.peek(ahead), cursor.peek(ahead + 1), cursor.peek(ahead + 2)];
-	const isClause = word.kind === "word" && word.text === "with" && id.kind === "word" && end.kind === "end";
-	return isClause ? idPattern.exec(id.text)?.[1] : undefined;
+/** The clause, if it follows the next token and ends the line. */
+export function peekAttachmentClause(cursor: Cursor): AttachmentClause | undefined {
+	const [word, first, second] = [cursor.peek(1), cursor.peek(2), cursor.peek(3)];
+	if (word.kind !== "word" || word.text !== "with" || first.kind !== "word") return undefined;
+	if (first.text === "file" && second.kind === "text" && cursor.peek(4).kind === "end")
+		return { attachmentName: second.text };
+	const attachmentId = second.kind === "end" ? idPattern.exec(first.text)?.[1] : undefined;
+	return attachmentId === undefined ? undefined : { attachmentId };
 }
 
 /** @param line canonical, with or without a time */
-export const attachmentIdOf = (line: string): string | undefined => clausePattern.exec(line)?.[1];
+export const attachmentIdOf = (line: string): string | undefined => idClausePattern.exec(line)?.[1];
 
 /** A canonical line as users see it. */
-export const withoutAttachmentId = (line: string): string => line.replace(clausePattern, '"');
+export const withoutAttachmentId = (line: string): string => line.replace(idClausePattern, '"');
+
+/** The same for a text that quotes canonical lines. */
+export const withoutAttachmentIds = (text: string): string => text.replace(/(?<!\\)" with sha256:[0-9a-f]{64}/g, '"');
 
 /**
  * The attachments that canonical commands name.
- * @throws as `requireAttachment`
+ * @throws QuorateError `command-invalid` if one is not known
  */
 export function attachmentsNamedBy(
 	commands: readonly Pick<ScheduledCommand, "line">[],
 	known: Attachments | undefined,
 ): Attachments {
+	if (commands.some(({ line }) => nameClausePattern.test(line)))
+		throw new QuorateError("command-invalid", "Only a line of the scenario can name a file of the lab", {
+			advice: "Drop the file on the terminal instead.",
+		});
 	const ids = commands.flatMap(({ line }) => attachmentIdOf(line) ?? []);
 	return new Map(ids.map((id) => [id, requireAttachment(known, id)]));
 }

@@ -12,7 +12,7 @@ import type { Plan, ScheduledCommand } from "../plan/plan.ts";
 import { Cursor, GrammarError } from "../text/scanner.ts";
 import { escapeNormalised, normaliseLine } from "../text/typed-text.ts";
 import { formatDurationUs } from "../units.ts";
-import { attachmentClause, withoutAttachmentId } from "./attachment-clause.ts";
+import { formatAttachmentClause, withoutAttachmentId } from "./attachment-clause.ts";
 import type { Command } from "./command.ts";
 import {
 	formatRule,
@@ -84,7 +84,7 @@ export function parseLiveLine(line: string, plan: Plan): Rule {
 
 /** The command that hands `request` to a node character for character, and with it an attachment. */
 export function askLine(node: string, request: string, attachmentId?: string): string {
-	return escapeNormalised(`ask ${node} ${JSON.stringify(request)}`) + attachmentClause(attachmentId);
+	return escapeNormalised(`ask ${node} ${JSON.stringify(request)}`) + formatAttachmentClause({ attachmentId });
 }
 
 /** The request of an `ask` command as it is written, without its quotes. Null for any other command. */

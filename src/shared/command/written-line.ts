@@ -2,8 +2,12 @@
  * Reads and edits a scenario's line as it is written, where the grammar cannot: the line may have parameters,
  * placeholders or errors, or its lab may not compile. Pure.
  */
+import { nullOnError } from "../errors.ts";
+import { Cursor } from "../text/scanner.ts";
 import { tryParseDurationUs } from "../units.ts";
+import { peekAttachmentClause } from "./attachment-clause.ts";
 import { stripListBullet } from "./command-grammar.ts";
+import { savedFileName } from "./saved-file.ts";
 
 /** Whether the verb is a word of the line, either in its command or in the condition of its trigger. */
 export const mentionsVerb = (line: string, verb: string): boolean => line.split(/\s+/).includes(verb);
@@ -41,3 +45,15 @@ export function withoutGroupMember(
 
 /** The verb and keyword of a line, without the `one of` of a hidden fault. */
 export const plainHead = (head: string): string => head.replace(/\s+one\s+of$/i, "");
+
+/** The file that an `ask` line names, or else the one that its `save` would take. */
+export function findAskedFile(line: string): string | undefined {
+	const cursor = nullOnError(() => new Cursor(stripListBullet(line), "command-invalid"));
+	if (cursor === null) return undefined;
+	while (cursor.peek().kind !== "end" && cursor.next().text.toLowerCase() !== "ask");
+	// The target has one word, or three with `leader of`.
+	for (let count = cursor.peek(1).text === "of" ? 3 : 1; count > 0; count--) cursor.next();
+	const request = cursor.peek();
+	const name = request.kind === "text" ? peekAttachmentClause(cursor)?.attachmentName : undefined;
+	return name ?? savedFileName(request.kind === "text" ? request.text : cursor.line.slice(request.at));
+}

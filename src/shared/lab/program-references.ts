@@ -53,8 +53,9 @@ function possibleValues(parameter: ParameterFile): readonly string[] {
 /** Bounds the lookups on disk. */
 const referencesMax = 4 * programLimits.files;
 
-function expand(service: string, parameters: readonly ParameterFile[]): readonly string[] {
-	const used = new Set([...service.matchAll(referencePattern)].map(([, name]) => name));
+/** The texts that parameters can make of this one. */
+export function expandParameters(written: string, parameters: readonly ParameterFile[]): readonly string[] {
+	const used = new Set([...written.matchAll(referencePattern)].map(([, name]) => name));
 	return parameters
 		.filter(({ name }) => used.has(name))
 		.reduce<readonly string[]>(
@@ -64,7 +65,7 @@ function expand(service: string, parameters: readonly ParameterFile[]): readonly
 						possibleValues(parameter).map((value) => text.replaceAll(`\${${parameter.name}}`, () => value)),
 					)
 					.slice(0, referencesMax),
-			[service],
+			[written],
 		);
 }
 
@@ -90,7 +91,7 @@ export function findProgramEntries(labText: string): readonly string[] {
 	for (const service of new Set(services)) {
 		if (typeof service !== "string" || service.length > 2 * programLimits.pathChars || entries.size >= referencesMax)
 			continue;
-		for (const reference of expand(service, parameters).map(parseProgramReference))
+		for (const reference of expandParameters(service, parameters).map(parseProgramReference))
 			if ("entry" in reference) entries.add(reference.entry);
 	}
 	return [...entries];

@@ -3,8 +3,10 @@
  * nothing but that text. The files follow as a second YAML document, which leaves every position in the lab itself
  * unchanged. A comment before them names the version of the sandbox, which releases with only one version ignore. Pure.
  */
+
 import { QuorateError } from "../errors.ts";
 import { describeNewerFormat, updateAdvice } from "../newer-format.ts";
+import { attachmentCountMax, attachmentsBytesMax } from "../plan/attachments.ts";
 import {
 	firstSandboxVersion,
 	latestSandboxVersion,
@@ -13,11 +15,18 @@ import {
 	sandboxVersions,
 	scriptSandboxVersion,
 } from "./sandbox-version.ts";
-import { findPathProblem, isPythonPath, isWasmPath, programLimits } from "./source-path.ts";
+import {
+	isAttachmentPath,
+	isLabFilePath,
+	isPackedPath,
+	isPythonPath,
+	isWasmPath,
+	programLimits,
+} from "./source-path.ts";
 import { isWasmText } from "./wasm-text.ts";
 
 /**
- * Source text by path, or for a WebAssembly module the text of wasm-text.ts. Paths are relative to the lab's folder,
+ * Source text by path, or for a WebAssembly module or an attachment the text of wasm-text.ts. Paths are relative to the lab's folder,
  * with forward slashes and no leading `./`.
  */
 export type SourceFiles = ReadonlyMap<string, string>;
@@ -27,13 +36,16 @@ export const isSameFiles = (a: SourceFiles, b: SourceFiles): boolean =>
 
 /** For a lab's text together with its source files, in which JSON escapes take up room. */
 export const attachedSourceCharsMax = 2_500_000;
-/** The same with WebAssembly modules. */
-const attachedLabCharsMax = attachedSourceCharsMax + programLimits.wasmChars;
+/** For the modules and the attachments of a lab. Each attachment has a hash, and may be padded. */
+export const packedCharsMax =
+	programLimits.wasmChars + Math.ceil((attachmentsBytesMax * 4) / 3) + 70 * attachmentCountMax;
+const attachedLabCharsMax = attachedSourceCharsMax + packedCharsMax;
 
 /** The characters of the source files, and those of the WebAssembly modules. */
 export function countChars(files: SourceFiles): { readonly chars: number; readonly wasmChars: number } {
 	const counts = { chars: 0, wasmChars: 0 };
-	for (const [path, text] of files) counts[isWasmPath(path) ? "wasmChars" : "chars"] += text.length;
+	for (const [path, text] of files)
+		if (!isAttachmentPath(path)) counts[isWasmPath(path) ? "wasmChars" : "chars"] += text.length;
 	return counts;
 }
 
@@ -49,7 +61,7 @@ export interface DetachedLab {
 }
 
 const isValidFile = ([path, text]: readonly [string, unknown]): boolean =>
-	typeof text === "string" && findPathProblem(path) === undefined && (!isWasmPath(path) || isWasmText(text));
+	typeof text === "string" && isLabFilePath(path) && (!isPackedPath(path) || isWasmText(text));
 
 const tooLargeError = (charsMax: number): QuorateError =>
 	new QuorateError("lab-invalid", `This lab and its programs have more than ${charsMax} characters`);
@@ -76,7 +88,8 @@ export function detachFiles(text: string): DetachedLab {
 			advice: updateAdvice,
 		});
 	const files = parseFiles(text.slice(index + separator.length));
-	if (text.length - countChars(files).wasmChars > attachedSourceCharsMax) throw tooLargeError(attachedSourceCharsMax);
+	const packedChars = [...files].reduce((sum, [path, { length }]) => sum + (isPackedPath(path) ? length : 0), 0);
+	if (text.length - packedChars > attachedSourceCharsMax) throw tooLargeError(attachedSourceCharsMax);
 	const sandboxVersion =
 		sandboxVersions.findLast((version) => text.endsWith(versionComment(version), index)) ?? firstSandboxVersion;
 	return {

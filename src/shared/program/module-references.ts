@@ -4,13 +4,13 @@
  */
 import { attachFiles, detachFiles, type SourceFiles } from "./attached-files.ts";
 import type { PackedModule, Program } from "./program.ts";
-import { isWasmPath } from "./source-path.ts";
+import { isPackedPath, isWasmPath } from "./source-path.ts";
 import { parseWasmText, toWasmText } from "./wasm-text.ts";
 
-/** Returns the module to put in place of the given one. */
-export type ModuleMapper = (module: PackedModule) => PackedModule;
+/** Returns the module to put in place of the given one. It also gets a lab's attachments, which have the same form. */
+export type ModuleMapper = (module: PackedModule, path: string) => PackedModule;
 
-export const toReference: ModuleMapper = ({ sha256 }) => ({ sha256, data: "" });
+export const toReference = ({ sha256 }: PackedModule): PackedModule => ({ sha256, data: "" });
 
 export const isReference = ({ data }: PackedModule): boolean => data === "";
 
@@ -18,7 +18,7 @@ export const isReference = ({ data }: PackedModule): boolean => data === "";
 export const mapFileModule = (
 	{ path, text }: { readonly path: string; readonly text: string },
 	map: ModuleMapper,
-): string => (isWasmPath(path) ? toWasmText(map(parseWasmText(text))) : text);
+): string => (isPackedPath(path) ? toWasmText(map(parseWasmText(text), path)) : text);
 
 export const mapFileModules = (files: SourceFiles, map: ModuleMapper): SourceFiles =>
 	new Map([...files].map(([path, text]) => [path, mapFileModule({ path, text }, map)]));
@@ -32,8 +32,10 @@ export function listModulePaths(labText: string): readonly string[] {
 
 /** Returns a text without modules unchanged. @throws as `detachFiles` */
 export function mapLabModules(labText: string, map: ModuleMapper): string {
-	if (listModulePaths(labText).length === 0) return labText;
-	return attachFiles(labText, mapFileModules(detachFiles(labText).files, map));
+	// Saves parsing the files of most labs.
+	if (!/":"[0-9a-f]{64}:/.test(labText)) return labText;
+	const { files } = detachFiles(labText);
+	return [...files.keys()].some(isPackedPath) ? attachFiles(labText, mapFileModules(files, map)) : labText;
 }
 
 export function mapPlanModules<Plan extends { readonly programs?: readonly Program[] }>(
@@ -42,7 +44,7 @@ export function mapPlanModules<Plan extends { readonly programs?: readonly Progr
 ): Plan {
 	if (plan.programs === undefined) return plan;
 	const programs = plan.programs.map((program) =>
-		program.wasm === undefined ? program : { ...program, wasm: map(program.wasm) },
+		program.wasm === undefined ? program : { ...program, wasm: map(program.wasm, program.entry) },
 	);
 	return { ...plan, programs };
 }

@@ -51,5 +51,39 @@ export function findPathProblem(path: string): string | undefined {
 	return undefined;
 }
 
+/** Beside a lab's file. */
+export const attachmentFolder = "attachments";
+/** Ends the path of an attachment among a lab's files, so that `a.py` is not taken for a program. */
+const attachmentSuffix = " (attachment)";
+const nameBytesMax = 180;
+
+export const isAttachmentPath = (path: string): boolean => path.endsWith(attachmentSuffix);
+export const attachmentNameOf = (path: string): string => path.slice(0, -attachmentSuffix.length);
+export const attachmentPathOf = (name: string): string => portableName(name) + attachmentSuffix;
+/** Whether the file's text is a hash with packed data; see wasm-text.ts. */
+export const isPackedPath = (path: string): boolean => isWasmPath(path) || isAttachmentPath(path);
+
+/** Where a file of a lab is in the lab's folder. */
+export const diskPathOf = (path: string): string =>
+	isAttachmentPath(path) ? `${attachmentFolder}/${attachmentNameOf(path)}` : path;
+
+const otherWindowsDevice = /^(conin\$|conout\$|(com|lpt)[¹²³]) *(\.|$)/i;
+const utf8Bytes = (text: string): number => encodeURIComponent(text).replace(/%../g, ".").length;
+
+/** The same name, unless it could lead out of a folder or is impossible on Windows. Repeating it changes nothing. */
+export function portableName(name: string): string {
+	const safe = name.normalize("NFC").replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}/\\:*?"<>|]|[. ]$|^$/gu, "_");
+	// A long name keeps its end, which has the extension.
+	const chars = [...safe].slice(-nameBytesMax);
+	while (utf8Bytes(chars.join("")) > nameBytesMax) chars.shift();
+	const short = chars.join("");
+	if (!windowsDevice.test(short) && !otherWindowsDevice.test(short)) return short;
+	return `_${utf8Bytes(short) < nameBytesMax ? short : short.slice(1)}`;
+}
+
+/** Whether a lab can carry a file with this path. */
+export const isLabFilePath = (path: string): boolean =>
+	isAttachmentPath(path) ? attachmentPathOf(attachmentNameOf(path)) === path : findPathProblem(path) === undefined;
+
 /** Removes the byte-order mark and unifies line ends, so that they do not change a run. */
 export const normaliseSource = (source: string): string => source.replace(/^\ufeff/, "").replace(/\r\n?/g, "\n");

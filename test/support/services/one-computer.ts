@@ -7,7 +7,7 @@ import type { Choices } from "../../../src/engine/faults/choices.ts";
 import { sha256Hex } from "../../../src/main/files/hash.ts";
 import { registry } from "../../../src/os/registry.ts";
 import { lineTyped } from "../../../src/os/shell/fact-names.ts";
-import { attachmentClause } from "../../../src/shared/command/attachment-clause.ts";
+import { formatAttachmentClause } from "../../../src/shared/command/attachment-clause.ts";
 import type { FactValue } from "../../../src/shared/fact.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { FactList } from "../../simulator/faults/fact-list.ts";
@@ -18,7 +18,7 @@ export type Answered = FactValue<typeof lineTyped> & { readonly answer: string }
 export const secondUs = 1_000_000;
 
 export function askLine(line: string, attachmentId?: string): string {
-	return `ask laptop ${JSON.stringify(line)}${attachmentClause(attachmentId)}`;
+	return `ask laptop ${JSON.stringify(line)}${formatAttachmentClause({ attachmentId })}`;
 }
 
 export function answeredLines(facts: FactList): readonly Answered[] {

@@ -14,7 +14,7 @@ import type { Plan } from "../../../shared/plan/plan.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { attachFiles, detachFiles } from "../../../shared/program/attached-files.ts";
 import { languageOf } from "../../../shared/program/language.ts";
-import { isPythonPath, isScriptPath } from "../../../shared/program/source-path.ts";
+import { diskPathOf, isPythonPath, isScriptPath } from "../../../shared/program/source-path.ts";
 import { suggestionHint } from "../../../shared/text/nearest.ts";
 import { labFile, readLab, resolveLabName } from "../../catalog/lab-catalog.ts";
 import { makeFolderSync } from "../../files/durable-folder.ts";
@@ -93,11 +93,13 @@ export function newLabCommand(folder: string, flags: NewLabFlags, terminal: Term
 	const contents = new Map<string, string | Uint8Array>([
 		[labFile, lab],
 		...(guide === "" ? [] : [[guideFile, guide] as const]),
-		...[...files].map(([name, source]) => [name, programFileBytes({ path: name, text: source })] as const),
+		...[...files].map(([name, source]) => [diskPathOf(name), programFileBytes({ path: name, text: source })] as const),
 		...support,
 	]);
 	createFiles([...contents].map(([name, content]) => [join(folder, name), content]));
-	terminal.line(`Created ${path}${files.size === 0 ? "" : `, and beside it ${[...files.keys()].join(", ")}`}`);
+	terminal.line(
+		`Created ${path}${files.size === 0 ? "" : `, and beside it ${[...files.keys()].map(diskPathOf).join(", ")}`}`,
+	);
 	terminal.line(`  To check it: ${ownCommand(["lab", "check", path])}`);
 	terminal.line(`  To run it:   ${ownCommand(["run", path])}`);
 	return exitCodes.ok;

@@ -9,7 +9,7 @@ import { draftId, listedDraftsMax } from "../../../application/contract/editor-c
 import { z } from "../../../shared/encoding/schema.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { describeNewerFormat, updateAdvice } from "../../../shared/newer-format.ts";
-import { programLimits } from "../../../shared/program/source-path.ts";
+import { packedCharsMax } from "../../../shared/program/attached-files.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
 import { makeFolder, syncFolder } from "../../files/durable-folder.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
@@ -20,7 +20,7 @@ import { readBytesIfPresent } from "../../files/text-file.ts";
 import type { WriteLock } from "../library/write-lock.ts";
 
 /** Text, guide and programs at their limits, with every character escaped, and the WebAssembly modules. */
-const draftBytesMax = 20_000_000 + programLimits.wasmChars;
+const draftBytesMax = 20_000_000 + packedCharsMax;
 
 type DraftVersion = CallReply<"drafts.write">;
 

@@ -9,6 +9,7 @@ import {
 	type LabDocument,
 	type LabOrigin,
 	newLabDocument,
+	toNewFiles,
 } from "../../../application/contract/editor-calls.ts";
 import type { Push } from "../../../application/contract/pushes.ts";
 import { registry } from "../../../os/registry.ts";
@@ -16,6 +17,7 @@ import { QuorateError } from "../../../shared/errors.ts";
 import { endInvariantsOf } from "../../../shared/lab/services.ts";
 import { detachFiles } from "../../../shared/program/attached-files.ts";
 import { programMessageName } from "../../../shared/program/message.ts";
+import { diskPathOf } from "../../../shared/program/source-path.ts";
 import { labFile, libraryLabsFolder } from "../../catalog/lab-catalog.ts";
 import { translateFileSystemError } from "../../files/file-errors.ts";
 import { libraryLessonsFolder } from "../../lesson-catalog/lesson-catalog.ts";
@@ -26,6 +28,7 @@ import type { Connection } from "../connection/connection.ts";
 import type { Library } from "../library/library.ts";
 import { WriteLock } from "../library/write-lock.ts";
 import type { ReadyThreads } from "../runs/ready-threads.ts";
+import { currentPlan } from "../runs/run-attachments.ts";
 import type { Runs } from "../runs/runs.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { makeDesignTask, readDesignTask } from "./design-tasks.ts";
@@ -68,11 +71,11 @@ function describeServices(): CallReply<"editor.services">["services"] {
 	}));
 }
 
-/** A lab with programs is a folder, so it becomes an archive. */
+/** A lab with programs or attachments is a folder, so it becomes an archive. */
 function packLab(document: LabDocument, id: string): PackedFile {
 	const { bytes } = encodeLab(document);
 	if (document.files === undefined) return { bytes, name: `${id}.yaml`, mediaType: "application/yaml" };
-	const programs = document.files.map((file) => ({ name: file.path, bytes: programFileBytes(file) }));
+	const programs = document.files.map((file) => ({ name: diskPathOf(file.path), bytes: programFileBytes(file) }));
 	return packFolder(id, [{ name: labFile, bytes }, ...programs]);
 }
 
@@ -147,8 +150,11 @@ export class LabEditor {
 			"editor.readTask": ({ lesson }) => readDesignTask(taskStore, lesson).catch(rejectAsUserError),
 			"editor.makeTask": withTester((tester, request) => makeDesignTask(tester, request, taskStore).finally(onChange)),
 			"editor.scenario": async ({ runId }, _, signal) => {
-				const { plan, labText } = runs.get(runId);
-				return reader.query("scenario", { location: await runs.locateLog(runId), plan, labText }, { signal });
+				const location = await runs.locateLog(runId);
+				const entry = runs.get(runId);
+				const request = { location, plan: currentPlan(entry), labText: entry.labText };
+				const { files, ...reply } = await reader.query("scenario", request, { signal });
+				return files.size === 0 ? reply : { ...reply, files: this.modules.filesWithReferences(toNewFiles(files)) };
 			},
 
 			"drafts.list": async () => ({ drafts: await this.#drafts.list().catch(rejectAsUserError) }),

@@ -1,4 +1,5 @@
 /** Reads, saves and deletes the files that the lab editor works on. An invalid lab can be opened and saved. */
+
 import { constants } from "node:fs";
 import { access, lstat, mkdir, realpath } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
@@ -13,6 +14,7 @@ import {
 import { guideFile } from "../../../application/session/session.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { detachFiles } from "../../../shared/program/attached-files.ts";
+import { isAttachmentPath } from "../../../shared/program/source-path.ts";
 import { decodeText } from "../../../shared/text/text-decoding.ts";
 import { labBytesMax, labFile, labIds, labsFolder, libraryLabsFolder, readLab } from "../../catalog/lab-catalog.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
@@ -210,7 +212,7 @@ export class LabFiles {
 				if (!(await writeProgramFile(staged, file)))
 					throw new QuorateError("lab-invalid", `The lab has two files with the name ${file.path}`);
 			}
-			if (files.length > 0) writeEditorSupport(staged);
+			if (files.some(({ path }) => !isAttachmentPath(path))) writeEditorSupport(staged);
 			await syncFolder(staged);
 			return await this.#adopt(staged, labIdFor(name));
 		} finally {

@@ -1,10 +1,11 @@
 /**
- * Keeps the WebAssembly modules that windows know by reference. A module has megabytes, which fit neither a window's
+ * Keeps the WebAssembly modules and attachments that windows know by reference. A module has megabytes, which fit neither a window's
  * frame nor a check after each keystroke, so replies carry only its hash, and requests get the data back here.
  */
 import { LRUCache } from "lru-cache";
 import { type LabDocument, type ProgramFile, withFiles } from "../../../application/contract/editor-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
+import { packedCharsMax } from "../../../shared/program/attached-files.ts";
 import {
 	isReference,
 	type ModuleMapper,
@@ -12,10 +13,10 @@ import {
 	mapLabModules,
 	toReference,
 } from "../../../shared/program/module-references.ts";
-import { programLimits } from "../../../shared/program/source-path.ts";
+import { isAttachmentPath } from "../../../shared/program/source-path.ts";
 
-/** Four labs at their limit, or about fifty builds of a small Go program. */
-const cachedCharsMax = 4 * programLimits.wasmChars;
+/** Two labs at their limit, or about a hundred builds of a small Go program. */
+const cachedCharsMax = 2 * packedCharsMax;
 
 const mapFiles = (files: readonly ProgramFile[], map: ModuleMapper): ProgramFile[] =>
 	files.map((file) => ({ ...file, text: mapFileModule(file, map) }));
@@ -56,11 +57,12 @@ export class ModuleCache {
 		return toReference(module);
 	};
 
-	readonly #restore: ModuleMapper = (module) => {
+	readonly #restore: ModuleMapper = (module, path) => {
 		if (!isReference(module)) return module;
 		const data = this.#modules.get(module.sha256);
+		const subject = isAttachmentPath(path) ? "An attachment" : "The WebAssembly module";
 		if (data === undefined)
-			throw new QuorateError("lab-not-found", "The WebAssembly module of this lab is no longer loaded", {
+			throw new QuorateError("lab-not-found", `${subject} of this lab is no longer loaded`, {
 				advice: "Open the lab again.",
 			});
 		return { sha256: module.sha256, data };

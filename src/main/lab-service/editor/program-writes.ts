@@ -6,7 +6,7 @@ import { dirname, join, sep } from "node:path";
 import type { ProgramFile } from "../../../application/contract/editor-calls.ts";
 import { toFileText } from "../../../application/lab-editor/text/code-mirror-text.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { isWasmPath } from "../../../shared/program/source-path.ts";
+import { diskPathOf, isPackedPath } from "../../../shared/program/source-path.ts";
 import { tryEncodeSource } from "../../../shared/text/python-encoding.ts";
 import { decodeTextFile } from "../../../shared/text/text-decoding.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
@@ -54,9 +54,9 @@ async function prepareTarget(folder: string, path: string): Promise<string> {
 /** A file keeps its encoding and its line ends. @returns false if another program has just changed it */
 export async function writeProgramFile(folder: string, file: ProgramFile): Promise<boolean> {
 	if (currentVersion(folder, file.path) === sourceVersion(file)) return true;
-	const target = await prepareTarget(folder, file.path);
+	const target = await prepareTarget(folder, diskPathOf(file.path));
 	const isUnchanged = async (): Promise<boolean> => !isChanged(folder, file);
-	if (isWasmPath(file.path)) return replaceFile(target, programFileBytes(file), isUnchanged);
+	if (isPackedPath(file.path)) return replaceFile(target, programFileBytes(file), isUnchanged);
 	const oldBytes = await readBytesIfPresent(target, { fileName: file.path, bytesMax: sourceBytesMax });
 	const old =
 		oldBytes === null ? ({ text: "", encoding: "utf-8", hasBom: false } as const) : decodeTextFile(oldBytes, file.path);

@@ -2,8 +2,10 @@
  * Finds the bytes for commands that name attachments. A window hands a file over before it knows which run will get the
  * command: a command in the past starts a branch, and What if repeats it in a second run.
  */
+
 import { LRUCache } from "lru-cache";
 import { attachmentsNamedBy } from "../../../shared/command/attachment-clause.ts";
+import { QuorateError } from "../../../shared/errors.ts";
 import {
 	type Attachments,
 	attachmentCountMax,
@@ -37,6 +39,11 @@ export class RunAttachments {
 	 * @throws QuorateError `usage` if the run has no room for the bytes
 	 */
 	receive(entry: RunEntry, bytes: Uint8Array): string {
+		// A lesson keeps only the lines of a student's commands, and repeats them without this service.
+		if (entry.scratch !== undefined)
+			throw new QuorateError("usage", "You cannot add your own files to the run of a lesson", {
+				advice: "Use “Explore with all tools” first.",
+			});
 		requireAttachmentSize("This file", bytes.length);
 		const id = sha256Hex(bytes);
 		withAttachments(currentPlan(entry), new Map([[id, bytes]]));

@@ -1,7 +1,7 @@
 /** The command that sends a user's request to a node's service. Pure. */
 
 import { formatRateRequest, labVisitorRate, visitorRateText } from "../../plan/visitor-rate.ts";
-import { attachmentClause, peekAttachmentId } from "../attachment-clause.ts";
+import { type AttachmentClause, formatAttachmentClause, peekAttachmentClause } from "../attachment-clause.ts";
 import { takeTarget } from "../command-targets.ts";
 import type { CommandDescriptor, FaultCondition, FaultContexts, MenuItem } from "../descriptor.ts";
 
@@ -43,7 +43,7 @@ const drainItems = (node: number): readonly MenuItem<{ readonly node: number; re
 	},
 ];
 
-export const ask: CommandDescriptor<"node", { readonly line: string; readonly attachmentId?: string }> = {
+export const ask: CommandDescriptor<"node", { readonly line: string } & AttachmentClause> = {
 	target: "node",
 	help: "Sends a question to the services of the node.",
 	grammar: {
@@ -53,14 +53,14 @@ export const ask: CommandDescriptor<"node", { readonly line: string; readonly at
 			const node = takeTarget(cursor, plan);
 			const token = cursor.peek();
 			if (token.kind === "end") cursor.fail(token, 'what to ask, such as "save budget.pdf"');
-			const attachmentId = token.kind === "text" ? peekAttachmentId(cursor, 1) : undefined;
+			const clause = token.kind === "text" ? peekAttachmentClause(cursor) : undefined;
 			const isQuoted = token.kind === "text" && cursor.peek(1).kind === "end";
 			while (cursor.peek().kind !== "end") cursor.next();
-			if (attachmentId !== undefined) return { node, line: token.text, attachmentId };
+			if (clause !== undefined) return { node, line: token.text, ...clause };
 			// Unquoted, the rest of the line is the request, as in a shell.
 			return { node, line: isQuoted ? token.text : cursor.line.slice(token.at).trim() };
 		},
-		format: ({ line, attachmentId }) => JSON.stringify(line) + attachmentClause(attachmentId),
+		format: (command) => JSON.stringify(command.line) + formatAttachmentClause(command),
 		complete: () => [],
 	},
 	inverse: null,

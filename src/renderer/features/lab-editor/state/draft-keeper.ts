@@ -1,7 +1,7 @@
 /** Keeps the unsaved state of one editor in the library, so that it survives a reload and a crash. No rendering. */
 
 import type { LabDocument } from "../../../../application/contract/editor-calls.ts";
-import { isWasmPath } from "../../../../shared/program/source-path.ts";
+import { isPackedPath } from "../../../../shared/program/source-path.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { randomHex } from "../../../state/random-hex.ts";
 import { type UnsavedItem, unsavedWriters } from "../../../state/unsaved-work.ts";
@@ -31,7 +31,7 @@ interface DraftStorage<Document> extends Pick<RunHost, "fail"> {
 export const labDraftStorage = (host: Pick<RunHost, "client" | "fail">): DraftStorage<LabDocument> => ({
 	write: (request) => host.client.call("drafts.write", request),
 	discard: (request) => host.client.call("drafts.discard", request),
-	textsOf: ({ text, files = [] }) => [{ path: "lab.yaml", text }, ...files.filter(({ path }) => !isWasmPath(path))],
+	textsOf: ({ text, files = [] }) => [{ path: "lab.yaml", text }, ...files.filter(({ path }) => !isPackedPath(path))],
 	fail: (error) => host.fail(error),
 });
 

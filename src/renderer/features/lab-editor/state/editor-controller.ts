@@ -4,12 +4,14 @@
  */
 
 import type { CallRequest } from "../../../../application/contract/calls.ts";
+import type { ProgramFile } from "../../../../application/contract/editor-calls.ts";
 import { type LabDocument, labCharsMax, withFiles } from "../../../../application/contract/editor-calls.ts";
 import type { Catalogue } from "../../../../application/lab-editor/model.ts";
 import { readOutline } from "../../../../application/lab-editor/outline.ts";
 import { outlinePlan } from "../../../../application/lab-editor/outline-plan.ts";
 import { starterFor } from "../../../../application/lab-editor/palette/program-template.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
+import { mayHaveAttachments } from "../../../../shared/lab/attachment-references.ts";
 import { mayHavePrograms } from "../../../../shared/lab/program-references.ts";
 import { attachFiles } from "../../../../shared/program/attached-files.ts";
 import { isPythonPath, isScriptPath } from "../../../../shared/program/source-path.ts";
@@ -198,7 +200,7 @@ export class EditorController {
 			await this.#check();
 		});
 		if (this.store.get().code !== null) return;
-		if (this.#programs.sources.size === 0) {
+		if (!this.#programs.hasPrograms) {
 			// A module is missing or was refused, and has no starter code.
 			const error = this.editing.state.problems.find(isError);
 			if (error !== undefined) this.editing.goTo(error);
@@ -227,6 +229,12 @@ export class EditorController {
 		this.#checks.request(undefined);
 	}
 
+	/** Adds the attachments that new lines of the scenario need. */
+	addFiles(files: readonly ProgramFile[]): void {
+		for (const { path, text } of files) this.#programs.edit(path, text);
+		this.#updateDraft();
+	}
+
 	/** @returns a ticket for the lab file, to save it outside the library */
 	async export(): Promise<string | undefined> {
 		await this.#inTurn(() => this.#findPrograms());
@@ -240,8 +248,8 @@ export class EditorController {
 	async runRequest(): Promise<CallRequest<"runs.start"> | undefined> {
 		// Back in the editor, the first click must not draw a link or change a fault.
 		this.editing.setTool("select");
-		if (this.#checkedText !== this.editing.state.text || this.store.get().hasPrograms)
-			await this.#host.attempt(this.#check());
+		const hasFiles = this.store.get().hasPrograms || mayHaveAttachments(this.editing.state.text);
+		if (this.#checkedText !== this.editing.state.text || hasFiles) await this.#host.attempt(this.#check());
 		const { problems, unfinished, outline, text } = this.editing.state;
 		const error = problems.find(isError);
 		if (error !== undefined) this.editing.goTo(error);
@@ -301,15 +309,16 @@ export class EditorController {
 		const { sources: files, conflicts, missing } = this.#programs;
 		const { changedPrograms, code } = this.store.get();
 		this.store.set({
-			hasPrograms: files.size + missing.length > 0,
+			hasPrograms: this.#programs.hasPrograms || missing.length > 0,
 			changedPrograms: conflicts.join() === changedPrograms.join() ? changedPrograms : conflicts,
 		});
-		if (files.size > 0) code?.publish({ text: this.editing.state.text, files });
+		if (this.#programs.hasPrograms) code?.publish({ text: this.editing.state.text, files });
 	}
 
 	/** Brings the program files up to date. A lab without programs is saved without waiting for a check. */
 	async #findPrograms(): Promise<void> {
-		if (this.store.get().hasPrograms || mayHavePrograms(this.editing.state.text)) await this.#check();
+		const { text } = this.editing.state;
+		if (this.store.get().hasPrograms || mayHavePrograms(text) || mayHaveAttachments(text)) await this.#check();
 	}
 
 	async #locateProgram(path: string): Promise<string> {

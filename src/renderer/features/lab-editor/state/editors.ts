@@ -119,7 +119,7 @@ export class Editors {
 			]),
 		);
 		if (replies === undefined) return;
-		const [{ lines, hasSkips }, { document }] = replies;
+		const [{ lines, hasSkips, files }, { document }] = replies;
 		if (lines.length === 0) return this.#host.notify("note", labels.noCommands);
 		if (this.current?.editing.document.matches(document.text)) this.show();
 		else {
@@ -129,6 +129,7 @@ export class Editors {
 		}
 		const editing = this.current?.editing;
 		if (!editing?.apply({ kind: "addScenario", lines, variant: variant === "" ? undefined : variant })) return;
+		if (files !== undefined) this.current?.addFiles(files);
 		editing.showSection(variant === "" ? "scenario" : "variant");
 		this.#host.notify("note", labels.addedToScenario(lines.length));
 		if (hasSkips === true) this.#host.notify("warning", labels.skipsNotKept);

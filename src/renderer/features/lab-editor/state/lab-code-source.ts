@@ -1,6 +1,6 @@
 /** Offers the programs of the lab that is being edited to the workbench. No rendering. */
 import { attachFiles, isSameFiles, type SourceFiles } from "../../../../shared/program/attached-files.ts";
-import { isWasmPath, programLimits } from "../../../../shared/program/source-path.ts";
+import { isPackedPath, programLimits } from "../../../../shared/program/source-path.ts";
 import { Store } from "../../../state/store.ts";
 import type { CodeSource, CodeState } from "../../workbench/state/code-source.ts";
 
@@ -15,8 +15,8 @@ export interface LabCodeHost extends Required<Pick<CodeSource, "title" | "change
 	save(): Promise<string | null>;
 }
 
-const sourcesOf = (files: SourceFiles): SourceFiles => new Map([...files].filter(([path]) => !isWasmPath(path)));
-const modulesOf = (files: SourceFiles): SourceFiles => new Map([...files].filter(([path]) => isWasmPath(path)));
+const sourcesOf = (files: SourceFiles): SourceFiles => new Map([...files].filter(([path]) => !isPackedPath(path)));
+const modulesOf = (files: SourceFiles): SourceFiles => new Map([...files].filter(([path]) => isPackedPath(path)));
 
 export class LabCodeSource implements CodeSource {
 	readonly store: Store<CodeState>;

@@ -2,10 +2,12 @@
  * The program files of the lab that is being edited: their versions on disk, and the unsaved edits of them. No I/O, no
  * rendering.
  */
+
 import type { CallReply } from "../../../../application/contract/calls.ts";
 import { type ProgramFile, toNewFiles } from "../../../../application/contract/editor-calls.ts";
 import { starterPath, starterSource } from "../../../../application/lab-editor/palette/program-template.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
+import { isAttachmentPath } from "../../../../shared/program/source-path.ts";
 
 type CheckedPrograms = CallReply<"editor.check">["programs"];
 
@@ -43,6 +45,11 @@ export class ProgramFiles {
 		return new Map(
 			this.#used.filter((path) => this.#textOf(path) !== undefined).map((path) => [path, this.#textOf(path) as string]),
 		);
+	}
+
+	/** False if the lab uses only attachments. */
+	get hasPrograms(): boolean {
+		return [...this.sources.keys()].some((path) => !isAttachmentPath(path));
 	}
 
 	/** The programs that the lab names and that have no file. */
