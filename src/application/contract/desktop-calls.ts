@@ -1,5 +1,5 @@
 /** The calls that concern the native parts of a window. Only the desktop application handles them. Pure. */
-import { emptyObject, type Infer, list, text, z } from "../../shared/encoding/schema.ts";
+import { count, emptyObject, type Infer, list, text, z } from "../../shared/encoding/schema.ts";
 import { menuActions } from "./window-actions.ts";
 
 export const filePath = text(32_768);
@@ -31,7 +31,10 @@ export const desktopCalls = {
 	"desktop.pickFiles": {
 		request: pickOptions,
 		reply: z.strictObject({
-			files: list(z.strictObject({ name: text(255), relativePath: filePath, url: text(255) }), pickedFilesMax),
+			files: list(
+				z.strictObject({ name: text(255), relativePath: filePath, bytes: count, url: text(255) }),
+				pickedFilesMax,
+			),
 		}),
 	},
 	/** Only for a file that was saved since the application started. */

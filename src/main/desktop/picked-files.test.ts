@@ -17,7 +17,7 @@ function makeClassFolder(): TempFolder {
 test("a folder offers each of its files once, under the path that a browser would give", async () => {
 	const folder = makeClassFolder();
 	const files = await picked.offer([folder.file("class")]);
-	expect(files).toMatchObject([{ name: "work.txt", relativePath: "class/group é/work.txt" }]);
+	expect(files).toMatchObject([{ name: "work.txt", relativePath: "class/group é/work.txt", bytes: 7 }]);
 	const url = files[0]?.url ?? "";
 	expect(await new Response(await picked.take(url)).text()).toBe("answers");
 	expect(await picked.take(url)).toBeNull();

@@ -50,20 +50,21 @@ export class PickedFiles {
 
 	/** @throws QuorateError `usage` beyond the limits */
 	async offer(paths: readonly string[]): Promise<CallReply<"desktop.pickFiles">["files"]> {
-		const files: FoundFile[] = [];
-		let bytes = 0;
+		const files: (FoundFile & { readonly bytes: number })[] = [];
+		let totalBytes = 0;
 		for await (const found of expandFolders(paths)) {
 			const stats = await statOrNull(found.path);
 			if (stats?.isFile() === false) continue;
-			files.push(found);
-			bytes += stats?.size ?? 0;
+			const bytes = stats?.size ?? 0;
+			files.push({ ...found, bytes });
+			totalBytes += bytes;
 			if (files.length > pickedFilesMax) throw limitError(`${pickedFilesMax.toLocaleString("en")} files`);
-			if (bytes > uploadBytesMax) throw limitError(`${uploadBytesMax / 2 ** 30} GB`);
+			if (totalBytes > uploadBytesMax) throw limitError(`${uploadBytesMax / 2 ** 30} GB`);
 		}
-		return files.map(({ path, relativePath }) => {
+		return files.map(({ path, relativePath, bytes }) => {
 			const url = `/picked/${randomUUID()}`;
 			this.#pathsByUrl.set(url, path);
-			return { name: basename(path), relativePath, url };
+			return { name: basename(path), relativePath, bytes, url };
 		});
 	}
 

@@ -1,4 +1,4 @@
-/** Opens files dropped anywhere on the window, on any screen. */
+/** Opens files dropped anywhere on the window, on any screen, unless a part of it claims them with `preventDefault`. */
 import { FileDown } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
 import { importFiles } from "../app/import-files.ts";
@@ -27,8 +27,8 @@ export function DropZone(): ReactElement | null {
 	useEffect(() => {
 		const onDragOver = (event: DragEvent): void => {
 			if (!hasFiles(event)) return;
+			setDragging(!event.defaultPrevented);
 			event.preventDefault();
-			setDragging(true);
 		};
 		const onLeave = (event: DragEvent): void => {
 			// No related target: the pointer left the window.
@@ -36,7 +36,7 @@ export function DropZone(): ReactElement | null {
 		};
 		const onDrop = (event: DragEvent): void => {
 			setDragging(false);
-			if (!hasFiles(event)) return;
+			if (!hasFiles(event) || event.defaultPrevented) return;
 			event.preventDefault();
 			void importFiles(app, [...(event.dataTransfer?.files ?? [])], getFileHandles(event.dataTransfer));
 		};

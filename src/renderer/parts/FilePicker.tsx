@@ -1,6 +1,6 @@
 /** Lets the user choose files or a folder: in the desktop's own dialog, or else in the browser's. */
 import { type ReactElement, useRef } from "react";
-import type { PickOptions } from "../../application/contract/desktop-calls.ts";
+import type { CallReply } from "../../application/contract/calls.ts";
 import type { AppController } from "../app/app-controller.ts";
 import { strings } from "../strings.ts";
 import { useApp } from "./context.ts";
@@ -11,7 +11,14 @@ export interface FilePickerOptions {
 	readonly accept?: string;
 	readonly isFolder?: boolean;
 	readonly isSingle?: boolean;
-	onPick(files: readonly File[]): void;
+	/** The desktop copies each file into the page, which takes long. It leaves a larger one `unread`. */
+	readonly readBytesMax?: number;
+	onPick(files: readonly File[], unread: readonly UnreadFile[]): void;
+}
+
+interface UnreadFile {
+	readonly name: string;
+	readonly bytes: number;
 }
 
 interface FilePicker {
@@ -30,11 +37,12 @@ async function fetchContent(url: string): Promise<Blob | null> {
 	}
 }
 
-async function pickOnDesktop(app: AppController, options: PickOptions): Promise<readonly File[]> {
-	const picked = await app.client.call("desktop.pickFiles", options);
+type PickedFile = CallReply<"desktop.pickFiles">["files"][number];
+
+async function readPicked(app: AppController, picked: readonly PickedFile[]): Promise<readonly File[]> {
 	const files: File[] = [];
 	const unreadable: string[] = [];
-	for (const { name, relativePath, url } of picked.files) {
+	for (const { name, relativePath, url } of picked) {
 		const content = await fetchContent(url);
 		if (content === null) unreadable.push(relativePath || name);
 		else files.push(Object.defineProperty(new File([content], name), "webkitRelativePath", { value: relativePath }));
@@ -49,18 +57,24 @@ export function useFilePicker({
 	accept,
 	isFolder = false,
 	isSingle = false,
+	readBytesMax = Number.POSITIVE_INFINITY,
 	onPick,
 }: FilePickerOptions): FilePicker {
 	const app = useApp();
 	const inputRef = useRef<HTMLInputElement>(null);
 	const pickNatively = async (): Promise<void> => {
 		const fileTarget = isSingle ? "file" : "files";
-		const files = await pickOnDesktop(app, {
+		const picked = await app.client.call("desktop.pickFiles", {
 			title: label.replace(/…$/, ""),
 			target: isFolder ? "folder" : fileTarget,
 			extensions: accept?.split(",") ?? [],
 		});
-		if (files.length > 0) onPick(files);
+		const unread = picked.files.filter(({ bytes }) => bytes > readBytesMax);
+		const files = await readPicked(
+			app,
+			picked.files.filter(({ bytes }) => bytes <= readBytesMax),
+		);
+		if (files.length + unread.length > 0) onPick(files, unread);
 	};
 	const input = (
 		<input
@@ -72,7 +86,7 @@ export function useFilePicker({
 			multiple={!isSingle}
 			{...(isFolder ? { webkitdirectory: "" } : {})}
 			onChange={(event) => {
-				onPick([...(event.target.files ?? [])]);
+				onPick([...(event.target.files ?? [])], []);
 				event.target.value = "";
 			}}
 		/>

@@ -1,5 +1,6 @@
 /** Tab completion for a laptop's terminal. It knows the files from the lines that have worked. Pure. */
 
+import { isOperator, quote, tokenPattern, tokensOf, unquote } from "./line-words.ts";
 import type { ShellCommand } from "./model.ts";
 import { rootDirectory, type TerminalLine } from "./transcript.ts";
 
@@ -16,17 +17,6 @@ export interface Completion {
 	readonly choices: readonly string[];
 }
 
-/** An operator, or a word whose last quotation mark may still be missing. */
-const tokenPattern = />>?|[|&]|(?:"[^"]*"?|'[^']*'?|\\.?|[^\s|>&"'\\])+/gs;
-const isOperator = (token: string): boolean => /^[|>&]/.test(token);
-const unquote = (word: string): string => word.replace(/"([^"]*)"?|'([^']*)'?|\\(.?)/gs, "$1$2$3");
-
-function quote(word: string, { isWhole }: { readonly isWhole: boolean }): string {
-	if (!/[\s|<>&;#$*?"'`\\()]/.test(word)) return word;
-	const mark = /["$`\\]/.test(word) ? "'" : '"';
-	return `${mark}${word}${isWhole ? mark : ""}`;
-}
-
 /** The path without a leading slash. The root is empty. */
 function resolvePath(directory: string, path: string): string {
 	const parts: string[] = [];
@@ -37,6 +27,9 @@ function resolvePath(directory: string, path: string): string {
 	return parts.join("/");
 }
 
+/** Neither an option nor a pattern. */
+const isPath = (token: string): boolean => !/^(-|[^"']*\*)/.test(token);
+
 /** The paths that exist according to the lines. A directory's ends with a slash. */
 function listKnownPaths(lines: CompletionContext["lines"]): readonly string[] {
 	const known = new Set<string>();
@@ -44,10 +37,10 @@ function listKnownPaths(lines: CompletionContext["lines"]): readonly string[] {
 		for (const other of known) if (other === path || other.startsWith(`${path}/`)) known.delete(other);
 	};
 	for (const { line, typedIn } of lines.filter(({ ok, phase }) => ok && phase === "answered")) {
-		const [word, ...tokens] = line.match(tokenPattern) ?? [];
+		const [word, ...tokens] = tokensOf(line);
 		const toPath = (token: string): string => resolvePath(typedIn, unquote(token));
 		const end = tokens.findIndex(isOperator);
-		const operands = (end < 0 ? tokens : tokens.slice(0, end)).filter((token) => !/^-|\*/.test(token)).map(toPath);
+		const operands = (end < 0 ? tokens : tokens.slice(0, end)).filter(isPath).map(toPath);
 		const [first, last = ""] = [operands[0], operands.at(-1)];
 		if (word === "mkdir") for (const path of operands) known.add(`${path}/`);
 		if (word === "touch") for (const path of operands) known.add(path);
@@ -77,6 +70,7 @@ function pathCandidates({ lines, directory }: CompletionContext, partial: string
 /** @param before the tokens of the pipe's stage before the word that is being typed */
 function candidatesAfter(context: CompletionContext, before: readonly string[], partial: string): readonly string[] {
 	const [first] = before;
+	if (first === undefined && partial.includes("/")) return pathCandidates(context, partial);
 	if (first === undefined || first === "help" || first === "man") return context.commands.map(({ word }) => word);
 	const options = context.commands.find(({ word }) => word === first)?.options ?? [];
 	const option = options.find(({ name }) => before.at(-1) === `--${name}`);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { HistoryEntry } from "./model.ts";
-import { readTranscript, rowsMax, type TranscriptContext } from "./transcript.ts";
+import { hasFailed, readTranscript, rowsMax, splitAtPrompt, type TranscriptContext } from "./transcript.ts";
 
 const second = 1_000_000;
 const plan = { nodes: [{ services: [{ service: "shell", config: { lines: ["open a"] } }] }] } as unknown as Plan;
@@ -79,4 +79,43 @@ test("clear empties the screen but not the history, which has no results, interr
 	]);
 	expect(rowTexts(transcript)).toEqual(["primes 9 &", "^C", "ps", "ps"]);
 	expect(transcript.recallable).toEqual(["primes 9 &", "clear", "ps"]);
+});
+
+describe("a program", () => {
+	const running = { line: "python a.py", output: null, state: "running" as const };
+
+	test("that reads the terminal has the end of its output as the prompt", () => {
+		const printed = "Hello\n\x1b[1mName:\x1b[0m ";
+		expect(read([{ ...running, printed }]).inputPrompt).toBeNull();
+		expect(read([{ ...running, readsInput: true }]).inputPrompt).toBe("");
+		const reading = [{ ...running, printed, readsInput: true }];
+		expect(read(reading)).toMatchObject({ inputPrompt: "Name: ", isBusy: true });
+		expect(read(reading).lines.map(splitAtPrompt)).toEqual([{ output: "Hello", prompt: "Name: " }]);
+		expect(read(reading, { runningSinceUs: 5 * second }).inputPrompt).toBeNull();
+	});
+
+	test("leaves its input out of the screen and the history", () => {
+		const transcript = read([running, { line: "Ada", state: "input" }, { line: "^D", state: "input" }]);
+		expect(rowTexts(transcript)).toEqual(["python a.py"]);
+		expect(transcript.recallable).toEqual(["python a.py"]);
+	});
+
+	test("in the background leaves the shell free, and prints below the lines that were typed meanwhile", () => {
+		const output = { ...running, line: "output", isResult: true, printed: "1\n" };
+		const entries = (atUs: number) => [
+			{ line: "start" },
+			{ ...output, atUs },
+			{ line: "clear", clearsScreen: true },
+			{},
+		];
+		expect(read(entries(2 * second)).isBusy).toBe(false);
+		expect(rowTexts(read(entries(2 * second)))).toEqual(["ls"]);
+		expect(rowTexts(read(entries(3.5 * second)))).toEqual(["output", "ls"]);
+		expect(rowTexts(read(entries(9 * second)))).toEqual(["ls", "output"]);
+	});
+
+	test("has failed if its status is not 0, unless the user has stopped it", () => {
+		const { lines } = read([{}, { status: 1 }, { ok: false }, { ok: false, state: "interrupted", status: 130 }]);
+		expect(lines.map(hasFailed)).toEqual([false, true, true, false]);
+	});
 });

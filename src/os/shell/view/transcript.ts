@@ -3,8 +3,9 @@
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { instancesOf } from "../../../shared/view/plan-nodes.ts";
 import { readNames } from "../../../shared/view/values.ts";
-import { interruptLine } from "../fact-names.ts";
+import { endOfInputLine, interruptLine } from "../fact-names.ts";
 import type { HistoryEntry, Laptop } from "./model.ts";
+import { screenText } from "./screen-text.ts";
 
 export interface TerminalLine extends HistoryEntry {
 	/** `lost`: the laptop crashed before it had the answer. */
@@ -30,6 +31,8 @@ export interface Transcript {
 	readonly directory: string;
 	/** A line runs or is queued, so a Unix shell shows no prompt. */
 	readonly isBusy: boolean;
+	/** The unfinished last line of a program's output, while that program waits for the user's input; otherwise null. */
+	readonly inputPrompt: string | null;
 	/** For the arrow keys, oldest first. */
 	readonly recallable: readonly string[];
 }
@@ -48,6 +51,7 @@ export const lineCharsMax = 4_096;
 export const rowsMax = 200;
 /** A line's start is computed from a duration on the laptop's clock, which can drift. */
 const startToleranceUs = 5_000;
+const controlLines = [interruptLine, endOfInputLine];
 
 export function readTranscript(laptop: Laptop, context: TranscriptContext): Transcript {
 	const isInMemory = ({ atUs }: HistoryEntry): boolean => atUs >= context.runningSinceUs;
@@ -56,7 +60,9 @@ export function readTranscript(laptop: Laptop, context: TranscriptContext): Tran
 	const scripted = findScripted(laptop.node, entries, context);
 	let directory = rootDirectory;
 	let wasInMemory = false;
-	const lines = entries.map((entry): TerminalLine => {
+	// A program has read the others, and its output shows them.
+	const commands = entries.filter(({ state }) => state !== "input");
+	const lines = commands.map((entry): TerminalLine => {
 		if (isInMemory(entry) && !wasInMemory) directory = rootDirectory;
 		wasInMemory = isInMemory(entry);
 		const typedIn = directory;
@@ -64,15 +70,50 @@ export function readTranscript(laptop: Laptop, context: TranscriptContext): Tran
 		const isBeyondShell = !laptop.isUnix && !entry.ok && entry.span === 0;
 		return { ...entry, phase: phaseOf(entry, wasInMemory), typedIn, isScripted: scripted.has(entry), isBeyondShell };
 	});
-	const shown = lines.slice(lines.findLastIndex(({ clearsScreen }) => clearsScreen === true) + 1);
-	const typed = lines.filter(({ isScripted, isResult, line }) => !isScripted && !isResult && line !== interruptLine);
+	const ordered = withResultsInPlace(lines);
+	const shown = ordered.slice(ordered.findLastIndex(({ clearsScreen }) => clearsScreen === true) + 1);
+	const foreground = lines.filter(({ isResult }) => isResult !== true);
+	const typed = foreground.filter(({ isScripted, line }) => !isScripted && !controlLines.includes(line));
+	const reader = foreground.find(isReadingInput);
 	return {
 		lines,
 		rows: foldScript(shown).slice(-rowsMax),
 		directory: wasInMemory ? directory : rootDirectory,
-		isBusy: lines.some(({ phase }) => phase === "running" || phase === "queued"),
+		isBusy: foreground.some(({ phase }) => phase === "running" || phase === "queued"),
+		inputPrompt: reader === undefined ? null : splitAtPrompt(reader).prompt,
 		recallable: typed.map(({ line }) => line).filter((line, index, all) => line !== all[index - 1]),
 	};
+}
+
+export const isReadingInput = ({ phase, readsInput }: TerminalLine): boolean =>
+	phase === "running" && readsInput === true;
+
+export const hasFailed = ({ ok, state, status = 0 }: TerminalLine): boolean =>
+	state !== "interrupted" && (!ok || status !== 0);
+
+/** The answer, or else what the line's programs have printed so far. */
+export function outputOf({ output, printed = "" }: TerminalLine): string {
+	return screenText(output ?? printed.replace(/\n$/, ""));
+}
+
+/** Separates the finished lines of a program's output from the one on which the user types. */
+export function splitAtPrompt({ printed = "" }: TerminalLine): { readonly output: string; readonly prompt: string } {
+	const text = screenText(printed);
+	const lineEnd = text.lastIndexOf("\n");
+	return { output: text.slice(0, Math.max(0, lineEnd)), prompt: text.slice(lineEnd + 1) };
+}
+
+/** A background process keeps one entry for all its output. Whenever it prints, that moves below the lines typed since. */
+function withResultsInPlace(lines: readonly TerminalLine[]): readonly TerminalLine[] {
+	const placeOf = ({ isResult, atUs }: TerminalLine, index: number): number => {
+		if (isResult !== true) return index;
+		const latest = lines.findLastIndex((other) => other.isResult !== true && other.atUs - other.durationUs < atUs);
+		return Math.max(index, latest + 0.5);
+	};
+	return lines
+		.map((line, index) => ({ line, place: placeOf(line, index) }))
+		.sort((a, b) => a.place - b.place)
+		.map(({ line }) => line);
 }
 
 function phaseOf({ output, state }: HistoryEntry, isInMemory: boolean): TerminalLine["phase"] {

@@ -4,7 +4,7 @@ import { type ReactElement, useEffect } from "react";
 import { logLimits } from "../../../application/lesson/progress/action-log.ts";
 import type { DrawingProps } from "../service-view.ts";
 import type { SendCommands } from "./prompt-actions.ts";
-import { terminalStrings } from "./strings.ts";
+import { fileStrings, terminalStrings } from "./strings.ts";
 import { Terminal } from "./Terminal.tsx";
 import "./shell-drawing.css";
 
@@ -44,6 +44,7 @@ export function LessonTerminal({ run, acceptsCommands, acceptsLines, command }: 
 				run={run}
 				input={run.terminal.input}
 				send={acceptsLines ? send : null}
+				fileRefusal={fileStrings.notInLesson}
 				heldUpNote={acceptsCommands ? terminalStrings.stillRunning : terminalStrings.stillRunningAfterTasks}
 			/>
 		</div>

@@ -17,6 +17,7 @@ interface PromptProps {
 
 export function Prompt({ target, fieldRef, onType }: PromptProps): ReactElement {
 	const { laptop, transcript, input } = target;
+	const { inputPrompt } = transcript;
 	const keysId = useId();
 	const draft = useStore(input, (state) => state.draft);
 	const [choices, setChoices] = useState<readonly string[]>([]);
@@ -62,21 +63,22 @@ export function Prompt({ target, fieldRef, onType }: PromptProps): ReactElement 
 		else if (shiftKey) return;
 		else if (key === "ArrowUp" && isInFirstLine) stepHistory(-1);
 		else if (key === "ArrowDown" && isInLastLine) stepHistory(1);
-		// At an empty prompt, Tab moves the focus as everywhere.
-		else if (key === "Tab" && draft !== "") completeWord(field);
+		// At an empty prompt, and in a program's input, Tab moves the focus as everywhere.
+		else if (key === "Tab" && draft !== "" && inputPrompt === null) completeWord(field);
 		else return;
 		event.preventDefault();
 	};
 	return (
 		<>
-			<div className="terminal-entry">
+			<div className={inputPrompt === null ? "terminal-entry" : "terminal-entry is-input"}>
+				{inputPrompt !== null && <span className="terminal-answer">{inputPrompt}</span>}
 				{!(laptop.isUnix && transcript.isBusy) && <PromptSign directory={transcript.directory} />}
 				<div className="terminal-field" data-text={draft}>
 					<textarea
 						ref={fieldRef}
 						value={draft}
 						rows={1}
-						aria-label={labels.input(laptop.name)}
+						aria-label={inputPrompt === null ? labels.input(laptop.name) : labels.programInput(inputPrompt)}
 						aria-describedby={keysId}
 						spellCheck={false}
 						autoCapitalize="none"
@@ -92,7 +94,7 @@ export function Prompt({ target, fieldRef, onType }: PromptProps): ReactElement 
 				{choices.join("  ")}
 			</p>
 			<span id={keysId} hidden>
-				{labels.keys}
+				{inputPrompt === null ? labels.keys : labels.inputKeys}
 			</span>
 		</>
 	);

@@ -1,10 +1,20 @@
-/** What Enter, Ctrl+C and Ctrl+L do in a terminal. Text that was not sent stays at the prompt. */
-import { interruptLine } from "../../../os/shell/fact-names.ts";
+/** What Enter, the control keys and added files do in a terminal. Text that was not sent stays at the prompt. */
+import { endOfInputLine, interruptLine } from "../../../os/shell/fact-names.ts";
 import { lineCharsMax } from "../../../os/shell/view/transcript.ts";
+import {
+	isDownloadLine,
+	planSubmission,
+	runsPython,
+	type Submission,
+	saveLine,
+} from "../../../os/shell/view/unix-lines.ts";
 import { askLine } from "../../../shared/command/command-grammar.ts";
+import type { RunController } from "../../features/run/state/run-controller.ts";
+import { shownUs } from "../../features/run/state/run-state.ts";
 import type { TerminalInput } from "../../features/run/state/terminal-controller.ts";
 import type { Store } from "../../state/store.ts";
-import { terminalStrings as labels } from "./strings.ts";
+import { type AttachingRun, attachFile, type OfferedFile } from "./attach-files.ts";
+import { fileStrings, terminalStrings as labels } from "./strings.ts";
 import type { LaptopTerminal } from "./use-transcript.ts";
 
 /**
@@ -14,15 +24,25 @@ import type { LaptopTerminal } from "./use-transcript.ts";
 export type SendCommands = (commands: readonly string[]) => Promise<string | null>;
 
 export interface PromptTarget extends LaptopTerminal {
+	readonly run: AttachingRun & Pick<RunController, "state">;
 	readonly input: Store<TerminalInput>;
 	readonly send: SendCommands;
+	readonly hasPython: boolean;
+	/** Why this terminal never takes the user's files. */
+	readonly fileRefusal: string | undefined;
+	/** Opens the dialog for one file. If the user cancels, nothing is called. */
+	chooseFile(onChosen: (file: OfferedFile) => Promise<void>): void;
 }
 
 const linesAtOnceMax = 50;
+const problemsShownMax = 3;
 
-function findProblem(lines: readonly string[]): string {
+function findProblem(target: PromptTarget, { lines, saveIndex }: Submission): string {
 	if (lines.length > linesAtOnceMax) return labels.tooManyLines(linesAtOnceMax);
-	return lines.some((line) => line.length > lineCharsMax) ? labels.tooLong(lineCharsMax) : "";
+	if (lines.some((line) => line.length > lineCharsMax)) return labels.tooLong(lineCharsMax);
+	// The shell must not refuse the line itself: the run would then differ from that of the installed Quorate.
+	if (target.laptop.isUnix && !target.hasPython && lines.some(runsPython)) return labels.noPython;
+	return saveIndex === null ? "" : findFileProblem(target);
 }
 
 const isStopped = (status: LaptopTerminal["status"]): boolean => status === "down" || status === "off";
@@ -30,21 +50,100 @@ const isStopped = (status: LaptopTerminal["status"]): boolean => status === "dow
 const joinLines = (lines: readonly string[]): string => lines.filter((line) => line !== "").join("\n");
 
 /** Only a Unix shell queues lines. Any other would run them all at once, so it gets one for each Enter. */
+function submissionOf({ laptop, transcript }: PromptTarget, draft: string): Submission {
+	if (laptop.isUnix) return planSubmission(draft, { isInput: transcript.inputPrompt !== null });
+	const lines = draft.split("\n").filter((line) => line.trim() !== "");
+	return { lines: lines.slice(0, 1), saveIndex: null, rest: lines.slice(1) };
+}
+
+/** Enter. A `save` line sends nothing, and stays at the prompt, until the user has chosen its file. */
 export async function submitDraft(target: PromptTarget): Promise<void> {
-	const { laptop, status, input, send } = target;
-	const lines = input
-		.get()
-		.draft.split("\n")
-		.filter((line) => line.trim() !== "");
-	const sent = laptop.isUnix ? lines : lines.slice(0, 1);
+	const { status, input } = target;
+	const { draft } = input.get();
+	const submission = submissionOf(target, draft);
 	// The terminal already says why.
-	if (isStopped(status) && sent.length > 0) return;
-	const problem = findProblem(sent);
+	if (isStopped(status) && submission.lines.length > 0) return;
+	const problem = findProblem(target, submission);
 	input.set({ problem, note: "" });
 	if (problem !== "") return;
-	input.set({ draft: joinLines(lines.slice(sent.length)), recall: null });
-	const rejection = await send(sent.map((line) => askLine(laptop.name, line)));
-	if (rejection !== null) input.set({ draft: joinLines([...sent, input.get().draft]), problem: rejection });
+	if (submission.saveIndex === null) await sendDraft(target, { draft, submission });
+	else chooseAttachment(target, (attachmentId) => sendDraft(target, { draft, submission, attachmentId }));
+}
+
+interface SentDraft {
+	readonly draft: string;
+	readonly submission: Submission;
+	readonly attachmentId?: string;
+}
+
+async function sendDraft(target: PromptTarget, { draft, submission, attachmentId }: SentDraft): Promise<void> {
+	const { run, laptop, transcript, input, send } = target;
+	const { lines, saveIndex, rest } = submission;
+	// The user may have typed on while a file was read.
+	const current = input.get().draft;
+	const typedSince = current.startsWith(draft) ? current.slice(draft.length) : current;
+	input.set({ draft: joinLines([...rest, typedSince]), recall: null });
+	const afterUs = shownUs(run.state);
+	const rejection = await send(
+		lines.map((line, index) => askLine(laptop.name, line, index === saveIndex ? attachmentId : undefined)),
+	);
+	if (rejection !== null) return input.set({ draft: joinLines([...lines, input.get().draft]), problem: rejection });
+	if (!laptop.isUnix || transcript.inputPrompt !== null) return;
+	// Only now, because a line that starts a branch ends the waiting for those of the run that it replaces.
+	const downloads = lines.filter(isDownloadLine).map((line) => ({ laptop: laptop.node, line, afterUs }));
+	if (downloads.length > 0) input.set({ awaitedDownloads: [...input.get().awaitedDownloads, ...downloads] });
+}
+
+/** Opens the file dialog, so it must be called synchronously in a click or a key press. */
+function chooseAttachment(target: PromptTarget, onAttached: (attachmentId: string) => Promise<void>): void {
+	target.chooseFile(async (offered) => {
+		const attached = await attachFile(target.run, offered);
+		if (typeof attached === "string") target.input.set({ problem: attached });
+		else await onAttached(attached.id);
+	});
+}
+
+/** @returns why the terminal takes no file now; otherwise empty */
+function findFileProblem({ laptop, status, transcript, fileRefusal }: PromptTarget): string {
+	if (fileRefusal !== undefined) return fileRefusal;
+	if (isStopped(status)) return labels.statuses[status](laptop.name);
+	// It would take the `save` line for its input.
+	return transcript.inputPrompt === null ? "" : fileStrings.programReads;
+}
+
+/** The button of a `save` line that came without a file. */
+export function repeatSave(target: PromptTarget, line: string): void {
+	const { laptop, input, send } = target;
+	const problem = findFileProblem(target);
+	input.set({ problem });
+	if (problem !== "") return;
+	chooseAttachment(target, async (id) => input.set({ problem: (await send([askLine(laptop.name, line, id)])) ?? "" }));
+}
+
+/** Saves each file under its own name, as one action. A file that cannot be added does not hold up the others. */
+export async function addFiles(target: PromptTarget, files: readonly OfferedFile[]): Promise<void> {
+	const { run, laptop, input, send } = target;
+	const problem = files.length > linesAtOnceMax ? fileStrings.tooMany(linesAtOnceMax) : findFileProblem(target);
+	input.set({ problem, note: "" });
+	if (problem !== "") return;
+	const commands: string[] = [];
+	const problems: string[] = [];
+	for (const file of files) {
+		const attached = await attachFile(run, file);
+		if (typeof attached === "string") problems.push(attached);
+		else commands.push(askLine(laptop.name, saveLine(attached.name), attached.id));
+	}
+	const omitted = problems.splice(problemsShownMax);
+	if (omitted.length > 0) problems.push(fileStrings.moreNotAdded(omitted.length));
+	const rejection = commands.length === 0 ? null : await send(commands);
+	input.set({ problem: [rejection ?? "", ...problems].join(" ").trim() });
+}
+
+/** Ctrl+D. A program that waits for input first gets what is at the prompt. */
+export async function endInput(target: PromptTarget): Promise<void> {
+	const { laptop, transcript, input, send } = target;
+	if (transcript.inputPrompt !== null && input.get().draft !== "") await submitDraft(target);
+	if (input.get().draft === "") input.set({ problem: (await send([askLine(laptop.name, endOfInputLine)])) ?? "" });
 }
 
 /** The text at the prompt stays. */

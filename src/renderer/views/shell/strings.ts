@@ -34,6 +34,30 @@ export const terminalStrings = {
 	tooLong: (charsMax: number) => `The line is too long. The limit is ${formatThousands(charsMax)} characters.`,
 	tooLongForLesson: "The line is too long for a lesson. Shorten it.",
 	tooManyLines: (linesMax: number) => `You can run at most ${linesMax} lines at once.`,
+	exitStatus: (status: number) => `The program ended with status ${status}.`,
+	programInput: (prompt: string) => `Input for the program${prompt === "" ? "" : `: ${prompt}`}`,
+	inputKeys: "Enter sends the line, Ctrl+D ends the input, and Ctrl+C stops the program.",
+	noPython: "This page cannot run Python programs. Use the installed Quorate instead.",
+} as const;
+
+const kilobytes = (bytes: number): string => `${formatThousands(Math.ceil(bytes / 1_024))} KB`;
+
+export const fileStrings = {
+	add: "Add a file…",
+	choose: "Choose the file…",
+	download: (name: string) => `Download ${name}`,
+	drop: "Drop a file to save it here",
+	privacy: "It is stored in this session, so whoever gets the session can read it.",
+	tooLarge: ({ name, bytes }: { readonly name: string; readonly bytes: number }, bytesMax: number) =>
+		`${name} has ${kilobytes(bytes)}, but a file can have at most ${kilobytes(bytesMax)}.`,
+	folder: (name: string) => `${name} is a folder. Open it, and drop the files that are in it.`,
+	unreadable: (name: string) => `${name} could not be read.`,
+	notAdded: (name: string) => `${name} was not added.`,
+	moreNotAdded: (count: number) => `${pluralise(count, "other file")} could not be added either.`,
+	tooMany: (filesMax: number) => `You can add at most ${filesMax} files at once.`,
+	programReads: "The program is waiting for your input. Let it finish, or stop it with Ctrl+C. Then add the file.",
+	notInLesson: "You cannot add your own files in a lesson. Choose “Explore with all tools” first.",
+	missingDownload: "This session does not have the contents of that file.",
 } as const;
 
 export const xrayStrings = {

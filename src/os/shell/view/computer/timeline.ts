@@ -14,13 +14,18 @@ const ownBandUsMin = 5 * usPerSecond;
 
 type LineEntry = TypedEntry<typeof lineTyped>;
 
+const hasRunInForeground = ({ state, isResult }: LineEntry["value"]): boolean =>
+	state !== "queued" && state !== "input" && isResult !== true;
+
+const isWaitedFor = ({ value }: LineEntry): boolean => value.state === "running" && value.isResult !== true;
+
 /** Most commands take too little time for a band of their own, so such a one stays until the next. */
 function describeLines(lines: readonly LineEntry[]): Caption | null {
-	const shown = lines.filter(({ value }) => value.state === "ioError" || (value.state !== "queued" && !value.isResult));
-	const { value } = shown.find((entry) => entry.value.state === "running") ?? shown.at(-1) ?? {};
+	const shown = lines.filter(({ value }) => value.state === "ioError" || hasRunInForeground(value));
+	const { value } = shown.find(isWaitedFor) ?? shown.at(-1) ?? {};
 	if (value === undefined) return null;
 	const { line, word = line, state, tookUs = 0 } = value;
-	if (state !== "ioError" && tookUs >= ownBandUsMin) return null;
+	if (state !== "ioError" && state !== "running" && tookUs >= ownBandUsMin) return null;
 	const text = oneLine(line.trim(), lineCharsMax);
 	return state === "ioError" ? summarised(bad(labels.failed(text)), labels.ioError) : summarised(plain(text), word);
 }
@@ -36,8 +41,6 @@ export function readTimeline(props: CaptionProps): Pick<Captions, "byNode" | "fi
 		machines.map(([node, cores]) => ({ node, programs: [...new Set(cores.map(({ value }) => value.program))].sort() })),
 		({ programs }) => summarised(good(programs.join(" + ")), labels.busy),
 	);
-	const waiting = laptops.flatMap(([node, lines]) =>
-		lines.some(({ value }) => value.state === "running") ? node : [],
-	);
+	const waiting = laptops.flatMap(([node, lines]) => (lines.some(isWaitedFor) ? node : []));
 	return { byNode: new Map([...tasks, ...commands]), fill: { nodes: [...tasks.keys(), ...waiting], legend: [] } };
 }

@@ -1,4 +1,5 @@
 /** The state of the run screen's terminal that outlasts a run: whether it is open, its focus and its input. No rendering. */
+import type { AwaitedDownload } from "../../../../os/shell/view/awaited-downloads.ts";
 import { type Laptop, unixLaptopsOf } from "../../../../os/shell/view/model.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { nodesWith } from "../../../../shared/view/plan-nodes.ts";
@@ -18,9 +19,19 @@ export interface TerminalInput {
 	readonly recall: { readonly lines: readonly string[]; readonly index: number } | null;
 	/** The laptop that the user has selected; null for the first. */
 	readonly laptop: number | null;
+	/** The `download` lines that the user has typed into the shown run, until they are answered. */
+	readonly awaitedDownloads: readonly AwaitedDownload[];
 }
 
-const emptyInput: TerminalInput = { draft: "", problem: "", note: "", unsent: [], recall: null, laptop: null };
+const emptyInput: TerminalInput = {
+	draft: "",
+	problem: "",
+	note: "",
+	unsent: [],
+	recall: null,
+	laptop: null,
+	awaitedDownloads: [],
+};
 
 interface TerminalState {
 	readonly isOpen: boolean;
@@ -58,6 +69,7 @@ export class TerminalController {
 		if (!this.isAvailable || !previous.isAvailable) return;
 		this.store = previous.store;
 		this.input = previous.input;
+		this.input.set({ awaitedDownloads: [] });
 		if (isSameSession) this.shownLaptops = previous.shownLaptops;
 	}
 
@@ -82,6 +94,7 @@ export class TerminalController {
 
 	close(): void {
 		this.store.set({ isOpen: false, isActive: false });
+		this.input.set({ awaitedDownloads: [] });
 	}
 
 	setActive(isActive: boolean): void {

@@ -2,7 +2,7 @@
 import { areaOf, type Box } from "../../../../../drawing/geometry/boxes.ts";
 import { palettes } from "../../../../../drawing/palette.ts";
 import type { Surface } from "../../../../../drawing/surface.ts";
-import { rootDirectory, type TerminalLine } from "../../../../../os/shell/view/transcript.ts";
+import { hasFailed, outputOf, rootDirectory, type TerminalLine } from "../../../../../os/shell/view/transcript.ts";
 import { formatRunningTime } from "../../../../../shared/time-text.ts";
 import { terminalStrings as labels } from "../../../../views/shell/strings.ts";
 import type { TerminalMoment } from "./clip-moment.ts";
@@ -40,7 +40,8 @@ function breakText(text: string, columns: number): readonly string[] {
 const padToTab = (cell: string): string => cell + " ".repeat(tabColumns - (cell.length % tabColumns));
 const signOf = (directory: string): string => (directory === rootDirectory ? "" : `${directory} `) + labels.prompt;
 
-function asideOf({ phase, atUs: sinceUs, durationUs }: TerminalLine, atUs: number): Row["aside"] {
+function asideOf({ phase, atUs: latestUs, durationUs }: TerminalLine, atUs: number): Row["aside"] {
+	const sinceUs = latestUs - durationUs;
 	if (phase === "queued") return { text: labels.queued, fill: palette.quiet };
 	if (phase === "running")
 		return { text: `${labels.waiting} ${formatRunningTime(Math.max(0, atUs - sinceUs))}`, fill: palette.warning };
@@ -66,13 +67,10 @@ function terminalRows(
 		}));
 	};
 	const rowsOf = (line: TerminalLine): readonly Row[] => {
-		const isFailed = line.phase === "lost" || (!line.ok && line.state !== "interrupted");
 		return [
 			...(line.isResult === true ? [] : typed(signOf(line.typedIn), line.line, asideOf(line, atUs))),
-			...plain(
-				line.phase === "lost" ? labels.lost(laptop) : (line.output ?? ""),
-				isFailed ? palette.bad : palette.soft,
-			),
+			...plain(outputOf(line), hasFailed(line) ? palette.bad : palette.soft),
+			...plain(line.phase === "lost" ? labels.lost(laptop) : "", palette.bad),
 		];
 	};
 	const history = transcript.rows.flatMap((row) =>
