@@ -15,7 +15,7 @@ import {
 	nodeActions,
 } from "../../src/renderer/features/run/actions/menus.ts";
 import { strings } from "../../src/renderer/strings.ts";
-import { terminalStrings } from "../../src/renderer/views/shell/strings.ts";
+import { fileStrings, terminalStrings } from "../../src/renderer/views/shell/strings.ts";
 import { noNodeFaults } from "../../src/shared/events/node-faults.ts";
 import { type LinkView, type NodeView, unchangedHardware } from "../../src/shared/events/snapshot.ts";
 import { listActiveFaults } from "../../src/shared/health/active-faults.ts";
@@ -83,7 +83,7 @@ const repairLabels = listActiveFaults({ nodes: [brokenNode], links: [], partitio
 	({ repair }) => repair?.label,
 );
 const uiLabels = new Set([
-	...collectLabels([strings, terminalStrings, languageNames, windowActions.map(({ text }) => text)]),
+	...collectLabels([strings, terminalStrings, fileStrings, languageNames, windowActions.map(({ text }) => text)]),
 	...menuEntries.map(({ menu }) => menu.title),
 	...menuLabels,
 	...repairLabels,

@@ -2,12 +2,26 @@
 import type { Capability } from "../../application/contract/capabilities.ts";
 import { programNeeds } from "../../application/contract/material-needs.ts";
 import { registry } from "../../os/registry.ts";
-import { findProgramEntry, type Plan } from "../../shared/plan/plan.ts";
+import { unixLaptopsOf } from "../../os/shell/view/model.ts";
+import { scriptOf } from "../../os/shell/view/transcript.ts";
+import { runsPython } from "../../os/shell/view/unix-lines.ts";
+import { askedText } from "../../shared/command/command-grammar.ts";
+import { findProgramEntry, type Plan, type ScheduledCommand } from "../../shared/plan/plan.ts";
 import { runsProcess, serviceNamesOf } from "../../shared/projection/program-nodes.ts";
 
-export function planNeeds(plan: Plan): readonly Capability[] {
+/** Judged by the lines alone, so one that the shell has refused counts too. */
+function typesPython(plan: Plan, commands: readonly ScheduledCommand[]): boolean {
+	const laptops = unixLaptopsOf(plan);
+	if (laptops.length === 0) return false;
+	const asked = [...plan.story, ...commands].flatMap(({ line }) => askedText(line) ?? []);
+	return [...asked, ...laptops.flatMap((laptop) => scriptOf(plan, laptop))].some(runsPython);
+}
+
+/** @param commands those that a run has got besides its scenario */
+export function planNeeds(plan: Plan, commands: readonly ScheduledCommand[] = []): readonly Capability[] {
 	const needs = new Set(plan.nodes.flatMap((node) => programNeeds(findProgramEntry(node) ?? "")));
 	if (serviceNamesOf(plan).some((name) => registry.get(name)?.needsOwnThread === true)) needs.add("nodeThreads");
 	if (plan.nodes.some(runsProcess)) needs.add("processes");
+	if (typesPython(plan, commands)) needs.add("python");
 	return [...needs];
 }

@@ -111,7 +111,7 @@ async function exportCommand(paths: readonly string[], flags: ExportFlags, termi
 			...parseSearchFlag(flags.search, session.plan),
 			branch,
 		};
-		if (format === "replay") checkReplay(session.plan, terminal);
+		if (format === "replay") checkReplay(session, branch, terminal);
 		const write = async (sink: ByteSink, source: ExportSource = session): Promise<void> => {
 			if (format === "replay")
 				return sink.write(await makeReplay(session, { branch, atUs: drawing.atUs, hasNotes: flags.notes === true }));
@@ -159,12 +159,13 @@ function rejectFilters({ from, to, search, node = [], kind = [] }: ExportFlags):
 }
 
 /** Only the window knows the learner, and so whether a hidden fault has been found. */
-function checkReplay(plan: Plan, terminal: Terminal): void {
+function checkReplay(session: Session, branch: number, terminal: Terminal): void {
+	const { plan } = session;
 	if (plan.hiddenFaults !== undefined)
 		throw new QuorateError("usage", "This run has a hidden fault, which a replay would give away", {
 			advice: "Once the questions about the fault are answered, you can export the replay in the window.",
 		});
-	const warning = replayWarning(planNeeds(plan));
+	const warning = replayWarning(planNeeds(plan, [...session.commands(branch)]));
 	if (warning !== null) terminal.note(warning);
 }
 

@@ -63,7 +63,7 @@ export function toRunView({
 	scratch,
 }: RunEntry): RunView {
 	const { labId, title, variant, hiddenFaults } = plan;
-	const needs = planNeeds(plan);
+	const needs = planNeeds(plan, live?.commands ?? opened?.commands);
 	const common = {
 		id,
 		session,

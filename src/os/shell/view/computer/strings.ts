@@ -34,8 +34,8 @@ interface Count {
 export const computerStrings = {
 	nameServers: { title: "Name servers", name: "the group of name servers" },
 	tasks: {
-		describe: (task: string, { machine, percent }: { readonly machine: string; readonly percent: number }) =>
-			`${task} on ${machine}, ${percent}% done`,
+		describe: (task: string, { machine, percent }: { readonly machine: string; readonly percent: number | null }) =>
+			`${task} on ${machine}${percent === null ? "" : `, ${percent}% done`}`,
 		lost: (task: string, machine: string) => `${task}, which ${machine} ran when it crashed`,
 		name: (program: string, { pid, index, count }: Record<"pid" | "index" | "count", number>) =>
 			count === 1 ? `${program} (process ${pid})` : `task ${index + 1} of ${program} (process ${pid})`,

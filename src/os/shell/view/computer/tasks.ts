@@ -57,6 +57,7 @@ export function readTasks(props: CaptionProps): Tasks {
 export function toCoreTask(props: CaptionProps, { node, key, index: event, value }: TaskEntry): CoreTask {
 	const { program, index, count, origin } = value;
 	const percent = Math.floor(value.percent);
+	const knownPercent = program === "python" ? null : percent;
 	const task = labels.name(program, value);
 	const machine = nameOf(props, node);
 	const isLost = props.statusOf(node) === "down";
@@ -66,7 +67,7 @@ export function toCoreTask(props: CaptionProps, { node, key, index: event, value
 		texts: count === 1 ? [program] : [`${program} ${number}`, value.block === null ? program : number, number],
 		percent,
 		state: isLost ? "lost" : (origin?.reason ?? "running"),
-		description: isLost ? labels.lost(task, machine) : labels.describe(task, { machine, percent }),
+		description: isLost ? labels.lost(task, machine) : labels.describe(task, { machine, percent: knownPercent }),
 		event,
 	};
 }

@@ -1,0 +1,14 @@
+import { expect, test } from "vitest";
+import { labPlan } from "../../../test/support/runs/lab-run.ts";
+import { askLine } from "../../shared/command/command-grammar.ts";
+import { planNeeds } from "./plan-needs.ts";
+
+const typed = (line: string) => [{ atUs: 0, line: askLine("laptop", line) }];
+
+test("a run needs Python once a line of its scenario or of its user starts a program", () => {
+	const plan = labPlan("one-computer");
+	expect(planNeeds(plan, typed("cat docs/python"))).toEqual([]);
+	expect(planNeeds(plan, typed("cat a.csv | ./sum.py"))).toEqual(["python"]);
+	expect(planNeeds({ ...plan, story: typed("python a.py") })).toEqual(["python"]);
+	expect(planNeeds(labPlan("three-copies"), typed("python a.py"))).toEqual([]);
+});
