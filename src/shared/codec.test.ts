@@ -236,3 +236,11 @@ describe("the codec", () => {
 		);
 	});
 });
+
+test("a text of any length keeps its leading byte order marks", () => {
+	for (const length of [...Array.from({ length: 300 }, (_, index) => index), 65_530, 70_000]) {
+		const text = `\ufeff${"x".repeat(length)}`;
+		const value = [text, { [text]: `\ufeff${text}`, bytes: new TextEncoder().encode(text) }, `a${text}`, 7];
+		expect(decode(encode(value)), `${length} characters`).toEqual(value);
+	}
+});

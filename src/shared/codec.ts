@@ -6,6 +6,7 @@
  */
 import { Packr, RESET_BUFFER_MODE, REUSE_BUFFER_MODE } from "msgpackr/pack";
 import { Unpackr } from "msgpackr/unpack";
+import { doubleByteOrderMarks } from "./encoding/byte-order-marks.ts";
 import { type ByteRange, copyBytes, fullRange } from "./encoding/byte-range.ts";
 import { hasNonPlainData } from "./encoding/codec-check.ts";
 import type { PlainValue } from "./encoding/plain-value.ts";
@@ -76,7 +77,8 @@ export function decodeRange(range: ByteRange): PlainValue {
 }
 
 /** General, slower path of `decodeRange` for values of any size. */
-export function decodeAny({ bytes, start, end }: ByteRange): PlainValue {
+export function decodeAny(range: ByteRange): PlainValue {
+	const { bytes, start, end } = doubleByteOrderMarks(range);
 	try {
 		// Copy into a plain Uint8Array: decoding a Node Buffer would hand Buffers to programs.
 		if (end - start > scratch.length)

@@ -12,8 +12,14 @@ const fixedBytes: readonly number[] = [
 	...[1, 2, 4, 8, 1, 2, 4, 8], // integers
 ];
 
-/** Whether the encoding has an extension or the reserved marker. Does not detect truncation. */
-export function hasNonPlainData(bytes: Uint8Array): boolean {
+/**
+ * Whether the encoding has an extension or the reserved marker. Does not detect truncation.
+ * @param onText is called for each text with a length prefix
+ */
+export function hasNonPlainData(
+	bytes: Uint8Array,
+	onText?: (markerAt: number, start: number, length: number) => void,
+): boolean {
 	let offset = 0;
 	for (let remainingValues = 1; remainingValues > 0 && offset < bytes.length; remainingValues--) {
 		const marker = bytes[offset++] as number;
@@ -31,8 +37,11 @@ export function hasNonPlainData(bytes: Uint8Array): boolean {
 			// The encoder writes `undefined` as fixext 1 of type 0, which is allowed.
 			if (marker !== 0xd4 || bytes[offset] !== 0) return true;
 			offset += 2;
-		} else if (marker <= 0xdb) offset += prefixedSize(bytes, offset, marker - 0xd9);
-		else {
+		} else if (marker <= 0xdb) {
+			const sizeLog2 = marker - 0xd9;
+			onText?.(offset - 1, offset + (1 << sizeLog2), readLength(bytes, offset, sizeLog2));
+			offset += prefixedSize(bytes, offset, sizeLog2);
+		} else {
 			const isWide = marker === 0xdd || marker === 0xdf;
 			remainingValues += readLength(bytes, offset, isWide ? 2 : 1) * (marker >= 0xde ? 2 : 1);
 			offset += isWide ? 4 : 2;
