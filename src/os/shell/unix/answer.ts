@@ -1,7 +1,7 @@
 /** Turns the output of a line, or its error, into what the terminal shows and the invariant compares. Pure. */
 import { formatThousands } from "../../../shared/units.ts";
+import { bytesOfText } from "../../common/byte-text.ts";
 import { contentSum } from "../../common/content.ts";
-import { encodeUtf8 } from "../../common/utf8.ts";
 import type { ShellError } from "./shell-error.ts";
 
 const answerLengthMax = 4_096;
@@ -25,7 +25,8 @@ function cut(text: string): string {
 
 export function answerOf(outcome: string | ShellError): Answer {
 	const text = typeof outcome === "string" ? outcome : outcome.message;
-	const shown = { answer: cut(text.endsWith("\n") ? text.slice(0, -1) : text), checksum: contentSum(encodeUtf8(text)) };
+	const answer = cut(text.endsWith("\n") ? text.slice(0, -1) : text).toWellFormed();
+	const shown = { answer, checksum: contentSum(bytesOfText(text)) };
 	if (typeof outcome === "string") return { ...shown, ok: true, state: "done" };
 	if (outcome.code === "full") return { ...shown, ok: false, state: "refused", isFull: true };
 	return { ...shown, ok: false, state: outcome.code };

@@ -4,7 +4,8 @@
  */
 import type { Task } from "../../../../core/node-api.ts";
 import { required } from "../../../../shared/errors.ts";
-import { compareCodePoints, encodeUtf8 } from "../../../common/utf8.ts";
+import { bytesOfText } from "../../../common/byte-text.ts";
+import { compareCodePoints } from "../../../common/utf8.ts";
 import { addTallies, type Filter, type Tally, tallyText } from "../../../jobs/filters.ts";
 import { type Call, textOfLines, type UnixCommand, unlimited } from "../call.ts";
 import type { Process } from "../system.ts";
@@ -41,7 +42,7 @@ function toCommand({ prepare, format, ...command }: FilterCommand): UnixCommand 
 		const { filter, fileNames } = prepare(call);
 		if (fileNames.length > 0) return yield* (yield* start(call)).result();
 		const text = call.requireInput();
-		const bytes = encodeUtf8(text).length;
+		const bytes = bytesOfText(text).length;
 		yield* call.system.computeLocally(bytes);
 		return format(call, [{ name: null, bytes, tally: tallyText(filter, text) }]);
 	}

@@ -1,6 +1,7 @@
 /** The commands that print texts on the user's own node: echo, cat, head, tail, sort. Pure. */
 import type { Task } from "../../../../core/node-api.ts";
-import { compareCodePoints, decodeUtf8 } from "../../../common/utf8.ts";
+import { textOfBytes } from "../../../common/byte-text.ts";
+import { compareCodePoints } from "../../../common/utf8.ts";
 import { linesOf } from "../../../jobs/filters.ts";
 import { type Call, textOfLines, type UnixCommand, unlimited } from "../call.ts";
 import { shown } from "../shell-error.ts";
@@ -40,7 +41,7 @@ function* readTexts(call: Call): Task<readonly string[]> {
 	const texts: string[] = [];
 	for (const { name, path } of files) {
 		call.focus(name);
-		texts.push(decodeUtf8(yield* call.system.read(path)));
+		texts.push(textOfBytes(yield* call.system.read(path)));
 	}
 	return texts;
 }
