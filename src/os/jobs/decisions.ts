@@ -6,10 +6,11 @@ import { whom } from "../../shared/narration/decision.ts";
 import type { DecisionNarrator } from "../../shared/narration/decision-narrator.ts";
 import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { who } from "../../shared/narration/turning-point.ts";
-import { gaveUp, ownership, retry, tick, timeout, toldAs } from "../common/decisions.ts";
+import { gaveUp, ownership, periodicCall, retry, tick, timeout, toldAs } from "../common/decisions.ts";
 import { pollTimer } from "./client.ts";
 import { statusMessage } from "./contract.ts";
 import { answerReceived, blockProcessed, coreUsed, effectApplied, jobRecorded, jobTakenOver } from "./fact-names.ts";
+import { processTimer, syncMessage } from "./python/protocol.ts";
 import { retryTimer } from "./runner.ts";
 import { beatTimer } from "./worker-basics.ts";
 
@@ -31,8 +32,10 @@ export const jobsDecisions: DecisionNarrator<keyof typeof sentences> = {
 				after: (answer) => !["job", "noJob"].includes(String(asMap(answer).kind)),
 			},
 		},
+		[syncMessage]: periodicCall("serve a process"),
 	},
 	timers: {
+		[processTimer]: tick,
 		[beatTimer]: toldAs("workerSilent", "backedUp"),
 		[retryTimer]: retry(`${who} could not go on with a job, and tried again after a pause`),
 		[pollTimer]: tick,

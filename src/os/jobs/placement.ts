@@ -4,7 +4,7 @@
  *
  * @source Dean and Ghemawat, MapReduce (OSDI 2004), sections 3.3 (re-execution), 3.4 (locality) and 3.6 (backup tasks)
  */
-import { type JobRecord, withHandover } from "./records.ts";
+import { isPoolTask, type JobRecord, programKeyOf, withHandover } from "./records.ts";
 
 export interface PlacementInput {
 	/** The unfinished jobs, oldest first. */
@@ -124,12 +124,31 @@ function backUp(job: JobRecord, from: string, input: PlacementInput, free: FreeC
 	return [];
 }
 
+/**
+ * A Python program holds a core while it waits for its pool. If none of its tasks has a core, it lends one of them its
+ * own. Otherwise a few waiting programs could occupy the whole cluster for ever.
+ * @param changes the new records so far, by id. The loans are added
+ */
+function lendCores(jobs: readonly JobRecord[], changes: Map<string, JobRecord>, free: FreeCores): void {
+	const ownerOf = (job: JobRecord): string | null => (changes.get(job.id) ?? job).owner;
+	for (const [key, processes] of Map.groupBy(jobs, programKeyOf)) {
+		if (key === null) continue;
+		const main = processes.find((job) => !isPoolTask(job));
+		const tasks = processes.filter(isPoolTask);
+		const lender = main === undefined ? null : ownerOf(main);
+		const [first] = tasks;
+		if (first !== undefined && free.isLive(lender) && tasks.every((task) => ownerOf(task) === null))
+			changes.set(first.id, assign(first, lender));
+	}
+}
+
 /** @returns the new records of the jobs that change */
 export function planPlacement(input: PlacementInput): readonly JobRecord[] {
 	const { jobs, takesOver } = input;
 	const free = new FreeCores(input);
 	const waiting = jobs.filter(({ owner }) => owner === null || (takesOver && !free.isLive(owner)));
-	const assignments = placeWaiting(waiting, free);
+	const assignments = new Map(placeWaiting(waiting, free).map((job) => [job.id, job]));
+	lendCores(jobs, assignments, free);
 	const backups = jobs.flatMap((job) => (free.isLive(job.owner) ? backUp(job, job.owner, input, free) : []));
-	return [...assignments, ...backups];
+	return [...assignments.values(), ...backups];
 }

@@ -123,3 +123,13 @@ export function finishTask({ id }: JobRecord, result: PlainValue): readonly Oper
 export function withHandover(job: JobRecord, handover: TaskRecord["handover"]): JobRecord {
 	return job.task === undefined ? job : { ...job, task: { ...job.task, handover } };
 }
+
+/** Equal for the main process of a Python program and the tasks of its pools. Null for other jobs. */
+export function programKeyOf({ task }: JobRecord): string | null {
+	return task?.home === undefined ? null : `${task.home.node} ${task.home.program}`;
+}
+
+/** The main process of a Python program has the number 0. */
+export function isPoolTask({ task }: JobRecord): boolean {
+	return (task?.home?.process ?? 0) > 0;
+}

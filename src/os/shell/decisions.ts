@@ -3,12 +3,23 @@
 import type { DecisionNarrator } from "../../shared/narration/decision-narrator.ts";
 import { who } from "../../shared/narration/turning-point.ts";
 import { cartRequest } from "../carts/decisions.ts";
-import { pace, retry, timeout } from "../common/decisions.ts";
+import { pace, retry, tick, timeout } from "../common/decisions.ts";
 import { requestMessage } from "../common/http/contract.ts";
-import { commandsKnown, fileUsed, lineTyped, routeTaken } from "./fact-names.ts";
+import {
+	changeBegun,
+	changeEnded,
+	commandsKnown,
+	fileDownloaded,
+	fileUsed,
+	lineTyped,
+	outputCaptured,
+	processAdvanced,
+	routeTaken,
+} from "./fact-names.ts";
 import { autoTimer } from "./script.ts";
 import { retryTimer } from "./unix/cluster-files.ts";
 import { patienceTimer } from "./unix/running-line.ts";
+import { screenTimer } from "./unix/screen.ts";
 
 export const shellDecisions: DecisionNarrator = {
 	name: "shell",
@@ -18,6 +29,17 @@ export const shellDecisions: DecisionNarrator = {
 		[patienceTimer]: timeout(`${who} gave up on a command that had made no progress for too long`),
 		[retryTimer]: retry(`${who} could not go on with a command, and tried again after a pause`),
 		[autoTimer]: pace,
+		[screenTimer]: tick,
 	},
-	routineFacts: [commandsKnown, fileUsed, lineTyped, routeTaken],
+	routineFacts: [
+		changeBegun,
+		changeEnded,
+		commandsKnown,
+		fileDownloaded,
+		fileUsed,
+		lineTyped,
+		outputCaptured,
+		processAdvanced,
+		routeTaken,
+	],
 };

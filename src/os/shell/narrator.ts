@@ -37,7 +37,9 @@ const failure: Ending = {
 };
 
 /** In a Unix shell, neither a mistake nor Ctrl+C is a failure. */
-function endingOf({ ok, state }: FactValue<typeof lineTyped>): Ending {
+function endingOf({ ok, state, status }: FactValue<typeof lineTyped>): Ending {
+	if (state === "done" && status !== undefined)
+		return { ...success, verb: `ended with exit status ${status}`, label: `exit ${status}` };
 	if (state === "refused") return { ...success, importance: "minor", verb: "was refused", label: "refused" };
 	if (state === "interrupted") return { ...success, verb: "was stopped by the user", label: "stopped" };
 	return ok ? success : failure;
@@ -70,6 +72,8 @@ export const shellNarrator: Narrator = {
 			const { node, name, atUs } = source;
 			const command = quoted(line, 60);
 			const id = `${node} ${crashIndices.get(node)} ${key}`;
+			if (fact.printed !== undefined || state === "output") return;
+			if (state === "input") return void pending.end(id);
 			if (answer === null) {
 				// A line that has waited for its turn was typed earlier.
 				if (state === "running" && owners.has(id)) return;

@@ -57,8 +57,8 @@ export class ExperienceNarration {
 		this.#publish();
 	}
 
-	#onLine({ state, pid }: FactValue<typeof lineTyped>): void {
-		if (state === undefined) return;
+	#onLine({ state, pid, printed }: FactValue<typeof lineTyped>): void {
+		if (state === undefined || printed !== undefined) return;
 		this.#hasBegun = true;
 		if (state === "ioError") this.#errorCount++;
 		if (state === "ioError" || state === "done") this.#hasSucceededSinceError = state === "done";

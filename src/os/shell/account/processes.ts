@@ -7,6 +7,7 @@ import { RecentMap } from "../../../shared/narration/recent-map.ts";
 import { runsUnixShell } from "../../../shared/plan/node-noun.ts";
 import { jobRecorded } from "../../jobs/fact-names.ts";
 import { lineTyped } from "../fact-names.ts";
+import { commandLineOf } from "../unix/syntax.ts";
 
 export type TaskRecord = FactValue<typeof jobRecorded>;
 
@@ -58,10 +59,10 @@ export class Processes {
 			}
 			onChange({ process, task, before }, source);
 		});
-		run.onFact(lineTyped, ({ pid, state, isResult }, { node }) => {
+		run.onFact(lineTyped, ({ line, pid, state, isResult }, { node }) => {
 			const process = this.find(node, pid);
-			const isDetached = state === "done" && isResult !== true && process !== undefined && process.tasks.size > 0;
-			if (process !== undefined && !isDetached) this.#remove(process);
+			const isDetached = state === "done" && isResult !== true && commandLineOf(line) !== line.trim();
+			if (process !== undefined && state !== "running" && state !== "output" && !isDetached) this.#remove(process);
 		});
 		run.onEvent("nodeCrashed", (_event, { node }) => {
 			for (const process of this.running) if (process.laptop === node) this.#remove(process);

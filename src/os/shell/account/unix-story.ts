@@ -6,7 +6,7 @@ import { evidenceFact, secondsBefore, upTo } from "../../common/story.ts";
 import { explainOpening } from "../../files/story.ts";
 import { whyNoService } from "../../raft/story.ts";
 import { readMessage } from "../../store/contract.ts";
-import { lineTyped, routeTaken } from "../fact-names.ts";
+import { isLineStart, lineTyped, routeTaken } from "../fact-names.ts";
 import { explainStuckProcess, explainWrongResult, type StoryProcess } from "./process-story.ts";
 
 type Route = LoggedFact<FactValue<typeof routeTaken>>;
@@ -19,7 +19,7 @@ function routesOf({ asker, beganUs, span }: StoryRequest, scene: Scene): readonl
 	const line =
 		lines.findLast(({ value }) => value.span === span?.sequence) ??
 		lines.findLast(({ atUs, value }) => atUs === beganUs && value.pid !== undefined) ??
-		lines.findLast(({ value }) => value.state === "running");
+		lines.findLast(({ value }) => isLineStart(value));
 	const fromUs = lines.find(({ value }) => value.key === line?.value.key)?.atUs ?? beganUs;
 	return log
 		.facts({ fromUs, toUs: stuckUs }, routeTaken)

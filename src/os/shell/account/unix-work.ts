@@ -10,7 +10,8 @@ import { RecentMap } from "../../../shared/narration/recent-map.ts";
 import { isOneComputer } from "../../../shared/plan/node-noun.ts";
 import { usPerSecond } from "../../../shared/units.ts";
 import { isOrdinaryError } from "../../files/client/refusal.ts";
-import { commandSpan, fileUsed, lineTyped, routeTaken } from "../fact-names.ts";
+import { isPoolTask } from "../../jobs/records.ts";
+import { commandSpan, fileUsed, isLineStart, lineTyped, processAdvanced, routeTaken } from "../fact-names.ts";
 import { type FollowedProcess, isFinished, Processes, type TaskChange, titleOf } from "./processes.ts";
 import { requestSpans } from "./request-spans.ts";
 
@@ -76,6 +77,7 @@ class UnixWork {
 		run.onSpanStart(commandSpan, (id, source) => this.#onCommandSpan(id, source));
 		run.onFact(lineTyped, (line, source) => this.#onLine(line, source));
 		run.onFact(routeTaken, (route, source) => this.#onRoute(route, source));
+		run.onFact(processAdvanced, ({ pid }, source) => this.#onReport(pid, source));
 		for (const name of requestSpans) {
 			run.onSpanStart(name, (id, source, parentId) => this.#onRequest({ id, parentId }, source));
 			run.onSpan(name, (span, source) => this.#onReply(name, span, source));
@@ -107,9 +109,10 @@ class UnixWork {
 	}
 
 	#onLine(line: LineFact, { node }: Source): void {
-		if (line.state === "running") this.#onStart(line, node);
-		else if (line.isResult) this.#onResult(line, node);
-		else if (line.answer !== null) this.#onAnswer(line, node);
+		if (isLineStart(line)) this.#onStart(line, node);
+		if (line.answer === null || line.state === "output") return;
+		if (line.isResult) this.#onResult(line, node);
+		else this.#onAnswer(line, node);
 	}
 
 	#onStart(line: LineFact, node: number): void {
@@ -173,13 +176,29 @@ class UnixWork {
 
 	#onTask({ process, task, before }: TaskChange, { atUs }: Source): void {
 		const foreground = this.#foreground.get(process.laptop);
-		if (before === undefined && foreground !== undefined) foreground.process = process;
+		if (before === undefined && foreground !== undefined && !isPoolTask(task)) foreground.process = process;
 		const hasAdvanced = before !== undefined && (task.done > before.done || isFinished(task));
 		// A backup that replaces another one shows that backups do not help.
 		const hasFirstBackup = task.helper !== null && before?.helper === null;
 		const hasNewWorker = task.owner !== null && (task.owner !== before?.owner || hasFirstBackup);
 		if (before !== undefined && !hasAdvanced && !hasNewWorker) return;
 		if (task.state !== "killed" && before !== undefined) this.#book.noteProgress();
+		this.#advance(process, { atUs, hasAdvanced });
+	}
+
+	#onReport(pid: number, { node, atUs }: Source): void {
+		const process = this.#processes.find(node, pid);
+		if (process === undefined) return;
+		this.#book.noteProgress();
+		this.#advance(process, { atUs, hasAdvanced: true });
+	}
+
+	/** @param hasAdvanced false if the process has only got a task or a worker */
+	#advance(
+		process: FollowedProcess,
+		{ atUs, hasAdvanced }: { readonly atUs: number; readonly hasAdvanced: boolean },
+	): void {
+		const foreground = this.#foreground.get(process.laptop);
 		for (const command of [...this.#foreground.values(), ...this.#background.values()]) {
 			if (command.process !== process && !(hasAdvanced && waitsForCore(command.process))) continue;
 			// A line fetches the results with requests, and can then compute on the laptop.

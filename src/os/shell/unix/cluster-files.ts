@@ -8,7 +8,7 @@ import { StoreClient } from "../../database/store-client.ts";
 import { FilesClient } from "../../files/client.ts";
 import type { FileInfo, FilesResult, TransferObserver, Whereabouts } from "../../files/contract.ts";
 import { fileUsed } from "../fact-names.ts";
-import { noSuchFile } from "./directories.ts";
+import { baseNameOf, markerName, noSuchFile } from "./directories.ts";
 import type { RunningLine } from "./running-line.ts";
 import type { FileEntry } from "./system.ts";
 
@@ -70,11 +70,10 @@ export class ClusterFiles {
 		return (yield* this.#require(line, () => this.#files.open(path, observe()))).content;
 	}
 
-	/** @param isShown false for a file that users do not see */
-	*write(line: RunningLine, path: string, content: Uint8Array, isShown: boolean): Task {
+	*write(line: RunningLine, path: string, content: Uint8Array): Task {
 		const observe = this.#observer(line, content.length === 0 ? "names" : "write", path);
 		const saved = yield* this.#change(line, () => this.#files.save(path, content, {}, observe()));
-		if (saved !== null && isShown) this.#use(saved);
+		if (saved !== null && baseNameOf(path) !== markerName) this.#use(saved);
 	}
 
 	/** A file that is missing now was removed by an earlier try. */

@@ -89,12 +89,14 @@ function patternOf({ text, wildcards }: Word, from: number): readonly string[] {
 	});
 }
 
+type Names = Pick<System, "stat" | "list">;
+
 export class Directories {
-	readonly #system: System;
+	readonly #system: Names;
 	/** The working directory. */
 	current: string;
 
-	constructor(system: System, current: string) {
+	constructor(system: Names, current: string) {
 		this.#system = system;
 		this.current = current;
 	}

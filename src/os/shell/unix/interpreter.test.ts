@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { anyCharacter } from "../../../../test/support/any-text.ts";
 import { seedCount } from "../../../../test/support/depth.ts";
 import { ModelTerminal } from "../../../../test/support/shell/model-terminal.ts";
-import { answerOf } from "./answer.ts";
+import { answerOf, cutAdvice } from "./answer.ts";
 import { unixCommands } from "./commands/table.ts";
 import { runOnModel } from "./model.ts";
 import { lineLengthMax } from "./syntax.ts";
@@ -77,7 +77,7 @@ describe("limits", () => {
 	test("an output is cut after 4,096 characters, but its checksum covers all of it", () => {
 		const full = "😀".repeat(4_096);
 		expect(answerOf(`${full}\n`).answer).toBe(full);
-		expect(answerOf(`${full}a\n`).answer).toBe(`${full}\n[The output is cut after 4,096 characters.]`);
+		expect(answerOf(`${full}a\n`).answer).toBe(`${full}\n[The output is cut after 4,096 characters. ${cutAdvice}]`);
 		expect(answerOf(`${full}a\n`).checksum).not.toBe(answerOf(`${full}b\n`).checksum);
 	});
 

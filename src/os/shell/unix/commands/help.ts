@@ -2,6 +2,7 @@
 import { closestMatch } from "../../../../shared/text/nearest.ts";
 import { type Call, textOfLines, type UnixCommand, usageOf } from "../call.ts";
 import { refuse, shown } from "../shell-error.ts";
+import { noPackages } from "./python.ts";
 
 export interface CommandGroup {
 	readonly title: string;
@@ -11,13 +12,18 @@ export interface CommandGroup {
 const listCommands = "type help to list the commands";
 /** Commands of other systems. They are no typing mistakes, even if they are close to one of ours. */
 const foreignCommands: readonly (readonly [words: string, advice: string])[] = [
-	["nano vi vim emacs edit", "there is no editor; write a file with echo TEXT > FILE"],
+	["nano vi vim emacs edit", "there is no editor; drop a file on the terminal, or use echo TEXT > FILE"],
 	["less more", "use cat, head or tail"],
 	["uniq", "sort -u drops repeated lines, and words counts words"],
 	["sudo su", "you can run every command without it"],
 	["exit logout quit", "press Esc to leave the terminal"],
 	["jobs fg bg", "ps lists your processes, and wait waits for them"],
 	["dir ll du", "use ls -l"],
+	["node nodejs deno java javac gcc g++ cc go cargo rustc ruby perl make", "only Python runs here; type python FILE"],
+	["pip pip3 conda npm apt", noPackages],
+	["py python2", "type python FILE"],
+	["upload", "drop the file on the terminal, or type save FILE"],
+	["chmod", "./FILE runs a Python program without it"],
 	["cls", "use clear"],
 	["cut cmp scp tac zcat", listCommands],
 ];
@@ -25,6 +31,7 @@ const foreignCommands: readonly (readonly [words: string, advice: string])[] = [
 function adviceFor(word: string, commands: readonly UnixCommand[]): string {
 	const [, advice] = foreignCommands.find(([words]) => words.split(" ").includes(word)) ?? [];
 	if (advice !== undefined) return advice;
+	if (word.endsWith(".py")) return `type python ${shown(word)}`;
 	const known = commands.map((command) => command.word);
 	const similar = closestMatch(word, known);
 	return similar === undefined ? listCommands : `did you mean ${similar}?`;
@@ -53,6 +60,7 @@ function overviewOf(groups: readonly CommandGroup[]): string {
 		"echo hello > a.txt  writes a file",
 		"cat a.txt | wc      passes a text on",
 		"primes 1000000 &    runs in the background",
+		"python count.py     runs your own program",
 		"man ls              explains a command",
 		"Ctrl+C              stops a command",
 	]);

@@ -7,14 +7,22 @@ import { shown } from "../shell-error.ts";
 import type { Cluster, Load, ProcessStatus } from "../system.ts";
 import { formatTable } from "./columns.ts";
 
-/** One entry for each core that these jobs use. */
+const unknownProgress = "-";
+
+/** One entry for each core that these jobs use. A Python program can share its core with one of its tasks. */
 export function machinesOf(jobs: readonly JobRecord[], cores: Load["cores"]): readonly string[] {
+	const freeCores = new Map(cores);
 	return jobs
-		.flatMap(({ owner, helper }) => [owner, helper])
-		.filter((machine): machine is string => machine !== null && cores.has(machine));
+		.flatMap(({ owner, helper }) => [owner ?? [], helper ?? []].flat())
+		.filter((machine) => {
+			const count = freeCores.get(machine) ?? 0;
+			freeCores.set(machine, count - 1);
+			return count > 0;
+		});
 }
 
 function percentDone({ stepCount, unfinished }: ProcessStatus): string {
+	if (stepCount === null) return unknownProgress;
 	const remaining = unfinished.reduce((sum, { steps, done }) => sum + steps - done, 0);
 	return `${stepCount === 0 ? 100 : Math.floor((100 * (stepCount - remaining)) / stepCount)}%`;
 }
@@ -31,10 +39,10 @@ function formatProcesses({ processes, cores }: Load): string {
 
 /** One row for each task that has a core, and one for those that wait. */
 function formatTasks({ processes, cores }: Load): string {
-	const rows = processes.flatMap(({ pid, commandLine, unfinished }) => {
+	const rows = processes.flatMap(({ pid, commandLine, stepCount, unfinished }) => {
 		const running = unfinished.flatMap((job) =>
 			machinesOf([job], cores).map((machine) => {
-				const percent = `${Math.floor((100 * job.done) / job.steps)}%`;
+				const percent = stepCount === null ? unknownProgress : `${Math.floor((100 * job.done) / job.steps)}%`;
 				return [String(pid), machine === job.helper ? `${machine} (backup)` : machine, percent, commandLine];
 			}),
 		);
