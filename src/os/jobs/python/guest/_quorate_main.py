@@ -1,72 +1,41 @@
-"""The functions that the engine calls. They prepare the image, and run one process in it."""
+"""The functions that the engine calls. They prepare the image that all processes share, and run one process in it."""
 
 import gc
-import io
-import os
+import logging
+import random
 import sys
 import time
-import traceback
-from types import ModuleType
 
-from _quorate_calls import call, emit, from_base64, read_input, start, to_base64
-
-
-class Output(io.RawIOBase):
-    def __init__(self, effect: str) -> None:
-        self.effect = effect
-
-    def writable(self) -> bool:
-        return True
-
-    def write(self, data: memoryview) -> int:
-        emit(self.effect, to_base64(data))
-        return len(data)
-
-
-class Input(io.RawIOBase):
-    rest = b""
-
-    def readable(self) -> bool:
-        return True
-
-    def readinto(self, buffer: memoryview) -> int:
-        if not self.rest:
-            sys.stdout.flush()
-            self.rest = from_base64(call("stdin"))
-        count = min(len(buffer), len(self.rest))
-        buffer[:count], self.rest = self.rest[:count], self.rest[count:]
-        return count
+# The replacements of `open` and of `os` come first, because other modules of the library keep references to them.
+import _quorate_open
+import _quorate_os
+import _quorate_pool
+from _quorate_calls import emit, read_start, state
+from _quorate_disk import disk
+from _quorate_imports import set_up_imports
+from _quorate_library import prepare_library
+from _quorate_program import run_program
+from _quorate_task import run_task
+from _quorate_tracebacks import describe_stop
 
 
 def load(_: str) -> None:
-    time.sleep = lambda seconds: emit("sleep", round(seconds * 1e6))
-    os.cpu_count = lambda: call("cores")
+    prepare_library()
+    _quorate_open.open_standard_streams()
     gc.collect()
+    # A collection then visits only the program's own objects.
     gc.freeze()
 
 
-def run_main() -> int:
-    module = sys.modules["__main__"] = ModuleType("__main__")
-    try:
-        exec(compile(from_base64(start["main"]["content"]), start["main"]["path"], "exec"), module.__dict__)
-    except SystemExit as end:
-        return end.code if isinstance(end.code, int) else int(end.code is not None)
-    except BaseException:
-        traceback.print_exc()
-        return 1
-    return 0
-
-
 def step(line: str) -> None:
-    start.update(read_input(line)[1])
-    sys.argv = start["argv"]
-    sys.stdin = io.TextIOWrapper(io.BufferedReader(Input()), "utf-8")
-    is_terminal = start["isTerminal"]["stdout"]
-    sys.stdout = io.TextIOWrapper(io.BufferedWriter(Output("stdout")), "utf-8", line_buffering=is_terminal)
-    sys.stderr = io.TextIOWrapper(io.BufferedWriter(Output("stderr")), "utf-8", line_buffering=True)
-    status = run_main()
-    sys.stdout.flush()
-    emit("exit", status)
+    start = read_start(line)
+    random.seed(sum(word << 32 * position for position, word in enumerate(start["seed"])))
+    logging._startTime = time.time_ns()
+    sys.argv, disk.directory = start["argv"], start["directory"]
+    _quorate_open.connect_standard_streams(start["isTerminal"])
+    if not state.is_task:
+        set_up_imports()
+    emit("exit", run_task() if state.is_task else run_program())
 
 
-sys.quorate_load, sys.quorate_step, sys.quorate_describe = load, step, lambda _: None
+sys.quorate_load, sys.quorate_step, sys.quorate_describe = load, step, describe_stop
