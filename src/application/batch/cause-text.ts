@@ -1,5 +1,6 @@
 /** The words for the cause of a failure, shared by the command line, the window and feedback. Pure. */
 
+import { withoutAttachmentId } from "../../shared/command/attachment-clause.ts";
 import { withLongTimes, withShortLists, withShortTime } from "../../shared/command/line-display.ts";
 import { listText } from "../../shared/narration/turning-point-text.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
@@ -59,7 +60,8 @@ function withRemarks(text: string, fault: CauseFault): string {
 }
 
 /** A scenario's line with rounded times and shortened lists. */
-export const readableLine = (line: string): string => withShortLists(withLongTimes(withShortTime(line)), listText);
+export const readableLine = (line: string): string =>
+	withShortLists(withLongTimes(withShortTime(withoutAttachmentId(line))), listText);
 
 /** An added fault reads as in the command that repeats the run, except for long times and lists. */
 function commandsText({ line, repairs, origin }: CauseFault): string {

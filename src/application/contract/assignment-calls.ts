@@ -27,6 +27,7 @@ import { gradebookNames } from "../marking/gradebooks.ts";
 import { correction } from "../marking/key-correction.ts";
 import { decision, markEdit, markingLimits, markingRecords, totalChange } from "../marking/records.ts";
 import { similarityReport } from "../marking/similarity/report.ts";
+import { attachmentNames } from "../session/attachment-text.ts";
 
 const fileName = text(255);
 const generatedFile = z.strictObject({ ticket, name: fileName, bytes: count });
@@ -108,14 +109,14 @@ const ofLesson = z.strictObject({ assignment: assignmentId, part: lessonIndex })
 export const assignmentCalls = {
 	/**
 	 * Creates the file that a student hands in. `missingSessions` counts the sessions explored from these lessons that
-	 * are not in this library.
+	 * are not in this library. `attachmentNames` are the student's own files in the sessions that it contains.
 	 */
 	"assignments.handIn": {
 		request: z.strictObject({
 			header: handInHeader.omit({ quorate: true }),
 			lessons: list(z.strictObject({ lesson, seed: z.int().min(0), log: actionLog }), assignmentLimits.parts),
 		}),
-		reply: z.strictObject({ file: generatedFile, missingSessions: count }),
+		reply: z.strictObject({ file: generatedFile, missingSessions: count, attachmentNames }),
 	},
 	/** Lists the marked questions of these lessons, with the `languages` of programs. */
 	"assignments.questions": {

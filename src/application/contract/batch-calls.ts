@@ -10,6 +10,7 @@ import { searchFailure, searchProgress, searchResult, searchSpec } from "../../s
 import { sweepLayout, sweepRow } from "../batch/sweep-row.ts";
 import { sweepSpec } from "../batch/sweep-spec.ts";
 import { jobView } from "./library-views.ts";
+import { manualCommandsMax } from "./log-calls.ts";
 import { runView, speed } from "./views.ts";
 
 export const sweepPageRowsMax = 1_000;
@@ -38,6 +39,11 @@ const labText = text(attachedSourceCharsMax);
 const startReply = z.strictObject({ batch: batchId });
 
 export const batchCalls = {
+	/** The user's commands in a run, as lines for a sweep of its lab. They name attachments as a scenario does. */
+	"sweeps.givenCommands": {
+		request: z.strictObject({ runId }),
+		reply: z.strictObject({ lines: list(text(65_600), manualCommandsMax) }),
+	},
 	/** The same sweep again joins the running job, continues after the finished runs, or has its results at once. */
 	"sweeps.start": { request: z.strictObject({ runId, spec: sweepSpec }), reply: startReply },
 	/**

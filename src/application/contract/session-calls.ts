@@ -1,4 +1,5 @@
 /** Calls about the library's sessions: their files, the trash, saved window state and notes. Pure. */
+
 import {
 	branchNumber,
 	count,
@@ -11,6 +12,7 @@ import {
 	timeUs,
 	z,
 } from "../../shared/encoding/schema.ts";
+import { attachmentNames } from "../session/attachment-text.ts";
 import { branchView, notePin, noteView, sessionFiles, sessionView } from "./library-views.ts";
 import { errorView } from "./views.ts";
 
@@ -28,6 +30,11 @@ export const sessionCalls = {
 			damage: list(text(4_096), 1_000),
 			labText: text(8_388_608),
 		}),
+	},
+	/** The names of the user's files that go with a session. */
+	"sessions.attachments": {
+		request: z.strictObject({ session: sessionId }),
+		reply: z.strictObject({ names: attachmentNames }),
 	},
 	/** A session that is being recorded continues under the new name. */
 	"sessions.rename": { request: z.strictObject({ session: sessionId, to: portableSessionId }), reply: emptyObject },

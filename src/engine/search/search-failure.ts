@@ -32,6 +32,7 @@ import type { ServiceTables } from "../context.ts";
 import { describeDesignFailure } from "../design-test/design-failure.ts";
 import type { Fault } from "../faults/fault.ts";
 import { findInterruption, type ScenarioFault } from "../faults/scenario-faults.ts";
+import { withAttachmentNames } from "../run/recover-overrides.ts";
 import { isInsideModel } from "../services/fault-models.ts";
 import type { SearchSetup, WatchedCheck } from "./search-setup.ts";
 import { type CheckedRun, failedVerdicts } from "./seed-search.ts";
@@ -216,7 +217,7 @@ export function describeFailure(
 		atUs: evidence?.atUs ?? run.untilUs,
 		eventIndex: evidence?.index ?? null,
 		commands: faults.map(scheduledFaultLine),
-		...(story !== undefined && { reducedScenario: story.map(scenarioLine) }),
+		...(story !== undefined && { reducedScenario: withAttachmentNames(story.map(scenarioLine), plan, setup.lab.text) }),
 		...(userCommands(spec).length > 0 && { hasUserCommands: true }),
 		drawnFaults,
 		cause: {

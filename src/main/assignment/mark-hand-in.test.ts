@@ -137,7 +137,7 @@ describe("a hand-in is flagged without aborting marking", () => {
 
 	test("when its session format is newer, and gets no total", () => {
 		const path = writeHandIn();
-		edit(path, "PRAGMA user_version = 6");
+		edit(path, "PRAGMA user_version = 7");
 		expect(flagKinds(path)).toEqual(["version"]);
 		expect(computeTotal(mark(path)).points).toBeNull();
 	});

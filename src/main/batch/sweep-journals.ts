@@ -28,6 +28,8 @@ import { isSweepCsvOf } from "./sweep-table.ts";
 const sweepDetails = z.strictObject({
 	labName: z.string(),
 	library: z.string().nullable(),
+	/** The values of `--attach`. */
+	attach: z.array(z.string()).readonly().optional(),
 	spec: sweepSpec,
 	layout: sweepLayout,
 });

@@ -370,6 +370,7 @@ export class LabService {
 				jobs: this.#jobs,
 				runs: this.#runs,
 				files: this.files,
+				reader: this.#reader,
 				fileReader: this.#fileReader,
 				libraryFolder: library,
 				onSaveError: (error) => void this.errors.toView(error),

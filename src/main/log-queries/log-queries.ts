@@ -258,7 +258,7 @@ export function createLogQueries({ logs, registry, sliceEvents }: LogQueryDepend
 			const commands = await manualCommands(scanContext(location, hooks));
 			const attachments = new ScenarioAttachments(detachFiles(labText).files, plan);
 			// A `save` that only asked for its file would now get one.
-			const given = commands.filter(({ line }) => !isSkipLine(line) && !attachments.lacksFile(line));
+			const given = commands.filter(({ line }) => !isSkipLine(line) && attachments.findLackingFile(line) === undefined);
 			const files = attachments.adopt(given);
 			const lines = [
 				...withAttachmentNames(addedCommandLines(serviceTables, plan, labText), plan, labText),

@@ -20,6 +20,7 @@ const otherQueryNeeds: { readonly [Name in Exclude<QueryName, `log.${string}`>]:
 
 		// Sessions and batches
 		addNote: withFiles,
+		attachmentNames: withFiles,
 		changeNote: withFiles,
 		check: withFiles,
 		copy: withFiles,

@@ -14,6 +14,7 @@ import { readSavedBatch } from "../batch/saved-batch.ts";
 import type { FileSummaries } from "../catalog/file-summaries.ts";
 import { placedNotes } from "../export/note-pins.ts";
 import { withFileName } from "../files/file-error.ts";
+import { readAttachmentNames } from "../run/attachment-names.ts";
 import { completePlan } from "../run/complete-plan.ts";
 import { externalCommands } from "../run/external-commands.ts";
 import { defaultTask, type ExecutorOverrides } from "../run/options.ts";
@@ -73,6 +74,7 @@ export function createSessionQueries({ logs, registry, summaries }: SessionQuery
 				problem: serialiseProblem(session),
 			})),
 		describe: ({ path }: InFile) => withSession(path, "structure", describeSession),
+		attachmentNames: ({ path }: InFile) => readAttachmentNames(path),
 		notes: ({ path }: InFile) =>
 			withSession(path, "structure", (session) => ({
 				notes: [...placedNotes(session)].slice(0, notesReturnedMax),

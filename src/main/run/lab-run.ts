@@ -211,6 +211,7 @@ export class LabRun {
 				this.#settle.reject(withRunPosition(deserialiseError(message.error), message));
 				return;
 			case "commandDone":
+			case "download":
 			case "paused":
 			case "inspected":
 			case "facts":

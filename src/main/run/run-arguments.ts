@@ -9,9 +9,11 @@ export interface RunToRepeat {
 	/** The value of `--library`, if one was given. */
 	readonly library?: string | null | undefined;
 	readonly overrides: LabOverrides;
+	/** The values of `--attach`. */
+	readonly attach?: readonly string[] | undefined;
 }
 
-export function runArguments({ lab, seed, library = null, overrides }: RunToRepeat): readonly string[] {
+export function runArguments({ lab, seed, library = null, overrides, attach = [] }: RunToRepeat): readonly string[] {
 	const { variant = "", parameters = {}, untilUs, story = [], invariants = [] } = overrides;
 	return [
 		...["run", lab, "--seed", String(seed)],
@@ -22,6 +24,7 @@ export function runArguments({ lab, seed, library = null, overrides }: RunToRepe
 		...Object.entries(parameters).flatMap(([name, value]) => ["--set", `${name}=${value}`]),
 		...(overrides.withoutScenario === true ? ["--no-scenario"] : []),
 		...invariants.flatMap((name) => ["--invariant", name]),
+		...attach.flatMap((path) => ["--attach", path]),
 		...story.flatMap((line) => ["--at", line]),
 		...(overrides.exploreRaces === true ? ["--explore-races"] : []),
 	];

@@ -9,8 +9,12 @@ import { LRUCache } from "lru-cache";
 import type { SessionDetail } from "../../application/session/session.ts";
 import { blockEvents } from "../../core/log-sink.ts";
 import { registry } from "../../os/registry.ts";
+import { withoutAttachmentId } from "../../shared/command/attachment-clause.ts";
 import { parseScheduled } from "../../shared/command/command-grammar.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { ScenarioAttachments } from "../../shared/lab/scenario-attachments.ts";
+import { withAttachments } from "../../shared/plan/attachments.ts";
+import type { SourceFiles } from "../../shared/program/attached-files.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 import type { ForkPoint, RunTask, Speed } from "../simulation/cluster-protocol.ts";
@@ -28,6 +32,8 @@ export interface BranchOptions {
 	readonly untilUs?: number | undefined;
 	/** Commands of the new branch, such as `8s restart web-3`. */
 	readonly story: readonly string[];
+	/** The attachments that a `save` among them can take, as a lab carries them. */
+	readonly files?: SourceFiles;
 	/** Records into a separate file; null adds a branch to the session. */
 	readonly save: {
 		readonly path: string;
@@ -82,9 +88,9 @@ export async function prepareFork(options: BranchOptions): Promise<RunTask> {
 
 function buildForkTask(
 	session: Session,
-	{ path, branch, atUs, untilUs, story, save, executor, speed }: BranchOptions,
+	{ path, branch, atUs, untilUs, story, files, save, executor, speed }: BranchOptions,
 ): RunTask {
-	const { plan, header, labText } = session;
+	const { header, labText } = session;
 	const head = session.head(branch);
 	if (atUs < 0 || atUs > head.untilUs) {
 		throw new QuorateError(
@@ -92,18 +98,22 @@ function buildForkTask(
 			`${path} ends at ${formatDurationUs(head.untilUs)}, so no branch can begin at ${formatDurationUs(atUs)}`,
 		);
 	}
-	const endUs = untilUs ?? Math.max(plan.untilUs, head.untilUs);
+	const endUs = untilUs ?? Math.max(session.plan.untilUs, head.untilUs);
 	if (endUs <= atUs)
 		throw new QuorateError(
 			"usage",
 			`A branch from ${formatDurationUs(atUs)} is not possible: the run ends at ${formatDurationUs(endUs)}`,
 		);
-	const forkCommands = story.map((line) => parseScheduled(line, plan, atUs));
+	const attachments = new ScenarioAttachments(files ?? new Map(), session.plan);
+	const forkCommands = story
+		.map((line) => parseScheduled(line, session.plan, atUs))
+		.map((command) => ({ ...command, line: attachments.bind(command.line) }));
+	const plan = withAttachments(session.plan, attachments.unpack(forkCommands));
 	const tooEarlyCommand = forkCommands.find((command) => command.atUs < atUs);
 	if (tooEarlyCommand !== undefined)
 		throw new QuorateError(
 			"usage",
-			`"${tooEarlyCommand.line}" at ${formatDurationUs(tooEarlyCommand.atUs)} is earlier than the new branch at ${formatDurationUs(atUs)}`,
+			`"${withoutAttachmentId(tooEarlyCommand.line)}" at ${formatDurationUs(tooEarlyCommand.atUs)} is earlier than the new branch at ${formatDurationUs(atUs)}`,
 		);
 	const { seed } = header;
 	const task = defaultTask({ plan, seed, executor, speed });

@@ -1,5 +1,7 @@
 /** Follows the file of the displayed session, and saves to it. No rendering. */
+
 import type { CallReply } from "../../application/contract/calls.ts";
+import { describeAttachments } from "../../application/session/attachment-text.ts";
 import { SerialQueue } from "../../shared/serial-queue.ts";
 import type { NoteDrafts } from "../features/run/state/notes/note-drafts.ts";
 import type { RunController } from "../features/run/state/run-controller.ts";
@@ -55,7 +57,15 @@ export class SessionFile {
 			if (app.noteDrafts.hasUnsaved(session))
 				this.#noticeIds.push(app.messages.notify("warning", labels.draftLeftOut, { advice: labels.draftAdvice }));
 			this.#refreshes.request();
+			await app.attempt(this.announceAttachments(session));
 		});
+	}
+
+	/** Names the user's own files in a session that leaves the library. */
+	async announceAttachments(session: string): Promise<void> {
+		const { names } = await this.#app.client.call("sessions.attachments", { session });
+		const sentence = describeAttachments(strings.export.session.subject, names);
+		if (sentence !== null) this.#noticeIds.push(this.#app.messages.notify("warning", sentence));
 	}
 
 	#showFailure(error: unknown): undefined {

@@ -1,4 +1,5 @@
 /** Tells what became of commands: those without effect, those without an event of their own, and answers. Pure. */
+import { withoutAttachmentId } from "../command/attachment-clause.ts";
 import { type Command, type CommandKind, descriptors } from "../command/command.ts";
 import { type CommandOwner, CommandOwnerFold } from "../command/command-owners.ts";
 import { plainCommand } from "../command/command-rule.ts";
@@ -85,7 +86,7 @@ export class CommandNarration {
 	}
 
 	#onRefused(event: DecodedEvent): void {
-		const { line = "", reason = "" } = parseRefusal(bodyText(event).slice(0, 1_000)) ?? {};
+		const { line = "", reason = "" } = parseRefusal(withoutAttachmentId(bodyText(event).slice(0, 1_000))) ?? {};
 		this.#run.tell({
 			...withoutEffect,
 			text: line === "" ? "a command had no effect" : `${quoted(line)} had no effect: ${oneLine(reason, 120)}`,

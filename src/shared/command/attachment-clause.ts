@@ -18,6 +18,7 @@ export interface AttachmentClause {
 
 const idPattern = /^sha256:([0-9a-f]{64})$/;
 const idClausePattern = /" with sha256:([0-9a-f]{64})$/;
+const quotedTextPattern = /("(?:[^"\\]|\\.)*")(?: with sha256:[0-9a-f]{64})?/g;
 /** In a quoted request, the second quotation mark would follow a backslash. */
 const nameClausePattern = /" with file "(?:[^"\\]|\\.)*"$/;
 
@@ -39,11 +40,9 @@ export function peekAttachmentClause(cursor: Cursor): AttachmentClause | undefin
 /** @param line canonical, with or without a time */
 export const attachmentIdOf = (line: string): string | undefined => idClausePattern.exec(line)?.[1];
 
-/** A canonical line as users see it. */
-export const withoutAttachmentId = (line: string): string => line.replace(idClausePattern, '"');
-
-/** The same for a text that quotes canonical lines. */
-export const withoutAttachmentIds = (text: string): string => text.replace(/(?<!\\)" with sha256:[0-9a-f]{64}/g, '"');
+/** A canonical line as users see it. A time may precede it, and the reason for its refusal may follow. */
+export const withoutAttachmentId = (text: string): string =>
+	text.includes(" with sha256:") ? text.replace(quotedTextPattern, "$1") : text;
 
 /**
  * The attachments that canonical commands name.

@@ -3,6 +3,7 @@
 import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
 import type { Cursor } from "../text/scanner.ts";
+import { withoutAttachmentId } from "./attachment-clause.ts";
 import { type CommandKind, type CommandTemplate, commandKinds, descriptors } from "./command.ts";
 import { labFileWordOf } from "./link-properties.ts";
 
@@ -84,10 +85,10 @@ export function takeTemplate(cursor: Cursor, plan: Plan): CommandTemplate {
 
 /**
  * A canonical line with the words that menus and lab files use: `hold` for `clog`, `latency` for `floorUs`. It still
- * parses.
+ * parses, but has lost the hash of an attachment.
  */
 export function withDisplayWords(line: string, plan: Plan): string {
-	const words = line.split(" ");
+	const words = withoutAttachmentId(line).split(" ");
 	const isRule = !verbs.has(words[0] ?? "");
 	for (const kind of commandKinds) {
 		const { verb, alias } = descriptors[kind].grammar;

@@ -6,14 +6,14 @@ import { type AttachmentClause, attachmentIdOf } from "../command/attachment-cla
 import { formatRule, type Rule } from "../command/command-rule.ts";
 import { parseLoggedRule } from "../command/logged-command.ts";
 import { savedFileName } from "../command/saved-file.ts";
-import { asMap } from "../encoding/plain-value.ts";
 import { type Attachments, requireAttachment } from "../plan/attachments.ts";
+import { runsUnixShell } from "../plan/node-noun.ts";
 import type { Plan, ScheduledCommand } from "../plan/plan.ts";
 import type { SourceFiles } from "../program/attached-files.ts";
 import { listAttachmentFiles, toAttachmentText, unpackAttachment } from "../program/attachment-files.ts";
 import { isReference } from "../program/module-references.ts";
 import type { PackedModule } from "../program/program.ts";
-import { attachmentFolder, attachmentPathOf, portableName } from "../program/source-path.ts";
+import { attachmentFolder, attachmentPathOf, freeName, portableName } from "../program/source-path.ts";
 import { GrammarError } from "../text/scanner.ts";
 
 type AskRule = Rule & { readonly template: { readonly kind: "ask" } };
@@ -30,19 +30,9 @@ function formatAsk(rule: AskRule, clause: AttachmentClause, plan: Plan): string 
 
 /** The file that the line takes without a clause. The other shell's `save` makes its content up. */
 function impliedName({ template }: AskRule, plan: Plan): string | undefined {
-	const hasUnixShell = template.node.vertices.some((node) =>
-		plan.nodes[node]?.services.some(({ service, config }) => service === "shell" && asMap(config).unix === "on"),
-	);
+	const hasUnixShell = template.node.vertices.some((node) => runsUnixShell(plan.nodes[node] ?? {}));
 	const name = hasUnixShell ? savedFileName(template.line) : undefined;
 	return name === undefined ? undefined : portableName(name);
-}
-
-/** `a.txt`, `a 2.txt`, `a 3.txt` and so on. Some file systems ignore case. */
-function freeName(wanted: string, taken: Iterable<string>): string {
-	const lowerNames = new Set([...taken].map((name) => name.toLowerCase()));
-	let name = wanted;
-	for (let count = 2; lowerNames.has(name.toLowerCase()); count++) name = wanted.replace(/(\.[^.]*)?$/, ` ${count}$&`);
-	return name;
 }
 
 export class ScenarioAttachments {
@@ -88,10 +78,10 @@ export class ScenarioAttachments {
 		return new Map(files.map((file) => [file.sha256, unpackAttachment(file)]));
 	}
 
-	/** Whether the line is a `save` that has no file. */
-	lacksFile(line: string): boolean {
+	/** The name in a bound line, if that is a `save` without a file. */
+	findLackingFile(line: string): string | undefined {
 		const rule = attachmentIdOf(line) === undefined ? parseAsk(line, this.#plan) : undefined;
-		return rule !== undefined && impliedName(rule, this.#plan) !== undefined;
+		return rule && impliedName(rule, this.#plan);
 	}
 
 	/**

@@ -81,6 +81,15 @@ export function portableName(name: string): string {
 	return `_${utf8Bytes(short) < nameBytesMax ? short : short.slice(1)}`;
 }
 
+/** `a.txt`, `a 2.txt`, `a 3.txt` and so on. Some file systems ignore case. */
+export function freeName(wanted: string, taken: Iterable<string>): string {
+	const lowerNames = new Set([...taken].map((name) => name.toLowerCase()));
+	let name = wanted;
+	for (let count = 2; lowerNames.has(name.toLowerCase()); count++)
+		name = portableName(wanted.replace(/(\.[^.]{1,10})?$/, ` ${count}$&`));
+	return name;
+}
+
 /** Whether a lab can carry a file with this path. */
 export const isLabFilePath = (path: string): boolean =>
 	isAttachmentPath(path) ? attachmentPathOf(attachmentNameOf(path)) === path : findPathProblem(path) === undefined;

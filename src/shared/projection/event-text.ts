@@ -4,6 +4,7 @@
  */
 
 import type { PlainValue } from "../codec.ts";
+import { withoutAttachmentId } from "../command/attachment-clause.ts";
 import type { FaultEventKind } from "../command/command.ts";
 import { ownerOf } from "../command/command-owners.ts";
 import type { EventTexts } from "../command/descriptor.ts";
@@ -13,6 +14,7 @@ import type { DecodedEvent } from "../events/event-record.ts";
 import type { DropReason, EventKind } from "../events/event-schema.ts";
 import { decodeOrNull, oneLine, preview } from "../events/preview.ts";
 import { eventName, isProgramSend, programMessageIndex, readMessageFields } from "../events/program-messages.ts";
+import { withoutAttachmentField } from "../plan/attachments.ts";
 import { labelBody, type MessageShapes } from "../plan/body-shape.ts";
 import type { Plan } from "../plan/plan.ts";
 import { planIndexOf } from "../plan/plan-index.ts";
@@ -107,7 +109,7 @@ class EventFieldTexts implements EventTexts {
 
 	/** The body as one line, if it is a string; otherwise empty. */
 	line(charsMax = 200): string {
-		const value = decodeOrNull(this.#event.body);
+		const value = decodeShownBody(this.#event);
 		return typeof value === "string" ? oneLine(value, charsMax) : "";
 	}
 
@@ -235,6 +237,14 @@ export function unchangedEventText(event: DecodedEvent, plan: Plan): string {
 	return `${eventText(event, plan)} (this changed nothing)`;
 }
 
+/** Leaves out the hash of an attachment, which a command has at its end and a fact in its field `attachment`. */
+function decodeShownBody({ kind, body }: DecodedEvent): PlainValue {
+	const value = decodeOrNull(body);
+	if ((kind === "commandApplied" || kind === "commandRefused") && typeof value === "string")
+		return withoutAttachmentId(value);
+	return kind === "factStated" ? withoutAttachmentField(value) : value;
+}
+
 /** Decodes the body of an event. Message bodies are labelled with their service's field names. */
 export function decodeEventBody(
 	event: DecodedEvent,
@@ -243,7 +253,7 @@ export function decodeEventBody(
 ): PlainValue {
 	const { kind, fields, body } = event;
 	if (isProgramSend(event, { names })) return readMessageFields(body);
-	const value = decodeOrNull(body);
+	const value = decodeShownBody(event);
 	const name = kind === "messageSent" ? names[Number(fields.name)] : undefined;
 	if (name === undefined || !Object.hasOwn(bodies, name)) return value;
 	return labelBody(value, fields.inReplyTo === 0 ? bodies[name]?.body : bodies[name]?.answer);

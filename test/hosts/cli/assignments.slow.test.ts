@@ -66,8 +66,8 @@ const defects: readonly { readonly name: string; readonly remark: RegExp; make(p
 		{ name: "Student 24", remark: /another assignment: Two links/, make: () => {} },
 		{
 			name: "Student 25",
-			remark: /Not marked: this file has session format 6/,
-			make: (path) => edit(path, "PRAGMA user_version = 6"),
+			remark: /Not marked: this file has session format 7/,
+			make: (path) => edit(path, "PRAGMA user_version = 7"),
 		},
 	];
 

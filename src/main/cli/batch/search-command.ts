@@ -33,6 +33,7 @@ import { runArguments } from "../../run/run-arguments.ts";
 import { requireNewSessionPath } from "../../run/session-file.ts";
 import { checkedPath } from "../../session-store/session-path.ts";
 import type { WorkLimits } from "../../threads/task-pool.ts";
+import { type AttachFlag, attachOption, readAttachFlag, withAttachedFiles } from "../attach-flag.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { type LibraryFlag, libraryOf, libraryOption } from "../library-flag.ts";
@@ -64,7 +65,7 @@ type SharedRunFlags = Pick<
 	"variant" | "seed" | "until" | "set" | "at" | "scenario" | "exploreRaces" | "save" | "force" | "json"
 >;
 
-interface SearchFlags extends PoolFlags, LibraryFlag, RunLimitFlags, SharedRunFlags {
+interface SearchFlags extends AttachFlag, PoolFlags, LibraryFlag, RunLimitFlags, SharedRunFlags {
 	readonly seeds?: string;
 	readonly check: readonly string[];
 	readonly faults: readonly string[];
@@ -105,6 +106,7 @@ export function addSearchCommand({ program, finish, ...context }: CommandContext
 		.option("--variant <name>", "variant of the lab")
 		.option("--set <name=value>", "set a parameter of the lab; can be repeated", collect, [])
 		.option("--at <line>", 'add a command to every run, such as "6s crash web-3"; can be repeated', collect, [])
+		.option(...attachOption)
 		.option("--until <duration>", "simulation time at which each run ends, such as 30s")
 		.option("--explore-races", "let the seed order events that happen at the same time, to find races")
 		.option("--save <file>", "save the failing run as a session")
@@ -169,7 +171,7 @@ async function searchCommand(labName: string, flags: SearchFlags, context: Batch
 		if (!force) requireNewSessionPath(save);
 	}
 	const workLimits = parseWorkLimits(flags);
-	const lab = readLab(resolveLabName(labName, libraryOf(flags)));
+	const lab = withAttachedFiles(readLab(resolveLabName(labName, libraryOf(flags))), readAttachFlag(flags));
 	const setup = prepareSearch(
 		engineContext,
 		lab,
@@ -202,6 +204,7 @@ async function searchCommand(labName: string, flags: SearchFlags, context: Batch
 			lab: labName,
 			seed: failure.seed,
 			library: flags.library,
+			attach: flags.attach,
 			overrides: failureOverrides(spec, failure),
 		});
 	const report: SearchReport = {

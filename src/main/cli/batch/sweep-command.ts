@@ -29,6 +29,7 @@ import { requireFileType } from "../../files/file-type.ts";
 import { engineContext } from "../../run/engine-context.ts";
 import { seedDefault } from "../../run/options.ts";
 import type { WorkLimits } from "../../threads/task-pool.ts";
+import { type AttachFlag, attachOption, readAttachFlag, withAttachedFiles } from "../attach-flag.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { formatCount } from "../format.ts";
@@ -49,7 +50,8 @@ import {
 import { sweepReportLines } from "./sweep-report.ts";
 
 interface SweepFlags
-	extends PoolFlags,
+	extends AttachFlag,
+		PoolFlags,
 		LibraryFlag,
 		RunLimitFlags,
 		Pick<RunFlags, "variant" | "seed" | "until" | "set" | "at" | "exploreRaces" | "force"> {
@@ -82,6 +84,7 @@ export function addSweepCommand({ program, finish, ...context }: CommandContext)
 		.option("--measure <value>", 'add a column, such as "p99 of visit"; can be repeated', collect, [])
 		.option("--variant <name>", "variant of the lab")
 		.option("--at <line>", 'add a command with its time, such as "6s crash web-3"; can be repeated', collect, [])
+		.option(...attachOption)
 		.option("--until <duration>", "simulation time at which each run ends, such as 30s")
 		.option("--explore-races", "let the seed order events that happen at the same time, to find races")
 		.option("--library <folder>", "folder with your labs and lessons (default: your library)")
@@ -115,7 +118,7 @@ function readSweep(labName: string, flags: SweepFlags): Sweep {
 	const workLimits = parseWorkLimits(flags);
 	const setup = prepareSweep(
 		engineContext,
-		readLab(resolveLabName(labName, libraryOf(flags))),
+		withAttachedFiles(readLab(resolveLabName(labName, libraryOf(flags))), readAttachFlag(flags)),
 		spec,
 		parseRunLimits(flags),
 	);
@@ -129,7 +132,7 @@ function readSweep(labName: string, flags: SweepFlags): Sweep {
 		identity: identityWith(spec.seeds),
 		...(parsePartFlags(flags) ?? wholeBatch),
 		total: runCount(layout.grid),
-		details: { labName, library: flags.library ?? null, spec, layout },
+		details: { labName, library: flags.library ?? null, ...(flags.attach && { attach: flags.attach }), spec, layout },
 	};
 	return { setup, workLimits, header, identityWith };
 }
@@ -248,7 +251,7 @@ function execute(
 }
 
 const hasSweepOptions = (flags: SweepFlags): boolean =>
-	flags.set.length + flags.at.length + flags.measure.length > 0 ||
+	flags.set.length + flags.at.length + (flags.attach?.length ?? 0) + flags.measure.length > 0 ||
 	(flags.variant ?? flags.seed ?? flags.seeds ?? flags.until ?? flags.exploreRaces) !== undefined;
 
 function summariseSweep(labName: string | undefined, flags: SweepFlags, terminal: Terminal): ExitCode {

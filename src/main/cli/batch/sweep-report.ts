@@ -74,14 +74,14 @@ function tableLines(summary: SweepSummary): readonly string[] {
 	return rows.map((row) => `  ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join("  ")}`.trimEnd());
 }
 
-function runCommandAt({ labName, library, spec, layout }: SweepDetails, index: number): string {
+function runCommandAt({ labName, library, attach, spec, layout }: SweepDetails, index: number): string {
 	const { combination, seed } = runAt(layout.grid, index);
 	const overrides = {
 		...spec,
 		untilUs: spec.untilUs ?? undefined,
 		parameters: combinationAt(layout.grid, combination),
 	};
-	return ownCommand(runArguments({ lab: labName, seed, library, overrides }));
+	return ownCommand(runArguments({ lab: labName, seed, library, attach, overrides }));
 }
 
 const firstRunTexts = [

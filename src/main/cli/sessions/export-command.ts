@@ -4,6 +4,7 @@ import { dirname, join, parse } from "node:path";
 import { setImmediate as turn } from "node:timers/promises";
 import type { Explanation } from "../../../application/batch/explanation.ts";
 import { replayWarning } from "../../../application/contract/capabilities.ts";
+import { carriesAttachments, describeAttachments } from "../../../application/session/attachment-text.ts";
 import { type ExportChoice, exportChoices, exportFormatInfo } from "../../../application/session/export-formats.ts";
 import { type DrawingTheme, drawingThemes } from "../../../drawing/palette.ts";
 import { QuorateError } from "../../../shared/errors.ts";
@@ -19,10 +20,12 @@ import { makeFolderSync } from "../../files/durable-folder.ts";
 import { requireFileType, requireFolderName } from "../../files/file-type.ts";
 import type { ByteSink } from "../../files/output-file.ts";
 import { writeOutputFile } from "../../files/output-file.ts";
+import { attachmentNamesOf } from "../../run/attachment-names.ts";
 import { planNeeds } from "../../run/plan-needs.ts";
 import type { Session } from "../../session-store/reader.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
+import { printable } from "../format.ts";
 import { Interrupts } from "../interrupts.ts";
 import { rejectBinaryOnTerminal, requireNoOverwrite } from "../output-file.ts";
 import { collect, parseChoice } from "../run-flags.ts";
@@ -112,6 +115,9 @@ async function exportCommand(paths: readonly string[], flags: ExportFlags, termi
 			branch,
 		};
 		if (format === "replay") checkReplay(session, branch, terminal);
+		const subject = batchItem === null ? "The export" : `The export of ${batchItem.label}`;
+		const contents = carriesAttachments(format) ? describeAttachments(subject, attachmentNamesOf(session)) : null;
+		if (contents !== null) terminal.note(printable(contents));
 		const write = async (sink: ByteSink, source: ExportSource = session): Promise<void> => {
 			if (format === "replay")
 				return sink.write(await makeReplay(session, { branch, atUs: drawing.atUs, hasNotes: flags.notes === true }));

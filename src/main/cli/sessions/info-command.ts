@@ -4,11 +4,13 @@ import { statSync } from "node:fs";
 import { personField, type RecordedCheckResult } from "../../../application/session/session.ts";
 import { toHex } from "../../../core/digest.ts";
 import { checkStatusLabels, checkStatusOf, readStoredResult } from "../../../shared/check/result.ts";
+import { withoutAttachmentId } from "../../../shared/command/attachment-clause.ts";
 import { CommandOwnerFold } from "../../../shared/command/command-owners.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { branchLabel, branchOriginLabel } from "../../../shared/projection/common-labels.ts";
 import { formatTimestamp } from "../../../shared/time-text.ts";
 import { formatDurationUs } from "../../../shared/units.ts";
+import { attachmentNamesOf } from "../../run/attachment-names.ts";
 import type { Session } from "../../session-store/reader.ts";
 import { checkStatusWidth } from "../check-status-style.ts";
 import type { CommandContext } from "../command-context.ts";
@@ -98,6 +100,7 @@ function toJson(session: Session): object {
 		answers: [...session.answers()],
 		person: personOf(session),
 		labFiles: session.labFilePaths(),
+		attachments: attachmentNamesOf(session),
 		...(session.runCount === 1 ? {} : { run: session.run + 1, runs: session.runCount }),
 	};
 }
@@ -108,6 +111,7 @@ function detailLines(session: Session): string[] {
 	const notes = [...session.notes()];
 	const answers = [...session.answers()];
 	const person = personOf(session);
+	const attachments = attachmentNamesOf(session);
 	return [
 		`${path}, ${formatCount(statSync(path).size)} bytes`,
 		`  lab       ${header.labId} (version ${header.labVersion}): ${plan.title}${plan.variant === "" ? "" : `, variant ${plan.variant}`}`,
@@ -118,6 +122,7 @@ function detailLines(session: Session): string[] {
 		`  created   ${createdAt(session) ?? "unknown"}, executor ${header.executor}, detail ${header.detail}`,
 		`  versions  engine ${header.engineVersion}, events ${header.eventSchemaVersion}, format ${header.formatVersion}`,
 		...session.branches.flatMap(({ branch }) => branchLines(session, branch)),
+		...(attachments.length === 0 ? [] : [`  files     ${printable(attachments.join(", "))}`]),
 		...(notes.length === 0 ? [] : [`  notes     ${pluralise(notes.length, "note")}`]),
 		...(answers.length === 0 ? [] : [`  answers   ${pluralise(answers.length, "answer")}`]),
 	];
@@ -144,7 +149,7 @@ function branchLines(session: Session, branchNumber: number): string[] {
 		.slice(0, commandsShownMax)
 		.map(
 			(command) =>
-				`              ${formatTimestamp(command.atUs).padStart(12)}  ${command.line} (${owners.takeLabel(command)})`,
+				`              ${formatTimestamp(command.atUs).padStart(12)}  ${withoutAttachmentId(command.line)} (${owners.takeLabel(command)})`,
 		);
 	if (commands.length > commandLines.length)
 		commandLines.push(`              and ${commands.length - commandLines.length} more`);

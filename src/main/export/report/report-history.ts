@@ -2,6 +2,7 @@
  * Chronological history for the report: commands with their effects, and faults without a command. Entries beyond a
  * limit are only counted.
  */
+import { withoutAttachmentId } from "../../../shared/command/attachment-clause.ts";
 import { type CommandOwner, CommandOwnerFold, ownerOf } from "../../../shared/command/command-owners.ts";
 import { ControlMarkFold } from "../../../shared/command/control-marks.ts";
 import { countedEvents, faultEvents } from "../../../shared/command/fault-events.ts";
@@ -107,7 +108,7 @@ export class RunHistory {
 
 	#addCommand(event: IndexedEvent, isRejected: boolean): void {
 		const body = decodeOrNull(event.body);
-		const line = typeof body === "string" ? oneLine(body, lineCharsMax) : "";
+		const line = typeof body === "string" ? oneLine(withoutAttachmentId(body), lineCharsMax) : "";
 		const command = loggedCommandOf(event);
 		const origin = this.#owners.takeLabel(command);
 		if (command.origin !== "rule") this.#currentGiven = null;

@@ -3,13 +3,15 @@
  * built-in one, the run had no manual commands, and the command's options compile to the session's plan.
  */
 
-import { compileLabText, recoverOverrides } from "../../../engine/run/recover-overrides.ts";
+import { compileLabText, recoverOverrides, withAttachmentNames } from "../../../engine/run/recover-overrides.ts";
 import { serviceTables } from "../../../os/registry.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { nullOnError } from "../../../shared/errors.ts";
 import { isSameExceptPresentation } from "../../../shared/lab/presentation-text.ts";
 import { toStoredPlan } from "../../../shared/plan/plan.ts";
 import { runIdentity } from "../../../shared/plan/run-identity.ts";
+import { attachFiles, detachFiles } from "../../../shared/program/attached-files.ts";
+import { attachmentNameOf, isAttachmentPath } from "../../../shared/program/source-path.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { labIds, readLab } from "../../catalog/lab-catalog.ts";
 import { runArguments } from "../../run/run-arguments.ts";
@@ -21,14 +23,19 @@ export function rerunCommand(source: ExportSource, branch: number): string | nul
 	if (labText === undefined || !isReproducible(source, branch)) return null;
 	// The lab does not compile if the file is forged, or from another Quorate version.
 	return nullOnError(() => {
-		if (!labIds().includes(plan.labId) || !isSameExceptPresentation(readLab(plan.labId).text, labText)) return null;
+		// `--attach` has added these files to the built-in lab.
+		const attached = new Map([...detachFiles(labText).files].filter(([path]) => isAttachmentPath(path)));
+		if (!labIds().includes(plan.labId)) return null;
+		const installedText = attachFiles(readLab(plan.labId).text, attached);
+		if (!isSameExceptPresentation(installedText, labText)) return null;
 		const setup = recoverOverrides(serviceTables, plan, labText);
 		// The installed card can add other spares.
-		if (runIdentity(compileLabText(serviceTables, readLab(plan.labId).text, setup)) !== runIdentity(plan)) return null;
-		return canonicalJson(toStoredPlan(compileLabText(serviceTables, labText, setup))) ===
-			canonicalJson(toStoredPlan(plan))
-			? joinShellWords(["quorate", ...runArguments({ lab: plan.labId, seed: header.seed, overrides: setup })])
-			: null;
+		if (runIdentity(compileLabText(serviceTables, installedText, setup)) !== runIdentity(plan)) return null;
+		const recompiled = compileLabText(serviceTables, labText, setup);
+		if (canonicalJson(toStoredPlan(recompiled)) !== canonicalJson(toStoredPlan(plan))) return null;
+		const overrides = { ...setup, story: withAttachmentNames(setup.story ?? [], plan, labText) };
+		const attach = [...attached.keys()].map(attachmentNameOf);
+		return joinShellWords(["quorate", ...runArguments({ lab: plan.labId, seed: header.seed, overrides, attach })]);
 	});
 }
 

@@ -24,13 +24,15 @@ import { toRunView } from "../runs/run-entry.ts";
 import type { Runs } from "../runs/runs.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { BatchFiles } from "./batch-files.ts";
-import { type Batch, BatchList, type BatchListDependencies, type BatchWork, labOf } from "./batch-list.ts";
+import { labOf, toBatchLines } from "./batch-lab.ts";
+import { type Batch, BatchList, type BatchListDependencies, type BatchWork } from "./batch-list.ts";
 
 type BatchCall = keyof typeof batchCalls;
 
 interface BatchDependencies extends BatchListDependencies {
 	readonly runs: Runs;
 	readonly files: FileTransfers;
+	readonly reader: ReaderClient;
 	readonly fileReader: ReaderClient;
 }
 
@@ -108,11 +110,16 @@ function toSearchView({ id, job, setup, state }: Batch<SearchSetup, SearchState>
 function sweepHandlers({
 	runs,
 	files,
+	reader,
 	fileReader,
 	...dependencies
 }: BatchDependencies): CallHandlers<BatchCall & `sweeps.${string}`> {
 	const sweeps = new BatchList(dependencies, sweepWork(fileReader));
 	return {
+		"sweeps.givenCommands": async ({ runId }) => {
+			const { commands } = await reader.query("log.commands", { location: await runs.locateLog(runId), request: {} });
+			return { lines: toBatchLines(runs.get(runId), commands) };
+		},
 		"sweeps.start": async ({ runId, spec }) => ({ batch: (await sweeps.start(runs.get(runId), spec)).id }),
 		"sweeps.read": async ({ runId, known }) => {
 			const latest = await sweeps.latestOf(runs.get(runId));

@@ -15,6 +15,7 @@ import { hashJson, identifyBatch } from "../../batch/identity.ts";
 import type { BatchKind, JobContext, Jobs, JobView } from "../jobs/jobs.ts";
 import type { RunEntry } from "../runs/run-entry.ts";
 import type { BatchFiles } from "./batch-files.ts";
+import { labOf } from "./batch-lab.ts";
 
 interface SetupBase {
 	readonly lab: LabText;
@@ -53,18 +54,6 @@ export interface BatchListDependencies {
 const retainedBatchesMax = 8;
 /** The next level of a test starts within this time, and gets the warm threads of the last. */
 const idlePoolMs = 1_000;
-
-/**
- * The lab that a run's batches work on.
- * @throws QuorateError `usage` for a lesson's own run, whose questions may still be open
- */
-export function labOf({ plan, labText, guide, scratch }: RunEntry): LabText & { readonly isSaved: true } {
-	if (scratch?.isWorkbench === false)
-		throw new QuorateError("usage", "The run of a lesson cannot be swept or searched", {
-			advice: "Use “Explore with all tools” first.",
-		});
-	return { text: labText, guide, fileName: plan.labId, isSaved: true };
-}
 
 export class BatchList<Setup extends SetupBase, State> {
 	readonly #dependencies: BatchListDependencies;

@@ -53,5 +53,6 @@ async function createHandIn(
 	}
 	const target = files.newPath();
 	await lessonWorker.run("writeHandIn", { target, recorded, attachments });
-	return { file: assignments.offerHandIn(target, header), missingSessions };
+	const attachmentNames = attachments.length === 0 ? [] : await fileReader.query("attachmentNames", { path: target });
+	return { file: assignments.offerHandIn(target, header), missingSessions, attachmentNames };
 }

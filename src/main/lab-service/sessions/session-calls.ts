@@ -61,6 +61,10 @@ export function sessionCalls({
 				),
 			),
 		}),
+		"sessions.attachments": async ({ session }) => {
+			await runs.flush(session);
+			return { names: await fileReader.query("attachmentNames", { path: library.requirePath(session) }) };
+		},
 		"sessions.describe": async ({ session }) => {
 			const path = library.requirePath(session);
 			const entry = (await library.entry(session)) ?? { session, bytes: 0, changedMs: 0 };

@@ -1,7 +1,9 @@
 /** Saves the file to hand in, and says whether the last one is up to date and what to do with it. */
+
 import { Download, LoaderCircle } from "lucide-react";
 import { type ReactElement, useState } from "react";
 import type { Assignment } from "../../../application/assignment/assignment.ts";
+import { describeAttachments } from "../../../application/session/attachment-text.ts";
 import { isDesktop } from "../../connection/transport.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
@@ -28,8 +30,10 @@ export function SaveHandIn({ assignment, work, learner }: AssignmentWorkProps): 
 		const { request } = await loadHandIn(app, assignment, work);
 		const logs = request.lessons.map(({ log }) => log);
 		const digest = await digestWork(app.client, work.student, logs);
-		const { file, missingSessions } = await app.client.call("assignments.handIn", request);
+		const { file, missingSessions, attachmentNames } = await app.client.call("assignments.handIn", request);
 		if (missingSessions > 0) app.notify("warning", labels.notesMissing);
+		const contents = describeAttachments(labels.handInSubject, attachmentNames);
+		if (contents !== null) app.notify("warning", contents);
 		const outcome = await app.save(file.ticket);
 		if (outcome !== "saved" && outcome !== "download") return;
 		await app.learners.recordHandIn({ learner: learner.id, work: work.work, digest });

@@ -70,6 +70,7 @@ export const assignmentStrings = {
 		program: (lines: number) => `Your program, ${pluralise(lines, "line")}`,
 		design: "Your design",
 		handIn: "Save the file to hand in…",
+		handInSubject: "The hand-in",
 		handInHint:
 			"The file also has your predictions, commands and notes. Send it to your teacher, or put it on a USB stick.",
 		creatingFile: "The file is being made…",

@@ -2,6 +2,7 @@
  * The layout of both dialogs: the form with its start and cancel button at the side of the results and the equivalent
  * command.
  */
+
 import { Copy, Play, Square } from "lucide-react";
 import { Fragment, type ReactElement, type ReactNode, useEffect, useRef, useState } from "react";
 import type { SweepView } from "../../../application/contract/batch-calls.ts";
@@ -9,11 +10,11 @@ import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { useCapability } from "../../parts/capabilities.ts";
-import { useApp } from "../../parts/context.ts";
+import { useApp, useRun } from "../../parts/context.ts";
 import { IconButton } from "../../parts/IconButton.tsx";
 import { Scroll } from "../../parts/Scroll.tsx";
 import { strings } from "../../strings.ts";
-import { errorText, type FormReading } from "./state/batch-form.ts";
+import { attachArguments, errorText, type FormReading } from "./state/batch-form.ts";
 import type { BatchKind } from "./state/batches.ts";
 import type { BatchLab } from "./use-batch-lab.ts";
 import "./batch.css";
@@ -142,10 +143,14 @@ function CommandLine({
 	commandArguments,
 }: Pick<FrameProps<unknown>, "kind" | "lab"> & Pick<FormReading<unknown>, "commandArguments">): ReactElement | null {
 	const app = useApp();
+	const { plan } = useRun();
 	if (!useCapability("commandLine")) return null;
 	const name = lab.isInstalled ? lab.description.id : `${lab.description.id}.yaml`;
 	const shellFamily = navigator.platform.startsWith("Win") ? "windows" : "posix";
-	const command = joinShellWords(["quorate", kind, name, ...commandArguments], shellFamily);
+	const command = joinShellWords(
+		["quorate", kind, name, ...commandArguments, ...attachArguments(commandArguments, plan)],
+		shellFamily,
+	);
 	const copy = (): void => void app.messages.copy(command, { confirmation: labels.commandCopied });
 	return (
 		<div className="batch-command">

@@ -4,7 +4,6 @@ import { type ReactElement, useEffect, useMemo, useState } from "react";
 import { differsOnlyInSeeds, type SweepSpec } from "../../../application/batch/sweep-spec.ts";
 import type { Catalogue } from "../../../application/lab-editor/model.ts";
 import { contentLines } from "../../../shared/text/typed-text.ts";
-import { formatDurationUs } from "../../../shared/units.ts";
 import { useApp, useRun } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { loadCatalogue } from "../../state/service-catalogue.ts";
@@ -50,9 +49,7 @@ function GivenCommands({
 	const runId = useRun().id;
 	const [given, setGiven] = useState<readonly string[]>([]);
 	useEffect(() => {
-		void app
-			.attempt(app.client.call("log.commands", { runId }))
-			.then((reply) => setGiven(reply?.commands.map(({ atUs, line }) => `${formatDurationUs(atUs)} ${line}`) ?? []));
+		void app.attempt(app.client.call("sweeps.givenCommands", { runId })).then((reply) => setGiven(reply?.lines ?? []));
 	}, [app, runId]);
 	const included = contentLines(text);
 	const missing = given.filter((line) => !included.includes(line));

@@ -12,6 +12,12 @@ import { strings } from "../../strings.ts";
 import { canAdvance } from "../run/state/commands/run-commands.ts";
 import { Thumbnail } from "./Thumbnail.tsx";
 
+async function saveCopy(app: AppController, session: string): Promise<void> {
+	const { ticket } = await app.client.call("files.session", { session });
+	await app.sessionFile.announceAttachments(session);
+	await app.save(ticket);
+}
+
 const labels = strings.start;
 
 interface SessionAction {
@@ -31,11 +37,7 @@ function sessionActions(app: AppController, { session, content, problem }: Sessi
 			? []
 			: [{ label: labels.endRunAction, perform: () => void app.endRun(run).then(() => app.listings.refreshRuns()) }]),
 		{ label: labels.verify, perform: () => void app.jobs.verify(session) },
-		{
-			label: labels.download,
-			perform: () =>
-				void app.attempt(app.client.call("files.session", { session })).then((file) => file && app.save(file.ticket)),
-		},
+		{ label: labels.download, perform: () => void app.attempt(saveCopy(app, session)) },
 		{ label: labels.rename, key: "F2", perform: () => app.openDialog({ kind: "rename", session }) },
 		{
 			label: labels.duplicate,

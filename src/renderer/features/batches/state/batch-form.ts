@@ -2,10 +2,14 @@
  * The fields that the sweep and search forms share, as typed, and their conversion to a specification and a command.
  * Pure.
  */
+
 import type { SweepSpec } from "../../../../application/batch/sweep-spec.ts";
 import type { CallReply } from "../../../../application/contract/calls.ts";
+import { findAskedFile } from "../../../../shared/command/written-line.ts";
 import { QuorateError } from "../../../../shared/errors.ts";
 import type { LabDescription } from "../../../../shared/lab/describe.ts";
+import { runsUnixShell } from "../../../../shared/plan/node-noun.ts";
+import type { Plan } from "../../../../shared/plan/plan.ts";
 import { contentLines, normaliseLine } from "../../../../shared/text/typed-text.ts";
 import { formatDurationUs, tryParseDurationUs } from "../../../../shared/units.ts";
 import { strings } from "../../../strings.ts";
@@ -100,6 +104,13 @@ export function commonArguments(
 		...story.flatMap((line) => ["--at", line]),
 		...(exploreRaces ? ["--explore-races"] : []),
 	];
+}
+
+/** The command line does not have the run's files, so it needs those that the lines of `--at` save. */
+export function attachArguments(commandArguments: readonly string[], plan: Plan): readonly string[] {
+	if (!plan.nodes.some(runsUnixShell)) return [];
+	const lines = commandArguments.filter((_, position) => commandArguments[position - 1] === "--at");
+	return [...new Set(lines.flatMap((line) => findAskedFile(line) ?? []))].flatMap((name) => ["--attach", name]);
 }
 
 /**

@@ -1,10 +1,13 @@
 /** The export dialog's pane for the session file and the formats of other programs. */
+
 import type { ReactElement } from "react";
+import { carriesAttachments } from "../../../../application/session/attachment-text.ts";
 import { formatShortDuration } from "../../../../shared/time-text.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { useApp, useRun } from "../../../parts/context.ts";
 import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
+import { AttachmentsNote } from "./AttachmentsNote.tsx";
 import { dataExcerpt, excerptBytes } from "./data-excerpt.ts";
 import { buildExportRequest, type ExportRequest } from "./export-request.ts";
 import { dataChoices, type PaneProps, scopeOf } from "./export-settings.ts";
@@ -87,6 +90,9 @@ export function DataPane(props: PaneProps): ReactElement {
 				))}
 			</fieldset>
 			{request === null ? <SessionPreview /> : <FilePreview request={request} />}
+			{(request === null || carriesAttachments(request.format)) && (
+				<AttachmentsNote subject={request === null ? labels.session.subject : labels.dataSubject} />
+			)}
 		</Pane>
 	);
 }

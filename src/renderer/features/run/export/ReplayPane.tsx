@@ -1,10 +1,12 @@
 /** The export dialog's pane for a replay. It previews the cluster that the replay opens with. */
+
 import type { ReactElement } from "react";
 import { replayWarning } from "../../../../application/contract/capabilities.ts";
 import type { AppController } from "../../../app/app-controller.ts";
 import { useApp, useRun } from "../../../parts/context.ts";
 import { strings } from "../../../strings.ts";
 import type { RunController } from "../state/run-controller.ts";
+import { AttachmentsNote } from "./AttachmentsNote.tsx";
 import { buildReplayRequest, displayedUs, type ReplayOptions } from "./export-request.ts";
 import type { PaneProps } from "./export-settings.ts";
 import { Checkbox, Pane } from "./PaneParts.tsx";
@@ -43,6 +45,7 @@ export function ReplayPane({ settings: { hasNotes }, change, moment }: PaneProps
 			<div>
 				<p>{labels.replay.about}</p>
 				<p className="soft">{labels.replay.contents}</p>
+				<AttachmentsNote subject={labels.replay.subject} />
 				{warning !== null && <p className="tone-warning">{warning}</p>}
 				{hasHiddenFault && <p className="tone-warning">{labels.replay.revealsFault}</p>}
 			</div>

@@ -21,6 +21,7 @@ export const exportStrings = {
 		printHint: "For a PDF, open the saved page and print it.",
 		replay: {
 			save: "Save replay",
+			subject: "The replay",
 			about: "Anyone can open this file in a browser and play the run, without installing Quorate.",
 			contents:
 				"It opens at the time shown here. It contains the lab, its programs and all branches, but no names or answers from a hand-in.",
@@ -87,7 +88,9 @@ export const exportStrings = {
 			otlp: "OTLP for tracing tools",
 			pcapng: "pcapng for Wireshark",
 		},
+		dataSubject: "The export",
 		session: {
+			subject: "The session",
 			lab: (title: string, seed: number) => `The lab “${title}”, with seed ${seed}`,
 			events: (count: number, duration: string) => `A run of ${duration}, with ${pluralise(count, "event")}`,
 			otherBranches: (count: number) => pluralise(count, "other branch", "other branches"),

@@ -6,6 +6,7 @@
 import type { CallReply } from "../../../../../application/contract/calls.ts";
 import { checkDescription } from "../../../../../shared/check/check.ts";
 import { type CheckStatus, checkStatusOf } from "../../../../../shared/check/result.ts";
+import { withoutAttachmentId } from "../../../../../shared/command/attachment-clause.ts";
 import { subtractCommands } from "../../../../../shared/command/command-differences.ts";
 import { commandClause } from "../../../../../shared/command/command-sentence.ts";
 import { isSkipLine } from "../../../../../shared/command/descriptors/skip.ts";
@@ -201,7 +202,7 @@ function commandTexts(commands: readonly ScheduledCommand[], plan: Plan): readon
 
 /** A file may hold a line that does not fit its plan. */
 function clauseOrLine(line: string, plan: Plan): string {
-	return unlessInvalid(() => commandClause(line, plan)) ?? line;
+	return unlessInvalid(() => commandClause(line, plan)) ?? withoutAttachmentId(line);
 }
 
 /**
