@@ -67,6 +67,8 @@ const reasons: ReadonlyMap<string, string> = new Map([
 	["crowd", keepsCallIds],
 	["cart-server", remembersFailures],
 	["shell", remembersFailures],
+	["shell 6", "it now takes your own files and programs, and no longer logs its list of commands"],
+	["jobs", "it now also runs Python programs"],
 	["store-load", remembersFailures],
 	["files-user", remembersFailures],
 	["files-steward", remembersFailures],
@@ -125,9 +127,9 @@ function hasTrigger({ kinds, atService }: Trigger, plan: Plan, added: readonly s
 
 /** One sentence for users. */
 export function describeCorrection(correction: Correction): string {
-	const { kind, name } = correction;
+	const { kind, name, version } = correction;
 	const subject = kind === "service" ? `The service ${name}` : `The rule of the check ${name}`;
-	const reason = laterReasonOf(correction) ?? reasons.get(name);
+	const reason = laterReasonOf(correction) ?? reasons.get(`${name} ${version}`) ?? reasons.get(name);
 	return reason === undefined ? `${subject} was corrected.` : `${subject} was corrected: ${reason}.`;
 }
 

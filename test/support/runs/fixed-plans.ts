@@ -103,6 +103,7 @@ const eventsMaxByRun: { readonly [run: string]: number } = {
 	"files-user": 6_000,
 	jobs: 6_000,
 	"ten-thousand-drives": 3_500,
+	"unix-shell": 9_000,
 };
 
 export function eventsMax(run: string): number {
@@ -220,5 +221,14 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 			story: [...crashAndRestart("server"), [800 * ms, "crash client-1"]],
 		}),
 	"two-phase-commit": () => fromLab("two-phase-commit"),
+	"unix-shell": () =>
+		fromLab("one-computer", {
+			story: [
+				[1_000 * ms, 'ask laptop "lorem 20KB > book.txt"'],
+				[1_100 * ms, 'ask laptop "primes 100000 &"'],
+				[1_200 * ms, 'ask laptop "wc book.txt | head -1"'],
+				[4_600 * ms, "crash a1"],
+			],
+		}),
 	"which-came-first": () => fromLab("which-came-first"),
 };

@@ -116,8 +116,20 @@ describe("a refused command changes nothing", () => {
 		["grpe a", "grpe: command not found; did you mean grep?"],
 		["LS", "LS: command not found; did you mean ls?"],
 		["cut -f1 notes.txt", "cut: command not found; type help to list the commands"],
-		["man python", "python: command not found; type help to list the commands"],
-		["nano f", "nano: command not found; there is no editor; write a file with echo TEXT > FILE"],
+		["man lisp", "lisp: command not found; type help to list the commands"],
+		["node app.js", "node: command not found; only Python runs here; type python FILE"],
+		["pip install numpy", "pip: command not found; packages cannot be installed here; use Python's standard library"],
+		["python -m pip install numpy", "python: packages cannot be installed here; use Python's standard library"],
+		["count.py", "count.py: command not found; type python count.py"],
+		["python", "python: there is no interactive mode; name a file\nusage: python FILE [ARGUMENT...]"],
+		["python gone.py > notes.txt", "python: gone.py: No such file or directory"],
+		["python3 -u docs", "python3: docs: Is a directory"],
+		["./gone.py", "./gone.py: No such file or directory"],
+		["./notes.txt", "./notes.txt: only Python programs can run here"],
+		["download docs", "download: docs: Is a directory"],
+		["download notes.txt | wc", "download: this command cannot be combined with | or >"],
+		["save a", "save: a: no file came with this line; drop it on the terminal, or use quorate run --attach"],
+		["nano f", "nano: command not found; there is no editor; drop a file on the terminal, or use echo TEXT > FILE"],
 		["sudo rm notes.txt", "sudo: command not found; you can run every command without it"],
 		["sort notes.txt | uniq -c", "uniq: command not found; sort -u drops repeated lines, and words counts words"],
 	])("%s", (line, message) => {
@@ -164,14 +176,14 @@ describe("the manual", () => {
 	});
 
 	test.each(unixCommands)("$word has a page that fits the terminal, and an example that works", ({ word, example }) => {
-		const terminal = new ModelTerminal("touch book.txt");
+		const terminal = new ModelTerminal("touch book.txt count.py");
 		const page = terminal.output(`man ${word}`);
 		const [usage = "", _meaning, ...rest] = page.split("\n");
 		expect(usage.split(" ")[0]).toBe(word);
 		expect(tooWide([usage, ...rest])).toEqual([]);
 		expect(terminal.output(`help ${word}`)).toBe(page);
 		expect(terminal.output(`${word} --help`)).toBe(word === "echo" ? "--help" : page);
-		expect(() => terminal.output(example ?? "")).not.toThrow();
+		expect(() => terminal.output(example ?? "", { attachment: new Uint8Array(1) })).not.toThrow();
 	});
 });
 
