@@ -71,6 +71,25 @@ function removeBuiltins(memory: Buffer, listAddress: number): void {
 	memory.writeUInt32LE(0, target);
 }
 
+const bootExportsOf = ({ exports }: PythonInstance) =>
+	exports as unknown as Record<(typeof bootFunctions)[number], InterpreterFunction>;
+
+/** Makes the heap grow from this address on. Only within `run`. */
+export function continueHeapAt({ calls, memory }: PythonProcess, instance: PythonInstance, address: number): void {
+	memory.writeWord(calls.call(bootExportsOf(instance).emscripten_get_sbrk_ptr), address);
+}
+
+/** Tells CPython where its stack is. Only within `run`. */
+export function protectStack(
+	{ calls }: PythonProcess,
+	instance: PythonInstance,
+	stack: ReturnType<typeof stackOf>,
+): void {
+	const { PyThreadState_Get, PyUnstable_ThreadState_SetStackProtection } = bootExportsOf(instance);
+	const low = stack.low + stackReserveBytes;
+	calls.call(PyUnstable_ThreadState_SetStackProtection, calls.call(PyThreadState_Get), low, stack.top - low);
+}
+
 function boot(
 	pyodide: PyodideModule,
 	module: CompiledModule,
@@ -85,14 +104,12 @@ function boot(
 	const limits = { ...pythonLimits, outputBytes: Number.POSITIVE_INFINITY };
 	const process = new PythonProcess(instance, { image: { module, library, bytes, heapStart: stack.top }, limits });
 	const { calls } = process;
-	const exports = instance.exports as unknown as Record<(typeof bootFunctions)[number], InterpreterFunction>;
+	const exports = bootExportsOf(instance);
 	const { output, stop } = process.run(bootFuel, () => {
-		process.memory.writeWord(calls.call(exports.emscripten_get_sbrk_ptr), stack.top);
+		continueHeapAt(process, instance, stack.top);
 		calls.call(exports.__wasm_call_ctors);
 		calls.call(exports.Py_InitializeEx, 0);
-		const low = stack.low + stackReserveBytes;
-		const threadState = calls.call(exports.PyThreadState_Get);
-		calls.call(exports.PyUnstable_ThreadState_SetStackProtection, threadState, low, stack.top - low);
+		protectStack(process, instance, stack);
 		if (calls.call(exports.PyRun_SimpleString, calls.writeText(code)) !== 0) throw new Error("Python raised an error");
 	});
 	if (stop !== null) throw new Error(`Python did not boot: ${stop.message}`);

@@ -40,7 +40,7 @@ export function installEngines(locate: Locate, options: EngineOptions): void {
 	installModuleEngine(() => new WasiEngine({ ...options, entry: locate("module-thread.js") }));
 	installPythonEngine(() => createPythonEngine(locate, options));
 	installProcessEngine(
-		() => new PythonProcessEngine(options.borrowProcessImage?.() ?? loadProcessImage(locate), options.memories),
+		() => new PythonProcessEngine(options.borrowProcessImage?.() ?? loadProcessImage(locate), options),
 	);
 	// V8 shares the compiled code between the threads that load the same bytes.
 	installSandboxEngine((version) => {

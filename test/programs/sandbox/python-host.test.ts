@@ -53,7 +53,6 @@ function createHost(initial: Uint8Array = new Uint8Array(memoryBytes)) {
 		},
 		takeInput: (byteCountMax) => library.subarray(0, byteCountMax),
 		fillRandom: (target) => void target.fill(0xff),
-		refuel: () => {},
 		growHeap: (end) => expect(end).toBeGreaterThanOrEqual(0),
 	};
 	const imports = bindImports(() => system) as Record<Name, (...values: (number | bigint)[]) => unknown>;
@@ -63,7 +62,9 @@ function createHost(initial: Uint8Array = new Uint8Array(memoryBytes)) {
 test("the interpreter imports only these functions, and exports no table", () => {
 	const module = new WebAssembly.Module(new Uint8Array(readPythonFile(pythonFileNames.module)));
 	const imported = WebAssembly.Module.imports(module).map(({ kind, name }) => `${kind} ${name}`);
-	expect(imported.sort()).toEqual([...Object.keys(signatures), "refuel"].map((name) => `function ${name}`).sort());
+	expect(imported.sort()).toEqual(
+		[...Object.keys(signatures), "refuel", "deepen"].map((name) => `function ${name}`).sort(),
+	);
 	expect(WebAssembly.Module.exports(module).filter(({ kind }) => kind === "table")).toEqual([]);
 });
 

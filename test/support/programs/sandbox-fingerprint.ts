@@ -34,7 +34,7 @@ type Version = SandboxVersion | "python";
  */
 const equivalentInterpreters: { readonly [hash: string]: string } = {
 	// With time slices for processes, and that of 0.8.0.
-	"3e52e2b1d09b8de0956cea07b58e0beb7d414956efc5df025c4c5c835ed4b99f":
+	bf0973e2e405f6b7411fcc1fd6e19feedb1a108dca776ea38aadef351571b7d3:
 		"824c348a9eec9841988ebe0e9059cfa3a57bf4aa5cd190fdf0ab416e0e424309",
 };
 

@@ -4,7 +4,7 @@
  */
 import type { ProcessSandbox, ProcessStep } from "../../../core/sandbox/process-api.ts";
 import type { ProcessEngine } from "../../../core/sandbox/sandbox-engine.ts";
-import { assert } from "../../../shared/errors.ts";
+import { assert, QuorateError } from "../../../shared/errors.ts";
 import { type MemoryBudget, type MemorySlot, sandboxFullError, unlimitedMemories } from "../memory-budget.ts";
 import { type ReadFile, readImage } from "../python/python-engine.ts";
 import type { PythonImage } from "../python/python-process.ts";
@@ -18,8 +18,27 @@ export const processImageName = "python-process.image";
 export const readProcessImage = (readFile: ReadFile): PythonImage => readImage(readFile, processImageName);
 
 const instancesMax = 32;
-/** An instance whose memory has grown by more is replaced after its use, because a memory never shrinks. */
-const pooledGrowthBytesMax = 16 * 1_048_576;
+/** The computer's memory is checked whenever the heaps have grown by this much. */
+const uncheckedGrowthBytesMax = 32 * 1_048_576;
+/** A process that takes turns needs about this much, besides its heap. */
+const processBytes = 2 * 1_048_576;
+const usedMemoryRatioMax = 0.75;
+
+export interface ProcessEngineOptions {
+	readonly memories?: MemoryBudget;
+	/** The most real memory that Quorate may use. */
+	readonly residentBytesMax?: number;
+}
+
+function computerMemoryBytes(): number {
+	const totalBytes = process.getBuiltinModule("node:os").totalmem();
+	return Math.min(totalBytes, process.constrainedMemory() || totalBytes);
+}
+
+const outOfMemoryError = (): QuorateError =>
+	new QuorateError("sandbox-full", "This computer does not have enough memory for all the Python processes", {
+		advice: "Use fewer workers, or keep less data in each of them.",
+	});
 
 export class PythonProcessEngine implements ProcessEngine {
 	readonly #image: PythonImage;
@@ -28,10 +47,13 @@ export class PythonProcessEngine implements ProcessEngine {
 	readonly #instances = new Set<SharedInstance>();
 	/** Only garbage collection frees the memory of a dropped instance. */
 	readonly #collected = new FinalizationRegistry<MemorySlot>((slot) => slot.release());
+	readonly #residentBytesMax: number;
+	#uncheckedGrowthBytes = 0;
 
-	constructor(image: PythonImage, memories: MemoryBudget = unlimitedMemories) {
+	constructor(image: PythonImage, { memories = unlimitedMemories, residentBytesMax }: ProcessEngineOptions = {}) {
 		this.#image = image;
 		this.#memories = memories;
+		this.#residentBytesMax = residentBytesMax ?? computerMemoryBytes() * usedMemoryRatioMax;
 	}
 
 	open(): ProcessSandbox {
@@ -47,10 +69,13 @@ export class PythonProcessEngine implements ProcessEngine {
 			assert(!isClosed, "a process that has ended takes no steps");
 			if (running === null) {
 				assert(input !== null, "the first input of a process is its start");
+				this.#noteGrowth(processBytes);
 				const shared = this.#chooseInstance();
 				running = { shared, process: new SlicedProcess({ image: this.#image, realm: this.#realm, shared }, input) };
 			}
+			const { heapEnd } = running.process;
 			const result = running.process.step(input);
+			this.#noteGrowth(running.process.heapEnd - heapEnd);
 			if (result.pause.kind === "end") close();
 			return result;
 		};
@@ -66,9 +91,19 @@ export class PythonProcessEngine implements ProcessEngine {
 		return chosen;
 	}
 
+	/**
+	 * The limit of a process cannot protect the computer from hundreds of them.
+	 * @throws QuorateError `sandbox-full`, which ends the run and is no verdict on the program
+	 */
+	#noteGrowth(byteCount: number): void {
+		this.#uncheckedGrowthBytes += byteCount;
+		if (this.#uncheckedGrowthBytes < uncheckedGrowthBytesMax) return;
+		this.#uncheckedGrowthBytes = 0;
+		if (process.memoryUsage.rss() > this.#residentBytesMax) throw outOfMemoryError();
+	}
+
 	#replaceIfGrown(shared: SharedInstance): void {
-		const growthBytes = shared.instance.memory.size - this.#image.bytes.length;
-		if (shared.tenantCount > 0 || growthBytes <= pooledGrowthBytesMax) return;
+		if (shared.tenantCount > 0 || !shared.hasGrown) return;
 		this.#instances.delete(shared);
 		if (this.#createSpare() === null) this.#instances.add(shared);
 	}

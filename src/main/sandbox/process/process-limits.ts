@@ -2,7 +2,7 @@
  * The limits of a Python process. All are counts, so it stops at the same point on every computer. They decide the
  * events of the service `jobs`, so a change needs a new version of that service.
  */
-import type { Limit } from "../python/python-calls.ts";
+import type { Limit } from "../python/limit-reached.ts";
 import { pythonLimits } from "../python/python-limits.ts";
 
 const mebibyte = 1_048_576;
@@ -12,7 +12,15 @@ export const processLimits = {
 	sliceFuel: 1_000_000,
 	/** On top of the image. */
 	heapBytes: 128 * mebibyte,
+	/** In the memory, at the end of the image. It allows about as many nested C calls as CPython has on Linux. */
+	stackBytes: 4 * mebibyte,
+	/** Counted on each native stack, of which V8 grants 984 KiB. */
 	frameBytes: pythonLimits.frameBytes,
+	/** With less left, the next function that can do so moves to a new stack. */
+	frameBytesFloor: 65_536,
+	stacksMax: 256,
+	/** For each move. */
+	stackFuel: 1_000,
 	/** In one step. Writing costs fuel, so only a single effect can be this long. */
 	outputBytes: 32 * mebibyte,
 	/** A longer sleep is cut to this, which keeps all times exact integers. */

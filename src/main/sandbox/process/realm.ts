@@ -13,7 +13,7 @@ type Callee = (...values: number[]) => number;
 interface RealmGlobal {
 	readonly Promise: PromiseConstructor;
 	readonly WebAssembly: WebAssemblyApi & {
-		readonly Suspending: new (hostFunction: () => Promise<void>) => object;
+		readonly Suspending: new (hostFunction: (...values: never[]) => Promise<unknown>) => object;
 		readonly promising: (callee: Callee) => (...values: number[]) => Promise<number>;
 	};
 }
@@ -27,16 +27,36 @@ export interface SuspendedCall {
 
 export type CallState = number | SuspendedCall;
 
-type Outcome = { readonly value: number } | { readonly error: unknown };
-type Observe = (promise: Promise<number>, report: (outcome: Outcome) => void) => void;
+export interface StackListener {
+	/** Throws to refuse the stack. */
+	onEnter(): void;
+	onReturn(): void;
+}
 
-/** A reaction joins the queue of its handler's realm, so the handlers must be created there. */
-const observeSource =
-	"(promise, report) => { promise.then((value) => report({ value }), (error) => report({ error })); }";
+type Outcome = { readonly value: number } | { readonly error: unknown };
+
+interface RealmFunctions {
+	observe(promise: Promise<number>, report: (outcome: Outcome) => void): void;
+	callOnNewStack(callee: Callee, values: readonly number[], onReturn: () => void): Promise<number>;
+}
+
+/** A reaction joins the queue of its handler's realm, so all handlers must be created there. */
+const functionsSource = `({
+	observe(promise, report) {
+		promise.then((value) => report({ value }), (error) => report({ error }));
+	},
+	async callOnNewStack(callee, values, onReturn) {
+		// Leaves the caller's stack first, so that the calls do not nest on the thread's own.
+		await null;
+		const result = await WebAssembly.promising(callee)(...values);
+		onReturn();
+		return result;
+	},
+})`;
 
 export class Realm {
 	readonly #global: RealmGlobal;
-	readonly #observe: Observe;
+	readonly #functions: RealmFunctions;
 	readonly #runMicrotasks: () => void;
 	/** Left by the import that has just suspended a call. */
 	#suspension: PromiseWithResolvers<void> | null = null;
@@ -46,7 +66,7 @@ export class Realm {
 		const context = vm.createContext(vm.constants.DONT_CONTEXTIFY, { microtaskMode: "afterEvaluate" });
 		const emptyScript = new vm.Script("");
 		this.#global = context as RealmGlobal;
-		this.#observe = vm.runInContext(observeSource, context);
+		this.#functions = vm.runInContext(functionsSource, context);
 		this.#runMicrotasks = () => emptyScript.runInContext(context);
 	}
 
@@ -60,6 +80,14 @@ export class Realm {
 			action();
 			this.#suspension = this.#global.Promise.withResolvers();
 			return this.#suspension.promise;
+		});
+	}
+
+	/** An import that calls its first argument with the others, on a new stack. */
+	newStackImport({ onEnter, onReturn }: StackListener): object {
+		return new this.#global.WebAssembly.Suspending((callee: Callee, ...values: number[]) => {
+			onEnter();
+			return this.#functions.callOnNewStack(callee, values, onReturn);
 		});
 	}
 
@@ -84,7 +112,7 @@ export class Realm {
 				},
 			};
 		};
-		this.#observe(this.#global.WebAssembly.promising(callee)(...values), (reported) => {
+		this.#functions.observe(this.#global.WebAssembly.promising(callee)(...values), (reported) => {
 			outcome = reported;
 		});
 		return proceed();

@@ -7,11 +7,17 @@ import { required } from "../../../shared/errors.ts";
 import type { PythonSystem } from "../python/python-imports.ts";
 import { PythonInstance } from "../python/python-instance.ts";
 import type { PythonImage } from "../python/python-process.ts";
+import { processLimits } from "./process-limits.ts";
 import type { Realm } from "./realm.ts";
 
 export interface Tenant extends PythonSystem {
 	/** The end of its memory. */
 	readonly heapEnd: number;
+	/** Each is called before the counter's import acts, and throws to stop the process. */
+	onFuelUsed(): void;
+	onStackUsed(): void;
+	/** A call on a further stack has returned. */
+	onStackLeft(): void;
 }
 
 interface SavedState {
@@ -23,6 +29,7 @@ interface SavedState {
 }
 
 const pageBytes = 4_096;
+const usualGrowthBytes = 16 * 1_048_576;
 
 export class SharedInstance {
 	readonly instance: PythonInstance;
@@ -30,16 +37,30 @@ export class SharedInstance {
 	/** The state is null for the resident, and before a tenant's first turn. */
 	readonly #tenants = new Map<Tenant, SavedState | null>();
 	#resident: Tenant | null = null;
-	/** Whether the memory begins with the unchanged image. */
-	#isClean = false;
+	/** The memory may differ from the image below this address. */
+	#staleEnd: number;
 
 	/** @throws RangeError if this computer has no address space left */
 	constructor({ module, bytes }: PythonImage, realm: Realm) {
+		const resident = (): Tenant => required(this.#resident, "the running process");
 		this.instance = new PythonInstance(module, {
 			api: realm.webAssembly,
-			wrapRefuel: (refuel) => realm.suspendingImport(refuel),
+			refuel: realm.suspendingImport(() => resident().onFuelUsed()),
+			deepen: realm.newStackImport({
+				onEnter: () => resident().onStackUsed(),
+				onReturn: () => resident().onStackLeft(),
+			}),
 		});
 		this.#image = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+		const stackLow = bytes.length - processLimits.stackBytes;
+		this.instance.exports.stackLow.value = stackLow;
+		// The image's stack is empty, and pages that are never written take no memory.
+		this.#staleEnd = stackLow;
+	}
+
+	/** Whether the memory is much larger than a new instance's. It never shrinks. */
+	get hasGrown(): boolean {
+		return this.instance.memory.size > this.#image.length + usualGrowthBytes;
 	}
 
 	get tenantCount(): number {
@@ -51,13 +72,13 @@ export class SharedInstance {
 		if (this.#resident === tenant) return;
 		if (this.#resident !== null) this.#tenants.set(this.#resident, this.#save(this.#resident));
 		this.instance.makeRoom(tenant.heapEnd);
-		if (!this.#isClean) this.#image.copy(this.instance.memory.at(0, this.#image.length));
+		this.#image.copy(this.instance.memory.at(0, this.#image.length), 0, 0, this.#staleEnd);
 		const saved = this.#tenants.get(tenant) ?? null;
-		if (saved === null) this.instance.stackPointer.set(this.instance.stackTop);
+		if (saved === null) this.instance.stackPointer.set(this.#image.length);
 		else this.#restore(saved);
 		this.#tenants.set(tenant, null);
 		this.#resident = tenant;
-		this.#isClean = false;
+		this.#staleEnd = this.#image.length;
 		this.instance.system = tenant;
 	}
 
@@ -86,7 +107,7 @@ export class SharedInstance {
 			image.copy(memory, start, start, start + pageBytes);
 		}
 		memory.copy(bytes, pages.length * pageBytes, image.length);
-		this.#isClean = true;
+		this.#staleEnd = 0;
 		return { pages, bytes, counters: this.#counters.map((counter) => counter.get()) };
 	}
 

@@ -7,7 +7,8 @@ import type { Cipheriv } from "node:crypto";
 import type { ProcessPause, ProcessStep } from "../../../core/sandbox/process-api.ts";
 import type { StartInfo } from "../../../os/program/protocol.ts";
 import { assert } from "../../../shared/errors.ts";
-import { LimitReached, type PythonCaller, PythonCalls, raised } from "../python/python-calls.ts";
+import { LimitReached } from "../python/limit-reached.ts";
+import { type PythonCaller, PythonCalls, raised } from "../python/python-calls.ts";
 import { pythonLimits, reserves } from "../python/python-limits.ts";
 import { type PythonImage, readClocks } from "../python/python-process.ts";
 import type { GuestMemory } from "../wasi/guest-memory.ts";
@@ -25,6 +26,7 @@ export interface ProcessPlace {
 
 type StartInput = readonly [number, number, readonly ["start", Pick<StartInfo, "seed" | "pid">]];
 
+const newline = Buffer.from("\n");
 const sleepPattern = /^\["sleep", ?(\d+)\]$/;
 /** For passing the start to the interpreter, which cannot be suspended. The limit on memory comes first. */
 const startFuel = 2_000_000_000;
@@ -41,6 +43,7 @@ export class SlicedProcess implements Tenant, PythonCaller {
 	readonly #random: Cipheriv;
 	#heapEndMax: number;
 	#suspended: SuspendedCall | null = null;
+	#stackCount = 1;
 	#isStopping = false;
 	#unread: Uint8Array = new Uint8Array();
 	#earlierFuel = 0;
@@ -73,9 +76,10 @@ export class SlicedProcess implements Tenant, PythonCaller {
 		);
 		this.#suspended = null;
 		this.#shared.enter(this);
+		this.#shared.instance.exports.frameBytesFloor.value = processLimits.frameBytesFloor;
 		this.#beginStep(processLimits.sliceFuel);
 		if (input !== null) this.clocks.set(readClocks(input));
-		if (input !== null && suspended !== null) this.#unread = Buffer.from(`${input}\n`);
+		if (input !== null && suspended !== null) this.#unread = Buffer.concat([Buffer.from(input), newline]);
 		try {
 			const state = suspended === null ? this.#start(input as string) : suspended.resume();
 			if (state === 0) throw raised;
@@ -104,8 +108,20 @@ export class SlicedProcess implements Tenant, PythonCaller {
 		);
 	}
 
-	refuel(): void {
+	onFuelUsed(): void {
 		if (this.#isStopping) throw new LimitReached("fuel");
+	}
+
+	onStackUsed(): void {
+		if (this.#isStopping || this.#stackCount === processLimits.stacksMax) throw new LimitReached("stack");
+		this.#stackCount++;
+		const { fuel, frameBytesLeft } = this.#shared.instance;
+		fuel.set(fuel.get() - processLimits.stackFuel);
+		frameBytesLeft.set(processLimits.frameBytes);
+	}
+
+	onStackLeft(): void {
+		this.#stackCount--;
 	}
 
 	emit(bytes: Buffer): void {
@@ -149,6 +165,7 @@ export class SlicedProcess implements Tenant, PythonCaller {
 
 	grantReserves(): string[] {
 		this.#isStopping = true;
+		this.#shared.instance.exports.frameBytesFloor.value = 0;
 		this.#heapEndMax += reserves.heapBytes;
 		this.#beginStep(reserves.fuel);
 		return this.#effects;

@@ -4,21 +4,11 @@
  */
 import type { SandboxStop } from "../../../core/sandbox/sandbox-api.ts";
 import { badAddress } from "../wasi/guest-memory.ts";
+import { type Limit, LimitReached } from "./limit-reached.ts";
 import { readFrames } from "./python-frames.ts";
 import type { PythonSystem } from "./python-imports.ts";
 import type { InterpreterFunction, PythonInstance } from "./python-instance.ts";
 import { reserves } from "./python-limits.ts";
-
-export type Limit = Exclude<SandboxStop["reason"], "work" | "exception">;
-
-export class LimitReached extends Error {
-	readonly limit: Limit;
-
-	constructor(limit: Limit) {
-		super(limit);
-		this.limit = limit;
-	}
-}
 
 /** An exception has escaped a hook. */
 export const raised = Symbol("raised");

@@ -8,6 +8,7 @@ import { GuestMemory } from "../wasi/guest-memory.ts";
 import { accessorsOf, type CounterAccessors } from "../wasm/metered-instance.ts";
 import { pageBytes } from "../wasm/module-limits.ts";
 import { type CompiledModule, type ModuleMemory, type WebAssemblyApi, webAssembly } from "../wasm/web-assembly.ts";
+import { type Limit, LimitReached } from "./limit-reached.ts";
 import { bindImports, type PythonSystem } from "./python-imports.ts";
 
 /** The functions of CPython and its C library that the engine calls. */
@@ -25,12 +26,12 @@ export const interpreterFunctions = [
 	"PyUnicode_AsUTF8",
 	"Py_DecRef",
 ] as const;
-export const interpreterCounters = ["fuel", "frameBytesLeft", "scratch"] as const;
+export const interpreterCounters = ["fuel", "frameBytesLeft", "frameBytesFloor", "scratch"] as const;
 
 export type InterpreterFunction = (...values: number[]) => number;
 
 type Exports = { readonly [Name in (typeof interpreterFunctions)[number]]: InterpreterFunction } & {
-	readonly [Name in (typeof interpreterCounters)[number] | "__stack_pointer"]: { value: number };
+	readonly [Name in (typeof interpreterCounters)[number] | "__stack_pointer" | "stackLow"]: { value: number };
 } & { readonly memory: ModuleMemory };
 
 /** Room above the heap, so that most programs never make the memory grow. */
@@ -38,11 +39,18 @@ const headroomBytes = 1_048_576;
 
 const memoryBytesFor = (heapEnd: number): number => Math.ceil((heapEnd + headroomBytes) / pageBytes) * pageBytes;
 
-/** For an instance whose calls can be suspended. */
-export interface InstanceOptions {
-	readonly api?: WebAssemblyApi;
-	readonly wrapRefuel?: (refuel: () => void) => object;
+/** What happens when a counter runs out. scripts/sandbox/python/counter-imports.ts describes the two imports. */
+export interface CounterHost {
+	readonly api: WebAssemblyApi;
+	readonly refuel: object;
+	readonly deepen: object;
 }
+
+const stopAt = (limit: Limit) => (): never => {
+	throw new LimitReached(limit);
+};
+
+const stoppingHost: CounterHost = { api: webAssembly, refuel: stopAt("fuel"), deepen: stopAt("stack") };
 
 export class PythonInstance {
 	readonly exports: Exports;
@@ -56,9 +64,8 @@ export class PythonInstance {
 	readonly #api: WebAssemblyApi;
 
 	/** @throws RangeError if the process has no address space left */
-	constructor(module: CompiledModule, { api = webAssembly, wrapRefuel = (refuel) => refuel }: InstanceOptions = {}) {
-		const systemOf = (): PythonSystem => required(this.system, "the user of an interpreter");
-		const host = { ...bindImports(systemOf), refuel: wrapRefuel(() => systemOf().refuel()) };
+	constructor(module: CompiledModule, { api, refuel, deepen }: CounterHost = stoppingHost) {
+		const host = { ...bindImports(() => required(this.system, "the user of an interpreter")), refuel, deepen };
 		this.#api = api;
 		this.exports = new api.Instance(module, { host }).exports as Exports;
 		this.memory = new GuestMemory(this.exports.memory);
@@ -68,8 +75,10 @@ export class PythonInstance {
 		this.stackTop = this.stackPointer.get();
 	}
 
+	/** Includes a counter that runs out in a call that cannot be suspended. */
 	isTrap(error: unknown): boolean {
-		return error instanceof this.#api.RuntimeError;
+		const { RuntimeError, SuspendError = RuntimeError } = this.#api;
+		return error instanceof RuntimeError || error instanceof SuspendError;
 	}
 
 	/** @throws RangeError if this computer has no memory left */

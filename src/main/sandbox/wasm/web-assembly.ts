@@ -18,6 +18,7 @@ export interface WebAssemblyApi {
 		imports: object,
 	) => { readonly exports: { readonly [name: string]: unknown } };
 	readonly RuntimeError: new (message: string) => Error;
+	readonly SuspendError?: new (message: string) => Error;
 }
 
 declare const WebAssembly: WebAssemblyApi;
