@@ -10,6 +10,8 @@ import type { FilesResult, OpenedFile } from "../../../src/os/files/contract.ts"
 import { checkpointFolder } from "../../../src/os/files/fact-names.ts";
 import { jobTakenOver } from "../../../src/os/jobs/fact-names.ts";
 import { ProcessClient } from "../../../src/os/jobs/process-client.ts";
+import { changeEnded } from "../../../src/os/shell/fact-names.ts";
+import { ClusterFiles } from "../../../src/os/shell/unix/cluster-files.ts";
 import { firstSeeds } from "../../support/depth.ts";
 import {
 	firstLines,
@@ -108,13 +110,39 @@ function drawOutage(choices: Choices): readonly [fault: string, repair: string] 
 	] as const);
 }
 
+/** Changes the files of the random lines, in every way that a program can. */
+const meddler = `import os, random, time
+names = ["a.txt", "b.txt", "docs/a.txt", "docs/c.txt"]
+def write(mode):
+    with open(random.choice(names), mode) as file:
+        file.write("fire in the rack\\n" * random.choice([1, 2000]))
+actions = [
+    lambda: write("w"),
+    lambda: write("a"),
+    lambda: open(random.choice(names)).read(),
+    lambda: os.remove(random.choice(names)),
+    lambda: os.rename(*random.sample(names, 2)),
+    lambda: os.mkdir("docs"),
+    lambda: os.rmdir("docs"),
+]
+for _ in range(12):
+    try:
+        random.choice(actions)()
+    except OSError as error:
+        print(error)
+    time.sleep(random.random() / 2)
+`;
+const meddlingLines = ["python /m.py &", "python /m.py &", "python /m.py >> a.txt", "cat b.txt | python /m.py | wc"];
+
 /** Each outage begins while a line runs, and often outlasts the shell's patience, which is short here. */
-function runBeyondTolerance(seed: number): OneComputer {
+function runBeyondTolerance(seed: number, { hasPrograms = false } = {}): OneComputer {
 	const choices = new Choices(seed);
 	const computer = new OneComputer({ seed, plan: oneComputerPlan({ "patience: 20s": "patience: 5s" }) });
 	for (const line of firstLines) computer.run(line);
+	if (hasPrograms) computer.run("save m.py", meddler);
 	for (let outage = 0; outage < 4; outage++) {
 		const [fault, repair] = drawOutage(choices);
+		if (hasPrograms) computer.send(choices.pick(meddlingLines));
 		for (let lines = choices.below(3); lines > 0; lines--) computer.run(randomLine(choices));
 		if (choices.oneIn(3)) computer.run("primes 400000 &");
 		computer.send(choices.oneIn(2) ? randomChange(choices) : randomLine(choices));
@@ -139,8 +167,15 @@ test.each(firstSeeds(8, 1_000))("beyond it, no answer is wrong, and a repair hel
 	expect(states.slice(0, -1)).toEqual(["done", "done", "done", "done"]);
 });
 
+test.each(firstSeeds(6, 300))("no answer is wrong while programs change the same files (seed %i)", (seed) => {
+	const computer = runBeyondTolerance(seed, { hasPrograms: true });
+	for (const line of ["wait", "ls -l / /docs", "wc /*.txt", "wc /docs/*"]) computer.run(line);
+	expect(computer.facts.count(changeEnded)).toBeGreaterThan(0);
+	expect(computer.problems).toEqual([]);
+});
+
 test("those runs have I/O errors, changes in doubt and takeovers", () => {
-	const computers = firstSeeds(8, 8).map(runBeyondTolerance);
+	const computers = firstSeeds(8, 8).map((seed) => runBeyondTolerance(seed));
 	const failed = computers.flatMap(({ answers }) => answers.filter(({ state }) => state === "ioError"));
 	expect(failed.filter(({ changes = 0 }) => changes > 0).length).toBeGreaterThan(0);
 	expect(computers.some(({ facts }) => facts.count(jobTakenOver) > 0)).toBe(true);
@@ -186,6 +221,19 @@ describe("shell.oneComputer catches", () => {
 		computer.command("crash a1");
 		computer.run("wait");
 		expect(computer.violation).toMatch(/but one computer answers "there are 25997 primes up to 300000"$/);
+	});
+
+	test("a program's append that loses the earlier text", () => {
+		const computer = new OneComputer();
+		computer.run("save a.py", 'open("a", "a").write("new")');
+		computer.run("echo old > a");
+		const { write } = ClusterFiles.prototype;
+		vi.spyOn(ClusterFiles.prototype, "write").mockImplementation(function (this: ClusterFiles, line, path, content) {
+			return write.call(this, line, path, content.slice(-3));
+		});
+		computer.run("python a.py");
+		computer.run("cat a");
+		expect(computer.violation).toMatch(/with "new", but one computer answers "old\\nnew"$/);
 	});
 
 	test("the results of blocks in a wrong order", () => {
