@@ -40,6 +40,27 @@ test("a process continues on another machine", () => {
 	]);
 });
 
+const nap = typed(3, "echo 'import time; print(1); time.sleep(25); input()' > nap.py");
+
+test("a Python program that runs for long, or waits for the user, is no failure", () => {
+	const faults = [nap, typed(4, "python nap.py &"), typed(5, "python nap.py"), typed(50, "go"), typed(52, "ls")];
+	const sentences = sentencesOf(65, faults).filter((sentence) => !/^(?:Starting|Ready)/.test(sentence));
+	expect(sentences).toEqual(["Working: the user has seen no error."]);
+});
+
+test("a Python program continues on another machine", () => {
+	expect(sentencesOf(22, [nap, typed(4, "python nap.py"), [8, "crash a1"]]).slice(-2)).toEqual([
+		"Status: a1 is down. Its process stands still, and the user has seen no error.",
+		"Working: a1 is down. Its process continues on a2, and the user has seen no error.",
+	]);
+});
+
+test("a Python program without a machine waits, and then fails", () => {
+	const faults: Faults = [nap, typed(4, "python nap.py"), [8, "crash a1 a2 a3 a4 b1 b2 b3 b4 c1 c2 c3 c4"]];
+	const sentences = sentencesOf(35, faults).join("\n");
+	expect(sentences).toMatch(/python nap\.py is waiting unusually long.*python nap\.py ended with an I\/O error/s);
+});
+
 test("the tasks of a rack continue in another rack", () => {
 	const faults: Faults = [typed(4, "primes 12000000 -j 24 &"), [8, "crash @rack-e"]];
 	expect(sentencesOf(17, faults, "one-computer-500").at(-1)).toBe(

@@ -64,7 +64,8 @@ export class Transcript {
 		if (known === undefined) this.entries.push(entry);
 		if (line.answer === null) return void this.#unanswered.set(id, entry);
 		this.#unanswered.delete(id);
-		if (atUs < this.#fromUs) this.entries.splice(this.entries.indexOf(entry), 1);
+		// The output of the program that has read a line already shows it.
+		if (atUs < this.#fromUs || line.state === "input") this.entries.splice(this.entries.indexOf(entry), 1);
 	}
 
 	#onCrash(node: number): void {
@@ -82,12 +83,14 @@ function linesHtml(value: string): string {
 	return cut.split("\n").map(text).join("\n");
 }
 
-function waitText({ line: { answer, tookUs }, isLost }: Entry): string {
+function waitText({ line: { answer, state, tookUs }, isLost }: Entry): string {
+	if (state === "output") return "";
 	if (answer === null) return isLost ? "lost in a crash" : "no answer yet";
 	return tookUs === undefined ? "" : formatAccountDuration(tookUs);
 }
 
-function terminalCell({ line, answer, ok, state, isResult }: Line): string {
+function terminalCell({ line, printed = null, answer: finalAnswer, ok, state, isResult }: Line): string {
+	const answer = finalAnswer ?? printed;
 	const hasFailed = state === undefined ? !ok : state === "ioError";
 	const typed = isResult ? [] : [htmlElement("b", `$ ${linesHtml(line)}`)];
 	const output =

@@ -88,7 +88,7 @@ export class RunningProgram {
 		this.#addMember(null);
 	}
 
-	/** After the end of its process, for whatever reason. */
+	/** After the end of its process, for whatever reason. Its machines learn of that with their next reply. */
 	close(): void {
 		for (const member of this.#members.values()) member.streams.end();
 		this.#members.clear();
@@ -186,6 +186,7 @@ export class RunningProgram {
 	#finish(status: number): void {
 		this.status = status;
 		this.#parts.processes.finish(this.process);
+		this.close();
 	}
 
 	#kill(reason: keyof typeof killReasons): void {
