@@ -131,13 +131,12 @@ describe("marking", () => {
 		expect(await mark("marks.csv")).toEqual(released);
 	});
 
-	test("says why a saved mark goes to the teacher when its question gets other points", async () => {
+	test("keeps a saved mark when its question gets other points", async () => {
 		const key = readKey(read("corrected.key.json"), "key");
 		writeFileSync("corrected.key.json", JSON.stringify({ ...key, points: { "corrected/lose": 3 } }));
-		const { touched, untouched } = await mark("marks.csv");
-		expect(untouched).toEqual({ points: ["2", "3", "2", "2", "2"], remarks: "" });
-		expect(touched?.points).toEqual(["2", "to mark", "2", "2", "2"]);
-		expect(touched?.remarks).toContain(correctedRule);
+		const { touched } = readMarks("marks.csv");
+		const untouched = { points: ["2", "3", "2", "2", "2"], remarks: "" };
+		expect(await mark("marks.csv")).toEqual({ touched, untouched });
 	});
 
 	test("gives the same answers automatic marks if this version handed them in", async () => {

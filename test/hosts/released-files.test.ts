@@ -7,15 +7,19 @@ import { resolve } from "node:path";
 import { strFromU8, unzipSync } from "fflate/browser";
 import { describe, expect, test } from "vitest";
 import { readAssignment, readKey } from "../../src/application/assignment/assignment.ts";
+import { isFinalResult } from "../../src/application/assignment/marked-hand-in.ts";
 import type { LabClient } from "../../src/application/contract/client.ts";
 import { readCourse } from "../../src/application/course/course.ts";
+import { listCorrectableQuestions } from "../../src/application/marking/correctable-questions.ts";
+import { correctKey } from "../../src/application/marking/key-correction.ts";
 import { readJournalHeader } from "../../src/main/batch/journal.ts";
 import { servicesChangedSince } from "../../src/main/batch/released-simulators.ts";
 import { CourseMaterial } from "../../src/main/course/make-course.ts";
 import { scormPackage } from "../../src/main/course/scorm-package.ts";
 import { Drafts, type DraftsDependencies } from "../../src/main/lab-service/editor/drafts.ts";
 import { WriteLock } from "../../src/main/lab-service/library/write-lock.ts";
-import { ResultCache } from "../../src/main/marking/result-cache.ts";
+import { planMarking } from "../../src/main/marking/marking-plan.ts";
+import { SavedResults } from "../../src/main/marking/saved-results.ts";
 import { ProgressStore } from "../../src/main/progress/progress-store.ts";
 import { uploadParts } from "../../src/renderer/state/upload.ts";
 import { runCli } from "../support/hosts/command-line.ts";
@@ -27,7 +31,9 @@ import { Computer } from "../teaching/progress/fixtures.ts";
 const read = (path: string): string => readFileSync(path, "utf8");
 const readJson = (path: string) => JSON.parse(read(path));
 
-describe.each(["005b8fab", "92d67826", "6c8c6553", "7043e85d", "ee29046e"])("the files of release %s", (release) => {
+const releases = ["005b8fab", "92d67826", "6c8c6553", "7043e85d", "ee29046e", "aac4432bb"];
+
+describe.each(releases)("the files of release %s", (release) => {
 	setUpFilesOf(release);
 
 	test("the assignment is the one in its key", () => {
@@ -35,7 +41,12 @@ describe.each(["005b8fab", "92d67826", "6c8c6553", "7043e85d", "ee29046e"])("the
 		expect(readAssignment(read("marking/release.assignment.json"), "assignment")).toEqual(assignment);
 	});
 
-	test("the cached results and the teacher's decisions give the same marks", () => expectReleasedMarks("cache"));
+	test("the saved results and the teacher's decisions give the same marks", () => expectReleasedMarks("cache"));
+
+	test("the saved results are final, so marking continues without replaying a hand-in", () => {
+		const saved = new SavedResults("marking/marks", readKey(read("marking/release.key.json"), "key"));
+		expect([...saved.read().values()].map(isFinalResult)).toEqual([true, true]);
+	});
 
 	test.each([
 		{
@@ -76,6 +87,25 @@ describe.each(["005b8fab", "92d67826", "6c8c6553", "7043e85d", "ee29046e"])("the
 	});
 });
 
+describe.each(["005b8fab", "aac4432bb", "aac4432bb-shell"])("the marks that release %s saved", (release) => {
+	setUpFilesOf(release);
+
+	test("stay when the folder is marked again", () => expectReleasedMarks("both"));
+
+	test("hold for every question but a corrected one", () => {
+		const key = readKey(read("marking/release.key.json"), "key");
+		const question = listCorrectableQuestions(key).find(({ name }) => name.endsWith("/why"))?.name ?? "";
+		const corrected = correctKey(key, { question, fullPoints: true });
+		const saved = new SavedResults("marking/marks", corrected);
+		expect([saved.read().size, saved.readAll().size]).toEqual([0, 2]);
+		for (const results of saved.readAll().values()) {
+			const kept = planMarking(corrected, saved.digests, results).complete({ questions: [], flags: [] });
+			const others = results[0]?.result.questions.filter(({ kind }) => kind !== "write");
+			expect(kept.questions).toEqual(others);
+		}
+	});
+});
+
 // Those of the other releases take longer: released-hand-ins.slow.test.ts.
 describe.each(["005b8fab", "92d67826", "ee29046e"])("the hand-ins of release %s", (release) => {
 	setUpFilesOf(release);
@@ -83,13 +113,8 @@ describe.each(["005b8fab", "92d67826", "ee29046e"])("the hand-ins of release %s"
 	test("give the same marks, with the teacher's decisions", () => expectReleasedMarks("handIns"));
 });
 
-describe.each(["92d67826", "6c8c6553", "7043e85d", "ee29046e"])("the files of release %s", (release) => {
+describe.each(["92d67826", "6c8c6553", "7043e85d", "ee29046e", "aac4432bb"])("the files of release %s", (release) => {
 	setUpFilesOf(release);
-
-	test("the cached results are final, so marking continues without replaying a hand-in", () => {
-		const cache = new ResultCache("marking/marks", readKey(read("marking/release.key.json"), "key"));
-		expect([...cache.read().values()].map(({ isFinal }) => isFinal)).toEqual([true, true]);
-	});
 
 	test("a part of a sweep of programs merges with a new part to the same digests", async () => {
 		const out = "batches/programs.csv";

@@ -8,6 +8,7 @@ describe.each([
 	["JavaScript, Python and designs", "6c8c6553"],
 	["built-in lessons that were corrected or renumbered since", "6c8c6553-lessons"],
 	["two editions, a history and a deduction", "7043e85d"],
+	["Python programs", "aac4432bb"],
 ])("released hand-ins with %s (%s)", (_, archive) => {
 	setUpFilesOf(archive);
 	test("get the same marks", () => expectReleasedMarks("handIns"), timeoutMs);

@@ -5,7 +5,7 @@ import { levelFields, levelLimits } from "../lesson/level.ts";
 import { codeLanguage } from "../lesson/progress/action-log.ts";
 import { assignmentId } from "./assignment.ts";
 import { studentSchema } from "./hand-in.ts";
-import { markStates } from "./points.ts";
+import { markStates, type QuestionMark } from "./points.ts";
 import { markedKinds } from "./questions.ts";
 
 /**
@@ -108,6 +108,13 @@ export const markedHandIn = z.strictObject({
 	questions: list(questionMark, 2_000),
 });
 export type MarkedHandIn = Infer<typeof markedHandIn>;
+
+/** Whether only a limit or another version of Quorate kept the answer from being marked, so that it is tried again. */
+export const isWaitingMark = ({ kind, points }: QuestionMark, { flags }: Pick<MarkedHandIn, "flags">): boolean =>
+	points === null && kind !== "write" && flags.some(isTemporaryFlag);
+
+export const isFinalResult = (result: MarkedHandIn): boolean =>
+	result.isMarked && !result.questions.some((mark) => isWaitingMark(mark, result));
 
 export interface Total {
 	/** Null if the hand-in could not be marked. */

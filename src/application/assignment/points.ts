@@ -102,7 +102,7 @@ export function defaultPointsOf(question: GradableBlock): number {
 	return stated === 0 ? plainQuestionPoints : Math.min(stated, assignmentLimits.pointsMax);
 }
 
-function programPoints({ state, test }: QuestionMark, pointsMax: number): number | null {
+function pointsForState({ state, test }: QuestionMark, pointsMax: number): number | null {
 	switch (state) {
 		case "right":
 			return pointsMax;
@@ -116,9 +116,9 @@ function programPoints({ state, test }: QuestionMark, pointsMax: number): number
 	}
 }
 
-/** Computes the points of a program for another maximum, without a new test. Its state does not depend on that. */
-export function withProgramPointsMax(mark: QuestionMark, pointsMax: number): QuestionMark {
-	return { ...mark, pointsMax, points: programPoints(mark, pointsMax) };
+/** Computes the points for another maximum from the mark's state. Of the partly right answers, only programs can. */
+export function withPointsMax(mark: QuestionMark, pointsMax: number): QuestionMark {
+	return { ...mark, pointsMax, points: pointsForState(mark, pointsMax) };
 }
 
 const verdictToCredit = (verdict: Verdict | null): number | undefined =>

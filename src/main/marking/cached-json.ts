@@ -1,4 +1,4 @@
-/** Reads JSON that marking can recompute, so that corrupt data counts as missing. */
+/** Reads JSON that marking computes again if it is missing. Corrupt data counts as missing. */
 import { existsSync, readFileSync } from "node:fs";
 import type { Infer, z } from "../../shared/encoding/schema.ts";
 

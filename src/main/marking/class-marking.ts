@@ -7,7 +7,7 @@ import { existsSync, mkdtempSync, readdirSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
 import { originalCriteriaOf } from "../../application/assignment/key-criteria.ts";
-import { type MarkedHandIn, markedHandIn } from "../../application/assignment/marked-hand-in.ts";
+import { isFinalResult, type MarkedHandIn, markedHandIn } from "../../application/assignment/marked-hand-in.ts";
 import type { QuestionMark } from "../../application/assignment/points.ts";
 import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import { isInPart, type Part } from "../../application/batch/part.ts";
@@ -42,7 +42,7 @@ import { readCached } from "./cached-json.ts";
 import { belongsToOtherAssignment } from "./manifest.ts";
 import { planMarking } from "./marking-plan.ts";
 import { ProgramMarker } from "./program-marks.ts";
-import { type EarlierResult, ResultCache } from "./result-cache.ts";
+import { type SavedResult, SavedResults } from "./saved-results.ts";
 import { scanHandIns } from "./scan.ts";
 import { TeacherStore } from "./teacher-store.ts";
 import { emptySheet, readTextsSheet, type TextsSheet, unreadSpreadsheetWarnings } from "./texts-file.ts";
@@ -54,7 +54,7 @@ export interface MarkOptions {
 	readonly part?: Part | null;
 	/** Paths to exclude from the scan for hand-ins, such as the answer key and the roster. */
 	readonly ownPaths?: readonly string[];
-	/** Stops after the hand-ins in progress. Finished results stay cached. */
+	/** Stops after the hand-ins in progress. Finished results are saved. */
 	readonly signal?: AbortSignal | undefined;
 	onProgress(done: number, total: number): void;
 	/** Reports an internal error; marking continues with the other hand-ins. */
@@ -64,8 +64,6 @@ export interface MarkOptions {
 interface MarkingPlace {
 	readonly folder: string;
 	readonly database: string;
-	/** Whether only cached results are available, and no hand-ins. */
-	readonly isMerge?: boolean;
 	/** Reads the class list and the late rule of the assignment's courses. */
 	readonly readInherited?: () => InheritedClass;
 }
@@ -73,7 +71,8 @@ interface MarkingPlace {
 interface PendingHandIn {
 	readonly hash: string;
 	readonly path: string;
-	readonly earlier: EarlierResult | undefined;
+	/** Its marked results under all versions of the key, newest first. */
+	readonly saved: readonly SavedResult[];
 }
 
 /**
@@ -112,10 +111,7 @@ function lacksBasis(input: MarkValue | Decision): boolean {
 export class ClassMarking {
 	/** The answer key. */
 	readonly key: AssignmentKey;
-	/**
-	 * The output folder: feedback pages, cached results and texts.csv. Everything in it can be regenerated, except
-	 * texts.csv.
-	 */
+	/** The output folder: the saved results, texts.csv, and the feedback pages, which can be regenerated. */
 	readonly folder: string;
 	/** The database of the teacher's marks, decisions and rosters (class lists). */
 	readonly store: TeacherStore;
@@ -124,16 +120,16 @@ export class ClassMarking {
 	 * key share a database.
 	 */
 	readonly scope: string;
-	readonly #resultCache: ResultCache;
+	readonly #savedResults: SavedResults;
 	readonly #readInherited: MarkingPlace["readInherited"];
 
-	constructor(answerKey: AssignmentKey, { folder, database, isMerge, readInherited }: MarkingPlace) {
+	constructor(answerKey: AssignmentKey, { folder, database, readInherited }: MarkingPlace) {
 		this.#readInherited = readInherited;
 		this.key = answerKey;
 		this.folder = folder;
 		this.store = new TeacherStore(database);
 		this.scope = relative(dirname(database), folder).replaceAll("\\", "/");
-		this.#resultCache = new ResultCache(folder, answerKey, isMerge);
+		this.#savedResults = new SavedResults(folder, answerKey);
 	}
 
 	/** Passes an empty temporary folder to `use`. Also removes stale temporary folders left by killed processes. */
@@ -152,7 +148,7 @@ export class ClassMarking {
 	}
 
 	/**
-	 * Marks each distinct hand-in in `inputPath` (a folder or archive), unless its result is cached as final.
+	 * Marks each distinct hand-in in `inputPath` (a folder or archive), unless it has a final result.
 	 * @throws QuorateError `session-not-found`, `usage`
 	 */
 	mark(inputPath: string, options: MarkOptions): Promise<{ readonly done: number; readonly total: number }> {
@@ -170,20 +166,21 @@ export class ClassMarking {
 			if (signal?.aborted === true) return { done: 0, total: paths.size };
 			replaceFileSync(join(this.folder, "files.json"), JSON.stringify(files));
 			const handInsOfPart = [...paths].filter((_, index) => part === null || isInPart(index, part));
-			const cached = this.#resultCache.read();
-			const pending = handInsOfPart.filter(([hash]) => cached.get(hash)?.isFinal !== true);
+			const current = this.#savedResults.read();
+			const finalHashes = new Set([...current.values()].filter(isFinalResult).map(({ hash }) => hash));
+			const pending = handInsOfPart.filter(([hash]) => !finalHashes.has(hash));
 			let done = handInsOfPart.length - pending.length;
 			onProgress(done, handInsOfPart.length);
-			const earlier = pending.length === 0 ? undefined : this.#resultCache.readEarlier();
+			const saved = pending.length === 0 ? undefined : this.#savedResults.readAll();
 			const programs = new ProgramMarker(this.key, (toTest) =>
 				pool.run("testCode", toTest, timeFactorFor([languageOf(toTest.block.file)])),
 			);
-			// The cache has no order, so each result is saved at once, without waiting for a slow hand-in before it.
-			const markAndCache = async (index: number): Promise<void> => {
+			// Results have no order, so each is saved at once, without waiting for a slow hand-in before it.
+			const markAndSave = async (index: number): Promise<void> => {
 				const [hash, path] = pending[index] as (typeof pending)[number];
-				const result = await this.#markOne({ hash, path, earlier: earlier?.get(hash) }, programs, options);
+				const result = await this.#markOne({ hash, path, saved: saved?.get(hash) ?? [] }, programs, options);
 				if (result === null) return;
-				if (JSON.stringify(result) !== JSON.stringify(cached.get(hash)?.result)) this.#resultCache.add(result);
+				if (JSON.stringify(result) !== JSON.stringify(current.get(hash))) this.#savedResults.add(result);
 				onProgress(++done, handInsOfPart.length);
 			};
 			await runBatch({
@@ -191,7 +188,7 @@ export class ClassMarking {
 				threads: pool.threads,
 				chunkSizeMax: 1,
 				signal,
-				runChunk: (indices) => Promise.all(indices.map(markAndCache)),
+				runChunk: (indices) => Promise.all(indices.map(markAndSave)),
 			});
 			return { done, total: handInsOfPart.length };
 		});
@@ -225,11 +222,11 @@ export class ClassMarking {
 		}
 	}
 
-	/** After a correction of the answer key, replays only the lessons that it affects. */
-	async #replay({ hash, path, earlier }: PendingHandIn, pool: MarkOptions["pool"]): Promise<MarkedHandIn> {
+	/** Keeps the saved marks that still hold, and replays only the lessons that have other questions. */
+	async #replay({ hash, path, saved }: PendingHandIn, pool: MarkOptions["pool"]): Promise<MarkedHandIn> {
 		const input = { file: { path, hash, file: "", platformId: null, name: "" }, key: this.key };
-		if (earlier === undefined) return pool.run("markHandIn", input);
-		const { parts, complete } = planMarking(this.key, this.#resultCache.digests, earlier);
+		if (saved.length === 0) return pool.run("markHandIn", input);
+		const { parts, complete } = planMarking(this.key, this.#savedResults.digests, saved);
 		if (parts.length === 0) return complete({ questions: [], flags: [] });
 		const replayed = await pool.run("markHandIn", { ...input, parts });
 		return replayed.isMarked ? complete(replayed) : replayed;
@@ -242,9 +239,9 @@ export class ClassMarking {
 		return readCached(join(this.folder, "files.json"), z.array(receivedFile));
 	}
 
-	/** Format 1 stored no file list, so the list is rebuilt from its cached results. */
+	/** Format 1 stored no file list, so the list is rebuilt from its results. */
 	#format1Files(): readonly ReceivedFile[] {
-		const hashes = new Map(this.#resultCache.format1Results().map(({ file, hash }) => [file, hash]));
+		const hashes = new Map(this.#savedResults.format1Results().map(({ file, hash }) => [file, hash]));
 		return [...hashes].map(([file, hash]) => ({
 			file,
 			source: { stored: "", entries: [] },
@@ -256,11 +253,9 @@ export class ClassMarking {
 	/** Loads everything that the class's results are derived from. */
 	records(): MarkingRecords {
 		const files = this.scannedFiles() ?? this.#format1Files();
-		const cached = this.#resultCache.read();
+		const saved = this.#savedResults.read();
 		const results = [
-			...new Set(
-				files.flatMap(({ content }) => (content.kind === "handIn" ? (cached.get(content.hash)?.result ?? []) : [])),
-			),
+			...new Set(files.flatMap(({ content }) => (content.kind === "handIn" ? (saved.get(content.hash) ?? []) : []))),
 		];
 		const stored = this.store.read((tables) => ({
 			marks: tables.marks(),
@@ -299,7 +294,7 @@ export class ClassMarking {
 
 	/** Gives a permanent letter to each criterion that has none yet. Call before the teacher sees or ticks them. */
 	#indexCriteria(): void {
-		const marks = [...this.#resultCache.read().values()].flatMap(({ result }) => result.questions);
+		const marks = [...this.#savedResults.read().values()].flatMap(({ questions }) => questions);
 		const written = Map.groupBy(
 			marks.filter(({ kind }) => kind === "write"),
 			({ lesson, question }) => qualifiedQuestionId(lesson, question),
@@ -362,7 +357,7 @@ export class ClassMarking {
 			const sheet = belongsToOtherAssignment(folder, this.store.path) ? emptySheet : readTextsSheet(path);
 			if (sheet.rows.length === 0) return { sheet, rows: [], warnings: [] };
 			results ??= this.results();
-			const findTarget = createTargetFinder(results, new ResultCache(folder, this.key).format1Results());
+			const findTarget = createTargetFinder(results, new SavedResults(folder, this.key).format1Results());
 			return { sheet, ...this.store.write((tables) => importTextsSheet(tables, sheet, { path, scope, findTarget })) };
 		};
 		const otherScopes = [...(this.store.read((tables) => tables.entries("sheet"))?.keys() ?? [])].filter(

@@ -8,6 +8,7 @@ import { copyFile } from "node:fs/promises";
 import { basename, dirname, join, relative } from "node:path";
 import { type AssignmentKey, assignmentId } from "../../application/assignment/assignment.ts";
 import { compareKeys, type Relation } from "../../application/assignment/lineage.ts";
+import { isFinalResult, isTemporaryFlag } from "../../application/assignment/marked-hand-in.ts";
 import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
 import type { CallReply } from "../../application/contract/calls.ts";
 import { contentIdOf } from "../../application/lesson/editions/layout.ts";
@@ -199,7 +200,7 @@ export class MarkingFolder {
 		});
 	}
 
-	/** Marks the class with a corrected key, whose results stay cached for when the correction is made. */
+	/** Marks the class with a corrected key, whose results are saved for when the correction is made. */
 	async preview(correction: Correction, options: MarkOptions): Promise<readonly TotalChange[]> {
 		const corrected = this.markingFor(readCorrectedKey(this.#keyPath, correction));
 		await corrected.mark(this.#handInsFolder, options);
@@ -289,8 +290,8 @@ export class MarkingFolder {
 		const { id: assignment, title, deadline } = marking.key.assignment;
 		const isMarked = isEveryFileMarked(records);
 		const changes = isMarked ? marking.trackTotals(deriveClassResults(records)) : [];
-		const hasResultsToRetry = records.results.some(({ flags }) =>
-			flags.some(({ kind }) => kind === "failed" || kind === "version"),
+		const hasResultsToRetry = records.results.some(
+			(result) => result.flags.some(isTemporaryFlag) && !isFinalResult(result),
 		);
 		const isScanned = isMarked && this.#isScanned(records);
 		const isComplete = isScanned && !hasResultsToRetry;

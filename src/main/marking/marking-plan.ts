@@ -1,14 +1,16 @@
 /**
- * Plans the marking of a hand-in that has a result under an earlier version of the answer key. Only the lessons with a
- * changed question are replayed, and no tested program is tested again.
+ * Plans the marking of a hand-in that was marked before. Only the lessons with a corrected question or a waiting answer
+ * are replayed, and even there every other question keeps its saved mark.
  */
 import type { AssignmentKey } from "../../application/assignment/assignment.ts";
-import type { MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
-import { type QuestionMark, withProgramPointsMax } from "../../application/assignment/points.ts";
+import { isTemporaryFlag, isWaitingMark, type MarkedHandIn } from "../../application/assignment/marked-hand-in.ts";
+import { type QuestionMark, withPointsMax } from "../../application/assignment/points.ts";
 import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import { assignCases } from "../../application/assignment/student.ts";
-import type { KeyDigests } from "./key-digests.ts";
-import type { EarlierResult } from "./result-cache.ts";
+import { required } from "../../shared/errors.ts";
+import { firstFlagPerKind } from "../assignment/flags.ts";
+import type { KeyDigests, QuestionDigest } from "./key-digests.ts";
+import type { SavedResult } from "./saved-results.ts";
 
 export interface MarkingPlan {
 	/** Indexes of the assignment's parts to replay. */
@@ -17,29 +19,50 @@ export interface MarkingPlan {
 	complete(replayed: Pick<MarkedHandIn, "questions" | "flags">): MarkedHandIn;
 }
 
-const indexByName = (marks: readonly QuestionMark[]): Map<string, QuestionMark> =>
-	new Map(marks.map((mark) => [qualifiedQuestionId(mark.lesson, mark.question), mark]));
+interface QuestionOfCase extends QuestionDigest {
+	readonly part: number;
+	readonly index: number;
+}
 
-export function planMarking(key: AssignmentKey, digests: KeyDigests, earlier: EarlierResult): MarkingPlan {
-	const earlierMarks = indexByName(earlier.result.questions);
-	const questions = assignCases(key.assignment, earlier.result.student).flatMap(({ index }, part) =>
-		(digests.parts[part]?.[index] ?? []).map(({ name, digest, points }) => {
-			const before = earlier.digests.parts[part]?.[index]?.find((question) => question.name === name);
-			const mark = before?.digest === digest ? earlierMarks.get(name) : undefined;
-			if (before?.points === points) return { part, name, kept: mark };
-			return { part, name, kept: mark?.kind === "program" ? withProgramPointsMax(mark, points) : undefined };
+const findMark = (marks: readonly QuestionMark[], name: string): QuestionMark | undefined =>
+	marks.find((mark) => qualifiedQuestionId(mark.lesson, mark.question) === name);
+
+/** The mark that a saved result has for this version of the question, unless it is waiting. */
+function findFinalMark({ result, digests }: SavedResult, question: QuestionOfCase): QuestionMark | undefined {
+	const before = digests.parts[question.part]?.[question.index]?.find(({ name }) => name === question.name);
+	const mark = findMark(result.questions, question.name);
+	if (before?.digest !== question.digest || mark === undefined || isWaitingMark(mark, result)) return undefined;
+	return before.points === question.points ? mark : rescale(mark, question.points);
+}
+
+/** Undefined if the points for another maximum do not follow from the mark alone. */
+function rescale(mark: QuestionMark, pointsMax: number): QuestionMark | undefined {
+	if (mark.kind === "program") return withPointsMax(mark, pointsMax);
+	// With a maximum of 0, no open decision of the teacher made a difference, so the mark does not mention one.
+	const needsReplay = mark.kind === "write" || mark.state === "partly" || mark.pointsMax === 0;
+	return needsReplay ? undefined : withPointsMax(mark, pointsMax);
+}
+
+/** @param saved at least one result of the hand-in, newest first */
+export function planMarking(key: AssignmentKey, digests: KeyDigests, saved: readonly SavedResult[]): MarkingPlan {
+	const latest = required(saved[0], "a saved result").result;
+	const questions = assignCases(key.assignment, latest.student).flatMap(({ index }, part) =>
+		(digests.parts[part]?.[index] ?? []).map((question) => {
+			const [kept] = saved.flatMap((each) => findFinalMark(each, { ...question, part, index }) ?? []);
+			return { part, name: question.name, kept };
 		}),
 	);
 	return {
 		parts: [...new Set(questions.flatMap(({ part, kept }) => (kept === undefined ? part : [])))],
 		complete(replayed) {
-			const replayedMarks = indexByName(replayed.questions);
-			const marks = questions.flatMap(({ name, kept }) => kept ?? replayedMarks.get(name) ?? []);
-			// An earlier result is final, so it has no such flag, but it can be from an earlier release.
+			const marks = questions.flatMap(({ name, kept }) => kept ?? findMark(replayed.questions, name) ?? []);
+			// A run that this version cannot repeat does not matter if all marks about it were kept.
 			const isLeftToTeacher = marks.some(({ hasVersionMismatch }) => hasVersionMismatch);
-			const versionFlags = replayed.flags.filter(({ kind }) => isLeftToTeacher && kind === "version");
-			const flags = [...earlier.result.flags, ...versionFlags];
-			return { ...earlier.result, flags, questions: marks as MarkedHandIn["questions"] };
+			const flags = firstFlagPerKind([
+				...latest.flags.filter((flag) => !isTemporaryFlag(flag)),
+				...replayed.flags.filter((flag) => isLeftToTeacher || !isTemporaryFlag(flag)),
+			]);
+			return { ...latest, flags, questions: marks as MarkedHandIn["questions"] };
 		},
 	};
 }

@@ -9,7 +9,7 @@ import {
 	type MarkedLevel,
 	type QuestionMark,
 	type TestOutcome,
-	withProgramPointsMax,
+	withPointsMax,
 } from "../../application/assignment/points.ts";
 import { isConclusive, type LevelVerdict, type ProgramVerdict } from "../../application/assignment/program-verdict.ts";
 import { qualifiedQuestionId } from "../../application/assignment/questions.ts";
@@ -69,7 +69,7 @@ function markProgram(mark: QuestionMark, verdict: MarkingVerdict): QuestionMark 
 	if (verdict.corrections?.length) return { ...mark, test, hasVersionMismatch: true };
 	const isPartly = levels?.some(({ isPassed, weight }) => isPassed && weight > 0) === true;
 	const state = verdict.status === "passed" ? "right" : isPartly ? "partly" : "wrong";
-	return withProgramPointsMax({ ...mark, test, state }, mark.pointsMax);
+	return withPointsMax({ ...mark, test, state }, mark.pointsMax);
 }
 
 export class ProgramMarker {

@@ -29,14 +29,15 @@ export function setUpFilesOf(release: string): void {
 }
 
 const markSources = {
-	cache: { input: "--merge", removed: "marking/in" },
-	handIns: { input: "marking/in", removed: "marking/marks" },
+	cache: { input: "--merge", removed: ["marking/in"] },
+	handIns: { input: "marking/in", removed: ["marking/marks"] },
+	both: { input: "marking/in", removed: [] },
 } as const;
 
-/** Marks the class in the copy that `setUpFilesOf` made, from this source alone. */
+/** Marks the class in the copy that `setUpFilesOf` made, from this source. */
 export async function expectReleasedMarks(source: keyof typeof markSources): Promise<void> {
 	const { input, removed } = markSources[source];
-	for (const path of [removed, "marking/marks.csv"]) rmSync(path, { recursive: true });
+	for (const path of [...removed, "marking/marks.csv"]) rmSync(path, { recursive: true });
 	await runCli(["mark", input, "--key", "marking/release.key.json", "--out", "marking/marks.csv", "--threads", "1"]);
 	expect(readFileSync("marking/marks.csv", "utf8")).toBe(readFileSync("expected/marks.csv", "utf8"));
 }

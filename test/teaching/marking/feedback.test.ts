@@ -1,10 +1,8 @@
 /** What students read: feedback pages and their names, Moodle's comments and Gradescope's results. */
-import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { questionsOf } from "../../../src/application/assignment/questions.ts";
 import { explainUnmarked } from "../../../src/application/marking/feedback-text.ts";
 import { answerDigest } from "../../../src/application/marking/uploads.ts";
-import { hashJson, simulatorVersions } from "../../../src/main/batch/identity.ts";
 import { assignmentStrings } from "../../../src/renderer/features/assignments/strings.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
 import { createHandIn, makeTestAssignment } from "../../support/teaching/assignment.ts";
@@ -73,29 +71,6 @@ test("feedback shows a task's commands with their delays, and an event that answ
 	expect(right).toContain(">pause server-1; 4s resume server-1<");
 	expect(wrong).toMatch(/>pause server-1; 10ms resume server-1\nThe attempt ended after [\d.]+ s\.</);
 	expect(wrong).toMatch(/>node server-1<.*>event \d+, or any other event messageDelivered of client-1</s);
-});
-
-test("results that were cached without the delays are replaced, and the teacher's points stay", async () => {
-	const course = createCourse();
-	await course.mark({ set: ["Tom Vance:one-link/zq7-outage=1"] });
-	const pages = course.pages();
-	const name = `marks/${readdirSync(course.file("marks")).find((file) => file.startsWith("results-"))}`;
-	const [, digestLine = "", ...results] = course.read(name).split("\n");
-	rmSync(course.file(name));
-	// The fingerprint, the digests and the answers as release 005b8fab computed them.
-	const fingerprint = hashJson({ key, ...simulatorVersions() });
-	const questions = questionsOf(key.parts[0]?.cases[0] ?? expect.unreachable());
-	const digests = questions.map((block) => ({ name: `one-link/${block.id}`, digest: hashJson(block), points: 2 }));
-	const earlier = [
-		fingerprint,
-		JSON.stringify({ ...JSON.parse(digestLine), parts: [[digests]] }),
-		...results.map((line) => line.replace(/"answer":"pause[^"]*","untimedAnswer"/, '"answer"')),
-	].join("\n");
-	expect(earlier).not.toContain("10ms");
-	course.write(`marks/results-${fingerprint.slice(0, 12)}-0.jsonl`, earlier);
-	await course.mark();
-	expect(course.pages()).toEqual(pages);
-	expect(course.columns(["one-link/zq7-outage"])).toEqual(["2", "1"]);
 });
 
 test("the teacher's points identify a task's answer without its delays, as in earlier releases", async () => {

@@ -221,9 +221,8 @@ describe("marking folders made by release 892db54", () => {
 	test("can be marked again on the command line", async () => {
 		const course = loadReleasedCourse();
 		const flags = { input: "in/cli/class.zip", key: course.file("in/cli/key.json"), out: "in/cli/marks.csv" };
-		// The simulator has changed since, so the cached results do not count.
-		await expect(course.mark({ ...flags, merge: true })).rejects.toThrow("this version of Quorate");
-		for (const merge of [false, true]) {
+		// The first merge has only the results that the release saved.
+		for (const merge of [true, false, true]) {
 			await course.mark({ ...flags, merge });
 			expect(course.columns(["points", "remarks"], "in/cli/marks.csv")).toEqual(["5.5|", "4|"]);
 			expect(course.columns(["comment"], `in/cli/${textsPath}`)).toEqual(["schön", ""]);

@@ -107,7 +107,7 @@ export async function markCommand(
 	const paths = { keyPath: flags.key, out: flags.out, input: path, isPart: part !== null };
 	const { folder, database, warnings } = locateMarking(key.assignment.id, paths);
 	requireNoForeignFiles(folder);
-	const marking = new ClassMarking(key, { folder, database, isMerge: flags.merge === true });
+	const marking = new ClassMarking(key, { folder, database });
 	if (part === null) warn(await adoptMarks({ path: flags.key, file }, marking));
 	if (flags.merge !== true) {
 		const options = { path: path ?? "", part, flags, createPool };
@@ -125,7 +125,7 @@ export async function markCommand(
 			return exitCodes.ok;
 		}
 	} else if (marking.records().results.length === 0)
-		throw new QuorateError("usage", `Nothing in ${folder} was marked with this key and this version of Quorate`, {
+		throw new QuorateError("usage", `Nothing in ${folder} was marked with this key`, {
 			advice: "Mark all parts with the same --key and --out first.",
 		});
 	const imported = marking.importSheets();

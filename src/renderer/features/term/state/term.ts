@@ -55,7 +55,7 @@ export class Term {
 		await this.#host.save(ticket);
 	}
 
-	/** Marks the hand-ins whose results are from another key or another version of Quorate. */
+	/** Marks the hand-ins that have no result under their present key. */
 	async markOutdated(): Promise<void> {
 		const outdated = this.store.get().view?.table.columns.filter(({ state }) => state === "outdated") ?? [];
 		this.store.set({ isMarking: true });
