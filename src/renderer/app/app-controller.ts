@@ -19,7 +19,7 @@ import { browserEnvironment, PlatformSync } from "../features/platform/state/pla
 import { ActionQueue } from "../features/run/state/commands/action-queue.ts";
 import { PositionKeeper } from "../features/run/state/layout/position-keeper.ts";
 import { NoteDrafts } from "../features/run/state/notes/note-drafts.ts";
-import { attemptToContinue } from "../features/run/state/outdated-session.ts";
+import { attemptToContinue, runAgainAction } from "../features/run/state/outdated-session.ts";
 import { RunController } from "../features/run/state/run-controller.ts";
 import { defaultRunRequest, type StartableLab } from "../features/start/state/default-run.ts";
 import { watchDiskSpace } from "../features/start/state/disk-space.ts";
@@ -175,7 +175,11 @@ export class AppController implements AppHost {
 			const unmet = describeUnmetNeeds(strings.host.subjects.run, { needs: run.needs, lacks: this.state.lacks });
 			if (unmet !== null) this.notify("warning", unmet, { advice: strings.host.viewOnly, runId: run.id });
 			if (isReturning && run.corrections !== undefined)
-				this.notify("warning", strings.run.corrected, { advice: run.corrections.join(" "), runId: run.id });
+				this.notify("warning", strings.run.corrected, {
+					advice: run.corrections.join(" "),
+					runId: run.id,
+					action: runAgainAction(this, run),
+				});
 		} catch (error) {
 			this.fail(error);
 		}

@@ -196,6 +196,7 @@ export const inspectionStrings = {
 		lamport: "Lamport",
 		body: "Contents",
 		failed: "This could not be loaded.",
+		outdated: "This version of Quorate cannot repeat this run, so it cannot show the node's memory and drives.",
 		relations: {
 			before: "previous event of this node",
 			after: "next event of this node",

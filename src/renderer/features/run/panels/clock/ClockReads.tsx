@@ -21,12 +21,12 @@ export function ClockReads({ node }: { readonly node: number }): ReactElement | 
 }
 
 function CountedReads({ node, name }: { readonly node: number; readonly name: string }): ReactElement | null {
-	const { inspections, isFailed } = useInspection(node);
+	const { inspections, failure } = useInspection(node);
 	// After a rewind, the earlier count needs a replay.
 	const isOfLaterTime = useRunState(
 		(state) => state.cursorUs !== null && (inspections?.current.atUs ?? 0) > shownUs(state),
 	);
-	if (inspections === null || isFailed || isOfLaterTime) return null;
+	if (inspections === null || failure !== null || isOfLaterTime) return null;
 	const { wallReads } = inspections.current;
 	if (wallReads === null || wallReads === 0)
 		return <p className="clock-reads">{wallReads === null ? labels.notRunning(name) : labels.notReadYet(name)}</p>;

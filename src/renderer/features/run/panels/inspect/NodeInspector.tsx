@@ -14,10 +14,12 @@ import type { NodeInspection } from "../../../../state/contract-types.ts";
 import { ignoreRejection } from "../../../../state/ignore-rejection.ts";
 import { strings } from "../../../../strings.ts";
 import { KeyValue, type KeyValueItem } from "../../../../views/parts/KeyValue.tsx";
+import { isOutdatedError } from "../../state/outdated-session.ts";
 import type { RunController } from "../../state/run-controller.ts";
 import { areMessagesKnown, isLoadKnown, isPlaying, shownUs } from "../../state/run-state.ts";
 import { ratePeriodText } from "../cluster-texts.ts";
 import { NodeStateText } from "../Icons.tsx";
+import { RunAgainNote } from "../RunAgainNote.tsx";
 import { ActionButtons } from "./ActionButtons.tsx";
 import { DataTree } from "./DataTree.tsx";
 import { Drives } from "./Drives.tsx";
@@ -53,11 +55,12 @@ function swapLastInspection(run: RunController, node: number, current: NodeInspe
 /** Inspects the node again when the displayed state changes, at most twice a second. */
 export function useInspection(node: number): {
 	readonly inspections: InspectionPair | null;
-	readonly isFailed: boolean;
+	/** Why the latest request failed. `outdated`: this version cannot repeat the run up to the displayed time. */
+	readonly failure: "outdated" | "other" | null;
 } {
 	const run = useRun();
 	const [inspections, setInspections] = useState<InspectionPair | null>(null);
-	const [isFailed, setFailed] = useState(false);
+	const [failure, setFailure] = useState<"outdated" | "other" | null>(null);
 	const atUs = useRunState((state) => Math.floor(shownUs(state)));
 	const isPresent = useRunState(
 		({ cursorUs, run: { mode } }) => cursorUs === null && (mode === "running" || mode === "paused"),
@@ -75,19 +78,22 @@ export function useInspection(node: number): {
 			run.client.call("nodes.inspect", { runId: run.id, node, atUs: isPresent ? null : atUs }).then(
 				(current) => {
 					if (!acceptReply()) return;
-					setFailed(false);
+					setFailure(null);
 					setInspections({ current, before: swapLastInspection(run, node, current), isPresent });
 				},
-				// Keep showing the last result.
 				(error: unknown) => {
 					ignoreRejection(error);
-					setFailed(true);
+					const isOutdated = isOutdatedError(error);
+					if (isOutdated && !acceptReply()) return;
+					setFailure(isOutdated ? "outdated" : "other");
+					// After any other failure, the last result stays until the next request succeeds.
+					if (isOutdated) setInspections(null);
 				},
 			);
 		}, waitMs);
 		return () => clearTimeout(timer);
 	}, [run, node, atUs, isPresent, eventCount, replyOrder]);
-	return { inspections, isFailed };
+	return { inspections, failure };
 }
 
 interface ActivityScope {
@@ -125,7 +131,7 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 	const hasLoad = useRunState(isLoadKnown);
 	const hasMessages = useRunState(areMessagesKnown);
 	const playing = useRunState(isPlaying);
-	const { inspections, isFailed } = useInspection(node);
+	const { inspections, failure } = useInspection(node);
 	if (view === undefined) return null;
 	const localTime = clock === undefined ? "" : formatStopwatch(clock.wallUs).main;
 	const lastErrorText = `${formatAccountTime(view.lastErrorUs)}, ${view.lastError === "command" ? labels.byCommand : view.lastError}`;
@@ -167,34 +173,40 @@ export function NodeInspector({ node }: { readonly node: number }): ReactElement
 				<KeyValue items={summaryItems} />
 				<NodeThread usage={inspections?.isPresent === true ? inspections.current.thread : undefined} />
 				<Holdings node={node} />
-				<FoldedBlock
-					flag="isMemoryOpen"
-					className="ram"
-					title={labels.ram}
-					hint={labels.ramHint}
-					mark={changeCount > 0 && <span className="tree-mark">{labels.changes(changeCount)}</span>}
-				>
-					{services === null || view.status === "down" ? (
-						<p className="soft">{labels.down}</p>
-					) : services === undefined ? (
-						<p className="soft" role="status">
-							{isFailed ? labels.failed : labels.loading}
-						</p>
-					) : (
-						Object.entries(services ?? {}).map(([service, value]) => (
-							<div key={service}>
-								<p className="label">{service}</p>
-								<DataTree
-									value={value}
-									before={before === undefined ? undefined : (before.services?.[service] ?? {})}
-								/>
-							</div>
-						))
-					)}
-				</FoldedBlock>
-				<FoldedBlock flag="isDiskOpen" className="disk" title={labels.disk} hint={labels.diskHint}>
-					{inspections !== null && <Drives disks={inspections.current.disks} before={before?.disks} />}
-				</FoldedBlock>
+				{failure === "outdated" ? (
+					<RunAgainNote className="soft" text={labels.outdated} />
+				) : (
+					<>
+						<FoldedBlock
+							flag="isMemoryOpen"
+							className="ram"
+							title={labels.ram}
+							hint={labels.ramHint}
+							mark={changeCount > 0 && <span className="tree-mark">{labels.changes(changeCount)}</span>}
+						>
+							{services === null || view.status === "down" ? (
+								<p className="soft">{labels.down}</p>
+							) : services === undefined ? (
+								<p className="soft" role="status">
+									{failure === null ? labels.loading : labels.failed}
+								</p>
+							) : (
+								Object.entries(services ?? {}).map(([service, value]) => (
+									<div key={service}>
+										<p className="label">{service}</p>
+										<DataTree
+											value={value}
+											before={before === undefined ? undefined : (before.services?.[service] ?? {})}
+										/>
+									</div>
+								))
+							)}
+						</FoldedBlock>
+						<FoldedBlock flag="isDiskOpen" className="disk" title={labels.disk} hint={labels.diskHint}>
+							{inspections !== null && <Drives disks={inspections.current.disks} before={before?.disks} />}
+						</FoldedBlock>
+					</>
+				)}
 				{inspections !== null && <TimersAndInbox inspection={inspections.current} />}
 			</div>
 		</Scroll>

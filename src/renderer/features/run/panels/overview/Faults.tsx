@@ -7,6 +7,7 @@ import { Scroll } from "../../../../parts/Scroll.tsx";
 import { useStore } from "../../../../state/store.ts";
 import { strings } from "../../../../strings.ts";
 import { commandDestination } from "../../state/commands/run-commands.ts";
+import { RunAgainNote } from "../RunAgainNote.tsx";
 import { CureView } from "./CureView.tsx";
 import { FaultCardView, FaultRows, type FoldState, rowsMax, StepFold, useCanRepair } from "./FaultCardView.tsx";
 import type { FaultSection } from "./fault-sections.ts";
@@ -82,6 +83,8 @@ export function CauseSearch(): ReactElement | null {
 	const { causes } = useRun();
 	const status = useStore(causes.store, (state) => state.status);
 	const runCount = useStore(causes.store, (state) => state.runCount);
+	const isOutdated = useStore(causes.store, (state) => state.obstacle === "notRepeated");
+	if (isOutdated) return <RunAgainNote className="overview-note" text={strings.overview.search.outdated} />;
 	if (status === "off") return <p className="overview-note">{strings.solvers.noCauses}</p>;
 	if (status !== "running" && status !== "stopped") return null;
 	const isRunning = status === "running";
