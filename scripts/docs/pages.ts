@@ -20,7 +20,7 @@ export const rootFolder = join(import.meta.dirname, "..", "..");
 export type Pages = ReadonlyMap<string, string>;
 
 export function readPages(): Pages {
-	const paths = globSync(["README.md", "CONTRIBUTING.md", "docs/**/*.md"], { cwd: rootFolder }).sort();
+	const paths = globSync(["README.md", "CHANGELOG.md", "CONTRIBUTING.md", "docs/**/*.md"], { cwd: rootFolder }).sort();
 	return new Map(paths.map((path) => [path.replaceAll(sep, "/"), readFileSync(join(rootFolder, path), "utf8")]));
 }
 

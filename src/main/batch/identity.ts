@@ -52,6 +52,7 @@ const equivalentVersions: { readonly [version: string]: string } = {
 	"0.6.0": "0.3.0",
 	"0.7.0": "0.3.0",
 	"0.8.0": "0.3.0",
+	"0.9.0": "0.3.0",
 };
 
 interface BatchInputs {

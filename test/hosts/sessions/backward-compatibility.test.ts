@@ -43,6 +43,8 @@ const sampleSets = [
 	{ savedBy: "release ee29046e", folderName: "ee29046e" },
 	// One spare is switched on. The other stays off through a crash and a restart of its group.
 	{ savedBy: "the first build with spares", folderName: "format-5" },
+	// `one-computer` has typed lines of the Unix shell, and a user's commands in its second branch.
+	{ savedBy: "release aac4432bb", folderName: "aac4432bb" },
 ];
 
 describe.each(sampleSets)("a session of $savedBy", ({ folderName, journalSuffix = "-journal" }) => {

@@ -13,7 +13,7 @@ interface ReleasedLab {
 }
 
 const released = JSON.parse(
-	readFileSync(new URL("../../fixtures/releases/ee29046e-labs.json", import.meta.url), "utf8"),
+	readFileSync(new URL("../../fixtures/releases/aac4432bb-labs.json", import.meta.url), "utf8"),
 ) as { readonly versions: Versions; readonly labs: { readonly [lab: string]: ReleasedLab } };
 
 /** @param outcome of a run with seed 1 */

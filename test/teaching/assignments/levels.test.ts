@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { readAssignment, readKey } from "../../../src/application/assignment/assignment.ts";
 import { type MarkedHandIn, markedHandIn } from "../../../src/application/assignment/marked-hand-in.ts";
-import { withProgramPointsMax } from "../../../src/application/assignment/points.ts";
+import { withPointsMax } from "../../../src/application/assignment/points.ts";
 import type { ProgramVerdict } from "../../../src/application/assignment/program-verdict.ts";
 import { LessonSimulator } from "../../../src/engine/lesson/lesson-simulator.ts";
 import { type CodeToTest, testCode } from "../../../src/engine/program-test/program-tests.ts";
@@ -50,7 +50,7 @@ test("a program that fails only after a crash gets the points of the level witho
 		{ id: "no-faults", isPassed: true, failure: null, summary: "Passed 4 seeds: 4 runs with 0 faults." },
 		{ id: "crashes", isPassed: false, failure: question?.test?.failure },
 	]);
-	expect(withProgramPointsMax(question!, 10)).toMatchObject({ state: "partly", points: 2.5, pointsMax: 10 });
+	expect(withPointsMax(question!, 10)).toMatchObject({ state: "partly", points: 2.5, pointsMax: 10 });
 });
 
 test("the solution gets all points and all levels", async () => {

@@ -146,7 +146,7 @@ function withoutAddedRuns(
 
 const lessonsWithSameRuns = [
 	...savedLessons.filter(([id]) => id !== "sharding" && id !== "caches"),
-	...readSavedLessons("7043e85d"),
+	...["7043e85d", "aac4432bb"].flatMap(readSavedLessons),
 ];
 
 test.each(lessonsWithSameRuns)("%s keeps the step, answers and verdicts of release %s", (id, _, saved) => {
