@@ -67,6 +67,7 @@ const formats = [
 	"test/hosts/exports/otlp.slow.test.ts",
 	"test/hosts/exports/replay.slow.test.ts",
 	"test/hosts/sessions/other-version.slow.test.ts",
+	"test/hosts/sessions/released-shell.slow.test.ts",
 	"test/hosts/sessions/rules.slow.test.ts",
 	"test/hosts/sessions/session-corruption.slow.test.ts",
 	"test/hosts/sessions/spares.slow.test.ts",

@@ -15,10 +15,6 @@ export function withCriteriaPoints(block: LessonBlock): LessonBlock {
 	return criteriaPoints.every((points) => points === null) ? block : { ...block, criteriaPoints };
 }
 
-/** Such a lesson needs key format 10. */
-export const hasCriteriaPoints = ({ steps }: Lesson): boolean =>
-	steps.some(({ blocks }) => blocks.some((block) => "criteriaPoints" in block));
-
 /** A digest of the text without its points. Equal texts get different ids, in their order. */
 export function criterionId(criterion: string, takenIds: readonly string[]): string {
 	const words = splitPoints(criterion).text.replaceAll(/\s+/g, " ").trim();

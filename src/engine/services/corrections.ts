@@ -1,6 +1,6 @@
 /**
  * The services and invariants that were corrected after release 0.6.0, and the labs that they affect. They keep the
- * versions that identify batches and cached marks, so the results of all other labs stay valid. Pure.
+ * versions that identify batches, so the results of all other labs stay valid. Pure.
  */
 import { collectInvariants } from "../../core/invariants.ts";
 import type { Invariant, ServiceRegistry } from "../../core/node-api.ts";
@@ -22,16 +22,33 @@ export interface Correction {
 const releasedVersions: ReadonlyMap<string, number> = new Map([["balancer", 3]]);
 
 /** @param release such as `0.6.0` */
-export const predatesCorrections = (release: string): boolean => /^0\.[0-6]\./.test(release);
+const isBefore = (release: string, minor: number): boolean => Number(/^0\.(\d+)\./.exec(release)?.[1]) < minor;
+
+export const predatesCorrections = (release: string): boolean => isBefore(release, 7);
+
+interface LaterCorrection {
+	/** The minor version of the first release with it: 8 for 0.8.0. */
+	readonly sinceMinor: number;
+	readonly reason: string;
+}
 
 /** The corrections that came after 0.7.0, by name and version. */
-const laterReasons: ReadonlyMap<string, string> = new Map([
-	["shell 5", 'ls with an option, a path or a wildcard no longer answers "no files" when there are some'],
+const laterCorrections: ReadonlyMap<string, LaterCorrection> = new Map([
+	[
+		"shell 5",
+		{
+			sinceMinor: 8,
+			reason: 'ls with an option, a path or a wildcard no longer answers "no files" when there are some',
+		},
+	],
+	["shell 6", { sinceMinor: 9, reason: "it now takes your own files and Python programs" }],
+	["jobs 4", { sinceMinor: 9, reason: "it now also runs Python programs" }],
 ]);
-const laterReasonOf = ({ name, version }: Correction): string | undefined => laterReasons.get(`${name} ${version}`);
+const laterCorrectionOf = ({ name, version }: Correction): LaterCorrection | undefined =>
+	laterCorrections.get(`${name} ${version}`);
 
 export const lacksCorrection = (release: string, correction: Correction): boolean =>
-	laterReasonOf(correction) === undefined ? predatesCorrections(release) : /^0\.[0-7]\./.test(release);
+	isBefore(release, laterCorrectionOf(correction)?.sinceMinor ?? 7);
 
 const remembersFailures = "it now remembers which servers of its store have failed";
 const seesFailedDrives = "it no longer counts the copies on a failed drive";
@@ -67,8 +84,6 @@ const reasons: ReadonlyMap<string, string> = new Map([
 	["crowd", keepsCallIds],
 	["cart-server", remembersFailures],
 	["shell", remembersFailures],
-	["shell 6", "it now takes your own files and programs, and no longer logs its list of commands"],
-	["jobs", "it now also runs Python programs"],
 	["store-load", remembersFailures],
 	["files-user", remembersFailures],
 	["files-steward", remembersFailures],
@@ -127,9 +142,9 @@ function hasTrigger({ kinds, atService }: Trigger, plan: Plan, added: readonly s
 
 /** One sentence for users. */
 export function describeCorrection(correction: Correction): string {
-	const { kind, name, version } = correction;
+	const { kind, name } = correction;
 	const subject = kind === "service" ? `The service ${name}` : `The rule of the check ${name}`;
-	const reason = laterReasonOf(correction) ?? reasons.get(`${name} ${version}`) ?? reasons.get(name);
+	const reason = laterCorrectionOf(correction)?.reason ?? reasons.get(name);
 	return reason === undefined ? `${subject} was corrected.` : `${subject} was corrected: ${reason}.`;
 }
 

@@ -96,7 +96,9 @@ describe.each(sampleSets)("a session of $savedBy", ({ folderName, journalSuffix 
 			.split("\n")
 			.map((line) => JSON.parse(line) as { readonly file: string; readonly run?: number; readonly result: string });
 		expect(results.map(({ file, run = 1 }) => [file, run])).toEqual(
-			[...names].sort().flatMap((name) => expectedSummaries[name]?.map((_, run) => [pathOf(name), run + 1])),
+			names
+				.toSorted((a, b) => (pathOf(a) < pathOf(b) ? -1 : 1))
+				.flatMap((name) => expectedSummaries[name]?.map((_, run) => [pathOf(name), run + 1])),
 		);
 		for (const { file, run = 1, result } of results) {
 			const session = openSession(file, { run: run - 1 });

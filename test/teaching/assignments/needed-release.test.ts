@@ -39,9 +39,12 @@ test("a run that pauses on a condition needs format 12, also in corrections and 
 	expect(describeReleaseForAssignment(key.assignment)).toEqual([sentence]);
 });
 
-test("a lab with spares needs the new release, although its assignment has an old format", async () => {
+test("a lab with the Unix shell needs 0.9.0, although its assignment has an old format", async () => {
 	const { assignment } = await assign(`${quizLesson.replace("lab: ping", "lab: one-computer")}\n::run[Go]{until=1ms}`);
-	expect([assignment.version, describeReleaseForAssignment(assignment)]).toEqual([6, [sentence]]);
+	expect([assignment.version, describeReleaseForAssignment(assignment)]).toEqual([
+		6,
+		[sentence.replace("0.8.0", "0.9.0")],
+	]);
 });
 
 test("of the built-in labs, only those with new settings need the new release", () => {
@@ -55,13 +58,13 @@ test("of the built-in labs, only those with new settings need the new release", 
 
 test("a course has format 4 only with such a lesson or assignment, and names what needs the new release", async () => {
 	const author = new CourseAuthor(temporaryFolder());
-	const warning = (titles: string): string =>
-		`warning: Students need Quorate 0.8.0 or later for ${titles}. A web page or package includes it.`;
+	const warning = (titles: string, release = "0.8.0"): string =>
+		`warning: Students need Quorate ${release} or later for ${titles}. A web page or package includes it.`;
 	author.addLesson("quiz", quizLesson);
 	author.add("lab", "ping");
 	expect(author.check()).toEqual([]);
 	author.add("lab", "one-computer");
-	expect([author.publish().version, author.check()]).toEqual([1, [warning("“one-computer”")]]);
+	expect([author.publish().version, author.check()]).toEqual([1, [warning("“one-computer”", "0.9.0")]]);
 	author.drop("lab", "one-computer");
 
 	author.addLesson("pausing", pausingLesson);
