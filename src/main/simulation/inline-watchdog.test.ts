@@ -61,6 +61,25 @@ describe("the inline watchdog", () => {
 		expect(failures.map(([, failure]) => failure)).toEqual(["outOfMemory"]);
 	});
 
+	test("does not blame a slow handler for memory that was in use before", async () => {
+		const { progress, failures } = startWatchdog(() => 2_000_000_000);
+		progress.enter(1, 1, 9, 0);
+		await vi.advanceTimersByTimeAsync(4_500);
+		expect(failures).toEqual([]);
+	});
+
+	test("waits for a Python process, but not for the rest of its handler", async () => {
+		const { progress, failures } = startWatchdog();
+		progress.enter(1, 1, 9, 0);
+		progress.pause();
+		await vi.advanceTimersByTimeAsync(60_000);
+		progress.resume();
+		await vi.advanceTimersByTimeAsync(4_500);
+		expect(failures).toEqual([]);
+		await vi.advanceTimersByTimeAsync(1_500);
+		expect(failures).toMatchObject([[{ node: 1, step: 9 }, "hung"]]);
+	});
+
 	test("reports nothing after it is stopped", async () => {
 		const { progress, failures, stop } = startWatchdog();
 		progress.enter(1, 1, 9, 0);

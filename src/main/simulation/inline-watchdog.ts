@@ -73,8 +73,9 @@ class Watchdog {
 				if (this.#isStopped || this.#lastHandlerCount !== handler.count) return;
 				if (this.#baselineBytes === 0) this.#baselineBytes = bytes;
 				this.#latestBytes = bytes;
-				if (bytes > this.#limits.heapMb * bytesPerMb && this.#thread.progress.read()?.count === handler.count)
-					this.#report(handler, "outOfMemory");
+				// Only growth counts, because the thread also holds the memories of Python processes.
+				const isRunaway = bytes - this.#baselineBytes > this.#limits.heapMb * bytesPerMb;
+				if (isRunaway && this.#thread.progress.read()?.count === handler.count) this.#report(handler, "outOfMemory");
 			},
 			() => {}, // the thread has exited, which is reported elsewhere
 		);

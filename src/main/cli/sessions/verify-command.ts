@@ -47,7 +47,10 @@ export function addVerifyCommand({ program, terminal, finish }: CommandContext):
 async function verifyCommand(paths: readonly string[], flags: VerifyFlags, terminal: Terminal): Promise<ExitCode> {
 	const executorName = parseExecutorName(flags.executor);
 	return forEachSession(paths, { json: flags.json === true }, terminal, async (session, batchItem) => {
-		const executor = executorOptionsFor(executorName, executorDefaultsFor(Object.keys(session.header.serviceVersions)));
+		const executor = executorOptionsFor(
+			executorName,
+			executorDefaultsFor(Object.keys(session.header.serviceVersions), executorName),
+		);
 		const verdicts: BranchVerification[] = [];
 		for (const { branch } of session.branches)
 			verdicts.push(await verifyBranch(session, branch, { registry, executor }));

@@ -28,8 +28,11 @@ const checkpointsWord = 48;
 const checkpointWords = 16;
 const headerBytes = 384;
 
-/** Old-generation heap limit of a node thread, in MiB. */
-export const nodeHeapMbDefault = 64;
+/**
+ * Old-generation heap limit of a node thread, in MiB. It reserves no memory. It is that of the inline executor, because
+ * one node can hold most of a run's data, such as that of its Python processes.
+ */
+export const nodeHeapMbDefault = 512;
 
 /** Progress value between windows. A positive value is the step of the running handler. */
 export const idle = 0;

@@ -34,6 +34,15 @@ describe("the watchdog", () => {
 		expect(slicesUntilHang(watchdog, [memoryAt(progress)])).toBe(6);
 	});
 
+	test("waits for a Python process, but not for the rest of its handler", () => {
+		const memory = memoryAt(7);
+		const watchdog = new Watchdog(timeouts);
+		memory.pause();
+		expect(slicesUntilHang(watchdog, [memory])).toBe(0);
+		memory.resume();
+		expect(slicesUntilHang(watchdog, [memory])).toBe(6);
+	});
+
 	test("restarts its timeout while any node of the window makes progress", () => {
 		const hung = memoryAt(7);
 		const busy = memoryAt(1);
