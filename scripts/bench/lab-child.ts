@@ -28,12 +28,12 @@ export function onOneCore(command: readonly string[]): readonly string[] {
 	return existsSync("/usr/bin/taskset") ? ["/usr/bin/taskset", "-c", "0", ...command] : command;
 }
 
-/** Runs a Node script. @returns its exit code, last line of output, peak memory and CPU time */
+/** Runs a Node script. @returns its exit code, output and its last line, peak memory and CPU time */
 export async function runProgram(
 	program: string,
 	args: readonly string[],
 	{ isOnOneCore = false }: ChildOptions = {},
-): Promise<{ code: number | null; lastLine: string; peakBytes: number; cpuMs: number }> {
+): Promise<{ code: number | null; out: string; lastLine: string; peakBytes: number; cpuMs: number }> {
 	const command = [process.execPath, join(import.meta.dirname, "with-peak.mjs"), program, ...args];
 	const [executable, ...executableArgs] = isOnOneCore ? onOneCore(command) : command;
 	const child = spawn(executable as string, executableArgs, { stdio: ["ignore", "pipe", "inherit", "pipe"] });
@@ -45,6 +45,7 @@ export async function runProgram(
 	const code = await new Promise<number | null>((resolve) => child.on("close", resolve));
 	return {
 		code,
+		out: out.join(""),
 		lastLine: out.join("").trimEnd().split("\n").pop() ?? "",
 		...(JSON.parse(cost.join("")) as { peakBytes: number; cpuMs: number }),
 	};

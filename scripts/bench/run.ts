@@ -27,6 +27,7 @@ import { benchMillion } from "./million.ts";
 import { benchOneComputer } from "./one-computer.ts";
 import { benchOneFile, benchPageStart } from "./one-file.ts";
 import { benchOwnThreads, benchPlaying } from "./playing.ts";
+import { benchPool } from "./pool.ts";
 import { benchExercise, benchPrograms } from "./programs.ts";
 import { benchProject } from "./project.ts";
 import { benchPython } from "./python.ts";
@@ -87,6 +88,7 @@ const benchmarks: { readonly [name: string]: (options: BenchOptions) => Promise<
 	"real-time": () => benchRealTime(busiestLabs),
 	"real-time-all": ({ labs }) => benchRealTime(labs),
 	"one-computer": benchOneComputer,
+	pool: benchPool,
 	"one-file": benchOneFile,
 	"page-start": benchPageStart,
 	"lab-start": benchLabStart,
