@@ -42,6 +42,7 @@ const marks = [
 
 /** A hand-in is marked, and a session verified, by running it again. So every executor must give the same events. */
 const repeatability = [
+	"test/programs/sandbox/process-executors.slow.test.ts",
 	"test/programs/sandbox/python-executors.slow.test.ts",
 	"test/simulator/kernel/executors.slow.test.ts",
 	"test/simulator/kernel/plan-round-trip.slow.test.ts",

@@ -2,11 +2,13 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { processImageName } from "../sandbox/process/process-engine.ts";
 import { pythonFileNames } from "../sandbox/python/python-engine.ts";
 import { builtFile } from "../threads/thread-entry.ts";
 import { checkPythonFiles } from "./python-files.ts";
 
-const names = Object.values(pythonFileNames);
+const pinnedNames = Object.values(pythonFileNames);
+const names = [...pinnedNames, processImageName];
 let folder: string;
 
 beforeEach(() => {
@@ -24,7 +26,7 @@ test.each(names)("a missing %s is named", async (name) => {
 	await expect(checkPythonFiles(folder)).rejects.toThrow(`Python's file ${join(folder, name)} is missing`);
 });
 
-test.each(names)("one changed byte in %s is found", async (name) => {
+test.each(pinnedNames)("one changed byte in %s is found", async (name) => {
 	const bytes = readFileSync(join(folder, name));
 	bytes.writeUInt8(bytes.readUInt8(bytes.length - 1) ^ 1, bytes.length - 1);
 	writeFileSync(join(folder, name), bytes);

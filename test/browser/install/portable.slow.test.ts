@@ -56,6 +56,7 @@ describe.each(Object.keys(portableSystems))("the portable folder for %s", (syste
 					"out/main/python-1.wasm",
 					"out/main/python-1.zip",
 					"out/main/python-1.image",
+					"out/main/python-process.image",
 					"out/renderer/index.html",
 					...manualPaths,
 					"resources/labs/front-door/lab.yaml",
