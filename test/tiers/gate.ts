@@ -142,6 +142,9 @@ const health = [
 
 /** The checks agree with an audit of the nodes' real state, and every client recovers. */
 const serviceAudits = [
+	"test/programs/one-computer/programs-under-faults.slow.test.ts",
+	"test/programs/one-computer/recorded-programs.slow.test.ts",
+	"test/programs/one-computer/runtime.slow.test.ts",
 	"test/simulator/audits/broadcast.slow.test.ts",
 	"test/simulator/audits/carts.slow.test.ts",
 	"test/simulator/audits/clients.slow.test.ts",

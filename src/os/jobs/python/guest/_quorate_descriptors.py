@@ -35,11 +35,13 @@ class Device:
 
 class Input(Device):
     rest = memoryview(b"")
+    received = b""
 
     def read(self, count: int) -> bytes:
         if not self.rest and not state.is_task:
             save_files()
             self.rest = memoryview(from_base64(call("stdin")))
+            self.received += self.rest
             forget_statuses()
         data, self.rest = self.rest[:count], self.rest[count:]
         return bytes(data)

@@ -11,8 +11,9 @@ from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import _base
 from typing import Any
 
+from _quorate_results import TERMINATED
 from _quorate_waiting import poll, wait_until
-from _quorate_workers import TERMINATED, Workers, check_can_start_workers
+from _quorate_workers import Workers, check_can_start_workers
 
 CHUNKS_PER_WORKER = 8
 """A future for each item of a long map would cost more than a small call."""
@@ -23,6 +24,8 @@ unfinished_executors: dict[Workers, None] = {}
 
 
 class Future(_base.Future):
+    __module__ = _base.__name__
+
     def done(self) -> bool:
         return poll(lambda: self._state in FINAL_STATES)
 

@@ -76,8 +76,9 @@ class OwnFinder:
 
     def __init__(self, entry: str) -> None:
         self.path = resolve(entry or ".")
-        if is_within(self.path, LIBRARY_PATH):
-            raise ImportError("the library has its own finder", path=entry)
+        # runpy asks for a finder to tell a directory from a script.
+        if is_within(self.path, LIBRARY_PATH) or self.path.endswith(".py"):
+            raise ImportError("only the program's directories are supported", path=entry)
 
     def invalidate_caches(self) -> None:
         disk.import_names.clear()

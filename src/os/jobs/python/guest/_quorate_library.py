@@ -1,5 +1,6 @@
 """Imports the commonly used parts of the library into the image, and adapts them to the one computer."""
 
+import _csv
 import importlib
 import os
 import re
@@ -8,6 +9,7 @@ from types import ModuleType
 
 from _quorate_os import HOST_NAME
 
+C_LONG_MAX = 2**31 - 1
 PRELOADED = """argparse array calendar cmath configparser csv decimal difflib fileinput fractions getopt getpass gzip
 hashlib numbers pickle platform pprint secrets shlex shutil statistics string tempfile timeit unicodedata unittest
 zipfile _strptime encodings.ascii encodings.cp1252 encodings.cp437 encodings.latin_1 encodings.utf_16
@@ -50,5 +52,8 @@ def prepare_library() -> None:
     add_plain_terminal()
     # Programs use it as infinity, and 32 bits are too few for that.
     sys.maxsize = 2**63 - 1
+    sys.modules["csv"].field_size_limit = lambda *limit: _csv.field_size_limit(
+        *(min(each, C_LONG_MAX) for each in limit)
+    )
     os.environ.clear()
     os.environ.update(HOME="/", USER="student", LANG="C.UTF-8", TERM="dumb")

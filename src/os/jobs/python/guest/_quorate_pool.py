@@ -4,15 +4,17 @@ import multiprocessing
 import multiprocessing.pool as library
 import os
 import pickle
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from types import SimpleNamespace
 from typing import Any
 
 from _quorate_waiting import poll, wait_until
-from _quorate_workers import Workers, check_can_start_workers
+from _quorate_workers import Workers, check_can_start_workers, start_tasks
 
 type Work = tuple[int, int, Callable[..., object], Any, dict[str, Any]]
 """The job, the index within it, the function and its arguments."""
+type SetLength = Callable[[int], None]
+"""Only imap has one, because its input can have any length."""
 
 
 class PoolCall:
@@ -34,7 +36,6 @@ class PoolCall:
 
 class Pool(library.Pool):
     __module__ = library.__name__
-    _state = library.INIT
 
     def __init__(
         self,
@@ -64,8 +65,7 @@ class Pool(library.Pool):
     def __del__(self) -> None:
         pass
 
-    def _submit(self, item: tuple[Iterable[Work], Callable[[int], None] | None]) -> None:
-        works, set_length = item
+    def _pickle_calls(self, works: Iterable[Work], set_length: SetLength | None) -> Iterator[PoolCall]:
         count = 0
         for count, (job, index, *target) in enumerate(works, 1):
             new_call = PoolCall(self._cache, job, index)
@@ -74,13 +74,23 @@ class Pool(library.Pool):
             except Exception as error:
                 new_call.finish(False, error)
             else:
-                self._workers.submit(new_call)
+                yield new_call
         if set_length is not None:
             set_length(count)
+
+    def _submit(self, item: tuple[Iterable[Work], SetLength | None]) -> None:
+        works, set_length = item
+        calls = self._pickle_calls(works, set_length)
+        if set_length is not None:
+            self._workers.submit_lazily(calls)
+            return
+        for each in calls:
+            self._workers.submit(each)
 
     def close(self) -> None:
         if self._state == library.RUN:
             self._state = library.CLOSE
+            start_tasks(reports_start=False)
 
     def terminate(self) -> None:
         self._state = library.TERMINATE
@@ -92,6 +102,8 @@ class Pool(library.Pool):
         wait_until(self._workers.is_idle)
 
 
+# The destructor reads it, even after a refusal.
+library.Pool._state = library.INIT
 library.Pool = Pool
 library.ApplyResult.ready = lambda result: poll(result._event.is_set)
 # The default of Linux. All methods start tasks in the same way.

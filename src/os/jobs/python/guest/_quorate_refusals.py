@@ -29,6 +29,7 @@ DATABASES = "The one computer has no {}. Keep your data in a file, with csv, jso
 NATIVE = "The one computer has no {}. Use bytes, struct and ordinary files instead."
 TERMINAL = "The terminal shows only lines of text, so {} does not work here. Use print() and input() instead."
 PACKAGES = "A program can import the standard library and your own .py files, but no packages from pip."
+TIME_ZONES = "The one computer knows no time zones. Use datetime.timezone with an offset instead."
 LIBRARY = "The one computer lacks this part of the standard library."
 
 MISSING_MODULES = {

@@ -11,12 +11,14 @@ from time import monotonic
 
 from _quorate_calls import emit_bytes, from_base64, state
 from _quorate_contents import save_files
+from _quorate_descriptors import stdin
 from _quorate_disk import disk
 from _quorate_imports import inherited_sources, set_up_imports
+from _quorate_messages import Assignment, Outcome, Setup
 from _quorate_open import flush_open_files, flush_standard_streams, muted
 from _quorate_os import identity
 from _quorate_program import report_end, run_main_file
-from _quorate_workers import Assignment, Outcome, PoolAtImport, Setup
+from _quorate_workers import PoolAtImport
 
 UNGUARDED = (
     "Each worker imports your program, so it would start the pool again. "
@@ -59,14 +61,16 @@ def become_worker(setup: Setup, assignment: Assignment) -> None:
 
 
 def import_main_file(setup: Setup) -> None:
+    if setup.fork is not None:
+        stdin.rest = memoryview(setup.fork.stdin)
     with muted():
         try:
             run_main_file("__mp_main__")
         except PoolAtImport:
             # A forked worker continues from here.
-            if setup.forked_globals is None:
+            if setup.fork is None:
                 raise RuntimeError(UNGUARDED) from None
-        for name, pickled in (setup.forked_globals or {}).items():
+        for name, pickled in () if setup.fork is None else setup.fork.variables.items():
             # What the main file defines under its guard cannot be found.
             with contextlib.suppress(AttributeError):
                 setattr(sys.modules["__main__"], name, pickle.loads(pickled))
@@ -113,8 +117,8 @@ def explain_failed_start(error: BaseException, setup: Setup) -> object:
 
 def run_task() -> int:
     """Returns the exit status."""
-    setup = Setup(*pickle.loads(from_base64(state.start["task"]["shared"])))
-    assignment = Assignment(*pickle.loads(from_base64(state.start["task"]["payload"])))
+    setup: Setup = pickle.loads(from_base64(state.start["task"]["shared"]))
+    assignment: Assignment = pickle.loads(from_base64(state.start["task"]["payload"]))
     become_worker(setup, assignment)
     try:
         import_main_file(setup)

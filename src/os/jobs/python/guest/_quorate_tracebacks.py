@@ -11,7 +11,7 @@ from typing import Any
 
 from _quorate_calls import PORT, RUNTIME_FILE_NAME
 from _quorate_imports import main_directory, sources
-from _quorate_refusals import LIBRARY, PACKAGES
+from _quorate_refusals import LIBRARY, PACKAGES, TIME_ZONES
 
 STOP_FRAMES_MAX = 3
 
@@ -34,37 +34,35 @@ def format_frame_once(stack: traceback.StackSummary, frame: traceback.FrameSumma
     return texts[key]
 
 
-def shadowing_hint(module: object) -> str | None:
-    """CPython gives this hint only for a script that it has started itself."""
-    path = getattr(module, "__file__", None) if isinstance(module, ModuleType) else None
-    if path not in sources or module.__name__ not in sys.stdlib_module_names:
-        return None
-    if posixpath.dirname(path.removesuffix("/__init__.py")) != main_directory():
-        return None
-    return (
-        f"(consider renaming {path!r} since it has the same name as the standard library module named "
-        f"{module.__name__!r} and prevents importing that standard library module)"
-    )
+def shadowing_hint(name: str, error: Exception) -> str | None:
+    """CPython gives this hint only if it has started the main file itself."""
+    stem = posixpath.join(main_directory(), name)
+    path = next((each for each in (f"{stem}.py", f"{stem}/__init__.py") if each in sources), None)
+    if path is not None and name in sys.stdlib_module_names:
+        return (
+            f"(consider renaming {path!r} since it has the same name as the standard library module named "
+            f"{name!r} and prevents importing that standard library module)"
+        )
+    if path is not None and "partially initialized module" in str(error):
+        return f"(consider renaming {path!r} if it has the same name as a library you intended to import)"
+    return None
 
 
 def complete_error(error: BaseException) -> None:
     match error:
+        case SyntaxError(msg=str(text), filename=str(path)) if text.startswith("Non-UTF-8") and path not in text:
+            error.msg = text.replace(" on line ", f" in file {path} on line ")
         case SyntaxError(text=None, filename=str(path), lineno=int(line)) if path in sources:
             # After parsing, the compiler looks for the line in a real file.
             error.text = linecache.getline(path, line)
         case ModuleNotFoundError(name=str(name)) if name.partition(".")[0] not in sys.modules:
             error.add_note(LIBRARY if name.partition(".")[0] in sys.stdlib_module_names else PACKAGES)
-        case AttributeError(obj=module, name=str(name)) if hint := shadowing_hint(module):
-            error.args = (f"module {module.__name__!r} has no attribute {name!r} {hint}",)
-        case ImportError(name=str(name), name_from=str(wanted)) if hint := shadowing_hint(loaded_copy(name)):
+        case KeyError() if type(error).__name__ == "ZoneInfoNotFoundError":
+            error.args, error.__suppress_context__ = (TIME_ZONES,), True
+        case AttributeError(obj=ModuleType(__name__=name), name=str(wanted)) if hint := shadowing_hint(name, error):
+            error.args = (f"module {name!r} has no attribute {wanted!r} {hint}",)
+        case ImportError(name=str(name), name_from=str(wanted)) if hint := shadowing_hint(name, error):
             error.msg = f"cannot import name {wanted!r} from {name!r} {hint}"
-
-
-def loaded_copy(name: str) -> ModuleType:
-    """A module whose import has failed is no longer in sys.modules."""
-    module = ModuleType(name)
-    module.__file__ = posixpath.join(main_directory(), f"{name}.py")
-    return module
 
 
 def print_error(error: BaseException) -> None:

@@ -17,7 +17,8 @@ from types import SimpleNamespace
 from _quorate_calls import emit, state
 from _quorate_contents import save_files_due_by
 from _quorate_disk import forget_statuses
-from _quorate_workers import busy_pools, news, receive_news, start_tasks, tasks
+from _quorate_results import news, receive_news
+from _quorate_workers import busy_pools, start_tasks, tasks
 
 POLL_INTERVAL_SECONDS = 0.1
 START_SECONDS_MAX = 30

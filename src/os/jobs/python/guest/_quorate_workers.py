@@ -8,58 +8,23 @@ import os
 import pickle
 import sys
 from collections import deque
-from collections.abc import Callable
-from concurrent.futures.process import BrokenProcessPool
-from enum import IntEnum
+from collections.abc import Callable, Iterator
 from multiprocessing.context import BaseContext
-from typing import Any, NamedTuple, Protocol
+from typing import Any, Protocol
 
-from _quorate_calls import call, from_base64, state, to_base64
+from _quorate_calls import call, state, to_base64
 from _quorate_contents import save_files
-from _quorate_disk import disk, forget_statuses
+from _quorate_descriptors import stdin
+from _quorate_disk import disk
 from _quorate_imports import sources
+from _quorate_messages import Assignment, Fork, Setup
 from _quorate_open import flush_standard_streams
 from _quorate_os import identity
 
 WORKERS_MAX = 400
-TERMINATED = "A process in the process pool was terminated abruptly while the future was running or pending."
+LAZY_CALLS_MAX = 10_000
+"""Taken from an iterator at once."""
 NESTED = "A worker cannot start a pool of its own. Let the main program submit all the calls."
-
-
-class Outcome(IntEnum):
-    """The first byte of each message from a task. A pickle follows."""
-
-    RETURNED = 0
-    RAISED = 1
-    STARTED = 2
-    BROKEN = 3
-    """The task could not get as far as its calls."""
-
-
-class Setup(NamedTuple):
-    """What all tasks of a pool need. The pickles refer to the main file, which a task must import first."""
-
-    sources: dict[str, bytes]
-    import_names: dict[str, frozenset[str]]
-    directory: str
-    import_path: list[str]
-    argv: list[str]
-    environment: dict[str, str]
-    cores: int | None
-    parent_pid: int
-    is_executor: bool
-    initializer: bytes
-    forked_globals: dict[str, bytes] | None
-    """For the start method fork: the main file's variables."""
-
-
-class Assignment(NamedTuple):
-    name: str
-    number: int
-    is_repeat: bool
-    """This worker has already run its initializer, in an earlier task."""
-    reports_start: bool
-    calls: list[bytes]
 
 
 class PoolAtImport(BaseException):
@@ -86,8 +51,6 @@ busy_pools: dict[Workers, None] = {}
 """Those with calls that no task has yet."""
 tasks: dict[int, Task] = {}
 """Those that owe results, by number."""
-news: deque[tuple[int, bytes | int]] = deque()
-"""A callback can wait too, and must then continue with the messages that have already arrived."""
 worker_numbers = itertools.count(1)
 
 
@@ -104,7 +67,7 @@ def deal(calls: list[Call], count: int) -> list[list[Call]]:
     return hands
 
 
-def pickle_globals() -> dict[str, bytes]:
+def capture_fork() -> Fork:
     """Modules, open files and the like come from the task's own import."""
     pickles = {}
     for name, value in list(vars(sys.modules["__main__"]).items()):
@@ -113,7 +76,7 @@ def pickle_globals() -> dict[str, bytes]:
                 pickles[name] = pickle.dumps(value)
         except Exception:
             pass
-    return pickles
+    return Fork(stdin.received, pickles)
 
 
 class Workers:
@@ -133,14 +96,23 @@ class Workers:
             context.Process.__name__ if is_executor else context.Process.__name__.replace("Process", "PoolWorker")
         )
         self._initializer = pickle.dumps((initializer, initargs))
-        self._forked_globals = pickle_globals() if context.get_start_method() == "fork" else None
+        self._fork = capture_fork() if context.get_start_method() == "fork" else None
         self._idle = deque(itertools.islice(worker_numbers, self.size))
         self._used: set[int] = set()
         self._submitted: list[Call] = []
+        self._iterators: deque[Iterator[Call]] = deque()
         self._hands: deque[list[Call]] = deque()
 
     def submit(self, new_call: Call) -> None:
         self._submitted.append(new_call)
+        busy_pools[self] = None
+
+    def submit_lazily(self, calls: Iterator[Call]) -> None:
+        """The iterator can be endless."""
+        first_calls = list(itertools.islice(calls, LAZY_CALLS_MAX))
+        self._submitted += first_calls
+        if len(first_calls) == LAZY_CALLS_MAX:
+            self._iterators.append(calls)
         busy_pools[self] = None
 
     def _own_tasks(self) -> dict[int, Task]:
@@ -155,12 +127,24 @@ class Workers:
         )
 
     def _shared_text(self) -> str:
-        own_sources = {path: source for path, source in sources.items() if path != state.start["main"]["path"]}
-        place = (disk.import_names, disk.directory, sys.path, sys.argv, dict(os.environ), identity.cores, os.getpid())
-        setup = (own_sources, *place, self._is_executor, self._initializer, self._forked_globals)
+        setup = Setup(
+            sources={path: source for path, source in sources.items() if path != state.start["main"]["path"]},
+            import_names=disk.import_names,
+            directory=disk.directory,
+            import_path=sys.path,
+            argv=sys.argv,
+            environment=dict(os.environ),
+            cores=identity.cores,
+            parent_pid=os.getpid(),
+            is_executor=self._is_executor,
+            initializer=self._initializer,
+            fork=self._fork,
+        )
         return to_base64(pickle.dumps(setup))
 
     def _take_hands(self) -> list[list[Call]]:
+        while self._idle and self._iterators and not self._hands and not self._submitted:
+            self.submit_lazily(self._iterators.popleft())
         if self._idle:
             self._hands.extend(deal([each for each in self._submitted if not each.is_cancelled()], self.size))
             self._submitted = []
@@ -168,8 +152,8 @@ class Workers:
         while self._hands and len(hands) < len(self._idle):
             if hand := [each for each in self._hands.popleft() if not each.is_cancelled()]:
                 hands.append(hand)
-        if not self._hands and not self._submitted:
-            del busy_pools[self]
+        if not self._hands and not self._submitted and not self._iterators:
+            busy_pools.pop(self, None)
         return hands
 
     def start_tasks(self, reports_start: bool) -> None:
@@ -179,7 +163,7 @@ class Workers:
         payloads = []
         for task in started:
             number, pickles = task.worker_number, [each.pickled for each in task.calls]
-            assignment = (f"{self._kind}-{number}", number, number in self._used, reports_start, pickles)
+            assignment = Assignment(f"{self._kind}-{number}", number, number in self._used, reports_start, pickles)
             payloads.append(to_base64(pickle.dumps(assignment)))
             self._used.add(number)
             task.calls[0].start()
@@ -205,6 +189,7 @@ class Workers:
 
     def terminate(self) -> None:
         self._submitted = []
+        self._iterators.clear()
         self._hands.clear()
         busy_pools.pop(self, None)
         self._end_tasks(list(self._own_tasks()))
@@ -223,47 +208,3 @@ def start_tasks(reports_start: bool) -> None:
         save_files()
     for workers in list(busy_pools):
         workers.start_tasks(reports_start)
-
-
-def handle_message(number: int, task: Task, message: bytes) -> None:
-    task.is_starting = False
-    outcome = message[0]
-    if outcome == Outcome.STARTED:
-        return
-    try:
-        value = pickle.loads(message[1:])
-    except Exception as error:
-        outcome, value = max(outcome, Outcome.RAISED), error
-    if outcome == Outcome.BROKEN:
-        task.workers.fail(value)
-        return
-    finished = task.calls.popleft()
-    if not task.calls:
-        task.workers.release(number)
-    elif task.calls[0].is_cancelled():
-        task.workers.end_cancelled_tasks()
-    else:
-        task.calls[0].start()
-    finished.finish(outcome == Outcome.RETURNED, value)
-
-
-def receive_news(timeout_us: int | None) -> None:
-    """Waits for messages from the tasks, and completes their calls."""
-    if not news:
-        flush_standard_streams()
-        save_files()
-        for number, item in call("wait", timeout_us):
-            news.extend([(number, item)] if isinstance(item, int) else ((number, each) for each in unpack(item)))
-        forget_statuses()
-    while news:
-        number, item = news.popleft()
-        if (task := tasks.get(number)) is None:
-            continue
-        if isinstance(item, int):
-            task.workers.fail(BrokenProcessPool(TERMINATED))
-        else:
-            handle_message(number, task, item)
-
-
-def unpack(result: str) -> list[bytes]:
-    return pickle.loads(from_base64(result))
