@@ -12,7 +12,7 @@ interface Case {
 	readonly isUnordered?: boolean;
 }
 
-export interface ProgramResult {
+interface ProgramResult {
 	readonly stdout: string;
 	/** Without the frames of the standard library, whose paths and lines depend on the installation. */
 	readonly stderr: string;
@@ -38,10 +38,6 @@ function filesOf(name: string): ReadonlyMap<string, Uint8Array> {
 		.flatMap((entry) => (entry.isFile() ? [join(entry.parentPath, entry.name)] : []))
 		.sort();
 	return new Map(paths.map((path) => [relative(folder, path).replaceAll("\\", "/"), readFileSync(path)]));
-}
-
-export function withoutLibraryFrames(text: string): string {
-	return text.replace(libraryFramePattern, "");
 }
 
 export class RecordedProgram {
@@ -83,7 +79,7 @@ export class RecordedProgram {
 
 	/** Downloads what the program has left. */
 	resultOf({ answer, status = 0 }: Answered): ProgramResult {
-		const shown = this.#ordered(withoutLibraryFrames(`${answer}\n`)).replace(/\n$/, "");
+		const shown = this.#ordered(`${answer}\n`.replace(libraryFramePattern, "")).replace(/\n$/, "");
 		const entries = this.#list("").sort();
 		const files = entries.flatMap((path) => (path.endsWith("/") ? [] : [[path, this.#download(path)] as const]));
 		const changed = files.filter(([path, text]) => {
