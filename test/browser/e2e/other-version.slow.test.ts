@@ -11,6 +11,8 @@ describe("with a session of another echo service", () => {
 	const fixture = setUpWindow({
 		async prepare({ library }) {
 			withChangedEchoService("different", () => recordPing(join(library, "old.quorate"), { stopUs: 1_500_000 }));
+			const commands = [{ atUs: 500_000, line: "crash server-1", origin: "user" }] as const;
+			withChangedEchoService("different", () => recordPing(join(library, "failed.quorate"), { commands }));
 		},
 	});
 	const { driver } = fixture;
@@ -28,9 +30,18 @@ describe("with a session of another echo service", () => {
 		await expect.poll(() => dialog.textContent()).toMatch(/Größe\?.*Käse\?/s);
 	});
 
+	test("the overview offers to run it again, in place of the cause of a failed check", async () => {
+		await fixture.openSession("failed");
+		await driver.keyboard.press("End");
+		await driver.showPanel("Overview");
+		const note = driver.page.getByRole("status").filter({ hasText: "cannot find the cause" });
+		await note.waitFor();
+		await note.getByRole("button", { name: "Run again with this version" }).click();
+		await driver.page.getByText("This is a new session with the same lab").waitFor();
+	});
+
 	test("continuing a session saved by another version offers to run it again as a new session", async () => {
-		await driver.toLabs();
-		await driver.page.locator(".session-open").click();
+		await fixture.openSession("old");
 		await driver.chooseMenuItem("Go to", "Continue");
 		await driver.button("Run again with this version").click();
 		await driver.page.getByText("This is a new session with the same lab").waitFor();

@@ -4,9 +4,10 @@
  * penalty of 1 point a day, and an extension of 2 days for the student who is 3 days late. format-4.zip adds
  * a grace period of one day, an accepted partner, 0 points for a missing student, and anonymous marking.
  * format-5.zip is another class, with ticked criteria, of which the first gives 1.5 points. In format-6.zip, the key
- * (format 10) states the points of two criteria; the first is reworded, and a deduction is added.
+ * (format 10) states the points of two criteria; the first is reworded, and a deduction is added. format-8.zip
+ * is that class with new results.
  */
-import { readFileSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { unzipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { keepOriginalCriteria } from "../../../src/application/assignment/key-criteria.ts";
@@ -46,6 +47,14 @@ test("points in format 2 return for review if a correction before the update mad
 	correctKeyFile(key, { question: "quiz/who", answer: "1" });
 	expect(await mark()).toContain("You gave 1 point for quiz/who, but Quorate marks it as right.");
 	expect(course.columns(["points"])[0]).toBe("3");
+});
+
+test.each([2, 3, 4, 5, 6, 8])("the results in format %s give the same points without the hand-ins", async (format) => {
+	const { course, key } = openSaved(format);
+	const saved = course.columns(["points"]);
+	rmSync(course.file("in"), { recursive: true });
+	await course.mark({ key, merge: true });
+	expect(course.columns(["points"])).toEqual(saved);
 });
 
 test("a new rule upgrades marks in format 3, so that an earlier release refuses them, and keeps the other rules", async () => {
