@@ -86,7 +86,7 @@ export const causesView = z.strictObject({
 	failures: list(failureCauses, listedMax),
 	runCount: count,
 	/** Why the experiments did not finish. `withheld`: the run is a lesson's, or has hidden faults. */
-	obstacle: z.enum(["runLimit", "cancelled", "notRepeated", "tooLarge", "processes", "withheld"]).nullable(),
+	obstacle: z.enum(["runLimit", "cancelled", "notRepeated", "tooLarge", "processes", "withheld", "damaged"]).nullable(),
 });
 export type CausesView = Infer<typeof causesView>;
 

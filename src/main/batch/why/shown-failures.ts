@@ -37,7 +37,8 @@ export function shownRunOf(
 	const { plan } = session;
 	if (plan.nodes.some(runsProcess)) return "processes";
 	if (areAnswersWithheld(session)) return "withheld";
-	if (session.damage !== null || session.unknownFields.length > 0) return "notRepeated";
+	if (session.damage !== null) return "damaged";
+	if (session.unknownFields.length > 0) return "notRepeated";
 	const saved = savedRunOf(session, branch);
 	const untilUs = experimentEndUs(serviceTables, saved, atUs, session.head(branch).finished);
 	const blocks = [...session.blocks({ branch })].filter((block) => block.untilUs < untilUs);
