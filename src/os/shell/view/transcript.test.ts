@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import type { HistoryEntry } from "./model.ts";
-import { hasFailed, readTranscript, rowsMax, splitAtPrompt, type TranscriptContext } from "./transcript.ts";
+import { hasFailed, outputOf, readTranscript, rowsMax, splitAtPrompt, type TranscriptContext } from "./transcript.ts";
 
 const second = 1_000_000;
 const plan = { nodes: [{ services: [{ service: "shell", config: { lines: ["open a"] } }] }] } as unknown as Plan;
@@ -100,18 +100,10 @@ describe("a program", () => {
 		expect(transcript.recallable).toEqual(["python a.py"]);
 	});
 
-	test("in the background leaves the shell free, and prints below the lines that were typed meanwhile", () => {
-		const output = { ...running, line: "output", isResult: true, printed: "1\n" };
-		const entries = (atUs: number) => [
-			{ line: "start" },
-			{ ...output, atUs },
-			{ line: "clear", clearsScreen: true },
-			{},
-		];
-		expect(read(entries(2 * second)).isBusy).toBe(false);
-		expect(rowTexts(read(entries(2 * second)))).toEqual(["ls"]);
-		expect(rowTexts(read(entries(3.5 * second)))).toEqual(["output", "ls"]);
-		expect(rowTexts(read(entries(9 * second)))).toEqual(["ls", "output"]);
+	test("in the background shows its output, and leaves the shell free", () => {
+		const { isBusy, lines } = read([{ ...running, isResult: true, printed: "1\n" }]);
+		expect(isBusy).toBe(false);
+		expect(lines.map(outputOf)).toEqual(["1"]);
 	});
 
 	test("has failed if its status is not 0, unless the user has stopped it", () => {

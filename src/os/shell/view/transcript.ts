@@ -70,8 +70,7 @@ export function readTranscript(laptop: Laptop, context: TranscriptContext): Tran
 		const isBeyondShell = !laptop.isUnix && !entry.ok && entry.span === 0;
 		return { ...entry, phase: phaseOf(entry, wasInMemory), typedIn, isScripted: scripted.has(entry), isBeyondShell };
 	});
-	const ordered = withResultsInPlace(lines);
-	const shown = ordered.slice(ordered.findLastIndex(({ clearsScreen }) => clearsScreen === true) + 1);
+	const shown = lines.slice(lines.findLastIndex(({ clearsScreen }) => clearsScreen === true) + 1);
 	const foreground = lines.filter(({ isResult }) => isResult !== true);
 	const typed = foreground.filter(({ isScripted, line }) => !isScripted && !controlLines.includes(line));
 	const reader = foreground.find(isReadingInput);
@@ -101,19 +100,6 @@ export function splitAtPrompt({ printed = "" }: TerminalLine): { readonly output
 	const text = screenText(printed);
 	const lineEnd = text.lastIndexOf("\n");
 	return { output: text.slice(0, Math.max(0, lineEnd)), prompt: text.slice(lineEnd + 1) };
-}
-
-/** A background process keeps one entry for all its output. Whenever it prints, that moves below the lines typed since. */
-function withResultsInPlace(lines: readonly TerminalLine[]): readonly TerminalLine[] {
-	const placeOf = ({ isResult, atUs }: TerminalLine, index: number): number => {
-		if (isResult !== true) return index;
-		const latest = lines.findLastIndex((other) => other.isResult !== true && other.atUs - other.durationUs < atUs);
-		return Math.max(index, latest + 0.5);
-	};
-	return lines
-		.map((line, index) => ({ line, place: placeOf(line, index) }))
-		.sort((a, b) => a.place - b.place)
-		.map(({ line }) => line);
 }
 
 function phaseOf({ output, state }: HistoryEntry, isInMemory: boolean): TerminalLine["phase"] {

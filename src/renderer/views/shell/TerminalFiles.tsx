@@ -49,8 +49,13 @@ export function AddFileButton({ onFiles }: { readonly onFiles: OnFiles }): React
 	const dialog = useFileDialog({ label: labels.add, isSingle: false });
 	return (
 		<>
-			<button type="button" className="button quiet" title={labels.privacy} onClick={() => dialog.open(onFiles)}>
-				<Upload aria-hidden="true" /> {labels.add}
+			<button
+				type="button"
+				className="button quiet terminal-add"
+				title={labels.add}
+				onClick={() => dialog.open(onFiles)}
+			>
+				<Upload aria-hidden="true" /> <span>{labels.add}</span>
 			</button>
 			{dialog.input}
 		</>

@@ -104,11 +104,9 @@ function chooseAttachment(target: PromptTarget, onAttached: (attachmentId: strin
 }
 
 /** @returns why the terminal takes no file now; otherwise empty */
-function findFileProblem({ laptop, status, transcript, fileRefusal }: PromptTarget): string {
+function findFileProblem({ laptop, status, fileRefusal }: PromptTarget): string {
 	if (fileRefusal !== undefined) return fileRefusal;
-	if (isStopped(status)) return labels.statuses[status](laptop.name);
-	// It would take the `save` line for its input.
-	return transcript.inputPrompt === null ? "" : fileStrings.programReads;
+	return isStopped(status) ? labels.statuses[status](laptop.name) : "";
 }
 
 /** The button of a `save` line that came without a file. */

@@ -55,7 +55,6 @@ export const fileStrings = {
 	notAdded: (name: string) => `${name} was not added.`,
 	moreNotAdded: (count: number) => `${pluralise(count, "other file")} could not be added either.`,
 	tooMany: (filesMax: number) => `You can add at most ${filesMax} files at once.`,
-	programReads: "The program is waiting for your input. Let it finish, or stop it with Ctrl+C. Then add the file.",
 	notInLesson: "You cannot add your own files in a lesson. Choose “Explore with all tools” first.",
 	missingDownload: "This session does not have the contents of that file.",
 } as const;
