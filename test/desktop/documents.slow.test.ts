@@ -2,6 +2,7 @@
 
 import { copyFileSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { dropFromDisk } from "../browser/e2e/drop-from-disk.ts";
 import { EditorDriver } from "../browser/e2e/editor-driver.ts";
 import { Desk, fixturePath, notesIn } from "../hosts/documents/desk.ts";
 import { Computer } from "../support/desktop/computer.ts";
@@ -14,22 +15,13 @@ async function expectTitle(app: DesktopApp, title: string): Promise<void> {
 		.toBe(title);
 }
 
-/** Drops a file that is on disk, as the system does. */
-async function dropFile({ page }: DesktopApp, path: string): Promise<void> {
-	const session = await page.context().newCDPSession(page);
-	const data = { items: [], files: [path], dragOperationsMask: 1 };
-	for (const type of ["dragEnter", "dragOver", "drop"] as const)
-		await session.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data });
-	await session.detach();
-}
-
 test("a dropped session opens at its start, keeps its note over a restart, and gets it with Ctrl+S", async () => {
 	const computer = await Computer.forTest();
 	const path = computer.file("week.quorate");
 	await record(path, ["ping", "--until", "2s"]);
 	const first = await computer.start();
 	await first.driver.button("Open a file…").waitFor();
-	await dropFile(first, path);
+	await dropFromDisk(first.page, [path]);
 	await expectTitle(first, "week.quorate · Ping · Quorate");
 	await first.driver.button("Watch from the start").waitFor();
 	expect(await first.driver.clock.innerText()).toBe("00:00.000000");

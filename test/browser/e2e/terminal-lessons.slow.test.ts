@@ -1,11 +1,14 @@
 /** The lessons on the one computer, without "Show me": the student types every line and causes every fault. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { Student } from "./student.ts";
+import { TerminalDriver } from "./terminal-driver.ts";
 import { eventually } from "./window-driver.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
-const { driver } = setUpWindow();
+const fixture = setUpWindow();
+const { driver } = fixture;
 
 const prompt = () => driver.page.getByRole("textbox", { name: "Command, laptop" });
 const openTask = () => driver.page.locator(".is-asking .goal");
@@ -103,6 +106,21 @@ test("the first lesson begins with the terminal alone, and a click on a command 
 	// An answer appears only in the terminal, whose prompt stays in view.
 	expect(await page.locator(".notice").count()).toBe(0);
 	expect(await driver.axe()).toEqual([]);
+});
+
+test("a lesson's terminal says that it takes no files, and gives them out", async () => {
+	const terminal = new TerminalDriver(driver);
+	await driver.openLesson("Many machines, one computer");
+	await driver.button("Log in").click();
+	const refusal = terminal.message("You cannot add your own files in a lesson.");
+	await terminal.enter("save a.txt");
+	await refusal.waitFor();
+	await terminal.enter("echo milk > notes.txt");
+	await terminal.waitForLines("echo milk > notes.txt");
+	await driver.drop({ name: "a.txt", bytes: new Uint8Array(1) }, ".terminal");
+	await refusal.waitFor();
+	const saved = await fixture.lab.saveFile(() => terminal.enter("download notes.txt"));
+	expect(readFileSync(saved, "utf8")).toBe("milk\n");
 });
 
 test("a reload keeps the unfinished line of a lesson, and brings back no line that has run", async () => {
