@@ -268,7 +268,7 @@ describe("limits", () => {
 	test.each([
 		['while True: print("x" * 50000)', /\nKilled: The program has printed more than 4 MB\./],
 		['open("big", "wb").write(bytes(2_000_000))', /File too large|1,600 KB|1600KB/],
-		["x = bytearray(200_000_000)", /128 MiB/],
+		["x = bytearray(200_000_000)", /^Traceback .*"\/a\.py", line 1, .*\nKilled: .* 128 MiB/s],
 		[`# ${"x".repeat(140_000)}`, /^python: a\.py: a program has at most 128KB/],
 	])("program %# ends with a message", (program, message) => {
 		const computer = withFiles({ "a.py": program });

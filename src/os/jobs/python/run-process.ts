@@ -22,8 +22,9 @@ export const killedStatus = 137;
 
 /** The home ignores them if the process has exited by itself. */
 function lastEffects({ stop }: Extract<ProcessPause, { kind: "end" }>): readonly string[] {
-	const message = stop === null ? [] : [["stderr", toBase64(encodeUtf8(`Killed: ${stop.message}\n`))] as const];
-	return ([...message, ["exit", killedStatus]] satisfies ProcessEffect[]).map(toAsciiJson);
+	const lines = stop === null ? [] : [stop.stack.trimEnd(), `Killed: ${stop.message}`].filter((line) => line !== "");
+	const printed = lines.map((line): ProcessEffect => ["stderr", toBase64(encodeUtf8(`${line}\n`))]);
+	return [...printed, ["exit", killedStatus] satisfies ProcessEffect].map(toAsciiJson);
 }
 
 class ProcessAttempt {

@@ -40,7 +40,7 @@ export const fileCall = is.union(
 );
 export type FileCall = SchemaType<typeof fileCall>;
 
-export const systemCall = is.union(
+const systemCall = is.union(
 	fileCall,
 	/** Returns the next bytes of the standard input, and none at its end. */
 	is.tuple(is.literal("stdin")),
