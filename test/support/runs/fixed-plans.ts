@@ -96,12 +96,26 @@ function shopPlan(): Plan {
 	return tinyPlan({ nodes, story: [[100 * ms, "slow reviews 50x"], ...crashAndRestart("orders")] }, registry);
 }
 
+/** Any change to the runtime of Python processes, or to their sandbox, changes the fuel that this program uses. */
+function pythonPoolPlan(): Plan {
+	const program = [
+		"from multiprocessing import Pool",
+		'if __name__ == "__main__":',
+		"    total = sum(Pool(2).map(abs, range(9)))",
+		'    print(total, file=open("sum.txt", "w"))',
+		"    print(total)",
+	];
+	const lines = [`echo -e '${program.join("\\n")}' > sum.py`, "python sum.py"];
+	return fromLab("one-computer", { story: lines.map((line) => [1_000 * ms, `ask laptop ${JSON.stringify(line)}`]) });
+}
+
 /** Enough events to exercise the services, and few enough that all runs finish in seconds. */
 const defaultEventsMax = 2_000;
 /** Higher limits for runs whose services start slowly. */
 const eventsMaxByRun: { readonly [run: string]: number } = {
 	"files-user": 6_000,
 	jobs: 6_000,
+	"python-pool": 8_000,
 	"ten-thousand-drives": 3_500,
 	"unix-shell": 9_000,
 };
@@ -174,6 +188,7 @@ export const fixedPlans: { readonly [name: string]: () => Plan } = {
 	ping: () => fromLab("ping"),
 	process: processPlan,
 	program: programPlan,
+	"python-pool": pythonPoolPlan,
 	"primary-replicas": () =>
 		fromLab("primary-replicas", {
 			story: [

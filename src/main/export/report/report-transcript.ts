@@ -89,8 +89,8 @@ function waitText({ line: { answer, state, tookUs }, isLost }: Entry): string {
 	return tookUs === undefined ? "" : formatAccountDuration(tookUs);
 }
 
-function terminalCell({ line, printed = null, answer: finalAnswer, ok, state, isResult }: Line): string {
-	const answer = finalAnswer ?? printed;
+function terminalCell({ line, printed, answer: finalAnswer, ok, state, isResult }: Line): string {
+	const answer = finalAnswer ?? printed ?? null;
 	const hasFailed = state === undefined ? !ok : state === "ioError";
 	const typed = isResult ? [] : [htmlElement("b", `$ ${linesHtml(line)}`)];
 	const output =
