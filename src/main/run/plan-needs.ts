@@ -2,19 +2,23 @@
 import type { Capability } from "../../application/contract/capabilities.ts";
 import { programNeeds } from "../../application/contract/material-needs.ts";
 import { registry } from "../../os/registry.ts";
-import { unixLaptopsOf } from "../../os/shell/view/model.ts";
-import { scriptOf } from "../../os/shell/view/transcript.ts";
-import { runsPython } from "../../os/shell/view/unix-lines.ts";
 import { askedText } from "../../shared/command/command-grammar.ts";
+import { isOneComputer } from "../../shared/plan/node-noun.ts";
 import { findProgramEntry, type Plan, type ScheduledCommand } from "../../shared/plan/plan.ts";
 import { runsProcess, serviceNamesOf } from "../../shared/projection/program-nodes.ts";
+import { runsPython } from "../../shared/text/unix-tokens.ts";
+import { instancesOf } from "../../shared/view/plan-nodes.ts";
+import { readNames } from "../../shared/view/values.ts";
 
 /** Judged by the lines alone, so one that the shell has refused counts too. */
 function typesPython(plan: Plan, commands: readonly ScheduledCommand[]): boolean {
-	const laptops = unixLaptopsOf(plan);
-	if (laptops.length === 0) return false;
+	if (!isOneComputer(plan)) return false;
+	const scripted = instancesOf(plan, "shell").flatMap(({ config }) => [
+		...readNames(config, "lines"),
+		...readNames(config, "routine"),
+	]);
 	const asked = [...plan.story, ...commands].flatMap(({ line }) => askedText(line) ?? []);
-	return [...asked, ...laptops.flatMap((laptop) => scriptOf(plan, laptop))].some(runsPython);
+	return [...asked, ...scripted].some(runsPython);
 }
 
 /** @param commands those that a run has got besides its scenario */

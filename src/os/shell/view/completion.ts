@@ -1,6 +1,6 @@
 /** Tab completion for a laptop's terminal. It knows the files from the lines that have worked. Pure. */
 
-import { isOperator, quote, tokenPattern, tokensOf, unquote } from "./line-words.ts";
+import { isOperator, quote, tokenPattern, tokensOf, unquote } from "../../../shared/text/unix-tokens.ts";
 import type { ShellCommand } from "./model.ts";
 import { rootDirectory, type TerminalLine } from "./transcript.ts";
 

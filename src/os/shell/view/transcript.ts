@@ -108,19 +108,14 @@ function phaseOf({ output, state }: HistoryEntry, isInMemory: boolean): Terminal
 	return state === "queued" ? "queued" : "running";
 }
 
-/** The lines that a laptop's shell types by itself. */
-export function scriptOf(plan: Plan, laptop: number): readonly string[] {
-	const config = instancesOf(plan, "shell").find(({ node }) => node === laptop)?.config;
-	return [...readNames(config, "lines"), ...readNames(config, "routine")];
-}
-
 /** The facts do not say who typed a line. It is the script's if the script has it and no `ask` began it. */
 function findScripted(
 	laptop: number,
 	entries: readonly HistoryEntry[],
 	{ plan, runningSinceUs, askTimesUs }: TranscriptContext,
 ): ReadonlySet<HistoryEntry> {
-	const script = new Set(scriptOf(plan, laptop));
+	const config = instancesOf(plan, "shell").find(({ node }) => node === laptop)?.config;
+	const script = new Set([...readNames(config, "lines"), ...readNames(config, "routine")]);
 	const scripted = new Set<HistoryEntry>();
 	let nextAsk = 0;
 	for (const entry of entries.filter(({ isResult }) => isResult !== true)) {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { Choices } from "../../../engine/faults/choices.ts";
+import { isOperator, runsPython, tokensOf, unquote } from "../../../shared/text/unix-tokens.ts";
 import { ShellError } from "../unix/shell-error.ts";
 import { type ParsedLine, parseUnixLine } from "../unix/syntax.ts";
-import { isOperator, tokensOf, unquote } from "./line-words.ts";
-import { needsFile, planSubmission, runsPython, saveLine } from "./unix-lines.ts";
+import { needsFile, planSubmission, saveLine } from "./unix-lines.ts";
 
 const seed = 1;
 const pieces = [..."ab1 \t'\"\\|>&;<$`#*?[]{},.()~-=!é😀“«–\u00a0\u200b", "..", "--help"];

@@ -1,14 +1,5 @@
-/** The lines of the Unix shell that need something of the window: a file, a dialog, or Python. Pure. */
-import { isOperator, quote, tokensOf, unquote } from "./line-words.ts";
-
-/** A command with a slash names a program's file. The shell turns a leading `~` into a slash. */
-const isPythonCommand = (word: string): boolean => ["python", "python3", "~"].includes(word) || word.includes("/");
-
-/** Also true of a line that the shell would refuse for a mistake. */
-export function runsPython(line: string): boolean {
-	const tokens = tokensOf(line);
-	return tokens.some((token, index) => (index === 0 || tokens[index - 1] === "|") && isPythonCommand(unquote(token)));
-}
+/** The lines of the Unix shell that need something of the window: a file or a dialog. Pure. */
+import { isOperator, quote, runsPython, tokensOf, unquote } from "../../../shared/text/unix-tokens.ts";
 
 /** Whether the line is `save FILE`. For any other use of `save`, the shell explains the mistake without a file. */
 export function needsFile(line: string): boolean {

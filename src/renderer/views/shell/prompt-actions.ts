@@ -1,14 +1,9 @@
 /** What Enter, the control keys and added files do in a terminal. Text that was not sent stays at the prompt. */
 import { endOfInputLine, interruptLine } from "../../../os/shell/fact-names.ts";
 import { lineCharsMax } from "../../../os/shell/view/transcript.ts";
-import {
-	isDownloadLine,
-	planSubmission,
-	runsPython,
-	type Submission,
-	saveLine,
-} from "../../../os/shell/view/unix-lines.ts";
+import { isDownloadLine, planSubmission, type Submission, saveLine } from "../../../os/shell/view/unix-lines.ts";
 import { askLine } from "../../../shared/command/command-grammar.ts";
+import { runsPython } from "../../../shared/text/unix-tokens.ts";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 import { shownUs } from "../../features/run/state/run-state.ts";
 import type { TerminalInput } from "../../features/run/state/terminal-controller.ts";

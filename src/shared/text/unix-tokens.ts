@@ -28,3 +28,12 @@ export function quote(word: string, { isWhole }: { readonly isWhole: boolean }):
 	const text = mark === '"' ? word.replace(/["$`\\]/g, "\\$&") : word;
 	return `${mark}${text}${isWhole ? mark : ""}`;
 }
+
+/** A command with a slash names a program's file. The shell turns a leading `~` into a slash. */
+const isPythonCommand = (word: string): boolean => ["python", "python3", "~"].includes(word) || word.includes("/");
+
+/** Also true of a line that the shell would refuse for a mistake. */
+export function runsPython(line: string): boolean {
+	const tokens = tokensOf(line);
+	return tokens.some((token, index) => (index === 0 || tokens[index - 1] === "|") && isPythonCommand(unquote(token)));
+}
