@@ -4,7 +4,7 @@
  */
 import type { ProcessSandbox, ProcessStep } from "../../../core/sandbox/process-api.ts";
 import type { ProcessEngine } from "../../../core/sandbox/sandbox-engine.ts";
-import { assert, QuorateError } from "../../../shared/errors.ts";
+import { assert, QuorateError, required } from "../../../shared/errors.ts";
 import { type MemoryBudget, type MemorySlot, sandboxFullError, unlimitedMemories } from "../memory-budget.ts";
 import { type ReadFile, readImage } from "../python/python-engine.ts";
 import type { PythonImage } from "../python/python-process.ts";
@@ -18,6 +18,7 @@ export const processImageName = "python-process.image";
 export const readProcessImage = (readFile: ReadFile): PythonImage => readImage(readFile, processImageName);
 
 const instancesMax = 32;
+const sharedTurnSteps = 3;
 /** The computer's memory is checked whenever the heaps have grown by this much. */
 const uncheckedGrowthBytesMax = 32 * 1_048_576;
 /** A process that takes turns needs about this much, besides its heap. */
@@ -29,6 +30,13 @@ export interface ProcessEngineOptions {
 	/** The most real memory that Quorate may use. */
 	readonly residentBytesMax?: number;
 }
+
+interface RunningProcess {
+	readonly process: SlicedProcess;
+	readonly shared: SharedInstance;
+}
+
+const needsNoInput = ({ pause }: ProcessStep): boolean => pause.kind === "slice" || pause.kind === "sleep";
 
 function computerMemoryBytes(): number {
 	const totalBytes = process.getBuiltinModule("node:os").totalmem();
@@ -57,29 +65,43 @@ export class PythonProcessEngine implements ProcessEngine {
 	}
 
 	open(): ProcessSandbox {
-		let running: { readonly process: SlicedProcess; readonly shared: SharedInstance } | null = null;
+		let running: RunningProcess | null = null;
+		/** Computed, but not yet asked for. */
+		let ahead: ProcessStep[] = [];
 		let isClosed = false;
 		const close = (): void => {
 			running?.process.close();
 			if (running !== null) this.#replaceIfGrown(running.shared);
 			running = null;
+			ahead = [];
 			isClosed = true;
 		};
 		const step = (input: string | null): ProcessStep => {
 			assert(!isClosed, "a process that has ended takes no steps");
-			if (running === null) {
-				assert(input !== null, "the first input of a process is its start");
-				this.#noteGrowth(processBytes);
-				const shared = this.#chooseInstance();
-				running = { shared, process: new SlicedProcess({ image: this.#image, realm: this.#realm, shared }, input) };
-			}
-			const { heapEnd } = running.process;
-			const result = running.process.step(input);
-			this.#noteGrowth(running.process.heapEnd - heapEnd);
+			running ??= this.#start(required(input, "the start of a process"));
+			if (ahead.length === 0) ahead = this.#takeTurn(running, input);
+			else assert(input === null, "a process gets an input only after a read");
+			const result = ahead.shift() as ProcessStep;
 			if (result.pause.kind === "end") close();
 			return result;
 		};
 		return { step, close };
+	}
+
+	#start(input: string): RunningProcess {
+		this.#noteGrowth(processBytes);
+		const shared = this.#chooseInstance();
+		return { shared, process: new SlicedProcess({ image: this.#image, realm: this.#realm, shared }, input) };
+	}
+
+	/** Changing places costs as much as a slice, so a process that shares its instance computes a few steps ahead. */
+	#takeTurn({ process, shared }: RunningProcess, input: string | null): ProcessStep[] {
+		const { heapEnd } = process;
+		const steps = [process.step(input)];
+		while (shared.tenantCount > 1 && steps.length < sharedTurnSteps && needsNoInput(steps.at(-1) as ProcessStep))
+			steps.push(process.step(null));
+		this.#noteGrowth(process.heapEnd - heapEnd);
+		return steps;
 	}
 
 	/** @throws QuorateError `sandbox-full` if the thread has no instance and cannot get one */

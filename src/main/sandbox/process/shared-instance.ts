@@ -23,7 +23,7 @@ export interface Tenant extends PythonSystem {
 interface SavedState {
 	/** The addresses of the image's changed pages. */
 	readonly pages: readonly number[];
-	/** Those pages, and then the heap beyond the image. */
+	/** Those pages, and then the heap beyond the image. The next state reuses the buffer behind it. */
 	readonly bytes: Buffer;
 	readonly counters: readonly number[];
 }
@@ -31,10 +31,16 @@ interface SavedState {
 const pageBytes = 4_096;
 const usualGrowthBytes = 16 * 1_048_576;
 
+/** Writing to new memory costs more than the copy itself. Room that is never written costs nothing. */
+function reuseBuffer(previous: Buffer | undefined, byteCount: number): Buffer {
+	const fits = previous !== undefined && previous.buffer.byteLength >= byteCount;
+	return Buffer.from(fits ? previous.buffer : Buffer.allocUnsafeSlow(2 * byteCount).buffer, 0, byteCount);
+}
+
 export class SharedInstance {
 	readonly instance: PythonInstance;
 	readonly #image: Buffer;
-	/** The state is null for the resident, and before a tenant's first turn. */
+	/** The state is null until a tenant has been replaced, and out of date for the resident. */
 	readonly #tenants = new Map<Tenant, SavedState | null>();
 	#resident: Tenant | null = null;
 	/** The memory may differ from the image below this address. */
@@ -76,7 +82,7 @@ export class SharedInstance {
 		const saved = this.#tenants.get(tenant) ?? null;
 		if (saved === null) this.instance.stackPointer.set(this.#image.length);
 		else this.#restore(saved);
-		this.#tenants.set(tenant, null);
+		this.#tenants.set(tenant, saved);
 		this.#resident = tenant;
 		this.#staleEnd = this.#image.length;
 		this.instance.system = tenant;
@@ -95,13 +101,14 @@ export class SharedInstance {
 	}
 
 	/** Leaves the unchanged image in the memory. */
-	#save({ heapEnd }: Tenant): SavedState {
+	#save(tenant: Tenant): SavedState {
+		const { heapEnd } = tenant;
 		const image = this.#image;
 		const memory = this.instance.memory.at(0, heapEnd);
 		const pages: number[] = [];
 		for (let start = 0; start < image.length; start += pageBytes)
 			if (memory.compare(image, start, start + pageBytes, start, start + pageBytes) !== 0) pages.push(start);
-		const bytes = Buffer.allocUnsafeSlow(pages.length * pageBytes + heapEnd - image.length);
+		const bytes = reuseBuffer(this.#tenants.get(tenant)?.bytes, pages.length * pageBytes + heapEnd - image.length);
 		for (const [index, start] of pages.entries()) {
 			memory.copy(bytes, index * pageBytes, start, start + pageBytes);
 			image.copy(memory, start, start, start + pageBytes);

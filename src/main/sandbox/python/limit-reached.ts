@@ -1,3 +1,4 @@
+/** How the imports of the Python interpreter stop a program. */
 import type { SandboxStop } from "../../../core/sandbox/sandbox-api.ts";
 
 export type Limit = Exclude<SandboxStop["reason"], "work" | "exception">;
