@@ -2,12 +2,14 @@
  * Evaluates the invariants of a run's services: decodes published facts and feeds them to each invariant's fold (its
  * incremental evaluator). A read-only log observer on the kernel's thread.
  */
+
 import { type AnomalyExcerpt, excerptOf } from "../shared/check/anomaly-excerpt.ts";
 import type { CallHistory } from "../shared/check/call-history.ts";
 import { type CitedRequest, toCitedRequests } from "../shared/check/violation.ts";
 import { decode } from "../shared/codec.ts";
 import { bodyOf, kindId, offsetOf, readUs, recordAtWord, recordNodeWord } from "../shared/events/event-record.ts";
 import type { Finding } from "../shared/events/recorded-texts.ts";
+import { MissingAttachmentError } from "../shared/plan/attachments.ts";
 import type { Plan } from "../shared/plan/plan.ts";
 import { formatDurationUs } from "../shared/units.ts";
 import { ClusterTracker, nodeEventKindIds } from "./cluster-tracker.ts";
@@ -49,7 +51,7 @@ export function collectInvariants(plan: Plan, registry: ServiceRegistry): readon
 
 interface InvariantState {
 	readonly invariant: Invariant;
-	readonly fold: InvariantFold;
+	fold: InvariantFold;
 	violation: Violation | null;
 	/** The fold's `end` has been evaluated. Reset by any later fact. */
 	isConcluded: boolean;
@@ -115,6 +117,20 @@ function recordResult(state: InvariantState, description: string | null, event: 
 	state.violation = { ...event, description, ...requestsOf(state.fold), ...(history !== null && { history }) };
 }
 
+const missingFileReason = "a file that was added to the run is missing";
+
+/** A damaged session is read without its attachments. An invariant that needs one can decide nothing from then on. */
+function applyFact(state: InvariantState, fact: Fact, index: number): string | null {
+	try {
+		return state.fold.onFact(fact);
+	} catch (error) {
+		if (!(error instanceof MissingAttachmentError)) throw error;
+		state.fold = { onFact: () => null, undecided: () => missingFileReason };
+		state.reasons.push({ fromEvent: index, reason: missingFileReason });
+		return null;
+	}
+}
+
 const factKindId = kindId("factStated");
 const nameOffset = offsetOf("factStated", "name");
 
@@ -157,7 +173,7 @@ export class InvariantMonitor implements EventObserver {
 			atUs: readUs(words, start + recordAtWord),
 		};
 		for (const state of subscribers) {
-			recordResult(state, state.fold.onFact(fact), { eventIndex: index, atUs: fact.atUs });
+			recordResult(state, applyFact(state, fact, index), { eventIndex: index, atUs: fact.atUs });
 			recordUndecidedReason(state, index);
 		}
 	}

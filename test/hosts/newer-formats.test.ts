@@ -83,7 +83,7 @@ function readNewerProgressFile(folder: TempFolder): void {
 }
 
 test.each<[file: string, name: string, versionMax: number, read: (folder: TempFolder) => unknown]>([
-	["session", "session format", 5, (folder) => openSession(editedSession(folder, setNewerVersion))],
+	["session", "session format", 6, (folder) => openSession(editedSession(folder, setNewerVersion))],
 	[
 		"event log",
 		"event format",
@@ -108,7 +108,7 @@ test.each<[file: string, name: string, versionMax: number, read: (folder: TempFo
 	["key", "key format", 13, () => readKey('{"format":"quorate-key","version":99}', "a")],
 	["course", "course format", 5, () => readCourse('{"format":"quorate-course","version":99}', "a")],
 	["hand-in", "hand-in format", 6, openNewerHandIn],
-	["hand-in's session", "session format", 5, (folder) => throwFlag(editedSession(folder, setNewerVersion))],
+	["hand-in's session", "session format", 6, (folder) => throwFlag(editedSession(folder, setNewerVersion))],
 	// The first database held marks format 2.
 	["marks database", "marks format", 6, (folder) => readNewerDatabase(new TeacherStore(folder.file("marks.db")), 98)],
 	["draft", "draft format", 1, readNewerDraft],

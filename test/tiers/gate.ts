@@ -60,6 +60,8 @@ const formats = [
 	"test/browser/one-file/platform.slow.test.ts",
 	"test/browser/one-file/released-storage.slow.test.ts",
 	"test/browser/one-file/service.slow.test.ts",
+	"test/hosts/attachments.slow.test.ts",
+	"test/hosts/cli/attachments.slow.test.ts",
 	"test/hosts/cli/file-types.slow.test.ts",
 	"test/hosts/cli/session.slow.test.ts",
 	"test/hosts/cli/sweep-more-seeds.slow.test.ts",

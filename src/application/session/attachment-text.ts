@@ -8,11 +8,16 @@ export const attachmentNamesMax = 1_000;
 export const attachmentNameCharsMax = 200;
 export const attachmentNames = list(text(attachmentNameCharsMax), attachmentNamesMax);
 
+/** `quorate info` lists them all. */
+const namesShownMax = 20;
+
 /** @param subject such as "The replay"; @returns a sentence, or null without names */
 export function describeAttachments(subject: string, names: readonly string[]): string | null {
 	if (names.length === 0) return null;
 	const [noun, pronoun] = names.length === 1 ? ["file", "it"] : ["files", "them"];
-	return `${subject} contains your ${noun} ${joinWithAnd(names)}, even if you have removed ${pronoun} in the terminal.`;
+	const others = names.length > namesShownMax ? [`${names.length - namesShownMax} more`] : [];
+	const listed = joinWithAnd([...names.slice(0, namesShownMax), ...others]);
+	return `${subject} contains your ${noun} ${listed}, even if you have removed ${pronoun} in the terminal.`;
 }
 
 /** Whether an export has the run's attachments, or the messages with their blocks. */

@@ -6,10 +6,12 @@ import { formatLab } from "../../shared/design/task.ts";
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { asMap, type PlainMap } from "../../shared/encoding/plain-value.ts";
 import { unlessInvalid } from "../../shared/errors.ts";
+import { mapLabAttachments } from "../../shared/lab/attachment-files.ts";
 import { describeLab, type LabOverrides } from "../../shared/lab/compile.ts";
 import { readLabSource } from "../../shared/lab/lab-source.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { attachedSourceCharsMax, withoutFiles } from "../../shared/program/attached-files.ts";
+import { toReference } from "../../shared/program/module-references.ts";
 import type { ServiceTables } from "../context.ts";
 import { compileLabText, recoverOverrides } from "../run/recover-overrides.ts";
 import { configWithDefaults } from "../services/unsafe-settings.ts";
@@ -100,7 +102,8 @@ function withFixVariant(
 	);
 	const services = [...(Array.isArray(base.services) ? base.services : []), ...added];
 	const variant = { ...base, id, title: title.slice(0, titleCharsMax), services };
-	const files = labText.slice(withoutFiles(labText).length);
+	// The text goes to a window, and the run that tries it takes the attachments from the original.
+	const files = mapLabAttachments(labText, toReference).slice(withoutFiles(labText).length);
 	return { variant: id, labText: formatLab({ ...data, variants: [...variants, variant] }) + files };
 }
 

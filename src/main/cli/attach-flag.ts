@@ -3,11 +3,11 @@ import { basename } from "node:path";
 import type { LabText } from "../../engine/run/lab-text.ts";
 import { attachmentIdOf } from "../../shared/command/attachment-clause.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { listAttachmentFiles, toAttachmentText } from "../../shared/lab/attachment-files.ts";
 import { ScenarioAttachments } from "../../shared/lab/scenario-attachments.ts";
 import { attachmentBytesMax, requireAttachmentSize, requireWithinLimits } from "../../shared/plan/attachments.ts";
 import type { Plan, ScheduledCommand } from "../../shared/plan/plan.ts";
 import { attachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
-import { listAttachmentFiles, toAttachmentText } from "../../shared/program/attachment-files.ts";
 import { attachmentPathOf } from "../../shared/program/source-path.ts";
 import { sha256Hex } from "../files/hash.ts";
 import { joinLocalWords } from "../files/local-shell.ts";
@@ -16,16 +16,17 @@ import { readBytes } from "../files/text-file.ts";
 import { collect } from "./run-flags.ts";
 
 export interface AttachFlag {
-	readonly attach?: readonly string[];
+	readonly attach: readonly string[];
 }
 
 export const attachOption = [
 	"--attach <file>",
 	'a file of yours for a line such as "save FILE" in the Unix shell; can be repeated',
 	collect,
+	[] as readonly string[],
 ] as const;
 
-export const attachArguments = ({ attach = [] }: AttachFlag): readonly string[] =>
+export const attachArguments = ({ attach }: AttachFlag): readonly string[] =>
 	attach.flatMap((path) => ["--attach", path]);
 
 function readAttachment(path: string): Uint8Array {
@@ -41,7 +42,7 @@ function readAttachment(path: string): Uint8Array {
 }
 
 /** The files as a lab carries them. @throws QuorateError `usage` */
-export function readAttachFlag({ attach = [] }: AttachFlag): SourceFiles {
+export function readAttachFlag({ attach }: AttachFlag): SourceFiles {
 	const files = new Map<string, string>();
 	const givenPaths = new Map<string, string>();
 	const attachments = new Map<string, Uint8Array>();

@@ -24,10 +24,11 @@ import {
 	type TakenPictures,
 } from "../../application/lesson/pictures/pictures.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { attachmentFilesOf } from "../../shared/lab/attachment-files.ts";
 import { findProgramEntries } from "../../shared/lab/program-references.ts";
 import { attachFiles, detachFiles } from "../../shared/program/attached-files.ts";
 import { programLanguages } from "../../shared/program/language.ts";
-import { diskPathOf, isAttachmentPath, isPackedPath, isWasmPath } from "../../shared/program/source-path.ts";
+import { diskPathOf, isPackedPath, isWasmPath } from "../../shared/program/source-path.ts";
 import { normaliseText } from "../../shared/text/typed-text.ts";
 import { listEntries } from "../catalog/catalog-folders.ts";
 import { lstatIfExists } from "../files/stat.ts";
@@ -53,7 +54,7 @@ function checkLab(text: string, fileName: string): string {
 				advice: "Use a JavaScript, TypeScript or Python program, or hand the lab out as a folder.",
 			},
 		);
-	const attachment = [...detachFiles(text).files.keys()].find(isAttachmentPath);
+	const [attachment] = attachmentFilesOf(text).keys();
 	if (attachment !== undefined)
 		throw new QuorateError(
 			"lab-invalid",

@@ -7,6 +7,7 @@ import { readdirSync, realpathSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { basename, dirname, join, posix, relative, sep } from "node:path";
 import { QuorateError } from "../../shared/errors.ts";
+import { toAttachmentText } from "../../shared/lab/attachment-files.ts";
 import { findAttachmentPaths } from "../../shared/lab/attachment-references.ts";
 import type { ProblemContent } from "../../shared/lab/problem-cause.ts";
 import { findProgramEntries, parseProgramReference, unusableProgram } from "../../shared/lab/program-references.ts";
@@ -17,7 +18,6 @@ import {
 	requireAttachmentSize,
 } from "../../shared/plan/attachments.ts";
 import { attachFiles, type SourceFiles } from "../../shared/program/attached-files.ts";
-import { toAttachmentText } from "../../shared/program/attachment-files.ts";
 import {
 	bundleProgram,
 	findExceededLimit,

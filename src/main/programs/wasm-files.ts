@@ -3,7 +3,7 @@
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { LRUCache } from "lru-cache";
-import { unpackAttachment } from "../../shared/program/attachment-files.ts";
+import { unpackAttachment } from "../../shared/lab/attachment-files.ts";
 import {
 	adviseOnProgram,
 	goBuildCommand,

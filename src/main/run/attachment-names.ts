@@ -5,8 +5,8 @@ import { attachmentSessionFormatVersion } from "../../application/session/sessio
 import { attachmentIdOf } from "../../shared/command/attachment-clause.ts";
 import { findAskedFile } from "../../shared/command/written-line.ts";
 import { oneLine } from "../../shared/events/preview.ts";
+import { listAttachmentFiles } from "../../shared/lab/attachment-files.ts";
 import { detachFiles } from "../../shared/program/attached-files.ts";
-import { listAttachmentFiles } from "../../shared/program/attachment-files.ts";
 import { openSession, type Session } from "../session-store/reader.ts";
 
 /** Of all branches of the session's run, each name once. */

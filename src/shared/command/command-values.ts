@@ -31,12 +31,14 @@ export function promptValues(kind: CommandKind, prompt: string): string {
 export const withLabFileWord = (values: string): string => values.replace(/^\S+/, labFileWordOf);
 
 export type SplitValues =
-	| { readonly kind: "text"; readonly text: string }
+	/** `rest` follows the quoted text, such as the clause that names an attachment. */
+	| { readonly kind: "text"; readonly text: string; readonly rest: string }
 	| { readonly kind: "quantity"; readonly leadingWords: readonly string[]; readonly value: string };
 
 /** @param values as a descriptor's grammar formats them, and not empty */
 export function splitValues(values: string): SplitValues {
-	if (values.startsWith('"')) return { kind: "text", text: JSON.parse(values) };
+	const quoted = /^"(?:[^"\\]|\\.)*"/.exec(values)?.[0];
+	if (quoted !== undefined) return { kind: "text", text: JSON.parse(quoted), rest: values.slice(quoted.length) };
 	const words = values.split(" ");
 	return { kind: "quantity", leadingWords: words.slice(0, -1), value: words.at(-1) as string };
 }

@@ -10,11 +10,11 @@ import { type Attachments, requireAttachment } from "../plan/attachments.ts";
 import { runsUnixShell } from "../plan/node-noun.ts";
 import type { Plan, ScheduledCommand } from "../plan/plan.ts";
 import type { SourceFiles } from "../program/attached-files.ts";
-import { listAttachmentFiles, toAttachmentText, unpackAttachment } from "../program/attachment-files.ts";
 import { isReference } from "../program/module-references.ts";
 import type { PackedModule } from "../program/program.ts";
 import { attachmentFolder, attachmentPathOf, freeName, portableName } from "../program/source-path.ts";
 import { GrammarError } from "../text/scanner.ts";
+import { listAttachmentFiles, toAttachmentText, unpackAttachment } from "./attachment-files.ts";
 
 type AskRule = Rule & { readonly template: { readonly kind: "ask" } };
 

@@ -6,7 +6,6 @@
 
 import { QuorateError } from "../errors.ts";
 import { describeNewerFormat, updateAdvice } from "../newer-format.ts";
-import { attachmentCountMax, attachmentsBytesMax } from "../plan/attachments.ts";
 import {
 	firstSandboxVersion,
 	latestSandboxVersion,
@@ -16,6 +15,7 @@ import {
 	scriptSandboxVersion,
 } from "./sandbox-version.ts";
 import {
+	attachmentLimits,
 	isAttachmentPath,
 	isLabFilePath,
 	isPackedPath,
@@ -38,7 +38,7 @@ export const isSameFiles = (a: SourceFiles, b: SourceFiles): boolean =>
 export const attachedSourceCharsMax = 2_500_000;
 /** For the modules and the attachments of a lab. Each attachment has a hash, and may be padded. */
 export const packedCharsMax =
-	programLimits.wasmChars + Math.ceil((attachmentsBytesMax * 4) / 3) + 70 * attachmentCountMax;
+	programLimits.wasmChars + Math.ceil((attachmentLimits.bytes * 4) / 3) + 70 * attachmentLimits.files;
 const attachedLabCharsMax = attachedSourceCharsMax + packedCharsMax;
 
 /** The characters of the source files, and those of the WebAssembly modules. */

@@ -45,6 +45,8 @@ const sampleSets = [
 	{ savedBy: "the first build with spares", folderName: "format-5" },
 	// `one-computer` has typed lines of the Unix shell, and a user's commands in its second branch.
 	{ savedBy: "release aac4432bb", folderName: "aac4432bb" },
+	// Its lab carries one attachment, and a command of its second branch brings another.
+	{ savedBy: "the first build with attachments", folderName: "format-6" },
 ];
 
 describe.each(sampleSets)("a session of $savedBy", ({ folderName, journalSuffix = "-journal" }) => {

@@ -44,7 +44,7 @@ export function valueFieldOf(template: CommandTemplate, plan: Plan): ValueField 
 			isText: true,
 			input: split.text,
 			suggestions: [],
-			toValues: (text) => JSON.stringify(text),
+			toValues: (text) => JSON.stringify(text) + split.rest,
 		};
 	const { leadingWords: words, value } = split;
 	const display = words.at(-1)?.endsWith("Ratio") ? asPercentage : (text: string): string => text;

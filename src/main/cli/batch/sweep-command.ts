@@ -132,7 +132,13 @@ function readSweep(labName: string, flags: SweepFlags): Sweep {
 		identity: identityWith(spec.seeds),
 		...(parsePartFlags(flags) ?? wholeBatch),
 		total: runCount(layout.grid),
-		details: { labName, library: flags.library ?? null, ...(flags.attach && { attach: flags.attach }), spec, layout },
+		details: {
+			labName,
+			library: flags.library ?? null,
+			...(flags.attach.length > 0 && { attach: flags.attach }),
+			spec,
+			layout,
+		},
 	};
 	return { setup, workLimits, header, identityWith };
 }
@@ -251,7 +257,7 @@ function execute(
 }
 
 const hasSweepOptions = (flags: SweepFlags): boolean =>
-	flags.set.length + flags.at.length + (flags.attach?.length ?? 0) + flags.measure.length > 0 ||
+	flags.set.length + flags.at.length + flags.attach.length + flags.measure.length > 0 ||
 	(flags.variant ?? flags.seed ?? flags.seeds ?? flags.until ?? flags.exploreRaces) !== undefined;
 
 function summariseSweep(labName: string | undefined, flags: SweepFlags, terminal: Terminal): ExitCode {

@@ -2,14 +2,14 @@
  * `run --downloads`: writes the files that a run downloads. Their names come from labs, which may be a stranger's, so a
  * name never selects another folder, and no write follows a link.
  */
-import { lstatSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { QuorateError } from "../../../shared/errors.ts";
 import { freeName, portableName } from "../../../shared/program/source-path.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
 import { makeFolderSync } from "../../files/durable-folder.ts";
 import { translateFileSystemError } from "../../files/file-errors.ts";
-import { statIfExists } from "../../files/stat.ts";
+import { lstatIfExists, statIfExists } from "../../files/stat.ts";
 import { recognisePath } from "../../files/text-file.ts";
 import { sidecarSuffixes } from "../../session-store/sidecar-files.ts";
 import type { Download } from "../../simulation/cluster-protocol.ts";
@@ -30,7 +30,7 @@ function write(path: string, content: Uint8Array, canReplace: boolean): void {
 			kept,
 			advice: "Use another folder for --downloads.",
 		});
-	const existing = lstatSync(path, { throwIfNoEntry: false });
+	const existing = lstatIfExists(path);
 	if (existing?.isDirectory() === true)
 		throw new QuorateError("usage", `The download cannot be saved as ${path}, which is a folder`, { kept });
 	if (existing !== undefined && !canReplace)

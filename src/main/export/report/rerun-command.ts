@@ -7,11 +7,12 @@ import { compileLabText, recoverOverrides, withAttachmentNames } from "../../../
 import { serviceTables } from "../../../os/registry.ts";
 import { canonicalJson } from "../../../shared/encoding/canonical-json.ts";
 import { nullOnError } from "../../../shared/errors.ts";
+import { attachmentFilesOf } from "../../../shared/lab/attachment-files.ts";
 import { isSameExceptPresentation } from "../../../shared/lab/presentation-text.ts";
 import { toStoredPlan } from "../../../shared/plan/plan.ts";
 import { runIdentity } from "../../../shared/plan/run-identity.ts";
-import { attachFiles, detachFiles } from "../../../shared/program/attached-files.ts";
-import { attachmentNameOf, isAttachmentPath } from "../../../shared/program/source-path.ts";
+import { attachFiles } from "../../../shared/program/attached-files.ts";
+import { attachmentNameOf } from "../../../shared/program/source-path.ts";
 import { joinShellWords } from "../../../shared/text/shell-words.ts";
 import { labIds, readLab } from "../../catalog/lab-catalog.ts";
 import { runArguments } from "../../run/run-arguments.ts";
@@ -24,7 +25,7 @@ export function rerunCommand(source: ExportSource, branch: number): string | nul
 	// The lab does not compile if the file is forged, or from another Quorate version.
 	return nullOnError(() => {
 		// `--attach` has added these files to the built-in lab.
-		const attached = new Map([...detachFiles(labText).files].filter(([path]) => isAttachmentPath(path)));
+		const attached = attachmentFilesOf(labText);
 		if (!labIds().includes(plan.labId)) return null;
 		const installedText = attachFiles(readLab(plan.labId).text, attached);
 		if (!isSameExceptPresentation(installedText, labText)) return null;

@@ -10,6 +10,7 @@ import {
 	type Attachments,
 	attachmentCountMax,
 	attachmentsBytesMax,
+	noAttachments,
 	requireAttachmentSize,
 	withAttachments,
 } from "../../../shared/plan/attachments.ts";
@@ -51,9 +52,9 @@ export class RunAttachments {
 		return id;
 	}
 
-	/** @throws as `attachmentsNamedBy` */
-	namedBy(commands: readonly Pick<ScheduledCommand, "line">[]): Attachments {
+	/** @param ofPlan those of a run that has not started yet @throws as `attachmentsNamedBy` */
+	namedBy(commands: readonly Pick<ScheduledCommand, "line">[], ofPlan = noAttachments): Attachments {
 		const ofRuns = this.#registry.all.flatMap((entry) => [...(currentPlan(entry).attachments ?? [])]);
-		return attachmentsNamedBy(commands, new Map([...this.#received.entries(), ...ofRuns]));
+		return attachmentsNamedBy(commands, new Map([...this.#received.entries(), ...ofRuns, ...ofPlan]));
 	}
 }

@@ -78,7 +78,8 @@ export class RunLauncher {
 		};
 		if (setup.scratch === undefined) await this.#registry.limit.ensureLiveSlot({ isStarting: true });
 		if (this.#isClosed) throw new QuorateError("cancelled", "Quorate is closing");
-		const plan = withAttachments(task.plan, this.#attachments.namedBy([...task.commands, ...task.initialCommands]));
+		const named = this.#attachments.namedBy([...task.commands, ...task.initialCommands], task.plan.attachments);
+		const plan = withAttachments(task.plan, named);
 		readyThreads.cancel();
 		const live = new LiveRun(
 			{ ...task, plan, statusEveryMs: statusIntervalMs, reportsLines: true, tracksLiveState: true },

@@ -4,10 +4,11 @@
  */
 import { fromBase64, toBase64 } from "../encoding/base64.ts";
 import { QuorateError } from "../errors.ts";
-import type { SourceFiles } from "./attached-files.ts";
-import type { PackedModule } from "./program.ts";
-import { attachmentNameOf, isAttachmentPath } from "./source-path.ts";
-import { parseWasmText, toWasmText } from "./wasm-text.ts";
+import { detachFiles, type SourceFiles } from "../program/attached-files.ts";
+import { mapLabModules } from "../program/module-references.ts";
+import type { PackedModule } from "../program/program.ts";
+import { attachmentNameOf, isAttachmentPath } from "../program/source-path.ts";
+import { parseWasmText, toWasmText } from "../program/wasm-text.ts";
 
 /** Empty data would make an empty file a reference. */
 const emptyData = "=";
@@ -34,3 +35,11 @@ export function listAttachmentFiles(files: SourceFiles): ReadonlyMap<string, Pac
 	const attachments = [...files].filter(([path]) => isAttachmentPath(path));
 	return new Map(attachments.map(([path, text]) => [attachmentNameOf(path), parseWasmText(text)]));
 }
+
+/** Those of a lab's text, as they are among its files. @throws as `detachFiles` */
+export const attachmentFilesOf = (labText: string): SourceFiles =>
+	new Map([...detachFiles(labText).files].filter(([path]) => isAttachmentPath(path)));
+
+/** Like `mapLabModules`, but only for the attachments. */
+export const mapLabAttachments = (labText: string, map: (file: PackedModule) => PackedModule): string =>
+	mapLabModules(labText, (file, path) => (isAttachmentPath(path) ? map(file) : file));
