@@ -7,6 +7,7 @@ const leftOut = [
 	"marking/workbook.ts",
 	"pictures/picture-client.ts",
 	"sandbox/module-client.ts",
+	"sandbox/process/",
 	"sandbox/python/",
 	"sandbox/wasi/",
 	"session-store/recorder-client.ts",

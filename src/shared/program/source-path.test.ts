@@ -9,12 +9,12 @@ import {
 	windowsDevice,
 } from "./source-path.ts";
 
-test("a portable name is one possible name on every system, and stays as it is", () => {
+test("a portable name is one possible name on every system, and stays as it is", async () => {
 	const part = fc.oneof(
 		fc.constantFrom("..", "/", "\\", ".", " ", "nul", "COM1", ":", "\0", "\ud800"),
 		fc.string({ unit: "binary", maxLength: 80 }),
 	);
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.array(part, { maxLength: 4 }), (parts) => {
 			const name = portableName(parts.join(""));
 			expect(name).not.toMatch(/^$|[\p{Cc}/\\:*?"<>|]|[. ]$/u);

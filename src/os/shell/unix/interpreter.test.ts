@@ -50,7 +50,7 @@ test.each([
 	["echo you & me", `sh: & must end the line; ${useQuotes}`],
 	["primes 9 > f &", "sh: a line with > cannot end with &"],
 	["primes 9 | wc &", "sh: a line with | cannot end with &"],
-	["rm f &", "rm: & works only with these programs: wc, grep, words, primes, collatz"],
+	["rm f &", "rm: & works only with these programs: wc, grep, words, primes, collatz, python, python3"],
 	["echo a\u001b > f", "sh: the line contains a control character"],
 	["mkdir “my notes”", 'sh: “ does not work as a quote; type " instead'],
 	["grep ‘old’ f", 'sh: ‘ does not work as a quote; type " instead'],
