@@ -168,6 +168,7 @@ const serviceAudits = [
 	"test/simulator/audits/store.slow.test.ts",
 	"test/simulator/audits/tickets.slow.test.ts",
 	"test/simulator/services/one-computer-faults.slow.test.ts",
+	"test/simulator/services/one-computer-python.slow.test.ts",
 ];
 
 /** The main workflows in Chromium, above all those that end in a mark or a saved file. */

@@ -212,6 +212,7 @@ export class LabRun {
 				return;
 			case "commandDone":
 			case "download":
+			case "shellLine":
 			case "paused":
 			case "inspected":
 			case "facts":

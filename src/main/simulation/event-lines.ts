@@ -12,6 +12,7 @@ import { loggedCommandOf, parseLoggedRule } from "../../shared/command/logged-co
 import { type DecodedEvent, decodeRecord, readUs, recordAtWord } from "../../shared/events/event-record.ts";
 import { eventKinds, eventSchema } from "../../shared/events/event-schema.ts";
 import { decodeOrNull } from "../../shared/events/preview.ts";
+import { runsUnixShell } from "../../shared/plan/node-noun.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { isSpare } from "../../shared/plan/spares.ts";
 import { eventText, unchangedEventText } from "../../shared/projection/event-text.ts";
@@ -90,7 +91,9 @@ export class EventLines implements EventObserver {
 		const tone = classifyTone(event, this.#plan);
 		if (tone === undefined || isMissingProgramValue(event, this.#plan)) return;
 		const format = isAnswer && this.#plan.freePlay !== undefined ? answerText : describe;
-		this.#add({ index, atUs, tone, ...(isAnswer && { isAnswer, ask }) }, () => format(event, this.#plan));
+		const output = shellOutputOf(event, this.#plan);
+		const details = { ...(isAnswer && { isAnswer, ask }), ...(output && { output }) };
+		this.#add({ index, atUs, tone, ...details }, () => format(event, this.#plan));
 	}
 
 	/** The user's request that the event answers. Call it for every event. */
@@ -121,6 +124,16 @@ export class EventLines implements EventObserver {
 		this.#omitted = 0;
 		return batch;
 	}
+}
+
+/** Undefined if the event's own text has all of it. */
+function shellOutputOf(event: DecodedEvent, plan: Plan): EventLine["output"] {
+	const node = plan.nodes[event.node];
+	if ((event.kind !== "answered" && event.kind !== "logLine") || node === undefined || !runsUnixShell(node))
+		return undefined;
+	const text = decodeOrNull(event.body);
+	if (typeof text !== "string" || eventText(event, plan).endsWith(text)) return undefined;
+	return { heading: `${node.name} ${event.kind === "answered" ? "answered" : "logged"}:`, text };
 }
 
 /** An answer that is a sentence speaks for itself. Any other needs its speaker, and a listing keeps its lines. */

@@ -28,6 +28,7 @@ sys.exit(3)
 	await terminal.enter("python a.py");
 	await terminal.root.getByRole("textbox", { name: "Input for the program: Say:" }).waitFor();
 	expect(await terminal.answer(/./).allTextContents()).toEqual([expect.stringMatching(/^saved/), "100%", "Say: "]);
+	await terminal.root.getByText("your turn").waitFor();
 	await terminal.drop(path);
 	await terminal.root.getByText("queued").waitFor();
 
@@ -36,7 +37,7 @@ sys.exit(3)
 	await driver.keyboard.type("\nlast");
 	await driver.keyboard.press("Control+d");
 	await terminal.waitForLines("save a.py", "python a.py", "save a.py");
-	expect(await terminal.root.locator(".terminal-answer.is-failed").textContent()).toBe(
+	expect(await terminal.answer(/^100%/).textContent()).toBe(
 		`100%\nSay: save a.txt\n\nlast\n${String.raw`'save a.txt' ['\n', 'last\n']`}`,
 	);
 	await terminal.root.getByText("The program ended with status 3.").waitFor();

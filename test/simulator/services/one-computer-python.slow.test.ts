@@ -112,10 +112,9 @@ describe("the terminal", () => {
 		expect(computer.type("ps")).toMatch(/\n +1 +1 +- +python ticks\.py 5$/);
 		computer.run("wait");
 		const results = entriesOf(computer).filter(({ isResult }) => isResult);
-		expect(results.length).toBeGreaterThan(1);
-		const lines = results.flatMap(({ answer }) => answer?.split("\n") ?? ["unfinished"]);
-		expect(lines.filter((line) => line !== "[1] Done  python ticks.py 5").join("\n")).toBe(numbers(5, "tick "));
-		expect(results.at(-1)?.answer).toMatch(/^\[1\] Done/);
+		expect(results.length).toBeGreaterThan(2);
+		const printed = results.map(({ answer }) => answer).join("\n");
+		expect(printed).toBe(`${numbers(5, "tick ")}\n[1] Done  python ticks.py 5`);
 		expect(computer.problems).toEqual([]);
 	});
 });
@@ -161,6 +160,13 @@ describe("cores", () => {
 		expect(printed.filter((line) => line === "285")).toHaveLength(3);
 		computer.wait(1);
 		expect(busyCores(computer)).toBe(0);
+	});
+
+	test("a long process keeps reporting its core, so that the drawing can show it after a crash", () => {
+		const computer = withFiles({ "spin.py": sleeper });
+		computer.run("python spin.py &");
+		computer.wait(30);
+		expect(computer.facts.count(coreUsed, computer.kernel.nowUs - 5_000_000)).toBeGreaterThan(0);
 	});
 
 	test("a job that ends by itself is recorded as done", () => {
@@ -209,7 +215,8 @@ describe("every line is printed once, and every file changed once", () => {
 		computer.wait(55);
 		computer.command(`crash ${machineOfFirstJob(computer)}`);
 		computer.run("wait");
-		expect(computer.answers.findLast(({ isResult }) => isResult)?.answer).toBe("[1] Done  python size.py\n50000");
+		const printed = computer.answers.flatMap(({ isResult, answer }) => (isResult ? answer : []));
+		expect(printed).toEqual(["read", "50000", "[1] Done  python size.py"]);
 	});
 
 	test("the appends of 23 tasks and of the user lose nothing", () => {
@@ -245,7 +252,7 @@ describe("beyond the tolerance", () => {
 		const computer = withFiles({ "ticks.py": ticks });
 		start(computer, "python ticks.py 9", "tick 1");
 		computer.command(fault);
-		expect(finish(computer)).toMatch(/^tick 0\ntick 1\n(tick 2\n)?python: ticks\.py: Input\/output error$/);
+		expect(finish(computer)).toMatch(/^tick 0\ntick 1\n(tick 2\n)?python: Input\/output error$/);
 		expect(lastEntry(computer)?.state).toBe("ioError");
 		computer.command(fault.replace("crash", "restart"));
 		expect(computer.type("head -1 log.txt")).toBe("0");

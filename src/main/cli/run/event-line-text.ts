@@ -6,8 +6,16 @@ import type { Terminal } from "../terminal.ts";
 
 const markers: { readonly [tone in EventLine["tone"]]: string } = { fault: "x", warning: "!", note: "·" };
 
-export function eventLineText(terminal: Terminal, { atUs, tone, text }: EventLine): string {
-	const line = `${formatTimestamp(atUs).padStart(13)}  ${markers[tone]} ${printable(text)}`;
+const outputIndent = " ".repeat(19);
+
+export function indentOutput(text: string): string {
+	const lines = text.replace(/\n$/, "").split("\n");
+	return lines.map((line) => outputIndent + line.split("\t").map(printable).join("\t")).join("\n");
+}
+
+export function eventLineText(terminal: Terminal, { atUs, tone, text, output }: EventLine): string {
+	const line = `${formatTimestamp(atUs).padStart(13)}  ${markers[tone]} ${printable(output?.heading ?? text)}`;
+	if (output !== undefined) return `${line}\n${indentOutput(output.text)}`;
 	switch (tone) {
 		case "fault":
 			return terminal.style(line, "red");

@@ -63,7 +63,9 @@ export class LiveView implements RunView {
 		const size = { columns, rows: rows - 1 };
 		const paint = this.#terminal.style.bind(this.#terminal);
 		const table = this.#status === null ? [] : frameLines(this.#title, this.#status, size, paint);
-		const lines = [...scrollingLines.map((line) => truncateLine(line, columns)), ...table];
+		// A program's output has lines of its own, which may wrap.
+		const fit = (text: string): string[] => (text.includes("\n") ? text.split("\n") : [truncateLine(text, columns)]);
+		const lines = [...scrollingLines.flatMap(fit), ...table];
 		const cursorUp = this.#drawnRows > 0 ? `\x1b[${this.#drawnRows}A\r` : "";
 		this.#terminal.write(
 			`${beginFrame}${cursorUp}${lines.map((line) => `${line}${clearToLineEnd}\n`).join("")}${clearBelow}${endFrame}`,

@@ -51,14 +51,15 @@ export class HomeLink {
 		return this.#isClosed;
 	}
 
-	/** Runs until the link is closed. */
-	*exchange(): Task {
+	/** Runs until the link is closed. @param onSynced runs after each try */
+	*exchange(onSynced: () => Task): Task {
 		const isDue = (): boolean => this.#isClosed || this.#unsent !== "" || this.#lacksInput;
 		for (;;) {
 			yield* this.#changed.waitUntil(isDue, { durationUs: heartbeatUs, timer: processTimer });
 			if (this.#isClosed) return;
 			yield* this.#sync();
 			this.#changed.notify();
+			if (!this.#isClosed) yield* onSynced();
 		}
 	}
 

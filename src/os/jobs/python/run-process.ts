@@ -16,6 +16,8 @@ import { type Home, type JournaledReply, processTimer, toAsciiJson } from "./pro
 import type { ProcessEffect } from "./system-calls.ts";
 
 const retryUs = 250_000;
+/** After a crash, the drawing shows a process only for a while after its last report. */
+const reportUs = 3_000_000;
 const parallelReadsMax = 8;
 /** That of a Unix process after SIGKILL. */
 export const killedStatus = 137;
@@ -96,21 +98,32 @@ class ProcessAttempt {
 	}
 }
 
-/**
- * @param isStillMine reads the job's record
- * @returns false if the job belongs to another machine now, or is to move there
- */
+export interface ProcessJob {
+	/** Reads the job's record. */
+	isStillMine(): Task<boolean>;
+	/** Publishes that the process still has its core. */
+	report(): Task<unknown>;
+}
+
+/** @returns false if the job belongs to another machine now, or is to move there */
 export function* runProcess(
 	{ ctx, store }: { readonly ctx: NodeContext; readonly store: StoreClient },
 	home: Home,
-	isStillMine: () => Task<boolean>,
+	job: ProcessJob,
 ): Task<boolean> {
 	let isMine = true;
+	let reportedUs = ctx.monoUs();
 	const link = new HomeLink(ctx, home, function* () {
-		isMine = yield* isStillMine();
+		isMine = yield* job.isStillMine();
 		return isMine;
 	});
-	ctx.spawn(link.exchange());
+	ctx.spawn(
+		link.exchange(function* () {
+			if (ctx.monoUs() - reportedUs < reportUs) return;
+			reportedUs = ctx.monoUs();
+			yield* job.report();
+		}),
+	);
 	yield* new ProcessAttempt(ctx, store, link).run();
 	yield* link.waitUntilClosed();
 	return isMine;

@@ -2,7 +2,7 @@
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import type { FactValue } from "../../../shared/fact.ts";
 import { commandSpan, type lineTyped } from "../fact-names.ts";
-import { answerOf, withoutLineEnd, withPrinted } from "./answer.ts";
+import { answerOf, withoutLineEnd } from "./answer.ts";
 import type { RunningLine } from "./running-line.ts";
 import { catchShellError } from "./shell-error.ts";
 import { commandLineOf, firstWordOf } from "./syntax.ts";
@@ -19,7 +19,7 @@ export interface Entries {
 
 const verdicts = { done: "Done", interrupted: "Terminated", ioError: "Failed", refused: "Failed" } as const;
 
-/** The process prints into an entry of its own, and begins another when that is no longer the last. */
+/** The process prints into an entry of its own, and begins another when that is no longer the last. Its result follows. */
 export function* followInBackground(
 	ctx: NodeContext,
 	entries: Entries,
@@ -34,21 +34,27 @@ export function* followInBackground(
 		const tookUs = ctx.monoUs() - startedUs;
 		entries.publish({ key: entry.key, text }, { span: span.sequence, tookUs, pid, isResult: true, ...fields });
 	};
-	const moveToEnd = (): void => {
-		if (entries.isLast(entry.key)) return;
-		if (entry.key !== "") publish({ state: "output", answer: withoutLineEnd(entry.printed), tookUs: 0 });
+	const closeEntry = (): void => {
+		if (entry.key !== "") {
+			publish({ state: "output", answer: withoutLineEnd(entry.printed), tookUs: 0 });
+			ctx.log(withoutLineEnd(entry.printed));
+		}
 		screen.dropShown();
 		entry = { key: entries.nextKey(), printed: "" };
 	};
-	screen.onUpdate = () => {
-		moveToEnd();
+	const takeOutput = (): void => {
+		if (!entries.isLast(entry.key)) closeEntry();
 		entry.printed = screen.text;
+	};
+	screen.onUpdate = () => {
+		takeOutput();
 		publish({ state: "running", printed: entry.printed });
 	};
 	const outcome = yield* catchShellError(process.result());
 	screen.onUpdate = null;
-	moveToEnd();
-	const result = withPrinted(screen.text, answerOf(outcome));
+	if (screen.hasNewText) takeOutput();
+	closeEntry();
+	const result = answerOf(outcome);
 	const { status } = line.fields;
 	const heading = `[${pid}] ${status === undefined ? verdicts[result.state] : `Exit ${status}`}  ${commandLineOf(text)}`;
 	const answer = result.answer === "" ? heading : `${heading}\n${result.answer}`;

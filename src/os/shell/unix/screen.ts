@@ -34,6 +34,10 @@ export class Screen {
 		return `${remark}\n${end.slice(lineStart)}`;
 	}
 
+	get hasNewText(): boolean {
+		return this.#newByteCount > 0;
+	}
+
 	write(bytes: Uint8Array): void {
 		this.#bytes = joinBytes([this.#bytes, bytes.subarray(-keptBytesMax)]).subarray(-keptBytesMax);
 		this.#newByteCount += bytes.length;

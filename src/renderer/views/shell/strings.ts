@@ -20,6 +20,7 @@ export const terminalStrings = {
 	setAside: "The Up arrow key brings your unfinished line back.",
 	smallShell: "This small shell has no pipes or Unix options. Type help to see its commands.",
 	waiting: "waiting",
+	readsInput: "your turn",
 	queued: "queued",
 	lost: (laptop: string) => `No answer: ${laptop} crashed.`,
 	explainTip: "Show who did the work",

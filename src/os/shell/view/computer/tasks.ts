@@ -62,9 +62,11 @@ export function toCoreTask(props: CaptionProps, { node, key, index: event, value
 	const machine = nameOf(props, node);
 	const isLost = props.statusOf(node) === "down";
 	const number = String((value.block === null ? index : blockIndexOf(value.block)) + 1);
+	// Without its number, a task would look like the main process of its Python program.
+	const shortText = program === "python" ? `py ${number}` : value.block === null ? program : number;
 	return {
 		core: Number(key),
-		texts: count === 1 ? [program] : [`${program} ${number}`, value.block === null ? program : number, number],
+		texts: count === 1 ? [program] : [`${program} ${number}`, shortText, number],
 		percent,
 		state: isLost ? "lost" : (origin?.reason ?? "running"),
 		description: isLost ? labels.lost(task, machine) : labels.describe(task, { machine, percent: knownPercent }),
