@@ -263,7 +263,7 @@ test("a program's output keeps its lines, also in the background and if it never
 	const lines = [...at("3s", "save a.py"), ...at("4s", "python a.py &"), ...at("5s", "echo Ada | python a.py")];
 	const args = ["--attach", "a.py", ...lines, ...at("9s", "python a.py"), "--until", "12s"];
 	const { out, err } = await run(...args);
-	const output = ["x".repeat(300), "  second [2J", "Name? "].map((line) => " ".repeat(19) + line).join("\n");
+	const output = ["x".repeat(300), "  second", "Name? "].map((line) => " ".repeat(19) + line).join("\n");
 	expect(out).toContain(`laptop answered:\n${output}\n`);
 	expect(out).toContain(`laptop logged:\n${output}Traceback`);
 	expect(err).toContain(`"python a.py" was still waiting for input when the run ended. It had printed:\n${output}`);

@@ -56,6 +56,15 @@ test("the report of the one computer has each line with its answer, as text", as
 	expect(part.at(-1)?.[1]).toBe("no answer yet");
 });
 
+test("a program's lines are those of the terminal, with its input and its exit status", async () => {
+	const lines = [`echo 'print(0, end=chr(13)); print(input()); exit(3)' > a.py`, "python a.py", "Ada"];
+	const commands = lines.map((line) => `3s ask laptop "${line}"`);
+	const rows = transcriptOf(await reportOf(await saveRun("one-computer", ["--free-play", "--until", "9s"], commands)));
+	expect(rows.slice(1).map(([terminal = ""]) => terminal.replaceAll(/\s+/g, " "))).toEqual([
+		"$ python a.py Ada Ada The program ended with status 3.",
+	]);
+});
+
 test("an older shell has a folded transcript, and a lab without a shell has none", async () => {
 	const html = await reportOf(await saveRun("budget-pdf", ["--until", "4s"], ['3s ask laptop "date"']));
 	expect(transcriptOf(html).map(([terminal]) => terminal)).toContainEqual(expect.stringMatching(/^\$ date/));

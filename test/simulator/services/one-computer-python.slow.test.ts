@@ -117,6 +117,19 @@ describe("the terminal", () => {
 		expect(printed).toBe(`${numbers(5, "tick ")}\n[1] Done  python ticks.py 5`);
 		expect(computer.problems).toEqual([]);
 	});
+
+	test("the background prints above a program that reads the terminal, and below it afterwards", () => {
+		const computer = withFiles({ "ticks.py": ticks, "ask.py": ask });
+		computer.run("python ticks.py 9 &");
+		computer.send("python ask.py");
+		computer.wait(6);
+		computer.send("Ada");
+		computer.run("wait");
+		const entries = entriesOf(computer);
+		const { key } = entries.find(({ answer }) => answer?.endsWith("Hello, Ada")) ?? {};
+		const aboveOf = (text: string) => entries.find(({ isResult, answer }) => isResult && answer?.includes(text))?.above;
+		expect([aboveOf("tick 2"), aboveOf("tick 8")]).toEqual([key, undefined]);
+	});
 });
 
 describe("cores", () => {

@@ -1,4 +1,5 @@
 /** Formats an event for the terminal as time, marker and text. The marker conveys the severity without colour. */
+import { screenText } from "../../../shared/text/screen-text.ts";
 import { formatTimestamp } from "../../../shared/time-text.ts";
 import type { EventLine } from "../../simulation/cluster-protocol.ts";
 import { printable } from "../format.ts";
@@ -9,7 +10,7 @@ const markers: { readonly [tone in EventLine["tone"]]: string } = { fault: "x", 
 const outputIndent = " ".repeat(19);
 
 export function indentOutput(text: string): string {
-	const lines = text.replace(/\n$/, "").split("\n");
+	const lines = screenText(text.replace(/\n$/, "")).split("\n");
 	return lines.map((line) => outputIndent + line.split("\t").map(printable).join("\t")).join("\n");
 }
 

@@ -5,6 +5,7 @@ import { type FactValue, isMalformedFact } from "../../../shared/fact.ts";
 import { isOneComputer } from "../../../shared/plan/node-noun.ts";
 import type { Plan } from "../../../shared/plan/plan.ts";
 import { pluralise } from "../../../shared/plural.ts";
+import { screenText } from "../../../shared/text/screen-text.ts";
 import { formatAccountDuration } from "../../../shared/time-text.ts";
 import { idOf, kindOf } from "../../session-store/log-location.ts";
 import type { StoredEvent } from "../../session-store/reader.ts";
@@ -89,13 +90,14 @@ function waitText({ line: { answer, state, tookUs }, isLost }: Entry): string {
 	return tookUs === undefined ? "" : formatAccountDuration(tookUs);
 }
 
-function terminalCell({ line, printed, answer: finalAnswer, ok, state, isResult }: Line): string {
-	const answer = finalAnswer ?? printed ?? null;
+function terminalCell({ line, printed, answer: finalAnswer, ok, state, status, isResult }: Line): string {
+	const answer = screenText(finalAnswer ?? printed ?? "");
 	const hasFailed = state === undefined ? !ok : state === "ioError";
 	const typed = isResult ? [] : [htmlElement("b", `$ ${linesHtml(line)}`)];
-	const output =
-		answer === null || answer === "" ? [] : [htmlElement("samp", linesHtml(answer), hasFailed ? "bad" : "")];
-	return htmlElement("td", [...typed, ...output].join("\n"), "terminal mono");
+	const output = answer === "" ? [] : [htmlElement("samp", linesHtml(answer), hasFailed ? "bad" : "")];
+	const ending =
+		status === undefined || isResult ? [] : [htmlElement("samp", `The program ended with status ${status}.`, "bad")];
+	return htmlElement("td", [...typed, ...output, ...ending].join("\n"), "terminal mono");
 }
 
 /** Empty if nothing was typed. It is open, and so printed, where the terminal is the lab's subject. */

@@ -14,6 +14,8 @@ export type LineFields = Partial<FactValue<typeof lineTyped>>;
 export interface Entries {
 	nextKey(): string;
 	isLast(key: string): boolean;
+	/** The key of the running line, if it has started a Python program. */
+	programKey(): string | undefined;
 	publish(entry: Pick<RunningLine, "key" | "text">, fields: LineFields): void;
 }
 
@@ -29,10 +31,12 @@ export function* followInBackground(
 	const { pid } = process;
 	const span = ctx.startSpan(commandSpan);
 	const startedUs = ctx.monoUs();
-	let entry = { key: "", printed: "" };
+	let entry: { readonly key: string; readonly above?: string | undefined; printed: string } = { key: "", printed: "" };
 	const publish = (fields: LineFields): void => {
 		const tookUs = ctx.monoUs() - startedUs;
-		entries.publish({ key: entry.key, text }, { span: span.sequence, tookUs, pid, isResult: true, ...fields });
+		const { key, above } = entry;
+		const place = above === undefined ? {} : { above };
+		entries.publish({ key, text }, { span: span.sequence, tookUs, pid, isResult: true, ...place, ...fields });
 	};
 	const closeEntry = (): void => {
 		if (entry.key !== "") {
@@ -40,10 +44,10 @@ export function* followInBackground(
 			ctx.log(withoutLineEnd(entry.printed));
 		}
 		screen.dropShown();
-		entry = { key: entries.nextKey(), printed: "" };
+		entry = { key: entries.nextKey(), above: entries.programKey(), printed: "" };
 	};
 	const takeOutput = (): void => {
-		if (!entries.isLast(entry.key)) closeEntry();
+		if (!entries.isLast(entry.key) || entry.above !== entries.programKey()) closeEntry();
 		entry.printed = screen.text;
 	};
 	screen.onUpdate = () => {

@@ -106,6 +106,12 @@ describe("a program", () => {
 		expect(lines.map(outputOf)).toEqual(["1"]);
 	});
 
+	test("in the foreground stays below what the background prints meanwhile", () => {
+		const result = (line: string, above?: string) => ({ line, isResult: true, ...(above && { above }) });
+		const entries = [{ line: "ask" }, result("tick 1", "1"), { line: "save" }, result("tick 2", "1"), result("tick 3")];
+		expect(rowTexts(read(entries))).toEqual(["tick 1", "tick 2", "ask", "save", "tick 3"]);
+	});
+
 	test("has failed if its status is not 0, unless the user has stopped it", () => {
 		const { lines } = read([{}, { status: 1 }, { ok: false }, { ok: false, state: "interrupted", status: 130 }]);
 		expect(lines.map(hasFailed)).toEqual([false, true, true, false]);

@@ -1,11 +1,11 @@
 /** What a laptop's terminal shows: its lines in the order of their typing, with the lab's script folded. Pure. */
 
 import type { Plan } from "../../../shared/plan/plan.ts";
+import { screenText } from "../../../shared/text/screen-text.ts";
 import { instancesOf } from "../../../shared/view/plan-nodes.ts";
 import { readNames } from "../../../shared/view/values.ts";
 import { endOfInputLine, interruptLine } from "../fact-names.ts";
 import type { HistoryEntry, Laptop } from "./model.ts";
-import { screenText } from "./screen-text.ts";
 
 export interface TerminalLine extends HistoryEntry {
 	/** `lost`: the laptop crashed before it had the answer. */
@@ -70,7 +70,7 @@ export function readTranscript(laptop: Laptop, context: TranscriptContext): Tran
 		const isBeyondShell = !laptop.isUnix && !entry.ok && entry.span === 0;
 		return { ...entry, phase: phaseOf(entry, wasInMemory), typedIn, isScripted: scripted.has(entry), isBeyondShell };
 	});
-	const shown = lines.slice(lines.findLastIndex(({ clearsScreen }) => clearsScreen === true) + 1);
+	const shown = inScreenOrder(lines.slice(lines.findLastIndex(({ clearsScreen }) => clearsScreen === true) + 1));
 	const foreground = lines.filter(({ isResult }) => isResult !== true);
 	const typed = foreground.filter(({ isScripted, line }) => !isScripted && !controlLines.includes(line));
 	const reader = foreground.find(isReadingInput);
@@ -100,6 +100,13 @@ export function splitAtPrompt({ printed = "" }: TerminalLine): { readonly output
 	const text = screenText(printed);
 	const lineEnd = text.lastIndexOf("\n");
 	return { output: text.slice(0, Math.max(0, lineEnd)), prompt: text.slice(lineEnd + 1) };
+}
+
+/** What the background prints must not push a running program's prompt and output out of view. */
+function inScreenOrder(lines: readonly TerminalLine[]): readonly TerminalLine[] {
+	const keys = new Set(lines.flatMap(({ key, above }) => (above === undefined ? key : [])));
+	const groups = Map.groupBy(lines, ({ above }) => (above !== undefined && keys.has(above) ? above : null));
+	return (groups.get(null) ?? []).flatMap((line) => [...(groups.get(line.key) ?? []), line]);
 }
 
 function phaseOf({ output, state }: HistoryEntry, isInMemory: boolean): TerminalLine["phase"] {
