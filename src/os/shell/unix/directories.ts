@@ -22,8 +22,8 @@ export type Location =
 	| { readonly kind: "directory"; readonly path: string }
 	/** Its directory exists, so it can be created. */
 	| { readonly kind: "new"; readonly path: string }
-	/** `isAbsent`: the path is valid, but one of its directories does not exist. */
-	| { readonly kind: "unreachable"; readonly reason: string; readonly isAbsent: boolean };
+	/** `EINVAL`: no file can have this path. Otherwise one of its directories is missing, or is a file. */
+	| { readonly kind: "unreachable"; readonly reason: string; readonly errno: "EINVAL" | "ENOENT" | "ENOTDIR" };
 
 export interface DirectoryEntry {
 	readonly name: string;
@@ -51,11 +51,11 @@ export function findPathProblem(path: string): string | null {
 }
 
 function unreachable(reason: string): Location {
-	return { kind: "unreachable", reason, isAbsent: false };
+	return { kind: "unreachable", reason, errno: "EINVAL" };
 }
 
-const missing: Location = { kind: "unreachable", reason: noSuchFile, isAbsent: true };
-const belowFile: Location = { kind: "unreachable", reason: notADirectory, isAbsent: true };
+const missing: Location = { kind: "unreachable", reason: noSuchFile, errno: "ENOENT" };
+const belowFile: Location = { kind: "unreachable", reason: notADirectory, errno: "ENOTDIR" };
 
 /**
  * Whether a name matches. It backtracks only to the last `*`, so no pattern can take long.

@@ -109,7 +109,7 @@ function* planRemoval(call: Call, argument: string): Task<readonly string[]> {
 	const location = yield* call.directories.locate(argument);
 	if (location.kind === "file") return [location.path];
 	if (location.kind !== "directory") {
-		const isAbsent = location.kind === "new" || location.isAbsent;
+		const isAbsent = location.kind === "new" || location.errno !== "EINVAL";
 		if (isAbsent && call.has("f")) return [];
 		call.refuseArgument(argument, location.kind === "new" ? noSuchFile : location.reason);
 	}
