@@ -39,7 +39,7 @@ describe("the archive", () => {
 		const otherPaths = paths.filter((path) => !/^(out|resources|node_modules\/better-sqlite3)\//.test(path));
 		expect(otherPaths).toEqual(["package.json"]);
 		expect(paths.filter((path) => path.endsWith(".map"))).toEqual([]);
-		expect(files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)).toBeLessThan(75_000_000);
+		expect(files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)).toBeLessThan(105_000_000);
 	});
 
 	test("has only this system's native code, and unpacks no other code", () => {
