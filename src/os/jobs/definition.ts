@@ -1,14 +1,14 @@
 /** The service `jobs`: its names, its settings, and the worker for each kind of placement. */
 import type { ServiceDefinition } from "../../core/node-api.ts";
 import { runsUnixShell } from "../../shared/plan/node-noun.ts";
-import { AssignedWorker } from "./assigned-worker.ts";
+import { AssignedWorker } from "./assigned/worker.ts";
 import { checkpointNames } from "./checkpoints.ts";
 import { readWorkerConfig, type WorkerConfig, workerSettings } from "./config.ts";
 import { newMessage, statusMessage, workerServiceName } from "./contract.ts";
 import { answerReceived, blockProcessed, coreUsed, effectApplied, jobRecorded, jobTakenOver } from "./fact-names.ts";
 import { jobInvariants } from "./invariants.ts";
 import { retryTimer, runSpan } from "./runner.ts";
-import { JobWorker } from "./worker.ts";
+import { JobWorker } from "./taken/worker.ts";
 import { beatTimer } from "./worker-basics.ts";
 
 export const jobsDefinition: ServiceDefinition = {

@@ -4,9 +4,9 @@ import type { ServiceDefinition } from "../../core/node-api.ts";
 import type { ServiceDescriptor } from "../../shared/service/descriptor.ts";
 import { storeDisksSurvive } from "../common/fault-groups.ts";
 import { shellDecisions } from "./decisions.ts";
+import { shellDefinition } from "./definition.ts";
 import { shellNarrator } from "./narrator.ts";
 import { profiles } from "./profile.ts";
-import { shellDefinition } from "./shell.ts";
 import { shellStoryteller } from "./story.ts";
 import { shellWork } from "./work.ts";
 

@@ -7,7 +7,7 @@ import { fieldsOf, listIn, reasonAt, settingsOf, upTo } from "../common/story.ts
 import { runMessage } from "../store/contract.ts";
 import { explainCommand, explainWrongAnswer } from "./account/unix-story.ts";
 import { commandWorkId } from "./account/unix-work.ts";
-import { contentPrefix } from "./store-files.ts";
+import { contentPrefix } from "./basic/store-files.ts";
 
 const operationOf = (write: LoggedMessage) => asMap(listIn(asMap(fieldsOf(write).transaction).run)[0]);
 

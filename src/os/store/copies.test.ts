@@ -4,7 +4,7 @@ import { registryOf, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts"
 import { InlineExecutor } from "../../core/inline-executor.ts";
 import { Kernel } from "../../core/kernel.ts";
 import type { PlainValue } from "../../core/node-api.ts";
-import { shellDefinition } from "../shell/shell.ts";
+import { shellDefinition } from "../shell/definition.ts";
 import type { Transaction } from "./contract.ts";
 import { CopyFacts } from "./copies.ts";
 import { copyStored } from "./fact-names.ts";

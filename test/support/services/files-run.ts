@@ -9,7 +9,7 @@ import type { ServiceDefinition } from "../../../src/core/node-api.ts";
 import { blocksDefinition } from "../../../src/os/files/blocks/block-server.ts";
 import { stewardDefinition } from "../../../src/os/files/steward/steward.ts";
 import { filesUserDefinition } from "../../../src/os/files/user.ts";
-import { shellDefinition } from "../../../src/os/shell/shell.ts";
+import { shellDefinition } from "../../../src/os/shell/definition.ts";
 import { storeDefinition } from "../../../src/os/store/store.ts";
 import type { PlainValue } from "../../../src/shared/codec.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";

@@ -1,6 +1,6 @@
 /** The commands of the shared database: put and get. */
-import type { Task } from "../../core/node-api.ts";
-import type { StoreClient, StoreResult } from "../database/store-client.ts";
+import type { Task } from "../../../core/node-api.ts";
+import type { StoreClient, StoreResult } from "../../database/store-client.ts";
 import { type Answer, bad, type Command, good, unavailable } from "./command.ts";
 
 function failed(result: Extract<StoreResult<unknown>, { ok: false }>): Answer {

@@ -1,14 +1,14 @@
 /** The commands for files: save, open, ls, rm, whereis. */
-import type { Task } from "../../core/node-api.ts";
-import { notASize, parseSize, sizeText } from "../../shared/text/sizes.ts";
-import { contentFor, contentSum } from "../common/content.ts";
-import type { SaveOptions } from "../files/contract.ts";
+import type { Task } from "../../../core/node-api.ts";
+import { notASize, parseSize, sizeText } from "../../../shared/text/sizes.ts";
+import { contentFor, contentSum } from "../../common/content.ts";
+import type { SaveOptions } from "../../files/contract.ts";
+import { clockText } from "../texts.ts";
 import { type Answer, bad, type Command, good, type Options, unavailable } from "./command.ts";
 import { findNameProblem, nameLengthMax } from "./command-line.ts";
 import type { FileInfo, FileResult, FileService } from "./file-service.ts";
 import { layoutOptions, parseLayout } from "./layout.ts";
 import { matchesPattern, readListRequest } from "./list-request.ts";
-import { clockText } from "./texts.ts";
 
 const sizeDefault = 24_576;
 const transparencyNote =

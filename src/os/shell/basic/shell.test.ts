@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { EventList } from "../../../test/support/kernel/event-list.ts";
-import { registryOf, tinyPlan } from "../../../test/support/kernel/tiny-plan.ts";
-import { InlineExecutor } from "../../core/inline-executor.ts";
-import { Kernel } from "../../core/kernel.ts";
-import { required } from "../../shared/errors.ts";
-import { storeDefinition } from "../store/store.ts";
-import { lineTyped } from "./fact-names.ts";
-import { shellDefinition } from "./shell.ts";
-import { readLaptops } from "./view/model.ts";
-import { readTranscript } from "./view/transcript.ts";
+import { EventList } from "../../../../test/support/kernel/event-list.ts";
+import { registryOf, tinyPlan } from "../../../../test/support/kernel/tiny-plan.ts";
+import { InlineExecutor } from "../../../core/inline-executor.ts";
+import { Kernel } from "../../../core/kernel.ts";
+import { required } from "../../../shared/errors.ts";
+import { storeDefinition } from "../../store/store.ts";
+import { shellDefinition } from "../definition.ts";
+import { lineTyped } from "../fact-names.ts";
+import { readLaptops } from "../view/model.ts";
+import { readTranscript } from "../view/transcript.ts";
 
 const registry = registryOf(storeDefinition, shellDefinition);
 

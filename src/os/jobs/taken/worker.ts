@@ -6,13 +6,13 @@
  * Must not know: who receives the answers.
  */
 
-import type { Message, NodeContext, Service, Task } from "../../core/node-api.ts";
-import type { Inspected } from "../common/inspection.ts";
-import type { StoreClient } from "../database/store-client.ts";
-import { sweepCheckpoints } from "./checkpoints.ts";
-import type { WorkerConfig } from "./config.ts";
-import { isJobRequest, newMessage, pollUs, statusMessage } from "./contract.ts";
-import { jobRecorded, jobTakenOver, type workerInspection } from "./fact-names.ts";
+import type { Message, NodeContext, Service, Task } from "../../../core/node-api.ts";
+import type { Inspected } from "../../common/inspection.ts";
+import type { StoreClient } from "../../database/store-client.ts";
+import { sweepCheckpoints } from "../checkpoints.ts";
+import type { WorkerConfig } from "../config.ts";
+import { isJobRequest, newMessage, pollUs, statusMessage } from "../contract.ts";
+import { jobRecorded, jobTakenOver, type workerInspection } from "../fact-names.ts";
 import {
 	isOver,
 	type JobRecord,
@@ -24,10 +24,10 @@ import {
 	workerKey,
 	workerOf,
 	workerRange,
-} from "./records.ts";
-import { Runner, type RunnerDependencies } from "./runner.ts";
-import { stepDurationUs } from "./steps.ts";
-import { answerStatus, beatTimer, createDependencies, describeJob } from "./worker-basics.ts";
+} from "../records.ts";
+import { Runner, type RunnerDependencies } from "../runner.ts";
+import { stepDurationUs } from "../steps.ts";
+import { answerStatus, beatTimer, createDependencies, describeJob } from "../worker-basics.ts";
 
 const workersMax = 200;
 /**

@@ -1,5 +1,5 @@
 /** Parses the options of `save` that choose copies or Reed-Solomon. Pure. */
-import type { SaveOptions } from "../files/contract.ts";
+import type { SaveOptions } from "../../files/contract.ts";
 import type { Option, Options } from "./command.ts";
 
 const coded = "rs-6-3";

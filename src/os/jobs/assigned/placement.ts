@@ -4,7 +4,7 @@
  *
  * @source Dean and Ghemawat, MapReduce (OSDI 2004), sections 3.3 (re-execution), 3.4 (locality) and 3.6 (backup tasks)
  */
-import { isPoolTask, type JobRecord, programKeyOf, withHandover } from "./records.ts";
+import { isPoolTask, type JobRecord, programKeyOf, withHandover } from "../records.ts";
 
 export interface PlacementInput {
 	/** The unfinished jobs, oldest first. */

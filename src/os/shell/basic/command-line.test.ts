@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { anyCharacter } from "../../../test/support/any-text.ts";
+import { anyCharacter } from "../../../../test/support/any-text.ts";
 import { type Command, good } from "./command.ts";
 import { helpOf, helpText, parseLine } from "./command-line.ts";
 import { layoutOptions, parseLayout } from "./layout.ts";

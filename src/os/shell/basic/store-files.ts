@@ -1,8 +1,8 @@
 /** Files as single values in the shared database: `file/NAME` has the content, `info/NAME` what `ls` shows. */
-import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
-import { contentSum } from "../common/content.ts";
-import type { StoreClient, StoreResult } from "../database/store-client.ts";
-import type { SaveOptions } from "../files/contract.ts";
+import type { NodeContext, PlainValue, Task } from "../../../core/node-api.ts";
+import { contentSum } from "../../common/content.ts";
+import type { StoreClient, StoreResult } from "../../database/store-client.ts";
+import type { SaveOptions } from "../../files/contract.ts";
 import type { FileContent, FileInfo, FileResult, FileService, SavedInfo } from "./file-service.ts";
 
 export const contentPrefix = "file/";

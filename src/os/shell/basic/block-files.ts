@@ -1,9 +1,9 @@
 /** Files of the shell in the distributed file system. */
-import type { NodeContext, Task } from "../../core/node-api.ts";
-import { pluraliseUngrouped } from "../../shared/plural.ts";
-import type { StoreClient } from "../database/store-client.ts";
-import { FilesClient } from "../files/client.ts";
-import type { FilesResult, LostBlock, PlacedBlock, SavedFile, SaveOptions, Whereabouts } from "../files/contract.ts";
+import type { NodeContext, Task } from "../../../core/node-api.ts";
+import { pluraliseUngrouped } from "../../../shared/plural.ts";
+import type { StoreClient } from "../../database/store-client.ts";
+import { FilesClient } from "../../files/client.ts";
+import type { FilesResult, LostBlock, PlacedBlock, SavedFile, SaveOptions, Whereabouts } from "../../files/contract.ts";
 import type { FileContent, FileInfo, FileResult, FileService, SavedInfo } from "./file-service.ts";
 import { storeServersText } from "./store-files.ts";
 

@@ -1,38 +1,29 @@
 /**
- * The shell: a command line on a laptop of the cluster. A user types a line and gets an answer. Which nodes executed
+ * The basic shell: a command line on a laptop of the cluster. A user types a line and gets an answer. Which nodes executed
  * the command, and which of them crashed, is not visible. Each command is a span, and everything that it caused is
  * below this span.
  *
  * Must not know: which nodes there are, and where files are stored.
  */
 
-import type { NodeContext, Service, ServiceDefinition, Task } from "../../core/node-api.ts";
-import { runsUnixShell } from "../../shared/plan/node-noun.ts";
-import { cartClientNames, defaultShopTargets } from "../carts/client.ts";
-import { endlessConfig } from "../common/config/endless.ts";
-import { StoreClient } from "../database/store-client.ts";
-import { hasShortPatience } from "../database/store-client-versions.ts";
-import { playerClientNames } from "../edge/player-client.ts";
-import { blocksServiceName } from "../files/blocks/block-server.ts";
-import { filesClientNames } from "../files/client.ts";
-import { checkpointFolder } from "../files/fact-names.ts";
-import { JobsClient, jobsClientNames } from "../jobs/client.ts";
-import { storeClientNames } from "../store/client-names.ts";
+import type { NodeContext, Service, Task } from "../../../core/node-api.ts";
+import { defaultShopTargets } from "../../carts/client.ts";
+import { StoreClient } from "../../database/store-client.ts";
+import { blocksServiceName } from "../../files/blocks/block-server.ts";
+import { checkpointFolder } from "../../files/fact-names.ts";
+import { JobsClient } from "../../jobs/client.ts";
+import type { ShellConfig } from "../config.ts";
+import { commandsKnown, type KnownCommand, lineTyped } from "../fact-names.ts";
+import { typeScript } from "../script.ts";
+import { clockText } from "../texts.ts";
 import { BlockFiles } from "./block-files.ts";
 import { type Answer, bad, type Command, good } from "./command.ts";
 import { helpOf, helpText, parseLine } from "./command-line.ts";
-import { readShellConfig, type ShellConfig, shellSettings } from "./config.ts";
 import { databaseCommands } from "./database-commands.ts";
-import { commandsKnown, type KnownCommand, lineTyped, withUnix } from "./fact-names.ts";
 import { FileCommands } from "./file-commands.ts";
-import { shellInvariants } from "./invariants.ts";
 import { JobCommands } from "./job-commands.ts";
-import { hasListRequest } from "./list-request.ts";
-import { autoTimer, typeScript } from "./script.ts";
 import { cartCommand, filmCommands } from "./shop-commands.ts";
 import { StoreFiles } from "./store-files.ts";
-import { clockText } from "./texts.ts";
-import { UnixShell, unixNames } from "./unix/unix-shell.ts";
 
 /** All commands; a shell has only those that its lab can execute. */
 const allWords = [
@@ -55,12 +46,13 @@ const allWords = [
 	"help",
 ] as const;
 const spanOf = (word: string): string => `shell.${word}`;
+export const basicSpanNames: readonly string[] = allWords.map(spanOf);
 
 const historyMax = 200;
 const lineShownMax = 200;
 const answerShownMax = 4_096;
 
-class Shell {
+export class Shell {
 	readonly #ctx: NodeContext;
 	readonly #config: ShellConfig;
 	readonly #store: StoreClient | null;
@@ -179,59 +171,3 @@ class Shell {
 function knownCommand({ word, usage, means, options = [] }: Command): KnownCommand {
 	return { word, usage, means, options: options.map(({ name, values }) => ({ name, values })) };
 }
-
-export const shellDefinition: ServiceDefinition = {
-	name: "shell",
-	version: 3,
-	// Version 3 forgot between requests which servers had failed, and 4 answered `ls -l` with "no files". The Unix
-	// shell had no Python up to 5. The next version for all labs is 7.
-	versionIn(nodes, requests) {
-		if (nodes.some(runsUnixShell)) return 6;
-		if (requests === undefined || hasListRequest(nodes, requests)) return 5;
-		return hasShortPatience(nodes, "shell") ? 4 : 3;
-	},
-	faultRequests: [{ word: "rm" }, { word: "kill" }],
-	names: [
-		...new Set([
-			...storeClientNames,
-			...filesClientNames,
-			...jobsClientNames,
-			...cartClientNames,
-			...playerClientNames,
-			...allWords.map(spanOf),
-			lineTyped,
-			commandsKnown,
-			autoTimer,
-		]),
-	],
-	optionalNames: (config) =>
-		readShellConfig(config).unix ? [...unixNames, ...shellInvariants.map(({ name }) => name)] : [],
-	invariants: shellInvariants,
-	settings: shellSettings,
-	needs: {
-		requires: [
-			{ service: "store", atBoot: "anyNode", onlyWith: withUnix },
-			{ service: "files-steward", onlyWith: withUnix },
-			{ service: "files-blocks", onlyWith: withUnix },
-			{ service: "jobs", onlyWith: withUnix },
-		],
-		sendsTo: [
-			{ service: "store" },
-			{ service: "files-blocks" },
-			{ service: "jobs" },
-			{ service: "balancer", nodes: "first", onlyBeside: "cart-server" },
-		],
-		linksTo: [{ to: "store" }, { to: "jobs" }, { to: "files-steward" }, { to: "files-blocks" }, { to: "balancer" }],
-	},
-	freePlay: {
-		config: endlessConfig,
-		actions: [
-			{ title: "Save a file", request: "save notes.txt", unless: withUnix },
-			{ title: "Open the file", request: "open notes.txt", unless: withUnix },
-			{ title: "Write a text", request: "echo milk and eggs >> notes.txt", onlyWith: withUnix },
-			{ title: "Read the text", request: "cat notes.txt", onlyWith: withUnix },
-		],
-	},
-	configure: readShellConfig,
-	start: (ctx, config: ShellConfig) => (config.unix ? new UnixShell(ctx, config) : new Shell(ctx, config)).service(),
-};

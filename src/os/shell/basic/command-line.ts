@@ -2,9 +2,9 @@
  * Parses a line that a user typed: command, arguments, quotes, options. Returns a message if the line has a mistake.
  * Pure.
  */
-import { suggestionHint } from "../../shared/text/nearest.ts";
-import { splitWords, type Token } from "../../shared/text/terminal-words.ts";
-import { formatThousands } from "../../shared/units.ts";
+import { suggestionHint } from "../../../shared/text/nearest.ts";
+import { splitWords, type Token } from "../../../shared/text/terminal-words.ts";
+import { formatThousands } from "../../../shared/units.ts";
 import type { Command, Option, Options } from "./command.ts";
 
 export type Parsed =

@@ -1,9 +1,9 @@
 /** What a user of Unix means by an argument of `ls` that is no plain prefix, such as `-l` or `*.pdf`. Pure. */
 
-import { asMap } from "../../shared/encoding/plain-value.ts";
-import type { NamedNode } from "../../shared/lab/lab-context.ts";
-import { listInstances } from "../../shared/plan/plan.ts";
-import { splitWords } from "../../shared/text/terminal-words.ts";
+import { asMap } from "../../../shared/encoding/plain-value.ts";
+import type { NamedNode } from "../../../shared/lab/lab-context.ts";
+import { listInstances } from "../../../shared/plan/plan.ts";
+import { splitWords } from "../../../shared/text/terminal-words.ts";
 
 export interface ListRequest {
 	/** Every file that is meant begins with this. */

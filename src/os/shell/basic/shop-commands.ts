@@ -1,9 +1,9 @@
 /** The commands for a shop and for films: cart, play, stop. */
-import type { NodeContext, Task } from "../../core/node-api.ts";
-import { CartClient } from "../carts/client.ts";
-import { itemsMax, textLengthMax } from "../carts/contract.ts";
-import { Targets } from "../common/http/targets.ts";
-import { playFilm, stopFilm } from "../edge/player-client.ts";
+import type { NodeContext, Task } from "../../../core/node-api.ts";
+import { CartClient } from "../../carts/client.ts";
+import { itemsMax, textLengthMax } from "../../carts/contract.ts";
+import { Targets } from "../../common/http/targets.ts";
+import { playFilm, stopFilm } from "../../edge/player-client.ts";
 import { type Answer, bad, type Command, good, unavailable } from "./command.ts";
 
 const cartUsage = "usage: cart, cart add ITEM, cart remove ITEM";

@@ -2,8 +2,8 @@
  * What the shell needs of a file system. There are two: store-files.ts stores a small file as one value in the shared
  * database, and block-files.ts uses the distributed file system.
  */
-import type { Task } from "../../core/node-api.ts";
-import type { SaveOptions } from "../files/contract.ts";
+import type { Task } from "../../../core/node-api.ts";
+import type { SaveOptions } from "../../files/contract.ts";
 
 export interface FileInfo {
 	readonly name: string;

@@ -1,8 +1,8 @@
 /**
- * A command of the shell, and the function that executes it. A shell has only the commands that its lab can execute.
+ * A command of the basic shell, and the function that executes it. A shell has only the commands that its lab can execute.
  * Pure.
  */
-import type { Task } from "../../core/node-api.ts";
+import type { Task } from "../../../core/node-api.ts";
 
 export interface Answer {
 	/** False: the command was not executed. */

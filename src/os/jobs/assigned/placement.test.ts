@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { type JobRecord, newJob } from "../records.ts";
 import { type PlacementInput, planPlacement } from "./placement.ts";
-import { type JobRecord, newJob } from "./records.ts";
 
 function task(id: number, near: readonly string[] = [], fields: Partial<JobRecord> = {}): JobRecord {
 	const block = near.length === 0 ? null : `1-1/0${id}`;

@@ -1,8 +1,8 @@
 /** The commands for jobs: run, ps, kill, move. */
-import type { Task } from "../../core/node-api.ts";
-import type { JobResult, JobsClient } from "../jobs/client.ts";
-import { programs } from "../jobs/programs.ts";
-import { isOver, type JobRecord } from "../jobs/records.ts";
+import type { Task } from "../../../core/node-api.ts";
+import type { JobResult, JobsClient } from "../../jobs/client.ts";
+import { programs } from "../../jobs/programs.ts";
+import { isOver, type JobRecord } from "../../jobs/records.ts";
 import { type Answer, bad, type Command, good } from "./command.ts";
 
 const usages = [...programs.values()].map(({ usage }) => usage).join("; ");

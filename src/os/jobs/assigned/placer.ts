@@ -3,19 +3,19 @@
  * from the steward's list of nodes, so they need no heartbeats of their own. It changes a record only if that is
  * unchanged, so two placers at the same time do no harm.
  */
-import type { Task } from "../../core/node-api.ts";
-import { required } from "../../shared/errors.ts";
-import { keys, type LeaderRecord } from "../files/records.ts";
-import { rangeLimitMax } from "../store/contract.ts";
-import { sweepCheckpoints } from "./checkpoints.ts";
-import { newMessage } from "./contract.ts";
-import { jobRecorded, jobTakenOver } from "./fact-names.ts";
-import { liveCores, readMachines } from "./machines.ts";
+import type { Task } from "../../../core/node-api.ts";
+import { required } from "../../../shared/errors.ts";
+import { keys, type LeaderRecord } from "../../files/records.ts";
+import { rangeLimitMax } from "../../store/contract.ts";
+import { sweepCheckpoints } from "../checkpoints.ts";
+import { newMessage } from "../contract.ts";
+import { jobRecorded, jobTakenOver } from "../fact-names.ts";
+import { liveCores, readMachines } from "../machines.ts";
+import { isOver, type JobRecord, jobRange, putJob, unchanged, type VersionedJob, versionedJobOf } from "../records.ts";
+import type { RunnerDependencies } from "../runner.ts";
+import { stepDurationUs } from "../steps.ts";
+import { beatTimer } from "../worker-basics.ts";
 import { type PlacementInput, planPlacement } from "./placement.ts";
-import { isOver, type JobRecord, jobRange, putJob, unchanged, type VersionedJob, versionedJobOf } from "./records.ts";
-import type { RunnerDependencies } from "./runner.ts";
-import { stepDurationUs } from "./steps.ts";
-import { beatTimer } from "./worker-basics.ts";
 
 /** One record that has changed fails a whole transaction, so they are kept small. */
 const changesPerTransaction = 50;

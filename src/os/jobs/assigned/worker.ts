@@ -5,18 +5,18 @@
  *
  * Must not know: other workers, and who receives the results.
  */
-import type { Message, NodeContext, Service, Signal, Task } from "../../core/node-api.ts";
-import { required } from "../../shared/errors.ts";
-import type { FactValue } from "../../shared/fact.ts";
-import type { Inspected } from "../common/inspection.ts";
-import { stewardServiceName } from "../files/blocks/block-server.ts";
-import type { WorkerConfig } from "./config.ts";
-import { isJobRequest, newMessage, statusMessage } from "./contract.ts";
-import { blockProcessed, coreUsed, type workerInspection } from "./fact-names.ts";
+import type { Message, NodeContext, Service, Signal, Task } from "../../../core/node-api.ts";
+import { required } from "../../../shared/errors.ts";
+import type { FactValue } from "../../../shared/fact.ts";
+import type { Inspected } from "../../common/inspection.ts";
+import { stewardServiceName } from "../../files/blocks/block-server.ts";
+import type { WorkerConfig } from "../config.ts";
+import { isJobRequest, newMessage, statusMessage } from "../contract.ts";
+import { blockProcessed, coreUsed, type workerInspection } from "../fact-names.ts";
+import { isPoolTask, type JobRecord, programKeyOf, type VersionedJob } from "../records.ts";
+import { Runner, type RunnerDependencies, type RunnerObserver } from "../runner.ts";
+import { answerStatus, createDependencies, describeJob } from "../worker-basics.ts";
 import { Placer } from "./placer.ts";
-import { isPoolTask, type JobRecord, programKeyOf, type VersionedJob } from "./records.ts";
-import { Runner, type RunnerDependencies, type RunnerObserver } from "./runner.ts";
-import { answerStatus, createDependencies, describeJob } from "./worker-basics.ts";
 
 interface Occupant {
 	readonly job: () => JobRecord;

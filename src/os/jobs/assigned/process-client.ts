@@ -4,11 +4,11 @@
  *
  * Every method can be repeated, and returns null or false if the store does not answer.
  */
-import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
-import { messageBytesMax } from "../../shared/plan/plan.ts";
-import type { StoreClient } from "../database/store-client.ts";
-import { type Operation, operationsMax, rangeLimitMax, unchangedKey } from "../store/contract.ts";
-import { jobRecorded } from "./fact-names.ts";
+import type { NodeContext, PlainValue, Task } from "../../../core/node-api.ts";
+import { messageBytesMax } from "../../../shared/plan/plan.ts";
+import type { StoreClient } from "../../database/store-client.ts";
+import { type Operation, operationsMax, rangeLimitMax, unchangedKey } from "../../store/contract.ts";
+import { jobRecorded } from "../fact-names.ts";
 import {
 	effectKey,
 	isOver,
@@ -24,8 +24,8 @@ import {
 	resultKey,
 	type TaskRecord,
 	versionedJobOf,
-} from "./records.ts";
-import { JobTable } from "./table.ts";
+} from "../records.ts";
+import { JobTable } from "../table.ts";
 
 export type NewTask = Pick<JobRecord, "program" | "argument" | "steps"> &
 	Pick<TaskRecord, "firstStep" | "block" | "near" | "pattern" | "flags" | "home">;
