@@ -34,7 +34,7 @@ export function answerOf(outcome: string | ShellError): Answer {
 	const shown = { answer, checksum: contentSum(bytesOfText(text)) };
 	if (typeof outcome === "string") return { ...shown, ok: true, state: "done" };
 	if (outcome.code === "full") return { ...shown, ok: false, state: "refused", isFull: true };
-	return { ...shown, ok: false, state: outcome.code };
+	return { ...shown, ok: false, state: outcome.code === "unsupported" ? "refused" : outcome.code };
 }
 
 /** Puts the text that the line's programs have written to the terminal before its answer. */

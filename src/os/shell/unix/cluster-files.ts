@@ -77,9 +77,11 @@ export class ClusterFiles {
 	}
 
 	/** A file that is missing now was removed by an earlier try. */
-	*remove(line: RunningLine, path: string): Task {
-		yield* this.#change(line, () => this.#files.remove(path));
-		if (path === this.#usedPath) this.#ctx.fact(fileUsed, { file: null });
+	*remove(line: RunningLine, paths: readonly string[]): Task {
+		for (const path of paths) {
+			yield* this.#change(line, () => this.#files.remove(path));
+			if (path === this.#usedPath) this.#ctx.fact(fileUsed, { file: null });
+		}
 	}
 
 	*rename(line: RunningLine, { from, to }: { readonly from: string; readonly to: string }): Task {

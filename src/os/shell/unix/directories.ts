@@ -4,8 +4,6 @@
  */
 import type { Task } from "../../../core/node-api.ts";
 import { compareCodePoints } from "../../common/utf8.ts";
-import { refuse, shown } from "./shell-error.ts";
-import type { Word } from "./syntax.ts";
 import type { FileEntry, System } from "./system.ts";
 
 export const markerName = ".dir";
@@ -57,44 +55,14 @@ function unreachable(reason: string): Location {
 const missing: Location = { kind: "unreachable", reason: noSuchFile, errno: "ENOENT" };
 const belowFile: Location = { kind: "unreachable", reason: notADirectory, errno: "ENOTDIR" };
 
-/**
- * Whether a name matches. It backtracks only to the last `*`, so no pattern can take long.
- * @param pattern single characters, `any` for `?` and `many` for `*`
- */
-function matches(pattern: readonly string[], name: readonly string[]): boolean {
-	let at = 0;
-	let position = 0;
-	let retry: { readonly at: number; position: number } | null = null;
-	while (position < name.length) {
-		if (pattern[at] === "many") retry = { at: ++at, position };
-		else if (pattern[at] === "any" || pattern[at] === name[position]) {
-			at++;
-			position++;
-		} else if (retry === null) return false;
-		else {
-			at = retry.at;
-			position = ++retry.position;
-		}
-	}
-	return pattern.slice(at).every((part) => part === "many");
-}
-
-function patternOf({ text, wildcards }: Word, from: number): readonly string[] {
-	let offset = from;
-	return [...text.slice(from)].map((character) => {
-		const isWildcard = wildcards.includes(offset);
-		offset += character.length;
-		if (!isWildcard) return character;
-		return character === "*" ? "many" : "any";
-	});
-}
-
 type Names = Pick<System, "stat" | "list">;
 
 export class Directories {
 	readonly #system: Names;
 	/** The working directory. */
 	current: string;
+	/** The one before the last `cd`. */
+	previous: string | null = null;
 
 	constructor(system: Names, current: string) {
 		this.#system = system;
@@ -153,21 +121,5 @@ export class Directories {
 			if (name !== markerName) entries.set(name, { name, file: below.length === 0 ? file : null });
 		}
 		return [...entries.values()].sort((a, b) => compareCodePoints(a.name, b.name));
-	}
-
-	/** Replaces a word with `*` or `?` by the names that match. As in Unix, it stays as it is if none does. */
-	*expand(word: Word): Task<readonly string[]> {
-		const [first] = word.wildcards;
-		if (first === undefined) return [word.text];
-		const nameStart = word.text.lastIndexOf("/") + 1;
-		if (first < nameStart) refuse(`sh: ${shown(word.text)}: * and ? work only in the last part of a path`);
-		const lead = word.text.slice(0, nameStart);
-		const directory = yield* this.locate(`${lead}.`);
-		if (directory.kind !== "directory") return [word.text];
-		const pattern = patternOf(word, nameStart);
-		const names = (yield* this.entriesOf(directory.path))
-			.map(({ name }) => name)
-			.filter((name) => (pattern[0] === "." || !name.startsWith(".")) && matches(pattern, [...name]));
-		return names.length === 0 ? [word.text] : names.map((name) => lead + name);
 	}
 }

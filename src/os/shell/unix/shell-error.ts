@@ -1,11 +1,12 @@
-/** The ways in which a line ends without its output. Pure. */
+/** The ways in which a command fails. Pure. */
 import type { Task } from "../../../core/node-api.ts";
 
 /**
- * `refused`: a mistake of the user. `full`: a limit of the cluster. After these two, nothing was changed. `ioError`: no
- * progress for too long. `interrupted`: by Ctrl+C or `kill`.
+ * `refused`: one command fails, as it would in bash. Its message goes to the standard error, and the line goes on. The
+ * others end the whole line, and no `2>` hides them. `unsupported`: bash would do it, and this shell cannot. `full`: a
+ * limit of the cluster. `ioError`: no progress for too long. `interrupted`: by Ctrl+C or `kill`.
  */
-export type ShellErrorCode = "refused" | "full" | "ioError" | "interrupted";
+export type ShellErrorCode = "refused" | "unsupported" | "full" | "ioError" | "interrupted";
 
 /** Its message is the answer for the user. */
 export class ShellError extends Error {
@@ -19,6 +20,10 @@ export class ShellError extends Error {
 
 export function refuse(message: string): never {
 	throw new ShellError("refused", message);
+}
+
+export function unsupported(message: string): never {
+	throw new ShellError("unsupported", message);
 }
 
 const shownMax = 60;

@@ -103,7 +103,6 @@ export const mkdir: UnixCommand = {
 	options: { p: "also the missing directories above it" },
 	argumentsMin: 1,
 	argumentsMax: unlimited,
-	isAlone: true,
 	*run(call) {
 		const planned = new Set<string>();
 		for (const argument of call.args) yield* planDirectories(call, argument, planned);
@@ -126,7 +125,6 @@ export const rmdir: UnixCommand = {
 	means: "Removes an empty directory.",
 	argumentsMin: 1,
 	argumentsMax: unlimited,
-	isAlone: true,
 	*run(call) {
 		const markers = new Set<string>();
 		for (const argument of call.args) {
@@ -139,7 +137,7 @@ export const rmdir: UnixCommand = {
 			if (remaining.some((file) => file.path !== marker)) call.refuseArgument(argument, "Directory not empty");
 			markers.add(marker);
 		}
-		for (const marker of markers) yield* call.system.remove(marker);
+		for (const marker of markers) yield* call.system.remove([marker]);
 		return "";
 	},
 };
@@ -149,7 +147,6 @@ export const cd: UnixCommand = {
 	usage: "[DIRECTORY]",
 	means: "Goes into a directory. cd .. goes back up, and cd alone to the top.",
 	argumentsMax: 1,
-	isAlone: true,
 	*run(call) {
 		const [argument = "/"] = call.args;
 		if (argument === "-") call.refuse("going back with - is not supported; name the directory");

@@ -13,7 +13,7 @@ import {
 } from "../directories.ts";
 import { checkRemovable, namedTwice } from "./directories.ts";
 
-const changesFiles = { argumentsMin: 1, argumentsMax: unlimited, isAlone: true } as const;
+const changesFiles = { argumentsMin: 1, argumentsMax: unlimited } as const;
 
 export const touch: UnixCommand = {
 	...changesFiles,
@@ -135,7 +135,7 @@ export const rm: UnixCommand = {
 		}
 		for (const [path, argument] of argumentByPath) {
 			call.focus(argument);
-			yield* call.system.remove(path);
+			yield* call.system.remove([path]);
 		}
 		return "";
 	},

@@ -99,7 +99,6 @@ export const kill: UnixCommand = {
 	means: "Ends a process. ps shows its number, the PID.",
 	options: "raw",
 	argumentsMax: unlimited,
-	isAlone: true,
 	run(call) {
 		const words = signalPattern.test(call.args[0] ?? "") ? call.args.slice(1) : call.args;
 		const option = words.find((word) => word.startsWith("-"));
@@ -119,7 +118,6 @@ export const wait: UnixCommand = {
 	usage: "[PID...]",
 	means: "Waits until the processes in the background have ended.",
 	argumentsMax: unlimited,
-	isAlone: true,
 	run(call) {
 		const pids = call.args.map((word) => readPid(call, word));
 		return call.system.report(function* (cluster) {
@@ -152,7 +150,6 @@ export const move: UnixCommand = {
 	means: "Lets a process with one task continue on another machine. To rename a file, use mv.",
 	argumentsMin: 2,
 	argumentsMax: 2,
-	isAlone: true,
 	run(call) {
 		const [pidText = "", machine = ""] = call.args;
 		const pid = readPid(call, pidText);

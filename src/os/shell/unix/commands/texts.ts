@@ -52,7 +52,7 @@ export const cat: UnixCommand = {
 	means: "Prints files.",
 	argumentsMax: unlimited,
 	*run(call) {
-		if (call.args.length === 0 && call.input === null)
+		if (call.args.length === 0 && call.streams.input === null)
 			call.refuse("cannot read from the keyboard; name a file, or write one with echo TEXT > FILE");
 		return (yield* readTexts(call)).join("");
 	},
