@@ -12,7 +12,7 @@ const sharedLevels: Levels = [
 	["count-leading.ts", "errors.ts", "group-by.ts", "newer-format.ts", "serial-queue.ts"],
 	["hashing", "program", "text"],
 	["units.ts"],
-	["encoding", "plural.ts", "time-text.ts"],
+	["encoding", "plural.ts", "shell", "time-text.ts"],
 	["codec.ts", "search", "thread-usage.ts"],
 	["fact.ts", "plan"],
 	["events", "network"],

@@ -1,6 +1,8 @@
 /** The ways in which a command fails. Pure. */
 import type { Task } from "../../../core/node-api.ts";
 
+export { shown } from "../../../shared/shell/problem.ts";
+
 /**
  * `refused`: one command fails, as it would in bash. Its message goes to the standard error, and the line goes on. The
  * others end the whole line, and no `2>` hides them. `unsupported`: bash would do it, and this shell cannot. `full`: a
@@ -24,15 +26,6 @@ export function refuse(message: string): never {
 
 export function unsupported(message: string): never {
 	throw new ShellError("unsupported", message);
-}
-
-const shownMax = 60;
-
-/** The user's own text, for a message. */
-export function shown(text: string): string {
-	const characters = [...text];
-	if (characters.length === 0) return "''";
-	return characters.length > shownMax ? `${characters.slice(0, shownMax).join("")}...` : text;
 }
 
 /** Any other error is a bug, and crashes the node. */
