@@ -13,7 +13,7 @@ import { StoreClient } from "../database/store-client.ts";
 import { storeClientNames } from "../store/client-names.ts";
 import { rangeLimitMax } from "../store/contract.ts";
 import { fileBytesMax } from "./client/blocks.ts";
-import { removeFile, renameFile } from "./client/change-names.ts";
+import { removeFiles, renameFile } from "./client/change-names.ts";
 import { type Cluster, ClusterView } from "./client/cluster-view.ts";
 import { FileReader, readBlocks } from "./client/open-file.ts";
 import { noAnswer, refuse } from "./client/refusal.ts";
@@ -115,9 +115,12 @@ export class FilesClient {
 		return this.#traced(spans.list, null, () => this.#list(prefix, options));
 	}
 
-	/** Removes the name at once and the blocks later, so that readers can finish. */
-	remove(path: string): Task<FilesResult<null>> {
-		return this.#traced(spans.remove, path, () => this.#remove(path));
+	/**
+	 * Removes the name at once and the blocks later, so that readers can finish. Up to `removalsMax` different files go
+	 * in one transaction; those that are missing are left out.
+	 */
+	remove(path: string, ...others: readonly string[]): Task<FilesResult<null>> {
+		return this.#traced(spans.remove, path, () => this.#remove([path, ...others]));
 	}
 
 	/** Gives a file another path, and replaces a file that has this path. No block moves. */
@@ -284,11 +287,12 @@ export class FilesClient {
 		return { ok: true, value: { files, more: found.value.length > limit } };
 	}
 
-	*#remove(path: string): Task<FilesResult<null>> {
-		const call = this.#newCall();
-		this.#ctx.fact(changeBegun, { call, path, id: null, checksum: 0 });
-		const result = yield* removeFile(this.#store, path);
-		this.#ctx.fact(changeEnded, { call, outcome: outcomeOf(result), blocks: [], spare: 0 });
+	*#remove(paths: readonly string[]): Task<FilesResult<null>> {
+		const removals = paths.map((path) => ({ call: this.#newCall(), path }));
+		for (const { call, path } of removals) this.#ctx.fact(changeBegun, { call, path, id: null, checksum: 0 });
+		const result = yield* removeFiles(this.#store, paths);
+		for (const { call } of removals)
+			this.#ctx.fact(changeEnded, { call, outcome: outcomeOf(result), blocks: [], spare: 0 });
 		return result;
 	}
 

@@ -1,7 +1,14 @@
 /** Removes and renames files. Each change is one transaction of the store, and touches no block server. */
 import type { Task } from "../../../core/node-api.ts";
 import type { StoreClient } from "../../database/store-client.ts";
-import { type Operation, type Transaction, unchangedKey, type Versioned } from "../../store/contract.ts";
+import {
+	type Operation,
+	operationsMax,
+	type ReadOperation,
+	type Transaction,
+	unchangedKey,
+	type Versioned,
+} from "../../store/contract.ts";
 import type { FilesResult } from "../contract.ts";
 import { folderOf } from "../names.ts";
 import {
@@ -29,31 +36,40 @@ function toTrash(path: string, file: FileRecord): Operation {
 	return { do: "put", key: keys.trash + file.id, value: { path, blocks: file.blocks } };
 }
 
-export function* removeFile(store: StoreClient, path: string): Task<FilesResult<null>> {
-	const usageKey = keys.usages + folderOf(path);
+/** A file takes up to three of a transaction's operations. */
+export const removalsMax = Math.floor(operationsMax / 3);
+
+/** Removes those of up to `removalsMax` different paths that exist. It is `notFound` only if none does. */
+export function* removeFiles(store: StoreClient, paths: readonly string[]): Task<FilesResult<null>> {
+	const subject = paths.join(", ");
+	const usageKeyOf = (path: string): string => keys.usages + folderOf(path);
+	const readKeys = [...paths.map((path) => keys.names + path), ...new Set(paths.map(usageKeyOf))];
 	for (let tries = 0; tries < triesMax; tries++) {
-		const read = yield* store.read([
-			{ do: "get", key: keys.names + path },
-			{ do: "get", key: usageKey },
-		]);
+		const read = yield* store.read(readKeys.map((key): ReadOperation => ({ do: "get", key })));
 		if (!read.ok) return refuse("unavailable", noAnswer);
-		const [[name], [usage]] = read.value;
-		if (name === undefined) return refuse("notFound", `file not found: ${path}`);
-		const file = name.value as FileRecord;
-		const used = (usage?.value as UsageRecord | undefined)?.bytes ?? file.bytes;
+		const found = new Map(read.value.flat().map((entry) => [entry.key, entry]));
+		const files = paths.flatMap((path) => {
+			const file = found.get(keys.names + path)?.value as FileRecord | undefined;
+			return file === undefined ? [] : [{ path, file }];
+		});
+		if (files.length === 0) return refuse("notFound", `file not found: ${subject}`);
+		const usageChanges = [...Map.groupBy(files, ({ path }) => usageKeyOf(path))].map(([key, group]): Operation => {
+			const freed = group.reduce((sum, { file }) => sum + file.bytes, 0);
+			return { do: "put", key, value: { bytes: found.has(key) ? bytesOf(found.get(key)) - freed : 0 } };
+		});
 		const result = yield* store.transact({
-			when: [unchangedKey(name.key, name), unchangedKey(usageKey, usage)],
+			when: readKeys.map((key) => unchangedKey(key, found.get(key))),
 			run: [
-				{ do: "delete", key: name.key },
-				{ do: "put", key: usageKey, value: { bytes: used - file.bytes } },
-				toTrash(path, file),
+				...files.map(({ path }): Operation => ({ do: "delete", key: keys.names + path })),
+				...usageChanges,
+				...files.map(({ path, file }) => toTrash(path, file)),
 			],
 			otherwise: [],
 		});
-		if (!result.ok) return refuse("unavailable", `${noAnswer}; ${path} may or may not have been deleted`);
+		if (!result.ok) return refuse("unavailable", `${noAnswer}; ${subject} may or may not have been deleted`);
 		if (result.value.held) return { ok: true, value: null };
 	}
-	return refuse("unavailable", `too many clients change this folder at the same time; ${path} was not deleted`);
+	return refuse("unavailable", `too many clients change this folder at the same time; ${subject} was not deleted`);
 }
 
 export function* renameFile(store: StoreClient, file: FileRecord, paths: Renaming): Task<FilesResult<null>> {

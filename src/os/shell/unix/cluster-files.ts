@@ -4,6 +4,7 @@
  * request: once a later line has seen a file, an earlier line can no longer change it.
  */
 import type { NodeContext, Signal, Task } from "../../../core/node-api.ts";
+import { required } from "../../../shared/errors.ts";
 import { StoreClient } from "../../database/store-client.ts";
 import { FilesClient } from "../../files/client.ts";
 import type { FileInfo, FilesResult, TransferObserver, Whereabouts } from "../../files/contract.ts";
@@ -76,12 +77,11 @@ export class ClusterFiles {
 		if (saved !== null && baseNameOf(path) !== markerName) this.#use(saved);
 	}
 
-	/** A file that is missing now was removed by an earlier try. */
+	/** In one transaction, so at most `removalsMax` files. Files that are missing now were removed by an earlier try. */
 	*remove(line: RunningLine, paths: readonly string[]): Task {
-		for (const path of paths) {
-			yield* this.#change(line, () => this.#files.remove(path));
-			if (path === this.#usedPath) this.#ctx.fact(fileUsed, { file: null });
-		}
+		const first = required(paths[0], "a file to remove");
+		yield* this.#change(line, () => this.#files.remove(first, ...paths.slice(1)));
+		if (paths.some((path) => path === this.#usedPath)) this.#ctx.fact(fileUsed, { file: null });
 	}
 
 	*rename(line: RunningLine, { from, to }: { readonly from: string; readonly to: string }): Task {

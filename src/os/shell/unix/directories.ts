@@ -44,7 +44,9 @@ export function baseNameOf(path: string): string {
 /** @returns why no file can have this path, or null */
 export function findPathProblem(path: string): string | null {
 	if (path.length > pathLengthMax) return "File name too long";
-	if (path.includes("\t")) return "a name cannot contain a tab";
+	if (/[^ -~\x80-\u{10ffff}]/u.test(path))
+		return "a name cannot contain a tab, a line end or another control character";
+	if (!path.isWellFormed()) return "a name must be valid UTF-8";
 	return path.split("/").includes(markerName) ? `the name ${markerName} is reserved` : null;
 }
 
@@ -55,7 +57,7 @@ function unreachable(reason: string): Location {
 const missing: Location = { kind: "unreachable", reason: noSuchFile, errno: "ENOENT" };
 const belowFile: Location = { kind: "unreachable", reason: notADirectory, errno: "ENOTDIR" };
 
-type Names = Pick<System, "stat" | "list">;
+export type Names = Pick<System, "stat" | "list">;
 
 export class Directories {
 	readonly #system: Names;

@@ -1,14 +1,15 @@
 /** The commands of the Unix shell, for completion. The window cannot load the shell's own table; a test compares the two. */
 
 export const unixWords: readonly string[] = [
-	...["ls", "cat", "touch", "cp", "mv", "rm", "df"],
+	...["ls", "cat", "touch", "cp", "mv", "rm", "chmod", "df"],
 	...["save", "download"],
-	...["mkdir", "rmdir", "cd", "pwd"],
-	...["echo", "lorem", "head", "tail", "sort"],
+	...["mkdir", "rmdir", "cd", "pwd", "find"],
+	...["echo", "lorem", "seq", "head", "tail"],
+	...["sort", "uniq", "cut", "tr"],
 	...["wc", "grep", "words", "primes", "collatz"],
 	...["python", "python3"],
 	...["ps", "top", "kill", "wait"],
 	...["nodes", "whereis", "move"],
-	...["clear", "history", "date"],
+	...["clear", "history", "date", "sleep"],
 	...["help", "man"],
 ];

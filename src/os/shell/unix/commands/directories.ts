@@ -2,21 +2,15 @@
 import type { Task } from "../../../../core/node-api.ts";
 import { compareCodePoints } from "../../../common/utf8.ts";
 import { clockText } from "../../texts.ts";
-import { type Call, checkOutputLength, textOfLines, type UnixCommand, unlimited } from "../call.ts";
-import {
-	childOf,
-	type DirectoryEntry,
-	findPathProblem,
-	markerName,
-	noSuchFile,
-	notADirectory,
-	parentOf,
-} from "../directories.ts";
+import { type Call, textOfLines, type UnixCommand, unlimited } from "../call.ts";
+import { childOf, type DirectoryEntry, markerName, noSuchFile, notADirectory, parentOf } from "../directories.ts";
 import { formatTable } from "./columns.ts";
+import { FileAccess } from "./file-access.ts";
 import { formatSize } from "./sizes.ts";
 
 function* formatEntries(call: Call, entries: readonly DirectoryEntry[]): Task<string> {
-	if (!call.has("l")) return textOfLines(entries.map(({ name }) => name));
+	if (!call.has("l"))
+		return textOfLines(entries.map(({ name, file }) => (file === null && call.has("F") ? `${name}/` : name)));
 	const timeOf = ({ file }: DirectoryEntry): string =>
 		file === null ? "" : clockText(file.savedUs).replace(/^00:/, "");
 	const times = (yield* call.system.report(() => entries.map(timeOf).join("\n"))).split("\n");
@@ -28,72 +22,75 @@ function* formatEntries(call: Call, entries: readonly DirectoryEntry[]): Task<st
 	);
 }
 
-function* listDirectory(call: Call, path: string): Task<string> {
-	const entries = yield* call.directories.entriesOf(path);
-	if (!call.has("a"))
-		return yield* formatEntries(
-			call,
-			entries.filter(({ name }) => !name.startsWith(".")),
-		);
-	const all = [{ name: ".", file: null }, { name: "..", file: null }, ...entries];
+function* listDirectory(call: Call, files: FileAccess, path: string): Task<string> {
+	const entries = [
+		{ name: ".", file: null },
+		{ name: "..", file: null },
+		...(yield* files.directories.entriesOf(path)),
+	];
+	const listed = entries.filter(({ name }) => call.has("a") || !name.startsWith("."));
 	return yield* formatEntries(
 		call,
-		all.sort((a, b) => compareCodePoints(a.name, b.name)),
+		listed.sort((a, b) => compareCodePoints(a.name, b.name)),
 	);
 }
 
 export const ls: UnixCommand = {
 	word: "ls",
-	usage: "[-l] [-a] [PATH...]",
+	usage: "[-l] [-a] [-F] [PATH...]",
 	means: "Lists the files in a directory.",
 	options: {
 		l: "with their bytes and time of change",
 		a: "also the names that begin with a dot",
+		F: "with a / after each directory",
 		h: "with sizes such as 384K",
 		1: "one on each line, as always",
 	},
 	argumentsMax: unlimited,
+	failureStatus: 2,
 	*run(call) {
-		if (call.args.length === 0) return yield* listDirectory(call, call.directories.current);
-		const files: DirectoryEntry[] = [];
-		const directories: { readonly name: string; readonly path: string }[] = [];
-		for (const name of call.args.toSorted(compareCodePoints)) {
-			const location = yield* call.locateExisting(name);
-			if (location.kind === "file") files.push({ name, file: location.file });
-			else directories.push({ name, path: location.path });
+		const files = yield* FileAccess.open(call);
+		if (call.args.length === 0) return yield* listDirectory(call, files, call.directories.current);
+		const found: (DirectoryEntry & { readonly path: string })[] = [];
+		for (const name of call.args) {
+			const location = yield* files.findExisting(name);
+			if (location !== null) found.push({ name, path: location.path, file: "file" in location ? location.file : null });
 		}
-		let output = files.length === 0 ? "" : yield* formatEntries(call, files);
-		for (const { name, path } of directories) {
-			if (output !== "") output += "\n";
-			if (call.args.length > 1) output += `${name}:\n`;
-			output += yield* listDirectory(call, path);
-			checkOutputLength(output.length);
+		found.sort((a, b) => compareCodePoints(a.name, b.name));
+		const named = found.filter(({ file }) => file !== null);
+		if (named.length > 0) call.print(yield* formatEntries(call, named));
+		for (const [index, { name, path }] of found.filter(({ file }) => file === null).entries()) {
+			if (index + named.length > 0) call.print("\n");
+			if (call.args.length > 1) call.print(`${name}:\n`);
+			call.print(yield* listDirectory(call, files, path));
 		}
-		return output;
+		return "";
 	},
 };
 
-/** Adds the directories that an argument needs to `planned`, which has those of the earlier arguments. */
-function* planDirectories(call: Call, argument: string, planned: Set<string>): Task {
+const fileExists = "File exists";
+
+/** Takes at most three requests for each level: below a new directory, there is nothing to look up. */
+function* makeWithParents(call: Call, files: FileAccess, argument: string): Task {
 	call.focus(argument);
-	if (argument === "") call.refuseArgument(argument, noSuchFile);
+	if (argument === "") return call.complain(argument, noSuchFile);
 	const names = argument.split("/").filter((name) => name !== "");
+	const steps: string[] = [];
 	let path = argument.startsWith("/") ? "" : call.directories.current;
-	let exists = true;
-	for (const [index, name] of names.entries()) {
-		const isLast = index === names.length - 1;
+	for (const name of names) {
 		if (name !== ".") path = name === ".." ? parentOf(path) : childOf(path, name);
-		const problem = findPathProblem(path);
-		if (problem !== null) call.refuseArgument(argument, problem);
-		const { kind } = yield* call.directories.locatePath(path);
-		if (kind === "file") call.refuseArgument(argument, isLast ? "File exists" : notADirectory);
-		exists = kind === "directory" || planned.has(path);
-		if (exists) continue;
-		const hasParent = kind === "new" || planned.has(parentOf(path));
-		if (!hasParent || !(isLast || call.has("p"))) call.refuseArgument(argument, noSuchFile);
-		planned.add(path);
+		files.checkPath(argument, path);
+		steps.push(path);
 	}
-	if (exists && !call.has("p")) call.refuseArgument(argument, "File exists");
+	const known = new Map<string, "old" | "made">();
+	for (const [index, step] of steps.entries()) {
+		if (known.has(step)) continue;
+		const kind = known.get(parentOf(step)) === "made" ? "new" : (yield* files.directories.locatePath(step)).kind;
+		if (kind === "unreachable") return call.complain(argument, noSuchFile);
+		if (kind === "file") return call.complain(argument, index === steps.length - 1 ? fileExists : notADirectory);
+		if (kind === "new") yield* files.makeDirectory(step);
+		known.set(step, kind === "new" ? "made" : "old");
+	}
 }
 
 export const mkdir: UnixCommand = {
@@ -104,20 +101,27 @@ export const mkdir: UnixCommand = {
 	argumentsMin: 1,
 	argumentsMax: unlimited,
 	*run(call) {
-		const planned = new Set<string>();
-		for (const argument of call.args) yield* planDirectories(call, argument, planned);
-		for (const path of planned) yield* call.system.write(childOf(path, markerName), new Uint8Array());
+		const files = yield* FileAccess.open(call);
+		for (const argument of call.args) {
+			if (call.has("p")) {
+				yield* makeWithParents(call, files, argument);
+				continue;
+			}
+			const location = yield* files.find(argument);
+			if (location?.kind === "new") yield* files.makeDirectory(location.path);
+			else if (location !== null) call.complain(argument, fileExists);
+		}
 		return "";
 	},
 };
 
-export const namedTwice = "an earlier argument already includes it";
-
-/** Refuses the top directory, and a path that ends with `.` or `..`, as Unix does. */
-export function checkRemovable(call: Call, argument: string, path: string): void {
-	if (path === "") call.refuseArgument(argument, "the top directory cannot be removed");
-	if (/(^|\/)\.\.?\/*$/.test(argument)) call.refuseArgument(argument, "name the directory without . or .. at the end");
+/** Unix neither removes nor moves the top directory, or a path that ends with `.` or `..`. @returns null if it can */
+export function findRemovalProblem(argument: string, path: string): string | null {
+	if (path === "") return "the top directory must stay";
+	return /(^|\/)\.\.?\/*$/.test(argument) ? "name the directory without . or .. at the end" : null;
 }
+
+export const notEmpty = "Directory not empty";
 
 export const rmdir: UnixCommand = {
 	word: "rmdir",
@@ -126,18 +130,17 @@ export const rmdir: UnixCommand = {
 	argumentsMin: 1,
 	argumentsMax: unlimited,
 	*run(call) {
-		const markers = new Set<string>();
+		const files = yield* FileAccess.open(call);
 		for (const argument of call.args) {
-			const { kind, path } = yield* call.locateExisting(argument);
-			if (kind === "file") call.refuseArgument(argument, notADirectory);
-			checkRemovable(call, argument, path);
-			const marker = childOf(path, markerName);
-			const remaining = (yield* call.system.list(`${path}/`)).filter((file) => !markers.has(file.path));
-			if (remaining.length === 0) call.refuseArgument(argument, namedTwice);
-			if (remaining.some((file) => file.path !== marker)) call.refuseArgument(argument, "Directory not empty");
-			markers.add(marker);
+			const location = yield* files.findExisting(argument);
+			if (location === null) continue;
+			const { kind, path } = location;
+			const problem = kind === "file" ? notADirectory : findRemovalProblem(argument, path);
+			if (problem !== null) call.complain(argument, problem);
+			else if (yield* files.isEmpty(path)) yield* files.remove([childOf(path, markerName)]);
+			else call.complain(argument, notEmpty);
 		}
-		for (const marker of markers) yield* call.system.remove([marker]);
+		yield* files.finishRemovals();
 		return "";
 	},
 };
@@ -145,15 +148,19 @@ export const rmdir: UnixCommand = {
 export const cd: UnixCommand = {
 	word: "cd",
 	usage: "[DIRECTORY]",
-	means: "Goes into a directory. cd .. goes back up, and cd alone to the top.",
-	argumentsMax: 1,
+	means: "Goes into a directory. cd .. goes up, cd - back to the last one, and cd alone to the top.",
+	argumentsMax: unlimited,
 	*run(call) {
-		const [argument = "/"] = call.args;
-		if (argument === "-") call.refuse("going back with - is not supported; name the directory");
-		const { kind, path } = yield* call.locateExisting(argument);
+		const { directories, args } = call;
+		if (args.length > 1) call.refuseWithUsage("too many arguments");
+		const isBack = args[0] === "-";
+		if (isBack && directories.previous === null) call.refuse("there is no earlier directory to go back to");
+		const argument = isBack ? `/${directories.previous}` : (args[0] ?? "/");
+		const { kind, path } = yield* call.locateExisting(argument === "" ? "." : argument);
 		if (kind === "file") call.refuseArgument(argument, notADirectory);
-		call.directories.current = path;
-		return "";
+		directories.previous = directories.current;
+		directories.current = path;
+		return isBack ? `${argument}\n` : "";
 	},
 };
 

@@ -1,6 +1,6 @@
 /**
- * The commands that count and search: wc, grep, words. With files they start a process, whose tasks run beside the
- * blocks. After a pipe, the user's own node does all the work. Pure.
+ * The commands that count, wc and words, and what they share with grep. With files they start a process, whose tasks run
+ * beside the blocks. After a pipe, the user's own node does all the work. Pure.
  */
 import type { Task } from "../../../../core/node-api.ts";
 import { required } from "../../../../shared/errors.ts";
@@ -9,125 +9,129 @@ import { compareCodePoints } from "../../../common/utf8.ts";
 import { addTallies, type Filter, type Tally, tallyText } from "../../../jobs/filters.ts";
 import { type Call, textOfLines, type UnixCommand, unlimited } from "../call.ts";
 import type { Process } from "../system.ts";
+import { locateOperands, type Operand, takeRest } from "./inputs.ts";
+import { tasksPerProcessMax } from "./programs.ts";
 
-interface Counted {
-	/** Null for the text from a pipe. */
-	readonly name: string | null;
-	readonly bytes: number;
-	readonly tally: Tally;
-}
+/** An operand that cannot be read has the tally of an empty text. */
+export type Counted = Operand & { readonly bytes: number; readonly tally: Tally };
 
 interface FilterCommand extends Omit<UnixCommand, "run" | "start"> {
-	prepare(call: Call): { readonly filter: Filter; readonly fileNames: readonly string[] };
-	format(call: Call, inputs: readonly Counted[]): string;
+	filterOf(call: Call): Filter;
+	/** Default: all arguments. */
+	fileNamesOf?(call: Call): readonly string[];
+	/** Ends the line if the work would be too much. */
+	checkWork?(call: Call, operands: readonly Operand[]): void;
+	/** Prints, complains of the operands that cannot be read, and sets the status. */
+	report(call: Call, inputs: readonly Counted[]): void;
 }
 
-function toCommand({ prepare, format, ...command }: FilterCommand): UnixCommand {
+const hasBlocks = (operand: Operand): operand is Extract<Operand, { kind: "file" }> =>
+	operand.kind === "file" && operand.file.bytes > 0;
+
+function startTasks(call: Call, filter: Filter, operands: readonly Operand[]): Task<Process<readonly Tally[]>> {
+	const paths = operands.filter(hasBlocks).map(({ file }) => file.path);
+	// Each has at least one block, so this needs no request for their places.
+	if (paths.length > tasksPerProcessMax) call.decline(`the files have more than ${tasksPerProcessMax} blocks together`);
+	return call.system.startFilter(filter, paths);
+}
+
+/** @param tallies of the files with blocks */
+function* countAll(call: Call, filter: Filter, operands: readonly Operand[], tallies: Tally[]): Task<Counted[]> {
+	const inputs: Counted[] = [];
+	for (const operand of operands) {
+		if (hasBlocks(operand)) {
+			inputs.push({ ...operand, bytes: operand.file.bytes, tally: required(tallies.shift(), "a file's tally") });
+			continue;
+		}
+		const text = operand.kind === "stream" ? takeRest(operand.input) : "";
+		const bytes = bytesOfText(text).length;
+		if (bytes > 0) yield* call.system.computeLocally(bytes);
+		inputs.push({ ...operand, bytes, tally: tallyText(filter, text) });
+	}
+	return inputs;
+}
+
+export function filterCommand({ filterOf, fileNamesOf, checkWork, report, ...command }: FilterCommand): UnixCommand {
+	const namesOf = (call: Call): readonly string[] => fileNamesOf?.(call) ?? call.args;
+	function* locate(call: Call): Task<readonly Operand[]> {
+		const operands = yield* locateOperands(call, namesOf(call));
+		checkWork?.(call, operands);
+		return operands;
+	}
 	function* start(call: Call): Task<Process<string>> {
-		const { filter, fileNames } = prepare(call);
-		if (fileNames.length === 0) call.refuseWithUsage("name a file");
-		const files = yield* call.locateFiles(fileNames);
-		const paths = files.map(({ path }) => path);
-		const process = yield* call.system.startFilter(filter, paths);
+		if (namesOf(call).length === 0) call.unsupported("name a file");
+		const filter = filterOf(call);
+		const operands = yield* locate(call);
+		const process = yield* startTasks(call, filter, operands);
 		return {
 			pid: process.pid,
 			*result() {
-				const tallies = yield* process.result();
-				const inputs = files.map((file, index) => ({ ...file, tally: required(tallies[index], "a file's tally") }));
-				return format(call, inputs);
+				report(call, yield* countAll(call, filter, operands, [...(yield* process.result())]));
+				// Its line has ended, so nothing else would show them.
+				const chunks = call.written.splice(0);
+				return chunks.map(({ text }) => text).join("");
 			},
 		};
 	}
 	function* run(call: Call): Task<string> {
-		const { filter, fileNames } = prepare(call);
-		if (fileNames.length > 0) return yield* (yield* start(call)).result();
-		const text = call.requireInput();
-		const bytes = bytesOfText(text).length;
-		yield* call.system.computeLocally(bytes);
-		return format(call, [{ name: null, bytes, tally: tallyText(filter, text) }]);
+		const filter = filterOf(call);
+		const operands = yield* locate(call);
+		const hasFiles = operands.some(({ kind }) => kind === "file");
+		const tallies = hasFiles ? yield* (yield* startTasks(call, filter, operands)).result() : [];
+		report(call, yield* countAll(call, filter, operands, [...tallies]));
+		return "";
 	}
 	return { ...command, argumentsMax: unlimited, start, run };
 }
 
-/** GNU wc does not know the size of a pipe, and leaves this much room. */
-const pipeColumnWidth = 7;
+/** GNU wc does not know the size of a pipe or a directory, and leaves this much room. */
+const unknownSizeWidth = 7;
 
-function formatCounts(call: Call, inputs: readonly Counted[]): string {
+function reportCounts(call: Call, inputs: readonly Counted[]): void {
 	const chosen = (["l", "w", "m", "c"] as const).filter((letter) => call.has(letter));
 	const letters = chosen.length === 0 ? (["l", "w", "c"] as const) : chosen;
-	const total: Counted = {
-		name: "total",
-		bytes: inputs.reduce((sum, { bytes }) => sum + bytes, 0),
-		tally: addTallies(inputs.map(({ tally }) => tally)),
-	};
-	const columnWidth = inputs[0]?.name === null ? pipeColumnWidth : String(total.bytes).length;
+	const sumBytes = (some: readonly Counted[]): number => some.reduce((sum, { bytes }) => sum + bytes, 0);
+	const lacksSize = (input: Counted): boolean =>
+		input.kind === "directory" || (input.kind === "stream" && !input.input.isFile);
+	const knownBytes = sumBytes(inputs.filter((input) => !lacksSize(input)));
+	const columnWidth = Math.max(String(knownBytes).length, inputs.some(lacksSize) ? unknownSizeWidth : 0);
 	const width = letters.length === 1 && inputs.length === 1 ? 0 : columnWidth;
-	const formatRow = ({ name, bytes, tally }: Counted): string => {
+	const printRow = ({ name, bytes, tally }: Pick<Counted, "name" | "bytes" | "tally">): void => {
 		const counts = { l: tally.lines, w: tally.words, m: tally.characters, c: bytes };
 		const cells = letters.map((letter) => String(counts[letter]).padStart(width));
-		return (name === null ? cells : [...cells, name]).join(" ");
+		call.print(`${(call.args.length === 0 ? cells : [...cells, name]).join(" ")}\n`);
 	};
-	return textOfLines((inputs.length > 1 ? [...inputs, total] : inputs).map(formatRow));
+	for (const input of inputs) {
+		if ("reason" in input) call.complain(input.name, input.reason);
+		if (input.kind !== "missing") printRow(input);
+	}
+	if (inputs.length > 1)
+		printRow({ name: "total", bytes: sumBytes(inputs), tally: addTallies(inputs.map(({ tally }) => tally)) });
 }
 
-export const wc = toCommand({
+export const wc = filterCommand({
 	word: "wc",
 	usage: "[-l] [-w] [-c] [-m] [FILE...]",
 	means: "Counts lines, words and bytes.",
 	example: "wc book.txt",
 	options: { l: "the lines", w: "the words", c: "the bytes", m: "the characters" },
-	prepare: ({ args }) => ({ filter: { name: "wc", pattern: "", flags: "" }, fileNames: args }),
-	format: formatCounts,
+	filterOf: () => ({ name: "wc", pattern: "", flags: "" }),
+	report: reportCounts,
 });
 
-/** With a meaning in basic or in extended regular expressions. */
-const specialCharacter = /[.*[\]^$\\|+?(){}]/;
-
-function formatMatches(call: Call, inputs: readonly Counted[]): string {
-	const lines = inputs.flatMap(({ name, tally }) => {
-		const prefix = inputs.length > 1 ? `${name}:` : "";
-		if (call.has("c")) return [prefix + tally.matchCount];
-		return tally.matches.map(([number, line]) => (call.has("n") ? `${prefix}${number}:${line}` : prefix + line));
-	});
-	return textOfLines(lines);
-}
-
-export const grep = toCommand({
-	word: "grep",
-	usage: "[-i] [-c] [-n] [-v] [-F] TEXT [FILE...]",
-	means: "Prints the lines that contain a text. It has no regular expressions.",
-	example: "grep -c fire book.txt",
-	options: {
-		i: "capitals do not matter",
-		c: "only the number of lines",
-		n: "with line numbers",
-		v: "the lines without the text",
-		F: ". and * and the like are plain text",
-	},
-	argumentsMin: 1,
-	prepare(call) {
-		const [pattern = "", ...fileNames] = call.args;
-		const [special] = specialCharacter.exec(pattern) ?? [];
-		if (special !== undefined && !call.has("F"))
-			call.refuse(`regular expressions are not supported; use grep -F to search for a text with ${special}`);
-		const flags = ["i", "c", "v"].filter((letter) => call.has(letter)).join("");
-		return { filter: { name: "grep", pattern, flags }, fileNames };
-	},
-	format: formatMatches,
-});
-
-function formatWordCounts(_call: Call, inputs: readonly Counted[]): string {
+function reportWordCounts(call: Call, inputs: readonly Counted[]): void {
+	for (const input of inputs) if ("reason" in input) call.complain(input.name, input.reason);
 	const { wordCounts } = addTallies(inputs.map(({ tally }) => tally));
 	const sorted = wordCounts.toSorted(([a, countA], [b, countB]) => countB - countA || compareCodePoints(a, b));
 	const width = String(sorted[0]?.[1]).length;
-	return textOfLines(sorted.map(([word, count]) => `${String(count).padStart(width)} ${word}`));
+	call.print(textOfLines(sorted.map(([word, count]) => `${String(count).padStart(width)} ${word}`)));
 }
 
-export const words = toCommand({
+export const words = filterCommand({
 	word: "words",
 	usage: "[FILE...]",
 	means: "Counts how often each word occurs, and prints the most frequent one first.",
 	example: "words book.txt | head -3",
-	prepare: ({ args }) => ({ filter: { name: "words", pattern: "", flags: "" }, fileNames: args }),
-	format: formatWordCounts,
+	filterOf: () => ({ name: "words", pattern: "", flags: "" }),
+	report: reportWordCounts,
 });

@@ -1,7 +1,7 @@
 /** `help` and `man`, and the answer to an unknown command. Pure. */
 import { closestMatch } from "../../../../shared/text/nearest.ts";
 import { type Call, textOfLines, type UnixCommand, usageOf } from "../call.ts";
-import { refuse, shown } from "../shell-error.ts";
+import { refuse, shown, unsupported } from "../shell-error.ts";
 import { noPackages } from "./python.ts";
 
 export interface CommandGroup {
@@ -10,36 +10,51 @@ export interface CommandGroup {
 }
 
 const listCommands = "type help to list the commands";
+const usePython = "write a Python program for this, and type python FILE";
 /** Commands of other systems. They are no typing mistakes, even if they are close to one of ours. */
 const foreignCommands: readonly (readonly [words: string, advice: string])[] = [
 	["nano vi vim emacs edit", "there is no editor; drop a file on the terminal, or use echo TEXT > FILE"],
 	["less more", "use cat, head or tail"],
-	["uniq", "sort -u drops repeated lines, and words counts words"],
+	["sed awk gawk expr let bc", usePython],
+	["test [ [[", "for conditions, use && and ||, or write a Python program"],
+	["read", "pass the value as an argument, or use input() in a Python program"],
+	["break continue return shift", `for such a script, ${usePython}`],
+	["true :", "leave it out; after ; the next command runs in any case"],
+	["false", "use a command that fails, such as ls missing"],
+	["export env declare local readonly", "set a variable with NAME=VALUE, and pass it to a program as an argument"],
+	["set unset alias", "only variables can be set, with NAME=VALUE"],
+	["source . eval exec", "run a script with sh FILE"],
+	["printf", "use echo; echo -e knows \\n and \\t"],
+	["xargs", "use COMMAND $(...), or a for loop"],
+	["tee", "write the file with >, then use cat"],
+	["egrep", "use grep -E"],
+	["fgrep", "use grep -F"],
 	["sudo su", "you can run every command without it"],
-	["exit logout quit", "press Esc to leave the terminal"],
+	["exit logout quit", "a script ends after its last line; press Esc to leave the terminal"],
 	["jobs fg bg", "ps lists your processes, and wait waits for them"],
-	["dir ll du", "use ls -l"],
+	["dir ll du stat", "use ls -l"],
+	["tree", "use find"],
 	["node nodejs deno java javac gcc g++ cc go cargo rustc ruby perl make", "only Python runs here; type python FILE"],
 	["pip pip3 conda npm apt", noPackages],
 	["py python2", "type python FILE"],
 	["upload", "drop the file on the terminal, or type save FILE"],
-	["chmod", "./FILE runs a Python program without it"],
 	["cls", "use clear"],
-	["cut cmp scp tac zcat", listCommands],
+	["basename dirname cmp comm diff file join ln nl od paste rev shuf split tac yes", listCommands],
+	["chown curl gzip hostname scp ssh tar type uname unzip wget which whoami zcat zip", listCommands],
 ];
 
-function adviceFor(word: string, commands: readonly UnixCommand[]): string {
-	const [, advice] = foreignCommands.find(([words]) => words.split(" ").includes(word)) ?? [];
-	if (advice !== undefined) return advice;
-	if (word.endsWith(".py")) return `type python ${shown(word)}`;
-	const known = commands.map((command) => command.word);
-	const similar = closestMatch(word, known);
-	return similar === undefined ? listCommands : `did you mean ${similar}?`;
-}
-
+/** A command that bash would find ends the line, because `test -f a || rm b` must not go on as if the test had failed. */
 export function findCommand(word: string, commands: readonly UnixCommand[]): UnixCommand {
 	const command = commands.find((candidate) => candidate.word === word);
-	return command ?? refuse(`${shown(word)}: command not found; ${adviceFor(word, commands)}`);
+	if (command !== undefined) return command;
+	const notFound = `${shown(word)}: command not found`;
+	const [, advice] = foreignCommands.find(([words]) => words.split(" ").includes(word)) ?? [];
+	if (advice !== undefined) unsupported(`${notFound}; ${advice}`);
+	if (word.endsWith(".py")) refuse(`${notFound}; type python ${shown(word)}`);
+	if (word.endsWith(".sh")) refuse(`${notFound}; type sh ${shown(word)}`);
+	const known = commands.map((candidate) => candidate.word);
+	const similar = closestMatch(word, known);
+	refuse(`${notFound}; ${similar === undefined ? listCommands : `did you mean ${similar}?`}`);
 }
 
 export function manualOf(command: UnixCommand): string {
@@ -59,10 +74,14 @@ function overviewOf(groups: readonly CommandGroup[]): string {
 		"",
 		"echo hello > a.txt  writes a file",
 		"cat a.txt | wc      passes a text on",
+		"mkdir d && cd d     goes on if it worked",
+		"n=3; seq $n         uses a variable",
+		"time primes 50000   measures the time",
 		"primes 1000000 &    runs in the background",
 		"python count.py     runs your own program",
 		"man ls              explains a command",
 		"Ctrl+C              stops a command",
+		"for f in *.txt; do wc $f; done  is a loop",
 	]);
 }
 

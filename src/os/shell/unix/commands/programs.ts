@@ -43,7 +43,7 @@ export const primes = toCommand(
 		means: "Counts the prime numbers up to N. Without -j, it uses one core.",
 		example: "primes 12000000 -j 240",
 		options: { j: `in this many parallel tasks, up to ${tasksPerProcessMax}` },
-		valueOption: "j",
+		valueOptions: "j",
 	},
 	(call) => ({
 		program: "primes",

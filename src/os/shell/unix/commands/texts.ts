@@ -1,16 +1,28 @@
-/** The commands that print texts on the user's own node: echo, cat, head, tail, sort. Pure. */
+/** The commands that print texts on the user's own node: echo, cat, head, tail. Pure. */
 import type { Task } from "../../../../core/node-api.ts";
-import { textOfBytes } from "../../../common/byte-text.ts";
-import { compareCodePoints } from "../../../common/utf8.ts";
-import { linesOf } from "../../../jobs/filters.ts";
-import { type Call, textOfLines, type UnixCommand, unlimited } from "../call.ts";
+import { type Call, type UnixCommand, unlimited } from "../call.ts";
 import { shown } from "../shell-error.ts";
-import { formatSize } from "./sizes.ts";
+import { convertTexts, type Operand, openOperands, readOperand } from "./inputs.ts";
 
-/** All that one command reads is held in memory. */
-const inputBytesMax = 4_194_304;
 const defaultLineCount = "10";
 const escapes: { readonly [letter: string]: string } = { n: "\n", t: "\t", "\\": "\\" };
+/** The other letters that have a meaning after a backslash in bash. */
+const foreignEscape = /[abceEfruUvx0]/;
+
+function echoText(call: Call): string {
+	const firstWord = call.args.findIndex((word) => !/^-[neE]+$/.test(word));
+	const optionCount = firstWord < 0 ? call.args.length : firstWord;
+	const letters = call.args.slice(0, optionCount).join("");
+	const replaceEscape = (sequence: string, letter: string): string => {
+		if (foreignEscape.test(letter)) call.decline(`${sequence} is not supported; -e knows \\n, \\t and \\\\`);
+		return escapes[letter] ?? sequence;
+	};
+	const hasEscapes = letters.lastIndexOf("e") > letters.lastIndexOf("E");
+	const words = call.args
+		.slice(optionCount)
+		.map((word) => (hasEscapes ? word.replace(/\\(.)/gu, replaceEscape) : word));
+	return words.join(" ") + (letters.includes("n") ? "" : "\n");
+}
 
 export const echo: UnixCommand = {
 	word: "echo",
@@ -20,128 +32,93 @@ export const echo: UnixCommand = {
 	options: "raw",
 	takesText: true,
 	argumentsMax: unlimited,
-	run(call) {
-		const words = [...call.args];
-		let letters = "";
-		while (/^-[neE]+$/.test(words[0] ?? "")) letters += words.shift();
-		const text = words.join(" ");
-		const replaceEscape = (sequence: string, letter: string): string =>
-			escapes[letter] ?? call.refuse(`${sequence} is not supported; -e knows \\n, \\t and \\\\`);
-		const hasEscapes = letters.lastIndexOf("e") > letters.lastIndexOf("E");
-		return (hasEscapes ? text.replace(/\\(.)/gu, replaceEscape) : text) + (letters.includes("n") ? "" : "\n");
-	},
+	check: echoText,
+	run: echoText,
 };
-
-/** The texts of the files that are named, or else the one from the pipe. */
-function* readTexts(call: Call): Task<readonly string[]> {
-	if (call.args.length === 0) return [call.requireInput()];
-	const files = yield* call.locateFiles(call.args);
-	if (files.reduce((sum, { bytes }) => sum + bytes, 0) > inputBytesMax)
-		call.refuse(`the files are too large together; the maximum is ${formatSize(inputBytesMax)}`);
-	const texts: string[] = [];
-	for (const { name, path } of files) {
-		call.focus(name);
-		texts.push(textOfBytes(yield* call.system.read(path)));
-	}
-	return texts;
-}
 
 export const cat: UnixCommand = {
 	word: "cat",
 	usage: "FILE...",
 	means: "Prints files.",
 	argumentsMax: unlimited,
-	*run(call) {
+	run(call) {
 		if (call.args.length === 0 && call.streams.input === null)
-			call.refuse("cannot read from the keyboard; name a file, or write one with echo TEXT > FILE");
-		return (yield* readTexts(call)).join("");
+			call.decline("cannot read from the keyboard; name a file, or write one with echo TEXT > FILE");
+		return convertTexts(call, (text) => text);
 	},
 };
 
 const printsSomeLines = {
 	usage: "[-n LINES] [FILE...]",
 	options: { n: "this many lines; -3 is short for -n 3" },
-	valueOption: "n",
+	valueOptions: "n",
 	argumentsMax: unlimited,
 } as const;
 
 function readLineCount(call: Call, pattern: RegExp): string {
 	const count = call.valueOf("n") ?? defaultLineCount;
-	return pattern.test(count) ? count : call.refuse(`${shown(count)} is not a supported number of lines`);
+	if (pattern.test(count)) return count;
+	const problem = `${shown(count)} is not a supported number of lines`;
+	return /^\s*[-+]?\d/.test(count) ? call.decline(problem) : call.refuse(problem);
 }
 
-/** @param select gets the lines of each text, with their line ends */
-function* printParts(call: Call, select: (lines: readonly string[]) => readonly string[]): Task<string> {
-	const parts = (yield* readTexts(call)).map((text) => select(text.match(/[^\n]*\n|[^\n]+/g) ?? []).join(""));
-	if (parts.length === 1) return parts.join("");
-	return parts.map((part, index) => `==> ${call.args[index]} <==\n${part}`).join("\n");
+/** With their line ends. */
+const splitLines = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? [];
+
+function* printParts(call: Call, printPart: (operand: Operand) => Task): Task<string> {
+	let gap = "";
+	for (const operand of yield* openOperands(call)) {
+		if (call.args.length > 1 && operand.kind !== "missing") {
+			call.print(`${gap}==> ${operand.name === "-" ? "standard input" : operand.name} <==\n`);
+			gap = "\n";
+		}
+		yield* printPart(operand);
+	}
+	return "";
 }
+
+const readHeadCount = (call: Call): number => Number(readLineCount(call, /^\d+$/));
 
 export const head: UnixCommand = {
 	...printsSomeLines,
 	word: "head",
 	means: "Prints the first ten lines.",
+	check: readHeadCount,
 	run(call) {
-		const count = Number(readLineCount(call, /^\d+$/));
-		return printParts(call, (lines) => lines.slice(0, count));
+		const count = readHeadCount(call);
+		return printParts(call, function* (operand) {
+			if (count === 0 && operand.kind !== "missing") return;
+			const text = (yield* readOperand(call, operand)) ?? "";
+			const part = splitLines(text).slice(0, count).join("");
+			call.print(part);
+			// GNU head seeks back in a file. What it has read from a pipe is lost.
+			if (operand.kind === "stream" && operand.input.isFile) operand.input.rest = text.slice(part.length);
+		});
 	},
 };
+
+function readTailCount(call: Call): string {
+	const text = readLineCount(call, /^\+?\d+$/);
+	const [first = ""] = call.args;
+	if (/^\+\d/.test(first)) call.unsupported(`write -n ${shown(first)}`);
+	if (call.hasShortCount && call.args.length > 1) call.refuse(`with several files, write -n ${shown(text)}`);
+	return text;
+}
 
 export const tail: UnixCommand = {
 	...printsSomeLines,
 	word: "tail",
-	means: "Prints the last ten lines.",
-	*run(call) {
-		const text = readLineCount(call, /^\+?\d+$/);
+	means: "Prints the last ten lines. With -n +2, it begins at the second line.",
+	check: readTailCount,
+	run(call) {
+		const text = readTailCount(call);
 		const count = Number(text);
-		if (call.hasShortCount && call.args.length > 1) call.refuse(`with several files, write -n ${shown(text)}`);
-		if (text.startsWith("+")) return yield* printParts(call, (lines) => lines.slice(Math.max(0, count - 1)));
-		const output = yield* printParts(call, (lines) => lines.slice(Math.max(0, lines.length - count)));
-		// GNU tail then leaves out the headings too.
-		return count === 0 ? "" : output;
-	},
-};
-
-interface SortedLine {
-	readonly text: string;
-	/** The number at its start, or 0. It stays a text, because a long one would be rounded. */
-	readonly sign: number;
-	readonly whole: string;
-	readonly fraction: string;
-}
-
-function withNumber(text: string): SortedLine {
-	const [, minus, whole = "", fraction = ""] = /^[ \t]*(-?)0*(\d*)(?:\.(\d*[1-9]))?/.exec(text) ?? [];
-	if (whole === "" && fraction === "") return { text, sign: 0, whole, fraction };
-	return { text, sign: minus === "-" ? -1 : 1, whole, fraction };
-}
-
-function compareNumbers(a: SortedLine, b: SortedLine): number {
-	if (a.sign !== b.sign) return a.sign - b.sign;
-	const byWhole = a.whole.length - b.whole.length || compareCodePoints(a.whole, b.whole);
-	return a.sign * (byWhole || compareCodePoints(a.fraction, b.fraction));
-}
-
-function compareTexts(a: SortedLine, b: SortedLine): number {
-	return compareCodePoints(a.text, b.text);
-}
-
-export const sort: UnixCommand = {
-	word: "sort",
-	usage: "[-n] [-r] [-u] [FILE...]",
-	means: "Sorts lines by their characters' codes, so capitals come first.",
-	options: { n: "by the number at their start", r: "in reverse order", u: "equal lines only once" },
-	argumentsMax: unlimited,
-	*run(call) {
-		const compareKeys = call.has("n") ? compareNumbers : compareTexts;
-		const isUnique = call.has("u");
-		const direction = call.has("r") ? -1 : 1;
-		const lines = (yield* readTexts(call))
-			.flatMap(linesOf)
-			.map(withNumber)
-			.sort((a, b) => direction * (compareKeys(a, b) || (isUnique ? 0 : compareTexts(a, b))));
-		const isFirst = (line: SortedLine, index: number): boolean =>
-			index === 0 || compareKeys(lines[index - 1] as SortedLine, line) !== 0;
-		return textOfLines((isUnique ? lines.filter(isFirst) : lines).map(({ text }) => text));
+		const isFromStart = text.startsWith("+");
+		// GNU tail then opens no file.
+		if (count === 0 && !isFromStart) return "";
+		return printParts(call, function* (operand) {
+			const lines = splitLines((yield* readOperand(call, operand)) ?? "");
+			call.print(lines.slice(Math.max(0, isFromStart ? count - 1 : lines.length - count)).join(""));
+		});
 	},
 };
