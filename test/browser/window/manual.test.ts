@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { buildManual } from "../../../scripts/manual.ts";
 import { type Manual, resolveTarget, sectionsOf } from "../../../src/renderer/features/help/manual.ts";
 import { createSearch } from "../../../src/renderer/features/help/search.ts";
+import { synonyms } from "../../../src/renderer/features/help/synonyms.ts";
 import { keepsPlace, screenPages } from "../../../src/renderer/features/help/visits.ts";
 import { deserialiseError, QuorateError, serialiseError } from "../../../src/shared/errors.ts";
 import { isTestFile, readTree, rootDirectory } from "../../architecture/files.ts";
@@ -99,6 +100,13 @@ describe("the search", () => {
 		["Reset to starter code", "docs/students/troubleshooting.md#runs-and-programs"],
 		["where is the model solution", "docs/reference/exercises.md"],
 		["set a deadline", "docs/teachers/marking.md#1-make-the-assignment"],
+		["breakpoint", "docs/reference/window.md#step-through-a-program"],
+		["debugger", "docs/reference/window.md#step-through-a-program"],
+		["debug", "docs/reference/window.md#step-through-a-program"],
+		["shortcuts", "docs/reference/window.md#keyboard"],
+		["rubric", "docs/reference/marking.md#criteria"],
+		["plagiarism", "similar-answers"],
+		["LMS", "learning-platform.md"],
 		["what is a partition", "docs/reference/glossary.md"],
 	])("for %j has %s among its first three results", (query, target) => {
 		expect(
@@ -106,6 +114,10 @@ describe("the search", () => {
 				.slice(0, 3)
 				.map((result) => result.target),
 		).toContainEqual(expect.stringContaining(target));
+	});
+
+	test.each(synonyms.flatMap(([typed]) => typed.split(" ")))("finds the manual's word for %j", (word) => {
+		expect(search(word)).not.toEqual([]);
 	});
 
 	test("gives the passage that has the words, and cuts a long one around them", () => {

@@ -1,6 +1,7 @@
 /** Ranks the sections of the manual for a few words or a question. Pure. */
 import MiniSearch from "minisearch";
 import { contentsPage, type Manual, pageOf, type Section, sectionsOf } from "./manual.ts";
+import { synonyms } from "./synonyms.ts";
 
 export interface SearchResult extends Section {
 	/** The passage that fits the query best, and its part around the first match. */
@@ -38,6 +39,15 @@ const termsOf = (text: string): string =>
 		.flatMap((word) => processTerm(word) ?? [])
 		.join(" ");
 
+const manualTerms: ReadonlyMap<string, readonly string[]> = new Map(
+	synonyms.flatMap(([typed, inManual]) => tokenize(typed).map((word) => [termsOf(word), termsOf(inManual).split(" ")])),
+);
+
+function processQueryTerm(word: string): string[] {
+	const term = processTerm(word);
+	return term === null ? [] : [term, ...(manualTerms.get(term) ?? [])];
+}
+
 function boostOf(section: Section, query: string): number {
 	if (isGuide(section.target)) return sectionBoost.guide;
 	const isDefinition =
@@ -62,7 +72,9 @@ export function createSearch(manual: Manual): (query: string) => readonly Search
 		sections ??= pages.flatMap((page) => sectionsOf(manual, page));
 		index ??= createIndex(sections);
 		const boostDocument = (id: number): number => boostOf(sectionAt(id), query);
-		const hits = index.search(query, { prefix: true, boost, boostDocument }).slice(0, resultsMax);
+		const hits = index
+			.search(query, { prefix: true, boost, boostDocument, processTerm: processQueryTerm })
+			.slice(0, resultsMax);
 		return hits.map(({ id, terms }) => ({ ...sectionAt(id), ...quote(sectionAt(id), terms) }));
 	};
 }
