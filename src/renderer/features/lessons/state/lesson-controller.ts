@@ -54,7 +54,7 @@ import { buildMainActions } from "./main-action.ts";
 import { type Animation, RunPlayer } from "./run-player.ts";
 import { SimulationClient } from "./simulation-client.ts";
 import { displayedRunPoint, queryStepValues, visibleComparison } from "./step-view.ts";
-import { hasSupersededAnswer } from "./superseded-answer.ts";
+import { TabInputs } from "./superseded-answer.ts";
 import { WalkthroughController } from "./walkthrough-controller.ts";
 import { watchSelection } from "./watch-selection.ts";
 
@@ -114,6 +114,7 @@ export class LessonController {
 	/** Copies of the lesson's runs made by `explore`, keyed by their serialised `RunPoint`. */
 	readonly #exploredRuns = new Map<string, RunView>();
 	readonly #inputs: InputQueue;
+	readonly #tabInputs = new TabInputs();
 	/** `countProgressActions` of the log that the store's progress was derived from. */
 	#derivedActionCount = 0;
 	#hintedBlockKey = "";
@@ -242,6 +243,10 @@ export class LessonController {
 	/** Applies actions logged by other tabs, without changing the displayed step. */
 	async refresh(): Promise<void> {
 		await this.#journal.sync();
+		await this.#catchUp();
+	}
+
+	async #catchUp(): Promise<void> {
 		if (this.state.walk !== null) return;
 		if (this.#inputs.length === 0 && this.#isBehindLog) await this.#inputs.add(() => this.#apply([]));
 	}
@@ -298,10 +303,12 @@ export class LessonController {
 	}
 
 	/** Saves unsubmitted input as a draft. */
-	edit(target: BlockProgress, changes: Partial<AnswerInput>): Promise<void> {
-		return this.#journal.append([
-			{ kind: "draft", block: target.key, ...currentInput(this.state, target), ...changes },
-		]);
+	async edit(target: BlockProgress, changes: Partial<AnswerInput>): Promise<void> {
+		const draft = { kind: "draft", block: target.key, ...currentInput(this.state, target), ...changes } as const;
+		if (target.status === "open") this.#tabInputs.note([draft]);
+		await this.#journal.append([draft]);
+		// The write has also read what other tabs have logged, which may be the answer to this question.
+		await this.#catchUp();
 	}
 
 	submit({ key }: BlockProgress, input: AnswerInput): Promise<void> {
@@ -418,6 +425,7 @@ export class LessonController {
 	 * @param animatedBlock a block whose effect on the run is animated before the store gets the new progress
 	 */
 	async #apply(actions: ActionLog, animatedBlock?: BlockProgress): Promise<void> {
+		this.#tabInputs.note(actions);
 		if (actions.length > 0) await this.#journal.append(actions);
 		if (this.#isClosed) return;
 		const previousState = this.state;
@@ -425,8 +433,6 @@ export class LessonController {
 		this.#derivedActionCount = countProgressActions(this.#journal.log);
 		const hasOtherTabsActions = this.#derivedActionCount > expectedCount;
 		const progress = await this.#simulation.run(deriveProgress(previousState, previousState.work));
-		if (hasOtherTabsActions && hasSupersededAnswer(actions, progress))
-			this.#host.notify("note", strings.lesson.answeredElsewhere);
 		const finishing = buildPassedExerciseActions(previousState, this.state.work, progress);
 		this.#derivedActionCount += finishing.length;
 		if (finishing.length > 0) await this.#journal.append(finishing);
@@ -446,6 +452,8 @@ export class LessonController {
 						.play(animation, () => this.#inputs.length > 1)
 						.catch((error: unknown) => this.#reportError(error)),
 		]);
+		if (this.#tabInputs.settle(progress) && hasOtherTabsActions)
+			this.#host.notify("note", strings.lesson.answeredElsewhere);
 		this.store.set({ progress, step, isOnSummary, values, missedClick: null, walk: null });
 		await this.#updateView();
 	}

@@ -1,13 +1,25 @@
-/** Detects an answer that does not count, because another tab answered its question first. Pure. */
-import { type ActionLog, isSameAnswer } from "../../../../application/lesson/progress/action-log.ts";
+/** Detects input that does not count, because another tab answered its question first. Pure. */
+import { type ActionLog, type AnswerInput, isSameAnswer } from "../../../../application/lesson/progress/action-log.ts";
 import type { LessonProgress } from "../../../../application/lesson/progress/progress.ts";
 
-/** @param progress derived from a log that includes `actions` */
-export function hasSupersededAnswer(actions: ActionLog, progress: LessonProgress): boolean {
-	const blocks = progress.flatMap((step) => step.blocks);
-	return actions.some((action) => {
-		if (action.kind !== "answer") return false;
-		const accepted = blocks.find(({ key }) => key === action.block)?.answer ?? null;
-		return accepted !== null && !isSameAnswer(accepted, action);
-	});
+/** The latest input of one tab for each question. The log cannot tell, because all tabs share it. */
+export class TabInputs {
+	readonly #byBlock = new Map<string, AnswerInput>();
+
+	note(actions: ActionLog): void {
+		for (const action of actions)
+			if (action.kind === "draft" || action.kind === "answer") this.#byBlock.set(action.block, action);
+	}
+
+	/** Forgets the input for questions that have an answer. @returns whether one of those answers differs from it */
+	settle(progress: LessonProgress): boolean {
+		let isSuperseded = false;
+		for (const { key, status, answer } of progress.flatMap(({ blocks }) => blocks)) {
+			const input = this.#byBlock.get(key);
+			if (input === undefined || status !== "done" || answer === null) continue;
+			this.#byBlock.delete(key);
+			isSuperseded ||= !isSameAnswer(answer, input);
+		}
+		return isSuperseded;
+	}
 }
