@@ -107,13 +107,15 @@ describe("lab files", () => {
 
 	test("a deleted lab is not recreated by a save, and can be restored beside a newer one", async () => {
 		const document = await save(newLabDocument(ping, "# Guide\n"), "Deleted");
-		const { trashed } = await client.call("editor.trash", { lab: "deleted" });
+		const { trashed } = await client.call("editor.trash", { kind: "lab", id: "deleted" });
 		expect(await client.call("editor.save", { document, newName: null })).toEqual({ kind: "conflict", current: null });
 		await client.call("sessions.emptyTrash", { sessions: ["labs"] });
 		await save(newLabDocument("# newer"), "Deleted");
-		expect(await client.call("editor.restore", { trashed })).toEqual({ lab: "deleted-2" });
+		expect(await client.call("editor.restore", { kind: "lab", trashed })).toEqual({ id: "deleted-2" });
 		expect(await read({ kind: "listed", lab: "deleted-2" })).toMatchObject({ text: ping, guide: "# Guide\n" });
-		await expect(client.call("editor.trash", { lab: "ping" })).rejects.toMatchObject({ code: "lab-not-found" });
+		await expect(client.call("editor.trash", { kind: "lab", id: "ping" })).rejects.toMatchObject({
+			code: "lab-not-found",
+		});
 	});
 
 	test.skipIf(process.platform === "win32")(

@@ -1,6 +1,6 @@
 /** The lesson editor's calls, against a library on disk. */
 
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate/browser";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -33,6 +33,61 @@ test("a copy of an exercise is saved with its lab and both starter programs", as
 		"register.py",
 	]);
 	expect((await client.call("lessonEditor.read", { kind: "library", id: base.lesson })).base).toEqual(base);
+});
+
+function writeLesson(id: string, head: string): void {
+	const question = ":::choice{#sure}\nSure?\n\n- [x] Yes\n- [ ] No\n:::";
+	const body = `## Start\n\nIn this lab: nothing fails.\n\n${question}\n\n::run[Start]{until=1s}\n`;
+	mkdirSync(join(library, "lessons", id), { recursive: true });
+	writeFileSync(
+		join(library, "lessons", id, "lesson.md"),
+		`---\ntitle: About ${id}\nsummary: S.\n${head}\n---\n\n${body}`,
+	);
+}
+
+async function listingOf(id: string): Promise<string | undefined> {
+	const { lessons, invalid } = await client.call("lessons.list", { language: "en" });
+	return lessons.some((lesson) => lesson.id === id) ? "offered" : invalid.find(({ lesson }) => lesson === id)?.problem;
+}
+
+test("a lab names the lessons that need it, which are not offered until it is restored", async () => {
+	cpSync(join(lessonsFolder(), "..", "labs", "ping"), join(library, "labs", "needed"), { recursive: true });
+	writeLesson("needy", "lab: needed");
+	writeLesson("unrelated", "lab: ping");
+	const lab = { kind: "lab", id: "needed" } as const;
+	expect(await client.call("editor.findUses", lab)).toEqual({ lessons: ["About needy"], courses: [] });
+	const { trashed } = await client.call("editor.trash", lab);
+	expect(await listingOf("needy")).toBe("It needs the lab “needed”, which is not in your library.");
+	expect(await listingOf("unrelated")).toBe("offered");
+	expect((await client.call("lessonEditor.read", { kind: "library", id: "needy" })).text).toContain("lab: needed");
+	expect((await client.call("editor.listTrash", { kind: "lab" })).items).toMatchObject([{ trashed }]);
+	await client.call("editor.restore", { kind: "lab", trashed });
+	expect(await listingOf("needy")).toBe("offered");
+	expect((await client.call("editor.listTrash", { kind: "lab" })).items).toEqual([]);
+});
+
+test("a lesson names the lessons and courses that need it, and is restored beside a newer one", async () => {
+	writeLesson("first", "lab: ping");
+	writeLesson("second", "lab: ping\nrepeats: first sure");
+	const lesson = { kind: "lesson", id: "first" } as const;
+	const course = "0123456789abcdef";
+	await client.call("coursePlans.edit", { course, confirmed: [], edit: { kind: "rename", title: "Autumn" } });
+	await client.call("coursePlans.edit", {
+		course,
+		confirmed: [],
+		edit: { kind: "add", item: { ...lesson, title: "About first" } },
+	});
+	expect(await client.call("editor.findUses", lesson)).toEqual({ lessons: ["About second"], courses: ["Autumn"] });
+	const { trashed } = await client.call("editor.trash", lesson);
+	expect(await listingOf("first")).toBeUndefined();
+	expect(await listingOf("second")).toBe("It needs the lesson “first”, which is not in your library.");
+	const { items } = await client.call("editor.listTrash", { kind: "lesson" });
+	expect(items).toMatchObject([{ trashed, title: "About first" }]);
+	writeLesson("first", "lab: ping");
+	expect(await client.call("editor.restore", { kind: "lesson", trashed })).toEqual({ id: "first-2" });
+	expect(await listingOf("first-2")).toBe("offered");
+	const builtIn = client.call("editor.trash", { kind: "lesson", id: "raft" });
+	await expect(builtIn).rejects.toMatchObject({ code: "lab-not-found" });
 });
 
 test("a lesson about the teacher's own lab outlives that lab", async () => {

@@ -29,7 +29,13 @@ export const listedDraftsMax = 200;
 const fileVersion = z.string().regex(/^[0-9a-f]{64}$/);
 /** Becomes part of a file name. Lower case only, because some file systems ignore case. */
 export const draftId = z.string().regex(/^[a-z0-9-]{8,64}$/);
-const trashId = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}\.[0-9a-f]{12}$/);
+export const trashId = z.string().regex(/^[a-z0-9][a-z0-9-]{0,62}\.[0-9a-f]{12}$/);
+const materialKind = z.enum(["lab", "lesson"]);
+/** A lab or lesson of the library. */
+const material = z.strictObject({ kind: materialKind, id: labId });
+export type Material = Infer<typeof material>;
+export const listedMaterialMax = 200;
+const titles = list(text(200), listedMaterialMax);
 
 const libraryPlace = z.strictObject({ kind: z.literal("library"), lab: labId });
 /** A file that was opened with `ownLabs.open` or through the host. */
@@ -226,10 +232,22 @@ export const editorCalls = {
 		request: z.strictObject({ document: labDocument, name: text(1_024) }),
 		reply: z.strictObject({ ticket }),
 	},
-	/** Moves a library lab to the library's trash. */
-	"editor.trash": { request: z.strictObject({ lab: labId }), reply: z.strictObject({ trashed: trashId }) },
-	/** Undoes `editor.trash`. The lab gets another id if its own was taken meanwhile. */
-	"editor.restore": { request: z.strictObject({ trashed: trashId }), reply: z.strictObject({ lab: labId }) },
+	/** The titles of the library's lessons that cannot be opened without it, and of the courses that have it. */
+	"editor.findUses": { request: material, reply: z.strictObject({ lessons: titles, courses: titles }) },
+	/** Moves it to the library's trash. */
+	"editor.trash": { request: material, reply: z.strictObject({ trashed: trashId }) },
+	/** The latest first. */
+	"editor.listTrash": {
+		request: z.strictObject({ kind: materialKind }),
+		reply: z.strictObject({
+			items: list(z.strictObject({ trashed: trashId, title: text(200), deletedMs: z.number() }), listedMaterialMax),
+		}),
+	},
+	/** Undoes `editor.trash`. It gets another id if its own was taken meanwhile. */
+	"editor.restore": {
+		request: z.strictObject({ kind: materialKind, trashed: trashId }),
+		reply: z.strictObject({ id: labId }),
+	},
 	/** The commands that users gave in a run and that took effect, as scenario lines such as `6.25s crash web-3`. */
 	"editor.scenario": {
 		request: z.strictObject({ runId }),

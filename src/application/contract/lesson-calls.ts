@@ -17,13 +17,16 @@ const listedLesson = z.strictObject({
 	isOwn: z.literal(true).optional(),
 });
 
+/** `lesson` is set if the lesson editor can open it. */
+const invalidLesson = z.strictObject({ file: text(1_024), problem: text(4_096), lesson: lessonId.optional() });
+
 export const lessonCalls = {
 	/** In reading order, and in the requested language or else English. `invalid` lists unusable files with the reason. */
 	"lessons.list": {
 		request: z.strictObject({ language }),
 		reply: z.strictObject({
 			lessons: list(listedLesson, 1_000),
-			invalid: list(z.strictObject({ file: text(1_024), problem: text(4_096) }), 100),
+			invalid: list(invalidLesson, 100),
 		}),
 	},
 	"lessons.read": { request: z.strictObject({ lesson: lessonId, language }), reply: z.strictObject({ lesson }) },

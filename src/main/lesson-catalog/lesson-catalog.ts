@@ -25,7 +25,6 @@ import { registry, serviceProfiles, serviceTables } from "../../os/registry.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { suggestionHint } from "../../shared/text/nearest.ts";
-import { normaliseText } from "../../shared/text/typed-text.ts";
 import {
 	type CatalogFolders,
 	describeFileProblem,
@@ -37,11 +36,12 @@ import {
 	takenNameProblem,
 } from "../catalog/catalog-folders.ts";
 import { FileSummaries } from "../catalog/file-summaries.ts";
-import { labFile, labsFolder, libraryLabIds, libraryLabsFolder, readLab } from "../catalog/lab-catalog.ts";
+import { labFile, labIds, labsFolder, libraryLabIds, libraryLabsFolder, readLab } from "../catalog/lab-catalog.ts";
 import { lstatIfExists } from "../files/stat.ts";
 import { readTextFile } from "../files/text-file.ts";
 import type { PreparedLab } from "../run/options.ts";
 import { lessonFileBytesMax, readLessonLab, readSiblingFiles, readSiblingPictures } from "./lesson-lab-files.ts";
+import { labNamesIn, repeatedLessonIn } from "./lesson-needs.ts";
 
 const filePattern = /^lesson(?:\.([a-z]{2,3}(?:-[A-Za-z0-9]{2,8})*))?\.md$/;
 const idPattern = /^[a-z][a-z0-9-]{0,62}$/;
@@ -127,11 +127,7 @@ export function createPlanCache(): PlanCompiler {
  */
 export function withLibraryLabs(lesson: LessonText, library: string | undefined): LessonText {
 	if (library === undefined) return lesson;
-	const names = new Set(
-		[
-			...normaliseText(lesson.text).text.matchAll(/\blab\W{0,4}[:=]\W{0,12}([a-z0-9][a-z0-9-]*)(?![\w-]|\.ya?ml)/gi),
-		].map(([, name]) => name),
-	);
+	const names = labNamesIn(lesson.text);
 	const labs = libraryLabIds(library).flatMap((id) => {
 		const path = join(libraryLabsFolder(library), id, labFile);
 		return names.has(id) ? readLessonLab(path, { name: id, fileName: path, lessonText: lesson.text }) : [];
@@ -177,6 +173,20 @@ function parseSummary(text: LessonText): LessonSummary {
 	return { ...toListing(lesson), lab, ...(follows !== undefined && { follows }) };
 }
 
+/** @throws QuorateError `lab-not-found` if a lab or lesson that it needs has been deleted or renamed */
+function requireNamedMaterial(file: LessonText, library: string): void {
+	const missing = (kind: string, name: string): QuorateError =>
+		new QuorateError("lab-not-found", `It needs the ${kind} “${name}”, which is not in your library.`);
+	const repeated = repeatedLessonIn(file.text);
+	if (repeated !== undefined && !allLessonIds({ library }).includes(repeated)) throw missing("lesson", repeated);
+	const knownLabs = [...labIds(), ...libraryLabIds(library)];
+	const unknownLabs = [...labNamesIn(file.text)].filter((name) => !knownLabs.includes(name));
+	if (unknownLabs.length === 0) return;
+	const { steps, experiment } = parseWithServices(file).lesson;
+	for (const part of [...steps.flatMap(({ blocks }) => blocks), ...(experiment ? [experiment] : [])])
+		if ("lab" in part && unknownLabs.includes(part.lab)) throw missing("lab", part.lab);
+}
+
 export interface ListOptions extends CatalogFolders {
 	/** Cache of the summaries of parsed files. */
 	readonly summaries?: FileSummaries;
@@ -210,7 +220,7 @@ export function listLessons(
 	{ summaries = new FileSummaries(), ...folders }: ListOptions = {},
 ): CallReply<"lessons.list"> {
 	const lessons: LessonSummary[] = [];
-	const invalid: InvalidFile[] = [];
+	const invalid: CallReply<"lessons.list">["invalid"][number][] = [];
 	for (const id of allLessonIds(folders).slice(0, listedLessonsMax)) {
 		const file = locateLesson(id, language, folders);
 		try {
@@ -219,9 +229,11 @@ export function listLessons(
 			const summary = summaries.getOrCompute({ kind: "lesson", id: `${id} ${file.language}`, text }, () =>
 				parseSummary({ ...file, text }),
 			);
+			if (file.library !== undefined) requireNamedMaterial({ ...file, text }, file.library);
 			lessons.push(file.library === undefined ? summary : { ...summary, isOwn: true });
 		} catch (error) {
-			invalid.push({ file: file.fileName, problem: describeFileProblem(error) });
+			const own = file.library === undefined ? {} : { lesson: id };
+			invalid.push({ file: file.fileName, problem: describeFileProblem(error), ...own });
 		}
 	}
 	return {

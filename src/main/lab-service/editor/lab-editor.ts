@@ -38,6 +38,7 @@ import { encodeLab, requireEditable } from "./lab-bytes.ts";
 import { LabChecker } from "./lab-checker.ts";
 import { LabFiles, labIdFor } from "./lab-files.ts";
 import { LessonEditor } from "./lesson-editor.ts";
+import { materialTrashCalls } from "./material-trash.ts";
 import { ModuleCache } from "./module-cache.ts";
 import type { OwnLabs } from "./own-labs.ts";
 import { type PackedFile, packFolder } from "./pack-folder.ts";
@@ -118,6 +119,7 @@ export class LabEditor {
 			};
 		return {
 			...this.lessons.handlers(),
+			...materialTrashCalls({ library, lock: this.#lock }, onChange),
 			"editor.services": () => ({ services: describeServices() }),
 			"editor.check": async ({ place, ...request }, _, signal) => {
 				this.modules.touch(request.files ?? []);
@@ -143,8 +145,6 @@ export class LabEditor {
 				return { ticket: files.addDownloadFromBytes(bytes, download).ticket };
 			},
 			"editor.locateProgram": async ({ place, path }) => ({ path: await this.#labs.locateProgram(place, path) }),
-			"editor.trash": async ({ lab }) => ({ trashed: await this.#labs.trash(lab).finally(onChange) }),
-			"editor.restore": async ({ trashed }) => ({ lab: await this.#labs.restore(trashed).finally(onChange) }),
 			"editor.tryTask": withTester(tryTask),
 			"editor.findTaskFault": withTester(findTaskFault),
 			"editor.readTask": ({ lesson }) => readDesignTask(taskStore, lesson).catch(rejectAsUserError),

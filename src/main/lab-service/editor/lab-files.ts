@@ -1,4 +1,4 @@
-/** Reads, saves and deletes the files that the lab editor works on. An invalid lab can be opened and saved. */
+/** Reads and saves the files that the lab editor works on. An invalid lab can be opened and saved. */
 
 import { constants } from "node:fs";
 import { access, lstat, mkdir, realpath } from "node:fs/promises";
@@ -96,13 +96,11 @@ export interface LabFilesDependencies {
 
 export class LabFiles {
 	readonly #folder: string;
-	readonly #trashFolder: string;
 	readonly #ownLabs: LabFilesDependencies["ownLabs"];
 	readonly #lock: WriteLock;
 
 	constructor({ library, ownLabs, lock }: LabFilesDependencies) {
 		this.#folder = libraryLabsFolder(library.folder);
-		this.#trashFolder = join(library.trashFolder, "labs");
 		this.#ownLabs = ownLabs;
 		this.#lock = lock;
 	}
@@ -164,29 +162,6 @@ export class LabFiles {
 			if (!(await replaceVersion(path, base.version, bytes))) return conflict();
 			for (const file of files) if (!(await writeProgramFile(dirname(path), file))) return conflict([file.path]);
 			return savedAt(base.place);
-		});
-	}
-
-	/** @returns the name of the lab's folder in the trash */
-	trash(lab: string): Promise<string> {
-		return this.#lock.run(async () => {
-			const source = join(this.#folder, lab);
-			if (!(await exists(source))) throw labNotFound(lab);
-			const trashed = `${lab}.${randomSuffix()}`;
-			await makeFolder(this.#trashFolder);
-			await renameDurably(source, join(this.#trashFolder, trashed));
-			return trashed;
-		});
-	}
-
-	/** @returns the id of the restored lab */
-	restore(trashed: string): Promise<string> {
-		const [lab = ""] = trashed.split(".");
-		return this.#lock.run(async () => {
-			const source = join(this.#trashFolder, trashed);
-			if (!(await exists(source))) throw labNotFound(lab);
-			await makeFolder(this.#folder);
-			return this.#adopt(source, lab);
 		});
 	}
 

@@ -31,7 +31,6 @@ export const editorStrings = {
 		edit: "Edit",
 		editLab: (title: string) => `Edit ${title}`,
 		runLab: (title: string) => `Run ${title}`,
-		deleteLab: (title: string) => `Delete ${title}`,
 		continueDraft: (title: string) => `Continue ${title}`,
 		discardDraft: (title: string) => `Discard the draft of ${title}`,
 		hasErrors: "Has errors",
@@ -55,7 +54,6 @@ export const editorStrings = {
 		status: { unsaved: "Unsaved changes", saved: "Saved", fresh: "Not in your library yet" },
 		draftRestored: "Your unsaved changes are back.",
 		draftDiscarded: (title: string) => `Draft of “${title}” discarded.`,
-		labDeleted: (title: string) => `“${title}” is in the trash.`,
 		tooLong: (charsMax: number) => `A lab file has at most ${pluralise(charsMax, "character")}. Remove some text.`,
 
 		changedOutside: "Another program or window has changed this lab’s file.",

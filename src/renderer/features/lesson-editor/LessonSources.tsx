@@ -9,6 +9,7 @@ import { SourceList } from "../lab-editor/BuildScreen.tsx";
 import { OpenFileButton } from "../start/OpenFileButton.tsx";
 import { DraftList } from "../start/OwnLabs.tsx";
 import { useListedLessons } from "../start/use-listed-lessons.ts";
+import { OwnLessons } from "./OwnLessons.tsx";
 import { lessonEditorStrings as labels } from "./strings.ts";
 
 export function LessonSources(): ReactElement {
@@ -28,13 +29,6 @@ export function LessonSources(): ReactElement {
 						<div className="section-head">
 							<h2>{labels.sources}</h2>
 						</div>
-						<SourceList
-							label={labels.own}
-							action={labels.edit}
-							initialId={editors.suggestedId}
-							options={lessons.filter(({ isOwn }) => isOwn)}
-							onOpen={(id) => void editors.open({ kind: "library", id })}
-						/>
 						<SourceList
 							label={labels.fromLesson}
 							action={labels.copyLesson}
@@ -56,6 +50,7 @@ export function LessonSources(): ReactElement {
 							onOpen={({ draft }) => void editors.restore({ draft, origin: null })}
 							onDiscard={({ draft }) => void app.attempt(editors.discardDraft(draft))}
 						/>
+						<OwnLessons />
 					</div>
 				</div>
 			</main>

@@ -8,8 +8,6 @@ export const lessonEditorStrings = {
 	copyLesson: "Edit a copy",
 	fromLab: "A lab",
 	useLab: "Use this lab",
-	own: "One of your lessons",
-	edit: "Edit lesson",
 	file: "File to edit",
 	source: "Text of the lesson",
 	addFiles: "Add files…",

@@ -1,24 +1,25 @@
 /** The user's own labs and unsaved drafts, with their actions. */
 
-import { FilePen, Pencil, Play, Trash2, TriangleAlert } from "lucide-react";
+import { FilePen, Pencil, Play, TriangleAlert } from "lucide-react";
 import { type ReactElement, useEffect } from "react";
 import { useApp } from "../../parts/context.ts";
 import { LabOptionsButton } from "../../parts/LabOptionsButton.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import type { ListedDraft } from "../lab-editor/state/editors.ts";
+import { DeleteButton, DeletedList, TrashButton } from "./MaterialTrash.tsx";
 import { formatDate } from "./SessionRow.tsx";
 import { ClusterThumbnail } from "./Thumbnail.tsx";
 
 const labels = strings.building;
 
 /** @param isHiddenIfEmpty otherwise an empty list says how to fill it */
-export function OwnLabs({ isHiddenIfEmpty = false }: { readonly isHiddenIfEmpty?: boolean }): ReactElement | null {
+export function OwnLabs({ isHiddenIfEmpty = false }: { readonly isHiddenIfEmpty?: boolean }): ReactElement {
 	const app = useApp();
 	const labs = useStore(app.store, (state) => state.labs).filter(({ isOwn }) => isOwn);
 	const invalid = useStore(app.store, (state) => state.invalidLabs).flatMap(({ lab }) => lab ?? []);
 	const isEmpty = labs.length + invalid.length === 0;
-	if (isEmpty && isHiddenIfEmpty) return null;
+	if (isEmpty && isHiddenIfEmpty) return <DeletedList kind="lab" />;
 	return (
 		<section className="own-labs" aria-labelledby="own-labs-title">
 			<h2 id="own-labs-title">{labels.ownLabs}</h2>
@@ -65,6 +66,7 @@ export function OwnLabs({ isHiddenIfEmpty = false }: { readonly isHiddenIfEmpty?
 					))}
 				</ul>
 			)}
+			<DeletedList kind="lab" />
 		</section>
 	);
 }
@@ -81,16 +83,8 @@ function LabButtons({ id, title }: { readonly id: string; readonly title: string
 			>
 				<Pencil aria-hidden="true" /> {labels.edit}
 			</button>
-			<TrashButton label={labels.deleteLab(title)} onClick={() => void editors.trashLab({ id, title })} />
+			<DeleteButton kind="lab" id={id} title={title} />
 		</>
-	);
-}
-
-function TrashButton({ label, onClick }: { readonly label: string; readonly onClick: () => void }): ReactElement {
-	return (
-		<button type="button" className="button quiet icon" aria-label={label} title={label} onClick={onClick}>
-			<Trash2 aria-hidden="true" />
-		</button>
 	);
 }
 

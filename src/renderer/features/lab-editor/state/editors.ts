@@ -154,15 +154,6 @@ export class Editors {
 		this.#host.notify("note", labels.draftDiscarded(title), { action: { label: labels.undo, perform } });
 	}
 
-	/** Offers to undo it. */
-	async trashLab({ id, title }: { readonly id: string; readonly title: string }): Promise<void> {
-		const { client } = this.#host;
-		const reply = await this.#host.attempt(client.call("editor.trash", { lab: id }));
-		if (reply === undefined) return;
-		const perform = (): void => void this.#host.attempt(client.call("editor.restore", reply));
-		this.#host.notify("note", labels.labDeleted(title), { action: { label: labels.undo, perform } });
-	}
-
 	/** The library lab with this text. Its folder is named after the id in the text, or else after the title. */
 	async #findInLibrary(
 		wanted: Pick<RunView, "labId" | "title"> & { readonly text: string },
