@@ -4,10 +4,9 @@
  */
 
 import { formatDurationText } from "../../shared/time-text.ts";
-import { formatDurationUs } from "../../shared/units.ts";
 import { resolveWork } from "../lesson/editions/resolve-work.ts";
 import { answeredProgram, codeStatus, currentCode } from "../lesson/exercise.ts";
-import { type Lesson, lessonLimits } from "../lesson/lesson.ts";
+import { type BlockOf, type Lesson, lessonLimits } from "../lesson/lesson.ts";
 import { type ActionLog, type AnswerInput, languageField } from "../lesson/progress/action-log.ts";
 import { deriveProgress } from "../lesson/progress/engine.ts";
 import { type BlockWork, emptyBlockWork, isEmptyInput } from "../lesson/progress/lesson-work.ts";
@@ -16,6 +15,7 @@ import { canContinueTo, fillPlaceholdersAt, type RunPoint, type Simulated } from
 import { findKind, isQuestion, kindOf } from "../lesson/questions/question-kinds.ts";
 import { isRight } from "../lesson/questions/verdict.ts";
 import { type GradableBlock, questionsOf } from "./questions.ts";
+import { describeCommands } from "./task-text.ts";
 
 export interface LoggedLesson extends Pick<LessonCase, "lesson" | "seed"> {
 	readonly log: ActionLog;
@@ -37,14 +37,14 @@ export interface StudentAnswer extends Pick<BlockProgress, "verdict" | "warning"
 }
 
 /** Written like the task's solution. An attempt can also fail because it stops too early, so its end is given. */
-function formatScript({ before, after, verdict }: BlockProgress): string {
+function formatScript(task: BlockOf<"task">, { before, after, verdict }: BlockProgress): string {
 	if (before === null || after === null) return "–";
 	const commands = after.commands
 		.slice(before.commands.length)
-		.map(({ atUs, line }) => (atUs > before.atUs ? `${formatDurationUs(atUs - before.atUs)} ${line}` : line));
+		.map(({ atUs, line }) => ({ delayUs: atUs - before.atUs, command: line }));
 	const durationUs = after.atUs - before.atUs;
 	const ending = isRight(verdict) ? "" : `\nThe attempt ended after ${formatDurationText(durationUs)}.`;
-	return `${commands.join("; ") || "No commands."}${ending}`.slice(0, lessonLimits.codeChars);
+	return `${describeCommands(task, commands) || "No commands."}${ending}`.slice(0, lessonLimits.codeChars);
 }
 
 function extractInput(
@@ -86,7 +86,7 @@ export function* deriveAnswers({ lesson, seed, log }: LoggedLesson): Simulated<r
 			point: warning === "runMissing" || question.kind === "program" ? null : point,
 			verdict,
 			warning,
-			...(question.kind === "task" && input !== null && { script: formatScript(progress) }),
+			...(question.kind === "task" && input !== null && { script: formatScript(question, progress) }),
 			...(program && languageField(program.file)),
 		};
 	});

@@ -4,13 +4,15 @@
  * answer refers to. Pure.
  */
 
+import { parseDelayedCommand } from "../../shared/command/delayed-command.ts";
 import { required } from "../../shared/errors.ts";
 import { splitPoints } from "../lesson/criterion-points.ts";
 import { isDesign } from "../lesson/exercise.ts";
 import type { BlockOf } from "../lesson/lesson.ts";
 import type { Level } from "../lesson/level.ts";
 import type { AnswerInput } from "../lesson/progress/action-log.ts";
-import { fillPlaceholdersAt, type RunPoint, type Simulated } from "../lesson/progress/simulation.ts";
+import { fillPlaceholdersAt, type Simulated } from "../lesson/progress/simulation.ts";
+import { solutionAt } from "../lesson/progress/tasks.ts";
 import { checkAnswer } from "../lesson/questions/check-answer.ts";
 import { isQuestion, kindOf } from "../lesson/questions/question-kinds.ts";
 import type { Verdict } from "../lesson/questions/verdict.ts";
@@ -19,6 +21,7 @@ import { assignmentLimits } from "./assignment.ts";
 import { criterionIds, roundPoints, shareCriteriaPoints, sumPositive } from "./key-criteria.ts";
 import { levelPoints } from "./level-credit.ts";
 import type { GradableBlock } from "./questions.ts";
+import { describeCommands } from "./task-text.ts";
 
 /** `none`: unanswered. `toMark`: the teacher has to mark the answer. */
 export const markStates = ["right", "partly", "wrong", "none", "toMark"] as const;
@@ -145,14 +148,15 @@ function creditToPoints(credit: number, pointsMax: number): number {
 	return credit === 1 ? pointsMax : Math.min(Math.floor(credit * pointsMax * 2) / 2, Math.max(0, pointsMax - 0.5));
 }
 
-function* formatExpectedAnswer(question: GradableBlock, point: RunPoint | null): Simulated<string> {
+function* formatExpectedAnswer(question: GradableBlock, { point, before }: StudentAnswer): Simulated<string> {
 	if (isQuestion(question)) {
 		const { run, describeSolution } = kindOf(question);
-		return run === undefined ? describeSolution(question) : yield* run.describeSolution(question, point);
+		const solution = run === undefined ? describeSolution(question) : yield* run.describeSolution(question, point);
+		return yield* fillPlaceholdersAt(solution, before);
 	}
 	switch (question.kind) {
 		case "task":
-			return question.solution.join("; ");
+			return describeCommands(question, (yield* solutionAt(question, before)).map(parseDelayedCommand));
 		case "try":
 			return `${question.solution} ${question.unit}`.trim();
 		case "program":
@@ -189,7 +193,7 @@ export function* markAnswer(
 	scoring: Scoring,
 ): Simulated<Omit<QuestionMark, "lesson" | "run" | "branch">> {
 	const { pointsMax } = scoring;
-	const { input, point, before, language } = studentAnswer;
+	const { input, point, language } = studentAnswer;
 	const credit = input === null ? 0 : yield* computeCredit(question, studentAnswer, input);
 	const state: MarkState =
 		input === null
@@ -210,7 +214,7 @@ export function* markAnswer(
 		...(question.kind === "task" && input !== null && { untimedAnswer: input.text.trim() }),
 		...(language !== undefined && { language }),
 		...(question.kind === "program" && isDesign(question) && { isDesign: true }),
-		expected: yield* fillPlaceholdersAt(yield* formatExpectedAnswer(question, point), before),
+		expected: yield* formatExpectedAnswer(question, studentAnswer),
 		...(question.kind === "write" ? yield* describeCriteria(question, studentAnswer, scoring) : { criteria: [] }),
 		state,
 		points: credit === undefined ? null : creditToPoints(credit, pointsMax),

@@ -6,6 +6,7 @@
 import type { EventBreakpoint } from "../../application/lesson/lesson.ts";
 import { hiddenNodeExpression, parseHiddenFaultCandidates } from "../../application/lesson/progress/selection.ts";
 import type { RunPoint, RunValue } from "../../application/lesson/progress/simulation.ts";
+import { directoryExpression, fileWord, isPathExpression } from "../../application/lesson/text/file-word.ts";
 import { ValueFold } from "../../core/checks/value-fold.ts";
 import { Kernel } from "../../core/kernel.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
@@ -69,6 +70,7 @@ export class LessonRun {
 				if (isStateValue) return { ...value, text: source.readInPeriod(atUs).text, currentText: value.text };
 				return value.number === 0 && staysFalse(atUs) ? { ...value, staysFalse: true } : value;
 			};
+			if (isPathExpression(expression)) return this.#withFileWord((atUs) => read(fold, atUs), unboundedPlan);
 			if (parsed.subject.kind !== "invariant") return (atUs) => read(fold, atUs);
 			// Evaluating an invariant at the lab's end time finalises its result. A lesson task may run past that time, so
 			// all other times use a second fold whose plan has no end.
@@ -79,6 +81,14 @@ export class LessonRun {
 			if (error instanceof GrammarError) return null;
 			throw error;
 		}
+	}
+
+	#withFileWord(readPath: (atUs: number) => RunValue, unboundedPlan: Plan): (atUs: number) => RunValue {
+		const readDirectory = this.#createEvaluator(directoryExpression, unboundedPlan);
+		return (atUs) => {
+			const value = readPath(atUs);
+			return { ...value, word: fileWord({ path: value.text, directory: readDirectory?.(atUs).text ?? "" }) };
+		};
 	}
 
 	/** The text is empty until the fault has happened. @throws GrammarError if the run has no hidden fault */

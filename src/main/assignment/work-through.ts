@@ -27,12 +27,19 @@ import {
 } from "../../application/lesson/progress/action-log.ts";
 import { deriveProgress } from "../../application/lesson/progress/engine.ts";
 import { foldLog } from "../../application/lesson/progress/lesson-work.ts";
+import { readNewNumber } from "../../application/lesson/progress/parameter-value.ts";
 import { type BlockProgress, type StepProgress, stepAt } from "../../application/lesson/progress/progress.ts";
 import { parseSelected } from "../../application/lesson/progress/selection.ts";
-import { fillPlaceholdersAt, type Simulated } from "../../application/lesson/progress/simulation.ts";
+import {
+	fillPlaceholdersAt,
+	type RunPoint,
+	type Simulated,
+	valuesAt,
+} from "../../application/lesson/progress/simulation.ts";
 import { scriptToMoves } from "../../application/lesson/progress/tasks.ts";
 import { findKind, isQuestion, kindOf } from "../../application/lesson/questions/question-kinds.ts";
 import { isRight } from "../../application/lesson/questions/verdict.ts";
+import { expressionsInTexts, splitCommands } from "../../application/lesson/text/expression-syntax.ts";
 import { expressionsInLesson } from "../../application/lesson/text/expressions.ts";
 import { formatNumberWithUnit, readTypedNumber } from "../../application/lesson/text/typed-number.ts";
 import type { LessonSimulator } from "../../engine/lesson/lesson-simulator.ts";
@@ -79,6 +86,15 @@ export function applyAnswerSheet(options: WorkOptions): CompletedWork {
 
 type IncompleteAnswers = { readonly missing: string[]; readonly unsolved: string[]; readonly failedTests: string[] };
 
+const gapNote =
+	"[The names and numbers of your run appear in this step once you have answered the tasks before them.]\n";
+
+function* lacksValue(texts: readonly string[], point: RunPoint | null): Simulated<boolean> {
+	const expressions = expressionsInTexts(texts);
+	const values = yield* valuesAt(point, expressions);
+	return expressions.some((expression) => !values.get(expression)?.text);
+}
+
 function* applySheetToLesson(
 	{ lesson, seed }: AssignedCase,
 	{ sheet, simulator, print }: WorkOptions,
@@ -93,9 +109,12 @@ function* applySheetToLesson(
 	for (const [index, { heading, blocks }] of lesson.steps.entries()) {
 		log.push({ kind: "next", to: index });
 		print(`\n## ${index + 1}. ${yield* fillPlaceholdersAt(heading, (yield* deriveStep(index)).before)}\n`);
+		let hasGap = false;
 		for (const [position, block] of blocks.entries()) {
 			const progress = (yield* deriveStep(index)).blocks[position] as BlockProgress;
-			for (const text of printedTexts(block)) print(yield* fillPlaceholdersAt(text, progress.before));
+			const texts = printedTexts(block);
+			for (const text of texts) print(yield* fillPlaceholdersAt(text, progress.before));
+			hasGap ||= yield* lacksValue(texts, progress.before);
 			if (block.kind === "program") {
 				log.push(...applyProgramAnswer({ lesson, block }, { sheet, print }, incomplete));
 				continue;
@@ -118,6 +137,7 @@ function* applySheetToLesson(
 			if (verdict !== null && !isRight(verdict)) unsolved.push(name);
 			if (status === "open") log.push({ kind: "skip", block: progress.key });
 		}
+		if (hasGap) print(gapNote);
 	}
 	return { lesson, seed, log: stampActions({ lesson, isAssigned: true }, [...log, { kind: "finish" }]) };
 }
@@ -207,10 +227,7 @@ function parseAnswerActions(
 	const charsMax = clock === null ? lessonLimits.textChars : logLimits.lineChars;
 	if (answerText.length > charsMax) reject(`expected at most ${charsMax} characters; found ${answerText.length}`);
 	if (clock !== null && before !== null) {
-		const lines = normaliseLine(answerText)
-			.split(/[;\n]/)
-			.map((line) => line.trim())
-			.filter((line) => line !== "");
+		const lines = normaliseLine(answerText).split("\n").flatMap(splitCommands);
 		const plan = planOf(before.setup);
 		try {
 			for (const line of lines) parseRule(parseDelayedCommand(line).command, plan);
@@ -220,7 +237,7 @@ function parseAnswerActions(
 		}
 		return scriptToMoves(key, lines, clock);
 	}
-	const parsed = "unit" in block ? readTypedNumber(answerText, block.unit) : null;
+	const parsed = "unit" in block ? readNewNumber(block, answerText) : null;
 	if (parsed !== null && "problem" in parsed) reject(`cannot read "${answerText}". ${parsed.problem}`);
 	if (block.kind === "select" && before !== null && parseSelected(answerText, planOf(before.setup)) === null)
 		reject(`expected a part of the run, such as node web-3, link web-3 balancer or event 812; found "${answerText}"`);

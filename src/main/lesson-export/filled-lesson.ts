@@ -13,13 +13,14 @@ import {
 	defaultLessonSeed,
 	type RunPoint,
 	type Simulated,
+	valueFormatter,
 	valuesAt,
 } from "../../application/lesson/progress/simulation.ts";
 import { expectedNumber } from "../../application/lesson/questions/number.ts";
 import { findCorrectSelection } from "../../application/lesson/questions/select.ts";
 import { isExpression } from "../../application/lesson/text/expression-syntax.ts";
 import { createFormulaTest } from "../../application/lesson/text/formula-syntax.ts";
-import { fillPlaceholders, findPlaceholders } from "../../application/lesson/text/lesson-text.ts";
+import { fillPlaceholders, findPlaceholders, type ValueFormatter } from "../../application/lesson/text/lesson-text.ts";
 import { formatNumberWithUnit } from "../../application/lesson/text/typed-number.ts";
 import { walkLesson } from "../../engine/lesson/lesson-walk.ts";
 import { QuorateError } from "../../shared/errors.ts";
@@ -45,9 +46,9 @@ const findingsMax = 5;
 type Simulate = <Result>(task: Simulated<Result>) => Result;
 
 const valueFormatterAt =
-	(point: RunPoint | null, simulate: Simulate) =>
-	(expression: string): string =>
-		simulate(valuesAt(point, [expression])).get(expression)?.text ?? "";
+	(point: RunPoint | null, simulate: Simulate): ValueFormatter =>
+	(expression, isArgument) =>
+		valueFormatter(simulate(valuesAt(point, [expression])), "")(expression, isArgument);
 
 function fillBlock({ block, before, after }: BlockProgress, lesson: Lesson, simulate: Simulate): LessonBlock {
 	const resolved = fillDeep(block, valueFormatterAt(before, simulate), lesson);
@@ -118,7 +119,7 @@ export function fillLesson(parsed: ParsedLesson, planOf: PlanCompiler): FilledLe
 /**
  * Fills the placeholders of all strings, recursively. Safe for commands and expressions, which never contain braces.
  */
-function fillDeep<Part>(part: Part, formatValue: (expression: string) => string, lesson: Lesson): Part {
+function fillDeep<Part>(part: Part, formatValue: ValueFormatter, lesson: Lesson): Part {
 	if (typeof part === "string") return fillPlaceholders(part, formatValue, lesson) as Part;
 	if (Array.isArray(part)) return part.map((inner) => fillDeep(inner, formatValue, lesson)) as Part;
 	if (typeof part !== "object" || part === null) return part;

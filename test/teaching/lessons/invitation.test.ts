@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { LessonBlock } from "../../../src/application/lesson/lesson.ts";
 import type { BlockProgress, StepProgress } from "../../../src/application/lesson/progress/progress.ts";
-import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { createPlanCache, shippedLessons } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { describeInvitation, findInvitation } from "../../../src/renderer/features/lessons/invitation/invitation.ts";
 import { planIndexOf } from "../../../src/shared/plan/plan-index.ts";
 
@@ -62,6 +62,21 @@ test.each([
 	["at 6s crash leader of server-*", null],
 ])("continuing with %s asks: %s", (commands, request) => {
 	expect(requestOf([continueWith(commands)])).toBe(request);
+});
+
+test("no built-in step says that a node will fail by itself, when the student is asked to click it", () => {
+	const announced = shippedLessons().flatMap(({ id, steps }) =>
+		steps.flatMap(({ heading, blocks }) => {
+			const button = blocks.at(-1);
+			if (button?.kind !== "run" && button?.kind !== "continue") return [];
+			const texts = blocks.flatMap((block) => (block.kind === "text" ? block.text : [])).join(" ");
+			const nodes = [...texts.matchAll(/`([\w-]+)` will (?:now )?(?:crash|fail|pause|restart)/g)].map(
+				([, node]) => node,
+			);
+			return nodes.some((node) => button.commands.join(" ").includes(node ?? "")) ? `${id}: ${heading}` : [];
+		}),
+	);
+	expect(announced).toEqual([]);
 });
 
 test("a role that several nodes claim has no target", () => {

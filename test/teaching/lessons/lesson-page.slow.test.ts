@@ -4,6 +4,7 @@ import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
 import { handInField } from "../../../src/application/assignment/hand-in.ts";
 import { waitsMax } from "../../../src/application/lesson/progress/tasks.ts";
+import { readLesson } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { openSession } from "../../../src/main/session-store/reader.ts";
 import { findFaultLock } from "../../../src/renderer/app/fault-lock.ts";
 import { canIssueCommands, isPlaybackLocked } from "../../../src/renderer/features/lessons/state/lesson-state.ts";
@@ -105,6 +106,35 @@ describe("in practice mode", () => {
 		expect([tab.notices, agreeingTab.notices]).toEqual([[], []]);
 		staleTab.close();
 		agreeingTab.close();
+	});
+
+	test.each([
+		["before", true],
+		["after", false],
+	])("a tab says so when an option chosen %s another tab's prediction does not count", async (_, isChosenFirst) => {
+		await tab.practise("commit", 3);
+		const staleTab = await tab.duplicate();
+		const choose = (): Promise<void> => staleTab.lesson.edit(staleTab.block("silent"), { chosen: [1] });
+		if (isChosenFirst) await choose();
+		await tab.answer({ chosen: [0] });
+		// A window catches up when it gets the focus.
+		await (isChosenFirst ? staleTab.lesson.refresh() : choose());
+		expect(staleTab.block("silent").answer?.chosen).toEqual([0]);
+		await staleTab.lesson.performMainAction();
+		expect(staleTab.notices).toEqual([expect.stringContaining("already answered this question in another window")]);
+		expect(tab.notices).toEqual([]);
+		staleTab.close();
+	});
+
+	test("a limit in whole seconds takes no fraction, but one that was saved earlier stays solved", async () => {
+		const { lesson } = readLesson("film-goes-on");
+		const step = lesson.steps.findIndex(({ blocks }) => blocks.some((block) => block.kind === "try"));
+		await tab.practise("film-goes-on", step + 1);
+		for (const text of ["3.5", "3500 ms"]) await tab.answer({ text });
+		expect([tab.block("smallest").status, tab.block("smallest").trials]).toEqual(["open", []]);
+		await tab.lesson.submit(tab.block("smallest"), { chosen: [], text: "3.5" });
+		await tab.reload();
+		expect(tab.block("smallest").status).toBe("done");
 	});
 
 	test("a student can open a session with a hidden fault only after finishing the lesson's questions about that fault", async () => {

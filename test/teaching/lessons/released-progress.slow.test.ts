@@ -174,3 +174,27 @@ test.each(lessonsWithSameRuns)("%s keeps the step, answers and verdicts of relea
 	const releasedSteps = progress.filter(({ index }) => isReleased(index));
 	expect(releasedSteps.map(describeStep)).toEqual(saved.steps.map((step) => renumber(step, insertion)));
 });
+
+test("Many machines asks again for a failover that release 0.8.0 accepted wrongly, and keeps everything else", () => {
+	const saved = required(readSavedLessons("aac4432bb").find(([id]) => id === "many-machines")?.[2], "the lesson");
+	const log = actionLog
+		.parse(saved.log)
+		.map((action) =>
+			action.kind === "command" && action.block === "file" && action.line.startsWith("ask")
+				? { ...action, line: 'ask laptop "echo tea > other"' }
+				: action,
+		)
+		.flatMap((action) =>
+			action.kind === "advance" && action.block === "file" && action.durationUs > 1
+				? [action, { kind: "command", block: "file", line: 'ask laptop "cat other"', offsetUs: 0 } as const, action]
+				: action,
+		);
+	const lesson = { ...readLessonWithHistory("many-machines"), earlier: null };
+	const work = resolveWork(lesson, log);
+	const derived = deriveProgress({ lesson, seed: defaultLessonSeed, isAssigned: false }, work);
+	const progress = new LessonSimulator(engineContext, createPlanCache()).run(derived, expressionsInLesson(lesson));
+	expect([work.isDone, work.missedSteps]).toEqual([true, []]);
+	expect(progress.map(describeStep)).toEqual(
+		saved.steps.map((step) => step.replace("file done right", "file open wrong")),
+	);
+});

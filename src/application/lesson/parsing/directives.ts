@@ -12,6 +12,7 @@ import { faultKindInfo, faultKinds } from "../../../shared/search/fault-kinds.ts
 import { searchLimits } from "../../../shared/search/search-spec.ts";
 import { consistencyModels } from "../consistency/history-block.ts";
 import { levelLimits } from "../level.ts";
+import { splitCommands } from "../text/expression-syntax.ts";
 import { teacherNotes } from "./teacher-notes.ts";
 
 const yearUs = 365 * 86_400_000_000;
@@ -145,7 +146,7 @@ const separatedList = (separator: RegExp) =>
 			.filter((item) => item !== ""),
 	);
 
-const commands = separatedList(/;/).optional();
+const commands = z.string().transform(splitCommands).optional();
 const faultWords = faultKinds.map((kind) => faultKindInfo[kind].word);
 /** `crash, drop`, or `none` */
 const faultKindList = separatedList(/,/)
@@ -194,7 +195,7 @@ const questionId = id("a name for the question, such as {#crash}");
  */
 const goalAttributes = {
 	condition,
-	solution: separatedList(/;/),
+	solution: z.string().transform(splitCommands),
 	turn: duration({ minUs: 0, maxUs: yearUs }).optional(),
 	lineTurn: duration({ minUs: 1, maxUs: yearUs }).optional(),
 	backgroundTurn: duration({ minUs: 1, maxUs: yearUs }).optional(),

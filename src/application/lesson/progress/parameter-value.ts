@@ -3,8 +3,10 @@
  * the value of a lab parameter. Pure.
  */
 import { type Infer, text, z } from "../../../shared/encoding/schema.ts";
+import { pluralise } from "../../../shared/plural.ts";
 import { tryParseDurationUs } from "../../../shared/units.ts";
 import type { BlockOf } from "../lesson.ts";
+import { type NumberProblem, readTypedNumber, type TypedNumber } from "../text/typed-number.ts";
 
 type TryBlock = Pick<BlockOf<"try">, "parameters" | "parameter" | "unit">;
 
@@ -17,6 +19,21 @@ export function parametersWithValue(
 	value: number,
 ): { readonly [name: string]: string } {
 	return { ...parameters, [parameter]: `${value}${suffixUnits.includes(unit) ? unit : ""}` };
+}
+
+const decimalsOf = (value: number): number => value.toFixed(9).replace(/0+$/, "").split(".")[1]?.length ?? 0;
+
+/**
+ * Reads a number before it is logged. A limit is asked for as precisely as its `step`: in whole seconds, 3.5 is no
+ * answer. Logged numbers are not held to this, so that saved work keeps its result.
+ */
+export function readNewNumber(block: BlockOf<"number" | "try">, typed: string): TypedNumber | NumberProblem {
+	const parsed = readTypedNumber(typed, block.unit);
+	if ("problem" in parsed || block.kind === "number" || block.step === null) return parsed;
+	const decimalsMax = Math.max(decimalsOf(block.step), decimalsOf(Number(block.solution)));
+	if (decimalsOf(parsed.value) <= decimalsMax) return parsed;
+	const number = decimalsMax === 0 ? "a whole number" : `at most ${pluralise(decimalsMax, "decimal place")}`;
+	return { problem: `Type ${number}.` };
 }
 
 const limit = z.union([z.number(), text(200)]);

@@ -7,7 +7,7 @@
 import { type Infer, list, text, timeUs, z } from "../../../shared/encoding/schema.ts";
 import { eventBreakpoint, labSetup, lessonLimits } from "../lesson.ts";
 import { conditionParts, expressionsInTexts } from "../text/expression-syntax.ts";
-import { fillPlaceholders } from "../text/lesson-text.ts";
+import { fillPlaceholders, type ValueFormatter } from "../text/lesson-text.ts";
 import { foundWalkthrough, walkthroughBlock } from "../walkthrough/walkthrough.ts";
 import { timedCommands } from "./action-log.ts";
 
@@ -76,12 +76,13 @@ export type SimulationRequest = Infer<typeof simulationRequest>;
  * The value of an expression. `text` is formatted with a unit ("81%", "250 ms"), and is empty if there is nothing to
  * measure. `number` is the raw value: microseconds for a duration, 0 to 1 for a ratio. `staysFalse` marks a condition
  * that no later event can make true. `currentText` is the value of `nodes` or `latest` regardless of its period, by
- * which existing assignments mark a number.
+ * which existing assignments mark a number. `word` is the path of a file as it must be typed in the terminal.
  */
 const runValue = z.strictObject({
 	text: text(4_096),
 	number: z.number().nullable(),
 	currentText: text(4_096).optional(),
+	word: text(4_096).optional(),
 	staysFalse: z.literal(true).optional(),
 });
 export type RunValue = Infer<typeof runValue>;
@@ -119,10 +120,20 @@ export function* isMet(condition: string, point: RunPoint | null): Simulated<boo
 	return parts.every((part) => values.get(part)?.number === 1);
 }
 
+/** Stands for a value that the run does not have, as after a skipped task. */
+export const missingValue = "…";
+
+export const valueFormatter =
+	(values: RunValues | undefined, missing = missingValue): ValueFormatter =>
+	(valueExpression, isArgument) => {
+		const value = values?.get(valueExpression);
+		return (isArgument && value?.word) || value?.text || missing;
+	};
+
 /** Replaces the placeholders in Markdown with their values at a run point. */
 export function* fillPlaceholdersAt(markdown: string, point: RunPoint | null): Simulated<string> {
 	const values = yield* valuesAt(point, expressionsInTexts([markdown]));
-	return fillPlaceholders(markdown, (valueExpression) => values.get(valueExpression)?.text ?? "…");
+	return fillPlaceholders(markdown, valueFormatter(values));
 }
 
 /**

@@ -9,14 +9,16 @@
  */
 
 import { parseDelayedCommand } from "../../../shared/command/delayed-command.ts";
+import { escapeNormalised } from "../../../shared/text/typed-text.ts";
 import type { BlockOf } from "../lesson.ts";
 import { expressionsInTexts } from "../text/expression-syntax.ts";
+import { beginsArgument } from "../text/file-word.ts";
 import { type NumberProblem, readTypedNumber } from "../text/typed-number.ts";
 import { type AnswerInput, logLimits } from "./action-log.ts";
 import type { Move } from "./lesson-work.ts";
 import { adjacentValues, parametersWithValue } from "./parameter-value.ts";
 import { initialRunPoint, type LessonCase, type TaskClock, type Trial } from "./progress.ts";
-import { type RunPoint, type RunValues, type Simulated, valuesAt, withCommand } from "./simulation.ts";
+import { type RunPoint, type RunValues, type Simulated, valueFormatter, valuesAt, withCommand } from "./simulation.ts";
 import { isTypedLine, turnAfter } from "./turns.ts";
 
 /**
@@ -63,17 +65,36 @@ export function scriptToMoves(blockKey: string, commandLines: readonly string[],
 
 const placeholderPattern = /\{([^{}]+)\}/g;
 
+/** The text between the quotation marks of a command or a condition. */
+const escapeText = (text: string): string => escapeNormalised(JSON.stringify(text)).slice(1, -1);
+
 /** The commands of a task's solution, with the values of the run at the task's start. */
-export function* solutionAt({ solution }: BlockOf<"wait" | "task">, start: RunPoint): Simulated<readonly string[]> {
-	const values = yield* valuesAt(start, expressionsInTexts(solution));
+export function* solutionAt(
+	{ solution }: BlockOf<"wait" | "task">,
+	start: RunPoint | null,
+): Simulated<readonly string[]> {
+	const expressions = expressionsInTexts(solution);
+	const values = yield* valuesAt(start, expressions);
+	const format = valueFormatter(values);
+	const isValue = (expression: string): boolean => expressions.includes(expression) && values.get(expression) !== null;
 	return solution.map((line) =>
-		line.replaceAll(placeholderPattern, (raw, expression) => values.get(expression)?.text ?? raw),
+		line.replaceAll(placeholderPattern, (raw, expression: string, offset: number) =>
+			isValue(expression) ? escapeText(format(expression, beginsArgument(line, offset))) : raw,
+		),
 	);
 }
 
-/** Replaces the placeholders in a task's condition, which name nodes. One without a value stands for all nodes. */
-export const fillCondition = (condition: string, values: RunValues = new Map()): string =>
-	condition.replaceAll(placeholderPattern, (_, expression) => values.get(expression)?.text || "*");
+/**
+ * Replaces the placeholders in a task's condition. Each names nodes, or is the value of a field, as in
+ * `with path={file}`. One without a value stands for all nodes, or for any value.
+ */
+export function fillCondition(condition: string, values: RunValues = new Map()): string {
+	return condition.replaceAll(/((?<=\w)=)?\{([^{}]+)\}/g, (_, equals: string | undefined, expression: string) => {
+		const text = values.get(expression)?.text ?? "";
+		if (equals === undefined) return text || "*";
+		return text === "" ? "" : `="${escapeText(text)}"`;
+	});
+}
 
 /** A task's condition, with the values of the run at the task's start. */
 export function* conditionAt({ condition }: BlockOf<"wait" | "task">, start: RunPoint | null): Simulated<string> {

@@ -7,6 +7,7 @@
 import { isCheckSubject } from "../../../shared/check/check-grammar.ts";
 import { tryParseDurationUs } from "../../../shared/units.ts";
 import type { Lesson } from "../lesson.ts";
+import { beginsArgument } from "./file-word.ts";
 import { createFormulaTest, inlineFormula } from "./formula-syntax.ts";
 import { inflectNoun } from "./noun-after-number.ts";
 
@@ -64,14 +65,16 @@ export const escapeMarkdown = (text: string): string => text.replace(specialChar
 /** Code has no escapes, so the characters that could end it are replaced. */
 const fitIntoCode = (text: string): string => text.replaceAll("`", "'").replaceAll(/[\r\n]/g, " ");
 
+export type ValueFormatter = (expression: string, isArgument: boolean) => string;
+
 /**
  * Replaces the placeholders.
- * @param getValueText returns an expression's value as plain text
+ * @param getValueText returns an expression's value as plain text; `isArgument` is true inside a command line in code
  * @param lesson its language decides whether a noun after a value is inflected
  */
 export function fillPlaceholders(
 	markdown: string,
-	getValueText: (expression: string) => string,
+	getValueText: ValueFormatter,
 	lesson: Pick<Lesson, "language"> = { language: "" },
 ): string {
 	const isInCode = createCodeTest(markdown);
@@ -83,7 +86,7 @@ export function fillPlaceholders(
 			// Markdown removes the backslash everywhere but in code.
 			if (backslash !== "") return isInCode(offset) ? raw.slice(1) : raw;
 			if (!isValueExpression(expression)) return raw;
-			const value = getValueText(expression.trim());
+			const value = getValueText(expression.trim(), isInCode(offset) && beginsArgument(markdown, offset));
 			return (isInCode(offset) ? fitIntoCode(value) : escapeMarkdown(value)) + space + inflectNoun(value, word, lesson);
 		},
 	);

@@ -54,6 +54,7 @@ export const oneComputer: TaskCases = {
 				["crash b3", cat],
 				["crash a1", cat, "crash b3", ...typed("sort notes.txt")],
 				["crash b3", ...waits(3), cat],
+				["crash b3", ...typed("echo tea > other", "cat other"), cat],
 			],
 			mistakes: [
 				[cat],
@@ -62,6 +63,8 @@ export const oneComputer: TaskCases = {
 				["crash names-a", cat],
 				["crash a1", cat],
 				["crash b3", ...typed("rm notes.txt"), cat],
+				["crash b3", ...typed("echo tea > other", "cat other")],
+				["crash b3", "restart b3", ...waits(1), cat],
 			],
 		},
 		"wait:5": {
@@ -107,7 +110,7 @@ export const oneComputer: TaskCases = {
 				["restart names-a", cat],
 				[cat, "restart names-b", cat],
 			],
-			mistakes: [[cat], ["restart names-a"]],
+			mistakes: [[cat], ["restart names-a"], ["restart names-a", ...typed("echo tea > other", "cat other")]],
 		},
 		move: {
 			solutions: [

@@ -2,6 +2,7 @@
 import { parseDelayedCommand } from "../../../../shared/command/delayed-command.ts";
 import type { BlockOf } from "../../lesson.ts";
 import { parametersWithValue } from "../../progress/parameter-value.ts";
+import { isTypedLine } from "../../progress/turns.ts";
 import { expressionsInTexts } from "../../text/expression-syntax.ts";
 import { itemTexts } from "./container-parts.ts";
 import type { DirectiveReader } from "./directive-reader.ts";
@@ -19,9 +20,10 @@ function readSolution(reader: DirectiveReader, lines: readonly string[]): readon
 	if (lines.length === 0)
 		reader.reportAttribute("solution", "expected the commands that reach the goal, such as crash web-1; crash web-2");
 	return lines.map((line) => {
-		// A partition's groups are in braces too, and a node can have the name of a value.
-		if (isCommand(reader, line)) return line;
 		const expanded = reader.textReader.readPlainText(line);
+		// A partition's groups are in braces too, and a node can have the name of a value. A typed line is valid anyway.
+		const typesValue = isTypedLine(parseDelayedCommand(line).command) && expanded !== line;
+		if (!typesValue && isCommand(reader, line)) return line;
 		const { command } = parseDelayedCommand(expanded);
 		const expressions = expressionsInTexts([command]);
 		for (const expression of expressions)

@@ -1,5 +1,6 @@
 /** A number input that shows the parsed value, or the parse error. */
 import { type ReactElement, useId } from "react";
+import { readNewNumber } from "../../../../application/lesson/progress/parameter-value.ts";
 import { inflectNoun } from "../../../../application/lesson/text/noun-after-number.ts";
 import { formatNumberWithUnit, readTypedNumber } from "../../../../application/lesson/text/typed-number.ts";
 import { strings } from "../../../strings.ts";
@@ -15,10 +16,8 @@ export function NumberField({ block, progress, index }: BlockProps<"number" | "t
 	const descriptionId = useId();
 	const { text } = currentInput(state, progress);
 	const { status, verdict } = progress;
-	const parsed =
-		isRejected(state, progress) && verdict !== null && "problem" in verdict
-			? verdict
-			: readTypedNumber(text, block.unit);
+	const typed = status === "open" ? readNewNumber(block, text) : readTypedNumber(text, block.unit);
+	const parsed = isRejected(state, progress) && verdict !== null && "problem" in verdict ? verdict : typed;
 	const hasText = text.trim() !== "";
 	return (
 		<>

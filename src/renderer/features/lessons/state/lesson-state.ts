@@ -8,6 +8,7 @@
 
 import type { ResolvedWork } from "../../../../application/lesson/editions/resolve-work.ts";
 import { type AnswerInput, isSameAnswer } from "../../../../application/lesson/progress/action-log.ts";
+import { readNewNumber } from "../../../../application/lesson/progress/parameter-value.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -18,7 +19,6 @@ import {
 } from "../../../../application/lesson/progress/progress.ts";
 import type { Selected } from "../../../../application/lesson/progress/selection.ts";
 import { isQuestion, kindOf } from "../../../../application/lesson/questions/question-kinds.ts";
-import { readTypedNumber } from "../../../../application/lesson/text/typed-number.ts";
 import type { LessonRun } from "./lesson-run.ts";
 import { openBlockIndex, type StepValues } from "./step-view.ts";
 import type { Walk } from "./walk.ts";
@@ -101,7 +101,7 @@ function canSubmit(state: LessonState, blockProgress: BlockProgress): boolean {
 	const { block } = blockProgress;
 	const input = currentInput(state, blockProgress);
 	if (isQuestion(block)) return kindOf(block).canSubmit(block, input);
-	return block.kind === "try" ? !("problem" in readTypedNumber(input.text, block.unit)) : input.chosen.length > 0;
+	return block.kind === "try" ? !("problem" in readNewNumber(block, input.text)) : input.chosen.length > 0;
 }
 
 /**

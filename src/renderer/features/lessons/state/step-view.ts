@@ -22,6 +22,7 @@ import {
 	type RunPoint,
 	type RunValues,
 	type Simulated,
+	valueFormatter,
 	valuesAt,
 } from "../../../../application/lesson/progress/simulation.ts";
 import { expectedNumber } from "../../../../application/lesson/questions/number.ts";
@@ -152,7 +153,7 @@ export function* queryStepValues(lesson: Lesson, step: StepProgress): Simulated<
 		const texts: string[] = [];
 		// `shows` is the author's template for a trial's result, such as `{errors} errors`.
 		for (const { point } of trials)
-			texts.push(interpolateValues(block.shows, yield* valuesAt(point, expressions), lesson));
+			texts.push(fillPlaceholders(block.shows, valueFormatter(yield* valuesAt(point, expressions), "–"), lesson));
 		trialTexts.set(key, texts);
 	}
 	const lastTry = visibleBlocks.findLast(({ block }) => block.kind === "try");
@@ -162,6 +163,6 @@ export function* queryStepValues(lesson: Lesson, step: StepProgress): Simulated<
 	return { byBlockIndex, trials: trialTexts, plot, expected, remarks };
 }
 
-/** Replaces each `{expression}` placeholder with its value, or with a dash if it has none. */
+/** Replaces each `{expression}` placeholder with its value. */
 export const interpolateValues = (markdown: string, values: RunValues | undefined, lesson: Lesson): string =>
-	fillPlaceholders(markdown, (expression) => values?.get(expression)?.text || "–", lesson);
+	fillPlaceholders(markdown, valueFormatter(values), lesson);
