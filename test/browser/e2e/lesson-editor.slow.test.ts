@@ -1,7 +1,9 @@
 /** The wiring of the lesson editor. */
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { labsFolder } from "../../../src/main/catalog/lab-catalog.ts";
+import { strings } from "../../../src/renderer/strings.ts";
 import { setUpWindow } from "./window-fixture.ts";
 
 const fixture = setUpWindow();
@@ -113,4 +115,33 @@ test("dictated lines leave the rest of the text intact, and a warning does not h
 	expect(await driver.button(/^Line \d+/).textContent()).toContain("dollar signs");
 	await driver.button("Check lesson").click();
 	await page.getByText("The check passed").waitFor();
+});
+
+test("a teacher is warned before deleting a lesson's lab, and restores a deleted lab and lesson", async () => {
+	const { page } = driver;
+	const { library } = fixture;
+	cpSync(join(labsFolder(), "front-door"), join(library, "labs", "mine"), { recursive: true });
+	mkdirSync(join(library, "lessons", "ring"), { recursive: true });
+	writeFileSync(join(library, "lessons", "ring", "lesson.md"), lesson.replace("front-door", "mine"));
+	await page.reload();
+	await driver.button(/For teachers/).click();
+	await driver.button("Write a lesson").click();
+	await driver.button("Delete My ring").click();
+	await page.getByText("Deleted lessons (1)").click();
+	await driver.button("Restore My ring").click();
+	await driver.button("Delete My ring").waitFor();
+	expect(await driver.axe()).toEqual([]);
+
+	await driver.button(/For teachers/).click();
+	await driver.button(strings.startPage.toStart).click();
+	await driver.button(/^Build a lab/).click();
+	await driver.button(/^Delete /).click();
+	await page.getByRole("dialog").getByText("The lesson “My ring” cannot be opened without this lab.").waitFor();
+	await driver.button("Delete the lab").click();
+	await page.getByText("No labs yet.").waitFor();
+	await page.reload();
+	await page.getByText("Deleted labs (1)").click();
+	await driver.button(/^Restore /).click();
+	await driver.button(/^Delete /).waitFor();
+	expect(readdirSync(join(library, "labs"))).toEqual(["mine"]);
 });
