@@ -12,12 +12,13 @@ import {
 	fileDownloaded,
 	fileUsed,
 	lineTyped,
-	outputCaptured,
 	processAdvanced,
+	resultObserved,
 	routeTaken,
 } from "./fact-names.ts";
 import { autoTimer } from "./script.ts";
 import { retryTimer } from "./unix/cluster-files.ts";
+import { sleepTimer } from "./unix/cluster-system.ts";
 import { patienceTimer } from "./unix/running-line.ts";
 import { screenTimer } from "./unix/screen.ts";
 
@@ -29,6 +30,7 @@ export const shellDecisions: DecisionNarrator = {
 		[patienceTimer]: timeout(`${who} gave up on a command that had made no progress for too long`),
 		[retryTimer]: retry(`${who} could not go on with a command, and tried again after a pause`),
 		[autoTimer]: pace,
+		[sleepTimer]: pace,
 		[screenTimer]: tick,
 	},
 	routineFacts: [
@@ -38,8 +40,8 @@ export const shellDecisions: DecisionNarrator = {
 		fileDownloaded,
 		fileUsed,
 		lineTyped,
-		outputCaptured,
 		processAdvanced,
+		resultObserved,
 		routeTaken,
 	],
 };

@@ -109,6 +109,9 @@ class StatementReader {
 	}
 
 	#readSimple(node: bash.Command): SimpleCommand {
+		// The parser takes it for the start of a function, and drops it without an error if no ) follows.
+		if (node.name !== undefined && this.#isFollowedBy(node.name, /(?:[ \t]|\\\n)*\(/y))
+			refuseAt(node, `syntax error near (; ${useQuotes}`);
 		const assignments = node.prefix.flatMap((each) => (each.type === "Assignment" ? [this.#readAssignment(each)] : []));
 		const given = node.name === undefined ? [] : [node.name, ...node.args];
 		const words = given.map((each) =>
@@ -127,6 +130,11 @@ class StatementReader {
 		if (words.length === 0 && redirects.some(({ kind }) => kind === "read"))
 			lacks(node, "< without a command", "use cat");
 		return { kind: "simple", assignments, words, redirects };
+	}
+
+	#isFollowedBy({ end }: { readonly end: number }, stickyPattern: RegExp): boolean {
+		stickyPattern.lastIndex = end;
+		return stickyPattern.test(this.#source);
 	}
 
 	#readAssignment(node: bash.Assignment): SimpleCommand["assignments"][number] {
@@ -153,7 +161,14 @@ class StatementReader {
 				);
 			return { kind: "document", text: readDocument(node, this.#readScript) };
 		}
-		const file = this.#readWord(node.target ?? refuseAt(node, `a file name must follow ${operator}`));
+		const { target } = node;
+		// In `> 2>FILE`, the parser takes the 2 for a file.
+		if (
+			target === undefined ||
+			(!operator.includes("&") && /^\d+$/.test(target.text) && this.#isFollowedBy(target, /[<>]/y))
+		)
+			refuseAt(node, `a file name must follow ${operator}`);
+		const file = this.#readWord(target);
 		const lookalike = describeLookalike(file);
 		if (lookalike !== null) refuseAt(node, lookalike);
 		const stream = prefix === "2" ? "stderr" : "stdout";

@@ -2,7 +2,7 @@
 
 export type WordPart =
 	| { readonly kind: "text"; readonly text: string }
-	/** `*`, `?` or `[...]` outside quotes. */
+	/** `*`, `?` or a piece of `[...]`, outside quotes. */
 	| { readonly kind: "wildcard"; readonly text: string }
 	/** `name` can also be a number, `?`, `#`, `!`, `@` or `*`. */
 	| { readonly kind: "variable"; readonly name: string; readonly isQuoted: boolean }

@@ -39,6 +39,13 @@ function variableOf(part: Located, name: string, isQuoted: boolean): WordPart {
 	return isKnown ? { kind: "variable", name, isQuoted } : lacks(part, `$${shown(name)}`, useSingleQuotes);
 }
 
+/** Within brackets, `-` and `!` have a meaning unless a backslash precedes them. */
+function bracketPartsOf({ text }: bash.LiteralPart): readonly WordPart[] {
+	return [...text.matchAll(/\\(.)|[^\\]+/gsu)].map(([all, escaped]) =>
+		escaped === undefined ? { kind: "wildcard", text: all } : { kind: "text", text: escaped === "\n" ? "" : escaped },
+	);
+}
+
 function partsOf(part: bash.WordPart, isQuoted: boolean, readScript: ReadScript): readonly WordPart[] {
 	switch (part.type) {
 		case "Literal":
@@ -51,9 +58,15 @@ function partsOf(part: bash.WordPart, isQuoted: boolean, readScript: ReadScript)
 		case "DoubleQuoted":
 			return part.parts.flatMap((inner) => partsOf(inner, true, readScript));
 		case "Glob":
-			if (part.parts?.some(({ type }) => type !== "Literal") || /.\[[:=.]/.test(part.text))
-				lacks(part, shown(part.text), "brackets can hold only characters and ranges, such as [a-z]");
-			return [{ kind: "wildcard", text: part.text }];
+			if (part.kind !== "bracket") return [{ kind: "wildcard", text: part.text }];
+			if (/.\[[:=.]/.test(part.text)) lacks(part, shown(part.text), "write a range such as [a-z]");
+			return [
+				{ kind: "wildcard", text: "[" },
+				...part.parts.flatMap((inner) =>
+					inner.type === "Literal" ? bracketPartsOf(inner) : partsOf(inner, false, readScript),
+				),
+				{ kind: "wildcard", text: "]" },
+			];
 		case "SimpleExpansion":
 			return [variableOf(part, part.text.slice(1), isQuoted)];
 		case "ParameterExpansion":
@@ -83,6 +96,7 @@ export function readWord(word: bash.Word, readScript: ReadScript): Word {
 	const lookalike = (first ?? unusualSpace.exec(plain.join("")))?.[0] ?? null;
 	if (/^~[+\-\d]+(\/|$)/.test(source) || /^\w+=([^'"]*:)?~(\/|:|$)/.test(source))
 		lacks(word, `~ in ${shown(source)}`, useQuotes);
+	if (plain.some((text) => /(?<!\\)\$\[/.test(text))) lacks(word, "$[", usePython);
 	const [head, ...rest] = given.flatMap((part) => partsOf(part, false, readScript));
 	if (head === undefined) return { parts: [{ kind: "text", text: "" }], source, lookalike };
 	// The user's home is the top directory.

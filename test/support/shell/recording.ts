@@ -40,13 +40,12 @@ export function findDifference({ seed, steps, tree }: RecordedSession): string |
 		`seed ${seed}: ${subject}\n  sh:    ${JSON.stringify(real)}\n  model: ${JSON.stringify(model)}`;
 	let computer = emptyComputer;
 	for (const [line, recorded] of steps) {
-		const { outcome, versions, after } = runOnModel(computer, line);
-		const subject = `/${computer.directory} $ ${line}`;
-		if (outcome === null) return describe(subject, recorded, "no prediction");
-		if (typeof outcome === "string" && outcome !== recorded) return describe(subject, recorded, outcome);
-		if (typeof outcome !== "string" && recorded !== null) return describe(subject, recorded, outcome.message);
-		if (recorded === null && versions.length > 1) return describe(subject, recorded, "refused after a change");
-		computer = after;
+		const { output, error, after } = runOnModel(computer, line);
+		const subject = `/${computer.session.directory} $ ${line}`;
+		const hasFailed = error !== null || output.some(({ stream }) => stream === "stderr");
+		const text = hasFailed ? null : output.map((chunk) => chunk.text).join("");
+		if (text !== recorded) return describe(subject, recorded, error?.message ?? output);
+		if (!hasFailed) computer = after;
 	}
 	const modelTree = treeOf(computer.files);
 	return JSON.stringify(modelTree) === JSON.stringify(tree) ? null : describe("the last files", tree, modelTree);

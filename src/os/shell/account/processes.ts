@@ -7,7 +7,6 @@ import { RecentMap } from "../../../shared/narration/recent-map.ts";
 import { runsUnixShell } from "../../../shared/plan/node-noun.ts";
 import { jobRecorded } from "../../jobs/fact-names.ts";
 import { lineTyped } from "../fact-names.ts";
-import { commandLineOf } from "../unix/syntax.ts";
 
 export type TaskRecord = FactValue<typeof jobRecorded>;
 
@@ -37,6 +36,18 @@ export function unixLaptopsIn({ plan }: RunEvents): readonly number[] {
 
 export const isFinished = ({ state }: TaskRecord): boolean => state !== "queued" && state !== "running";
 
+/** The processes that go on after this answer. */
+export function backgroundOf({
+	line,
+	pid,
+	state,
+	isResult,
+	background,
+}: FactValue<typeof lineTyped>): readonly number[] {
+	const endsDetached = state === "done" && isResult !== true && line.trimEnd().endsWith("&");
+	return background ?? (endsDetached && pid !== undefined ? [pid] : []);
+}
+
 export class Processes {
 	/** By laptop and PID, until the user has the result. */
 	readonly #running = new RecentMap<string, FollowedProcess>();
@@ -59,10 +70,13 @@ export class Processes {
 			}
 			onChange({ process, task, before }, source);
 		});
-		run.onFact(lineTyped, ({ line, pid, state, isResult }, { node }) => {
-			const process = this.find(node, pid);
-			const isDetached = state === "done" && isResult !== true && commandLineOf(line) !== line.trim();
-			if (process !== undefined && state !== "running" && state !== "output" && !isDetached) this.#remove(process);
+		run.onFact(lineTyped, (line, { node }) => {
+			if (line.state === "running" || line.state === "output") return;
+			const background = backgroundOf(line);
+			for (const pid of line.pids ?? [line.pid]) {
+				const process = this.find(node, pid);
+				if (process !== undefined && !background.includes(process.pid)) this.#remove(process);
+			}
 		});
 		run.onEvent("nodeCrashed", (_event, { node }) => {
 			for (const process of this.running) if (process.laptop === node) this.#remove(process);

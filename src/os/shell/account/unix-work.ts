@@ -12,7 +12,7 @@ import { usPerSecond } from "../../../shared/units.ts";
 import { isOrdinaryError } from "../../files/client/refusal.ts";
 import { isPoolTask } from "../../jobs/records.ts";
 import { commandSpan, fileUsed, isLineStart, lineTyped, processAdvanced, routeTaken } from "../fact-names.ts";
-import { type FollowedProcess, isFinished, Processes, type TaskChange, titleOf } from "./processes.ts";
+import { backgroundOf, type FollowedProcess, isFinished, Processes, type TaskChange, titleOf } from "./processes.ts";
 import { requestSpans } from "./request-spans.ts";
 
 export const commandWorkId = "shell.command";
@@ -66,8 +66,8 @@ class UnixWork {
 	readonly #background = new Map<FollowedProcess, Command>();
 	/** By laptop, the latest span of a line or of a background process. */
 	readonly #latestSpans = new Map<number, number>();
-	/** By laptop, the line whose process gets the next span. */
-	readonly #detached = new Map<number, { readonly command: Command; readonly title: string }>();
+	/** By laptop, the processes that get the next spans. */
+	readonly #detached = new Map<number, { readonly command: Command; readonly title: string }[]>();
 	/** By the id of their span. */
 	readonly #requests = new RecentMap<number, Command>();
 
@@ -98,8 +98,7 @@ class UnixWork {
 	}
 
 	#onCommandSpan(id: number, { node }: Source): void {
-		const { command, title } = this.#detached.get(node) ?? {};
-		this.#detached.delete(node);
+		const { command, title } = this.#detached.get(node)?.shift() ?? {};
 		this.#latestSpans.set(node, id);
 		if (command?.process === undefined) return;
 		const continued = { ...command, id, requestedUs: null };
@@ -126,8 +125,12 @@ class UnixWork {
 		const command = this.#foreground.get(node);
 		if (command?.lineKey !== line.key) return;
 		this.#foreground.delete(node);
-		const isDetached = command.process !== undefined && this.#processes.find(node, line.pid) === command.process;
-		if (isDetached) this.#detached.set(node, { command, title: titleOf(line.line) });
+		const detached = backgroundOf(line).map((pid) => ({
+			command: { ...command, process: this.#processes.find(node, pid) },
+			title: titleOf(line.line),
+		}));
+		this.#detached.set(node, detached);
+		const isDetached = line.state === "done" && detached.some((each) => each.command.process !== undefined);
 		// `wait` also ends when its processes have failed, and they are units of their own.
 		const outcome = isDetached || line.word === "wait" ? "void" : outcomeOf(line, command);
 		this.#book.end(command.id, outcome, { key: command.key });

@@ -2,11 +2,10 @@
 import type { NodeContext, Task } from "../../../core/node-api.ts";
 import type { FactValue } from "../../../shared/fact.ts";
 import { commandSpan, type lineTyped } from "../fact-names.ts";
-import { answerOf, withoutLineEnd } from "./answer.ts";
-import type { RunningLine } from "./running-line.ts";
-import { catchShellError } from "./shell-error.ts";
-import { commandLineOf, firstWordOf } from "./syntax.ts";
-import type { Process } from "./system.ts";
+import { answerOf, outcomeOf, withoutLineEnd } from "./answer.ts";
+import { type Background, describeEnd, outputOf } from "./line-run.ts";
+import { firstWordOf, type RunningLine } from "./running-line.ts";
+import { catchShellError, ShellError } from "./shell-error.ts";
 
 export type LineFields = Partial<FactValue<typeof lineTyped>>;
 
@@ -19,16 +18,15 @@ export interface Entries {
 	publish(entry: Pick<RunningLine, "key" | "text">, fields: LineFields): void;
 }
 
-const verdicts = { done: "Done", interrupted: "Terminated", ioError: "Failed", refused: "Failed" } as const;
-
 /** The process prints into an entry of its own, and begins another when that is no longer the last. Its result follows. */
 export function* followInBackground(
 	ctx: NodeContext,
 	entries: Entries,
-	{ line, process }: { readonly line: RunningLine; readonly process: Process<string> },
+	{ line, job }: { readonly line: RunningLine; readonly job: Background },
 ): Task {
-	const { screen, text } = line;
-	const { pid } = process;
+	const { pid } = job.process;
+	const screen = line.screenOf(pid);
+	const text = `${job.source} &`;
 	const span = ctx.startSpan(commandSpan);
 	const startedUs = ctx.monoUs();
 	let entry: { readonly key: string; readonly above?: string | undefined; printed: string } = { key: "", printed: "" };
@@ -54,15 +52,15 @@ export function* followInBackground(
 		takeOutput();
 		publish({ state: "running", printed: entry.printed });
 	};
-	const outcome = yield* catchShellError(process.result());
+	const outcome = yield* catchShellError(outputOf(job));
 	screen.onUpdate = null;
 	if (screen.hasNewText) takeOutput();
 	closeEntry();
-	const result = answerOf(outcome);
-	const { status } = line.fields;
-	const heading = `[${pid}] ${status === undefined ? verdicts[result.state] : `Exit ${status}`}  ${commandLineOf(text)}`;
+	const result = answerOf(outcomeOf(outcome));
+	const { status } = job.call;
+	const heading = describeEnd(job, outcome instanceof ShellError ? outcome : null);
 	const answer = result.answer === "" ? heading : `${heading}\n${result.answer}`;
-	publish({ ...result, answer, ...(status === undefined ? {} : { status }) });
+	publish({ ...result, answer, ...(status === 0 ? {} : { status }) });
 	ctx.log(answer);
 	span.finish(result.state === "ioError" ? "error" : "ok", { word: firstWordOf(text), state: result.state });
 }

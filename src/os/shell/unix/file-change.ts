@@ -1,4 +1,4 @@
-/** A change that a program makes to the files, as the model repeats it. Pure. */
+/** A change to the files, as the model repeats it. Pure. */
 import type { FactValue } from "../../../shared/fact.ts";
 import { joinBytes } from "../../common/utf8.ts";
 import type { changeBegun } from "../fact-names.ts";
@@ -7,19 +7,17 @@ export type FileChange = FactValue<typeof changeBegun>;
 
 export type Files = ReadonlyMap<string, Uint8Array>;
 
-export function applyChange(before: Files, change: FileChange): Files {
-	const files = new Map(before);
+export function applyChange(files: Map<string, Uint8Array>, change: FileChange): void {
 	const old = files.get(change.path);
-	switch (change.kind) {
-		case "write":
-			return files.set(change.path, change.content);
-		case "append":
-			return files.set(change.path, joinBytes([old ?? new Uint8Array(), change.content]));
-		case "rename":
-			files.delete(change.path);
-			return old === undefined ? files : files.set(change.to, old);
-		case "remove":
-			files.delete(change.path);
-			return files;
-	}
+	if (change.kind === "write") files.set(change.path, change.content);
+	else if (change.kind === "append") files.set(change.path, joinBytes([old ?? new Uint8Array(), change.content]));
+	else files.delete(change.path);
+	if (change.kind === "rename" && old !== undefined) files.set(change.to, old);
+}
+
+export function withChanges(before: Files, changes: readonly FileChange[]): Files {
+	if (changes.length === 0) return before;
+	const files = new Map(before);
+	for (const change of changes) applyChange(files, change);
+	return files;
 }

@@ -1,4 +1,4 @@
-/** What the programs of one line have written to the terminal. It keeps the end, where a prompt or a traceback is. */
+/** What one line or one process in the background has written to the terminal. It keeps the end, where a prompt or a traceback is. */
 import type { NodeContext } from "../../../core/node-api.ts";
 import { decodeUtf8, joinBytes } from "../../common/utf8.ts";
 import { answerLengthMax, cutAdvice } from "./answer.ts";

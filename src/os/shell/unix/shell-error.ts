@@ -13,12 +13,17 @@ export type ShellErrorCode = "refused" | "unsupported" | "full" | "ioError" | "i
 /** Its message is the answer for the user. */
 export class ShellError extends Error {
 	readonly code: ShellErrorCode;
+	/** The value of `$?`. */
+	readonly status: number;
 
-	constructor(code: ShellErrorCode, message: string) {
+	constructor(code: ShellErrorCode, message: string, status = 1) {
 		super(message);
 		this.code = code;
+		this.status = status;
 	}
 }
+
+export const notFoundStatus = 127;
 
 export function refuse(message: string): never {
 	throw new ShellError("refused", message);
@@ -36,4 +41,11 @@ export function* catchShellError<Value>(task: Task<Value>): Task<Value | ShellEr
 		if (error instanceof ShellError) return error;
 		throw error;
 	}
+}
+
+/** Catches only the failure of one command. */
+export function* catchFailure<Value>(task: Task<Value>): Task<Value | ShellError> {
+	const outcome = yield* catchShellError(task);
+	if (outcome instanceof ShellError && outcome.code !== "refused") throw outcome;
+	return outcome;
 }

@@ -1,4 +1,5 @@
 /** The standard input, output and error of a command. Texts hold any bytes; see common/byte-text.ts. Pure. */
+import type { Stream } from "../../../shared/shell/tree.ts";
 
 /** A pipe, a file after `<`, or a here-document. The commands of a loop or a script share it. */
 export interface Input {
@@ -12,7 +13,12 @@ export interface Capture {
 	text: string;
 }
 
-export type Sink = Capture | "terminal";
+/** A stream's name stands for the terminal. */
+export type Sink = Capture | Stream;
+
+export const isTerminal = (sink: Sink): sink is Stream => typeof sink === "string";
+
+export const nullDevice = "/dev/null";
 
 export interface Streams {
 	/** Null: the keyboard. */
@@ -23,6 +29,6 @@ export interface Streams {
 
 /** Text that a command has written. */
 export interface Chunk {
-	readonly stream: "stdout" | "stderr";
+	readonly stream: Stream;
 	readonly text: string;
 }

@@ -13,6 +13,8 @@ type Element = "many" | ((character: string) => boolean);
 
 /** Longer than any name, even if each character is escaped. */
 const patternLengthMax = 1_024;
+const piecesMax = 32;
+const directoriesMax = 500;
 const elementPattern = /\[[!^]?(?:\]|(?![\]!^])|(?<=[!^])(?!\]))(?:\\.|[^\]\\])*\]|\\.|./gsu;
 const rangePattern = /(\\?.)(?:-(\\?.))?/gsu;
 
@@ -80,6 +82,7 @@ export function* expandWildcards(pattern: string, directories: Directories): Tas
 	if (pieces.some(({ length }) => length > patternLengthMax)) return [];
 	const lastWild = pieces.findLastIndex((piece) => splitPattern(piece).some(isWildcard));
 	if (lastWild < 0) return [];
+	if (pieces.length > piecesMax) unsupported(`sh: ${shown(pattern)}: a pattern has at most ${piecesMax} parts`);
 	let paths = [""];
 	for (const [index, piece] of pieces.entries()) {
 		const separator = index === pieces.length - 1 ? "" : "/";
@@ -89,6 +92,8 @@ export function* expandWildcards(pattern: string, directories: Directories): Tas
 			const names = isWild ? yield* matchNames(piece, path, directories) : [unescapeWildcards(piece)];
 			found.push(...names.map((name) => path + name + separator));
 		}
+		if (separator !== "" && found.length > directoriesMax)
+			unsupported(`sh: ${shown(pattern)}: a pattern can search at most ${directoriesMax} directories`);
 		paths = found;
 	}
 	if (lastWild === pieces.length - 1) return paths.sort(compareCodePoints);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { Choices } from "../../../engine/faults/choices.ts";
+import { parseShell } from "../../../shared/shell/parse.ts";
+import { commandsOf, literalOf } from "../../../shared/shell/tree.ts";
 import { isOperator, runsPython, tokensOf, unquote } from "../../../shared/text/unix-tokens.ts";
-import { ShellError } from "../unix/shell-error.ts";
-import { type ParsedLine, parseUnixLine } from "../unix/syntax.ts";
 import { needsFile, planSubmission, saveLine } from "./unix-lines.ts";
 
 const seed = 1;
@@ -14,23 +14,19 @@ function randomTexts(count: number): readonly string[] {
 	return Array.from({ length: count }, randomText);
 }
 
-function parseOrNull(line: string): ParsedLine | null {
-	try {
-		return parseUnixLine(line);
-	} catch (error) {
-		if (error instanceof ShellError) return null;
-		throw error;
-	}
+/** @returns null unless the line is one pipeline of plain words */
+function wordsOf(line: string): readonly string[] | null {
+	const parsed = parseShell(line);
+	if (parsed.kind !== "script" || /[~;<>#$`=!]|&&|&.*\S|\|\||[*?[]/.test(line)) return null;
+	return commandsOf(parsed.statements).flatMap(({ words }) => words.map((word) => literalOf(word) ?? ""));
 }
 
 test(`the window reads the same words as the shell (seed ${seed})`, () => {
-	const lines = randomTexts(10_000).filter((line) => !line.includes("~") && parseOrNull(line)?.redirect === null);
+	const lines = randomTexts(10_000).filter((line) => wordsOf(line) !== null);
 	expect(lines.length).toBeGreaterThan(1_000);
 	for (const line of lines) {
 		const words = tokensOf(line).filter((token) => !isOperator(token));
-		expect(words.map(unquote), line).toEqual(
-			parseUnixLine(line).stages.flatMap((stage) => stage.map(({ text }) => text)),
-		);
+		expect(words.map(unquote), line).toEqual(wordsOf(line));
 	}
 });
 
@@ -52,12 +48,15 @@ describe("the line for a dropped file", () => {
 		for (const name of randomTexts(5_000).filter((text) => !/[\t\u00a0]/.test(text))) {
 			const text = name.startsWith("-") ? `./${name}` : name;
 			const line = saveLine(name);
-			const argument = { text, wildcards: [], lookalike: null };
-			expect(parseOrNull(line), line).toEqual({
-				stages: [[expect.objectContaining({ text: "save" }), argument]],
-				redirect: null,
-				isBackground: false,
-			});
+			const parsed = parseShell(line);
+			const [command] = parsed.kind === "script" ? commandsOf(parsed.statements) : [];
+			expect(
+				command?.words.map((word) => [literalOf(word), word.lookalike]),
+				line,
+			).toEqual([
+				["save", null],
+				[text, null],
+			]);
 			expect(needsFile(line), line).toBe(true);
 		}
 	});

@@ -64,7 +64,7 @@ export function filterCommand({ filterOf, fileNamesOf, checkWork, report, ...com
 		const operands = yield* locate(call);
 		const process = yield* startTasks(call, filter, operands);
 		return {
-			pid: process.pid,
+			...process,
 			*result() {
 				report(call, yield* countAll(call, filter, operands, [...(yield* process.result())]));
 				// Its line has ended, so nothing else would show them.

@@ -61,7 +61,7 @@ export const ps: UnixCommand = {
 	run(call) {
 		// There is one user, so the options that select more processes or columns change nothing.
 		const unknown = call.args.find((word) => !/^-?[aAefluxw]+$/.test(word));
-		if (unknown !== undefined) call.refuseWithUsage(`${shown(unknown)} is not supported`);
+		if (unknown !== undefined) call.unsupported(`${shown(unknown)} is not supported`);
 		const format = call.args.some((word) => word.includes("l")) ? formatTasks : formatProcesses;
 		return call.system.report(function* (cluster) {
 			return format(yield* cluster.load());
@@ -102,7 +102,7 @@ export const kill: UnixCommand = {
 	run(call) {
 		const words = signalPattern.test(call.args[0] ?? "") ? call.args.slice(1) : call.args;
 		const option = words.find((word) => word.startsWith("-"));
-		if (option !== undefined) call.refuseWithUsage(`the option ${shown(option)} is not supported`);
+		if (option !== undefined) call.unsupported(`the option ${shown(option)} is not supported`);
 		if (words.length === 0) call.refuseWithUsage("an argument is missing");
 		const pids = words.map((word) => readPid(call, word));
 		return call.system.report((cluster) => {
@@ -118,12 +118,14 @@ export const wait: UnixCommand = {
 	usage: "[PID...]",
 	means: "Waits until the processes in the background have ended.",
 	argumentsMax: unlimited,
-	run(call) {
+	*run(call) {
 		const pids = call.args.map((word) => readPid(call, word));
-		return call.system.report(function* (cluster) {
+		yield* call.system.report(function* (cluster) {
 			for (const pid of pids.length === 0 ? cluster.pids() : pids) yield* cluster.waitFor(pid);
 			return "";
 		});
+		call.status = yield* call.collect(pids);
+		return "";
 	},
 };
 

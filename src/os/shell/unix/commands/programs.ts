@@ -19,7 +19,7 @@ function toCommand(command: Omit<UnixCommand, "run">, readRun: (call: Call) => P
 	function* start(call: Call): Task<Process<string>> {
 		const process = yield* call.system.startProgram(readRun(call));
 		return {
-			pid: process.pid,
+			...process,
 			*result() {
 				return `${yield* process.result()}\n`;
 			},

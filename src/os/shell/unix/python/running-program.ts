@@ -13,7 +13,6 @@ import { type StartInfo, type TaskNews, workersMax } from "../../../jobs/python/
 import { retryTimer, retryUs } from "../cluster-files.ts";
 import type { ProcessTable, ShellProcess } from "../process-table.ts";
 import type { RunningLine } from "../running-line.ts";
-import { commandLineOf } from "../syntax.ts";
 import type { PythonRun } from "../system.ts";
 import { type Effect, readEffect } from "./effects.ts";
 import type { FileCallParts, FileCallQueue } from "./file-call-queue.ts";
@@ -81,10 +80,10 @@ export class RunningProgram {
 		this.#id = start.id;
 		this.#line = start.line;
 		this.#run = start.run;
-		this.standard = new StandardStreams(start.line, start.run);
 		this.#newsArrived = new Condition(parts.ctx);
-		const commandLine = commandLineOf(start.line.text);
+		const commandLine = start.line.command;
 		this.process = parts.processes.start({ commandLine, tasks: [this.#taskOf(0)], fileIds: this.#fileIds });
+		this.standard = new StandardStreams(start.line, this.process.pid, start.run);
 		this.#addMember(null);
 	}
 
@@ -134,7 +133,7 @@ export class RunningProgram {
 			main: { path: `/${main.path}`, content: toBase64(main.content) },
 			siblings,
 			directory: `/${directory}`,
-			isTerminal: { stdin: input === null && task === null, stdout: !isCaptured },
+			isTerminal: { stdin: input === null && task === null, stdout: !isCaptured.stdout },
 			task,
 		};
 		this.#append(member, ["start", start]);
@@ -191,7 +190,7 @@ export class RunningProgram {
 
 	#kill(reason: keyof typeof killReasons): void {
 		if (this.#hasEnded) return;
-		this.#line.screen.write(encodeUtf8(`Killed: ${killReasons[reason]}\n`));
+		this.standard.show(encodeUtf8(`Killed: ${killReasons[reason]}\n`));
 		this.#finish(killedStatus);
 	}
 

@@ -1,32 +1,42 @@
 /** The standard input and output of a Python program, which its tasks share. */
 import type { Task } from "../../../../core/node-api.ts";
+import type { Stream } from "../../../../shared/shell/tree.ts";
 import { encodeUtf8, joinBytes } from "../../../common/utf8.ts";
 import type { RunningLine } from "../running-line.ts";
 import type { PythonRun } from "../system.ts";
 
 export class StandardStreams {
 	readonly #line: RunningLine;
-	readonly #isCaptured: boolean;
-	readonly #captured: Uint8Array[] = [];
+	readonly #pid: number;
+	readonly #isCaptured: PythonRun["isCaptured"];
+	readonly #captured: { readonly stream: Stream; readonly pieces: Uint8Array[] }[] = [];
 	/** Null: the terminal. */
 	#input: Uint8Array | null;
 	outputBytes = 0;
 
-	constructor(line: RunningLine, { input, isCaptured }: PythonRun) {
+	constructor(line: RunningLine, pid: number, { input, isCaptured }: PythonRun) {
 		this.#line = line;
+		this.#pid = pid;
 		this.#input = input;
 		this.#isCaptured = isCaptured;
 	}
 
-	/** The output for a pipe or a file. */
-	get captured(): Uint8Array {
-		return joinBytes(this.#captured);
+	/** The output for pipes and files, in order. */
+	get captured(): readonly { readonly stream: Stream; readonly content: Uint8Array }[] {
+		return this.#captured.map(({ stream, pieces }) => ({ stream, content: joinBytes(pieces) }));
 	}
 
-	write(stream: "stdout" | "stderr", bytes: Uint8Array): void {
+	write(stream: Stream, bytes: Uint8Array): void {
 		this.outputBytes += bytes.length;
-		if (stream === "stdout" && this.#isCaptured) this.#captured.push(bytes);
-		else this.#line.screen.write(bytes);
+		const last = this.#captured.at(-1);
+		if (!this.#isCaptured[stream]) this.show(bytes);
+		else if (last?.stream === stream) last.pieces.push(bytes);
+		else this.#captured.push({ stream, pieces: [bytes] });
+	}
+
+	/** Writes to the terminal, whatever is redirected. */
+	show(bytes: Uint8Array): void {
+		this.#line.screenOf(this.#pid).write(bytes);
 	}
 
 	/** @returns no bytes at the end of the input */
