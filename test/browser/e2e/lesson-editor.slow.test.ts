@@ -122,7 +122,8 @@ test("a teacher is warned before deleting a lesson's lab, and restores a deleted
 	const { library } = fixture;
 	cpSync(join(labsFolder(), "front-door"), join(library, "labs", "mine"), { recursive: true });
 	mkdirSync(join(library, "lessons", "ring"), { recursive: true });
-	writeFileSync(join(library, "lessons", "ring", "lesson.md"), lesson.replace("front-door", "mine"));
+	const [firstStep = ""] = lesson.replace("front-door", "mine").split("## Your turn");
+	writeFileSync(join(library, "lessons", "ring", "lesson.md"), firstStep);
 	await page.reload();
 	await driver.button(/For teachers/).click();
 	await driver.button("Write a lesson").click();
