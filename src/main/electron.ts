@@ -1,7 +1,7 @@
 /** Entry point of the desktop app: manages the process lifecycle. Runs on Electron's main thread and must not block. */
 
 import { app } from "electron";
-import { defaultLibraryFolder, prepareLibrary } from "./catalog/library-place.ts";
+import { defaultLibraryFolder } from "./catalog/library-place.ts";
 import { Desktop } from "./desktop/desktop.ts";
 import { FatalErrorHandler } from "./desktop/fatal-error-handler.ts";
 import { restoreNativeTheme } from "./desktop/native-theme.ts";
@@ -9,6 +9,7 @@ import { registerPageScheme } from "./desktop/page-scheme.ts";
 import { installQuitHandlers, quitFlag } from "./desktop/quit-handlers.ts";
 import { selfTestInElectron } from "./desktop/self-test-host.ts";
 import { findFilesToOpen } from "./lab-service/library/session-files.ts";
+import { openLibrary } from "./library-merge/open-library.ts";
 import { ErrorLog } from "./run/error-log.ts";
 import { findSelfTestFlag } from "./self-test/self-test.ts";
 import { installSandbox } from "./threads/install-sandbox.ts";
@@ -51,8 +52,9 @@ function startApp(): void {
 	void app.whenReady().then(async () => {
 		installQuitHandlers();
 		// Shares its library folder with the web host, so both list the same sessions.
-		const { folder, notice } = await prepareLibrary();
+		const { folder, notice, close } = await openLibrary();
 		if (isClosing) return;
+		app.on("quit", close);
 		desktop = new Desktop({ libraryFolder: folder });
 		if (notice !== undefined) desktop.service.pushFromHost("notice", notice);
 		void desktop.open(pendingFiles);

@@ -14,7 +14,7 @@ const ownWorkLine = "This folder can have work that is not there.";
 
 export interface LibraryMarker {
 	readonly folder: string;
-	/** The home library was used after it was copied, or was never copied. */
+	/** The home library has work that is neither copied nor part of an outage, such as that of a second library. */
 	readonly hasOwnWork: boolean;
 }
 

@@ -20,6 +20,7 @@ import {
 	prepareLibrary,
 } from "./library-place.ts";
 import { parseLibrarySetting } from "./library-setting.ts";
+import { writeOutage } from "./outage-file.ts";
 
 describe("the setting", () => {
 	const env = { HOMESHARE: "\\\\server\\ida$" };
@@ -139,7 +140,7 @@ describe("the library's place", () => {
 		expect([folder, notice?.tone]).toEqual([home, "warning"]);
 	});
 
-	test("a drive that is missing is not created again, and the work of that time is pointed out later", async () => {
+	test("a drive that is missing is not created again, and the home library is handed to the merge when it is back", async () => {
 		write(join(home, "old.quorate"));
 		await prepareLibrary(computerOf());
 		renameSync(root.file("drive"), root.file("disconnected"));
@@ -149,9 +150,9 @@ describe("the library's place", () => {
 		}
 		expect(existsSync(root.file("drive"))).toBe(false);
 
+		writeOutage(home, { version: 1, stamps: {}, names: {} });
 		renameSync(root.file("disconnected"), root.file("drive"));
-		const { folder, notice } = await prepareLibrary(computerOf());
-		expect([folder, notice?.text]).toEqual([assigned, `You have a second library, in ${home}.`]);
+		expect(await prepareLibrary(computerOf())).toEqual({ folder: assigned, unmergedHome: home });
 	});
 
 	test("the command line warns while the drive is missing, and uses the same library as the window", async () => {

@@ -1,6 +1,7 @@
 /**
  * Decides where the user's library is, in the same way for every host. If an administrator has assigned another place,
- * the previous library stays in use until a window's start has copied it there. It is never deleted.
+ * the previous library stays in use until a window's start has copied it there. It is never deleted. `library-merge`
+ * takes care of the work that is done while the assigned place is missing.
  */
 import { existsSync, readdirSync } from "node:fs";
 import { cp, readdir } from "node:fs/promises";
@@ -15,11 +16,12 @@ import { move, remove } from "../files/held-file.ts";
 import { teacherFolders } from "./answer-policy.ts";
 import { readLibraryMarker, writeLibraryMarker } from "./library-marker.ts";
 import { type Account, readLibrarySetting } from "./library-setting.ts";
+import { endOutage, hasOutage, readOutage } from "./outage-file.ts";
 
 /** The home library can be any folder named Quorate, such as the program's own, so only these entries count. */
 const workPattern =
 	/\.quorate(-wal|-journal)?$|^(labs|lessons|code|\.(progress.*|courses|assignments|course-plans|marking|drafts))$/i;
-const viewFolders = [".layouts", ".positions", ".origins", ".batches", ".trash"];
+const viewFolders = [".layouts", ".positions", ".origins", ".owners", ".batches", ".trash"];
 const incompleteCopy = ".copying";
 const completeCopy = ".copied";
 const manualPage = "docs/teachers/install.md#school-computers";
@@ -32,6 +34,10 @@ export interface LibraryPlace {
 	readonly folder: string;
 	/** For the first window. */
 	readonly notice?: Push<"notice">;
+	/** The folder is the home library, because the assigned place cannot be used. */
+	readonly isFallback?: true;
+	/** The home library, if it was such a fallback and has not been merged since. */
+	readonly unmergedHome?: string;
 }
 
 function readUserName(): string {
@@ -144,12 +150,17 @@ async function copyIfNew(source: string, assigned: string): Promise<boolean> {
 	}
 }
 
-function notice(tone: "note" | "warning", texts: Pick<SerialisedError, "message" | "kept" | "advice">): Push<"notice"> {
+export function libraryNotice(
+	tone: "note" | "warning",
+	texts: Pick<SerialisedError, "message" | "kept" | "advice">,
+): Push<"notice"> {
 	return { runId: null, tone, text: texts.message, error: { code: "not-here", manualPage, ...texts } };
 }
 
 /** Without the setting, a library that was once copied away lacks all later work. */
 function prepareHome(home: string): LibraryPlace {
+	// From now on, its work is the library itself, which no merge may take away.
+	if (hasOutage(home)) endOutage(home);
 	const marker = readLibraryMarker(home);
 	if (marker === undefined) return { folder: home };
 	writeLibraryMarker(home, null);
@@ -158,15 +169,21 @@ function prepareHome(home: string): LibraryPlace {
 		kept: `Your later work is still in ${marker.folder}.`,
 		advice: "If you did not expect this, tell your teacher.",
 	};
-	return { folder: home, notice: notice("warning", texts) };
+	return { folder: home, notice: libraryNotice("warning", texts) };
 }
 
 function secondLibraryNotice(other: string, assigned: string): Push<"notice"> {
-	return notice("warning", {
+	return libraryNotice("warning", {
 		message: `You have a second library, in ${other}.`,
 		kept: `Quorate uses the one in ${assigned}. The other's sessions, labs and answers to lessons are not shown here.`,
 		advice: `Open the files that you need from there. Then rename ${other} to end this message.`,
 	});
+}
+
+/** True also if there was no outage. */
+function hadWorkBeforeOutage(home: string): boolean {
+	const outage = unlessInvalid(() => readOutage(home));
+	return outage == null || Object.keys(outage.stamps).length > 0;
 }
 
 async function prepareAssigned(home: string, assigned: string): Promise<LibraryPlace> {
@@ -177,17 +194,21 @@ async function prepareAssigned(home: string, assigned: string): Promise<LibraryP
 	// The administrator may have named the home library itself.
 	if (assigned === home) return prepareHome(home);
 	const source = previousLibrary(home, assigned);
-	const isCopied = await copyIfNew(source, assigned);
+	const hadWork = hadWorkBeforeOutage(home);
+	// Work that is only from an outage is merged, even into an empty library, so that no copy of it stays behind.
+	const isCopied = (source !== home || hadWork) && (await copyIfNew(source, assigned));
 	const copied = isCopied ? source : undefined;
-	const hasOwnWork = hasWork(home) && copied !== home && (marker?.hasOwnWork ?? true);
+	if (copied === home) endOutage(home);
+	const hasOwnWork = hasWork(home) && copied !== home && (marker?.hasOwnWork ?? hadWork);
 	writeLibraryMarker(home, { folder: assigned, hasOwnWork });
+	const place = { folder: assigned, ...(hasOutage(home) && { unmergedHome: home }) };
 	const earlier = marker === undefined || [assigned, copied].includes(marker.folder) ? undefined : marker.folder;
 	const other = earlier ?? (hasOwnWork ? home : undefined);
-	if (other !== undefined) return { folder: assigned, notice: secondLibraryNotice(other, assigned) };
-	if (!isCopied) return { folder: assigned };
+	if (other !== undefined) return { ...place, notice: secondLibraryNotice(other, assigned) };
+	if (!isCopied) return place;
 	const message = `Your library is now in ${assigned}.`;
 	const kept = `Your work was copied there from ${source}, which Quorate no longer uses.`;
-	return { folder: assigned, notice: notice("note", { message, kept, advice: "" }) };
+	return { ...place, notice: libraryNotice("note", { message, kept, advice: "" }) };
 }
 
 /** For the start of a window. Falls back to the home folder, with a warning, if the assigned place cannot be used. */
@@ -199,14 +220,12 @@ export async function prepareLibrary(computer: Computer = thisComputer()): Promi
 		assigned = readLibrarySetting(computer.settingFolders, computer);
 		return assigned === undefined ? prepareHome(home) : await prepareAssigned(home, assigned);
 	} catch (error) {
-		const marker = readLibraryMarker(home);
-		if (marker !== undefined) writeLibraryMarker(home, { ...marker, hasOwnWork: true });
 		const known = error instanceof QuorateError ? error : translateFileSystemError(error, assigned);
 		const texts = {
 			message: `${known?.message ?? `${assigned} cannot be reached`}.`,
-			kept: `For now, your work is saved in ${home}, which your school may erase when you log off.`,
-			advice: "Tell your teacher, and save a copy of your work before you leave.",
+			kept: `For now, your work is saved in ${home}, and Quorate will add it to your library when that is back.`,
+			advice: "Your school may erase that folder when you log off, so save a copy of your work and tell your teacher.",
 		};
-		return { folder: home, notice: notice("warning", texts) };
+		return { folder: home, isFallback: true, notice: libraryNotice("warning", texts) };
 	}
 }

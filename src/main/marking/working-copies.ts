@@ -86,6 +86,17 @@ export class WorkingCopies {
 		});
 	}
 
+	/** Takes over the links of the same assignment in another library, whose lessons have these names here. */
+	adoptLinks(other: WorkingCopies, nameOf: (lesson: string) => string): void {
+		const theirs = Object.entries(readCached(other.#path, linksSchema) ?? {});
+		const ours = readCached(this.#path, linksSchema) ?? {};
+		const adopted = theirs.flatMap(([part, link]) => {
+			const isBehind = ours[part]?.source === this.#sourceId(Number(part)) && link.source !== ours[part].source;
+			return isBehind ? [] : [[part, { ...link, lesson: nameOf(link.lesson) }]];
+		});
+		if (adopted.length > 0) replaceFileSync(this.#path, JSON.stringify({ ...ours, ...Object.fromEntries(adopted) }));
+	}
+
 	/** The next edit makes a new working copy from the key. */
 	unlink(part: number): void {
 		this.link(part, noLesson);

@@ -1,8 +1,8 @@
 /** Creates a lab service together with the web host that serves it. */
 import { join } from "node:path";
-import { type LibraryPlace, prepareLibrary } from "../catalog/library-place.ts";
 import { programFolder, programVersion } from "../files/program-folder.ts";
 import { LabService } from "../lab-service/lab-service.ts";
+import { type OpenLibrary, openLibrary } from "../library-merge/open-library.ts";
 import type { ExecutorName } from "../simulation/cluster-protocol.ts";
 import { WebHost } from "./web-host.ts";
 
@@ -32,7 +32,7 @@ export async function openWebLab(options: WebLabOptions = {}): Promise<WebLab> {
 		libraryFolder,
 		pageFolder = join(programFolder(), "out", "renderer"),
 	} = options;
-	const place: LibraryPlace = libraryFolder === undefined ? await prepareLibrary() : { folder: libraryFolder };
+	const place: OpenLibrary = libraryFolder === undefined ? await openLibrary() : { folder: libraryFolder, close() {} };
 	const service = new LabService({
 		host: {
 			name: "web",
@@ -59,11 +59,13 @@ export async function openWebLab(options: WebLabOptions = {}): Promise<WebLab> {
 					await host.close();
 				} finally {
 					await service.close(); // also closes the recordings
+					place.close();
 				}
 			},
 		};
 	} catch (error) {
 		await service.close();
+		place.close();
 		throw error;
 	}
 }

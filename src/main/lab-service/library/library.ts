@@ -24,7 +24,7 @@ import { extension, isSessionName, sessionOfFileName, toPortableName, truncateNa
  * How a session was last viewed, and which file it was opened from. Kept in `.layouts`, `.positions` and `.origins`, so
  * that viewing never changes a session.
  */
-const viewFileKinds = ["layout", "position", "origin"] as const;
+export const viewFileKinds = ["layout", "position", "origin"] as const;
 type ViewFileKind = (typeof viewFileKinds)[number];
 
 const nameAttemptsMax = 1_000;
@@ -227,8 +227,8 @@ export class Library {
 	/** Renames the session's layout, position and origin. */
 	moveLayout(session: string, newName: string): void {
 		for (const kind of viewFileKinds) {
-			const path = this.#viewFilePath(kind, session);
-			if (existsSync(path)) moveSync(path, this.#viewFilePath(kind, newName));
+			const path = this.viewFilePath(kind, session);
+			if (existsSync(path)) moveSync(path, this.viewFilePath(kind, newName));
 		}
 	}
 
@@ -351,11 +351,11 @@ export class Library {
 	}
 
 	deleteViewFile(kind: ViewFileKind, session: string): void {
-		removeSync(this.#viewFilePath(kind, session));
+		removeSync(this.viewFilePath(kind, session));
 	}
 
 	readViewFile(kind: ViewFileKind, session: string): string | null {
-		const path = this.#viewFilePath(kind, session);
+		const path = this.viewFilePath(kind, session);
 		try {
 			return statSync(path).size <= viewFileBytesMax ? readFileSync(path, "utf8") : null;
 		} catch (error) {
@@ -367,10 +367,10 @@ export class Library {
 	writeViewFile(kind: ViewFileKind, session: string, text: string): void {
 		this.requirePath(session);
 		if (this.scratch.has(session)) return; // scratch sessions are never reopened
-		replaceFileSync(this.#viewFilePath(kind, session), text, { isDurable: kind === "origin" });
+		replaceFileSync(this.viewFilePath(kind, session), text, { isDurable: kind === "origin" });
 	}
 
-	#viewFilePath(kind: ViewFileKind, session: string): string {
+	viewFilePath(kind: ViewFileKind, session: string): string {
 		this.pathOf(session); // validates the name
 		return join(this.folder, `.${kind}s`, `${session}.json`);
 	}

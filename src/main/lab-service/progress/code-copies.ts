@@ -54,8 +54,8 @@ interface Snapshot {
 	readonly logCode: string;
 }
 
-const stateFile = ".quorate-sync.json";
-const statePathOf = (path: string): string => join(dirname(path), stateFile);
+export const codeStateFile = ".quorate-sync.json";
+const statePathOf = (path: string): string => join(dirname(path), codeStateFile);
 const newWriter = (): string => randomBytes(8).toString("hex");
 /** Names come from lessons and assignments, which may be a stranger's. */
 const safeName = (name: string): string =>
@@ -124,14 +124,18 @@ export class CodeCopies {
 		});
 	}
 
-	/** Takes the changes of all of a learner's copies into the logs. @throws QuorateError as `sync` does */
-	async syncAll(learner: string): Promise<void> {
+	/** Takes the changes of all of a learner's copies into the logs. @returns their paths @throws as `sync` does */
+	async syncAll(learner: string): Promise<readonly string[]> {
+		const paths: string[] = [];
 		const folder = join(this.#folder, learner);
 		const names = (await readdir(folder, { recursive: true }).catch(nullIfMissing)) ?? [];
-		for (const name of names.filter((candidate) => basename(candidate) === stateFile)) {
+		for (const name of names.filter((candidate) => basename(candidate) === codeStateFile)) {
 			const request = (await readState(join(folder, name)))?.request;
-			if (request?.learner === learner) await this.sync({ ...request, create: false });
+			if (request?.learner !== learner) continue;
+			await this.sync({ ...request, create: false });
+			paths.push(this.#pathOf(request));
 		}
+		return paths;
 	}
 
 	/** Deletes a learner's copies. */
