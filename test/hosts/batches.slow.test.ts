@@ -1,5 +1,5 @@
 /** Sweeps and searches as jobs of the lab service. */
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { SweepSpec } from "../../src/application/batch/sweep-spec.ts";
@@ -131,6 +131,20 @@ test("a sweep outlives its window, is joined by a second start, and continues af
 	for (const name of readdirSync(join(lab.folder, ".batches")))
 		writeFileSync(join(lab.folder, ".batches", name), '{"kind":"sweep"');
 	expect((await readSweep(await openRun())).sweep).toBeNull();
+});
+
+test("a running sweep is on disk, so that it continues after a kill", async () => {
+	await client.call("sweeps.start", { runId: await openRun(), spec: endlessSpec });
+	const folder = join(lab.folder, ".batches");
+	const savedNames = () => (existsSync(folder) ? readdirSync(folder) : []).filter((name) => name.startsWith("sweep"));
+	while (savedNames().length === 0) await nextPush(client, "job");
+	const path = join(folder, savedNames()[0] ?? "");
+	const leftByKill = readFileSync(path);
+	await restart();
+	writeFileSync(path, leftByKill);
+	const { sweep } = await readSweep(await openRun());
+	expect(sweep).toMatchObject({ spec: endlessSpec, job: { state: "cancelled" } });
+	expect(sweep?.rowCount).toBeGreaterThan(0);
 });
 
 test("more seeds keep the rows of a saved sweep, also of one that an earlier release saved", async () => {

@@ -54,6 +54,8 @@ export interface BatchListDependencies {
 const retainedBatchesMax = 8;
 /** The next level of a test starts within this time, and gets the warm threads of the last. */
 const idlePoolMs = 1_000;
+/** A running batch is saved this often, so that it continues after a kill. */
+const saveIntervalMs = 2_000;
 
 export class BatchList<Setup extends SetupBase, State> {
 	readonly #dependencies: BatchListDependencies;
@@ -164,10 +166,24 @@ export class BatchList<Setup extends SetupBase, State> {
 		const work = async (context: JobContext): Promise<void> => {
 			const pool = this.#takePool();
 			context.signal.addEventListener("abort", () => void pool.close());
-			await this.#work.run(setup, state, { ...context, pool }).finally(() => this.#releasePool(pool, context.signal));
-			await saved
-				?.write(labText, { kind, id, isDone: !context.signal.aborted, spec: setup.spec, state })
-				.catch(onSaveError);
+			let saving: Promise<unknown> = Promise.resolve();
+			let nextSaveMs = 0;
+			const save = async (isDone: boolean): Promise<void> =>
+				saved?.write(labText, { kind, id, isDone, spec: setup.spec, state }).catch(onSaveError);
+			const onProgress: JobContext["onProgress"] = (done, total) => {
+				context.onProgress(done, total);
+				if (done === 0 || performance.now() < nextSaveMs) return;
+				nextSaveMs = Number.POSITIVE_INFINITY;
+				saving = save(false).then(() => {
+					nextSaveMs = performance.now() + saveIntervalMs;
+				});
+			};
+			try {
+				await this.#work.run(setup, state, { ...context, onProgress, pool });
+			} finally {
+				await Promise.all([saving, this.#releasePool(pool, context.signal)]);
+			}
+			await save(!context.signal.aborted);
 		};
 		const summarise = (view: JobView): BatchJobView => ({ jobId: view.id, state: view.state, error: view.error });
 		const onChange = (view: JobView): void => {
