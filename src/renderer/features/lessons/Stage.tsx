@@ -15,6 +15,7 @@ import { ChartScale } from "./charts/ChartScale.tsx";
 import { needsRowChart } from "./charts/RowChart.tsx";
 import { TrialChart } from "./charts/TrialChart.tsx";
 import { useLesson, useLessonState } from "./context.ts";
+import { isFaultHidden, withoutEventLog } from "./hidden-fault.ts";
 import { LessonText } from "./LessonText.tsx";
 import { drawsCluster, hasOwnDrawing, LessonView } from "./LessonView.tsx";
 import { neutralHeading } from "./neutral-heading.ts";
@@ -221,7 +222,7 @@ function Figure({
 	isSecondRun = false,
 	isSelectable = false,
 }: FigureProps): ReactElement {
-	const { block } = shown;
+	const block = useLessonState(isFaultHidden) ? withoutEventLog(shown.block) : shown.block;
 	const lesson = useLesson();
 	const hasHeading = useIsDescribed(run, shown) || isSecondRun;
 	const isAtStart = useStore(run.store, (state) => state.run.virtualUs === 0);

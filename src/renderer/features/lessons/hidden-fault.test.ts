@@ -3,7 +3,7 @@ import { labPlan } from "../../../../test/support/runs/lab-run.ts";
 import type { LessonProgress } from "../../../application/lesson/progress/progress.ts";
 import { readLesson } from "../../../main/lesson-catalog/lesson-catalog.ts";
 import { Store } from "../../state/store.ts";
-import { isFaultHidden, withoutHiddenFault } from "./hidden-fault.ts";
+import { isFaultHidden, withoutEventLog, withoutHiddenFault } from "./hidden-fault.ts";
 import type { LessonRun } from "./state/lesson-run.ts";
 
 const { lesson } = readLesson("review");
@@ -23,6 +23,12 @@ test("a fault is hidden until every question about it is answered", () => {
 	expect(isFaultHidden({ lesson, isAssigned: false, run: createRun(["4s crash web-2"]), progress: answered() })).toBe(
 		false,
 	);
+});
+
+test("no timeline is drawn while a fault is hidden", () => {
+	const block = { kind: "show", heading: "Who?", series: [], highlight: [], hide: [] } as const;
+	expect(withoutEventLog({ ...block, view: "timeline" })).toEqual({ ...block, view: "topology" });
+	expect(withoutEventLog({ ...block, view: "pair", hasTimeline: true })).toEqual({ ...block, view: "pair" });
 });
 
 test("withoutHiddenFault removes the marks and shows nodes and links as healthy", () => {

@@ -4,6 +4,7 @@
  */
 
 import { hasOpenFaultQuestion } from "../../../application/lesson/fault-questions.ts";
+import type { BlockOf } from "../../../application/lesson/lesson.ts";
 import { noNodeFaults } from "../../../shared/events/node-faults.ts";
 import { ratePeriodAt, unchangedHardware } from "../../../shared/events/snapshot.ts";
 import type { Store } from "../../state/store.ts";
@@ -29,6 +30,11 @@ export function isFaultHidden({
  * Whether opening the run in the full workspace ("Explore with all tools") would reveal the answer to an open question.
  */
 export const wouldRevealAnswer = (state: LessonState): boolean => isPredictionOpen(state) || isFaultHidden(state);
+
+/** A timeline reads the log itself, where no mask hides the fault. The cluster is drawn in its place. */
+export function withoutEventLog({ hasTimeline: _, ...block }: BlockOf<"show">): BlockOf<"show"> {
+	return block.view === "timeline" ? { ...block, view: "topology" } : block;
+}
 
 type RunSnapshot = NonNullable<RunState["shown"]>;
 
