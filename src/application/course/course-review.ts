@@ -8,6 +8,8 @@ import type { Assignment } from "../assignment/assignment.ts";
 import { isGradable, questionsOf } from "../assignment/questions.ts";
 import { optionTexts } from "../lesson/editions/layout.ts";
 import type { Lesson, LessonBlock } from "../lesson/lesson.ts";
+import { hiddenNameOf } from "../lesson/pictures/hidden-names.ts";
+import { withAddresses } from "../lesson/pictures/load-pictures.ts";
 import type { Course, CourseContent } from "./course.ts";
 import { describeLostWork, describeMisplacedOptions, pairEditions } from "./lesson-editions.ts";
 import { describeReleaseForCourse } from "./needed-release.ts";
@@ -18,7 +20,10 @@ export type CourseFinding = Infer<typeof courseFinding>;
 
 const warning = (message: string): CourseFinding => ({ severity: "warning", message });
 const blocksOf = ({ steps }: Lesson): readonly LessonBlock[] => steps.flatMap(({ blocks }) => blocks);
-const normalise = (markdown: string): string => markdown.toLowerCase().replace(/[\s*_`]+/g, "");
+const normalise = (markdown: string): string =>
+	withAddresses(markdown, hiddenNameOf)
+		.toLowerCase()
+		.replace(/[\s*_`]+/g, "");
 
 /** Uses only what `withoutAnswers` keeps. Exercises often share their text, so their labs distinguish them. */
 function fingerprint({ labs = {} }: Lesson, block: LessonBlock & { readonly text: string }): string {

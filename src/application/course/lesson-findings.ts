@@ -1,8 +1,10 @@
 /** Reports the problems of a lesson's check as findings about its course. Pure. */
+
 import type { Assignment } from "../assignment/assignment.ts";
 import type { Lesson } from "../lesson/lesson.ts";
 import { checkMarkdown } from "../lesson/parsing/markdown-check.ts";
 import type { ParsedLesson } from "../lesson/parsing/parse-lesson.ts";
+import { withHiddenPictureNames } from "../lesson/pictures/hidden-names.ts";
 import { describeProblem, findMissingPictures } from "../lesson/pictures/missing-pictures.ts";
 import { textsIn } from "../lesson/pictures/pictures.ts";
 import { blockTexts } from "../lesson/text/expressions.ts";
@@ -37,7 +39,7 @@ export function checkAssignedCopy(
 ): readonly CourseFinding[] {
 	const textsOf = ({ steps }: Lesson): readonly string[] =>
 		steps.flatMap(({ heading, blocks }) => [heading, ...blocks.flatMap((block) => blockTexts(block).before)]);
-	const present = new Set(["", ...textsOf(lesson)]);
+	const present = new Set(["", ...textsOf(lesson), ...textsOf(withHiddenPictureNames(lesson))]);
 	if (textsOf(assigned).every((text) => present.has(text))) return [];
 	const message = `“${lesson.title}” in your library differs from its copy in the assignment “${title}”. To pass on your changes, open the assignment's key first.`;
 	return [{ severity: "warning", message }];

@@ -23,6 +23,7 @@ import { forAnswerKey, mapBlocks, questionsOf } from "../../application/assignme
 import { describeReleaseForAssignment } from "../../application/course/needed-release.ts";
 import { isDesign, languagesOf, programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
+import { showsPictureNames, withHiddenPictureNames } from "../../application/lesson/pictures/hidden-names.ts";
 import { requirePictures } from "../../application/lesson/pictures/missing-pictures.ts";
 import {
 	type CorrectableQuestion,
@@ -85,9 +86,10 @@ export function parseCases(text: LessonText, assigned: Lesson): readonly ParsedC
 	const languages = programBlocksOf(assigned.steps).flatMap((block) => (isDesign(block) ? [] : languagesOf(block)));
 	return expandCases({ text: { ...text, id: assigned.id } }).map((caseText) => {
 		const parsed = parseWithLabs(caseText);
-		const labs = { ...parsed.lesson.labs, ...assigned.labs };
-		const lesson = restrictLanguages(forAnswerKey(parsed.lesson), languages);
-		return { text: caseText, parsed: { ...parsed, lesson: { ...parsed.lesson, labs } }, lesson };
+		const written = showsPictureNames(assigned) ? parsed.lesson : withHiddenPictureNames(parsed.lesson);
+		const labs = { ...written.labs, ...assigned.labs };
+		const lesson = restrictLanguages(forAnswerKey(written), languages);
+		return { text: caseText, parsed: { ...parsed, lesson: { ...written, labs } }, lesson };
 	});
 }
 

@@ -41,8 +41,10 @@ import {
 import type { Lesson, LessonBlock } from "../../application/lesson/lesson.ts";
 import { readNumberRows, substituteNumbers } from "../../application/lesson/parsing/numbers.ts";
 import { formatWarnings, type ParsedLesson } from "../../application/lesson/parsing/parse-lesson.ts";
+import { withHiddenPictureNames } from "../../application/lesson/pictures/hidden-names.ts";
 import { requirePictures } from "../../application/lesson/pictures/missing-pictures.ts";
 import type { Pictures } from "../../application/lesson/pictures/pictures.ts";
+import { describeIgnoredPeriod } from "../../application/lesson/text/expressions.ts";
 import type { Finding } from "../../engine/lesson/lesson-walk.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { withoutLaterOptions } from "../../shared/lab/later-options.ts";
@@ -348,7 +350,10 @@ export async function makeAssignment(
 		expandCases(assigned).map((text): ParsedCase => {
 			const parsed = parseWithLabs(text);
 			const graded = requireGradedSteps(selectQuestions(parsed, assigned), points);
-			return { text, parsed, lesson: requirePictures(restrictLanguages(graded, languages), parsed.pictureProblems) };
+			const ignoredPeriod = describeIgnoredPeriod(graded);
+			if (ignoredPeriod !== undefined) throw new QuorateError("lab-invalid", ignoredPeriod);
+			const lesson = requirePictures(restrictLanguages(graded, languages), parsed.pictureProblems);
+			return { text, parsed, lesson: withHiddenPictureNames(lesson) };
 		}),
 	);
 	const selected = casesByLesson.map(([first]) => (first as { readonly lesson: Lesson }).lesson);

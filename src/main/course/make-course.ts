@@ -13,8 +13,11 @@ import {
 import { type CourseFinding, reviewCourse } from "../../application/course/course-review.ts";
 import { continueLessons, pairEditions } from "../../application/course/lesson-editions.ts";
 import { checkAssignedCopy, checkParsedLesson, checkSavedLesson } from "../../application/course/lesson-findings.ts";
+import { containsSolution } from "../../application/course/solution-leaks.ts";
 import { findRewordedOptions, type Rewording } from "../../application/lesson/editions/next-edition.ts";
+import { programBlocksOf } from "../../application/lesson/exercise.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
+import { describeIgnoredPeriod } from "../../application/lesson/text/expressions.ts";
 import { compile } from "../../engine/run/lab-text.ts";
 import { registry } from "../../os/registry.ts";
 import { QuorateError, unlessInvalid } from "../../shared/errors.ts";
@@ -24,10 +27,13 @@ import { labIds, libraryLabIds, readLab, resolveLabName } from "../catalog/lab-c
 import {
 	allLessonIds,
 	lessonIds,
+	parseWithLabs,
 	readLesson,
 	readTranslations,
 	shippedLessons,
 } from "../lesson-catalog/lesson-catalog.ts";
+import { readKeyIfValid } from "../marking/key-file.ts";
+import { lessonTextOf } from "../marking/lesson-source.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
 import { Drafts } from "./drafts.ts";
 import { PlanFolder } from "./plan-folder.ts";
@@ -79,6 +85,27 @@ export class CourseMaterial {
 		const continued = continueLessons(lessons, this.previous, confirmed);
 		this.content = { items: this.#items, ...continued, labs: this.#labs, assignments: this.#assignments };
 		this.findings.push(...review({ ...this.content, lessons: this.#lessons }, this.previous));
+		this.findings.push(...this.#assignments.flatMap((assignment) => this.#findSolutions(assignment)));
+	}
+
+	/** A lab goes to the students with its programs. Only the key knows the model solutions. */
+	#findSolutions({ id, title }: Assignment): readonly CourseFinding[] {
+		const labs = [
+			...this.#labs.map((lab) => ({ subject: `The lab “${lab.id}”`, text: lab.text })),
+			...this.#lessons.flatMap((lesson) =>
+				Object.values(lesson.labs ?? {}).map((text) => ({ subject: `A lab of the lesson “${lesson.title}”`, text })),
+			),
+		];
+		const key = labs.length === 0 ? undefined : readKeyIfValid(MarkingFolder.in(this.#library, id).keyPath);
+		const exercises = (key?.parts ?? []).flatMap(({ source, cases }, part) => {
+			if (key === undefined || source === undefined || programBlocksOf(cases[0]?.steps ?? []).length === 0) return [];
+			return unlessInvalid(() => parseWithLabs({ ...lessonTextOf(key, part, source), library: this.#library })) ?? [];
+		});
+		const leaks = labs.filter(({ text }) => exercises.some((exercise) => containsSolution(text, exercise)));
+		return [...new Set(leaks.map(({ subject }) => subject))].map((subject) => ({
+			severity: "error",
+			message: `${subject} has the model solution of the assignment “${title}”, so remove one of the two.`,
+		}));
 	}
 
 	get rewordings(): readonly Rewording[] {
@@ -101,6 +128,8 @@ export class CourseMaterial {
 			const parsed = readTranslations(id, library);
 			const translations = parsed.map(({ lesson }) => lesson);
 			this.findings.push(...parsed.flatMap(checkParsedLesson));
+			for (const message of new Set(translations.flatMap((lesson) => describeIgnoredPeriod(lesson) ?? [])))
+				this.findings.push({ severity: "error", message });
 			this.#lessons.push(...translations);
 			this.libraryLessons.push(item);
 			return translations[0]?.title ?? item.title;

@@ -84,7 +84,11 @@ async function mergeOutage({ home, library }: Record<"home" | "library", string>
 	}
 }
 
-function describeFailure(home: string, failures: readonly Failure[], remarks: readonly string[]): LibraryPlace["notice"] {
+function describeFailure(
+	home: string,
+	failures: readonly Failure[],
+	remarks: readonly string[],
+): LibraryPlace["notice"] {
 	const log = new ErrorLog(home);
 	const reasons = failures.map(({ item, error }) => {
 		const { message, advice } = log.toView(error);

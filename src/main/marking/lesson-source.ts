@@ -1,6 +1,7 @@
 /** Turns the source that a key has of one of its lessons back into a lesson file. */
 import type { AssignmentKey, KeyPart } from "../../application/assignment/assignment.ts";
 import { picturesByLesson } from "../../application/assignment/part-pictures.ts";
+import { hiddenNameOf } from "../../application/lesson/pictures/hidden-names.ts";
 import { storedNameOf } from "../../application/lesson/pictures/picture-paths.ts";
 import { base64Of, findPicturePaths } from "../../application/lesson/pictures/pictures.ts";
 import { lessonFileName } from "../../application/lesson-editor/lesson-document.ts";
@@ -13,7 +14,7 @@ export function lessonTextOf(key: AssignmentKey, part: number, source: NonNullab
 	const pictures = picturesByLesson(key)[id] ?? {};
 	const pictureFiles = Object.fromEntries(
 		findPicturePaths(source.text).flatMap((path) => {
-			const url = pictures[storedNameOf(path)];
+			const url = pictures[storedNameOf(path)] ?? pictures[hiddenNameOf(storedNameOf(path))];
 			return url === undefined ? [] : [[path, Buffer.from(base64Of(url), "base64")]];
 		}),
 	);

@@ -186,7 +186,9 @@ test("a picture that is missing is an error, and another picture in a question n
 		return planCorrection({ key: source, lessons: [lesson], choices: { ...noChoices, confirmed } });
 	};
 	const second = await withPicture(key, 10, ["one-link/who"]).verify(trustingTester);
-	expect(Object.keys(second.assignment.parts[0]?.pictures ?? {})).toEqual(["nodes.svg"]);
+	expect(Object.keys(second.assignment.parts[0]?.pictures ?? {})).toEqual([
+		expect.stringMatching(/^picture-\w+\.svg$/),
+	]);
 	expect(summarise(handIn, second)).toContain("who right");
 	expect(withPicture(second, 10, []).review.edition).toBeNull();
 	expect(summarise(handIn, await withPicture(second, 20, []).verify(trustingTester))).toContain("who right in 2");

@@ -3,12 +3,16 @@ import { readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { strFromU8, unzipSync } from "fflate";
 import { expect, test } from "vitest";
+import type { AssignmentKey } from "../../../src/application/assignment/assignment.ts";
 import { readAssignment, readKey } from "../../../src/application/assignment/assignment.ts";
+import { noChoices } from "../../../src/application/assignment/correction/correction.ts";
 import { assignCases } from "../../../src/application/assignment/student.ts";
 import { withDeadline } from "../../../src/application/marking/key-correction.ts";
+import { planCorrection } from "../../../src/main/assignment/correct-assignment.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { parseWithLabs, readLesson, readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { exportLessons } from "../../../src/main/lesson-export/export-lessons.ts";
+import { lessonTextOf } from "../../../src/main/marking/lesson-source.ts";
 import { copyFolder } from "../../support/copy-folder.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { testNeeding } from "../../support/system-needs.ts";
@@ -62,6 +66,16 @@ test("the pictures of a saved assignment reach the student and the feedback page
 	const [page] = course.pages();
 	expect(copiesIn(page)).toEqual([1, 1]);
 	expect(page).toMatch(/<msup><mn>2<\/mn><mn>1[26]<\/mn>/);
+});
+
+test("a key's lesson finds its pictures again, and an earlier release's key keeps their names in a correction", async () => {
+	const correct = (key: AssignmentKey, lesson: typeof text) =>
+		planCorrection({ key, lessons: [lesson], choices: noChoices }).review;
+	const key = await makeAssignment({ ...settings, lessons: [{ text, isOpen: false, questions: [] }] }, trustingTester);
+	const fromKey = lessonTextOf(key, 0, key.parts[0]!.source!);
+	expect(Object.keys(fromKey.pictureFiles ?? {}).toSorted()).toEqual(["keys.png", "ring.svg"]);
+	expect(correct(key, fromKey).edition).toBeNull();
+	expect(correct(readKey(readFileSync(pathOf("ring.key.json"), "utf8"), "key"), text).effects).toEqual([]);
 });
 
 test("every export has the pictures, formulas and addresses", () => {

@@ -4,10 +4,12 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { courseJson, readCourse } from "../../../src/application/course/course.ts";
 import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { readListedLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
+import { MarkingFolder } from "../../../src/main/marking/marking-folder.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
 import { CourseAuthor, courseFixture, quizLesson } from "../../support/teaching/course.ts";
+import { designs, taskFiles } from "../../support/teaching/design-task.ts";
 import { exerciseFiles, twoLanguageFiles } from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
@@ -70,6 +72,68 @@ test("a copy of an exercise is recognised when only its second language is assig
 	author.add("lesson", "copy");
 	await assign("rising", ["python"]);
 	expect(author.check()).toEqual([expect.stringMatching(/^error: .* same question/)]);
+});
+
+/** As in the window, whose library keeps the key. */
+async function assignWithKey(id: string): Promise<void> {
+	const lessons = [{ text: readListedLessonText(id, "en", author), isOpen: false, questions: [] }];
+	const made = await makeAssignment({ title: "Test", seeds: 1, points: {}, lessons }, trustingTester);
+	MarkingFolder.in(author.library, made.assignment.id).open(made);
+	author.addAssignment(made.assignment);
+}
+
+const leak = (subject: string): RegExp => new RegExp(`^error: ${subject} has the model solution`);
+
+test("an assigned exercise is refused beside a lab that runs its solution, but not beside its starter code", async () => {
+	author.write("lessons/rising", exerciseFiles);
+	author.write("labs/counter", exerciseFiles);
+	author.add("lab", "counter");
+	await assignWithKey("rising");
+	expect(author.check()).toEqual([]);
+	author.write("labs/counter", { "counter.js": `\n${exerciseFiles["solution.js"]}` });
+	expect(author.check()).toEqual([expect.stringMatching(leak("The lab “counter”"))]);
+});
+
+test("an assigned design task is refused beside its model, also under other names or in a practice lesson", async () => {
+	author.write("lessons/canteen", taskFiles);
+	author.write("labs/shop", { "lab.yaml": designs.oneRegion });
+	author.add("lab", "shop");
+	await assignWithKey("canteen");
+	expect(author.check()).toEqual([]);
+	author.write("labs/shop", { "lab.yaml": designs.right.replaceAll("web-1", "first") });
+	expect(author.check()).toEqual([expect.stringMatching(leak("The lab “shop”"))]);
+	author.drop("lab", "shop");
+	author.addLesson("quiz", `${quizLesson.replace("lab: ping", "lab: shop")}\n::run[Start]{until=1s}\n`);
+	expect(author.check()).toEqual([expect.stringMatching(leak("A lab of the lesson “Quiz”"))]);
+});
+
+test("an assignment has no names of pictures, and is still recognised as a copy of its lesson", async () => {
+	const svg = (width: number): string => `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="9"/>`;
+	const text = quizLesson.replace("] two", "] ![A](wrong.svg)").replace("] three", "] ![B](right.svg)");
+	for (const id of ["quiz", "copy"])
+		author.write(`lessons/${id}`, { "lesson.md": text, "wrong.svg": svg(1), "right.svg": svg(2) });
+	await assign("quiz");
+	expect(author.check()).toEqual([]);
+	const course = author.publish();
+	expect(Object.keys(course.assignments[0]?.parts[0]?.pictures ?? {})).toHaveLength(2);
+	expect(courseJson(course)).not.toMatch(/(right|wrong)\.svg/);
+	author.add("lesson", "copy");
+	expect(author.check()).toEqual([expect.stringMatching(/^error: .* same question/)]);
+});
+
+test.each([
+	["an answer", ':::number{#done answer="latest jobs.job done before 4s"}\nHow many?\n:::'],
+	["a goal", ':::task{#done condition="latest jobs.job done >= 1 before 4s" solution="crash laptop"}\nDo it.\n:::'],
+	["a chart", ":::chart[Done]\n- Done: `latest jobs.job done before 4s`\n:::"],
+])("a period that %s would ignore is in no assignment or course", async (_, block) => {
+	const lesson = quizLesson.replace("lab: ping", "lab: server-on-fire");
+	author.addLesson("quiz", `${lesson}\n::run[Start]{until=7s}\n\n## Later\n\n${block}\n`);
+	expect(author.check()).toEqual([expect.stringMatching(/^error: .* remove its period/)]);
+	await expect(assign("quiz")).rejects.toThrow("remove its period");
+	author.write("lessons/quiz", {
+		"lesson.md": `${lesson}\n::run[Start]{until=7s}\n\n## Later\n\n{latest jobs.job done before 4s}\n`,
+	});
+	expect(author.check()).toEqual([]);
 });
 
 test("a question from a lesson outside the course is left out", () => {

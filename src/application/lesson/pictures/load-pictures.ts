@@ -50,13 +50,17 @@ export function loadPictures(lessonText: string, files: TakenPictures = {}): Loa
 
 const spellsName = (address: string, name: string): boolean => decodePercent(address).replace(/^\.\//, "") === name;
 
-function rewriteAddresses(markdown: string, pictures: Pictures): string {
+/** From the stored name of a picture to its new address; undefined leaves the address as it is. */
+type Rename = (name: string) => string | undefined;
+
+function rewriteAddresses(markdown: string, rename: Rename): string {
 	const references = findReferences(markdown);
 	if (references.length === 0) return markdown;
 	const isInCode = createCodeTest(markdown);
 	return references.reduceRight((text, { address, at, end }) => {
-		const name = pictureNameOf(address);
-		if (name === undefined || !(name in pictures) || isInCode(at) || spellsName(address, name)) return text;
+		const stored = pictureNameOf(address);
+		const name = stored === undefined ? undefined : rename(stored);
+		if (name === undefined || isInCode(at) || spellsName(address, name)) return text;
 		return `${text.slice(0, at)}<${name}>${text.slice(end)}`;
 	}, markdown);
 }
@@ -64,8 +68,12 @@ function rewriteAddresses(markdown: string, pictures: Pictures): string {
 /** Replaces addresses in all texts by stored names, which are the only addresses that earlier releases resolve. */
 export function withStoredAddresses<Content>(content: Content, pictures: Pictures): Content {
 	if (Object.keys(pictures).length === 0) return content;
+	return withAddresses(content, (name) => (name in pictures ? name : undefined));
+}
+
+export function withAddresses<Content>(content: Content, rename: Rename): Content {
 	const rewrite = (value: unknown): unknown => {
-		if (typeof value === "string") return rewriteAddresses(value, pictures);
+		if (typeof value === "string") return rewriteAddresses(value, rename);
 		if (Array.isArray(value)) return value.map(rewrite);
 		if (typeof value !== "object" || value === null) return value;
 		return Object.fromEntries(Object.entries(value).map(([key, entry]) => [key, rewrite(entry)]));

@@ -52,19 +52,50 @@ export function blockTexts(block: LessonBlock): {
 	}
 }
 
-function expressionsInBlock(block: LessonBlock): readonly string[] {
-	const { before, after } = blockTexts(block);
+const responsesOf = (block: LessonBlock) => [
+	...("deadEnds" in block ? (block.deadEnds ?? []) : []),
+	...remarksOf(block),
+];
+
+/** The parts of the block's conditions, and its answer. */
+function decidingExpressions(block: LessonBlock): readonly string[] {
 	const hasGoal = block.kind === "wait" || block.kind === "task" || block.kind === "try";
-	const responses = [...("deadEnds" in block ? (block.deadEnds ?? []) : []), ...remarksOf(block)];
 	const pauseCondition = pauseConditionOf(block);
 	return [
-		...expressionsInTexts([...before, ...after, ...responses.map(({ text }) => text)]),
-		...(block.kind === "wait" || block.kind === "task" ? expressionsInTexts([block.condition, ...block.solution]) : []),
 		...(hasGoal ? conditionParts(block.condition) : []),
 		...(pauseCondition === null ? [] : conditionParts(pauseCondition)),
-		...responses.flatMap(({ condition }) => (condition === undefined ? [] : conditionParts(condition))),
+		...responsesOf(block).flatMap(({ condition }) => (condition === undefined ? [] : conditionParts(condition))),
 		...(block.kind === "number" && isExpression(block.answer) ? [block.answer] : []),
 	];
+}
+
+function expressionsInBlock(block: LessonBlock): readonly string[] {
+	const { before, after } = blockTexts(block);
+	return [
+		...expressionsInTexts([...before, ...after, ...responsesOf(block).map(({ text }) => text)]),
+		...(block.kind === "wait" || block.kind === "task" ? expressionsInTexts([block.condition, ...block.solution]) : []),
+		...decidingExpressions(block),
+	];
+}
+
+const statePeriodPattern = /^\s*(?:not\s+)?(?:nodes|latest)\s.*\s(?:after|before|between)\s/;
+
+/**
+ * Outside a text, `nodes` and `latest` give the current value whatever their period says. Stored assignments are marked
+ * that way, so no new assignment or course may have such a period.
+ * @returns the reason; undefined if the lesson has none
+ */
+export function describeIgnoredPeriod({ title, steps }: Pick<Lesson, "title" | "steps">): string | undefined {
+	const expression = steps
+		.flatMap(({ blocks }) => blocks)
+		.flatMap((block) =>
+			block.kind === "show" ? block.series.map((each) => each.expression) : decidingExpressions(block),
+		)
+		.find((each) => statePeriodPattern.test(each));
+	return (
+		expression &&
+		`“${title}” has “${expression}” in an answer, a condition or a chart. There it gives the current value, so remove its period.`
+	);
 }
 
 export function expressionsInLesson({ steps }: Pick<Lesson, "steps">): readonly string[] {
