@@ -43,6 +43,8 @@ const laterCorrections: ReadonlyMap<string, LaterCorrection> = new Map([
 	],
 	["shell 6", { sinceMinor: 9, reason: "it now takes your own files and Python programs" }],
 	["jobs 4", { sinceMinor: 9, reason: "it now also runs Python programs" }],
+	["store 5", { sinceMinor: 9, reason: "a name server with a wiped disk now gets its vote back" }],
+	["files-steward 6", { sinceMinor: 9, reason: "it now reports the exact free space of a nearly full disk" }],
 ]);
 const laterCorrectionOf = ({ name, version }: Correction): LaterCorrection | undefined =>
 	laterCorrections.get(`${name} ${version}`);

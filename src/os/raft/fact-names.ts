@@ -36,6 +36,10 @@ export const snapshotInstalled = factName("raft.installed", { index: is.number, 
 /** All entries up to this one are committed. */
 export const entriesCommitted = factName("raft.committed", { index: is.number, chain: is.number, term: is.number });
 
+/** The voters according to a server's log, since the entry `index`. With `hasLostDisk`, this server has no vote. */
+export type VoterRoll = SchemaType<typeof voterRoll>;
+const voterRoll = { index: is.number, voters: is.list(is.string), hasLostDisk: is.boolean };
+
 /** `votes`: servers that voted for it, if it is a candidate or leader. `quorum`: number of votes that is enough. */
 export const serverState = factName("raft.server", {
 	role: is.literal("follower", "preCandidate", "candidate", "leader"),
@@ -44,6 +48,8 @@ export const serverState = factName("raft.server", {
 	leader: is.nullable(is.string),
 	votes: is.list(is.string),
 	quorum: is.number,
+	/** Only where wiped servers are readmitted, so that other labs keep their digests. */
+	roll: is.optional(voterRoll),
 });
 
 /** What a leader knows of the logs of its followers: the name, match index and next index of each. */

@@ -8,8 +8,8 @@ import { required } from "../../shared/errors.ts";
 import type { Entry, Members, Snapshot } from "./types.ts";
 
 export type MemberChange =
-	/** Receives the log, but has no vote. */
-	| { readonly kind: "learner"; readonly node: string }
+	/** Receives the log, but has no vote. `isReturning`: only until it has caught up. */
+	| { readonly kind: "learner"; readonly node: string; readonly isReturning?: true }
 	/** Becomes a voter. `disk`: generation of its disk; if missing: 1. */
 	| { readonly kind: "voter"; readonly node: string; readonly disk?: number }
 	| { readonly kind: "remove"; readonly node: string };
@@ -23,10 +23,15 @@ export function changed(members: Members, change: MemberChange): Members {
 		...members,
 		voters: members.voters.filter((name) => name !== node),
 		learners: members.learners.filter((name) => name !== node),
+		...(members.returning && { returning: members.returning.filter((name) => name !== node) }),
 	};
 	switch (kind) {
 		case "learner":
-			return { ...others, learners: [...others.learners, node].sort() };
+			return {
+				...others,
+				learners: [...others.learners, node].sort(),
+				...(change.isReturning && { returning: [...(others.returning ?? []), node] }),
+			};
 		case "voter": {
 			// A voter that lost its disk must first be removed. Until the removal is committed, its earlier votes can still
 			// matter.

@@ -21,6 +21,7 @@ import {
 import type { RaftLog } from "./log.ts";
 import { mayCampaign, nextMembers } from "./member-change.ts";
 import type { MemberChange } from "./membership.ts";
+import { nextReadmissionStep } from "./readmission.ts";
 import { read } from "./reads.ts";
 import { appendOwn, onAppend, onAppendReply, propose } from "./replication.ts";
 import { compact, onSnapshot, onSnapshotReply } from "./snapshots.ts";
@@ -82,6 +83,11 @@ export class Raft {
 		return this.#state.membership.members;
 	}
 
+	/** Index of the entry with the latest change of members, or of the snapshot that contains it. */
+	get membersIndex(): number {
+		return this.#state.membership.index;
+	}
+
 	get log(): Pick<RaftLog, "snapshotIndex" | "lastIndex" | "lastTerm" | "termAt" | "slice"> {
 		return this.#state.log;
 	}
@@ -137,6 +143,9 @@ export class Raft {
 		state.heartbeatUs = nowUs + options.heartbeatUs;
 		if (options.checkQuorum) state.heartbeatUs = Math.min(state.heartbeatUs, quorumUntilUs);
 		leadership.sendHeartbeat();
+		// A step that is refused, because the last one is not committed yet, is tried again at the next heartbeat.
+		const step = options.readmits && state.transferee === null ? nextReadmissionStep(state) : null;
+		if (step !== null) this.changeMembers(step);
 	}
 
 	// --- messages

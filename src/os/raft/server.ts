@@ -107,6 +107,8 @@ export class RaftServer {
 	#flushing: Signal<null> | null = null;
 	#isFlushQueued = false;
 	#isTickQueued = false;
+	/** Of the drive, when the journal last had the complete state. */
+	#diskGeneration: number;
 
 	constructor(ctx: NodeContext, config: RaftConfig, machine: StateMachine) {
 		const drive = ctx.drives[0];
@@ -115,6 +117,7 @@ export class RaftServer {
 		this.#config = config;
 		this.#machine = new SessionMachine(machine);
 		this.#drive = drive;
+		this.#diskGeneration = drive.generation;
 		this.#journal = new Journal(drive, config.sync);
 		this.#logFacts = new LogFacts(ctx);
 		this.#viewFacts = new ViewFacts(ctx, config.options);
@@ -169,11 +172,10 @@ export class RaftServer {
 			random: (below) => random.below(below),
 			nowUs: this.#ctx.monoUs(),
 		});
-		if (this.#raft.hasLostDisk)
-			this.#ctx.log(
-				"The disk was wiped. This server has no vote until it is removed and added as a voter again.",
-				"warn",
-			);
+		const remedy = this.#config.options.readmits
+			? "the leader has readmitted it"
+			: "it is removed and added as a voter again";
+		if (this.#raft.hasLostDisk) this.#ctx.log(`The disk was wiped. This server has no vote until ${remedy}.`, "warn");
 		yield* this.#flush();
 	}
 
@@ -269,11 +271,15 @@ export class RaftServer {
 		this.#noteRole(raft);
 		this.#apply(raft, ready);
 		this.#grant(ready);
-		if (
-			raft.log.lastIndex - raft.log.snapshotIndex >= this.#config.compactEntries &&
-			this.#applied > raft.log.snapshotIndex
-		)
-			yield* this.#compact(raft);
+		if (this.#needsCheckpoint(raft)) yield* this.#compact(raft);
+	}
+
+	#needsCheckpoint({ log }: Raft): boolean {
+		// A server that is wiped while it runs has forgotten nothing. Unless it saves its memory, a crash at any later time
+		// takes its vote, and two such servers would look healthy until one power cut ends the cluster.
+		const isWiped = this.#config.options.readmits && this.#drive.generation !== this.#diskGeneration;
+		if (isWiped) return this.#applied >= log.snapshotIndex;
+		return log.lastIndex - log.snapshotIndex >= this.#config.compactEntries && this.#applied > log.snapshotIndex;
 	}
 
 	/**
@@ -326,6 +332,7 @@ export class RaftServer {
 	}
 
 	*#compact(raft: Raft): Task {
+		this.#diskGeneration = this.#drive.generation;
 		const data: SnapshotData = { state: this.#machine.save(), chain: this.#logFacts.chainAt(this.#applied) };
 		const snapshot = raft.compact(this.#applied, encode(data));
 		this.#logFacts.compacted(snapshot.index);

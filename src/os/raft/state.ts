@@ -1,7 +1,7 @@
 /**
  * The state of a server (thesis figure 3.1) and its pending output. Only the rules change it. They are functions in
  * separate files, one for each section of the thesis: election.ts, replication.ts, member-change.ts, transfer.ts,
- * reads.ts, snapshots.ts. Pure.
+ * reads.ts, snapshots.ts, readmission.ts. Pure.
  *
  * @source thesis figure 3.1
  */

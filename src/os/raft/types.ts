@@ -15,6 +15,8 @@ export type Members = {
 	 * does not count.
 	 */
 	readonly disks?: { readonly [voter: string]: number };
+	/** The learners that were voters until their disks were wiped. See readmission.ts. */
+	readonly returning?: readonly string[];
 };
 
 export type EntryBody =
@@ -164,6 +166,8 @@ export interface RaftOptions {
 	readonly quorum: number;
 	/** On: a lab breaks rules on purpose (no sync, a wrong quorum), so the server does not assert them. */
 	readonly unsafe: boolean;
+	/** On: a server with a wiped disk gets its vote back without an operator. */
+	readonly readmits?: boolean;
 }
 
 /** The stored state after a restart. */

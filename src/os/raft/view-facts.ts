@@ -6,15 +6,20 @@
  * Must not know: disk, network, state machine.
  */
 import type { Alarm, NodeContext } from "../../core/node-api.ts";
+import type { FactValue } from "../../shared/fact.ts";
 import { followersProgress, leaderSilent, serverState } from "./fact-names.ts";
 import type { Raft } from "./raft.ts";
 import type { RaftOptions } from "./types.ts";
 
 export const silenceTimer = "raft.silence";
 
-type RaftView = Pick<Raft, "role" | "term" | "vote" | "leader" | "votes" | "quorum" | "wakeUs" | "progress">;
+type RaftView = Pick<Raft, "role" | "term" | "vote" | "leader" | "votes" | "quorum" | "wakeUs" | "progress"> &
+	Pick<Raft, "members" | "membersIndex" | "hasLostDisk">;
 
-type ServerFact = Pick<Raft, "role" | "term" | "vote" | "leader" | "votes" | "quorum">;
+type ServerFact = FactValue<typeof serverState>;
+
+const isSameList = (a: readonly string[] = [], b: readonly string[] = []): boolean =>
+	a.length === b.length && a.every((name, index) => name === b[index]);
 
 /** Runs after every message, so it does not serialise. */
 function isSameServer(a: ServerFact, b: ServerFact): boolean {
@@ -24,8 +29,10 @@ function isSameServer(a: ServerFact, b: ServerFact): boolean {
 		a.vote === b.vote &&
 		a.leader === b.leader &&
 		a.quorum === b.quorum &&
-		a.votes.length === b.votes.length &&
-		a.votes.every((voter, index) => voter === b.votes[index])
+		isSameList(a.votes, b.votes) &&
+		a.roll?.index === b.roll?.index &&
+		a.roll?.hasLostDisk === b.roll?.hasLostDisk &&
+		isSameList(a.roll?.voters, b.roll?.voters)
 	);
 }
 
@@ -52,8 +59,19 @@ export class ViewFacts {
 		this.#watchSilence(raft);
 	}
 
-	#publishServer({ role, term, vote, leader, votes, quorum }: RaftView): void {
-		const fact = { role, term, vote, leader, votes: [...votes].sort(), quorum };
+	#publishServer(raft: RaftView): void {
+		const { role, term, vote, leader, votes, quorum } = raft;
+		const fact: ServerFact = {
+			role,
+			term,
+			vote,
+			leader,
+			votes: [...votes].sort(),
+			quorum,
+			...(this.#options.readmits && {
+				roll: { index: raft.membersIndex, voters: raft.members.voters, hasLostDisk: raft.hasLostDisk },
+			}),
+		};
 		if (this.#publishedServer !== null && isSameServer(fact, this.#publishedServer)) return;
 		this.#publishedServer = fact;
 		this.#ctx.fact(serverState, fact);

@@ -15,6 +15,7 @@ import type {
 	ServiceDefinition,
 	Task,
 } from "../../core/node-api.ts";
+import { isUnixShell, runsUnixShell } from "../../shared/plan/node-noun.ts";
 import { storeServiceName } from "../raft/fact-names.ts";
 import { raftInvariants } from "../raft/invariants.ts";
 import { RaftServer, raftNames } from "../raft/server.ts";
@@ -50,9 +51,11 @@ class Store {
 		this.#config = config;
 		this.#data = new KeyValue(config.capacityBytes);
 		const { copies, publishValues: publishesValues } = config;
+		// The one computer has no operator who could change the members.
+		const readmits = ctx.nodesWith("shell").some(isUnixShell);
 		this.#raft = new RaftServer(
 			ctx,
-			config.raft,
+			{ ...config.raft, options: { ...config.raft.options, readmits } },
 			copies === undefined ? this.#data : new CopyFacts(ctx, this.#data, { prefix: copies, publishesValues }),
 		);
 	}
@@ -154,6 +157,8 @@ function isForward(body: PlainValue): boolean {
 export const storeDefinition: ServiceDefinition = {
 	name: storeServiceName,
 	version: 4,
+	// The next version for all labs is 6.
+	versionIn: (nodes) => (nodes.some(runsUnixShell) ? 5 : 4),
 	faultRequests: [{ word: "remove", repair: "voter" }],
 	names: [
 		...raftNames,

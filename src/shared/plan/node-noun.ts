@@ -1,6 +1,6 @@
 /** What the texts about a run call its nodes. Pure. */
 import { asMap } from "../encoding/plain-value.ts";
-import type { NodePlan, Plan } from "./plan.ts";
+import type { NodePlan, Plan, ServiceInstance } from "./plan.ts";
 
 export interface NodeNoun {
 	readonly one: string;
@@ -14,8 +14,11 @@ export const nodeNouns: readonly NodeNoun[] = [plainNodeNoun, machineNoun];
 /** Labels ask for each of hundreds of nodes. */
 const results = new WeakMap<Plan["nodes"], boolean>();
 
+/** @param shell a use of the service `shell` */
+export const isUnixShell = (shell: Pick<ServiceInstance, "config">): boolean => asMap(shell.config).unix === "on";
+
 export function runsUnixShell({ services = [] }: Partial<Pick<NodePlan, "services">>): boolean {
-	return services.some(({ service, config }) => service === "shell" && asMap(config).unix === "on");
+	return services.some((use) => use.service === "shell" && isUnixShell(use));
 }
 
 /** A lab whose user has a Unix shell presents one computer, which consists of machines. */

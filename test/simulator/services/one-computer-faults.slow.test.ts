@@ -41,14 +41,22 @@ function drawVictims(choices: Choices): readonly string[] {
 	]);
 }
 
-/** A fault within the tolerance, and its repair. */
+/** Time to readmit a wiped name server and to copy the lost blocks. Until then, a wipe counts as a fault. */
+const recoverySeconds = 8;
+
+/** A fault within the tolerance, and its repair. Several commands are separated by semicolons. */
 function drawFault(choices: Choices): readonly [fault: string, repair: string] {
 	const victims = drawVictims(choices);
 	const list = victims.join(" ");
 	const others = everyone.filter((name) => !victims.includes(name)).join(" ");
 	const link = `${choices.pick(["laptop", "rack-a", "rack-b", "rack-c"])} hall`;
 	const rack = `rack-${choices.pick(racks)} hall`;
+	const lostRack = choices.pick(racks);
+	// A block can have only two copies, but those are in different racks.
+	const wiped = [`names-${lostRack}`, ...machinesOf(lostRack).slice(choices.below(5))].join(" ");
 	return choices.pick([
+		[`crash ${wiped}; wipe ${wiped}`, `restart ${wiped}`],
+		[`wipe ${wiped}`, `crash ${wiped}; restart ${wiped}`],
 		[`crash ${list}`, `restart ${list}`],
 		[`crash ${list}`, `restart ${list}`],
 		[`pause ${list}`, `resume ${list}`],
@@ -72,7 +80,8 @@ function runWithinTolerance(seed: number): readonly string[] {
 		computer.wait(choices.below(10) / 10);
 		if (choices.oneIn(repair === null ? 2 : 8)) {
 			const [command, next]: readonly [string, string | null] = repair === null ? drawFault(choices) : [repair, null];
-			computer.command(command);
+			for (const each of command.split("; ")) computer.command(each);
+			if (next === null && faults.at(-1)?.includes("wipe")) computer.wait(recoverySeconds);
 			faults.push(command);
 			repair = next;
 		}
@@ -140,20 +149,26 @@ function runBeyondTolerance(seed: number, { hasPrograms = false } = {}): OneComp
 	const computer = new OneComputer({ seed, plan: oneComputerPlan({ "patience: 20s": "patience: 5s" }) });
 	for (const line of firstLines) computer.run(line);
 	if (hasPrograms) computer.run("save m.py", meddler);
+	// The same two throughout, so that every file and a majority of the name servers survive.
+	const wipes = new Choices(seed, "runs");
+	const wiped = `${wipes.pick(nameServers)} ${wipes.oneIn(2) ? "a1" : wipes.pick(machines)}`;
 	for (let outage = 0; outage < 4; outage++) {
 		const [fault, repair] = drawOutage(choices);
 		if (hasPrograms) computer.send(choices.pick(meddlingLines));
 		for (let lines = choices.below(3); lines > 0; lines--) computer.run(randomLine(choices));
-		if (choices.oneIn(3)) computer.run("primes 400000 &");
+		const hasWipe = wipes.oneIn(2);
+		if (choices.oneIn(3) || hasWipe) computer.run("primes 400000 &");
 		computer.send(choices.oneIn(2) ? randomChange(choices) : randomLine(choices));
 		computer.wait(choices.below(900) / 1_000);
 		computer.command(fault);
+		if (hasWipe) for (const word of ["crash", "wipe"]) computer.command(`${word} ${wiped}`);
 		computer.wait(1 + choices.below(7));
 		if (choices.oneIn(3)) computer.send("^C");
 		computer.send(randomLine(choices));
 		computer.wait(choices.below(1_000) / 1_000);
 		computer.command(repair);
 		computer.wait(1);
+		if (hasWipe) computer.command(`restart ${wiped}`);
 		computer.run("cat *.txt");
 	}
 	return computer;

@@ -17,3 +17,12 @@ test(`no property fails on ${seeds} random walks, and the servers agree afterwar
 	}
 	expect(failures).toEqual([]);
 });
+
+test.each(["oneAtATime", "any"] as const)("no property fails while wiped servers are readmitted (%s)", (wipes) => {
+	const failures: string[] = [];
+	for (let seed = 1; seed <= seeds; seed++) {
+		const failure = walk(seed, { readmits: true }, { wipes, steps: 1_500 });
+		if (failure !== null) failures.push(`seed ${seed}: ${failure}`);
+	}
+	expect(failures).toEqual([]);
+});

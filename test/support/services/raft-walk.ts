@@ -1,10 +1,11 @@
 /**
  * Randomised testing of the Raft core: reordered, duplicated and lost messages, timeouts, crashes, snapshots,
- * membership changes and leadership transfers. The safety properties of thesis figure 3.2 are checked against the
+ * membership changes, wipes and leadership transfers. The safety properties of thesis figure 3.2 are checked against the
  * servers' logs. Without a kernel, it runs thousands of steps per second.
  */
 import { Philox, wordToIntBelow } from "../../../src/core/random.ts";
 import type { RaftLog } from "../../../src/os/raft/log.ts";
+import { diskOf } from "../../../src/os/raft/membership.ts";
 import type { Entry, RaftOptions } from "../../../src/os/raft/types.ts";
 import { RaftCluster, type RoutedMessage } from "./raft-cluster.ts";
 
@@ -14,6 +15,16 @@ export interface Mutations {
 	readonly forgetEntries?: boolean;
 	/** A leader sometimes overwrites its last entry (thesis 3.5). */
 	readonly leaderOverwrites?: boolean;
+}
+
+/**
+ * `oneAtATime`: only while every server has a vote, and without other changes of members, so that the cluster must
+ * recover. `any`: it may stop for good, but must stay safe.
+ */
+type Wipes = "oneAtATime" | "any";
+
+interface WalkOptions extends Mutations {
+	readonly wipes?: Wipes;
 }
 
 /** Philox purpose word for the walk's draws; distinct from the kernel's purposes. */
@@ -42,9 +53,11 @@ class RaftWalk {
 	violation: string | null = null;
 
 	readonly #mutations: Mutations;
+	readonly #wipes: Wipes | undefined;
 
-	constructor(seed: number, serverCount: number, options: Partial<RaftOptions> = {}, mutations: Mutations = {}) {
+	constructor(seed: number, serverCount: number, options: Partial<RaftOptions>, { wipes, ...mutations }: WalkOptions) {
 		this.#mutations = mutations;
+		this.#wipes = wipes;
 		const philox = new Philox(seed);
 		let draws = 0;
 		this.#randomBelow = (count) => {
@@ -80,9 +93,28 @@ class RaftWalk {
 		else if (choice < 98) {
 			raft.transfer(this.names[this.#randomBelow(this.names.length)] as string);
 			cluster.flush(name);
-		}
+		} else if (choice < 99) this.#maybeWipe(name);
 		if (this.#mutations.leaderOverwrites === true && raft.role === "leader") this.#maybeOverwriteLastEntry(name);
 		this.#checkLeaders();
+	}
+
+	get #haveAllVotes(): boolean {
+		return [...this.cluster.servers.values()].every(({ raft }) => !raft.hasLostDisk);
+	}
+
+	get #areAllKnownVoters(): boolean {
+		const servers = [...this.cluster.servers];
+		return servers.every(([, { raft }]) =>
+			servers.every(([name, { stored }]) => diskOf(raft.members, name) === stored.hardState.disk),
+		);
+	}
+
+	#maybeWipe(name: string): void {
+		if (this.#wipes === undefined) return;
+		// With an even number, a promotion raises the quorum. If a new leader undoes it, two losses overlap after all.
+		const isSettled = this.names.length % 2 === 1 || this.#areAllKnownVoters;
+		if ((this.#haveAllVotes && isSettled) || (this.#wipes === "any" && this.#randomBelow(8) === 0))
+			this.cluster.wipe(name);
 	}
 
 	#maybeOverwriteLastEntry(name: string): void {
@@ -113,6 +145,7 @@ class RaftWalk {
 			),
 		);
 		if (leaders.length !== 1) return `${leaders.length} leaders`;
+		if (!this.#haveAllVotes) return "a wiped server has no vote";
 		return finalStates.size === 1 ? null : "members differ in what they applied";
 	}
 
@@ -142,10 +175,12 @@ class RaftWalk {
 	}
 
 	#changeMembers(name: string): void {
+		if (this.#wipes === "oneAtATime") return;
 		const node = this.names[this.#randomBelow(this.names.length)] as string;
 		this.cluster.change(name, {
 			kind: (["learner", "voter", "remove"] as const)[this.#randomBelow(3)] ?? "voter",
 			node,
+			disk: this.cluster.server(node).stored.hardState.disk,
 		});
 	}
 
@@ -217,16 +252,17 @@ class RaftWalk {
 export function walk(
 	seed: number,
 	options: Partial<RaftOptions> = {},
-	{ steps = 400, ...mutations }: Mutations & { readonly steps?: number } = {},
+	{ steps = 400, ...walkOptions }: WalkOptions & { readonly steps?: number } = {},
 ): string | null {
 	const serverCount = 3 + (seed % 3);
 	const randomWalk = new RaftWalk(
 		seed,
 		serverCount,
 		{ batchEntries: 1 + (seed % 4), preVote: seed % 2 === 0, ...options },
-		mutations,
+		walkOptions,
 	);
 	for (let i = 0; i < steps && randomWalk.violation === null; i++) randomWalk.step();
-	const livenessFailure = randomWalk.violation === null && options.unsafe !== true ? randomWalk.settle(150) : null;
+	const mustRecover = options.unsafe !== true && walkOptions.wipes !== "any";
+	const livenessFailure = randomWalk.violation === null && mustRecover ? randomWalk.settle(150) : null;
 	return randomWalk.violation ?? (livenessFailure === null ? null : `liveness: ${livenessFailure}`);
 }

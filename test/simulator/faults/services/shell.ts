@@ -1,7 +1,7 @@
 /**
  * The lab `one-computer`, where a user types random lines while any of the machines, the name servers and the laptop
  * fail. Its patience is short, so that many lines end with an I/O error. No answer may be wrong. After the faults, every
- * file must be readable, a new process must work, and no task may be left.
+ * file must be readable, a new process must work, no task may be left, and a wiped name server must have its vote back.
  */
 import { Choices } from "../../../../src/engine/faults/choices.ts";
 import { registry } from "../../../../src/os/registry.ts";
@@ -20,6 +20,7 @@ const healUs = 26 * secondUs;
 const lastLinesUs = healUs + 12 * secondUs;
 const untilUs = lastLinesUs + 14 * secondUs;
 const lineCount = 24;
+const nameServers = ["names-a", "names-b", "names-c"];
 const lastLines = [
 	"cd",
 	"mkdir -p docs",
@@ -43,7 +44,11 @@ function typedLines(seed: number): readonly (readonly [atUs: number, line: strin
 	];
 }
 
-function checkRecovery({ facts }: EndedRun): readonly string[] {
+function checkRecovery({ facts, inspect }: EndedRun): readonly string[] {
+	const voteless = nameServers.filter((name) => inspect(name, "store").hasLostDisk);
+	// The second one was wiped before the first was readmitted, which ends the computer.
+	if (voteless.length > 1) return [];
+	if (voteless.length === 1) return [`after the faults: ${voteless.join()} has no vote`];
 	const last = answeredLines(facts).slice(-lastLines.length);
 	const problems = lastLines.flatMap((line, index) => {
 		const answered = last[index];
@@ -58,7 +63,6 @@ function checkRecovery({ facts }: EndedRun): readonly string[] {
 function shellCluster(seed: number): ClusterUnderTest {
 	const lab = oneComputerPlan({ "patience: 20s": "patience: 4s" });
 	const story = typedLines(seed).map(([atUs, line]) => ({ atUs, line: askLine(line) }));
-	const nameServers = ["names-a", "names-b", "names-c"];
 	// Half of the seeds aim at few targets, so that their faults together exceed the tolerance.
 	const machines =
 		seed % 2 === 0 ? ["a1"] : lab.nodes.filter(({ name }) => /^[abc][1-4]$/.test(name)).map(({ name }) => name);
@@ -68,6 +72,9 @@ function shellCluster(seed: number): ClusterUnderTest {
 		nodes: ["laptop", ...nameServers, ...machines],
 		linkOnlyTargets: ["hall", "rack-a", "rack-b", "rack-c"],
 		kinds: [...faultKinds, "duplicate"],
+		// A block can have only two copies.
+		wipeable: [...nameServers, ...machines.slice(0, 1)],
+		wipesMax: 2,
 		fromUs,
 		healUs,
 		faultDurationUsMax: 12 * secondUs,
@@ -77,7 +84,8 @@ function shellCluster(seed: number): ClusterUnderTest {
 
 export const shellService: ServiceUnderTest = {
 	name: "shell",
-	excludedFaults: "wiped disks, after which a file may stay unreadable (docs/reference/os/files.md)",
+	excludedFaults:
+		"wiped disks on several machines, after which a file may stay unreadable (docs/reference/os/files.md)",
 	runsMax: 1,
 	cluster: shellCluster,
 };
