@@ -14,10 +14,16 @@ export const df: UnixCommand = {
 	options: { h: "with sizes such as 16MB, as always" },
 	run: ({ system }) =>
 		system.report(function* (cluster) {
-			const { sizeBytes, usedBytes } = yield* cluster.space();
-			const sizes = [sizeBytes, usedBytes, Math.max(0, sizeBytes - usedBytes)];
+			const { sizeBytes, usedBytes, freeBytes, fullCount, isFreeing } = yield* cluster.space();
 			// Without its unit, a few used bytes would read as megabytes beside the other two sizes.
-			return formatTable([["Size", "Used", "Free"], sizes.map((bytes) => `${formatSize(bytes)}B`)], "rrr");
+			const sizes = [sizeBytes, usedBytes, freeBytes].map((bytes) => `${formatSize(bytes)}B`);
+			return [
+				formatTable([["Size", "Used", "Free"], sizes], "rrr"),
+				fullCount === 0
+					? ""
+					: `${pluraliseUngrouped(fullCount, "machine has a full disk", "machines have full disks")}.\n`,
+				isFreeing ? "The space of removed files becomes free a little later.\n" : "",
+			].join("");
 		}),
 };
 
