@@ -66,6 +66,8 @@ export const drawingLabels = {
 		heading: "What really happens",
 		noFile: "No file is in use",
 		nameServers: "Name servers",
+		noVote: "no vote",
+		voteless: (names: readonly string[]) => [`no vote: ${names.join(", ")}`, `${names.length} without a vote`],
 		machines: "Machines",
 		otherMachines: "Other machines",
 		more: (count: number) => `+${count}`,

@@ -62,6 +62,8 @@ const lostQuorum = period.extend({
 	isTotal: z.boolean(),
 	members: list(nodeIndex, nodesMax).optional(),
 	isCutOff: z.boolean().optional(),
+	hasOwnCause: z.boolean().optional(),
+	lacksSpace: z.boolean().optional(),
 });
 
 const workRow = z.strictObject({
@@ -101,6 +103,7 @@ export const accountReply = z.strictObject({
 				hasBegun: z.boolean(),
 				text: sentence,
 				reaction: z.strictObject({ text: sentence, nodes: list(nodeIndex, 65_536) }).nullable(),
+				aborted: z.strictObject({ fromUs: timeUs, endUs: timeUs }).nullable(),
 			})
 			.optional(),
 	}),

@@ -209,17 +209,21 @@ export function paintGroupFrame(
 	surface.rect(areaOf(body, 8), { fill: palette.raised, stroke: hasFailure ? palette.bad : palette.faint, widthPx: 2 });
 }
 
-/** Names the rack under each bead. One that is down is tinted like the row of a machine. */
+const lacksVote = ({ nodes, computer }: TopologyScene, node: number): boolean =>
+	nodes[node]?.state !== "down" && computer?.voteless.includes(node) === true;
+
+/** Names the rack under each bead. One that is down, or has no vote, is tinted like the row of a machine. */
 function paintRackNames(painter: Painter, names: ReadonlyMap<number, string>, y: number, scene: TopologyScene): void {
 	const { surface, palette, layout } = painter;
 	for (const [node, name] of names) {
 		const bead = required(layout.vertices[node], "a vertex");
-		const isDown = scene.nodes[node]?.state === "down";
-		const run = textRun(painter, name, notePx(layout.style), isDown ? "bad" : "soft");
+		const tint = scene.nodes[node]?.state === "down" ? "bad" : lacksVote(scene, node) ? "warning" : null;
+		const text = tint === "warning" ? drawingLabels.racks.noVote : name;
+		const run = textRun(painter, text, notePx(layout.style), tint ?? "soft");
 		const halfPx = Math.max(run.widthPx / 2, bead.radius) + 1;
 		const bottom = y + lineHeight(layout.style) / 2;
 		const column = { left: bead.x - halfPx, right: bead.x + halfPx, top: bead.y - bead.radius - 2, bottom };
-		if (isDown) surface.rect(areaOf(column, 6), { fill: palette.bad, fillOpacity: downTintOpacity });
+		if (tint !== null) surface.rect(areaOf(column, 6), { fill: palette[tint], fillOpacity: downTintOpacity });
 		run.paint({ x: bead.x - run.widthPx / 2, y }, "middle");
 	}
 }
@@ -250,6 +254,9 @@ function paintFolded(painter: Painter, item: PlacedItem, scene: TopologyScene): 
 	}
 	const notes = summariseGroup(item, scene).filter(({ tone }) => tone !== "good" && tone !== "accent");
 	const isBesideTitle = rackNames.size > 0;
+	const voteless = item.vertices.flatMap((node) => (lacksVote(scene, node) && scene.nodes[node]?.name) || []);
+	if (!isBesideTitle && voteless.length > 0)
+		notes.push({ texts: drawingLabels.racks.voteless(voteless), tone: "warning" });
 	const room = isBesideTitle ? { ...box, left: box.left + title.widthPx + 4, right: box.right - sizePx } : box;
 	const line = new Line(room.right - room.left, style);
 	for (const { texts, tone } of notes) line.add(...texts.map((text) => textRun(painter, text, sizePx, tone)));

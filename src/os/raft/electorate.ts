@@ -2,7 +2,7 @@
 import { getFieldByPath } from "../../shared/check/fact-fields.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
 import { planIndexOf } from "../../shared/plan/plan-index.ts";
-import { storeServiceName } from "./fact-names.ts";
+import { storeServiceName, type VoterRoll } from "./fact-names.ts";
 
 export interface Electorate<Server> {
 	/** Those that have a vote at this time. */
@@ -14,6 +14,11 @@ export interface Electorate<Server> {
 /** The votes that a running server can collect, its own included if it has one. */
 export const countVotesInReach = <Server>({ voters, canAnswer }: Electorate<Server>, from: Server): number =>
 	voters.filter((to) => to === from || canAnswer({ from, to })).length;
+
+/** The voters after the latest change that any of these servers knows of; undefined without a roll. */
+export function latestVoters(rolls: readonly VoterRoll[]): readonly string[] | undefined {
+	return rolls.toSorted((a, b) => b.index - a.index)[0]?.voters;
+}
 
 export interface VotingRules {
 	/** Null if every server votes. */

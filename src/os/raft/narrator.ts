@@ -2,16 +2,18 @@
 
 import { decodeOrNull } from "../../shared/events/preview.ts";
 import type { FactValue } from "../../shared/fact.ts";
-import type { Clause, Narration, Narrator, Source } from "../../shared/narration/narration.ts";
+import type { Clause, Narration, Narrator, QuorumNeed, Source } from "../../shared/narration/narration.ts";
 import { who } from "../../shared/narration/turning-point.ts";
 import { listText } from "../../shared/narration/turning-point-text.ts";
 import { pluralise } from "../../shared/plural.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { tellProblemAtEnd } from "../common/period-narration.ts";
 import { quorumCause, type Vote } from "../common/quorum-narration.ts";
+import { isRunning } from "../common/work.ts";
 import { countVotesInReach, readVotingRules } from "./electorate.ts";
 import { leaderElected, serverState, storeServiceName, storeWordsOf } from "./fact-names.ts";
 import { majorityOf } from "./safety.ts";
+import { VoteNarration } from "./vote-narration.ts";
 
 type ServerState = FactValue<typeof serverState>;
 
@@ -28,12 +30,14 @@ class RaftNarration {
 	/** Servers that were told to be out of reach of a majority, and have not followed a leader since. */
 	readonly #stranded = new Set<number>();
 	#latestLeader = -1;
-	/** No fact names the voters, so after a request to change them, any server may be one. */
+	readonly #votes: VoteNarration;
+	/** Where no fact names the voters, after a request to change them, any server may be one. */
 	#mayHaveNewVoters = false;
 
 	constructor(run: Narration) {
 		this.#run = run;
 		this.#servers = run.nodesOf(storeServiceName);
+		this.#votes = new VoteNarration(run);
 		tellProblemAtEnd(run, () =>
 			this.#leaders.length > 0 ? null : { text: "no running server was the leader", label: "no leader" },
 		);
@@ -48,11 +52,25 @@ class RaftNarration {
 				: { text: `there is ${lack}`, pastText: `there was ${lack}` };
 		});
 		run.watchReason(() => this.#describeShortage(storeName));
-		run.watchQuorum(() => {
-			const shortage = this.#describeShortage(storeName);
-			const vote = shortage && this.#vote;
-			return shortage && vote && { text: shortage.text, isTotal: true, ...quorumCause(run, vote) };
-		});
+		run.watchQuorum(() => this.#describeNeed(storeName));
+	}
+
+	#describeNeed(storeName: string | null): QuorumNeed | null {
+		const shortage = this.#describeShortage(storeName);
+		const vote = shortage && this.#vote;
+		if (shortage === null || vote === null) return null;
+		// Until it steps down, a leader may still complete a readmission.
+		const hasLeader = [...this.#states.values()].some(({ role }) => role === "leader");
+		const end = hasLeader ? null : this.#votes.describeEnd();
+		if (end !== null) return { text: end, isTotal: true, hasOwnCause: true };
+		const voteless = this.#votes.describeVoteless(vote);
+		const cause = quorumCause(this.#run, { ...vote, voters: vote.voters.filter((node) => !this.#isVoteless(node)) });
+		return { text: voteless ?? shortage.text, isTotal: true, hasOwnCause: voteless !== null, ...cause };
+	}
+
+	/** It runs, so only its lack of a vote keeps it from counting. */
+	#isVoteless(node: number): boolean {
+		return this.#votes.hasLostDisk(node) && isRunning(this.#run, node);
 	}
 
 	/** Null if the voters are unknown. */
@@ -60,7 +78,11 @@ class RaftNarration {
 		const [first] = this.#servers;
 		if (first === undefined || this.#mayHaveNewVoters) return null;
 		const voters = this.#votersOf(first);
-		return { voters, neededCount: readVotingRules(this.#run.plan, first).quorum ?? majorityOf(voters.length) };
+		return {
+			// A server that is being readmitted is missing, too.
+			voters: [...new Set([...voters, ...this.#servers.filter((node) => this.#votes.hasLostDisk(node))])],
+			neededCount: readVotingRules(this.#run.plan, first).quorum ?? majorityOf(voters.length),
+		};
 	}
 
 	/** Null while some server has enough voters in reach to win an election. */
@@ -69,7 +91,7 @@ class RaftNarration {
 		if (vote === null) return null;
 		const { voters, neededCount: quorum } = vote;
 		const canWin = (server: number): boolean =>
-			!this.#isSilent(server, { observer: server }) && this.#reachOf(server) >= quorum;
+			!this.#isSilent(server, { observer: server }) && this.#mayVote(server) && this.#reachOf(server) >= quorum;
 		if (quorum > voters.length || this.#servers.some(canWin)) return null;
 		const subject = storeName ?? "a leader";
 		const article = storeName === null ? "the" : "its";
@@ -111,7 +133,9 @@ class RaftNarration {
 	onState(state: ServerState, { node }: Source): void {
 		const before = this.#states.get(node);
 		this.#states.set(node, state);
-		if (before?.role !== state.role || before.quorum !== state.quorum) this.#run.checkReasons();
+		if (state.roll !== undefined) this.#votes.onRoll(state.roll, node);
+		if (before?.role !== state.role || before.quorum !== state.quorum || state.roll !== undefined)
+			this.#run.checkReasons();
 		if (before?.role === "leader" && state.role !== "leader") this.#tellStepDown(node, before, state);
 		if (state.role === "candidate" || state.role === "preCandidate") this.#tellIfStranded(node, state);
 		if (state.role !== "follower" || state.leader === null) return;
@@ -128,6 +152,7 @@ class RaftNarration {
 	}
 
 	onAsked(line: string, { node }: Source): void {
+		if (this.#votes.voters !== undefined) return;
 		this.#mayHaveNewVoters ||= this.#servers.includes(node) && /^\s*(learner|voter|remove)/i.test(line);
 	}
 
@@ -193,8 +218,13 @@ class RaftNarration {
 
 	/** The number of voters that can answer a server, itself included. */
 	#reachOf(observer: number): number {
-		const voters = [...new Set([observer, ...this.#votersOf(observer)])];
+		const voters = [...new Set([observer, ...this.#votersOf(observer)])].filter((node) => this.#mayVote(node));
 		return countVotesInReach({ voters, canAnswer: ({ to }) => !this.#isSilent(to, { observer }) }, observer);
+	}
+
+	/** True unless the facts show that it has no vote. */
+	#mayVote(server: number): boolean {
+		return !this.#votes.hasLostDisk(server) && (this.#votes.voters?.includes(server) ?? true);
 	}
 
 	#isSilent(server: number, { observer }: { readonly observer: number }): boolean {
@@ -209,7 +239,7 @@ class RaftNarration {
 
 	#votersOf(server: number): readonly number[] {
 		const { voters } = readVotingRules(this.#run.plan, server);
-		return voters === null || this.#mayHaveNewVoters ? this.#servers : voters;
+		return this.#votes.voters ?? (voters === null || this.#mayHaveNewVoters ? this.#servers : voters);
 	}
 
 	#reachText(reachable: number, quorum: number): string {

@@ -52,6 +52,7 @@ function describeServer(row: ServerRow, { kind, cutOff }: Leadership): Caption |
 			? bad(leaderLabels.leader)
 			: summarised(good(labels.leaderOf(row.term)), leaderLabels.leader);
 	}
+	if (row.isVoteCertain && row.noVoteReason !== null) return warning(labels.noVote);
 	if (kind !== "working" && kind !== "contested")
 		return warning(row.noVoteReason === null ? labels.votesInReach(row.votesInReach) : labels.noVote);
 	if (cutOff.has(row.node)) return summarised(warning(labels.cutOff), leaderLabels.cutOff);
@@ -63,6 +64,9 @@ function conclude(rows: readonly ServerRow[], { kind }: Leadership): ServiceConc
 	if (leader === undefined) return { text: leaderLabels.noLeader, isProblem: true };
 	if (kind === "blocked")
 		return { text: leader.status === "paused" ? labels.leaderPaused : labels.noQuorum, isProblem: true };
+	const wiped = rows.filter((row) => row.isVoteCertain && row.noVoteReason === "wiped" && row.status === "up");
+	if (kind === "working" && wiped.length > 0)
+		return { text: labels.wiped(wiped.map(({ name }) => name)), isProblem: true };
 	if (kind === "working") return { text: leaderLabels.leads(leader.name) };
 	return { text: leaderLabels.severalLeaders(rows.filter(({ role }) => role === "leader").length), isProblem: true };
 }

@@ -140,14 +140,14 @@ const separatingKinds: readonly CommandKind[] = ["partition", "cut", "hold"];
  * missing, so the last clauses count it with those that are down.
  */
 export function summariseQuorumFaults(
-	{ members = [], isCutOff = false }: QuorumNeed,
+	{ members = [], isCutOff = false, lacksSpace = false }: QuorumNeed,
 	state: FaultState,
 	lab: Lab,
 ): readonly string[] {
 	const findings = findConditions(state, lab.plan).filter((finding) => {
 		const node = nodeOf(finding);
 		if (node === undefined) return isCutOff && separatingKinds.includes(finding.kind);
-		return members.includes(node) && stoppingKinds.includes(finding.kind);
+		return members.includes(node) && (lacksSpace ? finding.kind === "fillDisk" : stoppingKinds.includes(finding.kind));
 	});
 	if (!findings.some(({ kind }) => kind === "restart")) return summarise(findings, state, lab);
 	const merged = findings.map(

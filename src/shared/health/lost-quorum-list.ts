@@ -5,7 +5,7 @@ import type { LostQuorum } from "./health.ts";
 /** Bounds the memory, because a session file can claim any number. */
 const periodsMax = 100_000;
 /** A change in one of them begins a new period. */
-const needFields = ["text", "isTotal", "isCutOff"] as const;
+const needFields = ["text", "isTotal", "isCutOff", "hasOwnCause"] as const;
 
 interface OpenPeriod extends LostQuorum {
 	endUs: number | null;

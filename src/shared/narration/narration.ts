@@ -51,6 +51,10 @@ export interface QuorumNeed {
 	readonly members?: readonly number[] | undefined;
 	/** Enough members run, but the network separates them. */
 	readonly isCutOff?: boolean | undefined;
+	/** `text` names a cause that no active fault shows, such as a wiped disk. It then goes before any symptom. */
+	readonly hasOwnCause?: boolean | undefined;
+	/** Enough members run, but their disks are full. */
+	readonly lacksSpace?: boolean | undefined;
 }
 
 /** What the cluster does about a fault, unseen by its user. */
@@ -68,6 +72,8 @@ export interface Experience {
 	/** A clause: "the user has seen no error". */
 	readonly text: string;
 	readonly reaction: Reaction | null;
+	/** Their latest command that failed, or that they stopped. */
+	readonly aborted: { readonly fromUs: number; readonly endUs: number } | null;
 }
 
 export interface SentMessage {

@@ -83,4 +83,6 @@ export interface ComputerState {
 	/** The latest first. */
 	readonly handovers: readonly Handover[];
 	readonly command: CommandWay | undefined;
+	/** The name servers that have no vote. */
+	readonly voteless: readonly number[];
 }

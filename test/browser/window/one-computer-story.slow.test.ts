@@ -14,3 +14,9 @@ test("an I/O error leads the status, and Show why draws the block that is out of
 	await driver.button("Show why").click();
 	await driver.page.locator(".story").filter({ hasText: "cannot read a block of book.txt" }).waitFor();
 });
+
+test("the status names a name server that has no vote", async () => {
+	const faults = ["5s crash names-a @rack-b", "6s wipe names-a", "7s restart names-a"];
+	await openRun({ lab: "one-computer", freePlay: true, commands: faults, time: "10s" });
+	await driver.page.locator(".status-sentence").filter({ hasText: "names-a has no vote" }).waitFor();
+});

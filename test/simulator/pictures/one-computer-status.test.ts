@@ -83,11 +83,12 @@ test("a command waits, fails, and works again after a repair", () => {
 		typed(34, "echo this needs no other machine"),
 		typed(40, "cat notes.txt"),
 	];
-	expect(sentencesOf(46, faults).slice(-5)).toEqual([
+	const sentences = sentencesOf(46, faults).filter((sentence) => !sentence.includes("No fault is active"));
+	expect(sentences.slice(-5)).toEqual([
 		"Not working: names-a and names-b are down. The name service needs 2 of its 3 servers.",
 		"Not working: cat notes.txt is waiting unusually long. names-a and names-b are down.",
 		"Not working: cat notes.txt ended with an I/O error. names-a and names-b are down.",
-		"Not working: cat notes.txt ended with an I/O error. No fault is active now.",
+		"Ready: the faults are over. You can try the command again.",
 		"Working: commands work again, after 1 I/O error.",
 	]);
 });
@@ -125,4 +126,95 @@ test("a lost majority is named if a long command leaves no room for its servers"
 	expect(sentencesOf(30, faults).at(-1)).toBe(
 		"Not working: names-a and names-b are down. The name service needs 2 of its 3 servers.",
 	);
+});
+
+const notes = typed(3, "echo milk > notes.txt");
+const replaced = (seconds: number, target: string): Faults =>
+	["crash", "wipe", "restart"].map((word, index) => [seconds + index / 10, `${word} ${target}`]);
+
+test("the user is asked to try again as soon as the name servers have a majority", () => {
+	const faults: Faults = [notes, [5, "crash @rack-a @rack-b"], typed(6, "cat notes.txt"), [28, "restart @rack-a"]];
+	expect(sentencesOf(40, faults).at(-1)).toBe("Status: Rack B is down. You can try the command again.");
+});
+
+test("a command that fails after the last repair is not called repaired", () => {
+	const faults: Faults = [notes, ...replaced(5, "role:worker"), typed(9, "cat notes.txt")];
+	expect(sentencesOf(40, faults).at(-1)).toBe(
+		"Not working: cat notes.txt ended with an I/O error. No fault is active now.",
+	);
+});
+
+test("a wiped name server has no vote until it is readmitted", () => {
+	const sentences = sentencesOf(10, [notes, ...replaced(5, "names-a")]);
+	expect(sentences).toContain("Unhealthy: names-a lost its disk and has no vote yet.");
+	expect(sentences.at(-1)).toBe("Working: the user has seen no error.");
+});
+
+test("a missing vote is named while it costs the majority, also after an I/O error", () => {
+	const faults: Faults = [notes, [5, "crash names-b for 27s"], ...replaced(6, "names-a"), typed(9, "cat notes.txt")];
+	const sentences = sentencesOf(40, faults);
+	expect(sentences).toContain(
+		"Not working: names-b is down. names-a has no vote, and a leader needs 2 of the 3 votes.",
+	);
+	expect(sentences.filter((sentence) => sentence.endsWith("error. names-b is down."))).toEqual([]);
+	expect(sentences.at(-1)).toBe("Ready: the faults are over. You can try the command again.");
+});
+
+test.each<[string, Faults]>([
+	["wiped", replaced(5, "names-a names-b")],
+	["wiped and down", replaced(5, "names-a names-b").slice(0, 2)],
+	["wiped or with a failed drive", [[5, "fail drive names-b 0"], ...replaced(8, "names-a")]],
+])("with two name servers %s, the computer can never work again", (_title, losses) => {
+	expect(sentencesOf(40, [notes, ...losses, typed(12, "cat notes.txt")]).at(-1)).toBe(
+		"Not working: 2 name servers lost their disks, so the computer can never work again.",
+	);
+});
+
+test.each(["b", "c"])("a name server that an operator has readmitted counts when rack %s fails", (rack) => {
+	const faults: Faults = [
+		notes,
+		...replaced(5, "@rack-a"),
+		[15, 'ask leader of names-* "remove names-a"'],
+		[20, 'ask leader of names-* "voter names-a"'],
+		[22, `crash @rack-${rack}`],
+		typed(30, "echo two > notes.txt"),
+	];
+	expect(sentencesOf(36, faults).at(-1)).toMatch(/^Working: Rack . is down\./);
+});
+
+test("a name server that an operator has removed does not count", () => {
+	const faults: Faults = [notes, [5, 'ask leader of names-* "remove names-a"'], [8, "crash names-b"]];
+	expect(sentencesOf(14, faults).at(-1)).toBe(
+		"Not working: names-b is down. The name service needs 2 of its 2 servers.",
+	);
+});
+
+test("full disks are no healthy state, and a refused save is an error", () => {
+	const faults: Faults = [
+		notes,
+		[5, "fill disk role:worker"],
+		typed(8, "echo two > b"),
+		typed(10, "cat notes.txt"),
+		[14, "free disk role:worker"],
+	];
+	expect(sentencesOf(20, faults).slice(-3)).toEqual(
+		expect.arrayContaining([
+			"Unhealthy: 12 machines have full disks. There is no space left to save a file.",
+			'Working: the user has seen 1 "No space left" error.',
+		]),
+	);
+});
+
+test("in other labs, a commit shows that an operator has readmitted a wiped server", () => {
+	const faults: Faults = [
+		[1, "crash server-1"],
+		[1.1, "wipe server-1"],
+		[1.2, "restart server-1"],
+		[3, 'ask leader of server-* "remove server-1"'],
+		[4, 'ask leader of server-* "voter server-1"'],
+		[5, 'ask leader of server-* "transfer server-2"'],
+		[5.5, "crash server-1 for 100ms"],
+		[7, "crash server-4 server-5"],
+	];
+	expect(sentencesOf(9, faults, "leader-election").at(-1)).toMatch(/^Working: server-4 and server-5 are down\./);
 });

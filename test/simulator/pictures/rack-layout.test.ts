@@ -91,7 +91,13 @@ test.each(["active", "done", "new"] as const)("a row shows up to six blocks, and
 		const text = String(slot + 11);
 		return { slot, text, state: slot === 7 ? state : "held", legend: "copy", description: text, event: slot };
 	});
-	const computer = { machines: [{ node, tasks: [], copies }], file: undefined, handovers: [], command: undefined };
+	const computer = {
+		machines: [{ node, tasks: [], copies }],
+		file: undefined,
+		handovers: [],
+		command: undefined,
+		voteless: [],
+	};
 	for (const size of canvases) {
 		const { texts } = paintScene(layOutRun(plan, size), { ...describeStartingScene(plan, "up"), computer });
 		const numbers = texts.map(({ text }) => text).filter((text) => /^\+?\d+$/.test(text));
@@ -127,6 +133,7 @@ function textsWithFile(name: string, handovers: readonly Omit<Handover, "from" |
 		machines: [{ node, tasks: [], copies: [copy] }],
 		file: { name, extent: "in 1 block", tokens: [], isOneBlock: true, note: { texts: [], tone: "plain" } },
 		handovers: handovers.map((handover) => ({ ...handover, from: node - 1, to: node })),
+		voteless: [],
 		command: undefined,
 	};
 	const layout = layOutRun(plan, rackCanvases["1280x720"]);
@@ -171,4 +178,17 @@ test("each name server has its rack's name under it, and those that are down are
 		expect(under).toEqual(["Rack A", "Rack B", "Rack C"]);
 		expect(texts.map(({ text }) => text)).toContain("1 down");
 	}
+});
+
+test("a name server without a vote says so, unless it is down", () => {
+	const plan = planOfShape(usual);
+	const voteless = [plan.nodes.findIndex(({ name }) => name === "names-1")];
+	const computer = { machines: [], file: undefined, handovers: [], command: undefined, voteless };
+	const scene = describeStartingScene(plan, "up");
+	const countNotes = (state: "up" | "down", size: (typeof canvases)[number]): number => {
+		const nodes = scene.nodes.map((look) => ({ ...look, state }));
+		const { texts } = paintScene(layOutRun(plan, size), { ...scene, nodes, computer });
+		return texts.filter(({ text }) => text.includes("vote")).length;
+	};
+	for (const size of canvases) expect([countNotes("up", size), countNotes("down", size)]).toEqual([1, 0]);
 });

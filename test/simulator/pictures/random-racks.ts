@@ -119,6 +119,7 @@ function randomContent(plan: Plan, choices: Choices): ComputerState {
 	return {
 		file,
 		handovers: handovers.filter(({ from, to }) => from !== to),
+		voteless: [],
 		command: { first: command.place([file.name]), second: { ...second, machines: targets } },
 		machines: machines.map(({ node, cores }) => ({
 			node,

@@ -21,14 +21,16 @@ export const countReach = ({ node }: Inspected, all: readonly Inspected[], { can
 
 /** The Raft leader that a majority would obey. */
 export function findWorkingLeader(all: readonly Inspected[], moment: LabMoment): Inspected | undefined {
-	const serverCount = moment.plan.nodes.filter(({ services }) =>
-		services.some(({ service }) => service === "store"),
-	).length;
+	const hasMajority = (server: Inspected): boolean => {
+		const { voters } = server.state.members as { readonly voters: readonly string[] };
+		const voting = all.filter(({ name, state }) => voters.includes(name) && state.hasLostDisk !== true);
+		return countReach(server, voting, moment) > voters.length / 2;
+	};
 	return all.find(
 		(server) =>
 			server.isUp &&
 			server.state.role === "leader" &&
-			countReach(server, all, moment) > serverCount / 2 &&
+			hasMajority(server) &&
 			all.every(({ state }) => state.leader == null || Number(state.term) <= Number(server.state.term)),
 	);
 }

@@ -70,9 +70,11 @@ export class StatusOracle {
 				expect(text, context).toContain(`. Meanwhile, ${faults}.`);
 
 		const claimsOutage = headline === "Not working" || headline === "Partly working";
-		const claimsLostQuorum = /needs \d+ of/.test(text);
+		const claimsLostQuorum = /needs \d+ of|never work again/.test(text);
 		const isOutageDrawn = input.health.outages.some((outage) => isActiveAt(outage, atUs));
-		if (isOutageDrawn || !(claimsLostQuorum || this.#user.isStranded(moment)))
+		// Only the user's next command can end the outage.
+		if (text.endsWith("try the command again.")) expect([isOutageDrawn, claimsOutage], context).toEqual([true, false]);
+		else if (isOutageDrawn || !(claimsLostQuorum || this.#user.isStranded(moment)))
 			expect(claimsOutage, context).toBe(isOutageDrawn);
 		const isUnsafe = this.#checks
 			.verdicts(atUs)
@@ -87,6 +89,10 @@ export class StatusOracle {
 		const leader = findWorkingLeader(servers, moment);
 		if (servers.length > 0 && leader === undefined) expect(tone, context).not.toBe("good");
 		if (claimsLostQuorum || /no leader/i.test(text)) expect(leader, context).toBeUndefined();
+		if (text.endsWith("try the command again.")) expect(leader, context).toBeDefined();
+		for (const { name, state } of servers)
+			if (new RegExp(`${name}\\b[^.]* no vote`).test(text) && state.role !== "starting")
+				expect(state.hasLostDisk, context).toBe(true);
 		if (!isAboutUser) this.#checkWork(sentence, moment, context);
 		return sentence;
 	}

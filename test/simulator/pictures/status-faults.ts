@@ -17,7 +17,7 @@ function nodesNamed(subject: string, { plan }: LabMoment): readonly number[] {
 
 /** Beside a lost quorum, only the faults of its members are named. */
 const membersByNeed: readonly (readonly [need: RegExp, services: readonly string[]])[] = [
-	[/needs .* servers?\./, ["store"]],
+	[/needs .* servers?\.|no vote/, ["store"]],
 	[/needs .* acceptors?\./, ["paxos-acceptor", "commit"]],
 	[/needs .* votes?\./, ["pair", "pair-witness"]],
 	[/needs .* replicas?\./, ["quorum-store"]],

@@ -22,7 +22,7 @@ import {
 	serverState,
 	snapshotInstalled,
 } from "../fact-names.ts";
-import { findNoVoteReason, isDegraded, type NoVoteReason } from "./voters.ts";
+import { findNoVoteReason, isDegraded, type NoVoteReason, readPublishedVotes } from "./voters.ts";
 
 export const raftFacts = [
 	serverState,
@@ -61,6 +61,8 @@ export interface ServerRow {
 	readonly quorum: number;
 	/** Null if it has a vote. */
 	readonly noVoteReason: NoVoteReason | null;
+	/** Otherwise an operator may have changed the members, which no fact shows. */
+	readonly isVoteCertain: boolean;
 	/** The servers that are up and can exchange messages with it, itself included. */
 	readonly reachedNodes: readonly number[];
 	/** Number of voters among `reachedNodes`; 0 unless it is up. */
@@ -118,12 +120,19 @@ export function readServerRows(props: ModelInput): readonly ServerRow[] {
 	);
 	// No server's state names a later leader once that one has stepped down, and its followers are candidates.
 	const latestLeader = selectFacts(props, leaderElected).at(-1)?.node;
-	const rows = [...serverFacts].map(([node, facts]): ServerRow => {
-		const row = buildRow(props, node, facts);
+	const publishedVotes = readPublishedVotes(props);
+	const built = [...serverFacts].map(([node, facts]) => buildRow(props, node, facts));
+	const provenVoters = findProvenVoters(props, built, serverFacts);
+	const rows = built.map((row): ServerRow => {
+		const { node } = row;
+		const derived = provenVoters.includes(row) ? null : row.noVoteReason;
+		const published = publishedVotes.get(node);
 		return {
 			...row,
+			noVoteReason: published === undefined ? derived : published,
+			isVoteCertain: published !== undefined,
 			isOldLeader: row.role === "leader" && row.term < latestLedTerm,
-			wasLeader: row.role === "" && facts.state?.value.role === "leader" && node === latestLeader,
+			wasLeader: row.role === "" && serverFacts.get(node)?.state?.value.role === "leader" && node === latestLeader,
 			reachedNodes: upNodes.filter((other) => !isSeparated(node, other)),
 			isDegraded: isDegraded(props, node, nodes),
 		};
@@ -143,6 +152,20 @@ export function readServerRows(props: ModelInput): readonly ServerRow[] {
 			progress: leader === undefined ? null : progressOf(row, leader, serverFacts.get(leader.node)?.progress),
 		}),
 	);
+}
+
+/** The servers that seem to have no vote, although a leader could not have made its latest commit without them. */
+function findProvenVoters(
+	props: ModelInput,
+	rows: readonly ServerRow[],
+	serverFacts: ReadonlyMap<number, ServerFacts>,
+): readonly ServerRow[] {
+	const leader = rows.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term)[0];
+	const commit = leader && serverFacts.get(leader.node)?.committed;
+	// A later wipe may have destroyed a copy that had counted.
+	if (!leader || !commit || rows.some(({ node }) => isWipedSince(props, { node, atUs: commit.atUs }))) return [];
+	const holders = rows.filter(({ lastIndex }) => lastIndex >= commit.value.index);
+	return holders.length === leader.quorum ? holders : [];
 }
 
 function factsByNode(props: ModelInput): ReadonlyMap<number, ServerFacts> {
@@ -204,6 +227,7 @@ function buildRow(props: ModelInput, node: number, facts: ServerFacts): ServerRo
 		wasLeader: false,
 		quorum: state?.value.quorum ?? 0,
 		noVoteReason: findNoVoteReason(props, node, hasVoted || silence !== undefined),
+		isVoteCertain: false,
 		reachedNodes: [],
 		votesInReach: 0,
 		isDegraded: false,

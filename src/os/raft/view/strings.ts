@@ -100,6 +100,8 @@ export const raftCaptionStrings = {
 	blockedLeader: "leader, no quorum",
 	cutOff: "cut off from leader",
 	noVote: "has no vote",
+	wiped: (names: readonly string[]) =>
+		`${agree(names, "lost its disk and has", "lost their disks and have")} no vote yet`,
 	/** Not "can get": a voter with a newer log refuses. */
 	votesInReach: (count: number) => `${pluralise(count, "vote")} in reach`,
 	leaderPaused: "the leader is paused",

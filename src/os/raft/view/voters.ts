@@ -1,18 +1,35 @@
 /**
- * Which Raft servers have a vote, and what hinders them. No fact names the voters, so they are derived from the lab's
- * settings, the disk wipes and the servers' behaviour. Pure.
+ * Which Raft servers have a vote, and what hinders them. Where no fact names the voters, they are derived from the
+ * lab's settings, the disk wipes and the servers' behaviour. Pure.
  */
 
 import { hasSlowDisk } from "../../../shared/events/node-faults.ts";
 import { type LinkOverrides, linkDirections } from "../../../shared/events/snapshot.ts";
 import type { LinkModel } from "../../../shared/plan/plan.ts";
 import { planIndexOf } from "../../../shared/plan/plan-index.ts";
+import { latestByNode, selectFacts } from "../../../shared/view/members.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
-import { readVotingRules } from "../electorate.ts";
+import { latestVoters, readVotingRules } from "../electorate.ts";
+import { serverState } from "../fact-names.ts";
 
 type ClusterProps = Pick<ViewProps, "plan" | "cluster">;
 
 export type NoVoteReason = "wiped" | "notVoter";
+
+/** By server, why it has no vote, or null if it has one. Only for the servers that publish their voters. */
+export function readPublishedVotes(
+	props: Pick<ViewProps, "plan" | "facts" | "nameOf">,
+): ReadonlyMap<number, NoVoteReason | null> {
+	const rolls = [...latestByNode(selectFacts(props, serverState)).values()].flatMap(({ node, value: { roll } }) =>
+		roll === undefined ? [] : { node, ...roll },
+	);
+	// A server that is removed is not told so.
+	const voters = latestVoters(rolls);
+	const isVoter = (node: number): boolean => voters?.includes(props.plan.nodes[node]?.name ?? "") === true;
+	return new Map(
+		rolls.map(({ node, hasLostDisk }) => [node, hasLostDisk ? "wiped" : isVoter(node) ? null : "notVoter"]),
+	);
+}
 
 /**
  * Why a server has no vote; null if it has one.

@@ -1,12 +1,13 @@
 /** Tells the status sentence what the user of a Unix shell has noticed, and what the cluster has hidden. Pure. */
 import type { FactValue } from "../../../shared/fact.ts";
-import type { Narration, QuorumNeed, Reaction } from "../../../shared/narration/narration.ts";
+import type { Experience, Narration, QuorumNeed, Reaction, Source } from "../../../shared/narration/narration.ts";
 import { RecentMap } from "../../../shared/narration/recent-map.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { quorumCause } from "../../common/quorum-narration.ts";
 import { isRunning } from "../../common/work.ts";
 import { copyHeld, copyMoving } from "../../files/fact-names.ts";
 import { lineTyped } from "../fact-names.ts";
+import { watchFullDisks } from "./full-disks.ts";
 import { isFinished, Processes, type TaskChange } from "./processes.ts";
 import { describeBackups, describeNewCopies, describeStranded, describeTakeovers, type Handover } from "./reactions.ts";
 
@@ -35,6 +36,9 @@ export class ExperienceNarration {
 	/** By machine and part, the copies that the system has made since the latest fault or repair. */
 	readonly #newCopies = new RecentMap<string, { readonly machine: string; isStored: boolean }>();
 	#hasBegun = false;
+	#aborted: Experience["aborted"] = null;
+	/** The saves that were refused for lack of space. */
+	#noSpaceCount = 0;
 	#errorCount = 0;
 	#hasSucceededSinceError = false;
 
@@ -43,7 +47,13 @@ export class ExperienceNarration {
 		this.#laptops = laptops;
 		this.#processes = new Processes(run, (change) => this.#onTask(change));
 		run.watchQuorum(() => describeObstacle(run, laptops));
-		run.onFact(lineTyped, (line) => this.#onLine(line));
+		watchFullDisks(run);
+		run.onFact(lineTyped, (line, source) => this.#onLine(line, source));
+		run.onSpan("files.save", ({ isOk, attributes }, { node }) => {
+			if (isOk || !laptops.includes(node) || attributes().error !== "full") return;
+			this.#noSpaceCount++;
+			this.#publish();
+		});
 		run.onFault(() => this.#onFault());
 		run.onFact(copyMoving, (copy, { name }) => {
 			if (!("gone" in copy)) this.#newCopies.set(`${name} ${copy.key}`, { machine: name, isStored: false });
@@ -57,12 +67,13 @@ export class ExperienceNarration {
 		this.#publish();
 	}
 
-	#onLine({ state, pid, printed }: FactValue<typeof lineTyped>): void {
+	#onLine({ state, pid, printed, tookUs = 0 }: FactValue<typeof lineTyped>, { atUs }: Source): void {
 		if (state === undefined || printed !== undefined) return;
 		this.#hasBegun = true;
 		if (state === "ioError") this.#errorCount++;
 		if (state === "ioError" || state === "done") this.#hasSucceededSinceError = state === "done";
 		const isAborted = state === "ioError" || state === "interrupted";
+		if (isAborted) this.#aborted = { fromUs: Math.max(0, atUs - Math.round(tookUs)), endUs: atUs };
 		this.#forget(({ task, isDone }) => (isDone ? state === "running" : isAborted && task.task?.pid === pid));
 		this.#publish();
 	}
@@ -119,7 +130,10 @@ export class ExperienceNarration {
 
 	#describeUser(): string {
 		if (!this.#hasBegun) return "the user has typed nothing yet";
-		if (this.#errorCount === 0) return "the user has seen no error";
+		const allCount = this.#errorCount + this.#noSpaceCount;
+		if (allCount === 0) return "the user has seen no error";
+		if (this.#errorCount === 0) return `the user has seen ${pluralise(allCount, '"No space left" error')}`;
+		if (this.#noSpaceCount > 0) return `the user has seen ${pluralise(allCount, "error")}`;
 		const errors = pluralise(this.#errorCount, "I/O error");
 		return this.#hasSucceededSinceError ? `commands work again, after ${errors}` : `the user has seen ${errors}`;
 	}
@@ -129,6 +143,7 @@ export class ExperienceNarration {
 			hasBegun: this.#hasBegun,
 			text: this.#describeUser(),
 			reaction: this.#describeReaction(),
+			aborted: this.#aborted,
 		});
 	}
 }

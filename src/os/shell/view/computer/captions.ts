@@ -11,6 +11,8 @@ import type { CaptionProps, CaptionSource } from "../../../../shared/view/view.t
 import { copiesFound, copyHarmed, copyHeld, copyMoving } from "../../../files/fact-names.ts";
 import { planRedundancy } from "../../../files/view/outline.ts";
 import { blockProcessed, coreUsed } from "../../../jobs/fact-names.ts";
+import { serverState } from "../../../raft/fact-names.ts";
+import { readPublishedVotes } from "../../../raft/view/voters.ts";
 import { fileUsed, lineTyped, routeTaken } from "../../fact-names.ts";
 import { readCommandWay, readProcessed } from "./command.ts";
 import { isUsable, readBlockUses, readCopies, readCopyHandovers, toCopyToken } from "./copies.ts";
@@ -49,6 +51,7 @@ function readComputer(props: CaptionProps): ComputerState {
 		// Without their times, so that equal pictures stay equal and are not painted again.
 		handovers: handovers.sort((a, b) => b.atUs - a.atUs).map(({ atUs: _atUs, ...handover }) => handover),
 		command: route && readCommandWay(props, route, work),
+		voteless: [...readPublishedVotes(props)].flatMap(([node, reason]) => (reason === null ? [] : node)),
 	};
 }
 
@@ -63,7 +66,17 @@ export const computerCaptions: CaptionSource = {
 	services: ["shell", "files-blocks", "jobs"],
 	isSubjectOf: (plan) => computerOf(plan) !== undefined,
 	isReplacement: true,
-	factNames: [fileUsed, routeTaken, coreUsed, blockProcessed, copyHeld, copiesFound, copyHarmed, copyMoving],
+	factNames: [
+		fileUsed,
+		routeTaken,
+		coreUsed,
+		blockProcessed,
+		copyHeld,
+		copiesFound,
+		copyHarmed,
+		copyMoving,
+		serverState,
+	],
 	outline,
 	timelineFactNames: [lineTyped],
 	readForTimeline: readTimeline,

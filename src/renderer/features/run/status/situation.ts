@@ -53,6 +53,8 @@ export type Verdict =
 	/** A quorum is lost, and no work has been served since. None need be late yet. */
 	| { readonly kind: "blocked" }
 	| { readonly kind: "outage"; readonly outage: Outage }
+	/** Nothing known hinders the user's failed command any more. Only their next command can end the outage. */
+	| { readonly kind: "repaired" }
 	/** No work has been served: at all, since the latest fault or reason, or for a long time. */
 	| { readonly kind: "unserved" | "untested" | "idle"; readonly noun: Noun }
 	| { readonly kind: "working"; readonly noun: Noun };
@@ -87,6 +89,7 @@ interface Circumstances {
 	readonly lostQuorum?: LostQuorum | undefined;
 	/** No work that began after one of the active faults has been served. */
 	readonly hasUntestedFault?: boolean;
+	readonly isRepaired?: boolean;
 }
 
 /** An invariant, or a limit such as "at most one server is active". */
@@ -109,16 +112,35 @@ function failedChecksOf({ plan, snapshot, health }: SituationInput): readonly Fa
 		.sort((a, b) => (a.atUs ?? Number.MAX_SAFE_INTEGER) - (b.atUs ?? Number.MAX_SAFE_INTEGER));
 }
 
-function circumstancesOf({ plan, snapshot, health, account }: SituationInput): Circumstances {
+/** Full disks still let the user read. */
+const urgencyOf = ({ hasOwnCause, lacksSpace }: LostQuorum): number => (hasOwnCause ? 1 : lacksSpace ? -1 : 0);
+
+/** Whether all faults have ended, or a lost quorum has returned, since the user typed the command of the outage. */
+function isRepairedAt(health: Health, atUs: number, { hasFaults }: { readonly hasFaults: boolean }): boolean {
+	const { aborted } = health.experience ?? {};
+	const outage = health.outages.find((candidate) => isActiveAt(candidate, atUs));
+	if (!aborted || outage === undefined || aborted.endUs < outage.fromUs) return false;
+	if (health.work.rows.some(({ overdueCount }) => overdueCount > 0)) return false;
+	const obstacles = hasFaults ? health.lostQuorums : [...health.lostQuorums, ...health.faults];
+	return obstacles.some(({ endUs }) => endUs !== null && aborted.fromUs < endUs && endUs <= atUs);
+}
+
+function circumstancesOf({ plan, snapshot, health, account, conclusion }: SituationInput): Circumstances {
 	if (snapshot === null || account !== "current") return {};
 	const { virtualUs: atUs, events } = snapshot.view;
 	// A node that is starting again has been repaired. A request, such as a crowd's new rate, never gets a period.
 	const view = withoutClosingPause(snapshot.view, health.faults, plan);
 	const faults = activeFaultsOf(view, plan).filter(({ kind }) => kind !== "restart" && kind !== "ask");
 	const hasUnreadEvents = health.eventCount < events;
+	const reason = health.reasons.find((each) => !each.isShortage && isActiveAt(each, atUs));
+	const [lostQuorum] = health.lostQuorums
+		.filter((period) => isActiveAt(period, atUs))
+		.sort((a, b) => urgencyOf(b) - urgencyOf(a));
+	const canRetry = reason === undefined && lostQuorum === undefined && !conclusion?.isProblem && atUs < plan.untilUs;
 	return {
-		reason: health.reasons.find((reason) => !reason.isShortage && isActiveAt(reason, atUs)),
-		lostQuorum: health.lostQuorums.find((period) => isActiveAt(period, atUs)),
+		reason,
+		lostQuorum,
+		isRepaired: canRetry && isRepairedAt(health, atUs, { hasFaults: faults.length > 0 }),
 		hasUntestedFault: groupFaults(faults, health.faults, atUs).some(({ period, active }) =>
 			period === null ? hasUnreadEvents && active[0]?.repair !== null : (period.servedUs ?? Infinity) > atUs,
 		),
@@ -126,7 +148,8 @@ function circumstancesOf({ plan, snapshot, health, account }: SituationInput): C
 }
 
 /** "Working" needs served work that is recent, and newer than the active faults and reasons. */
-function weighEvidence(health: Health, atUs: number, { reason, lostQuorum, hasUntestedFault }: Circumstances): Verdict {
+function weighEvidence(health: Health, atUs: number, circumstances: Circumstances): Verdict {
+	const { reason, lostQuorum, hasUntestedFault, isRepaired } = circumstances;
 	const { start, lastServedUs, experience } = health;
 	const isUntested =
 		hasUntestedFault || lastServedUs === null || (reason !== undefined && reason.fromUs > lastServedUs);
@@ -134,8 +157,8 @@ function weighEvidence(health: Health, atUs: number, { reason, lostQuorum, hasUn
 	const outage = health.outages.find((candidate) => isActiveAt(candidate, atUs));
 	// Processes can advance while their user is cut off, and what the user has noticed says more than a quorum.
 	const isBlocked = experience === undefined ? isUntested || isIdle : outage === undefined || outage.noticedUs > atUs;
-	if (lostQuorum?.isTotal && isBlocked) return { kind: "blocked" };
-	if (outage !== undefined) return { kind: "outage", outage };
+	if (lostQuorum?.isTotal && (isBlocked || lostQuorum.hasOwnCause)) return { kind: "blocked" };
+	if (outage !== undefined) return isRepaired ? { kind: "repaired" } : { kind: "outage", outage };
 	if (start !== null && isActiveAt({ fromUs: 0, ...start }, atUs)) return { kind: "starting", obstacle: start.text };
 	const noun = health.work.rows.toSorted((a, b) => b.servedCount - a.servedCount)[0]?.noun;
 	if (noun === undefined) return { kind: "unmeasured" };

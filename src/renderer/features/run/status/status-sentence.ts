@@ -32,7 +32,7 @@ export interface StatusSentence {
 type Draft = readonly string[];
 
 function headingOf(situation: Situation): Pick<StatusSentence, "tone" | "headline"> {
-	const { verdict, failedChecks, concerns, lostQuorum, ending } = situation;
+	const { verdict, failedChecks, concerns, lostQuorum, ending, user, faultCount } = situation;
 	const isUnsafe = failedChecks.some(({ isSafety }) => isSafety);
 	if (verdict.kind === "outage" && verdict.outage.state === "partlyWorking")
 		return { tone: isUnsafe ? "bad" : "warning", headline: headlines.partlyWorking };
@@ -40,8 +40,9 @@ function headingOf(situation: Situation): Pick<StatusSentence, "tone" | "headlin
 	if (isUnsafe) return { tone: "bad", headline: headlines.checkFailed };
 	if (verdict.kind === "starting") return { tone: "quiet", headline: headlines.starting };
 	const isTroubled = concerns.length > 0 || lostQuorum !== null || verdict.kind === "unreadable";
-	const isUnused = situation.user?.hasBegun === false && situation.faultCount === 0 && ending === null;
-	if (isUnused && !isTroubled) return { tone: "quiet", headline: labels.ready.headline };
+	const awaitsUser = user?.hasBegun === false || verdict.kind === "repaired";
+	if (awaitsUser && faultCount === 0 && ending === null && !isTroubled)
+		return { tone: "quiet", headline: labels.ready.headline };
 	if (verdict.kind === "working")
 		return isTroubled
 			? { tone: "warning", headline: headlines.unhealthy }
@@ -56,6 +57,7 @@ function describeWork(verdict: Verdict): string {
 		case "unreadable":
 		case "unmeasured":
 		case "blocked":
+		case "repaired":
 			return labels.work[verdict.kind];
 		case "starting":
 			return verdict.obstacle === null ? labels.work.booting : labels.work.notYet(verdict.obstacle);
@@ -145,6 +147,10 @@ function userDrafts(situation: Situation): readonly Draft[] {
 		return [...explained, ...quorumDrafts(situation), ...troubleDrafts(situation, symptom)];
 	}
 	if (urgentDrafts(situation).length > 0 || ending === "passed") return [];
+	if (verdict.kind === "repaired") {
+		const faults = faultCount === 0 ? [labels.repaired] : faultWordings(situation);
+		return faults.map((fault) => [fault, describeWork(verdict)]);
+	}
 	if (faultCount === 0) return [[user.text]];
 	const findings = user.reaction === null ? [] : [`${user.reaction}, and ${user.text}`, user.reaction];
 	return [...findings, user.text].flatMap((finding) => faultWordings(situation).map((fault) => [fault, finding]));

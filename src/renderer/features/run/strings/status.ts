@@ -20,6 +20,7 @@ export const statusStrings = {
 		unreadable: "the events of this run could not be read",
 		unmeasured: "no work has been measured so far",
 		blocked: "too few nodes are in reach",
+		repaired: "you can try the command again",
 		booting: "nothing has happened yet",
 		notYet: (clause: string) => `${clause} yet`,
 		unserved: ({ one }: Noun) => `no ${one} has succeeded yet`,
@@ -31,6 +32,7 @@ export const statusStrings = {
 	/** For faults that are not known to cause the trouble. */
 	meanwhile: (faults: string) => `meanwhile, ${faults}`,
 	noFault: "no fault is active now",
+	repaired: "the faults are over",
 	faultsOver: (from: string, to: string, faults: string) =>
 		`Between ${from} and ${to}, ${faults}. No fault is active now.`,
 	closingPause: "the judge has paused all nodes",
