@@ -206,9 +206,9 @@ export const assignmentCalls = {
 	"marking.roster": {
 		request: z.strictObject({
 			assignment: assignmentId,
-			table: z.union([fileText, bytes(markingLimits.windowFileBytes)]),
+			table: bytes(markingLimits.windowFileBytes),
 		}),
-		reply: z.strictObject({ notes: messages }),
+		reply: z.strictObject({ notes: messages, warnings: messages }),
 	},
 	/** Corrects the stored key; null undoes the last correction. */
 	"marking.correct": {
@@ -228,7 +228,7 @@ export const assignmentCalls = {
 		request: z.strictObject({
 			assignment: assignmentId,
 			gradebook: z.enum(gradebookNames),
-			fill: fileText.nullable(),
+			fill: bytes(markingLimits.windowFileBytes).nullable(),
 			column: text(1_024).nullable(),
 			overwrite: z.boolean(),
 			withoutAnswers: z.boolean().optional(),

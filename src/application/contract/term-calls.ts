@@ -34,7 +34,7 @@ export const termCalls = {
 	/** Reads a CSV or .xlsx file as the course's next class list, without storing it. */
 	"teaching.readClassList": {
 		request: ofCourse.extend({ table: bytes(markingLimits.windowFileBytes), name: text(255) }),
-		reply: z.strictObject({ students: sharedList, notes: z.array(z.string()) }),
+		reply: z.strictObject({ students: sharedList, notes: z.array(z.string()), warnings: z.array(z.string()) }),
 	},
 	"teaching.previewClass": {
 		request: ofCourse.extend({ edit: classEdit }),

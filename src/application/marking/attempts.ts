@@ -164,7 +164,8 @@ function unseenNotes(marks: readonly Mark[]): readonly string[] {
 		: [`Handed in an edition without ${names.join(", ")}. Give points, or ask for a new hand-in.`];
 }
 
-function versionNotes({ name, needsDecision, isFromUnknownEdition, points, given }: Mark): readonly string[] {
+/** Doubts about an answer's points that the teacher can settle. */
+export function versionNotes({ name, needsDecision, isFromUnknownEdition, points, given }: Mark): readonly string[] {
 	if (isFromUnknownEdition && points === null)
 		return [`${name} was answered in an edition that your key does not know. Open its key too, or give points.`];
 	return needsDecision && (given?.value.points ?? null) === null

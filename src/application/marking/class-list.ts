@@ -18,6 +18,11 @@ export interface ClassList {
 	readonly formerRoster?: Roster;
 }
 
+export const namesIn = ({ roster }: ClassList): readonly string[] => roster.map(({ student }) => student.name);
+
+/** A course keeps only names, numbers and groups. */
+export type ListOwner = "assignment" | "course";
+
 /** Lower-case letters and digits only: `Matr.-Nr.` is `matrnr`. */
 const headingKey = (heading: string): string =>
 	heading
@@ -183,27 +188,32 @@ function readWithBrightspaceIds([header = [], ...body]: Table, found: Columns): 
 	return { ...readPlainList([header, ...rows], { ...found, number }), formerRoster: list.roster };
 }
 
-function readPlatformList(platformTable: PlatformTable): ClassList {
+function latenessNotes(statusColumn: number, owner: ListOwner): readonly string[] {
+	if (owner === "course")
+		return ["The course does not keep who was late. For that, open this worksheet in its assignment."];
+	return statusColumn < 0 ? ["No status column was found, so Quorate cannot tell who handed in late."] : [];
+}
+
+function readPlatformList(platformTable: PlatformTable, owner: ListOwner): ClassList {
 	const { platform, header, rows, nameColumns, numberColumn, statusColumn } = platformTable;
 	const groupColumn = findColumns(header).group;
 	const studentRows = rows.flatMap(({ cells, entry }) => (entry === null ? [] : [cells]));
 	const describe = (column: number, label: string): readonly string[] =>
 		column < 0 ? [] : [`“${cellAt(header, column)}” (${label})`];
-	const used = [
-		platform === "moodle" ? "Moodle's identifier" : "Canvas's ID",
+	const shared = [
 		...nameColumns.flatMap((column) => describe(column, fieldLabels.name)),
 		...describe(numberColumn, fieldLabels.number),
 		...describe(groupColumn, fieldLabels.group),
-		...describe(statusColumn, "lateness"),
 	];
-	const lacksStatus = platform === "moodle" && statusColumn < 0;
+	const identifier = platform === "moodle" ? "Moodle's identifier" : "Canvas's ID";
+	const used = owner === "course" ? shared : [identifier, ...shared, ...describe(statusColumn, "lateness")];
 	return {
 		roster: rows.flatMap(({ cells, entry }) =>
 			entry === null ? [] : { ...entry, ...(groupColumn >= 0 && { group: readGroup(cells, groupColumn) }) },
 		),
 		notes: [
 			`Columns used: ${used.join(", ")}.`,
-			...(lacksStatus ? ["No status column was found, so Quorate cannot tell who handed in late."] : []),
+			...(platform === "moodle" ? latenessNotes(statusColumn, owner) : []),
 			...roundedNumberNotes(studentRows, numberColumn),
 		],
 	};
@@ -250,10 +260,10 @@ function readWithoutHeadings(table: Table): ClassList {
 }
 
 /** @returns null if the table has no known headings */
-function readWithHeadings(table: Table): ClassList | null {
+function readWithHeadings(table: Table, owner: ListOwner = "assignment"): ClassList | null {
 	const headerIndex = findHeaderIndex(table);
 	const platformTable = findPlatformTable(table, { hasPlainHeadings: headerIndex >= 0 });
-	if (platformTable !== null) return readPlatformList(platformTable);
+	if (platformTable !== null) return readPlatformList(platformTable, owner);
 	if (headerIndex < 0) return null;
 	const [header = [], ...body] = table.slice(headerIndex);
 	return readWithBrightspaceIds(
@@ -287,9 +297,9 @@ function requireBrightspaceNames(table: Table): void {
 }
 
 /** @throws QuorateError `usage` */
-export function readClassList(table: Table): ClassList {
+export function readClassList(table: Table, owner: ListOwner = "assignment"): ClassList {
 	requireBrightspaceNames(table);
-	const { roster, notes, formerRoster } = readWithHeadings(table) ?? readWithoutHeadings(table);
+	const { roster, notes, formerRoster } = readWithHeadings(table, owner) ?? readWithoutHeadings(table);
 	if (roster.length === 0) throw noStudentsError("no name follows the headings");
 	if (roster.length > markingLimits.students)
 		throw new QuorateError(

@@ -216,7 +216,7 @@ function missingLatenessWarnings(students: readonly StudentResult[], { latePenal
 	).length;
 	if (latePenalty === null || count === 0) return [];
 	return [
-		`Quorate cannot tell whether ${pluraliseUngrouped(count, "student")} handed in late. Use Moodle's worksheet as the class list, or enter the days late.`,
+		`Quorate cannot tell whether ${pluraliseUngrouped(count, "student")} handed in late. Give this assignment its own Moodle worksheet as the class list, or enter the days late.`,
 	];
 }
 

@@ -1,6 +1,6 @@
 /** Derives one student's total from their attempts, the rules and the teacher's decisions about them. Pure. */
 import { netPoints, rankAttempts, type TimedAttempt } from "./attempt-ranking.ts";
-import type { Attempt } from "./attempts.ts";
+import { type Attempt, versionNotes } from "./attempts.ts";
 import type { Member } from "./authorship.ts";
 import { compareDownloads } from "./downloads.ts";
 import { assessLateness, type Extension, type Lateness, readPlatformReport, unknownDaysNotes } from "./lateness.ts";
@@ -45,6 +45,8 @@ export interface StudentOutcome {
 	readonly claims: readonly PartnerClaim[];
 	/** Warnings for the teacher. */
 	readonly notes: readonly string[];
+	/** Whether a note asks the teacher for something that can change `points`. Other notes, such as flags, never end. */
+	readonly isProvisional: boolean;
 }
 
 interface StudentInput {
@@ -168,18 +170,21 @@ export function deriveStudentOutcome(input: StudentInput, context: ClassContext)
 		...toTotalOverride(total, bases.total),
 	];
 	const isIdentifiable = points !== null || (counted?.attempt.result?.work ?? "") !== "";
+	const reviews = overrides.flatMap(({ review }) => review ?? []);
+	const daysNotes = isOverridden ? [] : unknownDaysNotes(lateness, rules);
+	const excessNotes =
+		pointsMax > 0 && (points ?? 0) > pointsMax ? [`Your total of ${points} is above the maximum of ${pointsMax}.`] : [];
+	const undecidedNotes = isOverridden ? [] : attempts.flatMap(({ marks }) => marks.flatMap(versionNotes));
 	const notes = [
 		...(isIdentifiable ? identityDoubts : []),
 		...describeClaims(claims.filter(isUnconfirmed)).keys(),
-		...overrides.flatMap(({ review }) => review ?? []),
+		...reviews,
 		...attemptNotes(attempts),
 		...namedOnly.map(({ attempt }) => `Also named in ${attempt.files[0]}, which does not count for this student.`),
 		...rankingNotes,
 		...(counted?.report.notes ?? []),
-		...(isOverridden ? [] : unknownDaysNotes(lateness, rules)),
-		...(pointsMax > 0 && (points ?? 0) > pointsMax
-			? [`Your total of ${points} is above the maximum of ${pointsMax}.`]
-			: []),
+		...daysNotes,
+		...excessNotes,
 	];
 	const hasPlatformReport = own.some(
 		(participation) =>
@@ -200,5 +205,6 @@ export function deriveStudentOutcome(input: StudentInput, context: ClassContext)
 		overrides,
 		claims,
 		notes: [...new Set(notes)],
+		isProvisional: [reviews, daysNotes, excessNotes, undecidedNotes].flat().length > 0,
 	};
 }

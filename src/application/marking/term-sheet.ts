@@ -1,6 +1,7 @@
-/** The term's table for a spreadsheet. A cell without final points has a word or nothing, never a number. Pure. */
+/** The term's table for a spreadsheet. A cell without points has a word or nothing, never a number. Pure. */
 import type { TypedTable } from "./gradebooks.ts";
-import type { TermCell, TermColumn, TermRow, TermTable } from "./term-table.ts";
+import type { TermCell } from "./term-cell.ts";
+import type { TermColumn, TermRow, TermTable } from "./term-table.ts";
 
 export const cellWords = {
 	toMark: "to mark",
@@ -20,13 +21,17 @@ export const columnWords = {
 	unavailable: "not available",
 } as const satisfies { readonly [state in TermColumn["state"]]: string };
 
+function describeState(cell: TermCell, { state }: TermColumn): readonly string[] {
+	if (cell.state === "marked") return cell.penalty > 0 ? [`after a late penalty of ${cell.penalty}.`] : [];
+	if (cell.state === "forfeited") return ["no submission, which gives no points by your rule."];
+	return [`${cell.state === "empty" ? columnWords[state] : cellWords[cell.state]}.`];
+}
+
 function remarksOf({ cells, isUnmatched }: TermRow, columns: readonly TermColumn[]): string {
-	const remarks = columns.flatMap(({ title, state }, index) => {
+	const remarks = columns.flatMap((column, index) => {
 		const cell = cells[index];
-		if (cell === undefined) return [];
-		if (cell.state === "marked") return cell.penalty > 0 ? `${title}: after a late penalty of ${cell.penalty}.` : [];
-		if (cell.state === "forfeited") return `${title}: no submission, which gives no points by your rule.`;
-		return `${title}: ${cell.state === "empty" ? columnWords[state] : cellWords[cell.state]}.`;
+		const sentences = cell === undefined ? [] : [...describeState(cell, column), ...cell.notes];
+		return sentences.length === 0 ? [] : `${column.title}: ${sentences.join(" ")}`;
 	});
 	return [...(isUnmatched ? ["Unmatched: check who this student is."] : []), ...remarks].join(" ");
 }

@@ -6,22 +6,10 @@ import { type Infer, z } from "../../shared/encoding/schema.ts";
 import { rosterOf } from "./class-list.ts";
 import type { ClassResults, StudentResult } from "./class-results.ts";
 import { compareText, nameSortKey } from "./names.ts";
-import { isUnconfirmed } from "./partners.ts";
 import { groupOf, type Roster, type SharedList } from "./records.ts";
 import { isLateRuleSet } from "./rules.ts";
+import { lacksWorksheet, type TermCell, termCell, toCell } from "./term-cell.ts";
 import { pairStudents, type TermStudent } from "./term-students.ts";
-import { isWaiting } from "./uploads.ts";
-
-const termCell = z.discriminatedUnion("state", [
-	/** `points` are after the penalty. */
-	z.strictObject({ state: z.literal("marked"), points: z.number(), penalty: z.number() }),
-	/**
-	 * `forfeited`: missing, and the assignment's rule gives no points for that. `partner`: named as a partner, but not yet
-	 * accepted. `empty`: the column's state says why.
-	 */
-	z.strictObject({ state: z.enum(["toMark", "missing", "forfeited", "unreadable", "partner", "empty"]) }),
-]);
-export type TermCell = Infer<typeof termCell>;
 
 const termColumn = z.strictObject({
 	id: z.string(),
@@ -31,6 +19,9 @@ const termColumn = z.strictObject({
 	pointsMax: z.number().nullable(),
 	hasOwnList: z.boolean(),
 	hasOwnLateRule: z.boolean(),
+	givesZeroForMissing: z.boolean(),
+	/** Whether a worksheet is missing, or a file belongs to no student. */
+	hasFilesToCheck: z.boolean(),
 	warnings: z.array(z.string()),
 });
 export type TermColumn = Infer<typeof termColumn>;
@@ -74,31 +65,27 @@ const sum = (numbers: readonly number[]): number => Number(numbers.reduce((a, b)
 
 function describeColumn(assignment: TermAssignment): TermColumn {
 	const { id, title } = assignment;
+	const base = { id, title, givesZeroForMissing: false, hasFilesToCheck: false };
 	if ("problem" in assignment) {
 		const own = { hasOwnList: false, hasOwnLateRule: false };
-		return { id, title, state: "unavailable", pointsMax: null, ...own, warnings: [assignment.problem] };
+		return { ...base, state: "unavailable", pointsMax: null, ...own, warnings: [assignment.problem] };
 	}
 	const { results, hasOwnList, hasFiles, isCurrent, keyPointsMax } = assignment.marking;
 	const hasOwnLateRule = isLateRuleSet(results.ownLateRule);
-	const column = { id, title, pointsMax: keyPointsMax, hasOwnList, hasOwnLateRule, warnings: [] };
+	const column = { ...base, pointsMax: keyPointsMax, hasOwnList, hasOwnLateRule, warnings: [] };
 	if (results.isAnonymous) return { ...column, state: "anonymous" };
 	if (!isCurrent) return { ...column, state: "outdated" };
 	if (!hasFiles) return { ...column, state: "noHandIns" };
-	const warnings = [...results.warnings, ...results.partnerWarnings];
-	return { ...column, state: "shown", pointsMax: results.pointsMax || keyPointsMax, warnings };
-}
-
-function toCell(result: StudentResult, column: TermColumn): TermCell {
-	const { status, points, isOverridden, attempts, contenders, claims, lateness, extension } = result;
-	if (points !== null && isOverridden) return { state: "marked", points, penalty: 0 };
-	if (column.state === "noHandIns") return { state: "empty" };
-	if (attempts.some(isWaiting) || contenders.some(({ total }) => total.toMark > 0)) return { state: "toMark" };
-	if (status === "no submission") {
-		if (claims.some(isUnconfirmed)) return { state: "partner" };
-		// The rule gives 0 at once, but a student with an extension may still hand in.
-		return { state: points === null || extension ? "missing" : "forfeited" };
-	}
-	return points === null ? { state: "unreadable" } : { state: "marked", points, penalty: lateness?.penalty ?? 0 };
+	return {
+		...column,
+		state: "shown",
+		pointsMax: results.pointsMax || keyPointsMax,
+		givesZeroForMissing: results.rules.givesZeroForMissing,
+		hasFilesToCheck:
+			results.files.some(({ status }) => status === "unmatched" || status === "unreadable") ||
+			results.students.some((result) => lacksWorksheet(result, results)),
+		warnings: [...results.warnings, ...results.partnerWarnings],
+	};
 }
 
 interface Person extends TermStudent {
@@ -176,7 +163,8 @@ class People {
 
 function totalOf(cells: readonly TermCell[], columns: readonly TermColumn[]): TermRow["total"] {
 	const isSettled = (cell: TermCell | undefined): boolean => cell?.state === "marked" || cell?.state === "forfeited";
-	const isFinal = cells.length > 0 && cells.every(isSettled);
+	const isProvisional = cells.some((cell) => cell.state === "marked" && cell.isProvisional);
+	const isFinal = cells.length > 0 && cells.every(isSettled) && !isProvisional;
 	const points = cells.flatMap((cell) => (cell.state === "marked" ? cell.points : []));
 	if (points.length === 0 && !isFinal) return null;
 	const maxima = columns.flatMap(({ pointsMax }, index) => (isSettled(cells[index]) ? (pointsMax ?? []) : []));
@@ -189,15 +177,13 @@ export function deriveTermTable(assignments: readonly TermAssignment[], students
 	const sources = assignments.map((assignment) => {
 		const column = describeColumn(assignment);
 		const isRead = "marking" in assignment && column.state !== "anonymous" && column.state !== "outdated";
-		return { column, results: isRead ? people.place(assignment.marking) : new Map<Person, StudentResult>() };
+		if (!isRead) return { column, cellOf: (): TermCell => ({ state: "empty", notes: [] }) };
+		const results = people.place(assignment.marking);
+		return { column, cellOf: (person: Person): TermCell => toCell(results.get(person), assignment.marking) };
 	});
 	const columns = sources.map(({ column }) => column);
 	const rows = people.all.map((person): TermRow => {
-		const cells = sources.map(({ column, results }): TermCell => {
-			const result = results.get(person);
-			if (result !== undefined) return toCell(result, column);
-			return { state: column.state === "shown" ? "missing" : "empty" };
-		});
+		const cells = sources.map(({ cellOf }) => cellOf(person));
 		const { id, name, number, group, isUnmatched } = person;
 		return { id, name, number, group, isUnmatched, cells, total: totalOf(cells, columns) };
 	});

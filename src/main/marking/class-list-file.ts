@@ -1,11 +1,17 @@
 /** Reads a class list from a CSV file or an Excel workbook, for the window and the command line. */
 
-import { type ClassList, hasListedStudents, readClassList } from "../../application/marking/class-list.ts";
+import {
+	type ClassList,
+	hasListedStudents,
+	type ListOwner,
+	namesIn,
+	readClassList,
+} from "../../application/marking/class-list.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { recogniseFile, refuseOtherKind } from "../../shared/text/file-kind.ts";
-import { decodeText } from "../../shared/text/text-decoding.ts";
 import { readBytes } from "../files/text-file.ts";
-import { parseTable, tableBytesMax } from "./tables.ts";
+import { encodingWarnings } from "./table-encoding.ts";
+import { decodeTable, tableBytesMax } from "./tables.ts";
 import { readWorkbook } from "./workbook.ts";
 
 const zipSignature = "PK\u0003\u0004";
@@ -18,36 +24,40 @@ const otherFormats: readonly (readonly [start: RegExp, description: string])[] =
 ];
 const signatureBytes = 100;
 
-async function readWorkbookList(bytes: Uint8Array, fileName: string): Promise<ClassList> {
+async function readWorkbookList(bytes: Uint8Array, fileName: string, owner?: ListOwner): Promise<ClassList> {
 	const sheets = await readWorkbook(bytes, fileName);
 	const [first = sheets[0] ?? { name: "", table: [] }, ...others] = sheets.filter(({ table }) =>
 		hasListedStudents(table),
 	);
-	const list = readClassList(first.table);
+	const list = readClassList(first.table, owner);
 	const sheetNotes = sheets.length === 1 ? [] : [`Sheet used: “${first.name}”.`];
 	if (others.length > 0)
 		sheetNotes.push(`Left out: the students in ${others.map(({ name }) => `“${name}”`).join(", ")}.`);
 	return { ...list, notes: [...list.notes, ...sheetNotes] };
 }
 
+export interface ClassListFile extends ClassList {
+	readonly warnings: readonly string[];
+}
+
 /**
  * Recognises the format by content.
- * @param content the file's bytes, or the text of a CSV file
  * @throws QuorateError `usage`, `lab-invalid`
  */
-export async function parseClassList(content: Uint8Array | string, fileName: string): Promise<ClassList> {
-	if (typeof content === "string") return readClassList(parseTable(content, fileName).table);
-	const start = Buffer.from(content.subarray(0, signatureBytes)).toString("latin1");
+export async function parseClassList(bytes: Uint8Array, fileName: string, owner?: ListOwner): Promise<ClassListFile> {
+	const start = Buffer.from(bytes.subarray(0, signatureBytes)).toString("latin1");
 	const [, description] = otherFormats.find(([pattern]) => pattern.test(start)) ?? [];
 	if (description !== undefined)
 		throw new QuorateError("usage", `${fileName} ${description}`, {
 			advice: "Save the list as .xlsx or CSV, without a password.",
 		});
-	refuseOtherKind(recogniseFile(content), { fileName, expected: "list" });
-	if (start.startsWith(zipSignature)) return readWorkbookList(content, fileName);
-	return parseClassList(decodeText(content, fileName), fileName);
+	refuseOtherKind(recogniseFile(bytes), { fileName, expected: "list" });
+	if (start.startsWith(zipSignature)) return { ...(await readWorkbookList(bytes, fileName, owner)), warnings: [] };
+	const file = decodeTable(bytes, fileName);
+	const list = readClassList(file.table, owner);
+	return { ...list, warnings: encodingWarnings(file, namesIn(list)) };
 }
 
 /** @throws QuorateError `usage`, `lab-invalid`, `lab-not-found` */
-export const readClassListFile = (path: string): Promise<ClassList> =>
+export const readClassListFile = (path: string): Promise<ClassListFile> =>
 	parseClassList(readBytes(path, { fileName: path, bytesMax: tableBytesMax }), path);

@@ -1,6 +1,6 @@
 /** Exports the results of a class as a plain CSV table, or as a gradebook file for Moodle, Canvas or Gradescope. */
 
-import { readClassList } from "../../application/marking/class-list.ts";
+import { namesIn, readClassList } from "../../application/marking/class-list.ts";
 import {
 	type ClassResults,
 	deriveClassResults,
@@ -28,7 +28,8 @@ import { isWaiting } from "../../application/marking/uploads.ts";
 import { penaltyChangeWarnings } from "../../application/marking/worksheet-age.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { ClassMarking } from "./class-marking.ts";
-import { byteOrderMark, type CsvTable, escapeFormulaCell, escapePlatformCell, formatCsvTable } from "./tables.ts";
+import { encodingWarnings } from "./table-encoding.ts";
+import { byteOrderMark, escapeFormulaCell, escapePlatformCell, formatCsvTable, type TableFile } from "./tables.ts";
 import { formatWorkbook } from "./workbook.ts";
 
 export interface ExportOptions extends FeedbackOptions {
@@ -38,7 +39,7 @@ export interface ExportOptions extends FeedbackOptions {
 	 * A gradebook downloaded from Moodle or Canvas, to be filled in. It also becomes the roster (class list) if it
 	 * matches any student.
 	 */
-	readonly fill: CsvTable | null;
+	readonly fill: TableFile | null;
 	/** The roster before `fill` replaced it, if the caller has stored that already. */
 	readonly previousRoster?: Roster | null;
 	/** Heading of the grade column in `fill`; null detects the column. */
@@ -137,14 +138,14 @@ function recordWorksheet(
 
 function exportFilled(
 	marking: ClassMarking,
-	{ fill, platform }: { readonly fill: CsvTable; readonly platform: Platform },
+	{ fill, platform }: { readonly fill: TableFile; readonly platform: Platform },
 	{ column, overwrite, withoutAnswers, previousRoster }: ExportOptions,
 ): GradebookExport {
 	const { title } = marking.key.assignment;
 	const platformTable = readPlatformTable(fill.table, platform);
 	const records = marking.records();
-	const opened = readClassList(fill.table).roster;
-	const { roster, successors } = changeClassList(records, opened);
+	const opened = readClassList(fill.table);
+	const { roster, successors } = changeClassList(records, opened.roster);
 	const previous = deriveClassResults(previousRoster === undefined ? records : { ...records, roster: previousRoster });
 	const results = deriveClassResults({ ...records, roster, decisions: [...records.decisions, ...successors] });
 	const previousExports = marking.store.read((tables) => tables.entries("exported"));
@@ -156,7 +157,7 @@ function exportFilled(
 		overwrite ||
 		(previousExports?.get(student)?.includes(points) === true && (points === 0 || !missingIds.has(student)));
 	const filledTable = fillGradebook(results, platformTable, { title, column, mayReplace, withoutAnswers });
-	if (results.students.some(({ status }) => status === "marked")) marking.setRoster(opened);
+	if (results.students.some(({ status }) => status === "marked")) marking.setRoster(opened.roster);
 	const escapeCell = (cell: string, index: number): string =>
 		platformTable.nameColumns.includes(index) && !cell.startsWith("'")
 			? escapeFormulaCell(cell)
@@ -167,7 +168,12 @@ function exportFilled(
 		text: formatCsvTable({ ...fill, table: filledTable.table }, escapeCell),
 		results,
 		filled,
-		warnings: [...penaltyChangeWarnings(previous, results), ...uploadWarnings, ...warnings],
+		warnings: [
+			...encodingWarnings(fill, namesIn(opened)),
+			...penaltyChangeWarnings(previous, results),
+			...uploadWarnings,
+			...warnings,
+		],
 	};
 }
 

@@ -6,8 +6,10 @@ import { parse } from "csv-parse/sync";
 import type { Table } from "../../application/marking/platform-tables.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { pluralise } from "../../shared/plural.ts";
+import { recogniseFile, refuseOtherKind } from "../../shared/text/file-kind.ts";
+import { decodeTextFile, type TextEncoding } from "../../shared/text/text-decoding.ts";
 import { escapeFormulas, formulaStart, quoteIfNeeded } from "../export/csv-cells.ts";
-import { readTextFile } from "../files/text-file.ts";
+import { readBytes } from "../files/text-file.ts";
 
 export const tableBytesMax = 67_108_864;
 /** For a class list or gradebook. Leaves room for titles, totals and repeated students. */
@@ -101,9 +103,22 @@ export function parseTable(text: string, fileName: string, rowsMax = listRowsMax
 	}
 }
 
+/** Pass it to `encodingWarnings`, and show those. */
+export interface TableFile extends CsvTable {
+	readonly fileName: string;
+	readonly encoding: TextEncoding;
+}
+
+/** @throws QuorateError `usage`, `lab-invalid` */
+export function decodeTable(bytes: Uint8Array, fileName: string, rowsMax = listRowsMax): TableFile {
+	refuseOtherKind(recogniseFile(bytes), { fileName, expected: "list" });
+	const { text, encoding } = decodeTextFile(bytes, fileName);
+	return { ...parseTable(text, fileName, rowsMax), fileName, encoding };
+}
+
 /** @throws QuorateError `usage`, `lab-invalid`, `lab-not-found` */
-export const readTable = (path: string, rowsMax = listRowsMax): CsvTable =>
-	parseTable(readTextFile(path, { fileName: path, bytesMax: tableBytesMax, expected: "list" }), path, rowsMax);
+export const readTable = (path: string, rowsMax = listRowsMax): TableFile =>
+	decodeTable(readBytes(path, { fileName: path, bytesMax: tableBytesMax, expected: "list" }), path, rowsMax);
 
 const isNumberOrDash = (cell: string): boolean => /^(-|-?\d+([.,]\d+)?)$/.test(cell);
 

@@ -19,6 +19,7 @@ import {
 } from "../../application/marking/records.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { statIfExists } from "../files/stat.ts";
+import { encodingWarnings } from "./table-encoding.ts";
 import {
 	byteOrderMark,
 	escapeCustomCell,
@@ -78,9 +79,17 @@ export interface TextsSheet {
 	readonly hasTicks: boolean;
 	readonly separator: string;
 	readonly decimalSign: string;
+	readonly warnings: readonly string[];
 }
 
-export const emptySheet: TextsSheet = { rows: [], extraColumns: [], hasTicks: true, separator: ",", decimalSign: "." };
+export const emptySheet: TextsSheet = {
+	rows: [],
+	extraColumns: [],
+	hasTicks: true,
+	separator: ",",
+	decimalSign: ".",
+	warnings: [],
+};
 
 const formatBasis = ({ points, pointsMax, digest, criteria = [] }: Basis): string =>
 	[points ?? "", pointsMax, digest, ...criteria].join("/");
@@ -130,7 +139,8 @@ function findExtraColumns(
 /** @throws QuorateError if a column is missing or a points cell is not a number */
 export function readTextsSheet(path: string): TextsSheet {
 	if (!existsSync(path)) return emptySheet;
-	const { table, separator } = readTable(path, rowsMax);
+	const file = readTable(path, rowsMax);
+	const { table, separator } = file;
 	if (table.length === 0) return emptySheet;
 	const usageError = (problem: string, advice: string): QuorateError =>
 		new QuorateError("usage", `${path}${problem}`, { kept: "The file was not changed.", advice });
@@ -194,6 +204,10 @@ export function readTextsSheet(path: string): TextsSheet {
 		hasTicks: headings.includes("criteria ticked"),
 		separator,
 		decimalSign: usesDecimalSign(",") || (separator === ";" && !usesDecimalSign(".")) ? "," : ".",
+		warnings: encodingWarnings(
+			file,
+			rows.map(({ cells }) => cells.comment),
+		),
 	};
 }
 

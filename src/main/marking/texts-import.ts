@@ -97,7 +97,7 @@ export function importTextsSheet(
 	{ path, scope, findTarget }: ImportOptions,
 ): { readonly rows: readonly ImportedRow[]; readonly warnings: readonly string[] } {
 	const previousImports = tables.entries("imported");
-	const warnings: string[] = [];
+	const warnings = [...sheet.warnings];
 	const editedRows = new Map<string, TextRow>();
 	const rows = sheet.rows.map((row) => ({
 		row,

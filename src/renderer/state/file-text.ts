@@ -21,7 +21,7 @@ export async function readFileText(file: File, bytesMax: number, expected: Expec
 }
 
 /** @throws QuorateError `lab-invalid` if the file is too large */
-async function readFileBytes(file: File, bytesMax: number): Promise<Uint8Array> {
+export async function readFileBytes(file: File, bytesMax: number): Promise<Uint8Array> {
 	checkFileSize(file.size, { fileName: file.name, bytesMax });
 	return new Uint8Array(await file.arrayBuffer());
 }

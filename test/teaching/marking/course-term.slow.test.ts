@@ -184,7 +184,7 @@ test("nothing that is published or copied changes by a byte when the course gets
 
 test("an assignment's own list and rule come first, until the teacher returns to the course's", async () => {
 	await handIn(first, "Cleo Varga", "41003");
-	await client.call("marking.roster", { ...idOf(first), table: 'Name\n"Varga, Cleo"' });
+	await client.call("marking.roster", { ...idOf(first), table: Buffer.from('Name\n"Varga, Cleo"') });
 	await save(first, { kind: "latePenalty", penalty: { amount: 0.5, unit: "points", per: "handIn" } });
 	await give(first, "Varga, Cleo", { points: 2, daysLate: 3 });
 	const edit = { ...(await readList(list)), lateRule: onePointADay };

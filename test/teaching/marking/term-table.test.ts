@@ -214,6 +214,70 @@ test("a total stays open while a student without a submission has an extension",
 	expect(rows.map(({ total }) => total?.isFinal ?? false)).toEqual([true, false, true, true]);
 });
 
+const decide = (records: MarkingRecords, ...decisions: readonly Decision[]): MarkingRecords => ({
+	...records,
+	decisions: [...records.decisions, ...decisions],
+});
+const sheetOf = (records: MarkingRecords) =>
+	termSheet(deriveTermTable([toAssignment(records, 0)], courseList)).slice(1);
+
+test("a total above the maximum is not final, and says why", () => {
+	const [ana] = sheetOf(markWeek({ ...plainWeek, work: [{ ...done, total: 60 as 0 }] }, 0));
+	expect(ana?.slice(3)).toEqual([60, "", 60, 10, "Week 0: Your total of 60 is above the maximum of 10."]);
+});
+
+test("a total is not final until the teacher has reviewed a decision whose basis has changed", () => {
+	const records = markWeek({ ...plainWeek, work: [done] }, 0);
+	const total = { kind: "total", student: records.roster![0]!.student, points: 8 } as const;
+	const stale = decide(records, { ...total, basis: { points: 7, pointsMax: 10, digest: "" } });
+	expect(sheetOf(stale)[0]?.slice(3)).toEqual([8, "", 8, 10, expect.stringContaining("when the hand-in had 7 of 10")]);
+	expect(sheetOf(decide(stale, withBasis(total, deriveClassResults(stale))))[0]?.slice(3)).toEqual([8, 8, 8, 10, ""]);
+});
+
+test("a flag that the teacher cannot settle is a remark, and leaves the total final", () => {
+	const records = markWeek({ ...plainWeek, work: [done] }, 0);
+	const flags = [{ kind: "events", reason: "The events were edited." } as const];
+	const [ana] = sheetOf({ ...records, results: records.results.map((result) => ({ ...result, flags })) });
+	expect(ana?.slice(3)).toEqual([10, 10, 10, 10, "Week 0: The events were edited."]);
+});
+
+test("under a late rule, work from Moodle is not final without its worksheet", () => {
+	const result = resultOf(people[0], 6);
+	const handIn = { ...result, questions: result.questions.slice(0, 1) };
+	const file = `Ana Ruiz_${participantOf(0, 0)}_assignsubmission_file/a.quorate`;
+	const records = receive([[file, handIn]], courseList, null);
+	expect(sheetOf(records)[0]?.slice(3)).toEqual([
+		6,
+		"",
+		6,
+		6,
+		expect.stringContaining("assignment's Moodle worksheet"),
+	]);
+	expect(deriveTermTable([toAssignment(records, 0)], courseList).columns[0]?.hasFilesToCheck).toBe(true);
+	const worksheet = ownRosterOf({ ...plainWeek, list: "moodle", work: [{ ...done, daysLate: 1 }] }, 0);
+	expect(sheetOf(receive([[file, handIn]], courseList, worksheet))[0]?.slice(3, 5)).toEqual([5.4, 5.4]);
+	expect(sheetOf(receive([["a.quorate", handIn]], courseList, null))[0]?.slice(3)).toEqual([6, 6, 6, 6, ""]);
+});
+
+test("a zero that an unmatched file holds back names that file", () => {
+	const [ana] = sheetOf(markWeek({ ...plainWeek, work: [null, null, null, null, done], givesZero: true }, 0));
+	expect(ana?.at(-1)).toBe(
+		"Week 0: no submission. No 0 is given yet: 4.quorate may be this student's. Assign or exclude it.",
+	);
+});
+
+test("every note of an assignment reaches the saved table", async () => {
+	const property = fc.property(anyWeek, (week) => {
+		const records = markWeek({ ...week, work: week.work.with(0, done), isAnonymous: null }, 0);
+		const rows = sheetOf(records);
+		for (const { student, notes } of deriveClassResults(records).students) {
+			const row = rows.find(([, number]) => number === student.number);
+			if (row !== undefined) for (const note of notes) expect(row.at(-1)).toContain(note);
+		}
+	});
+	await fc.assert(property, { ...runs, numRuns: runs.numRuns / 3 });
+});
+
 test("a partner gets the points if the course's list confirms the group, and else waits for the teacher", () => {
 	const result = resultOf({ name: "Ana Ruiz, Ben Okoro", number: "0101, 102", group: "" }, 6);
 	const pair = { ...result, questions: result.questions.slice(0, 1) };

@@ -153,7 +153,7 @@ export class WindowTeacher implements Teacher {
 			await client.call("marking.add", { ...this.#marking, upload, path, download: path });
 		}
 		await client.call("marking.run", this.#marking);
-		if (worksheet !== null) await client.call("marking.roster", { ...this.#marking, table: worksheet });
+		if (worksheet !== null) await client.call("marking.roster", { ...this.#marking, table: Buffer.from(worksheet) });
 		await this.#save([
 			{ kind: "attemptRule", rule: rules.attempt },
 			{ kind: "latePenalty", penalty: rules.penalty },

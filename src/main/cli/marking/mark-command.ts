@@ -159,7 +159,7 @@ export async function markCommand(
 	if (flags.anonymous === "off" && exported.results.isAnonymousOnPlatform)
 		warn(["The platform marks anonymously. Reveal the names there, and download the hand-ins again."]);
 	reportSimilarAnswers(marking, exported.results, terminal);
-	warn([...exported.results.warnings, ...exported.warnings, ...outputWarnings]);
+	warn([...(classList?.warnings ?? []), ...exported.results.warnings, ...exported.warnings, ...outputWarnings]);
 	return exitCodes.ok;
 }
 

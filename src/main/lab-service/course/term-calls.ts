@@ -31,13 +31,8 @@ export function termHandlers(library: string, files: FileTransfers): CallHandler
 			return { ticket: offerDownload(files, content, `${title || "Course"} - marks`, format).ticket };
 		},
 		"teaching.readClassList": async ({ course, table, name }) => {
-			const { roster, notes } = await parseClassList(table, name);
-			const isFromPlatform = roster.some(({ student }) => student.account !== null);
-			const platformNote = "The course keeps only the names, numbers and groups.";
-			return {
-				students: toSharedList(roster, readClassSettings(library, course).students),
-				notes: isFromPlatform ? [...notes, platformNote] : notes,
-			};
+			const { roster, notes, warnings } = await parseClassList(table, name, "course");
+			return { students: toSharedList(roster, readClassSettings(library, course).students), notes, warnings };
 		},
 		"teaching.previewClass": ({ course, edit }) => ({ effects: previewClassEdit(library, planOf(course), edit) }),
 		"teaching.editClass": ({ course, edit }) => emptyReply(editClass(library, planOf(course), edit)),

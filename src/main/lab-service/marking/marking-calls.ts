@@ -19,7 +19,7 @@ import { generateFeedbackFiles } from "../../marking/feedback-page.ts";
 import { exportGradebook, exportNames, marksWorkbook, spreadsheetText } from "../../marking/gradebook-export.ts";
 import type { MarkingFolder } from "../../marking/marking-folder.ts";
 import { saveFailingRun } from "../../marking/program-marks.ts";
-import { parseTable } from "../../marking/tables.ts";
+import { decodeTable } from "../../marking/tables.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { Library } from "../library/library.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
@@ -117,7 +117,7 @@ async function exportMarksTable(
 ): Promise<CallReply<"marking.table">> {
 	const { title } = marking.key.assignment;
 	const { gradebook, column, withoutAnswers = false } = request;
-	const fill = request.fill === null ? null : parseTable(request.fill, "This file");
+	const fill = request.fill === null ? null : decodeTable(request.fill, "This file");
 	if (fill !== null && column === null && (gradebook === "moodle" || gradebook === "canvas")) {
 		const sheet = readPlatformTable(fill.table, gradebook);
 		const matches = matchingColumns(sheet, { title, column });
@@ -181,8 +181,8 @@ export function markingCalls({
 				return { marks: tables.marks(), decisions: tables.decisions(), criteria: tables.criteria(), conflicts };
 			}),
 		"marking.roster": async ({ assignment, table }) => {
-			const { roster, notes } = await parseClassList(table, "This file");
-			return { notes: [...notes, ...assignments.folderOf(assignment).load().setRoster(roster)] };
+			const { roster, notes, warnings } = await parseClassList(table, "This file");
+			return { notes: [...notes, ...assignments.folderOf(assignment).load().setRoster(roster)], warnings };
 		},
 		"marking.correct": ({ assignment, correction }) => emptyReply(assignments.folderOf(assignment).correct(correction)),
 		"marking.table": (request) => exportMarksTable(files, assignments.folderOf(request.assignment).load(), request),

@@ -6,7 +6,7 @@ import { markingLimits } from "../../../application/marking/records.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";
-import { readFileText } from "../../state/file-text.ts";
+import { readFileBytes } from "../../state/file-text.ts";
 import { strings } from "../../strings.ts";
 
 const labels = strings.marking.fill;
@@ -78,7 +78,7 @@ function Steps({ gradebook, withoutAnswers }: StepsProps): ReactElement {
 		try {
 			if (!(await app.marking.save())) return;
 			const assignment = app.marking.store.get().opened?.assignment ?? "";
-			const fill = file && (await readFileText(file, markingLimits.windowFileBytes, "list"));
+			const fill = file && (await readFileBytes(file, markingLimits.windowFileBytes));
 			const reply = await app.client.call("marking.table", {
 				assignment,
 				gradebook,

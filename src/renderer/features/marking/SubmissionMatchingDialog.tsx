@@ -12,14 +12,15 @@ import {
 	studentStatuses,
 } from "../../../application/marking/class-results.ts";
 import { markingLimits, type Student } from "../../../application/marking/records.ts";
-import { checkFileSize } from "../../../shared/text/text-decoding.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";
+import { readFileBytes } from "../../state/file-text.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { ClassListSource } from "./ClassListSource.tsx";
 import { FileActions } from "./FileActions.tsx";
+import { type ListNotes, ListReport } from "./ListReport.tsx";
 
 const labels = strings.marking.reconciliation;
 const openStatuses: readonly FileResult["status"][] = ["unmatched", "unreadable", "waiting"];
@@ -36,16 +37,15 @@ export function SubmissionMatchingDialog(): ReactElement | null {
 	const app = useApp();
 	const results = useStore(app.marking.store, ({ opened }) => opened?.results);
 	const [editedFile, setEditedFile] = useState<string | null>(null);
-	const [rosterNotes, setRosterNotes] = useState<readonly string[]>([]);
+	const [rosterNotes, setRosterNotes] = useState<ListNotes | null>(null);
 	if (results === undefined) return null;
 	const { files, students } = results;
 	const missingStudents = students.filter(({ status }) => status === "no submission");
 	const openRoster = async ([file]: readonly File[]): Promise<void> => {
 		app.openDialog({ kind: "reconciliation" });
-		setRosterNotes([]);
+		setRosterNotes(null);
 		if (file === undefined) return;
-		checkFileSize(file.size, { fileName: file.name, bytesMax: markingLimits.windowFileBytes });
-		setRosterNotes(await app.marking.setRoster(new Uint8Array(await file.arrayBuffer())));
+		setRosterNotes(await app.marking.setRoster(await readFileBytes(file, markingLimits.windowFileBytes)));
 	};
 	const sortedFiles = statusesByUrgency.flatMap((status) => files.filter((file) => file.status === status));
 	return (
@@ -71,7 +71,7 @@ export function SubmissionMatchingDialog(): ReactElement | null {
 					<span className="soft">{labels.rosterHint}</span>
 				</div>
 				<ClassListSource />
-				<div role="status">{rosterNotes.length > 0 && <p>{rosterNotes.join(" ")}</p>}</div>
+				<div role="status">{rosterNotes !== null && <ListReport {...rosterNotes} />}</div>
 				<FileActions />
 				<ul className="marking-files">
 					{sortedFiles.slice(0, rowsMax).map(({ file, status, reason, attempt }) => (

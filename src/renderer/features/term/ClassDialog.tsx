@@ -9,6 +9,7 @@ import { PickButton } from "../../parts/PickButton.tsx";
 import { strings } from "../../strings.ts";
 import { TotalChanges } from "../marking/CorrectionPreview.tsx";
 import { LateRuleFields } from "../marking/LateRuleFields.tsx";
+import { type ListNotes, ListReport } from "../marking/ListReport.tsx";
 import type { Term } from "./state/term.ts";
 
 const labels = strings.term.classDialog;
@@ -33,7 +34,7 @@ function ignoreSecondClick(event: MouseEvent): void {
 export function ClassDialog({ term, settings, onClose }: ClassDialogProps): ReactElement {
 	const app = useApp();
 	const [edit, setEdit] = useState<ClassEdit>({});
-	const [notes, setNotes] = useState<readonly string[]>([]);
+	const [notes, setNotes] = useState<ListNotes | null>(null);
 	const [preview, setPreview] = useState<{ readonly edit: ClassEdit; readonly effects: readonly ClassEffect[] }>();
 	const [isBusy, setBusy] = useState(false);
 	const isEdited = Object.keys(edit).length > 0;
@@ -44,14 +45,14 @@ export function ClassDialog({ term, settings, onClose }: ClassDialogProps): Reac
 			.catch((error: unknown) => app.fail(error, { isOfDialog: true }))
 			.finally(() => setBusy(false));
 	};
-	const changeList = (students: SharedList | null, listNotes: readonly string[]): void => {
+	const changeList = (students: SharedList | null, listNotes: ListNotes | null): void => {
 		setEdit((current) => ({ ...current, students }));
 		setNotes(listNotes);
 	};
 	const openList = async ([file]: readonly File[]): Promise<void> => {
 		if (file === undefined) return;
-		const list = await term.readClassList(file);
-		changeList(list.students, list.notes);
+		const { students, ...listNotes } = await term.readClassList(file);
+		changeList(students, listNotes);
 	};
 	const save = async (): Promise<void> => {
 		if (!isEdited) return onClose();
@@ -71,7 +72,7 @@ export function ClassDialog({ term, settings, onClose }: ClassDialogProps): Reac
 			<form className="marking-form" aria-busy={isBusy} onSubmit={submit}>
 				<p className="soft">{labels.scope}</p>
 				<h3>{labels.list}</h3>
-				<p role="status">{notes.length > 0 ? notes.join(" ") : describeList(students)}</p>
+				<div role="status">{notes === null ? <p>{describeList(students)}</p> : <ListReport {...notes} />}</div>
 				<div className="marking-actions">
 					<PickButton
 						label={strings.marking.reconciliation.openRoster}
@@ -82,7 +83,7 @@ export function ClassDialog({ term, settings, onClose }: ClassDialogProps): Reac
 					{students === null ? (
 						<span className="soft">{strings.marking.reconciliation.rosterHint}</span>
 					) : (
-						<button type="button" className="button quiet" onClick={() => changeList(null, [])}>
+						<button type="button" className="button quiet" onClick={() => changeList(null, null)}>
 							{labels.removeList}
 						</button>
 					)}

@@ -14,6 +14,7 @@ import { strings } from "../../strings.ts";
 import { ClassDialog } from "./ClassDialog.tsx";
 import { Term, type TermView } from "./state/term.ts";
 import { TermTable, useTermView } from "./TermTable.tsx";
+import { TermWarnings } from "./TermWarnings.tsx";
 import "./term.css";
 
 const labels = strings.term;
@@ -47,8 +48,17 @@ function LoadedTerm({ term, view: { title, settings, table } }: TermProps): Reac
 	const { rows, columns } = table;
 	const tableView = useTermView(rows, columns);
 	const finalCount = rows.filter(({ total }) => total?.isFinal === true).length;
-	const mark = (assignment: string): void =>
-		void app.attempt(app.teaching.request("mark", assignment, { fromCourse: term.course }));
+	const withoutZeroRule = columns.filter(
+		(column, index) => !column.givesZeroForMissing && rows.some(({ cells }) => cells[index]?.state === "missing"),
+	);
+	const openMarking = (assignment: string): Promise<void> =>
+		app.teaching.request("mark", assignment, { fromCourse: term.course });
+	const mark = (assignment: string): void => void app.attempt(openMarking(assignment));
+	const checkFiles = async (assignment: string): Promise<void> => {
+		await openMarking(assignment);
+		// The teacher may have to look at changes of the assignment first.
+		if (app.state.page === "marking") app.openDialog({ kind: "reconciliation" });
+	};
 	return (
 		<>
 			<div className="term-head">
@@ -83,9 +93,14 @@ function LoadedTerm({ term, view: { title, settings, table } }: TermProps): Reac
 				)}
 			</div>
 			<ColumnNotes term={term} columns={columns} />
+			<TermWarnings table={table} onCheckFiles={(assignment) => void app.attempt(checkFiles(assignment))} />
 			{rows.length > 0 && <TableSearch view={tableView} label={labels.search} />}
 			{rows.length + columns.length > 0 && <TermTable columns={columns} view={tableView} onMark={mark} />}
-			{columns.length > 0 && finalCount < rows.length && <small className="soft">{labels.finalHint}</small>}
+			{columns.length > 0 && finalCount < rows.length && (
+				<small className="soft">
+					{labels.finalHint} {withoutZeroRule.length > 0 && labels.zeroHint(withoutZeroRule.map(({ title }) => title))}
+				</small>
+			)}
 			{isEditingClass && <ClassDialog term={term} settings={settings} onClose={() => setEditingClass(false)} />}
 		</>
 	);
@@ -103,7 +118,6 @@ function ColumnNotes({
 	const titlesOf = (wanted: TermColumn["state"]): readonly string[] =>
 		columns.flatMap(({ state, title }) => (state === wanted ? title : []));
 	const [anonymous, outdated] = [titlesOf("anonymous"), titlesOf("outdated")];
-	const warnings = [...new Set(columns.flatMap((column) => column.warnings.map((text) => `${column.title}: ${text}`)))];
 	return (
 		<>
 			{columns.length === 0 && <p>{labels.noAssignments}</p>}
@@ -120,16 +134,6 @@ function ColumnNotes({
 						{labels.markAgain}
 					</button>
 				</p>
-			)}
-			{warnings.length > 0 && (
-				<details className="term-warnings">
-					<summary className="tone-warning">{labels.warnings(warnings.length)}</summary>
-					<div>
-						{warnings.map((warning) => (
-							<p key={warning}>{warning}</p>
-						))}
-					</div>
-				</details>
 			)}
 		</>
 	);

@@ -1,7 +1,9 @@
 /** One row for each student of a course: the points of each assignment, and the total. */
+import { TriangleAlert } from "lucide-react";
 import { memo, type ReactElement } from "react";
+import type { TermCell } from "../../../application/marking/term-cell.ts";
 import { cellWords, columnWords } from "../../../application/marking/term-sheet.ts";
-import type { TermCell, TermColumn, TermRow } from "../../../application/marking/term-table.ts";
+import type { TermColumn, TermRow } from "../../../application/marking/term-table.ts";
 import { SortHeader, type TableView, useTableView } from "../../parts/TableView.tsx";
 import type { SortValue } from "../../state/table-view.ts";
 import { strings } from "../../strings.ts";
@@ -122,6 +124,7 @@ function Cell({ cell }: { readonly cell: TermCell }): ReactElement {
 			<td>
 				{cell.points}
 				{cell.penalty > 0 && <small title={strings.marking.penalty(cell.penalty)}>{strings.marking.late}</small>}
+				<Flag notes={cell.notes} />
 			</td>
 		);
 	if (cell.state === "forfeited")
@@ -129,7 +132,23 @@ function Cell({ cell }: { readonly cell: TermCell }): ReactElement {
 			<td className="soft">
 				{cellWords.forfeited}
 				<small>{labels.forfeited}</small>
+				<Flag notes={cell.notes} />
 			</td>
 		);
-	return <td className="tone-warning">{cellWords[cell.state]}</td>;
+	return (
+		<td className="tone-warning">
+			{cellWords[cell.state]}
+			<Flag notes={cell.notes} />
+		</td>
+	);
+}
+
+/** The notes themselves stand above the table. */
+function Flag({ notes }: Pick<TermCell, "notes">): ReactElement | null {
+	if (notes.length === 0) return null;
+	return (
+		<small className="term-flag" title={notes.join(" ")}>
+			<TriangleAlert aria-hidden="true" /> {strings.marking.needsReview}
+		</small>
+	);
 }

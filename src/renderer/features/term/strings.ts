@@ -2,6 +2,7 @@
 import { joinWithAnd } from "../../../shared/command/wording.ts";
 import { pluralise } from "../../../shared/plural.ts";
 
+const namesMax = 5;
 const quoteAll = (titles: readonly string[]): string => joinWithAnd(titles.map((title) => `“${title}”`));
 
 export const termStrings = {
@@ -22,8 +23,13 @@ export const termStrings = {
 		outOf: (points: number) => `of ${points}`,
 		ownList: "own list",
 		ownLateRule: "own late rule",
-		finalHint:
-			"A total is final once all its work is marked. For missing work, give 0 points under the assignment's “Deadline and attempts…”.",
+		finalHint: "A total is final once all its work is marked, and no warning can change its points.",
+		zeroHint: (titles: readonly string[]) =>
+			`For missing work in ${quoteAll(titles)}, give 0 points under the assignment's “Deadline and attempts…”.`,
+		someStudents: (names: readonly string[]) =>
+			names.length > namesMax
+				? `${names.slice(0, namesMax).join("; ")} and ${names.length - namesMax} more`
+				: names.join("; "),
 		anonymous: (titles: readonly string[]) =>
 			`The points of ${quoteAll(titles)} stay out of the table until you reveal the names.`,
 		outdated: (titles: readonly string[]) => `The hand-ins of ${quoteAll(titles)} are waiting to be marked.`,
@@ -46,7 +52,7 @@ export const termStrings = {
 			noList: "This course has no class list.",
 			removeList: "Remove the list",
 			latenessHint:
-				"Only your platform can say who is late. For Moodle, open each assignment's grading worksheet when you mark it.",
+				"Only your platform can say who is late. For Moodle, open each assignment's grading worksheet under its “Check the files…”.",
 			changesIn: (title: string, students: number) =>
 				`In “${title}”, this will change the points of ${pluralise(students, "student")}.`,
 			save: "Save",

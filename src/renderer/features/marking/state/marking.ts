@@ -189,14 +189,14 @@ export class Marking {
 		});
 	}
 
-	/** @returns notes on how the file was understood */
-	async setRoster(table: Uint8Array<ArrayBuffer>): Promise<readonly string[]> {
+	/** @returns how the file was understood; null if it was not used */
+	async setRoster(table: Uint8Array): Promise<CallReply<"marking.roster"> | null> {
 		// Only saved decisions follow their students to the new list.
-		if (!(await this.save())) return [];
-		const { notes } = await this.#client.call("marking.roster", { assignment: this.#assignment, table });
+		if (!(await this.save())) return null;
+		const report = await this.#client.call("marking.roster", { assignment: this.#assignment, table });
 		await this.refresh();
 		this.#dismissOldWorksheetWarning();
-		return notes;
+		return report;
 	}
 
 	#markAfter(prepare: (assignment: string) => Promise<unknown>): Promise<void> {

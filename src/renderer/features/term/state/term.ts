@@ -2,8 +2,8 @@
 import type { CallReply, CallRequest } from "../../../../application/contract/calls.ts";
 import type { ClassEdit, ClassEffect } from "../../../../application/contract/term-calls.ts";
 import { markingLimits } from "../../../../application/marking/records.ts";
-import { checkFileSize } from "../../../../shared/text/text-decoding.ts";
 import type { AppHost } from "../../../shell/app-host.ts";
+import { readFileBytes } from "../../../state/file-text.ts";
 import { LatestRequest } from "../../../state/latest-request.ts";
 import { Store } from "../../../state/store.ts";
 import type { Marking } from "../../marking/state/marking.ts";
@@ -71,8 +71,7 @@ export class Term {
 
 	/** @throws QuorateError */
 	async readClassList(file: File): Promise<CallReply<"teaching.readClassList">> {
-		checkFileSize(file.size, { fileName: file.name, bytesMax: markingLimits.windowFileBytes });
-		const table = new Uint8Array(await file.arrayBuffer());
+		const table = await readFileBytes(file, markingLimits.windowFileBytes);
 		return this.#host.client.call("teaching.readClassList", { course: this.course, table, name: file.name });
 	}
 
