@@ -15,7 +15,6 @@ import {
 	newestVersion,
 } from "./assignment.ts";
 import { readKeyValues } from "./correction/key-values.ts";
-import { passOnOrders } from "./correction/reworded-orders.ts";
 import { editionIdIn, numberedId } from "./edition-id.ts";
 import type { HandInEdition } from "./hand-in.ts";
 import { currentId } from "./replaced-values.ts";
@@ -80,10 +79,9 @@ function listReplacedIds(former: AssignmentKey, { by: next }: { readonly by: Ass
  * Completes a change of a key: records that it was made from the former keys, and which of their values it replaces.
  * Returns the first of them if nothing has changed.
  */
-export function reviseKey(changed: AssignmentKey, ...formerKeys: readonly AssignmentKey[]): AssignmentKey {
+export function reviseKey(next: AssignmentKey, ...formerKeys: readonly AssignmentKey[]): AssignmentKey {
 	const [only, ...others] = formerKeys;
-	if (only !== undefined && others.length === 0 && canonicalJson(changed) === canonicalJson(only)) return only;
-	const next = formerKeys.reduce((key, former) => passOnOrders(key, { former }), changed);
+	if (only !== undefined && others.length === 0 && canonicalJson(next) === canonicalJson(only)) return only;
 	const revisions = new Set(
 		formerKeys.flatMap((key) => [...(key.revisions ?? []), ...listReplacedIds(key, { by: next }), contentIdOf(key)]),
 	);

@@ -84,6 +84,7 @@ const questionMark = z.strictObject({
 	test: programTest.optional(),
 	askedIn: z.int().min(1).optional(),
 	needsDecision: z.literal(true).optional(),
+	proposedPoints: z.number().min(0).optional(),
 	isFromUnknownEdition: z.literal(true).optional(),
 	hasFullPoints: z.literal(true).optional(),
 	isUnseen: z.literal(true).optional(),

@@ -59,6 +59,8 @@ export interface QuestionMark {
 	readonly askedIn?: number | undefined;
 	/** The answer or wording has changed, and the points depend on a decision that the teacher has not made. */
 	readonly needsDecision?: true | undefined;
+	/** What the key gives, if an earlier release has misread a corrected answer and saved other `points`. */
+	readonly proposedPoints?: number | undefined;
 	/** The student answered in an edition that the key does not know, so the teacher decides. */
 	readonly isFromUnknownEdition?: true | undefined;
 	/** Everybody gets full points for the question. */

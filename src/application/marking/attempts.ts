@@ -164,8 +164,16 @@ function unseenNotes(marks: readonly Mark[]): readonly string[] {
 		: [`Handed in an edition without ${names.join(", ")}. Give points, or ask for a new hand-in.`];
 }
 
+export const hasOpenProposal = (mark: Mark): mark is Mark & { readonly proposedPoints: number } =>
+	mark.proposedPoints !== undefined && (mark.given?.value.points ?? null) === null;
+
 /** Doubts about an answer's points that the teacher can settle. */
-export function versionNotes({ name, needsDecision, isFromUnknownEdition, points, given }: Mark): readonly string[] {
+export function versionNotes(mark: Mark): readonly string[] {
+	const { name, needsDecision, isFromUnknownEdition, points, given } = mark;
+	if (hasOpenProposal(mark))
+		return [
+			`An earlier Quorate missed your correction of ${name}. Your key gives ${mark.proposedPoints} instead of ${points}. Give the points that should count.`,
+		];
 	if (isFromUnknownEdition && points === null)
 		return [`${name} was answered in an edition that your key does not know. Open its key too, or give points.`];
 	return needsDecision && (given?.value.points ?? null) === null

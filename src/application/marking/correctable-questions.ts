@@ -41,7 +41,7 @@ const earlierVersion = z.strictObject({
 	/** Another computer made that edition. */
 	isParallel: z.boolean(),
 	decision: z.enum([...answerDecisions, "undecided"]),
-	/** False if the next version is of another kind, so that it can only be a new question. */
+	/** False if the next version is of another kind or has other items, so that it can only be a new question. */
 	canFollow: z.boolean(),
 	/** Whether its own answer marks its hand-ins. */
 	hasOwnAnswer: z.boolean(),
@@ -124,12 +124,15 @@ export function findEarlierVersions(
 	return versions.positions.flatMap((position) => {
 		const decision = versions.decisionAt(position);
 		if (decision === null || (decision === "undecided" && isOnlyReworded(key, question, position))) return [];
+		// An order with an item that no later version has cannot take a later answer, whatever the teacher has decided.
+		const hasOwnAnswer = versions.answerPositionOf(position) === position;
+		const isCutOff = hasOwnAnswer && !versions.hasOwnAnswer(position);
 		const version = {
 			edition: required(editions[position], "an edition").edition,
 			isParallel: versions.isParallel(position),
-			decision,
-			canFollow: versions.canFollow(position),
-			hasOwnAnswer: versions.hasOwnAnswer(position),
+			decision: isCutOff ? "newQuestion" : decision,
+			canFollow: versions.canFollow(position) && !isCutOff,
+			hasOwnAnswer,
 			cases: listCases(key, question, position),
 		};
 		return { position, version };

@@ -40,7 +40,21 @@ function rescale(mark: QuestionMark, pointsMax: number): QuestionMark | undefine
 	if (mark.kind === "program") return withPointsMax(mark, pointsMax);
 	// With a maximum of 0, no open decision of the teacher made a difference, so the mark does not mention one.
 	const needsReplay = mark.kind === "write" || mark.state === "partly" || mark.pointsMax === 0;
-	return needsReplay ? undefined : withPointsMax(mark, pointsMax);
+	return needsReplay || mark.proposedPoints !== undefined ? undefined : withPointsMax(mark, pointsMax);
+}
+
+/** The mark of a release that took another answer from the same key. */
+function findMisreadMark(saved: readonly SavedResult[], question: QuestionOfCase): QuestionMark | undefined {
+	const { misreadDigest: digest } = question;
+	return digest === undefined
+		? undefined
+		: saved.flatMap((each) => findFinalMark(each, { ...question, digest }) ?? [])[0];
+}
+
+/** An update changes no points, so the teacher decides. */
+function keepPoints(replayed: QuestionMark, { state, points }: QuestionMark): QuestionMark {
+	if (replayed.points === points) return replayed;
+	return { ...replayed, state, points, ...(replayed.points !== null && { proposedPoints: replayed.points }) };
 }
 
 /** @param saved at least one result of the hand-in, newest first */
@@ -49,13 +63,16 @@ export function planMarking(key: AssignmentKey, digests: KeyDigests, saved: read
 	const questions = assignCases(key.assignment, latest.student).flatMap(({ index }, part) =>
 		(digests.parts[part]?.[index] ?? []).map((question) => {
 			const [kept] = saved.flatMap((each) => findFinalMark(each, { ...question, part, index }) ?? []);
-			return { part, name: question.name, kept };
+			return { part, name: question.name, kept, misread: findMisreadMark(saved, { ...question, part, index }) };
 		}),
 	);
 	return {
 		parts: [...new Set(questions.flatMap(({ part, kept }) => (kept === undefined ? part : [])))],
 		complete(replayed) {
-			const marks = questions.flatMap(({ name, kept }) => kept ?? findMark(replayed.questions, name) ?? []);
+			const marks = questions.flatMap(({ name, kept, misread }) => {
+				const mark = findMark(replayed.questions, name);
+				return kept ?? (mark && misread && keepPoints(mark, misread)) ?? mark ?? [];
+			});
 			// A run that this version cannot repeat does not matter if all marks about it were kept.
 			const isLeftToTeacher = marks.some(({ hasVersionMismatch }) => hasVersionMismatch);
 			const flags = firstFlagPerKind([

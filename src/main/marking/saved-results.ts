@@ -58,10 +58,15 @@ export class SavedResults {
 		return this.#digests;
 	}
 
-	/** By content hash: the results for exactly this key's questions and points, whichever release saved them. */
+	/**
+	 * By content hash: the results for exactly this key's questions and points, whichever release saved them. Those of a
+	 * release that misread the key are left to `planMarking`, which keeps their points and checks them.
+	 */
 	read(): ReadonlyMap<string, MarkedHandIn> {
 		const results = this.#readFiles(isResultsName)
-			.filter((file) => file.fingerprint === this.#fingerprint || this.#hasSameQuestions(file))
+			.filter((file) =>
+				file.fingerprint === this.#fingerprint ? !this.#isMisread(file) : this.#hasSameQuestions(file),
+			)
 			.flatMap((file) => this.#resultsOf(file));
 		return new Map(results.toSorted((a, b) => rankOf(a) - rankOf(b)).map((result) => [result.hash, result]));
 	}
@@ -87,6 +92,16 @@ export class SavedResults {
 	add(result: MarkedHandIn): void {
 		const header = existsSync(this.#appendPath) ? "" : `${this.#fingerprint}\n${JSON.stringify(this.digests)}`;
 		appendFileSync(this.#appendPath, `${header}\n${JSON.stringify(result)}`);
+	}
+
+	#isMisread(file: ResultsFile): boolean {
+		const misread = new Set(this.digests.parts.flat(2).flatMap(({ misreadDigest }) => misreadDigest ?? []));
+		return (
+			misread.size > 0 &&
+			this.#digestsOf(file)
+				?.parts.flat(2)
+				.some(({ digest }) => misread.has(digest)) === true
+		);
 	}
 
 	#hasSameQuestions(file: ResultsFile): boolean {

@@ -169,6 +169,26 @@ test("an order with a reworded item carries over only after a confirmation", asy
 	expect(summarise(path, await plan(key, lesson, { confirmed }).verify(trustingTester))).toContain("order right");
 });
 
+test("a confirmed rewording of an item or of the right option is no change of the answer", () => {
+	const lesson = pingLesson.replace("it is delivered", "it arrives").replace("[x] server-1", "[x] The other node");
+	const { review } = plan(key, lesson);
+	expect(review.answers.map(({ name }) => name)).toEqual(["one-link/who", "one-link/order"]);
+	expect(plan(key, lesson, { confirmed: review.rewordings.map(({ id }) => id) }).review.answers).toEqual([]);
+});
+
+test("an order whose item was replaced keeps its own answer, which the teacher can correct", async () => {
+	const pupil = new Pupil("Ed", key);
+	pupil.answer("order", ["it is delivered", "a question is sent", "the answer is sent"]);
+	const path = pupil.handIn(folder.path);
+	const lesson = pingLesson.replace("it is delivered", "a timer runs out");
+	const next = await plan(key, lesson, { confirmed: ["one-link/order"] }).verify(trustingTester);
+	const correction = { question: "one-link/order", earlier: 1 };
+	expect(() => correctKey(next, { ...correction, decision: "wrongKey" })).toThrow("Correct its own answer instead");
+	expect(summarise(path, correctKey(next, { ...correction, answer: "2, 1, 3" }))).toContainEqual(
+		expect.stringMatching(/^order right/),
+	);
+});
+
 test("the students' file has no answers and no earlier questions", async () => {
 	const corrected = await plan(key, pingLesson.replace("Why does client-1 wait?", "What delays client-1?")).verify(
 		trustingTester,

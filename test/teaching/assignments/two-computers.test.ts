@@ -4,7 +4,11 @@
  */
 import { mkdtempSync, readFileSync } from "node:fs";
 import { afterAll, expect, onTestFailed, test } from "vitest";
-import type { AnswerDecision, AssignmentKey } from "../../../src/application/assignment/assignment.ts";
+import {
+	type AnswerDecision,
+	type AssignmentKey,
+	answerDecisions,
+} from "../../../src/application/assignment/assignment.ts";
 import { copyKey } from "../../../src/application/assignment/copy-key.ts";
 import { compareAssignments } from "../../../src/application/assignment/lineage.ts";
 import { sides } from "../../../src/application/assignment/replaced-values.ts";
@@ -32,11 +36,14 @@ interface Written {
 	readonly answer: number;
 	readonly typos: number;
 	readonly optionTypos: number;
+	/** Unlike a typo, another number makes an option look new, so only the teacher's confirmation links the two. */
+	readonly wording: number;
 }
 
 type WrittenLesson = Record<Id, Written>;
 
-const optionsOf = ({ optionTypos }: Written): string[] => words.map((word) => `the ${word}${"!".repeat(optionTypos)}`);
+const optionsOf = ({ optionTypos, wording }: Written): string[] =>
+	words.map((word) => `the ${word} ${wording}${"!".repeat(optionTypos)}`);
 const orders = [
 	[0, 1, 2],
 	[2, 1, 0],
@@ -61,7 +68,7 @@ function writeLesson({ count, pick, rank }: WrittenLesson): string {
 function readLesson(text: string): WrittenLesson {
 	const read = (id: Id): Written => {
 		const step = text.split("## ").find((each) => each.startsWith(id))!;
-		const items = [...step.matchAll(/^(?:- \[(.)\]|\d\.) the (\w+)(!*)$/gm)];
+		const items = [...step.matchAll(/^(?:- \[(.)\]|\d\.) the (\w+) (\d+)(!*)$/gm)];
 		const order = items.map((item) => words.indexOf(item[2]!)).join();
 		const answers = {
 			count: Number(/answer=(\d)/.exec(step)?.[1]),
@@ -72,7 +79,8 @@ function readLesson(text: string): WrittenLesson {
 			premise: Number(/Premise (\d+)/.exec(step)![1]),
 			answer: answers[id],
 			typos: /\?+/.exec(step)![0].length - 1,
-			optionTypos: items[0]?.[3]?.length ?? 0,
+			optionTypos: items[0]?.[4]?.length ?? 0,
+			wording: Number(items[0]?.[3] ?? 0),
 		};
 	};
 	return { count: read("count"), pick: read("pick"), rank: read("rank") };
@@ -143,6 +151,14 @@ interface Student {
 	handIn?: Uint8Array;
 }
 
+/** What the steps of a term are drawn from. A repeated entry is more likely. */
+interface Mix {
+	readonly computers: readonly (0 | 1)[];
+	readonly ids: readonly Id[];
+	/** By default, all. */
+	readonly actions?: readonly string[];
+}
+
 class Term {
 	readonly steps: string[] = [];
 	readonly students: Student[] = [];
@@ -150,6 +166,7 @@ class Term {
 	readonly #files: SavedFile[] = [];
 	readonly #dice: Dice;
 	#lastPremise = ids.length;
+	#lastWording = 0;
 
 	constructor(seed: number, key: AssignmentKey, facts: KnownFacts) {
 		this.#dice = new Dice(seed);
@@ -186,13 +203,18 @@ class Term {
 	}
 
 	/** The teacher sometimes decides wrongly at first, and changes the decision after a student has worked. */
-	async #changeAnswer(computer: Computer, id: Id, decision: AnswerDecision): Promise<void> {
+	async #changeAnswer(
+		computer: Computer,
+		id: Id,
+		decision: AnswerDecision,
+		errs = this.#dice.between(0, 3) === 0,
+	): Promise<void> {
 		const { facts } = computer;
 		const written = computer.lesson[id];
 		const former = facts.get(`answer ${written.premise}`);
 		const answer = values.find((value) => value !== written.answer && value !== former)!;
 		const premise = decision === "newQuestion" ? ++this.#lastPremise : written.premise;
-		const first = this.#dice.pick([decision, decision, decision === "wrongKey" ? "newQuestion" : "wrongKey"] as const);
+		const first = answerDecisions.find((each) => (each !== decision) === errs)!;
 		const typos = written.typos + this.#dice.between(0, 2);
 		this.steps.push(`first ${first}`);
 		if (first === "wrongKey") facts.set(`answer ${written.premise}`, answer);
@@ -248,15 +270,18 @@ class Term {
 		for (const computer of this.computers) this.deliver(student, computer);
 	}
 
-	async step(): Promise<void> {
-		const [computer, id, value] = [this.#dice.pick(this.computers), this.#dice.pick(ids), this.#dice.pick(values)];
+	async step(mix: Mix): Promise<void> {
+		const computer = this.computers[this.#dice.pick(mix.computers)];
+		const [id, value] = [this.#dice.pick(mix.ids), this.#dice.pick(values)];
 		const { lesson, facts } = computer;
 		const other = this.computers.find((each) => each !== computer)!;
 		const actions: Record<string, () => unknown> = {
 			work: () => this.#work(computer),
 			typo: () => computer.edit(id, { typos: lesson[id].typos + 1 }, null),
 			optionTypo: () => computer.edit(id, { optionTypos: lesson[id].optionTypos + 1 }, null),
+			reword: () => computer.edit(id, { wording: ++this.#lastWording }, null),
 			wrongKey: () => this.#changeAnswer(computer, id, "wrongKey"),
+			askAgainByMistake: () => this.#changeAnswer(computer, id, "wrongKey", true),
 			newQuestion: () => this.#changeAnswer(computer, id, "newQuestion"),
 			correctKey: () => {
 				facts.set(`answer ${lesson[id].premise}`, value);
@@ -274,7 +299,7 @@ class Term {
 				return this.open(computer, this.#dice.pick(this.#files), { isUndone: value === 0 });
 			},
 		};
-		const action = this.#dice.pick([...Object.keys(actions), "work", "mark", "mark", "open"]);
+		const action = this.#dice.pick(mix.actions ?? [...Object.keys(actions), "work", "mark", "mark", "open"]);
 		this.steps.push(`computer ${this.computers.indexOf(computer)}: ${action} ${id} ${value}`);
 		await actions[action]!();
 	}
@@ -301,7 +326,7 @@ async function actualMarks(computer: Computer): Promise<readonly string[]> {
 	});
 }
 
-const written = (premise: number): Written => ({ premise, answer: 0, typos: 0, optionTypos: 0 });
+const written = (premise: number): Written => ({ premise, answer: 0, typos: 0, optionTypos: 0, wording: 0 });
 const firstLesson = writeLesson({ count: written(1), pick: written(2), rank: written(3) });
 
 test("a corrected order reaches a hand-in from before the question was asked again and its items reworded", async () => {
@@ -319,9 +344,7 @@ test("a corrected order reaches a hand-in from before the question was asked aga
 	expect(await computer.totals()).toEqual([0]);
 });
 
-const stepCount = 18;
-
-test.each(firstSeeds(4, 300))("seed %i: both computers end with the marks that the teachers meant", async (seed) => {
+async function playTerm(seed: number, mix: Mix, stepCount: number): Promise<void> {
 	const facts = new KnownFacts();
 	for (const [index, id] of ids.entries()) {
 		facts.set(`answer ${index + 1}`, 0);
@@ -334,7 +357,7 @@ test.each(firstSeeds(4, 300))("seed %i: both computers end with the marks that t
 	const term = new Term(seed, key, facts);
 	onTestFailed(() => void process.stderr.write(`${term.steps.join("\n")}\n`));
 	term.begin();
-	for (let step = 0; step < stepCount; step++) await term.step();
+	for (let step = 0; step < stepCount; step++) await term.step(mix);
 	const [first, second] = seed % 2 === 0 ? term.computers : [term.computers[1], term.computers[0]];
 	await term.open(first, second.saveFile());
 	await term.open(second, first.saveFile());
@@ -345,4 +368,27 @@ test.each(firstSeeds(4, 300))("seed %i: both computers end with the marks that t
 		expect((await actualMarks(computer)).toSorted()).toEqual(expected);
 	}
 	expect(await second.totals()).toEqual(await first.totals());
-});
+}
+
+test.each(firstSeeds(4, 300))("seed %i: both computers end with the marks that the teachers meant", (seed) =>
+	playTerm(seed, { computers: [0, 1], ids }, 18),
+);
+
+// Among all actions, several corrections rarely meet in one question.
+const corrections = ["reword", "askAgainByMistake", "correctKey"];
+
+test.each(firstSeeds(5, 100))("seed %i: repeated corrections of one order reach every edition", (seed) =>
+	playTerm(seed, { computers: [0], ids: ["rank"], actions: corrections }, 10),
+);
+
+test.each(firstSeeds(2, 200))("seed %i: repeated corrections of one question reach both computers' editions", (seed) =>
+	playTerm(
+		seed,
+		{
+			computers: [0, 1],
+			ids: [seed % 2 === 0 ? "pick" : "rank"],
+			actions: [...corrections, "optionTypo", "wrongKey", "newQuestion"],
+		},
+		8,
+	),
+);

@@ -78,7 +78,7 @@ function listVersions(
 	const versions = required(allVersions[0], "a case");
 	const { positions } = versions;
 	const answerAt = (position: number, edition: number): KeyValue => {
-		const blocks = allVersions.map((each) => each.answerAt(position));
+		const blocks = allVersions.map((each) => each.solvedAt(position));
 		return { kind: "answer", question, edition, position, blocks, value: answerValueOf(blocks) };
 	};
 	const entries: Entry[] = [];

@@ -15,7 +15,7 @@ import { runPosition } from "./corrected-lesson.ts";
 import type { ChangedAnswer, CorrectionChoices } from "./correction.ts";
 import { comparePremises, isRespelling } from "./premise.ts";
 import type { VersionDecision } from "./question-versions.ts";
-import { describeAnswer, hasSameAnswer } from "./right-answers.ts";
+import { describeAnswer, hasSameAnswer, matchOptions } from "./right-answers.ts";
 
 /** The lessons of students have their pictures. */
 export interface CasePair {
@@ -89,7 +89,13 @@ export function compareQuestion({ former, next }: CasePair, id: string, choices:
 		before: describeQuestion(before, { withOptions }),
 		after: `${describeQuestion(after, { withOptions })}${hasNewPicture ? " [another picture]" : ""}`,
 	};
-	const answer = hasSameAnswer(before, after)
+	const positions = matchOptions(before, after).map((alike, index) => {
+		const rewording = options.rewordings.find((each) => each.before === optionTexts(before)[index]);
+		return rewording !== undefined && confirmed.includes(rewording.id)
+			? optionTexts(after).indexOf(rewording.after)
+			: alike;
+	});
+	const answer = hasSameAnswer(before, after, positions)
 		? undefined
 		: { name, ...texts, premise, inKey: describeAnswer(before), inLesson: describeAnswer(after), isKept: false };
 	const isReworded = texts.before !== texts.after;

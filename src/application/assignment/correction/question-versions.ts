@@ -48,7 +48,8 @@ export class QuestionVersions {
 		return required(this.#editions[position], "an edition");
 	}
 
-	#ownQuestion(position: number): GradableBlock {
+	/** With the answer that the key has stored for that edition. */
+	questionAt(position: number): GradableBlock {
 		return required(findQuestion(this.#caseAt(position).solved, this.#id), "a question");
 	}
 
@@ -66,7 +67,7 @@ export class QuestionVersions {
 	}
 
 	/** The edition whose answer this one can follow. Undefined if no later edition of this key has the question. */
-	#successorOf(position: number): number | undefined {
+	successorOf(position: number): number | undefined {
 		const version = this.#caseAt(position);
 		switch (version.kind) {
 			case "present":
@@ -87,17 +88,17 @@ export class QuestionVersions {
 
 	/** Whether the teacher can say that the key was wrong, which needs an answer of the same kind to follow. */
 	canFollow(position: number): boolean {
-		const successor = this.#successorOf(position);
+		const successor = this.successorOf(position);
 		if (successor === undefined || this.isParallel(position)) return false;
-		const question = this.#ownQuestion(position);
-		return question.kind === this.#ownQuestion(successor).kind && describeAnswer(question) !== "";
+		const question = this.questionAt(position);
+		return question.kind === this.questionAt(successor).kind && describeAnswer(question) !== "";
 	}
 
 	/** Null if the next edition has the same question with the same answer. */
 	decisionAt(position: number): VersionDecision | null {
 		const version = this.#caseAt(position);
 		if (version.kind === "present") return null;
-		const successor = this.#successorOf(position);
+		const successor = this.successorOf(position);
 		if (successor === undefined) return "newQuestion";
 		const recorded = ownValue(version.decisions, this.#id);
 		if (recorded === undefined && (version.kind === "parallel" || !this.#isReplaced(position, successor))) return null;
@@ -111,49 +112,61 @@ export class QuestionVersions {
 		const decision = this.decisionAt(position);
 		if (version.kind === "present" || decision === "newQuestion") return true;
 		if (version.kind === "parallel" || decision === "wrongKey") return false;
-		const followsPresent = version.choicesFollow === "present" && this.#ownQuestion(position).kind === "choice";
-		return this.#isReplaced(position, followsPresent ? 0 : required(this.#successorOf(position), "a successor"));
+		const followsPresent = version.choicesFollow === "present" && this.questionAt(position).kind === "choice";
+		return this.#isReplaced(position, followsPresent ? 0 : required(this.successorOf(position), "a successor"));
 	}
 
-	/** For each item of an order, its position in a later version; -1 if it is gone. */
-	#followItems(position: number, later: number): readonly number[] {
-		const [question, source] = [this.#ownQuestion(position), this.#ownQuestion(later)];
-		const { asked } = this.#caseAt(later);
-		const askedTexts = optionTexts(findQuestion(asked, this.#id) ?? source);
-		const alike = matchOptions(question, source);
-		return findOptions(asked, this.#id, digestTexts(optionTexts(question))).map((found, index) =>
-			found >= 0 ? optionTexts(source).indexOf(askedTexts[found] ?? "") : (alike[index] ?? -1),
+	/** For each option of one version, its position in another, by the rewordings that the other has confirmed; or -1. */
+	#findReworded(position: number, { within }: { readonly within: number }): readonly number[] {
+		const [question, other] = [this.questionAt(position), this.questionAt(within)];
+		const { asked } = this.#caseAt(within);
+		const askedTexts = optionTexts(findQuestion(asked, this.#id) ?? other);
+		return findOptions(asked, this.#id, digestTexts(optionTexts(question))).map((found) =>
+			optionTexts(other).indexOf(askedTexts[found] ?? ""),
 		);
 	}
 
-	/** The position of the version whose stored answer marks this edition's hand-ins. */
-	answerPositionOf(position: number): number {
-		const successor = this.#successorOf(position);
-		if (successor === undefined || this.hasOwnAnswer(position)) return position;
-		const later = this.answerPositionOf(successor);
-		const isOrder = findKind(this.#ownQuestion(position))?.arrangesOptions === true;
-		return isOrder && this.#followItems(position, later).includes(-1) ? position : later;
+	/** For each option, its position in a version that this one follows; -1 if it is gone. */
+	#followOptions(position: number, later: number): readonly number[] {
+		const successor = required(this.successorOf(position), "a successor");
+		// Another computer has reworded the options of the shared edition, so its rewordings lead the other way.
+		const fromShared = this.isParallel(position) ? this.#findReworded(later, { within: position }) : [];
+		const alike = matchOptions(this.questionAt(position), this.questionAt(later));
+		const positions = this.#findReworded(position, { within: later }).map(
+			(found, index) => [fromShared.indexOf(index), found, alike[index] ?? -1].find((each) => each >= 0) ?? -1,
+		);
+		if (successor === later || !positions.includes(-1)) return positions;
+		// A text can change step by step until neither a rewording nor its spelling links the two ends.
+		const onward = this.#followOptions(successor, later);
+		return this.#followOptions(position, successor).map((next) => onward[next] ?? -1);
 	}
 
-	/** Like `solvedAt`, but an order also follows reworded items, as the answers in its hand-ins do. */
-	answerAt(position: number): GradableBlock {
-		const question = this.#ownQuestion(position);
-		const later = this.answerPositionOf(position);
-		if (later === position || !findKind(question)?.arrangesOptions) return this.solvedAt(position);
-		return withAnswerOf(question, this.#ownQuestion(later), this.#followItems(position, later));
+	isOrder(position: number): boolean {
+		return findKind(this.questionAt(position))?.arrangesOptions === true;
+	}
+
+	/** The position of the version whose stored answer marks this edition's hand-ins. An order needs all its items. */
+	answerPositionOf(position: number): number {
+		const successor = this.successorOf(position);
+		if (successor === undefined || this.hasOwnAnswer(position)) return position;
+		const later = this.answerPositionOf(successor);
+		return this.isOrder(position) && this.#followOptions(position, later).includes(-1) ? position : later;
 	}
 
 	/** The question as that edition asked it, with the answer that counts for it. */
 	solvedAt(position: number): GradableBlock {
-		const question = this.#ownQuestion(position);
-		const successor = this.#successorOf(position);
+		const question = this.questionAt(position);
+		const successor = this.successorOf(position);
 		if (successor === undefined || this.hasOwnAnswer(position)) return question;
+		if (this.isOrder(position)) {
+			const later = this.answerPositionOf(position);
+			if (later === position) return question;
+			return withAnswerOf(question, this.questionAt(later), this.#followOptions(position, later));
+		}
 		const source = this.solvedAt(successor);
+		if (this.isParallel(position)) return withAnswerOf(question, source, this.#followOptions(position, successor));
 		const isWrongKey = this.decisionAt(position) === "wrongKey";
 		const alike = matchOptions(question, source);
-		if (this.isParallel(position)) return withAnswerOf(question, source, alike);
-		const hasLostOption = !optionTexts(question).every((text) => optionTexts(source).includes(text));
-		if (findKind(question)?.arrangesOptions && !isWrongKey && hasLostOption) return question;
 		if (question.kind !== "choice") return withAnswerOf(question, source, alike);
 		const confirmed = findOptions(this.#caseAt(successor).asked, this.#id, this.#layoutAt(position)?.options ?? []);
 		if (!isWrongKey) return withAnswerOf(question, source, confirmed);
@@ -180,7 +193,7 @@ export class QuestionVersions {
 	/** Whether only corrections of a wrong key, or the way from another computer, lead from this edition to the present. */
 	isPresentVersion(position: number): boolean {
 		const decisions: VersionDecision[] = [];
-		for (let each: number | undefined = position; each !== undefined; each = this.#successorOf(each)) {
+		for (let each: number | undefined = position; each !== undefined; each = this.successorOf(each)) {
 			const decision = this.decisionAt(each);
 			if (decision !== null) decisions.push(decision);
 		}

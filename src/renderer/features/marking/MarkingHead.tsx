@@ -10,6 +10,7 @@ import { TableSearch, type TableView } from "../../parts/TableView.tsx";
 import { strings } from "../../strings.ts";
 import { AnonymousSwitch } from "./AnonymousSwitch.tsx";
 import { PartnerSummary } from "./Partners.tsx";
+import { ProposedPoints } from "./ProposedPoints.tsx";
 import { ReviewSummary } from "./Reviews.tsx";
 import { SaveMenu } from "./SaveMenu.tsx";
 import { SimilarAnswers } from "./SimilarAnswers.tsx";
@@ -62,6 +63,7 @@ export function MarkingHead({ marking, state, view }: MarkingHeadProps): ReactEl
 					</p>
 				))}
 				<PartnerSummary marking={marking} state={state} />
+				<ProposedPoints marking={marking} state={state} />
 				<ReviewSummary marking={marking} state={state} />
 			</div>
 			<div className="marking-actions">

@@ -147,6 +147,12 @@ export const markingStrings = {
 			keep: "Keep my decision",
 			withdraw: "Withdraw my decision",
 		},
+		proposals: {
+			summary: "An earlier Quorate missed one of your corrections. Its points count until you change them:",
+			list: "Points that would change",
+			answerOf: (student: string, question: number) => `${student}, question ${question}`,
+			accept: "Change these points",
+		},
 		partnerClaims: {
 			summary: (groups: number, areCounted: boolean) =>
 				`${pluralise(groups, "unconfirmed group")}. ${areCounted ? "With this older key, partners still count." : "Partners get no points until you accept them."}`,
