@@ -113,6 +113,12 @@ export function restorePreviousKey(path: string): void {
 	if (backup !== undefined) renameDurablySync(backup, path);
 }
 
+const answerError = (problem: string, advice: string): QuorateError =>
+	new QuorateError("usage", problem, { kept: "The key was not changed.", advice });
+
+const notANumberError = (typed: string): QuorateError =>
+	answerError(`“${typed}” is not a number`, "Type one without its unit, such as 6 or 0.5.");
+
 /**
  * Checks the syntax of an answer that is an expression about the simulation run, against the last lab that starts
  * before the question.
@@ -124,17 +130,9 @@ function checkAnswerSyntax(lesson: Lesson, questionId: string): void {
 	);
 	const question = blocks[index];
 	if (question?.kind !== "select" && !(question?.kind === "number" && isExpression(question.answer))) return;
-	const errorDetails = {
-		kept: "The key was not changed.",
-		advice: "Write the answer as in a lesson file; a number has no unit.",
-	};
+	const typed = question.kind === "select" ? question.condition : question.answer;
 	const labBlock = blocks.slice(0, index).findLast((block) => "lab" in block && block.kind !== "program");
-	if (labBlock === undefined)
-		throw new QuorateError(
-			"usage",
-			`The answer of ${questionId} must be a number, because no run comes before it`,
-			errorDetails,
-		);
+	if (labBlock === undefined) throw notANumberError(typed);
 	const { lab, variant, parameters, commands } = labBlock;
 	const plan = createPlanCache()({ lab, variant, parameters, commands, labText: lesson.labs?.[lab] });
 	try {
@@ -142,7 +140,9 @@ function checkAnswerSyntax(lesson: Lesson, questionId: string): void {
 		else parseValue(question.answer, plan);
 	} catch (error) {
 		if (!(error instanceof GrammarError)) throw error;
-		throw new QuorateError("usage", `The answer of ${questionId} cannot be read: ${error.complaint}`, errorDetails);
+		// The grammar's complaint helps only a teacher who has tried to name a value of the run, such as "p99 of visit".
+		if (question.kind === "number" && !/^[a-z]\w*[ .]+[a-z]/i.test(typed)) throw notANumberError(typed);
+		throw answerError(`“${typed}” cannot be read: ${error.complaint}`, "Write the answer as in a lesson file.");
 	}
 }
 

@@ -11,6 +11,7 @@ import { useApp } from "./context.ts";
 import { focusWorkplace, isFocusLost } from "./focus.ts";
 import { Jobs } from "./Jobs.tsx";
 import { ManualButton } from "./ManualButton.tsx";
+import { OpeningRows } from "./OpeningRows.tsx";
 import { OwnLabRows } from "./OwnLabRows.tsx";
 import { SeedTestRow } from "./SeedTestProgress.tsx";
 
@@ -58,6 +59,7 @@ export function NoticeRows(): ReactElement {
 			</div>
 			<OwnLabRows />
 			<SeedTestRow />
+			<OpeningRows />
 			<Jobs />
 		</div>
 	);

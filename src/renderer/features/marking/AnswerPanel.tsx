@@ -30,6 +30,10 @@ import { nextUnmarked } from "./state/marking-order.ts";
 
 const labels = strings.marking;
 
+/** About three lines of the narrow panel. */
+const shortCharsMax = 150;
+const isLong = ({ kind, expected }: Mark): boolean => kind === "program" || expected.length > shortCharsMax;
+
 interface AnswerPanelProps {
 	readonly marking: Marking;
 	readonly state: MarkingState;
@@ -37,9 +41,9 @@ interface AnswerPanelProps {
 	readonly rows: readonly StudentResult[];
 }
 
-/** Outside text fields, single keys tick criteria, and W goes to the comment. */
-function handleShortcut(event: KeyboardEvent<HTMLFormElement>, mark: Mark, change: (fields: MarkFields) => void): void {
-	const isTyping = event.target instanceof HTMLInputElement && event.target.type === "text";
+/** Anywhere in the panel but in its fields, single keys tick criteria, and W goes to the comment. */
+function handleShortcut(event: KeyboardEvent<HTMLElement>, mark: Mark, change: (fields: MarkFields) => void): void {
+	const isTyping = (event.target as HTMLElement).matches("select, input:not([type=checkbox], [type=radio])");
 	if (isTyping || event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
 	const fields = ticksForKey(mark, event.key);
 	if (fields !== null) change(fields);
@@ -57,14 +61,15 @@ export function AnswerPanel({ marking, state, rows }: AnswerPanelProps): ReactEl
 	const [isTableHidden, setTableHidden] = useState(false);
 	const selectionKey = `${open?.student} ${open?.attempt} ${open?.question}`;
 	const previousKey = useRef<string | null>(null);
-	// Move focus to the criteria or the points when another answer opens.
+	const focusKey = `${selectionKey} ${state.selectionCount}`;
+	// Move focus to the criteria or the points when an answer is selected.
 	useEffect(() => {
-		const hasChanged = previousKey.current !== null && previousKey.current !== selectionKey;
-		previousKey.current = selectionKey;
+		const hasChanged = previousKey.current !== null && previousKey.current !== focusKey;
+		previousKey.current = focusKey;
 		const isSelectingAttempt = document.activeElement instanceof HTMLSelectElement;
 		if ((hasChanged && !isSelectingAttempt) || isFocusLost())
 			(form.current?.querySelector<HTMLElement>("input:checked") ?? form.current?.querySelector("input"))?.focus();
-	}, [selectionKey]);
+	}, [focusKey]);
 	const result = results.students.find(({ student }) => student.id === open?.student);
 	if (result === undefined || open === null) return null;
 	const { student, attempts, lateness } = result;
@@ -76,13 +81,13 @@ export function AnswerPanel({ marking, state, rows }: AnswerPanelProps): ReactEl
 	const partners =
 		attempt?.group.flatMap((member) => (member.student.id === student.id ? [] : member.student.name)) ?? [];
 	// Not by the open question, so that the table does not move under the pointer.
-	const hasPrograms = results.questions.some(({ kind }) => kind === "program");
+	const needsRoom = results.contenders.some(({ marks }) => marks.some(isLong));
 	const hasCode = mark?.test !== undefined;
 	// Each failed level of a program has a button of its own.
 	const hasFailingRun = mark?.test?.failure != null && (mark.isDesign || mark.test.levels === undefined);
 	const classNames = [
 		"marking-one",
-		hasPrograms && "has-programs",
+		needsRoom && "needs-room",
 		hasCode && "has-code",
 		mark?.kind === "write" && "has-text",
 		mark?.isDesign && "has-design",
@@ -106,7 +111,12 @@ export function AnswerPanel({ marking, state, rows }: AnswerPanelProps): ReactEl
 	const describedBy = `${studentElementId} ${answerId}`;
 	const change = (fields: MarkFields): void => attempt && mark && marking.edit(attempt, mark, fields);
 	return (
-		<section className={classNames.filter(Boolean).join(" ")} aria-label={studentLabel(result)}>
+		<section
+			className={classNames.filter(Boolean).join(" ")}
+			aria-label={studentLabel(result)}
+			tabIndex={-1}
+			onKeyDown={(event) => mark && handleShortcut(event, mark, change)}
+		>
 			<header>
 				<h2 id={studentElementId}>{studentLabel(result)}</h2>
 				{hasCode && (
@@ -181,7 +191,6 @@ export function AnswerPanel({ marking, state, rows }: AnswerPanelProps): ReactEl
 			{attempt !== undefined && mark !== undefined && (
 				<form
 					ref={form}
-					onKeyDown={(event) => handleShortcut(event, mark, change)}
 					onSubmit={(event) => {
 						event.preventDefault();
 						marking.next(rows);
@@ -245,13 +254,15 @@ function Answer({ mark, position, answerId, openFailingRun }: AnswerProps): Reac
 				<PlainText text={mark.asked} />
 			</div>
 			{note !== null && <p className="marking-flag">{note}</p>}
-			{mark.kind !== "write" && <StudentAnswer mark={mark} answerId={answerId} />}
-			{mark.kind !== "program" && (
-				<div className="marking-expected">
-					<strong>{labels.expected}</strong>
-					{findKind(mark)?.solutionForm === "markdown" ? <PlainText text={mark.expected} /> : <p>{mark.expected}</p>}
-				</div>
-			)}
+			<div className="marking-pair">
+				{mark.kind !== "write" && <StudentAnswer mark={mark} answerId={answerId} />}
+				{mark.kind !== "program" && (
+					<div className="marking-expected">
+						<strong>{labels.expected}</strong>
+						{findKind(mark)?.solutionForm === "markdown" ? <PlainText text={mark.expected} /> : <p>{mark.expected}</p>}
+					</div>
+				)}
+			</div>
 		</>
 	);
 }

@@ -83,47 +83,51 @@ export function CorrectionForm({
 				if (isComplete) onSubmit(correction);
 			}}
 		>
-			<fieldset className="pending-changes">
+			<div className="marking-rule-columns">
 				<AnswerFields
 					shown={shown}
 					answer={(hasOwnAnswer ? entered.answer : undefined) ?? shown.answer}
 					isDisabled={!hasOwnAnswer}
 					enter={enter}
 				/>
-				{asks && (
-					<Decision
-						wording={strings.changes.answer}
-						isSame={isDecided ? decision === "wrongKey" : undefined}
-						decide={(isSame) => enter({ decision: isSame ? "wrongKey" : "newQuestion" })}
-					>
-						{version !== undefined && (
-							<p>{labels.laterAnswer((question.cases[caseNumber - 1] ?? question.cases[0])?.answerInWords ?? "")}</p>
-						)}
-					</Decision>
-				)}
-				{version === undefined && (
-					<div className="marking-actions marking-worth">
-						<label>
-							<input
-								type="checkbox"
-								defaultChecked={question.hasFullPoints}
-								onChange={({ target: box }) => enter({ fullPoints: box.checked })}
-							/>{" "}
-							{labels.fullPoints}
-						</label>
-						<button
-							type="button"
-							className="button quiet"
-							onClick={() => app.openDialog({ kind: "editAssignment", assignment })}
+				<div className="pending-changes marking-effects">
+					{asks && (
+						<Decision
+							wording={strings.changes.answer}
+							isSame={isDecided ? decision === "wrongKey" : undefined}
+							decide={(isSame) => enter({ decision: isSame ? "wrongKey" : "newQuestion" })}
 						>
-							{labels.editQuestions}
-						</button>
+							{version !== undefined && (
+								<p>{labels.laterAnswer((question.cases[caseNumber - 1] ?? question.cases[0])?.answerInWords ?? "")}</p>
+							)}
+						</Decision>
+					)}
+					{version === undefined && (
+						<div className="marking-actions marking-worth">
+							<label>
+								<input
+									type="checkbox"
+									defaultChecked={question.hasFullPoints}
+									onChange={({ target: box }) => enter({ fullPoints: box.checked })}
+								/>{" "}
+								{labels.fullPoints}
+							</label>
+							<button
+								type="button"
+								className="button quiet"
+								onClick={() => app.openDialog({ kind: "editAssignment", assignment })}
+							>
+								{labels.editQuestions}
+							</button>
+						</div>
+					)}
+					{isComplete && !isBusy && <CorrectionPreview assignment={assignment} correction={correction} />}
+					<div className="marking-preview" role="status">
+						{(!hasChanges || isBusy) && status}
 					</div>
-				)}
-			</fieldset>
-			<div role="status">{(!hasChanges || isBusy) && status}</div>
+				</div>
+			</div>
 			<div className="dialog-foot">
-				{isComplete && !isBusy && <CorrectionPreview assignment={assignment} correction={correction} />}
 				{undoButton}
 				<button type="submit" className="button primary" aria-disabled={!hasChanges || isBusy}>
 					{labels.apply}

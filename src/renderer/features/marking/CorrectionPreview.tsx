@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect, useState } from "react";
 import type { Correction } from "../../../application/marking/key-correction.ts";
 import type { TotalChange } from "../../../application/marking/records.ts";
-import { QuorateError } from "../../../shared/errors.ts";
+import { errorSentences, QuorateError } from "../../../shared/errors.ts";
 import { useApp } from "../../parts/context.ts";
 import { strings } from "../../strings.ts";
 
@@ -56,7 +56,10 @@ export function CorrectionPreview({
 			} catch (error) {
 				if (signal.aborted) return;
 				if (error instanceof QuorateError && error.code !== "internal")
-					setPreview({ json, outcome: { problem: error.message } });
+					setPreview({
+						json,
+						outcome: { problem: errorSentences({ ...error, message: error.message, kept: "" }).join(". ") },
+					});
 				else app.fail(error, { isOfDialog: true });
 			}
 		};

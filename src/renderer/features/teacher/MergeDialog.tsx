@@ -176,7 +176,7 @@ export function MergeDialog({ file, title, review: first }: Extract<DialogState,
 					{labels.cancel}
 				</button>
 				<button type="submit" form={formId} className="button primary" disabled={!isCurrent || isSaving}>
-					{labels.confirm}
+					{isSaving ? labels.merging : labels.confirm}
 				</button>
 			</div>
 		</Dialog>

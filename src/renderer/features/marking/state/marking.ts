@@ -38,6 +38,8 @@ export interface MarkingState extends MarkingView {
 	readonly results: ClassResults;
 	readonly isSaved: boolean;
 	readonly open: OpenAnswer | null;
+	/** Also counts a selection of the answer that is already open, which must get the keyboard again. */
+	readonly selectionCount: number;
 	readonly progress: MarkingProgress | null;
 }
 
@@ -105,7 +107,7 @@ export class Marking {
 		this.#set(assignment, { progress });
 	}
 
-	#derive(view: MarkingView, open: OpenAnswer | null): Omit<MarkingState, "progress"> {
+	#derive(view: MarkingView, open: OpenAnswer | null): Omit<MarkingState, "progress" | "selectionCount"> {
 		const changes = this.#unsaved.flatMap(({ assignment, change }) => (assignment === view.assignment ? change : []));
 		const marks = [
 			...view.records.marks,
@@ -131,7 +133,8 @@ export class Marking {
 		await this.save();
 		const view = await this.#client.call("marking.continue", { assignment });
 		this.tableView = null;
-		this.store.set({ opened: { ...this.#derive(view, null), progress: this.#progress.get(assignment) ?? null } });
+		const progress = this.#progress.get(assignment) ?? null;
+		this.store.set({ opened: { ...this.#derive(view, null), selectionCount: 0, progress } });
 		if (!view.isComplete) this.#markAfter(() => this.save()).catch(this.#fail);
 	}
 
@@ -245,7 +248,7 @@ export class Marking {
 	}
 
 	select(open: OpenAnswer | null): void {
-		this.#set(this.#assignment, { open });
+		this.#set(this.#assignment, { open, selectionCount: (this.#state?.selectionCount ?? 0) + 1 });
 		void this.save();
 	}
 

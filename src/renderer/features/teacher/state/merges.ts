@@ -12,15 +12,19 @@ type OpenedKey = CallReply<"teaching.openKey">;
 
 export interface MergesDependencies {
 	readonly host: AppHost & { readonly marking: Marking };
-	/** Shows the assignment again after its key or its marks have changed. */
-	reload(assignment: string): Promise<void>;
+	/** Shows the assignment again after its key or its marks have changed. Only `mayLeave` allows another screen. */
+	reload(assignment: string, options: { readonly mayLeave: boolean }): Promise<void>;
+	/** Shows that the file is being opened until the work ends. */
+	whileOpening(file: File, work: () => Promise<void>): Promise<void>;
 }
 
 export class Merges {
 	readonly #host: MergesDependencies["host"];
 	readonly #reload: MergesDependencies["reload"];
+	readonly #whileOpening: MergesDependencies["whileOpening"];
 
-	constructor({ host, reload }: MergesDependencies) {
+	constructor({ host, reload, whileOpening }: MergesDependencies) {
+		this.#whileOpening = whileOpening;
 		this.#host = host;
 		this.#reload = reload;
 	}
@@ -31,23 +35,38 @@ export class Merges {
 		return uploadParts(client, file, (upload) => client.call("teaching.openKey", { upload, ...request }));
 	}
 
+	/** Opening a file can take minutes. @returns a test of whether the teacher has turned to nothing else since */
+	#watchScreen(): () => boolean {
+		const { page, current, lesson } = this.#host.state;
+		return () => {
+			const { state } = this.#host;
+			return state.dialog === null && state.page === page && state.current === current && state.lesson === lesson;
+		};
+	}
+
 	/** @returns the review if the teacher must see it first */
-	async #finish({ assignment, title, outcome, review }: OpenedKey): Promise<MergeReview | null> {
+	async #finish({ assignment, title, outcome, review }: OpenedKey, mayLeave: boolean): Promise<MergeReview | null> {
 		if (outcome === "review") return review;
 		const host = this.#host;
-		const isWorthNotice = outcome !== "added" || host.state.page === "teacher";
-		host.openDialog(null);
-		await this.#reload(assignment);
+		const isWorthNotice = outcome !== "added" || host.state.page === "teacher" || !mayLeave;
+		await this.#reload(assignment, { mayLeave });
 		const text = [labels.opened[outcome](title), ...(outcome === "merged" ? [] : review.notes)].join(" ");
 		if (isWorthNotice) host.notify("note", text, outcome === "merged" ? { action: this.undoAction(assignment) } : {});
 		return null;
 	}
 
 	/** @throws QuorateError */
-	async open(file: File): Promise<void> {
-		const opened = await this.#call(file, {});
-		const review = await this.#finish(opened);
-		if (review !== null) this.#host.openDialog({ kind: "merge", file, title: opened.title, review });
+	open(file: File): Promise<void> {
+		const isWaiting = this.#watchScreen();
+		return this.#whileOpening(file, async () => {
+			const opened = await this.#call(file, {});
+			const review = await this.#finish(opened, isWaiting());
+			if (review === null) return;
+			const perform = (): void => this.#host.openDialog({ kind: "merge", file, title: opened.title, review });
+			if (isWaiting()) perform();
+			else
+				this.#host.notify("warning", labels.awaitsReview(file.name), { action: { label: labels.showReview, perform } });
+		});
 	}
 
 	/** Changes nothing. @throws QuorateError */
@@ -57,7 +76,11 @@ export class Merges {
 
 	/** @returns a new review if the one that the teacher has seen is out of date @throws QuorateError */
 	async confirm(file: File, choices: MergeChoices, { id }: MergeReview): Promise<MergeReview | null> {
-		return this.#finish(await this.#call(file, { choices, seenReview: id }));
+		const { dialog } = this.#host.state;
+		const opened = await this.#call(file, { choices, seenReview: id });
+		const isWaiting = this.#host.state.dialog === dialog;
+		if (isWaiting && opened.outcome !== "review") this.#host.openDialog(null);
+		return this.#finish(opened, isWaiting);
 	}
 
 	undoAction(assignment: string): { readonly label: string; perform(): void } {
@@ -65,9 +88,10 @@ export class Merges {
 	}
 
 	async #undo(assignment: string): Promise<void> {
+		const isWaiting = this.#watchScreen();
 		await this.#host.marking.save();
 		await this.#host.client.call("teaching.undoMerge", { id: assignment });
-		await this.#reload(assignment);
+		await this.#reload(assignment, { mayLeave: isWaiting() });
 		this.#host.notify("note", labels.undone);
 	}
 }

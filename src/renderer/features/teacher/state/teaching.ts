@@ -30,6 +30,8 @@ interface TeachingState extends CallReply<"teaching.list"> {
 	/** The items with changes that students do not have. */
 	readonly changedIds: readonly string[];
 	readonly pointsQuestion: PointsQuestion | null;
+	/** The backups and course files that are being opened. */
+	readonly opening: readonly File[];
 }
 
 export class Teaching {
@@ -39,6 +41,7 @@ export class Teaching {
 		isLoaded: false,
 		changedIds: [],
 		pointsQuestion: null,
+		opening: [],
 	});
 	readonly seedTests: SeedTests;
 	readonly corrections: Corrections;
@@ -54,7 +57,11 @@ export class Teaching {
 		this.#host = host;
 		this.seedTests = new SeedTests(host);
 		this.corrections = new Corrections({ client, seedTests: this.seedTests, fail });
-		this.merges = new Merges({ host, reload: (assignment) => this.#reload(assignment) });
+		this.merges = new Merges({
+			host,
+			reload: (assignment, options) => this.#reload(assignment, options),
+			whileOpening: (file, work) => this.#whileOpening(file, work),
+		});
 		this.#lists = new LatestRequest({
 			run: async () => this.store.set({ ...(await client.call("teaching.list", {})), isLoaded: true }),
 			fail,
@@ -167,17 +174,30 @@ export class Teaching {
 		await this.refresh();
 	}
 
-	/** Outside the teacher's list, this opens the marking. */
-	async #reload(assignment: string): Promise<void> {
+	/** Outside the teacher's list, this opens the marking if it may leave the screen. */
+	async #reload(assignment: string, { mayLeave }: { readonly mayLeave: boolean }): Promise<void> {
+		const { state, marking } = this.#host;
 		this.corrections.reset(assignment);
-		await (this.#host.state.page === "teacher" ? this.refresh() : this.#mark(assignment));
+		if (mayLeave && state.page !== "teacher") return this.#mark(assignment);
+		await (marking.store.get().opened?.assignment === assignment && state.page === "marking"
+			? marking.open(assignment)
+			: this.refresh());
+	}
+
+	async #whileOpening<Result>(file: File, work: () => Promise<Result>): Promise<Result> {
+		this.store.set({ opening: [...this.store.get().opening, file] });
+		try {
+			return await work();
+		} finally {
+			this.store.set({ opening: this.store.get().opening.filter((other) => other !== file) });
+		}
 	}
 
 	/** Continues a course from its file. @throws QuorateError */
 	async openCourse(file: File, confirmed: readonly ClassEffect[] = []): Promise<void> {
 		const { client } = this.#host;
-		const { relation, effects } = await uploadParts(client, file, (upload) =>
-			client.call("coursePlans.reopen", { upload, confirmed }),
+		const { relation, effects } = await this.#whileOpening(file, () =>
+			uploadParts(client, file, (upload) => client.call("coursePlans.reopen", { upload, confirmed })),
 		);
 		if (effects !== undefined) return this.askAboutPoints({ effects, confirm: () => this.openCourse(file, effects) });
 		const isUsual = relation !== "older" && relation !== "diverged";

@@ -28,6 +28,10 @@ export const mergingStrings = {
 		unchanged: (title: string) => `You already have everything in this file of “${title}”.`,
 		merged: (title: string) => `The file is merged into “${title}”.`,
 	},
+	opening: (file: string) => `Opening ${file}…`,
+	merging: "Merging…",
+	awaitsReview: (file: string) => `${file} is not merged yet. Look at its changes first.`,
+	showReview: "Show the changes",
 	undo: "Undo the merge",
 	undone: "The merge is undone. Marks that you gave after it stay.",
 } as const;
