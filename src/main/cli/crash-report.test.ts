@@ -103,8 +103,12 @@ describe("Terminal", () => {
 	test("uses colour only on a TTY, and respects NO_COLOR", () => {
 		const stream = (isTTY: boolean): WriteStream =>
 			Object.assign(new PassThrough({ encoding: "utf8" }), { isTTY }) as unknown as WriteStream;
-		const styled = (isTTY: boolean, env: NodeJS.ProcessEnv): string =>
-			new Terminal(stream(isTTY), stream(false), env).style("x", "red");
+		const styled = (isTTY: boolean, env: NodeJS.ProcessEnv): string => {
+			const out = stream(isTTY);
+			const terminal = new Terminal(out, stream(false), env);
+			terminal.write(terminal.style("x", "red"));
+			return out.read();
+		};
 		expect(styled(true, {})).toBe("\x1b[31mx\x1b[39m");
 		expect(styled(true, { NO_COLOR: "1" })).toBe("x");
 		expect(styled(true, { NO_COLOR: "" })).toBe("\x1b[31mx\x1b[39m");

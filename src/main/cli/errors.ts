@@ -2,7 +2,6 @@
 import { join } from "node:path";
 import { errorSentences, type QuorateError } from "../../shared/errors.ts";
 import { programFolder } from "../files/program-folder.ts";
-import { printable } from "./format.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Names the page's file, which every package contains. */
@@ -15,11 +14,5 @@ export function citeManual(manualPage: string): string {
 export function printError({ code, message, kept, advice, manualPage }: QuorateError, terminal: Terminal): void {
 	const fullAdvice = manualPage === undefined ? advice : `${advice} ${citeManual(manualPage)}`.trim();
 	const prefix = code === "internal" ? "quorate: internal error: " : "quorate: ";
-	// Messages quote labs and programs. Their line breaks and tabs are part of the layout.
-	terminal.note(
-		prefix +
-			errorSentences({ message, kept, advice: fullAdvice })
-				.join("\n  ")
-				.replaceAll(/[^\n\t]+/g, printable),
-	);
+	terminal.note(prefix + errorSentences({ message, kept, advice: fullAdvice }).join("\n  "));
 }

@@ -29,17 +29,9 @@ export function padded(text: string, width: number, align: "left" | "right" = "l
 	return align === "left" ? text.padEnd(width) : text.padStart(width);
 }
 
-/** Replaces control characters, with which the text of a lab or a program could take over the terminal. */
+/** Keeps a text on one line, and its width known. `Terminal` lets line breaks pass, and escapes the other controls. */
 export function printable(text: string): string {
 	return text.replaceAll(/[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu, " ");
-}
-
-/** JSON in which the control characters that JSON allows are escaped too. */
-export function printableJson(value: unknown): string {
-	return JSON.stringify(value).replaceAll(
-		/[\u007f-\u009f]/g,
-		(character) => `\\u00${character.charCodeAt(0).toString(16)}`,
-	);
 }
 
 export function wrapText(text: string, width: number): string[] {

@@ -6,8 +6,10 @@
 import { formatShortDuration } from "../../shared/time-text.ts";
 import { usPerSecond } from "../../shared/units.ts";
 import { bar, formatCount } from "./format.ts";
-import type { Terminal } from "./terminal.ts";
+import { control, type Terminal } from "./terminal.ts";
 
+const toLineStart = control("\r");
+const clearToLineEnd = control("\x1b[K");
 const barWidth = 20;
 const redrawMs = 100;
 /** An earlier estimate would mostly measure the start of the threads. */
@@ -46,7 +48,7 @@ export class Progress {
 		if (!this.#terminal.isInteractive) return;
 		this.#isShown = true;
 		// A wrapped line could not be overwritten.
-		this.#terminal.write(`\r${line.slice(0, this.#terminal.columns - 1)}\u001b[K`);
+		this.#terminal.write(toLineStart + line.slice(0, this.#terminal.columns - 1) + clearToLineEnd);
 	}
 
 	/** A part of the result that will follow. On a terminal it stays until `end`; otherwise it goes to stderr. */
@@ -55,14 +57,14 @@ export class Progress {
 			this.#terminal.note(line);
 			return;
 		}
-		this.#terminal.write(`\r\u001b[K${line}\n`);
+		this.#terminal.write(`${toLineStart}${clearToLineEnd}${line}\n`);
 		this.#findingRows += Math.ceil(line.length / this.#terminal.columns);
 	}
 
 	/** Erases the line and the findings. */
 	end(): void {
-		if (this.#isShown) this.#terminal.write("\r\u001b[K");
-		if (this.#findingRows > 0) this.#terminal.write(`\u001b[${this.#findingRows}A\u001b[J`);
+		if (this.#isShown) this.#terminal.write(toLineStart + clearToLineEnd);
+		if (this.#findingRows > 0) this.#terminal.write(control(`\x1b[${this.#findingRows}A\x1b[J`));
 		this.#findingRows = 0;
 		this.#isShown = false;
 		this.#start = null;

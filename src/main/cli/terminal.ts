@@ -1,5 +1,25 @@
-/** Wraps stdout (results) and stderr (diagnostics): TTY detection, colour, backpressure and closed pipes. */
+/**
+ * Wraps stdout (results) and stderr (diagnostics): TTY detection, colour, backpressure and closed pipes. Every command
+ * prints through it, and it escapes the control characters with which a stranger's file could take over the terminal.
+ */
+import { randomInt } from "node:crypto";
 import type { WriteStream } from "node:tty";
+
+/** Follows each control character that Quorate wrote itself. It is never printed, so no file can contain it. */
+const ownMark = String(randomInt(2 ** 47, 2 ** 48 - 1));
+const controlCharacter = new RegExp(String.raw`([^\P{Cc}\n\t]|[\u202a-\u202e\u2066-\u2069])(${ownMark})?`, "gu");
+
+/** Marks an escape sequence as Quorate's own, so that the terminal gets it. */
+export const control = (sequence: string): string => sequence.replaceAll(/\p{Cc}/gu, `$&${ownMark}`);
+
+/** JSON has the same escapes, so JSON keeps its values. */
+function escapeControls(text: string): string {
+	return text
+		.replaceAll("\r\n", "\n")
+		.replaceAll(controlCharacter, (_, character: string, mark: string | undefined) =>
+			mark === undefined ? `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}` : character,
+		);
+}
 
 export type Style = "bold" | "dim" | "red" | "green" | "yellow" | "cyan";
 
@@ -16,6 +36,7 @@ export class Terminal {
 	readonly #out: WriteStream;
 	readonly #err: WriteStream;
 	readonly #env: NodeJS.ProcessEnv;
+	readonly #exportDecoder = new TextDecoder();
 	#isPipeClosed = false;
 	#pipeClosedListener: (() => void) | null = null;
 
@@ -70,14 +91,20 @@ export class Terminal {
 	style(text: string, ...styles: readonly Style[]): string {
 		if (!this.hasColour) return text;
 		return styles.reduce(
-			(styled, style) => `\x1b[${styleCodes[style][0]}m${styled}\x1b[${styleCodes[style][1]}m`,
+			(styled, style) => control(`\x1b[${styleCodes[style][0]}m`) + styled + control(`\x1b[${styleCodes[style][1]}m`),
 			text,
 		);
 	}
 
 	/** Writes to stdout. @returns false on backpressure; await `drained` before writing more */
-	write(text: string | Uint8Array): boolean {
-		return this.#isPipeClosed || this.#out.write(text);
+	write(text: string): boolean {
+		return this.#isPipeClosed || this.#out.write(escapeControls(text));
+	}
+
+	/** Writes a part of an exported file to stdout. A pipe or a file gets exactly these bytes. */
+	writeExport(bytes: Uint8Array): boolean {
+		if (this.#out.isTTY === true) return this.write(this.#exportDecoder.decode(bytes, { stream: true }));
+		return this.#isPipeClosed || this.#out.write(bytes);
 	}
 
 	line(text = ""): boolean {
@@ -99,6 +126,6 @@ export class Terminal {
 
 	/** Writes a line to stderr. */
 	note(text: string): void {
-		this.#err.write(`${text}\n`);
+		this.#err.write(escapeControls(`${text}\n`));
 	}
 }

@@ -6,7 +6,7 @@ import { pluralise } from "../../../shared/plural.ts";
 import { faultKindInfo, faultKindWords } from "../../../shared/search/fault-kinds.ts";
 import type { SearchFailure, SearchProgress, SearchResult, SearchTried } from "../../../shared/search/search-spec.ts";
 import { formatAccountTime, formatTimestamp, longTimeUsMin } from "../../../shared/time-text.ts";
-import { formatCount, printable, printableJson } from "../format.ts";
+import { formatCount, printable } from "../format.ts";
 
 /** Also the `--json` output. Its fields are documented: add, but never change or remove. */
 export interface SearchReport extends SearchResult {
@@ -136,7 +136,7 @@ function failureJson({ happened: _happened, ...failure }: SearchFailure): object
 
 /** Kinds have the names that `--faults` accepts. */
 export function searchReportJson({ kinds, tried, failure, ...report }: SearchReport): string {
-	return printableJson({
+	return JSON.stringify({
 		...report,
 		failure: failure && failureJson(failure),
 		kinds: kinds.map((kind) => faultKindInfo[kind].word),

@@ -36,7 +36,7 @@ export async function exportLessonsCommand(
 			: [parseAndWarn(readLessonArgument(name, flags, terminal), terminal)];
 	if (parsed.length === 0) throw new QuorateError("usage", "There are no lessons");
 	const bytes = exportLessons(parsed, format);
-	if (out === undefined) terminal.write(bytes);
+	if (out === undefined) terminal.writeExport(bytes);
 	else {
 		await writeOutputFile(out, (sink) => sink.write(bytes));
 		terminal.note(`Saved as ${out}`);

@@ -102,7 +102,7 @@ describe("the live status table", () => {
 
 describe("truncating a styled line", () => {
 	test("counts only visible characters and resets the style", () => {
-		expect(truncateLine("\x1b[31mabcdef\x1b[39m", 4)).toBe("\x1b[31mabcd\x1b[0m");
+		expect(truncateLine("\x1b[31mabcdef\x1b[39m", 4)).toBe("\x1b[31mabcd\x1b[39m");
 		expect(truncateLine("\x1b[31mabcd\x1b[39m", 4)).toBe("\x1b[31mabcd\x1b[39m");
 		expect(truncateLine("abc", 4)).toBe("abc");
 	});

@@ -119,20 +119,12 @@ function checkLines({ checks, mode }: RunStatus, paint: Paint): string[] {
 	});
 }
 
-/** Truncates a styled line to `columns` visible characters. */
+/** Truncates a styled line to `columns` visible characters. All its styles stay, so that each of them ends. */
 export function truncateLine(line: string, columns: number): string {
 	let width = 0;
-	let index = 0;
-	while (index < line.length) {
-		const escapeEnd = line.charCodeAt(index) === 27 ? line.indexOf("m", index) : -1;
-		if (escapeEnd >= 0) index = escapeEnd + 1;
-		else if (width === columns) break;
-		else {
-			width++;
-			index++;
-		}
-	}
-	return index >= line.length ? line : `${line.slice(0, index)}\x1b[0m`;
+	return line.replaceAll(/(\p{Cc}[^m]*m)|./gsu, (unit, style?: string) =>
+		style !== undefined || ++width <= columns ? unit : "",
+	);
 }
 
 /** The whole table, at most `rows` lines of at most `columns` characters. */
@@ -147,7 +139,7 @@ export function frameLines(title: string, status: RunStatus, { columns, rows }: 
 	const nameWidth = Math.max(4, Math.min(nameWidthMax, ...[Math.max(...nodes.map(({ name }) => name.length), 4)]));
 	const hiddenCount = view.nodes.length - nodes.length;
 	const lines = [
-		paint(title, "bold"),
+		paint(printable(title), "bold"),
 		...linesAbove,
 		paint(headerLine(nameWidth), "dim"),
 		...nodes.map((node) => nodeLine(node, nameWidth, columns, paint)),

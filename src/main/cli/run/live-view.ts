@@ -3,18 +3,18 @@
  * lines instead of clearing the screen, to avoid flicker.
  */
 import type { EventLine, RunStatus } from "../../simulation/cluster-protocol.ts";
-import type { Terminal } from "../terminal.ts";
+import { control, type Terminal } from "../terminal.ts";
 import { eventLineText, omittedText } from "./event-line-text.ts";
 import { frameLines, truncateLine } from "./live-frame.ts";
 import type { RunView } from "./run-view.ts";
 
-const hideCursor = "\x1b[?25l";
-const showCursor = "\x1b[?25h";
-const clearToLineEnd = "\x1b[K";
-const clearBelow = "\x1b[J";
+const hideCursor = control("\x1b[?25l");
+const showCursor = control("\x1b[?25h");
+const clearToLineEnd = control("\x1b[K");
+const clearBelow = control("\x1b[J");
 /** Synchronized output (DEC mode 2026); terminals without it ignore these. */
-const beginFrame = "\x1b[?2026h";
-const endFrame = "\x1b[?2026l";
+const beginFrame = control("\x1b[?2026h");
+const endFrame = control("\x1b[?2026l");
 
 export class LiveView implements RunView {
 	readonly statusEveryMs = 66;
@@ -66,7 +66,7 @@ export class LiveView implements RunView {
 		// A program's output has lines of its own, which may wrap.
 		const fit = (text: string): string[] => (text.includes("\n") ? text.split("\n") : [truncateLine(text, columns)]);
 		const lines = [...scrollingLines.flatMap(fit), ...table];
-		const cursorUp = this.#drawnRows > 0 ? `\x1b[${this.#drawnRows}A\r` : "";
+		const cursorUp = this.#drawnRows > 0 ? control(`\x1b[${this.#drawnRows}A\r`) : "";
 		this.#terminal.write(
 			`${beginFrame}${cursorUp}${lines.map((line) => `${line}${clearToLineEnd}\n`).join("")}${clearBelow}${endFrame}`,
 		);

@@ -23,7 +23,7 @@ import { engineContext } from "../../run/engine-context.ts";
 import { requireNewSessionPath } from "../../run/session-file.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
-import { printable, printableJson } from "../format.ts";
+import { printable } from "../format.ts";
 import { withInterruptSignal } from "../interrupts.ts";
 import { parseWorkLimits } from "../pool-flags.ts";
 import { Progress } from "../progress.ts";
@@ -226,7 +226,7 @@ async function reportOutcome(test: Test, { result, run }: TestOutcome, execution
 			report = { ...report, levels: tested };
 			if (!json) print(setup.design ? designLevelLines(tested) : levelLines(tested));
 		}
-		if (json) print([printableJson(report)]);
+		if (json) print([JSON.stringify(report)]);
 	}
 	return exitCodeOfTest(report, result);
 }
