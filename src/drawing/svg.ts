@@ -4,6 +4,7 @@
  */
 import type { Plan } from "../shared/plan/plan.ts";
 import type { Point } from "./geometry/points.ts";
+import { withoutOverrides } from "./text/direction.ts";
 import { truncate } from "./text/fit.ts";
 import { fonts, measureIn } from "./text/fonts.ts";
 
@@ -56,7 +57,7 @@ export function svgText(text: string, { x, y, size, fill, weight, anchor, isMono
 	return element(
 		"text",
 		{ x, y, "font-size": size, fill, "font-weight": weight, "text-anchor": anchor, "font-family": family },
-		escapeXml(text),
+		escapeXml(withoutOverrides(text)),
 	);
 }
 

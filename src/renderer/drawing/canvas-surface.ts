@@ -3,6 +3,7 @@
  * the DOM.
  */
 import type { Area, FillStyle, PathPlacement, ShapeStyle, Stroke, Surface, TextStyle } from "../../drawing/surface.ts";
+import { withoutOverrides } from "../../drawing/text/direction.ts";
 import { monoFont, sansFont } from "./fonts.ts";
 
 type FontStyle = Pick<TextStyle, "sizePx" | "weight" | "isMono">;
@@ -112,7 +113,7 @@ export class CanvasSurface implements Surface {
 		context.font = toCssFont(style);
 		context.textAlign = alignments[style.anchor ?? "start"];
 		context.fillStyle = style.fill;
-		context.fillText(text, style.x, style.y);
+		context.fillText(withoutOverrides(text), style.x, style.y);
 	}
 
 	widthOf(text: string, style: FontStyle): number {
