@@ -150,12 +150,12 @@ function Dialogs(): ReactElement | null {
 			{dialog.kind === "untilTime" && <RunUntilDialog />}
 			<Suspense fallback={null}>
 				{dialog.kind === "sweep" && (
-					<SolverGate key={run.id}>
+					<SolverGate key={run.id} tool="sweep">
 						<SweepDialog />
 					</SolverGate>
 				)}
 				{dialog.kind === "search" && (
-					<SolverGate key={run.id}>
+					<SolverGate key={run.id} tool="search">
 						<SearchDialog />
 					</SolverGate>
 				)}

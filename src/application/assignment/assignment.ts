@@ -44,11 +44,12 @@ export const assignmentLimits = {
  * `fullPoints`, and each part's `source`, `formerSources`, `written`, `isShuffled`, `parallel` and `decisions`.
  * Version 12 adds runs that pause on a condition, the view `terminal`, and the `lineTurnUs` and `backgroundTurnUs` of
  * tasks. Version 13 adds the `hasFixedOrder` of choices and predictions, and the `marks` of a key's backup.
+ * Version 14 adds `isSearchOff`, and the release of the answers among those marks.
  */
-const assignmentVersion = 13;
+const assignmentVersion = 14;
 /** The first version with `editionIds` and `revisions`. Every new key and edition has at least this one. */
 export const lineageVersion = 11;
-const version = z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, lineageVersion, 12, assignmentVersion]);
+const version = z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, lineageVersion, 12, 13, assignmentVersion]);
 type Version = Infer<typeof version>;
 
 export const newestVersion = (...versions: readonly Version[]): Version => Math.max(...versions) as Version;
@@ -95,6 +96,8 @@ export const assignmentSchema = z.strictObject({
 	deadline: deadlineSchema.optional(),
 	/** Turns off fault search, sweeps and causes for the labs of the assignment. From version 9 on. */
 	areSolversOff: z.literal(true).optional(),
+	/** Turns off only fault search. From version 14 on. */
+	isSearchOff: z.literal(true).optional(),
 	parts: list(
 		z.strictObject({ cases: list(assignedCase, assignmentLimits.cases).min(1), pictures: picturesSchema.optional() }),
 		assignmentLimits.parts,

@@ -9,6 +9,7 @@ import { type AssignmentKey, assignmentVersionFor, type KeyPart, lineageVersion,
 import { withWritten, writtenQuestion } from "./correction/stored-part.ts";
 import { arrangeOptions, hasOptions } from "./option-order.ts";
 import { findQuestion, mapBlocks, mapQuestions, withoutAnswers } from "./questions.ts";
+import { withSearchLock } from "./search-lock.ts";
 
 type Part = AssignmentKey["assignment"]["parts"][number];
 
@@ -66,5 +67,5 @@ export function withoutEditions(key: AssignmentKey): AssignmentKey {
 export function copyKey(key: AssignmentKey, id: string): AssignmentKey {
 	const { revisions: _, fullPoints: __, ...rest } = key;
 	const parts = key.parts.map(({ formerSources: _sources, ...part }) => rearrange(part));
-	return withoutEditions({ ...rest, assignment: { ...key.assignment, id }, parts });
+	return withSearchLock(withoutEditions({ ...rest, assignment: { ...key.assignment, id }, parts }));
 }

@@ -91,6 +91,8 @@ const assignmentSummary = z.strictObject({
 	lessonCount: count,
 	/** The ids of its labs if it has `areSolversOff`; otherwise empty. */
 	labsWithoutSolvers: z.array(z.string()),
+	/** The same if it has `areSolversOff` or `isSearchOff`. */
+	labsWithoutSearch: z.array(z.string()),
 	/** The ids of the labs in its lessons that ask for a hidden fault. */
 	labsWithHiddenFaults: z.array(z.string()),
 });

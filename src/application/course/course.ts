@@ -22,7 +22,7 @@ export const courseLimits = {
 	fileBytes: assignmentLimits.fileBytes,
 } as const;
 
-const courseVersion = 5;
+const courseVersion = 6;
 export const courseId = z.string().regex(/^[0-9a-f]{16}$/);
 export const courseTitle = text(courseLimits.titleChars);
 
@@ -43,7 +43,7 @@ export const hasItem = (items: readonly CourseItem[], item: Pick<CourseItem, "ki
 
 const courseFields = z.strictObject({
 	format: z.literal("quorate-course"),
-	version: z.literal([1, 2, 3, 4, courseVersion]),
+	version: z.literal([1, 2, 3, 4, 5, courseVersion]),
 	/** The same in all editions. */
 	id: courseId,
 	edition: z.int().min(1).max(1_000_000),
@@ -71,6 +71,7 @@ export type CourseContent = Pick<Course, "items" | "lessons" | "labs" | "assignm
 /** The lowest version that holds the content. */
 export function courseVersionFor(course: CourseContent & Pick<Course, "ancestors" | "firstTitle">): Course["version"] {
 	const { items, lessons, assignments, omittedLessons, ancestors, firstTitle } = course;
+	if (assignments.some(({ version }) => version > 13)) return 6;
 	if (assignments.some(({ version }) => version > 12)) return 5;
 	const fitsVersion3 = assignments.every(({ version }) => version <= 11);
 	const fitsVersion2 =

@@ -10,6 +10,8 @@ import type { CourseContent, CourseItem } from "./course.ts";
 
 /** The newest one that 0.7.0 reads. */
 const oldAssignmentVersion = 11;
+/** The newest one that 0.8.0 reads. */
+const previousAssignmentVersion = 13;
 /** Built-in labs and lessons with the Unix shell, which a course only names. */
 const unixIds: readonly string[] = ["one-computer", "one-computer-500", "many-machines", "bring-the-work"];
 /** Release 0.8.0 has this shell too, but its runs cannot be repeated for marking. */
@@ -52,6 +54,7 @@ function releaseForLesson(lesson: Lesson): Release {
 }
 
 function releaseForAssignment({ version, parts }: Assignment): Release {
+	if (version > previousAssignmentVersion) return "0.9.0";
 	const ofLessons = parts.flatMap(({ cases }) => cases.map(({ lesson }) => releaseForLesson(lesson)));
 	return latestOf([version > oldAssignmentVersion ? "0.8.0" : null, ...ofLessons]);
 }

@@ -29,6 +29,7 @@ import {
 	withoutAnswers,
 	withQuestions,
 } from "../../application/assignment/questions.ts";
+import { withSearchLock } from "../../application/assignment/search-lock.ts";
 import { windowFrameBytesMax } from "../../application/contract/limits.ts";
 import { countPublicAnswers } from "../../application/course/course-review.ts";
 import {
@@ -405,7 +406,7 @@ export async function makeAssignment(
 		points,
 		...(firstTestSeed !== undefined && { firstTestSeed }),
 	};
-	return checkKey(answerKey);
+	return checkKey(withSearchLock(answerKey));
 }
 
 /** A key that exceeds a limit must fail now, not after the class has handed in. @throws QuorateError `usage` */

@@ -9,7 +9,7 @@ import { LabClient } from "../../application/contract/client.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import { isEndless } from "../../shared/plan/free-play.ts";
 import { connectToLab, isDesktop } from "../connection/transport.ts";
-import { findSolverLock } from "../features/assignments/state/assignment-locks.ts";
+import { findSearchLock, findSolverLock } from "../features/assignments/state/assignment-locks.ts";
 import { Batches } from "../features/batches/state/batches.ts";
 import { Editors } from "../features/lab-editor/state/editors.ts";
 import { Learners } from "../features/learners/state/learner.ts";
@@ -358,6 +358,10 @@ export class AppController implements AppHost {
 
 	findSolverLock(labId: string): Promise<string | null> {
 		return findSolverLock(this, labId);
+	}
+
+	findSearchLock(labId: string): Promise<string | null> {
+		return findSearchLock(this, labId);
 	}
 
 	/** Saves the generated file that `ticket` identifies. */

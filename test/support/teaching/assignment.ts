@@ -73,6 +73,9 @@ Cut the link.
 :::
 `;
 
+/** A task needs format 14, which hides the formats that other features need. */
+export const lessonWithoutTask = pingLesson.slice(0, pingLesson.indexOf("\n:::task"));
+
 export function makeTestAssignment(
 	options: {
 		readonly title?: string;

@@ -12,20 +12,20 @@ import { pauseConditionOf } from "../../../src/application/lesson/lesson.ts";
 import { withoutLaterOptions } from "../../../src/shared/lab/later-options.ts";
 import { withoutPresentation } from "../../../src/shared/lab/presentation-text.ts";
 import { labIds, labText } from "../../support/runs/lab-run.ts";
-import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
+import { lessonWithoutTask, makeTestAssignment, trustingTester } from "../../support/teaching/assignment.ts";
 import { mark, plan } from "../../support/teaching/corrections.ts";
 import { CourseAuthor, quizLesson } from "../../support/teaching/course.ts";
 import { temporaryFolder } from "../progress/fixtures.ts";
 
-const pausingLesson = pingLesson.replace("{until=2s}", '{until=2s when="answers >= 1"}');
+const pausingLesson = lessonWithoutTask.replace("{until=2s}", '{until=2s when="answers >= 1"}');
 const sentence = "Students need Quorate 0.8.0 or later for this assignment.";
 
 const assign = (lesson: string): Promise<AssignmentKey> => makeTestAssignment({ lesson, seeds: 1 });
 const versionsOf = ({ assignment, version }: AssignmentKey): readonly number[] => [assignment.version, version];
 
 test("an assignment without new features keeps its formats, also when it is corrected or copied", async () => {
-	const key = await assign(pingLesson);
-	const correction = plan(key, pingLesson.replace("Who answers?", "Who replies?"));
+	const key = await assign(lessonWithoutTask);
+	const correction = plan(key, lessonWithoutTask.replace("Who answers?", "Who replies?"));
 	expect(versionsOf(key)).toEqual([6, 11]);
 	expect(versionsOf(await correction.verify(trustingTester))).toEqual([11, 11]);
 	expect(versionsOf(copyKey(key, "0".repeat(16)))).toEqual([6, 11]);

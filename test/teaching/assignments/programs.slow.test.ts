@@ -21,7 +21,12 @@ import { ProgramMarker, saveFailingRun } from "../../../src/main/marking/program
 import { engineContext } from "../../../src/main/run/engine-context.ts";
 import { QuorateError } from "../../../src/shared/errors.ts";
 import { CliProcess, type CliResult } from "../../support/hosts/cli-process.ts";
-import { inlineTester, makeTestAssignment, withoutSources } from "../../support/teaching/assignment.ts";
+import {
+	inlineTester,
+	lessonWithoutTask,
+	makeTestAssignment,
+	withoutSources,
+} from "../../support/teaching/assignment.ts";
 import { counterCode, writeExercise } from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
@@ -99,7 +104,7 @@ test("only the key has the test seeds, or the solution in its source, and an ass
 	expect([firstTestSeed >= 1_000_000, key.assignment.version]).toEqual([true, 6]);
 	expect(assignmentText).not.toContain(String(firstTestSeed));
 	expect(assignmentText + JSON.stringify(withoutSources(key))).not.toContain("secret");
-	const plain = await makeTestAssignment({ seeds: 1 });
+	const plain = await makeTestAssignment({ seeds: 1, lesson: lessonWithoutTask });
 	expect([plain.assignment.version, "firstTestSeed" in plain]).toEqual([6, false]);
 });
 

@@ -6,7 +6,7 @@ import { type Assignment, readAssignment } from "../../../src/application/assign
 import type { LessonAction } from "../../../src/application/lesson/progress/action-log.ts";
 import { storeAssignment } from "../../../src/main/lab-service/progress/stored-assignments.ts";
 import { listAssignments } from "../../../src/renderer/features/assignments/state/assignment-list.ts";
-import { findSolverLock } from "../../../src/renderer/features/assignments/state/assignment-locks.ts";
+import { findSearchLock, findSolverLock } from "../../../src/renderer/features/assignments/state/assignment-locks.ts";
 import { digestWork, loadHandInStatuses } from "../../../src/renderer/features/assignments/state/hand-in-status.ts";
 import { required } from "../../../src/shared/errors.ts";
 import { startRequest, type TestLab, testLab } from "../../support/hosts/lab-window.ts";
@@ -132,10 +132,16 @@ test("without a deadline, solvers return a week after the save", async () => {
 	expect(await lockOf("ping")).toBeNull();
 });
 
-test("an assignment with solvers keeps its earlier format, and locks nothing", async () => {
-	const ordinary = (await makeTestAssignment({ seeds: 1 })).assignment;
-	expect(ordinary.version).toBe(6);
+test("an assignment with a task turns off only Find a failure, and one without solvers turns that off too", async () => {
+	const searchLockOf = (labId: string, opened: Assignment | null = null): Promise<string | null> => {
+		const route = { page: opened === null ? "start" : "assignment", assignment: opened };
+		return findSearchLock({ client: tab.host.client, learners: tab.learners, state: route }, labId);
+	};
+	expect(await searchLockOf("ping", assignment)).toBe("One link");
+	const ordinary = (await makeTestAssignment({ title: "Task", seeds: 1 })).assignment;
 	storeAssignment(lab.folder, ordinary);
 	await tab.learners.beginAssignedWork(ordinary.id, student);
-	expect(await lockOf("ping", ordinary)).toBeNull();
+	expect([await lockOf("ping"), await lockOf("ping", ordinary)]).toEqual([null, null]);
+	expect([await searchLockOf("ping"), await searchLockOf("ping", ordinary)]).toEqual(["Task", "Task"]);
+	expect(await searchLockOf("front-door")).toBeNull();
 });

@@ -58,7 +58,7 @@ const cases = Object.keys(lessons).flatMap((id) => firstSeeds(1, 12).map((seed) 
 test.each(cases)("$id has no dead end, and its hand-in is marked (seed $seed)", async ({ id, seed }) => {
 	const assigned = { text: readListedLessonText(id), isOpen: true, questions: [] };
 	const key = await makeAssignment({ title: id, seeds: 1, points: {}, lessons: [assigned] }, inlineTester);
-	expect([key.version, key.assignment.version]).toEqual([12, 12]);
+	expect([key.version, key.assignment.version]).toEqual([14, 14]);
 	const pupil = new Pupil("student", key);
 	const lessonCase = {
 		...required(assignCases(key.assignment, { name: "student", number: "" })[0], id),

@@ -183,7 +183,7 @@ test("quorate course lists format 1 under the ids that hold students' progress",
 });
 
 test.each([
-	[{ version: 6 }, /course format 6/],
+	[{ version: 7 }, /course format 7/],
 	[{ id: "../outside" }, /damaged/],
 	[{ assignments: [key] }, /damaged/],
 	[{ assignments: [] }, /expected one copy/],

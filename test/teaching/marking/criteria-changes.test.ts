@@ -10,7 +10,12 @@ import { decideCriterionText } from "../../../src/application/marking/criteria.t
 import { withDeadline } from "../../../src/application/marking/key-correction.ts";
 import { ClassMarking } from "../../../src/main/marking/class-marking.ts";
 import { required } from "../../../src/shared/errors.ts";
-import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
+import {
+	lessonWithoutTask,
+	makeTestAssignment,
+	pingLesson,
+	trustingTester,
+} from "../../support/teaching/assignment.ts";
 import { Pupil, plan } from "../../support/teaching/corrections.ts";
 import { Course } from "./course.ts";
 import { criteriaHandIns, criteriaKey, withCriteria } from "./criteria-course.ts";
@@ -32,7 +37,10 @@ const openMarking = (course: Course, key: AssignmentKey): ClassMarking =>
 	new ClassMarking(key, { folder: course.file("marks"), database: course.file(`marking-${key.assignment.id}.db`) });
 
 test("only the key has the points of criteria, so the students' file needs no newer format", async () => {
-	const lesson = pingLesson.replace("takes time.", "takes time.\n\n- a (2 points)\n- b [0,5 marks]\n- c (-1 point)");
+	const lesson = lessonWithoutTask.replace(
+		"takes time.",
+		"takes time.\n\n- a (2 points)\n- b [0,5 marks]\n- c (-1 point)",
+	);
 	const key = withDeadline(await makeTestAssignment({ seeds: 1, lesson }), "2030-01-01T12:00:00+01:00");
 	expect(key.assignment.version).toBe(6);
 	expect(JSON.stringify(key.parts)).toContain('"criteriaPoints":[2,0.5,-1]');

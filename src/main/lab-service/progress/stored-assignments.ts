@@ -40,7 +40,7 @@ export function readStoredAssignment(library: string, id: string): Assignment | 
 	}
 }
 
-function summarise({ id, title, deadline, edition, parts, areSolversOff }: Assignment): AssignmentSummary {
+function summarise({ id, title, deadline, edition, parts, areSolversOff, isSearchOff }: Assignment): AssignmentSummary {
 	const lessons = parts.flatMap(({ cases }) => cases.map(({ lesson }) => lesson));
 	const labs = lessons.flatMap((lesson) => Object.keys(lesson.labs ?? {}).flatMap((lab) => runLabIds(lesson, lab)));
 	return {
@@ -50,6 +50,7 @@ function summarise({ id, title, deadline, edition, parts, areSolversOff }: Assig
 		...(edition !== undefined && { edition }),
 		lessonCount: parts.length,
 		labsWithoutSolvers: areSolversOff ? [...new Set(labs)] : [],
+		labsWithoutSearch: areSolversOff || isSearchOff ? [...new Set(labs)] : [],
 		labsWithHiddenFaults: [...new Set(lessons.flatMap(hiddenFaultLabIds))],
 	};
 }

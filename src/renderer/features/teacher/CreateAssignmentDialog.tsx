@@ -153,7 +153,8 @@ function Form(): ReactElement {
 							checked={form.areSolversOff === true}
 							onChange={({ target }) => maker.edit({ areSolversOff: target.checked })}
 						/>{" "}
-						{labels.solversOff} {form.areSolversOff && <small className="soft">{labels.solversOffHint}</small>}
+						{labels.solversOff}{" "}
+						<small className="soft">{form.areSolversOff ? labels.solversOffHint : labels.searchOffHint}</small>
 					</label>
 				</div>
 				<LessonPicker />

@@ -29,6 +29,14 @@ export async function findSolverLock(host: AssignmentLockHost, labId: string): P
 	return findLock(host, ({ labsWithoutSolvers }) => labsWithoutSolvers.includes(labId));
 }
 
+/** Like `findSolverLock`, for "Find a failure", which an assignment can turn off alone. */
+export async function findSearchLock(host: AssignmentLockHost, labId: string): Promise<string | null> {
+	const { page, assignment } = host.state;
+	if (page === "assignment" && (assignment?.areSolversOff || assignment?.isSearchOff)) return assignment.title;
+	if (page === "marking") return null;
+	return findLock(host, ({ labsWithoutSearch }) => labsWithoutSearch.includes(labId));
+}
+
 /**
  * An answer does not end this lock, because it can still be changed.
  * @returns the title of the assignment that asks for the lab's hidden fault; null if there is none

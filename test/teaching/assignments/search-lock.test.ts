@@ -1,0 +1,55 @@
+/** A new assignment with points for a task turns off "Find a failure". */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { readKey } from "../../../src/application/assignment/assignment.ts";
+import { copyKey } from "../../../src/application/assignment/copy-key.ts";
+import { courseVersionFor, readCourse } from "../../../src/application/course/course.ts";
+import { describeReleaseForAssignment } from "../../../src/application/course/needed-release.ts";
+import { readBackup } from "../../../src/application/marking/merge/backup.ts";
+import { makeAssignment, type NewAssignment } from "../../../src/main/assignment/new-assignment.ts";
+import { lessonWithoutTask, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
+import { plan } from "../../support/teaching/corrections.ts";
+
+const text = { fileName: "one-link/lesson.md", id: "one-link", language: "en" };
+const lessonWith = (source: string): NewAssignment["lessons"] => [
+	{ text: { ...text, text: source }, isOpen: false, questions: [] },
+];
+const assign = (options: Partial<NewAssignment> = {}): ReturnType<typeof makeAssignment> =>
+	makeAssignment(
+		{ title: "One link", seeds: 1, points: {}, lessons: lessonWith(pingLesson), ...options },
+		trustingTester,
+	);
+const readSample = (path: string): string => readFileSync(`test/fixtures/${path}`, "utf8");
+
+test.each<[string, Partial<NewAssignment>, readonly unknown[]]>([
+	["a task", {}, [14, true, undefined]],
+	["a task without points", { points: { "one-link/cut": 0 } }, [6, undefined, undefined]],
+	["no task", { lessons: lessonWith(lessonWithoutTask) }, [6, undefined, undefined]],
+	["a task and no solvers", { areSolversOff: true }, [9, undefined, true]],
+])("the format and the tools of an assignment with %s", async (_, options, expected) => {
+	const { version, isSearchOff, areSolversOff } = (await assign(options)).assignment;
+	expect([version, isSearchOff, areSolversOff]).toEqual(expected);
+});
+
+test("the tool stays off in a correction, and the teacher learns which release the students need", async () => {
+	const corrected = await plan(await assign(), pingLesson.replace("Who answers?", "Who replies?")).verify(
+		trustingTester,
+	);
+	expect(corrected.assignment).toMatchObject({ version: 14, isSearchOff: true });
+	expect(describeReleaseForAssignment(corrected.assignment).join()).toContain("0.9.0");
+});
+
+test("an earlier assignment keeps the tool, but its copy for the next class does not", async () => {
+	const key = await assign();
+	const { isSearchOff: _, ...assignment } = key.assignment;
+	const earlier = readKey(JSON.stringify({ ...key, version: 11, assignment: { ...assignment, version: 6 } }), "key");
+	expect(earlier.assignment.isSearchOff).toBeUndefined();
+	expect(copyKey(earlier, "0".repeat(16))).toMatchObject({ version: 14, assignment: { isSearchOff: true } });
+});
+
+test("the sample of course format 6 has an assignment of format 14", () => {
+	const course = readCourse(readSample("courses/format-6.course.json"), "sample");
+	const { assignment } = readBackup(readSample("marking/backup-9.key.json"), "sample").key;
+	expect([course.version, courseVersionFor(course), course.assignments]).toEqual([6, 6, [assignment]]);
+	expect(assignment).toMatchObject({ version: 14, isSearchOff: true });
+});
