@@ -1,13 +1,15 @@
 /**
- * The deadline that an assignment states: a time of day with its offset from UTC, `2027-01-15T23:59+01:00`. It is only
- * shown. Lateness comes from the platform, because a student's clock proves nothing. Pure.
+ * The deadline that an assignment states: a time of day with its offset from UTC, `2027-01-15T23:59+01:00`. It ends
+ * locks and releases the answers. Lateness comes from the platform, because a student's clock proves nothing. Pure.
  */
 import { z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 
 export const deadlineSchema = z.iso.datetime({ offset: true, precision: -1 }).regex(/[+-]\d\d:\d\d$/);
 
-const months = "January February March April May June July August September October November December".split(" ");
+export const months = "January February March April May June July August September October November December".split(
+	" ",
+);
 const typedPattern = /^(\d{4}-\d\d-\d\d)[ T](\d\d?:\d\d) ?(Z|UTC|(?:UTC)?([+-])(\d\d?)(?::?([0-5]\d))?)?$/;
 
 /** @param localTime `2027-01-15T23:59` */

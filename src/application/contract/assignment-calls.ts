@@ -231,7 +231,6 @@ export const assignmentCalls = {
 			fill: bytes(markingLimits.windowFileBytes).nullable(),
 			column: text(1_024).nullable(),
 			overwrite: z.boolean(),
-			withoutAnswers: z.boolean().optional(),
 			/** For the plain table only: as an Excel workbook instead of CSV. */
 			isWorkbook: z.boolean().optional(),
 		}),
@@ -240,11 +239,16 @@ export const assignmentCalls = {
 			z.strictObject({ kind: z.literal("askColumn"), columns: messages }),
 		]),
 	},
+	/** Whether feedback that is saved now has the answers. `reason` is a sentence for the teacher. */
+	"marking.release": {
+		request: z.strictObject({ assignment: assignmentId }),
+		reply: z.strictObject({ isReleased: z.boolean(), reason: z.string() }),
+	},
 	/** An archive with a page for each student, the list of all files, the current key, or its file for students. */
 	"marking.download": {
 		request: z.strictObject({
 			assignment: assignmentId,
-			kind: z.enum(["feedback", "feedbackWithoutAnswers", "reconciliation", "key", "assignment"]),
+			kind: z.enum(["feedback", "reconciliation", "key", "assignment"]),
 		}),
 		reply: z.strictObject({ file: generatedFile }),
 	},

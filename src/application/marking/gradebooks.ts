@@ -34,6 +34,10 @@ export interface FeedbackOptions {
 	readonly withoutAnswers: boolean;
 }
 
+/** Tells the teacher what `withoutAnswers` does. */
+export const withheldParts =
+	"The feedback leaves out the answers, your comments, and any points that would give an answer away.";
+
 /**
  * Whether feedback may show the points of an answer. Students know what they answered, so the points of a choice or a
  * number confirm or eliminate an answer. Those of a text or a program do not tell what to write.

@@ -50,6 +50,17 @@ function parseSeconds(text: string): number | null {
 	return seconds;
 }
 
+/**
+ * The date in "Extension granted until: Friday, 15 January 2027, 11:59 PM", in the language of the worksheet. No other
+ * part of a status has a year.
+ */
+export const findMoodleExtension = (cell: string): string | undefined =>
+	cell
+		.split(/\s-(?:\s|$)/)
+		.find((part) => /\d{4}/.test(part))
+		?.replace(/^[^:：\d]*[:：]/, "")
+		.trim();
+
 export function parseMoodleStatus(cell: string): MoodleStatus {
 	const [state = "", second = ""] = cell
 		.normalize("NFC")

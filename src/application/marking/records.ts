@@ -199,6 +199,8 @@ export const decision = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("gracePeriod"), minutes: graceMinutes }),
 	z.strictObject({ kind: z.literal("missingWork"), getsZero: z.boolean() }),
 	z.strictObject({ kind: z.literal("anonymity"), isOn: z.boolean() }),
+	/** Whether feedback has the answers. While it is null, the deadline decides. Needs format 9. */
+	z.strictObject({ kind: z.literal("answerRelease"), isReleased: z.boolean().nullable() }),
 	z.strictObject({ kind: z.literal("replacedFiles"), areCounted: z.boolean() }),
 	z.strictObject({ kind: z.literal("extension"), student, days: z.union([days, z.literal("unlimited")]).nullable() }),
 	/** Replaces the platform's lateness. `basis` is a digest of the files and the lateness that the teacher saw. */

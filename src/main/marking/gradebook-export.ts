@@ -9,7 +9,6 @@ import {
 } from "../../application/marking/class-results.ts";
 import { fillGradebook } from "../../application/marking/gradebook-fill.ts";
 import {
-	type FeedbackOptions,
 	type Gradebook,
 	type GradeTable,
 	marksTable,
@@ -27,12 +26,13 @@ import type { MarkingRecords, Platform, Roster } from "../../application/marking
 import { isWaiting } from "../../application/marking/uploads.ts";
 import { penaltyChangeWarnings } from "../../application/marking/worksheet-age.ts";
 import { QuorateError } from "../../shared/errors.ts";
+import { type AnswerRelease, assessRelease } from "./answer-release.ts";
 import type { ClassMarking } from "./class-marking.ts";
 import { encodingWarnings } from "./table-encoding.ts";
 import { byteOrderMark, escapeFormulaCell, escapePlatformCell, formatCsvTable, type TableFile } from "./tables.ts";
 import { formatWorkbook } from "./workbook.ts";
 
-export interface ExportOptions extends FeedbackOptions {
+export interface ExportOptions {
 	/** The export format. */
 	readonly gradebook: Gradebook;
 	/**
@@ -52,6 +52,8 @@ export interface GradebookExport {
 	readonly text: string;
 	/** The results that `text` shows. */
 	readonly results: ClassResults;
+	/** Decides whether the comments in `text` give answers away. */
+	readonly release: AnswerRelease;
 	/** Number of students whose points were written. */
 	readonly filled: number;
 	readonly warnings: readonly string[];
@@ -139,15 +141,17 @@ function recordWorksheet(
 function exportFilled(
 	marking: ClassMarking,
 	{ fill, platform }: { readonly fill: TableFile; readonly platform: Platform },
-	{ column, overwrite, withoutAnswers, previousRoster }: ExportOptions,
+	{ column, overwrite, previousRoster }: ExportOptions,
 ): GradebookExport {
-	const { title } = marking.key.assignment;
+	const { title, deadline } = marking.key.assignment;
 	const platformTable = readPlatformTable(fill.table, platform);
 	const records = marking.records();
 	const opened = readClassList(fill.table);
 	const { roster, successors } = changeClassList(records, opened.roster);
 	const previous = deriveClassResults(previousRoster === undefined ? records : { ...records, roster: previousRoster });
 	const results = deriveClassResults({ ...records, roster, decisions: [...records.decisions, ...successors] });
+	const release = assessRelease({ deadline, records: { ...records, roster }, results });
+	const withoutAnswers = !release.isReleased;
 	const previousExports = marking.store.read((tables) => tables.entries("exported"));
 	// A student without a submission here may have a grade from the export of another section.
 	const missingIds = new Set(
@@ -167,6 +171,7 @@ function exportFilled(
 	return {
 		text: formatCsvTable({ ...fill, table: filledTable.table }, escapeCell),
 		results,
+		release,
 		filled,
 		warnings: [
 			...encodingWarnings(fill, namesIn(opened)),
@@ -178,19 +183,23 @@ function exportFilled(
 }
 
 function exportInFormat(marking: ClassMarking, options: ExportOptions): GradebookExport {
-	const { gradebook, fill, withoutAnswers } = options;
+	const { gradebook, fill } = options;
 	if (fill !== null && (gradebook === "moodle" || gradebook === "canvas"))
 		return exportFilled(marking, { fill, platform: gradebook }, options);
 	const records = marking.records();
 	const results = deriveClassResults(records);
-	if (gradebook === "table")
-		return { text: spreadsheetText(marksTable(results)), results, filled: results.students.length, warnings: [] };
-	if (gradebook === "gradescope") return { ...gradescopeResults(results, options), results, filled: 1 };
+	const { title, deadline } = marking.key.assignment;
+	const release = assessRelease({ deadline, records, results });
+	const tableOptions = { title, withoutAnswers: !release.isReleased };
+	if (gradebook === "table") {
+		const text = spreadsheetText(marksTable(results));
+		return { text, results, release, filled: results.students.length, warnings: [] };
+	}
+	if (gradebook === "gradescope") return { ...gradescopeResults(results, tableOptions), results, release, filled: 1 };
 	if (gradebook === "moodle-gradebook" && results.isAnonymousOnPlatform)
 		throw new QuorateError("usage", "Moodle's gradebook needs student numbers, and this marking is anonymous", {
 			advice: "Fill in Moodle's grading worksheet instead.",
 		});
-	const tableOptions = { title: marking.key.assignment.title, withoutAnswers };
 	const newTable =
 		gradebook === "moodle-gradebook"
 			? results.isAnonymous
@@ -200,6 +209,7 @@ function exportInFormat(marking: ClassMarking, options: ExportOptions): Gradeboo
 	return {
 		text: formatCsvTable({ table: newTable.table, separator: "," }),
 		results,
+		release,
 		...recordExport(marking, gradebook, results, newTable),
 	};
 }

@@ -6,7 +6,7 @@
 import { existsSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from "node:fs";
 import { join, parse, relative } from "node:path";
 import type { ClassResults } from "../../application/marking/class-results.ts";
-import { type FeedbackOptions, reconciliationTable } from "../../application/marking/gradebooks.ts";
+import { reconciliationTable } from "../../application/marking/gradebooks.ts";
 import type { MarkTarget } from "../../application/marking/records.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { sha256Hex } from "../files/hash.ts";
@@ -36,7 +36,7 @@ function findUnmatchedRows(rows: readonly ImportedRow[], { files }: ClassResults
 	return rows.flatMap(({ row, target }) => (target !== undefined && usedTargets.has(toTargetId(target)) ? [] : row));
 }
 
-interface Outputs extends Pick<GradebookExport, "results">, FeedbackOptions {
+interface Outputs extends Pick<GradebookExport, "results" | "release"> {
 	/** Path of the marks table. */
 	readonly out: string;
 	readonly table: string | Uint8Array;
@@ -47,7 +47,7 @@ interface Outputs extends Pick<GradebookExport, "results">, FeedbackOptions {
 /** @returns warnings */
 export function writeOutputs(
 	{ folder, key, store, scope }: ClassMarking,
-	{ out, table, results, imported, withoutAnswers }: Outputs,
+	{ out, table, results, imported, release }: Outputs,
 ): readonly string[] {
 	store.write((tables) => tables.put("sheet", scope, true));
 	const manifest = readManifest(folder);
@@ -84,6 +84,7 @@ export function writeOutputs(
 	// The next marking generates these again, and two syncs for each student would slow down a large class.
 	write(join(folder, "reconciliation.csv"), spreadsheetText(reconciliationTable(results)), { isDurable: false });
 	const feedbackFolder = join(folder, "feedback");
+	const withoutAnswers = !release.isReleased;
 	for (const { path, page } of generateFeedbackFiles(results, { title: key.assignment.title, withoutAnswers, key }))
 		write(join(feedbackFolder, path), page, { isDurable: false });
 	// Delete stale feedback pages, which would give a student a second result.

@@ -28,8 +28,11 @@ import { applicationIds } from "../../shared/text/file-kind.ts";
 import type { Database, Row } from "../database/database.ts";
 import { type DatabaseFormat, TransactionalDatabase } from "../database/transactional-database.ts";
 
-/** Marks format 5 has ticks and the points of criteria. Format 6 has added, reworded and negative criteria. */
-const criteriaUserVersions = { ticks: 4, changes: 5 } as const;
+/**
+ * Marks format 5 has ticks and the points of criteria. Format 6 has added, reworded and negative criteria. Format 9 has
+ * the release of the answers.
+ */
+const featureUserVersions = { ticks: 4, changes: 5, release: 8 } as const;
 
 const isBeyondFormat5 = (index: number): boolean => index >= 10;
 
@@ -44,7 +47,7 @@ const format: DatabaseFormat = {
 		"SELECT 1",
 		"SELECT 1",
 	],
-	userVersionMax: criteriaUserVersions.changes,
+	userVersionMax: featureUserVersions.release,
 	versionName: "marks format",
 	// Format 1 had no database.
 	firstVersion: 2,
@@ -184,8 +187,8 @@ export class TeacherTables {
 		return this.#database.prepare("SELECT 1 FROM entries WHERE topic = ?").get(topic) !== undefined;
 	}
 
-	#requireFormat(feature: keyof typeof criteriaUserVersions): void {
-		const version = Math.max(criteriaUserVersions[feature], Number(this.#database.pragma("user_version")));
+	#requireFormat(feature: keyof typeof featureUserVersions): void {
+		const version = Math.max(featureUserVersions[feature], Number(this.#database.pragma("user_version")));
 		this.#database.execute(`PRAGMA user_version = ${version}`);
 	}
 
@@ -222,6 +225,7 @@ export class TeacherTables {
 		if ("target" in change) return this.edit(change);
 		const conflicts = change.kind === "criterionText" ? this.#findTextConflicts(change) : [];
 		if (change.kind === "criterionText") this.#requireFormat("changes");
+		if (change.kind === "answerRelease") this.#requireFormat("release");
 		if (change.kind === "criterion")
 			this.#requireFormat((change.points ?? 0) < 0 || isBeyondFormat5(change.index) ? "changes" : "ticks");
 		this.#database.prepare("INSERT INTO decisions (json) VALUES (?)").run(JSON.stringify(decision.parse(change)));

@@ -41,12 +41,12 @@ test("the window hides names, reads a workbook, and saves the same files as the 
 	await page.keyboard.press("Escape");
 
 	await selectInMenu("Marks for Moodle or Canvas…");
-	await page.getByLabel("Give no answers away").check();
+	await page.getByText("The feedback gives no answer away.").waitFor();
 	const filled = await fixture.lab.saveFile(() => chooseFile("Open the downloaded file…", "sheet.csv", worksheet));
 	await page.getByText("scaled from a maximum of 10").waitFor();
 	await page.keyboard.press("Escape");
 	await selectInMenu("Feedback for students…");
-	await page.getByLabel("Give no answers away").check();
+	await page.getByText("The feedback gives no answer away.").waitFor();
 	const feedback = await fixture.lab.saveFile(() => driver.button("Save feedback…").click());
 	expect([filled, feedback].map((path) => basename(path).replace(/^\d+ /, ""))).toEqual([
 		"One link - Moodle worksheet without answers.csv",
@@ -54,7 +54,7 @@ test("the window hides names, reads a workbook, and saves the same files as the 
 	]);
 
 	const course = new Course(files);
-	await course.mark({ for: "moodle", fill: course.write("sheet.csv", worksheet), withoutAnswers: true });
+	await course.mark({ for: "moodle", fill: course.write("sheet.csv", worksheet), withAnswers: false });
 	expect(course.columns(["Grade"])).toEqual(["10", "5"]);
 	expect(readFileSync(filled, "utf8")).toBe(course.read("marks.csv"));
 	expect(Object.values(unzipSync(readFileSync(feedback))).map((bytes) => strFromU8(bytes))).toEqual(course.pages());

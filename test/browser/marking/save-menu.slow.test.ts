@@ -39,7 +39,8 @@ test("Save the marks has five entries, and every export of earlier releases can 
 	const { page } = driver;
 	const press = (name: string) => () => driver.button(name).click();
 	const fill = (table: string) => () => chooseFile("Open the downloaded file…", "list.csv", table);
-	const hideAnswers = page.getByLabel("Give no answers away");
+	const releaseAnswers = () => press("Release the answers")().then(() => page.getByText("You have released").waitFor());
+	const hideAnswers = () => press("Hide the answers")().then(() => page.getByText("You chose to hide").waitFor());
 	const selectGradebook = (label: string) => page.getByLabel("Where do the marks go?").selectOption({ label });
 	await teacherList(driver).markWithKey(key);
 	await chooseFile("Open files…", "ana.quorate", buildHandIn("Ana Ruiz", { who: "1" }, "0041001"));
@@ -55,11 +56,12 @@ test("Save the marks has five entries, and every export of earlier releases can 
 	expect(await expectSaved("marks.csv", () => selectInMenu("All marks as CSV"))).toContain("Ana Ruiz,0041001");
 
 	await selectInMenu("Feedback for students…");
+	await page.getByText("The assignment has no deadline").waitFor();
 	await expectUsableDialog();
-	expect(await expectSaved("feedback.zip", press("Save feedback…"))).toContain("server-1");
-	await selectInMenu("Feedback for students…");
-	await hideAnswers.check();
 	expect(await expectSaved("feedback without answers.zip", press("Save feedback…"))).not.toContain("server-1");
+	await selectInMenu("Feedback for students…");
+	await releaseAnswers();
+	expect(await expectSaved("feedback.zip", press("Save feedback…"))).toContain("server-1");
 
 	await driver.button("Check the files…").click();
 	expect(await expectSaved("files.csv", press("Save the file list…"))).toContain("ana.quorate");
@@ -69,7 +71,7 @@ test("Save the marks has five entries, and every export of earlier releases can 
 	await selectGradebook("Moodle: gradebook");
 	await expectUsableDialog();
 	expect(await expectSaved("Moodle gradebook.csv", press("Save the file…"))).toContain("0041001");
-	await hideAnswers.check();
+	await hideAnswers();
 	await expectSaved("Moodle gradebook without answers.csv", press("Save the file…"));
 
 	const worksheet =
@@ -77,7 +79,7 @@ test("Save the marks has five entries, and every export of earlier releases can 
 	await selectGradebook("Moodle: grading worksheet");
 	await expectSaved("Moodle worksheet without answers.csv", fill(worksheet));
 	await expectSaved("Moodle worksheet without answers.csv", press("Save a new table instead"));
-	await hideAnswers.uncheck();
+	await releaseAnswers();
 	expect(await expectSaved("Moodle worksheet.csv", fill(worksheet))).toContain("Participant 7,Ana Ruiz,2,");
 	await expectSaved("Moodle worksheet.csv", press("Save a new table instead"));
 

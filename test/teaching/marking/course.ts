@@ -127,6 +127,8 @@ export class Course extends TempFolder {
 			for: "table",
 			timeLimit: "5min",
 			memoryMb: "1024",
+			// The keys of these tests have no deadline.
+			withAnswers: flags.withoutAnswers !== true,
 			assign: [],
 			set: [],
 		};

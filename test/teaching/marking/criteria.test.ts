@@ -9,13 +9,13 @@ import { criteriaHandIns, criteriaKey } from "./criteria-course.ts";
 const question = "one-link/why";
 const ticked = "criteria ticked";
 
-async function setUp() {
+async function setUp({ withAnswers = true } = {}) {
 	const course = new Course(criteriaHandIns);
 	course.write("key.json", JSON.stringify(criteriaKey));
-	await course.mark();
+	await course.mark({ withAnswers });
 	const enter = (column: string, cells: readonly string[]): Promise<string> => {
 		course.editTexts(({ name = "" }) => ({ [column]: cells[Number(name.at(-1)) - 1] ?? "" }));
-		return course.mark();
+		return course.mark({ withAnswers });
 	};
 	return { course, enter, points: () => course.columns([question]) };
 }
@@ -110,8 +110,8 @@ test("a colleague's letter for another added criterion does not count", async ()
 	expect(mine.points()[0]).toBe("to mark");
 });
 
-test("marks get format 5 only with the first tick, and format 6 with a deduction", async () => {
-	const { course, enter } = await setUp();
+test("marks get format 5 only with the first tick, 6 with a deduction, and 9 with a release", async () => {
+	const { course, enter } = await setUp({ withAnswers: false });
 	const readFormat = (): number => {
 		const database = Database.open(course.file(`marking-${criteriaKey.assignment.id}.db`), "read");
 		const version = Number(database.pragma("user_version"));
@@ -122,9 +122,11 @@ test("marks get format 5 only with the first tick, and format 6 with a deduction
 	expect(readFormat()).toBe(4);
 	await enter(ticked, ["", "A"]);
 	expect(readFormat()).toBe(5);
-	await course.mark({ criterion: [`${question}:C=-1`] });
+	await course.mark({ criterion: [`${question}:C=-1`], withAnswers: false });
 	await enter(ticked, ["", "A B"]);
 	expect(readFormat()).toBe(6);
+	await course.mark({ withAnswers: true });
+	expect(readFormat()).toBe(9);
 });
 
 const asMoodleShows = (html: string): string =>

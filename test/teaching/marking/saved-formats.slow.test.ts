@@ -67,7 +67,7 @@ test("a new rule upgrades marks in format 3, so that an earlier release refuses 
 		return version + 1;
 	};
 	expect(readFormat()).toBe(3);
-	await course.mark({ key, grace: "1d" });
+	await course.mark({ key, grace: "1d", withAnswers: false });
 	expect([readFormat(), course.columns(["points"])]).toEqual([4, ["3", "3", "2"]]);
 });
 

@@ -170,6 +170,9 @@ export class MarksComparison {
 				return formatSwitch(input.getsZero);
 			case "anonymity":
 				return formatSwitch(input.isOn);
+			case "answerRelease":
+				if (input.isReleased === null) return "after the deadline";
+				return input.isReleased ? "released" : "hidden";
 			case "replacedFiles":
 				return formatSwitch(input.areCounted);
 			case "extension":
@@ -219,5 +222,6 @@ export const settingNames = {
 	gracePeriod: "Grace period",
 	missingWork: "0 points without a submission",
 	anonymity: "Anonymous marking",
+	answerRelease: "Answers in the feedback",
 	replacedFiles: "Counting files that a newer download has replaced",
 } as const;

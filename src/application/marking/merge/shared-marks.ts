@@ -8,7 +8,6 @@ import { type Infer, list, text, z } from "../../../shared/encoding/schema.ts";
 import { contentId } from "../../lesson/editions/history.ts";
 import { type Decision, decision, inheritedClass, markEdit, markingLimits, markValue, roster } from "../records.ts";
 
-export const sharedMarksVersion = 7;
 const changesMax = 200_000;
 const replacedMax = 10_000;
 
@@ -105,6 +104,8 @@ function meaningOf(input: SharedInput): unknown {
 			return input.getsZero || null;
 		case "anonymity":
 			return input.isOn || null;
+		case "answerRelease":
+			return input.isReleased;
 		case "replacedFiles":
 			return input.areCounted || null;
 		case "extension":
@@ -146,6 +147,7 @@ const emptyFields = {
 	gracePeriod: { minutes: 0 },
 	missingWork: { getsZero: false },
 	anonymity: { isOn: false },
+	answerRelease: { isReleased: null },
 	replacedFiles: { areCounted: false },
 	extension: { days: null },
 	daysLate: { days: null },

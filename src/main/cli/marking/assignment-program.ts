@@ -106,7 +106,8 @@ export function addMarkCommand({ program, terminal, finish }: CommandContext): v
 		.option("--column <heading>", "the column of --fill that gets the points")
 		.option("--overwrite", "replace points that were entered by hand in --fill")
 		.option("--roster <file>", "the class list: a downloaded gradebook, or a CSV or .xlsx table with name and number")
-		.option("--without-answers", "write feedback that gives no answer away, while some students still work")
+		.option("--with-answers", "release the answers in the feedback, without waiting for the deadline; is remembered")
+		.option("--without-answers", "keep the answers out of the feedback, even after the deadline; is remembered")
 		.option("--assign <file=student>", "say whose hand-in a file is; can be repeated", collect, [])
 		.option(
 			"--set <student=points>",

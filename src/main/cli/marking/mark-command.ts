@@ -15,7 +15,7 @@ import {
 } from "../../../application/marking/class-results.ts";
 import { notMarkedText } from "../../../application/marking/feedback-text.ts";
 import { chooseRoster } from "../../../application/marking/former-list.ts";
-import { type Gradebook, gradebookNames } from "../../../application/marking/gradebooks.ts";
+import { type Gradebook, gradebookNames, withheldParts } from "../../../application/marking/gradebooks.ts";
 import { formatGradescopeJson } from "../../../application/marking/gradescope.ts";
 import { describeLateness } from "../../../application/marking/lateness.ts";
 import { needsReview } from "../../../application/marking/overrides.ts";
@@ -27,6 +27,7 @@ import { pluraliseUngrouped } from "../../../shared/plural.ts";
 import { WorkPool } from "../../assignment/work-pool.ts";
 import { replaceFileSync } from "../../files/atomic-file.ts";
 import { fileTypeOf, requireFileType } from "../../files/file-type.ts";
+import type { AnswerRelease } from "../../marking/answer-release.ts";
 import { readClassListFile } from "../../marking/class-list-file.ts";
 import { ClassMarking, type MarkOptions } from "../../marking/class-marking.ts";
 import { exportGradebook, marksWorkbook } from "../../marking/gradebook-export.ts";
@@ -38,13 +39,14 @@ import type { WorkLimits } from "../../threads/task-pool.ts";
 import { withBatchControls } from "../batch/batch-flags.ts";
 import { reportCrash } from "../crash-report.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
+import { printable } from "../format.ts";
 import { requireNoSavedWork } from "../output-file.ts";
 import { type PoolFlags, parseWorkLimits } from "../pool-flags.ts";
 import { parseChoice } from "../run-flags.ts";
 import type { Terminal } from "../terminal.ts";
 import { adoptMarks } from "./join-command.ts";
 import { applyDecisions, type DecisionFlags, hasDecisions } from "./mark-decisions.ts";
-import { parseRuleFlags, type RuleFlags } from "./mark-rules.ts";
+import { parseReleaseFlags, parseRuleFlags, type RuleFlags } from "./mark-rules.ts";
 import { reportSimilarAnswers } from "./mark-similarity.ts";
 
 export interface MarkFlags extends PoolFlags, DecisionFlags, RuleFlags {
@@ -55,13 +57,9 @@ export interface MarkFlags extends PoolFlags, DecisionFlags, RuleFlags {
 	readonly column?: string;
 	readonly overwrite?: boolean;
 	readonly roster?: string;
-	readonly withoutAnswers?: boolean;
 }
 
 export type PoolFactory = (limits: WorkLimits) => MarkOptions["pool"] & Pick<WorkPool, "close">;
-
-/** Names are untrusted, so control and bidirectional characters are removed before printing. */
-const printable = (text: string): string => text.replaceAll(/[\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu, " ");
 
 /** The platforms import no workbooks. A filled-in gradebook keeps its separator. */
 function outputTypes(gradebook: Gradebook, fill: CsvTable | null): readonly string[] {
@@ -83,6 +81,7 @@ export async function markCommand(
 	const part = flags.part === undefined ? null : parsePart(flags.part);
 	if (flags.merge !== true && path === undefined) throw new QuorateError("usage", "Expected a folder with hand-ins");
 	const rules = parseRuleFlags(flags);
+	const releaseChoice = parseReleaseFlags(flags);
 	if (part !== null && (hasDecisions(flags) || rules.length > 0))
 		throw new QuorateError(
 			"usage",
@@ -137,24 +136,21 @@ export async function markCommand(
 	const previousRoster = marking.records().roster;
 	if (classList === null && gradebookFile !== null && platform !== undefined && hasDecisions(flags))
 		marking.setRoster(readClassList(gradebookFile.table).roster);
-	if (rules.length > 0) marking.store.write((tables) => rules.map((rule) => tables.apply(rule)));
+	const choices = [...rules, ...releaseChoice];
+	if (choices.length > 0) marking.store.write((tables) => choices.map((choice) => tables.apply(choice)));
 	warn(applyDecisions(marking, flags));
 	marking.rememberBases();
-	const withoutAnswers = flags.withoutAnswers === true;
 	const exported = exportGradebook(marking, {
 		gradebook,
 		fill: gradebookFile,
 		previousRoster,
 		column: flags.column ?? null,
 		overwrite: flags.overwrite === true,
-		withoutAnswers,
 	});
 	const table = fileTypeOf(flags.out) === "xlsx" ? await marksWorkbook(exported.results) : exported.text;
-	const outputWarnings = writeOutputs(marking, { ...exported, table, out: flags.out, imported, withoutAnswers });
+	const outputWarnings = writeOutputs(marking, { ...exported, table, out: flags.out, imported });
 	printSummary(marking, exported.results, flags.out, terminal);
-	terminal.line(
-		`${join(folder, "feedback")}: a page for each student, ${withoutAnswers ? "without" : "with"} the answers`,
-	);
+	printRelease(join(folder, "feedback"), exported.release, terminal);
 	if (exported.results.isAnonymous) terminal.line("The marking is anonymous, so names and student numbers are hidden.");
 	if (flags.anonymous === "off" && exported.results.isAnonymousOnPlatform)
 		warn(["The platform marks anonymously. Reveal the names there, and download the hand-ins again."]);
@@ -203,6 +199,12 @@ function markInput(
 			advice: "Their names usually end in .quorate.",
 		});
 	});
+}
+
+function printRelease(feedbackFolder: string, { isReleased, reason }: AnswerRelease, terminal: Terminal): void {
+	terminal.line(`${feedbackFolder}: a page for each student, ${isReleased ? "with" : "without"} the answers`);
+	terminal.line(`  ${reason}`);
+	if (!isReleased) terminal.line(`  ${withheldParts} To release them now, use --with-answers.`);
 }
 
 function printSummary(marking: ClassMarking, results: ClassResults, out: string, terminal: Terminal): void {

@@ -1,4 +1,4 @@
-/** The options of `quorate mark` that choose the rules for lateness, attempts and anonymity. */
+/** The options of `quorate mark` that choose the rules for lateness, attempts, anonymity and the release of the answers. */
 
 import { attemptRules, type Decision, type LatePenalty, parsePoints } from "../../../application/marking/records.ts";
 import { parseGracePeriod } from "../../../application/marking/rules.ts";
@@ -11,6 +11,8 @@ export interface RuleFlags {
 	readonly attempt?: string;
 	readonly missing?: string;
 	readonly anonymous?: string;
+	readonly withAnswers?: boolean;
+	readonly withoutAnswers?: boolean;
 }
 
 function parseLatePenalty(argument: string): LatePenalty | null {
@@ -32,6 +34,12 @@ function parseGraceMinutes(argument: string): number {
 	const minutes = parseGracePeriod(argument);
 	if (minutes !== undefined) return minutes;
 	throw new QuorateError("usage", `Expected a grace period such as 15min, 2h or none, up to 7d; found "${argument}"`);
+}
+
+/** @throws QuorateError `usage` */
+export function parseReleaseFlags({ withAnswers = false, withoutAnswers = false }: RuleFlags): readonly Decision[] {
+	if (withAnswers && withoutAnswers) throw new QuorateError("usage", "Use either --with-answers or --without-answers");
+	return withAnswers || withoutAnswers ? [{ kind: "answerRelease", isReleased: withAnswers }] : [];
 }
 
 /** @throws QuorateError `usage` */

@@ -6,12 +6,14 @@ import { setImmediate } from "node:timers/promises";
 import { zipSync } from "fflate/browser";
 import { handInFileName } from "../../../application/assignment/hand-in.ts";
 import type { CallName, CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import { deriveClassResults } from "../../../application/marking/class-results.ts";
 import { matchingColumns } from "../../../application/marking/gradebook-fill.ts";
 import { reconciliationTable } from "../../../application/marking/gradebooks.ts";
 import { readPlatformTable } from "../../../application/marking/platform-tables.ts";
 import { palettes } from "../../../drawing/palette.ts";
 import { Drafts } from "../../course/drafts.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import { type AnswerRelease, assessRelease } from "../../marking/answer-release.ts";
 import { parseClassList } from "../../marking/class-list-file.ts";
 import type { ClassMarking } from "../../marking/class-marking.ts";
 import { drawDesign } from "../../marking/design-drawing.ts";
@@ -27,7 +29,7 @@ import type { Assignments } from "./assignments.ts";
 import { findSimilarAnswers } from "./similar-answers.ts";
 
 /** `unzip` ignores the UTF-8 flag of an entry from MS-DOS, the default system, and garbles accented names. */
-const unixFileOptions = { os: 3, attrs: 0o100644 << 16 };
+const unixFileOptions = { os: 3, attrs: 0o100600 << 16 };
 
 export interface MarkingCallsDependencies {
 	readonly assignments: Assignments;
@@ -62,6 +64,11 @@ export function offerDownload(
 	return { ticket, name, bytes };
 }
 
+function releaseOf(marking: ClassMarking): AnswerRelease {
+	const records = marking.records();
+	return assessRelease({ deadline: marking.key.assignment.deadline, records, results: deriveClassResults(records) });
+}
+
 async function createDownload(
 	files: FileTransfers,
 	folder: MarkingFolder,
@@ -87,9 +94,8 @@ async function createDownload(
 				`${title} - files`,
 				"csv",
 			);
-		case "feedback":
-		case "feedbackWithoutAnswers": {
-			const withoutAnswers = kind === "feedbackWithoutAnswers";
+		case "feedback": {
+			const withoutAnswers = !releaseOf(marking).isReleased;
 			const pages = new Map<string, Buffer>();
 			for (const { path, page } of generateFeedbackFiles(marking.results(), {
 				title,
@@ -116,7 +122,7 @@ async function exportMarksTable(
 	request: CallRequest<"marking.table">,
 ): Promise<CallReply<"marking.table">> {
 	const { title } = marking.key.assignment;
-	const { gradebook, column, withoutAnswers = false } = request;
+	const { gradebook, column } = request;
 	const fill = request.fill === null ? null : decodeTable(request.fill, "This file");
 	if (fill !== null && column === null && (gradebook === "moodle" || gradebook === "canvas")) {
 		const sheet = readPlatformTable(fill.table, gradebook);
@@ -125,7 +131,8 @@ async function exportMarksTable(
 		if (matches.length !== 1)
 			return { kind: "askColumn", columns: matches.length === 0 ? [...columns, title] : columns };
 	}
-	const { text, results, filled, warnings } = exportGradebook(marking, { ...request, fill, withoutAnswers });
+	const { text, results, release, filled, warnings } = exportGradebook(marking, { ...request, fill });
+	const withoutAnswers = !release.isReleased && gradebook !== "table" && gradebook !== "canvas";
 	const stem = `${title} - ${exportNames[gradebook]}${withoutAnswers ? " without answers" : ""}`;
 	const file =
 		gradebook === "table" && request.isWorkbook === true
@@ -186,6 +193,7 @@ export function markingCalls({
 		},
 		"marking.correct": ({ assignment, correction }) => emptyReply(assignments.folderOf(assignment).correct(correction)),
 		"marking.table": (request) => exportMarksTable(files, assignments.folderOf(request.assignment).load(), request),
+		"marking.release": ({ assignment }) => releaseOf(assignments.folderOf(assignment).load()),
 		"marking.download": async ({ assignment, kind }) => {
 			if (kind === "key" || kind === "assignment") new Drafts(library.folder).end(assignment);
 			return { file: await createDownload(files, assignments.folderOf(assignment), kind) };

@@ -1,35 +1,25 @@
 /** Dialog that saves the students' feedback pages, with or without the answers. */
-import { type ReactElement, useState } from "react";
+import type { ReactElement } from "react";
 import { Dialog } from "../../parts/Dialog.tsx";
 import { strings } from "../../strings.ts";
+import { AnswerRelease } from "./AnswerRelease.tsx";
 
 const labels = strings.marking.feedback;
 
 interface FeedbackDialogProps {
-	onSave(kind: "feedback" | "feedbackWithoutAnswers"): void;
+	onSave(): void;
 	onClose(): void;
 }
 
 export function FeedbackDialog({ onSave, onClose }: FeedbackDialogProps): ReactElement {
-	const [withoutAnswers, setWithoutAnswers] = useState(false);
 	const save = (): void => {
 		onClose();
-		onSave(withoutAnswers ? "feedbackWithoutAnswers" : "feedback");
+		onSave();
 	};
 	return (
 		<Dialog title={labels.title} onClose={onClose}>
 			<p>{labels.contents}</p>
-			<div>
-				<label>
-					<input
-						type="checkbox"
-						checked={withoutAnswers}
-						onChange={({ target }) => setWithoutAnswers(target.checked)}
-					/>{" "}
-					{labels.withoutAnswers}
-				</label>
-				<p className="soft">{labels.withoutAnswersHint}</p>
-			</div>
+			<AnswerRelease />
 			<div className="dialog-foot">
 				<button type="button" className="button primary" onClick={save}>
 					{labels.save}

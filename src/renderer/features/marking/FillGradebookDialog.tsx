@@ -8,6 +8,7 @@ import { Dialog } from "../../parts/Dialog.tsx";
 import { PickButton } from "../../parts/PickButton.tsx";
 import { readFileBytes } from "../../state/file-text.ts";
 import { strings } from "../../strings.ts";
+import { AnswerRelease } from "./AnswerRelease.tsx";
 
 const labels = strings.marking.fill;
 
@@ -20,8 +21,6 @@ export function FillGradebookDialog(): ReactElement {
 		const students = app.marking.store.get().opened?.results.students ?? [];
 		return students.some(({ student }) => student.account?.platform === "canvas") ? "canvas" : "moodle";
 	});
-	// Kept here, so that selecting another gradebook cannot untick it unnoticed.
-	const [withoutAnswers, setWithoutAnswers] = useState(false);
 	const select = (selected: PlatformGradebook): void => {
 		// Clears the error of the previous file.
 		app.openDialog({ kind: "fillGradebook" });
@@ -43,27 +42,13 @@ export function FillGradebookDialog(): ReactElement {
 					))}
 				</select>
 			</label>
-			{gradebook !== "canvas" && (
-				<label>
-					<input
-						type="checkbox"
-						checked={withoutAnswers}
-						onChange={({ target }) => setWithoutAnswers(target.checked)}
-					/>{" "}
-					{labels.withoutAnswers}
-				</label>
-			)}
-			<Steps key={gradebook} gradebook={gradebook} withoutAnswers={withoutAnswers && gradebook !== "canvas"} />
+			{gradebook !== "canvas" && <AnswerRelease />}
+			<Steps key={gradebook} gradebook={gradebook} />
 		</Dialog>
 	);
 }
 
-interface StepsProps {
-	readonly gradebook: PlatformGradebook;
-	readonly withoutAnswers: boolean;
-}
-
-function Steps({ gradebook, withoutAnswers }: StepsProps): ReactElement {
+function Steps({ gradebook }: { readonly gradebook: PlatformGradebook }): ReactElement {
 	const app = useApp();
 	const [lastAttempt, setLastAttempt] = useState<{
 		readonly file: File | null;
@@ -85,7 +70,6 @@ function Steps({ gradebook, withoutAnswers }: StepsProps): ReactElement {
 				fill,
 				column,
 				overwrite,
-				withoutAnswers,
 			});
 			setLastAttempt({ file, reply });
 			await app.marking.refresh();

@@ -17,9 +17,9 @@ interface SaveMenuProps {
 export function SaveMenu({ marking, assignment }: SaveMenuProps): ReactElement {
 	const app = useApp();
 	const [isFeedbackOpen, setFeedbackOpen] = useState(false);
-	const saveFeedback = async (kind: "feedback" | "feedbackWithoutAnswers"): Promise<void> => {
+	const saveFeedback = async (): Promise<void> => {
 		if (await marking.save())
-			await app.save((await app.client.call("marking.download", { assignment, kind })).file.ticket);
+			await app.save((await app.client.call("marking.download", { assignment, kind: "feedback" })).file.ticket);
 	};
 	const saveTable = async ({ isWorkbook }: { readonly isWorkbook: boolean }): Promise<void> => {
 		if (!(await marking.save())) return;
@@ -54,10 +54,7 @@ export function SaveMenu({ marking, assignment }: SaveMenuProps): ReactElement {
 				/>
 			</Menu>
 			{isFeedbackOpen && (
-				<FeedbackDialog
-					onSave={(kind) => void app.attempt(saveFeedback(kind))}
-					onClose={() => setFeedbackOpen(false)}
-				/>
+				<FeedbackDialog onSave={() => void app.attempt(saveFeedback())} onClose={() => setFeedbackOpen(false)} />
 			)}
 		</>
 	);

@@ -24,10 +24,14 @@ export const markingStrings = {
 		feedback: {
 			menuItem: "Feedback for students…",
 			title: "Feedback for students",
-			contents: "Quorate saves a ZIP archive with a page for each student: the points, the answers and your comments.",
-			withoutAnswers: "Give no answers away",
-			withoutAnswersHint: "Tick this while some students are still working on the assignment.",
+			contents: "Quorate saves a ZIP archive with a page for each student.",
 			save: "Save feedback…",
+		},
+		release: {
+			released: "The feedback has the answers and your comments.",
+			hidden: "The feedback gives no answer away.",
+			release: "Release the answers",
+			hide: "Hide the answers",
 		},
 		remove: "Remove the class from this computer…",
 		confirmRemove: {
@@ -63,7 +67,6 @@ export const markingStrings = {
 			filled: (students: number) => `The marks of ${pluralise(students, "student")} are in the new file.`,
 			noneFilled: "No marks could be filled in. No file was saved.",
 			overwrite: "Replace points that were entered by hand",
-			withoutAnswers: "Give no answers away in the comments",
 			whichColumn: "Which column gets the points?",
 		},
 		reconciliation: {
