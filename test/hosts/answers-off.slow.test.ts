@@ -43,6 +43,7 @@ test.each([
 	`lessons ${lesson}`,
 	"lessons --format page",
 	`assignment new ${lesson}`,
+	"course a.course.json --page a.html --with-answers",
 	"mark . --key key.json --out marks.csv",
 ])("with answers off, quorate %s is rejected", async (line) => {
 	expect(await runCli(line.split(" "))).toMatchObject({

@@ -7,6 +7,7 @@ import type { Terminal } from "./terminal.ts";
 interface ServeFlags {
 	readonly port?: string;
 	readonly address?: string;
+	readonly withAnswers?: boolean;
 	readonly library?: string;
 	readonly executor?: string;
 	/** False with `--no-open`. */
@@ -22,6 +23,7 @@ export function addServeCommand({ program, terminal, finish }: CommandContext): 
 		.description("open the window in a browser, and print its address, which works once")
 		.option("-p, --port <n>", "port (default: any free port)")
 		.option("--address <ip>", "address for other computers, at your own risk (default: 127.0.0.1, this computer only)")
+		.option("--with-answers", "give other computers the answers, the tools for teachers and your own lessons too")
 		.option("--library <folder>", "folder with your sessions, labs and lessons (default: your library)")
 		.option(
 			"--executor <name>",
@@ -35,7 +37,7 @@ export function addServeCommand({ program, terminal, finish }: CommandContext): 
 /** @param files the files to open, validated before the server starts */
 async function serveCommand(
 	files: readonly string[],
-	{ port, address, library, executor, open }: ServeFlags,
+	{ port, address, withAnswers = false, library, executor, open }: ServeFlags,
 	terminal: Terminal,
 ): Promise<ExitCode> {
 	// Imported lazily, so that other commands do not load the server.
@@ -43,6 +45,7 @@ async function serveCommand(
 	const { validateFileArgs } = await import("../lab-service/library/session-files.ts");
 	await serve({
 		open,
+		withAnswers,
 		files: validateFileArgs(files, process.cwd()),
 		exitsWithWindow: false,
 		print: (line) => terminal.line(line),

@@ -6,7 +6,6 @@
 import { realpath, writeFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { assignmentLimits } from "../../application/assignment/assignment.ts";
-import type { CallName } from "../../application/contract/calls.ts";
 import type { OpenedFile } from "../../application/contract/opened-file.ts";
 import type { OwnLabView } from "../../application/contract/own-lab-calls.ts";
 import type { Push } from "../../application/contract/pushes.ts";
@@ -15,7 +14,7 @@ import { lessonFormatInfo } from "../../application/lesson/lesson-formats.ts";
 import { engineVersion } from "../../core/event-log.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
-import { areAnswersOff, requireAnswersOn } from "../catalog/answer-policy.ts";
+import { areAnswersOff } from "../catalog/answer-policy.ts";
 import { sweepTemporaryFolders } from "../database/temporary-folder.ts";
 import { readTextFile } from "../files/text-file.ts";
 import type { StoredLab } from "../log-queries/labs.ts";
@@ -24,6 +23,7 @@ import { ErrorLog } from "../run/error-log.ts";
 import { standbyClusters } from "../simulation/cluster-client.ts";
 import type { ExecutorName } from "../simulation/cluster-protocol.ts";
 import { batchHandlers } from "./batches/batch-calls.ts";
+import { hasAnswers, requireAccess } from "./connection/answer-access.ts";
 import { type CallHandlers, emptyReply } from "./connection/call-handlers.ts";
 import { Connection, type WindowPort } from "./connection/connection.ts";
 import { Connections } from "./connection/connections.ts";
@@ -93,8 +93,8 @@ export class LabService {
 	readonly #lessonExporter = new ReaderClient();
 	/** Runs the lesson engine's simulations. One thread, because it caches them. */
 	readonly #lessonWorker = new WorkPool({ threads: 1 });
-	/** Host pushes that are waiting for the first window to connect. */
-	readonly #queuedPushes: ((connection: Connection) => void)[] = [];
+	/** Host pushes that are waiting for a window. Each returns whether the window got it. */
+	#queuedPushes: ((connection: Connection) => boolean)[] = [];
 	readonly #readyThreads: ReadyThreads;
 	readonly #runs: Runs;
 	readonly #causes: CauseFinder;
@@ -210,12 +210,12 @@ export class LabService {
 				engineVersion,
 				host: this.#host.name,
 				hasOpenDialog: this.#host.desktop !== undefined,
-				areAnswersOff: areAnswersOff(),
+				areAnswersOff: port.isGuest === true || areAnswersOff(),
 				...(this.#host.lacks && { lacks: this.#host.lacks }),
 				windows: this.#connections.all.size,
 			}),
 			handle: async (call, request, caller, signal) => {
-				if (revealsAnswers(call)) requireAnswersOn();
+				requireAccess(call, caller);
 				return (this.#handlers[call] as (request: unknown, caller: Connection, signal: AbortSignal) => unknown)(
 					request,
 					caller,
@@ -223,7 +223,7 @@ export class LabService {
 				);
 			},
 			onGreeted: (greeted) => {
-				for (const deliver of this.#queuedPushes.splice(0)) deliver(greeted);
+				this.#queuedPushes = this.#queuedPushes.filter((deliver) => !deliver(greeted));
 				void this.#space.readIfLow().then((freeBytes) => {
 					if (freeBytes !== null) greeted.push("lowSpace", { freeBytes });
 				});
@@ -275,11 +275,16 @@ export class LabService {
 		return sourceId.startsWith("o") ? this.#ownLabs.sourceOf(sourceId) : this.#runs.labSource(sourceId);
 	}
 
-	/** Broadcasts a push from the host. If no window is connected, queues it for the first one. */
+	/** Broadcasts a push from the host. If no connected window may have it, queues it for the first one that may. */
 	pushFromHost<Name extends "openFile" | "menu" | "notice" | "selfTest">(push: Name, content: Push<Name>): void {
-		if ([...this.#connections.all].some(({ isGreeted }) => isGreeted)) this.#connections.broadcast(push, content);
-		else if (this.#queuedPushes.length < queuedPushesMax)
-			this.#queuedPushes.push((connection) => connection.push(push, content));
+		const isSecret = push === "openFile" && hasAnswers(content as OpenedFile);
+		const deliver = (connection: Connection): boolean => {
+			if (!connection.isGreeted || (isSecret && connection.isGuest)) return false;
+			connection.push(push, content);
+			return true;
+		};
+		const isDelivered = [...this.#connections.all].map(deliver).includes(true);
+		if (!isDelivered && this.#queuedPushes.length < queuedPushesMax) this.#queuedPushes.push(deliver);
 	}
 
 	/** Has the window perform a step, once it is connected. */
@@ -406,10 +411,10 @@ export class LabService {
 				return { warnings };
 			},
 
-			"lessons.list": (request) => this.#fileReader.query("lessons", { ...request, library }),
+			"lessons.list": (request, { isGuest }) => this.#fileReader.query("lessons", { ...request, library, isGuest }),
 			"lessons.simulate": (request) => this.#lessonWorker.run("simulate", request),
 			"lessons.tryScales": (request) => this.#lessonWorker.run("readTryScales", request),
-			"lessons.read": (request) => this.#fileReader.query("lesson", { ...request, library }),
+			"lessons.read": (request, { isGuest }) => this.#fileReader.query("lesson", { ...request, library, isGuest }),
 			"lessons.export": async (request, _, signal) => {
 				const { lesson, format } = request;
 				const { bytes } = await this.#lessonExporter.query("lessonExport", { ...request, library }, { signal });
@@ -444,24 +449,6 @@ export class LabService {
 			"jobs.cancel": async ({ jobId }) => ({ job: await this.#jobs.cancel(jobId) }),
 		};
 	}
-}
-
-/** Includes marking, because the library stores the answer keys that were opened in it. */
-function revealsAnswers(call: CallName): boolean {
-	return (
-		call === "lessons.export" ||
-		call === "assignments.make" ||
-		call === "assignments.reviewCorrection" ||
-		call === "assignments.correct" ||
-		call === "assignments.takeBack" ||
-		call === "assignments.readLesson" ||
-		call === "assignments.linkLesson" ||
-		call === "editor.readTask" ||
-		call.startsWith("marking.") ||
-		call.startsWith("teaching.") ||
-		call.startsWith("coursePlans.") ||
-		call.startsWith("lessonEditor.")
-	);
 }
 
 /** Wraps a stack trace reported by the page. */

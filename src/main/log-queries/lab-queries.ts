@@ -33,6 +33,11 @@ interface InLibrary {
 	readonly library: string;
 }
 
+interface ForWindow extends InLibrary {
+	/** Hides the library's own lessons, which can be those of an assignment, with its answers. */
+	readonly isGuest?: boolean;
+}
+
 export function createLabQueries(registry: ServiceRegistry, summaries: FileSummaries) {
 	return {
 		labs: ({ library }: InLibrary) => listLabs(registry, { library, summaries }),
@@ -41,10 +46,12 @@ export function createLabQueries(registry: ServiceRegistry, summaries: FileSumma
 		/** Reads and compiles a user's own lab file. */
 		ownLab: (params: { readonly path: string; readonly fileName: string }) => readUserLab(params, registry),
 		checkLab: (request: EditorCheck) => checkEditedLab(request, registry.values()),
-		lessons: ({ language, library }: InLibrary & CallRequest<"lessons.list">) =>
-			listLessons(language, { library, summaries }),
-		lesson: ({ lesson, language, library }: InLibrary & CallRequest<"lessons.read">) => ({
-			lesson: findCourseLesson(library, { id: lesson, language }) ?? readLessonWithHistory(lesson, language, library),
+		lessons: ({ language, library, isGuest }: ForWindow & CallRequest<"lessons.list">) =>
+			listLessons(language, { library: isGuest ? undefined : library, summaries }),
+		lesson: ({ lesson, language, library, isGuest }: ForWindow & CallRequest<"lessons.read">) => ({
+			lesson:
+				findCourseLesson(library, { id: lesson, language }) ??
+				readLessonWithHistory(lesson, language, isGuest ? undefined : library),
 		}),
 		lessonExport: ({ lesson, language, format, library }: InLibrary & CallRequest<"lessons.export">) => ({
 			bytes: exportLessons([readLesson(lesson, language, { library })], format),

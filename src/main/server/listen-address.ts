@@ -3,7 +3,7 @@
  * cannot open 0.0.0.0, and exposing the server to a network should be a deliberate choice.
  */
 import { lookup } from "node:dns/promises";
-import { BlockList, isIPv6 } from "node:net";
+import { BlockList, isIPv6, type Socket } from "node:net";
 import { networkInterfaces } from "node:os";
 import { QuorateError } from "../../shared/errors.ts";
 
@@ -61,6 +61,10 @@ export async function resolveListenAddress(
 	}
 	return { address, name, isLocal: loopback.check(address, family) };
 }
+
+/** A computer reaches one of its own addresses from that address, or from the first loopback address. */
+export const isFromThisComputer = ({ remoteAddress, localAddress }: Socket): boolean =>
+	remoteAddress !== undefined && [localAddress, "127.0.0.1", "::1"].includes(remoteAddress);
 
 /** Accepted values of the Host header; the first is used in the printed URL. */
 export function acceptedHosts({ name, address, isLocal }: ListenAddress, port: number): readonly string[] {

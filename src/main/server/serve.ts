@@ -29,6 +29,9 @@ const remoteAccessWarning = [
 	"Everyone who opens it can start and change runs, and read and delete your sessions. The connection is not encrypted: use a network that you trust.",
 ].join("\n");
 
+const guestNote =
+	"Other computers get neither “For teachers” nor your own lessons. To include those, use --with-answers.";
+
 /** Longer than closing the recordings takes, unless something hangs. */
 const shutdownTimeoutMs = 10_000;
 const exitInternal = 70;
@@ -99,6 +102,7 @@ export async function serve({
 	});
 	print(lab.host.url);
 	if (!lab.host.isLocal) note(remoteAccessWarning);
+	if (!lab.host.isLocal && options.withAnswers !== true) note(guestNote);
 	const listener = {
 		host: lab.host,
 		onClosed: () => (exitsWithWindow ? shutDown() : undefined),

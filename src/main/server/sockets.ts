@@ -4,6 +4,7 @@ import type { Duplex } from "node:stream";
 import { type WebSocket, WebSocketServer } from "ws";
 import { windowFrameBytesMax } from "../../application/contract/limits.ts";
 import type { LabService } from "../lab-service/lab-service.ts";
+import { isFromThisComputer } from "./listen-address.ts";
 
 const socketsMax = 32;
 const pingIntervalMs = 30_000;
@@ -19,11 +20,13 @@ export class Sockets {
 		clientTracking: true,
 	});
 	readonly #service: LabService;
+	readonly #withAnswers: boolean;
 	readonly #awaitingPong = new Set<WebSocket>();
 	readonly #timer: NodeJS.Timeout;
 	#onCount: (count: number) => void = () => {};
 
-	constructor(service: LabService) {
+	constructor(service: LabService, { withAnswers }: { readonly withAnswers: boolean }) {
+		this.#withAnswers = withAnswers;
 		this.#service = service;
 		this.#timer = setInterval(() => this.#pingAll(), pingIntervalMs);
 		this.#timer.unref();
@@ -40,7 +43,8 @@ export class Sockets {
 
 	/** The caller must have authenticated the request. */
 	accept(request: IncomingMessage, socket: Duplex, head: Buffer): void {
-		this.#server.handleUpgrade(request, socket, head, (ws) => this.#serve(ws));
+		const isGuest = !this.#withAnswers && !isFromThisComputer(request.socket);
+		this.#server.handleUpgrade(request, socket, head, (ws) => this.#serve(ws, { isGuest }));
 	}
 
 	close(): void {
@@ -49,8 +53,9 @@ export class Sockets {
 		this.#server.close();
 	}
 
-	#serve(ws: WebSocket): void {
+	#serve(ws: WebSocket, { isGuest }: { readonly isGuest: boolean }): void {
 		const connection = this.#service.connect({
+			isGuest,
 			send: (frame) => ws.send(frame),
 			backlogBytes: () => ws.bufferedAmount,
 			close: (reason) => ws.close(policyViolation, reason),

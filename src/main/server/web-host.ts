@@ -20,6 +20,8 @@ export interface WebHostOptions {
 	readonly port: number;
 	/** Address to bind; 127.0.0.1 unless the user chose another. */
 	readonly address: string;
+	/** Whether other computers get the answers and the tools for teachers. */
+	readonly withAnswers: boolean;
 	/** A browser has used the token, so `url` has changed. */
 	readonly onLogin?: () => void;
 }
@@ -54,7 +56,8 @@ export class WebHost {
 	/** True if bound to a loopback address. */
 	readonly isLocal: boolean;
 
-	private constructor(server: Server, listenAddress: ListenAddress, { service, pageFolder, onLogin }: WebHostOptions) {
+	private constructor(server: Server, listenAddress: ListenAddress, options: WebHostOptions) {
+		const { service, pageFolder, withAnswers, onLogin } = options;
 		const { port } = server.address() as AddressInfo;
 		const hosts = acceptedHosts(listenAddress, port);
 		this.isLocal = listenAddress.isLocal;
@@ -62,7 +65,7 @@ export class WebHost {
 		this.#server = server;
 		this.#service = service;
 		this.#files = listPageFiles(pageFolder);
-		this.#sockets = new Sockets(service);
+		this.#sockets = new Sockets(service, { withAnswers });
 		this.#host = hosts[0] ?? "";
 		this.#access = new AccessControl(hosts, port);
 		server.on("request", (request, response) => this.#serve(request, response));

@@ -10,6 +10,8 @@ export interface WebLabOptions {
 	/** 0 selects a free port. */
 	readonly port?: number;
 	readonly address?: string;
+	/** Whether other computers get the answers and the tools for teachers; by default, only this one does. */
+	readonly withAnswers?: boolean;
 	readonly libraryFolder?: string;
 	/** Forces one executor for all runs; by default it is chosen per run. */
 	readonly executor?: ExecutorName;
@@ -49,6 +51,7 @@ export async function openWebLab(options: WebLabOptions = {}): Promise<WebLab> {
 			pageFolder,
 			port,
 			address,
+			withAnswers: options.withAnswers === true,
 			...(options.onLogin === undefined ? {} : { onLogin: options.onLogin }),
 		});
 		return {

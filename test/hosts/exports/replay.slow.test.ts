@@ -116,10 +116,10 @@ test("a course page warns of each item that it cannot run, and turns answers off
 		"warning: The lab “Python program” needs Python",
 		"warning: The lesson “misbehaving” needs a thread for each node",
 	]);
-	expect(await save("--answers-off")).toMatchObject({ code: 2 });
-	expect(String(payloadOf(readFileSync(page))[0])).not.toContain("answers-off");
-	await save("--answers-off", "--force");
+	expect(await save("--with-answers")).toMatchObject({ code: 2 });
 	expect(String(payloadOf(readFileSync(page))[0])).toContain("answers-off");
+	await save("--with-answers", "--force");
+	expect(String(payloadOf(readFileSync(page))[0])).not.toContain("answers-off");
 });
 
 test("a package has the files of the course's page and no key, and its editions share their names", async () => {
@@ -139,7 +139,7 @@ test("a package has the files of the course's page and no key, and its editions 
 			files: files.map(String),
 		};
 	}
-	const first = await savePackage("--answers-off", "--json");
+	const first = await savePackage("--json");
 	await runCli(["course", file, "--page", page, "--answers-off"]);
 	expect(first.files).toEqual(payloadOf(readFileSync(page)).slice(1).map(String));
 	expect(first.files.join()).not.toMatch(/secret|quorate-key|Because the answer/);
@@ -158,6 +158,8 @@ test("a package has the files of the course's page and no key, and its editions 
 test.each([
 	["--completion --page out.html", "--completion needs --scorm"],
 	["--answers-off", "--answers-off needs --page"],
+	["--with-answers", "--with-answers needs --page"],
+	["--page out.html --with-answers --answers-off", "either --with-answers or --answers-off"],
 	["--page out.html --scorm out.zip", "either --page or --scorm"],
 	["--scorm out.html", "ends in .zip"],
 ])("quorate course refuses %s", async (line, message) => {

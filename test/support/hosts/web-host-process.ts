@@ -4,7 +4,7 @@
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { join } from "node:path";
-import { WebSocket } from "ws";
+import { type ClientOptions, WebSocket } from "ws";
 import { LabClient } from "../../../src/application/contract/client.ts";
 import { rootDirectory } from "../../architecture/files.ts";
 
@@ -16,8 +16,12 @@ export async function connectClient(address: string): Promise<LabClient> {
 }
 
 /** Connects a client with the cookie of an earlier login. */
-export async function connectWithCookie(url: URL, cookie: string): Promise<LabClient> {
-	const socket = new WebSocket(`ws://${url.host}/lab`, { headers: { cookie, origin: url.origin } });
+export async function connectWithCookie(
+	url: URL,
+	cookie: string,
+	{ localAddress }: ClientOptions = {},
+): Promise<LabClient> {
+	const socket = new WebSocket(`ws://${url.host}/lab`, { headers: { cookie, origin: url.origin }, localAddress });
 	await new Promise((resolve, reject) => {
 		socket.once("open", resolve);
 		socket.once("error", reject);

@@ -8,7 +8,7 @@ import { platformAdvice, platformSettings } from "../../../application/course/pl
 import { compile } from "../../../engine/run/lab-text.ts";
 import { registry } from "../../../os/registry.ts";
 import { QuorateError } from "../../../shared/errors.ts";
-import { areAnswersOff } from "../../catalog/answer-policy.ts";
+import { requireAnswersOn } from "../../catalog/answer-policy.ts";
 import { describeFileProblem } from "../../catalog/catalog-folders.ts";
 import { readCourseFile, viewCourse } from "../../catalog/course-catalog.ts";
 import { makeCourseDownload, reviewCoursePage } from "../../course/course-page.ts";
@@ -17,7 +17,7 @@ import { requireFileType } from "../../files/file-type.ts";
 import { writeOutputFile } from "../../files/output-file.ts";
 import type { CommandContext } from "../command-context.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
-import { printable, printableJson } from "../format.ts";
+import { printable } from "../format.ts";
 import { requireNoOverwrite } from "../output-file.ts";
 import type { Terminal } from "../terminal.ts";
 
@@ -26,6 +26,7 @@ interface CourseFlags {
 	readonly page?: string;
 	readonly scorm?: string;
 	readonly completion?: boolean;
+	readonly withAnswers?: boolean;
 	readonly answersOff?: boolean;
 	readonly force?: boolean;
 }
@@ -38,7 +39,8 @@ export function addCourseCommand({ program, terminal, finish }: CommandContext):
 		.option("--page <file>", "save Quorate with this course inside, as one web page")
 		.option("--scorm <file>", "save that page for a learning platform, as a SCORM 2004 package")
 		.option("--completion", "make that package tell the platform when a student has finished the course")
-		.option("--answers-off", "turn off the answers and tools for teachers in the page or package")
+		.option("--with-answers", "include the answers and tools for teachers in the page or package")
+		.option("--answers-off", "leave them out, which is the default")
 		.option("--force", "replace an existing file")
 		.option("--json", "print JSON")
 		.action(async (file: string, flags: CourseFlags) => finish(await courseCommand(file, flags, terminal)));
@@ -58,19 +60,21 @@ function findUnusableItems(course: Course): readonly CourseFinding[] {
 	return messages.map((message) => ({ severity: "error", message }));
 }
 
-function checkFlags({ page, scorm, completion, answersOff }: CourseFlags): void {
+function checkFlags({ page, scorm, completion, withAnswers, answersOff }: CourseFlags): void {
 	if (page !== undefined && scorm !== undefined) throw new QuorateError("usage", "Use either --page or --scorm");
 	if (completion === true && scorm === undefined) throw new QuorateError("usage", "--completion needs --scorm");
-	if (answersOff === true && (page ?? scorm) === undefined)
-		throw new QuorateError("usage", "--answers-off needs --page or --scorm");
+	if (withAnswers && answersOff) throw new QuorateError("usage", "Use either --with-answers or --answers-off");
+	if ((withAnswers || answersOff) && (page ?? scorm) === undefined)
+		throw new QuorateError("usage", `${withAnswers ? "--with-answers" : "--answers-off"} needs --page or --scorm`);
+	if (withAnswers) requireAnswersOn();
 }
 
 async function savePage(course: Course, path: string, flags: CourseFlags): Promise<void> {
-	const { scorm, completion, answersOff, force } = flags;
+	const { scorm, completion, withAnswers, force } = flags;
 	requireFileType(path, scorm === undefined ? "html" : "zip");
 	requireNoOverwrite(path, force === true);
 	const platform = scorm === undefined ? undefined : { reportsCompletion: completion === true };
-	const { bytes } = makeCourseDownload(course, { areAnswersOff: answersOff === true || areAnswersOff(), platform });
+	const { bytes } = makeCourseDownload(course, { areAnswersOff: withAnswers !== true, platform });
 	await writeOutputFile(path, (sink) => sink.write(bytes));
 }
 
@@ -93,7 +97,7 @@ async function courseCommand(file: string, flags: CourseFlags, terminal: Termina
 		findings.push(...reviewCoursePage(course));
 		await savePage(course, output, flags);
 	}
-	if (json === true) terminal.line(printableJson({ id, title, edition, items, findings }));
+	if (json === true) terminal.line(JSON.stringify({ id, title, edition, items, findings }));
 	else {
 		terminal.line(`${printable(title)}, edition ${edition}`);
 		for (const [index, item] of items.entries()) {

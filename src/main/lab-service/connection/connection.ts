@@ -17,6 +17,8 @@ import { QuorateError, type SerialisedError } from "../../../shared/errors.ts";
 
 /** The transport to one window. */
 export interface WindowPort {
+	/** True for another computer, which gets no answers, no tools for teachers and none of the user's own lessons. */
+	readonly isGuest?: boolean;
 	send(frame: Uint8Array): void;
 	/** Bytes sent but not yet consumed by the window. */
 	backlogBytes(): number;
@@ -71,6 +73,10 @@ export class Connection {
 	constructor(dependencies: ConnectionDependencies) {
 		this.#dependencies = dependencies;
 		this.#refilledAtMs = dependencies.nowMs();
+	}
+
+	get isGuest(): boolean {
+		return this.#dependencies.port.isGuest === true;
 	}
 
 	get isGreeted(): boolean {
