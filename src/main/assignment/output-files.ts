@@ -4,12 +4,12 @@ import { constants, copyFileSync, existsSync } from "node:fs";
 import { QuorateError } from "../../shared/errors.ts";
 import { makeFolderSync } from "../files/durable-folder.ts";
 import { translateFileSystemError } from "../files/file-errors.ts";
-import { writeOutputFile } from "../files/output-file.ts";
+import { type FileOptions, writeOutputFile } from "../files/output-file.ts";
 
 /** @throws QuorateError */
 export function makeOutputFolder(path: string): void {
 	try {
-		makeFolderSync(path);
+		makeFolderSync(path, { isPrivate: false });
 	} catch (error) {
 		const { code } = error as NodeJS.ErrnoException;
 		if (code === "EEXIST" || code === "ENOENT")
@@ -40,6 +40,6 @@ export function backUp(paths: readonly string[]): readonly string[] {
 		});
 }
 
-export async function writeJson(path: string, value: unknown): Promise<void> {
-	await writeOutputFile(path, (sink) => sink.write(Buffer.from(`${JSON.stringify(value)}\n`)));
+export async function writeJson(path: string, value: unknown, options: FileOptions = {}): Promise<void> {
+	await writeOutputFile(path, (sink) => sink.write(Buffer.from(`${JSON.stringify(value)}\n`)), options);
 }

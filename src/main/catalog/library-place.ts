@@ -10,7 +10,7 @@ import { dirname, join } from "node:path";
 import type { Push } from "../../application/contract/pushes.ts";
 import { QuorateError, type SerialisedError, unlessInvalid } from "../../shared/errors.ts";
 import { acquireFileLock } from "../database/file-lock.ts";
-import { makeFolder, makePrivateFolder } from "../files/durable-folder.ts";
+import { makeFolder } from "../files/durable-folder.ts";
 import { translateFileSystemError } from "../files/file-errors.ts";
 import { move, remove } from "../files/held-file.ts";
 import { teacherFolders } from "./answer-policy.ts";
@@ -189,8 +189,8 @@ function hadWorkBeforeOutage(home: string): boolean {
 async function prepareAssigned(home: string, assigned: string): Promise<LibraryPlace> {
 	if (isMissing(home, assigned)) throw new QuorateError("not-here", describeMissing(assigned));
 	const marker = readLibraryMarker(home);
-	await makeFolder(dirname(assigned));
-	await makePrivateFolder(assigned);
+	await makeFolder(dirname(assigned), { isPrivate: false });
+	await makeFolder(assigned);
 	// The administrator may have named the home library itself.
 	if (assigned === home) return prepareHome(home);
 	const source = previousLibrary(home, assigned);

@@ -2,13 +2,14 @@
  * A database shared by several processes, with schema migrations, transactions and user-facing errors. Each transaction
  * reopens the file, so no lock or stale handle outlives it. Blocks its thread.
  */
-import { statSync } from "node:fs";
+import { statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { z } from "../../shared/encoding/schema.ts";
 import { describeLackOfSpace, QuorateError } from "../../shared/errors.ts";
 import { describeNewerFormat, updateAdvice } from "../../shared/newer-format.ts";
 import { makeFolderSync } from "../files/durable-folder.ts";
 import { heldFileError, isDiskFull, isHeldByAnotherProgram } from "../files/file-errors.ts";
+import { privateFileMode } from "../files/permissions.ts";
 import { statIfExists } from "../files/stat.ts";
 import { Database, isBusy, isCorruptionError, needsCopy } from "./database.ts";
 import { openReadable } from "./readable-file.ts";
@@ -68,6 +69,8 @@ export class TransactionalDatabase {
 	write<Result>(change: (database: Database) => Result): Result {
 		try {
 			makeFolderSync(dirname(this.path));
+			// SQLite would let everybody read a new database. Its journal gets the permissions of this file.
+			if (statIfExists(this.path) === undefined) writeFileSync(this.path, "", { flag: "a", mode: privateFileMode });
 			return this.#withConnection("create", (database) => {
 				// The default rollback journal works on network drives; WAL does not. EXTRA also syncs the journal's deletion.
 				database.execute(

@@ -8,6 +8,7 @@ import { dirname, join } from "node:path";
 import { makeFolderSync, renameDurably, renameDurablySync } from "./durable-folder.ts";
 import { nullIfMissing, translateFileSystemError } from "./file-errors.ts";
 import { moveSync, remove, removeSync } from "./held-file.ts";
+import { fileMode } from "./permissions.ts";
 import { uniqueNameFor } from "./random-suffix.ts";
 
 /** A hidden name that no concurrent writer uses. */
@@ -68,20 +69,20 @@ export function replaceFile(
 }
 
 /**
- * The same steps for callers that cannot wait, such as a database transaction. Creates missing folders, and gives the
- * file the permissions in `mode`, subject to the umask.
+ * The same steps for callers that cannot wait, such as a database transaction. Creates missing folders. By default,
+ * other users can read neither those nor the file.
  * @param isDurable false skips the syncs, for many files that can be generated again
  * @throws QuorateError if the path or the disk is the cause
  */
 export function replaceFileSync(
 	path: string,
 	content: string | Uint8Array,
-	{ isDurable = true, mode = 0o666 } = {},
+	{ isDurable = true, isPrivate = true } = {},
 ): void {
 	const partialPath = uniquePartialPath(path);
-	makeFolderSync(dirname(path), { isDurable });
+	makeFolderSync(dirname(path), { isDurable, isPrivate });
 	try {
-		writeFileSync(partialPath, content, { flush: isDurable, mode });
+		writeFileSync(partialPath, content, { flush: isDurable, mode: fileMode(isPrivate) });
 		if (isDurable) renameDurablySync(partialPath, path);
 		else moveSync(partialPath, path);
 	} catch (error) {

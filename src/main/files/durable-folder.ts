@@ -6,6 +6,7 @@ import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, statSync } from 
 import { mkdir, open } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { move, moveSync } from "./held-file.ts";
+import { folderMode } from "./permissions.ts";
 
 export async function syncFolder(path: string): Promise<void> {
 	const folder = await open(path, "r").catch(() => null);
@@ -34,23 +35,17 @@ function* changedParents(path: string, firstCreated: string | undefined): Genera
 /** On Windows, `mkdir` of a drive's top folder fails with EPERM, even with `recursive`. @source Node, fs.mkdir */
 const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
-/** Creates a folder and its missing parents, unless it exists. */
-export async function makeFolder(path: string): Promise<void> {
+/** Creates a folder and its missing parents, unless it exists. By default, other users cannot read them. */
+export async function makeFolder(path: string, { isPrivate = true } = {}): Promise<void> {
 	if (isFolder(path)) return;
-	for (const parent of changedParents(path, await mkdir(path, { recursive: true }))) await syncFolder(parent);
-}
-
-/** Creates a folder that other users cannot read, unless it exists. Its parent must exist. */
-export async function makePrivateFolder(path: string): Promise<void> {
-	if (isFolder(path)) return;
-	await mkdir(path, { recursive: true, mode: 0o700 });
-	await syncFolder(dirname(path));
+	const firstCreated = await mkdir(path, { recursive: true, mode: folderMode(isPrivate) });
+	for (const parent of changedParents(path, firstCreated)) await syncFolder(parent);
 }
 
 /** @param isDurable false skips the syncs, for content that is temporary or can be generated again */
-export function makeFolderSync(path: string, { isDurable = true } = {}): void {
+export function makeFolderSync(path: string, { isDurable = true, isPrivate = true } = {}): void {
 	if (isFolder(path)) return;
-	const firstCreated = mkdirSync(path, { recursive: true });
+	const firstCreated = mkdirSync(path, { recursive: true, mode: folderMode(isPrivate) });
 	if (isDurable) for (const parent of changedParents(path, firstCreated)) syncFolderSync(parent);
 }
 

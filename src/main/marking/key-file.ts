@@ -20,11 +20,9 @@ import { QuorateError } from "../../shared/errors.ts";
 import { GrammarError } from "../../shared/text/scanner.ts";
 import { replaceFileSync } from "../files/atomic-file.ts";
 import { renameDurablySync } from "../files/durable-folder.ts";
+import { privateFileMode } from "../files/permissions.ts";
 import { readTextFile } from "../files/text-file.ts";
 import { createPlanCache } from "../lesson-catalog/lesson-catalog.ts";
-
-/** For a file with students' data. */
-export const privateFileMode = 0o600;
 
 /** @throws QuorateError */
 export const readBackupFile = (path: string, fileName = path): Backup =>
@@ -60,10 +58,9 @@ export const readKeyIfValid = (path: string): AssignmentKey | undefined => readB
  */
 export function saveKey(path: string, key: AssignmentKey): string | null {
 	const changes = readBackupIfValid(path)?.changes ?? [];
-	const permissions = changes.length > 0 ? { mode: privateFileMode } : {};
 	const backup = existsSync(path) && !hasKey(path, key) ? backupPath(path, listKeyBackups(path).length + 1) : null;
-	if (backup !== null) writeFileSync(backup, readFileSync(path), { flag: "wx", flush: true, ...permissions });
-	replaceFileSync(path, formatBackup({ key, changes }), permissions);
+	if (backup !== null) writeFileSync(backup, readFileSync(path), { flag: "wx", flush: true, mode: privateFileMode });
+	replaceFileSync(path, formatBackup({ key, changes }));
 	return backup;
 }
 

@@ -13,6 +13,7 @@ import { isFinalResult, type MarkedHandIn, markedHandIn } from "../../applicatio
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
 import { hashJson } from "../batch/identity.ts";
 import { earliestSimulators } from "../batch/released-simulators.ts";
+import { privateFileMode } from "../files/permissions.ts";
 import { randomSuffix } from "../files/random-suffix.ts";
 import { parseCached } from "./cached-json.ts";
 import { createDigestUpgrader, digestKey, type KeyDigests, keyDigests } from "./key-digests.ts";
@@ -91,7 +92,7 @@ export class SavedResults {
 
 	add(result: MarkedHandIn): void {
 		const header = existsSync(this.#appendPath) ? "" : `${this.#fingerprint}\n${JSON.stringify(this.digests)}`;
-		appendFileSync(this.#appendPath, `${header}\n${JSON.stringify(result)}`);
+		appendFileSync(this.#appendPath, `${header}\n${JSON.stringify(result)}`, { mode: privateFileMode });
 	}
 
 	#isMisread(file: ResultsFile): boolean {

@@ -67,7 +67,7 @@ function createFiles(files: readonly (readonly [path: string, content: string | 
 	}
 	for (const [path, content] of files) {
 		try {
-			makeFolderSync(dirname(path));
+			makeFolderSync(dirname(path), { isPrivate: false });
 			writeFileSync(path, content, { flag: "wx" });
 		} catch (error) {
 			const isFile = existsSync(dirname(path)) && statSync(dirname(path)).isFile();

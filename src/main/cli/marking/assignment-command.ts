@@ -44,6 +44,7 @@ import { acquireFileLock } from "../../database/file-lock.ts";
 import { renameDurablySync } from "../../files/durable-folder.ts";
 import { requireFolderName } from "../../files/file-type.ts";
 import { removeSync } from "../../files/held-file.ts";
+import { privateFileMode } from "../../files/permissions.ts";
 import { programVersion } from "../../files/program-folder.ts";
 import { createPlanCache, lessonIds } from "../../lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../run/engine-context.ts";
@@ -184,7 +185,7 @@ export async function newAssignmentCommand(
 		for (const warning of listLessonWarnings(lessons, { namesFiles: true })) terminal.note(warning);
 		const backups = backUp([keyFile, assignmentFile]);
 		// The key comes first: an assignment without its key could not be marked.
-		await writeJson(keyFile, key);
+		await writeJson(keyFile, key, { mode: privateFileMode });
 		await writeJson(assignmentFile, key.assignment);
 		const questions = key.parts.flatMap(({ cases }) => questionsOf(cases[0] ?? { steps: [] }));
 		terminal.line(
@@ -192,6 +193,7 @@ export async function newAssignmentCommand(
 		);
 		if (deadline !== null) terminal.line(`Deadline: ${formatDeadline(deadline)}`);
 		if (!flags.solvers) terminal.line("Turned off for students: Find a failure, sweeps and the search for causes");
+		if (key.assignment.isSearchOff) terminal.line("Turned off for students: Find a failure, which could solve a task");
 		terminal.line(`  ${assignmentFile}  for students; it has no answers`);
 		terminal.line(`  ${keyFile}  your key; keep it`);
 		for (const sentence of describeReleaseForAssignment(key.assignment)) terminal.line(sentence);
@@ -235,7 +237,7 @@ export function workCommand(path: string, { name, number, answers, out }: WorkFl
 	const sheet = answers === undefined ? AnswerSheet.empty : AnswerSheet.read(answers);
 	const simulator = new LessonSimulator(engineContext, createPlanCache());
 	const print = (text: string): void => {
-		if (out === undefined) terminal.line(text.replaceAll(/[^\t\n\P{Cc}]/gu, " "));
+		if (out === undefined) terminal.line(text);
 	};
 	if (assignment.deadline !== undefined) terminal.line(`Deadline: ${formatDeadline(assignment.deadline)}`);
 	for (const { edition, sentences } of describeChanges(assignment))

@@ -43,7 +43,7 @@ export function writeStudentsFile(keyPath: string, flags: LibraryFlag): string {
 	const path = `${keyPath.replace(/(\.key)?\.json$/i, "")}.assignment.json`;
 	new Drafts(libraryOf(flags)).end(assignment.id);
 	backUp([path]);
-	replaceFileSync(path, `${JSON.stringify(assignment)}\n`);
+	replaceFileSync(path, `${JSON.stringify(assignment)}\n`, { isPrivate: false });
 	new PlanFolder(libraryOf(flags)).updateOffered(assignment);
 	return path;
 }

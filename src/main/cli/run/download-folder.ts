@@ -39,7 +39,7 @@ function write(path: string, content: Uint8Array, canReplace: boolean): void {
 			advice: "Use another folder for --downloads, or --force to replace it.",
 		});
 	// A rename replaces a link itself, and an exclusive create fails on one.
-	if (canReplace) replaceFileSync(path, content);
+	if (canReplace) replaceFileSync(path, content, { isPrivate: false });
 	else writeFileSync(path, content, { flag: "wx" });
 }
 
@@ -59,7 +59,7 @@ export class DownloadFolder {
 		if (folder === undefined) return;
 		if (folder === "" || statIfExists(folder)?.isDirectory() === false)
 			throw new QuorateError("usage", `--downloads needs the name of a folder; found "${folder}"`);
-		makeFolderSync(folder);
+		makeFolderSync(folder, { isPrivate: false });
 	}
 
 	/** @returns a note for the user, if there is something to say now */

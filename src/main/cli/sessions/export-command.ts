@@ -205,7 +205,7 @@ function uniqueOutputPath(folder: string | undefined, name: string, usedPaths: S
 		// Some file systems are case-insensitive.
 		if (usedPaths.has(path.toLowerCase())) continue;
 		usedPaths.add(path.toLowerCase());
-		makeFolderSync(dirname(path));
+		makeFolderSync(dirname(path), { isPrivate: false });
 		return path;
 	}
 }
@@ -238,7 +238,7 @@ async function exportToStdout(
 	if (exportFormatInfo[format].isBinary) rejectBinaryOnTerminal(format, terminal);
 	const sink: ByteSink = {
 		async write(bytes) {
-			terminal.write(bytes);
+			terminal.writeExport(bytes);
 			await terminal.drained();
 			if (terminal.isPipeClosed) throw new ExportAborted();
 		},

@@ -132,7 +132,7 @@ export function starterFiles(exercise: Exercise): SourceFiles {
 /** @returns false if the file already exists @throws QuorateError `usage` */
 function createFile(path: string, text: string): boolean {
 	try {
-		makeFolderSync(dirname(path));
+		makeFolderSync(dirname(path), { isPrivate: false });
 		writeFileSync(path, encodeSource(text, path), { flag: "wx" });
 		return true;
 	} catch (error) {

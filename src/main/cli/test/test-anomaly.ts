@@ -55,6 +55,6 @@ export async function writePicture(
 	}
 	const { anomalySvg } = await import("../../../drawing/anomaly-svg.ts");
 	requireNoOverwrite(picture, force);
-	replaceFileSync(picture, anomalySvg(anomaly));
+	replaceFileSync(picture, anomalySvg(anomaly), { isPrivate: false });
 	return picture;
 }

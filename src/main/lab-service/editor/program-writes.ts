@@ -43,7 +43,7 @@ async function prepareTarget(folder: string, path: string): Promise<string> {
 	const root = await realpath(folder);
 	let target = root;
 	for (const segment of path.split("/")) {
-		await makeFolder(target);
+		await makeFolder(target, { isPrivate: false });
 		target = join(target, segment);
 		if ((await lstat(target).catch(nullIfMissing)) !== null) target = await realpath(target);
 		if (!target.startsWith(join(root, sep))) throw cannotSave(path, "a link leaves the lab's folder");

@@ -9,6 +9,7 @@ import { fileKinds } from "../../../shared/text/file-kind.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
 import { completeExtension, fileTypeOf } from "../../files/file-type.ts";
 import { type ByteSink, visiblePartialPath, writeOutputFile } from "../../files/output-file.ts";
+import { privateFileMode } from "../../files/permissions.ts";
 import { recognisePath } from "../../files/text-file.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { requireAbsent } from "../../session-store/open-for-writing.ts";
@@ -29,7 +30,6 @@ export interface FileSaverDependencies {
 	onChange(): void;
 }
 
-const privateMode = 0o600;
 const writePermissions = 0o222;
 
 function refusal(message: string): QuorateError {
@@ -118,7 +118,7 @@ export class FileSaver {
 			await check?.();
 		};
 		const copy = async (): Promise<void> => {
-			const mode = file.isPrivate === true ? privateMode : (await stat(target).catch(nullIfMissing))?.mode;
+			const mode = file.isPrivate === true ? privateFileMode : (await stat(target).catch(nullIfMissing))?.mode;
 			const partialPath = visiblePartialPath(target);
 			const options = mode === undefined ? { partialPath } : { partialPath, mode };
 			const folder = this.#dependencies.files.temporaryFolder();

@@ -105,7 +105,8 @@ export function writeFileSync(
 	disk.write(inode, typeof content === "string" ? Buffer.from(content) : content, inode.bytes.length);
 }
 
-export const appendFileSync = (path: Path, text: string): void => writeFileSync(path, text, { flag: "a" });
+export const appendFileSync = (path: Path, text: string, _options?: { readonly mode: number }): void =>
+	writeFileSync(path, text, { flag: "a" });
 export const truncateSync = (path: Path, size: number): void => disk.resize(openInode(path, "r"), size);
 export const renameSync = (source: Path, target: Path): void => disk.move(normalise(source), normalise(target));
 
