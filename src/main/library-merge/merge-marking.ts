@@ -10,7 +10,6 @@ import { replaceFileSync } from "../files/atomic-file.ts";
 import { remove } from "../files/held-file.ts";
 import { statIfExists } from "../files/stat.ts";
 import { toPortableName } from "../lab-service/library/session-names.ts";
-import { privateFileMode } from "../marking/key-file.ts";
 import { MarkingFolder } from "../marking/marking-folder.ts";
 import { WorkingCopies } from "../marking/working-copies.ts";
 import { listFiles } from "./file-tree.ts";
@@ -64,7 +63,7 @@ async function mergeMarks(merge: LibraryMerge, { own, known }: Folders): Promise
 	// The hand-ins are marked when the teacher next opens the assignment.
 	const { review, store } = await known.exchange.plan(backup, { choices: {}, markClass: async () => false });
 	if (review.differences.some(({ later }) => later === null)) {
-		replaceFileSync(path, text, { mode: privateFileMode });
+		replaceFileSync(path, text);
 		throw new QuorateError("usage", `You have marked or corrected “${title}” differently in both libraries`, {
 			advice: `To choose, open ${path} under For teachers, with Open a key or course file.`,
 		});
