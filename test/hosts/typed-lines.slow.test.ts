@@ -1,9 +1,9 @@
 /** Whatever a user types in the terminal reaches the shell unchanged. */
 import { expect, onTestFinished, test } from "vitest";
 import { readEventPage } from "../../src/application/contract/event-page.ts";
-import { lineCharsMax } from "../../src/os/shell/view/transcript.ts";
 import { askLine, parseScheduled, scenarioLine } from "../../src/shared/command/command-grammar.ts";
 import { decodeOrNull } from "../../src/shared/events/preview.ts";
+import { shellTextLengthMax } from "../../src/shared/shell/parse.ts";
 import { normaliseText } from "../../src/shared/text/typed-text.ts";
 import { nextPush, startRequest, testLab } from "../support/hosts/lab-window.ts";
 import { labPlan } from "../support/runs/lab-run.ts";
@@ -13,13 +13,14 @@ const lines = [
 	"cat a | wc > b & ; # $HOME {x} <y> `z`",
 	"echo at 5s for 2s every 1s when x then crash laptop",
 	"5s",
+	"cat > a.py <<'END'\n\tprint(\"a\")\n\n# 5s crash laptop\nEND\n",
 	"  two  spaces\tand a tab ",
 	"echo “curly” „quotes“ – dashes − → ≤ 1,5 s",
 	"echo 世界\u3000こんにちは a\u00a0b \u200fשלום\u200e co\u00adop \u2028 👩‍👩‍👧 \ufeff",
-	"x".repeat(lineCharsMax),
-	"😀".repeat(lineCharsMax / 2),
+	"x".repeat(shellTextLengthMax),
+	"😀".repeat(shellTextLengthMax / 2),
 	// Each of these characters takes six in the command.
-	"\u3000".repeat(lineCharsMax),
+	"\u3000".repeat(shellTextLengthMax),
 ];
 
 test("in a live run, and in a branch that starts with the lines", async () => {

@@ -1,6 +1,6 @@
 /** The specification of a sweep as the user types it, and its grid: the numbered runs that it consists of. Pure. */
 import { canonicalJson } from "../../shared/encoding/canonical-json.ts";
-import { type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
+import { commandText, type Infer, list, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { ParameterDescription } from "../../shared/lab/describe.ts";
 import { overrideValues, type ParameterValue } from "../../shared/lab/parameters.ts";
@@ -23,7 +23,7 @@ export const sweepSpec = z.strictObject({
 	/** `values` is a value list: `3..9`, `round-robin,power-of-two`. */
 	settings: list(z.strictObject({ name: text(200), values: text(100_000) }), 200),
 	/** Commands added to the scenario. */
-	story: list(text(100_000), 10_000),
+	story: list(commandText, 10_000),
 	untilUs: timeUs.nullable(),
 	exploreRaces: z.boolean(),
 	/** Value expressions of the check language: `p99 of visit`. */

@@ -3,7 +3,19 @@
  * job, which `jobs.cancel` stops. Pure.
  */
 
-import { count, type Infer, index, jobId, list, runId, text, ticket, timeUs, z } from "../../shared/encoding/schema.ts";
+import {
+	commandText,
+	count,
+	type Infer,
+	index,
+	jobId,
+	list,
+	runId,
+	text,
+	ticket,
+	timeUs,
+	z,
+} from "../../shared/encoding/schema.ts";
 import { attachedSourceCharsMax } from "../../shared/program/attached-files.ts";
 import { faultKinds } from "../../shared/search/fault-kinds.ts";
 import { searchFailure, searchProgress, searchResult, searchSpec } from "../../shared/search/search-spec.ts";
@@ -42,7 +54,7 @@ export const batchCalls = {
 	/** The user's commands in a run, as lines for a sweep of its lab. They name attachments as a scenario does. */
 	"sweeps.givenCommands": {
 		request: z.strictObject({ runId }),
-		reply: z.strictObject({ lines: list(text(65_600), manualCommandsMax) }),
+		reply: z.strictObject({ lines: list(commandText, manualCommandsMax) }),
 	},
 	/** The same sweep again joins the running job, continues after the finished runs, or has its results at once. */
 	"sweeps.start": { request: z.strictObject({ runId, spec: sweepSpec }), reply: startReply },

@@ -1,6 +1,6 @@
 /** Calls that find the causes of a run's failures with `quorate why`, and run it without one of them. Pure. */
 import { commandOwners } from "../../shared/command/command-owners.ts";
-import { count, type Infer, list, runId, text, timeUs, z } from "../../shared/encoding/schema.ts";
+import { commandText, count, type Infer, list, runId, text, timeUs, z } from "../../shared/encoding/schema.ts";
 import { attachedSourceCharsMax } from "../../shared/program/attached-files.ts";
 import { stepKinds } from "../batch/explanation.ts";
 import { runView } from "./views.ts";
@@ -9,7 +9,7 @@ const listedMax = 10_000;
 const sentence = text(65_536);
 
 /** A command by its time and its canonical line; see `givesCommand`. */
-const timedCommand = z.strictObject({ atUs: timeUs, line: sentence });
+const timedCommand = z.strictObject({ atUs: timeUs, line: commandText });
 /** `firings` are the commands that a trigger or a line with a leader gave in this run. */
 const faultCommand = timedCommand.extend({ firings: list(timedCommand, listedMax).optional() });
 export type FaultCommand = Infer<typeof faultCommand>;

@@ -1,6 +1,17 @@
 /** Calls of the lab editor and the lesson editor: the service catalogue, checks, files and drafts. Pure. */
 
-import { count, emptyObject, type Infer, labId, list, runId, text, ticket, z } from "../../shared/encoding/schema.ts";
+import {
+	commandText,
+	count,
+	emptyObject,
+	type Infer,
+	labId,
+	list,
+	runId,
+	text,
+	ticket,
+	z,
+} from "../../shared/encoding/schema.ts";
 import { settingCodes, uselessEntryCodes } from "../../shared/lab/problem-cause.ts";
 import type { ServiceNeeds } from "../../shared/lab/service-needs.ts";
 import type { Setting } from "../../shared/lab/settings.ts";
@@ -253,7 +264,7 @@ export const editorCalls = {
 		request: z.strictObject({ runId }),
 		/** `hasSkips`: the run skipped faults, which a scenario cannot do. `files`: attachments that the lab lacks. */
 		reply: z.strictObject({
-			lines: list(text(65_536), 100_000),
+			lines: list(commandText, 100_000),
 			hasSkips: z.boolean().optional(),
 			files: programFiles.optional(),
 		}),

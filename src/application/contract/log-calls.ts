@@ -9,6 +9,7 @@ import { commandOwners } from "../../shared/command/command-owners.ts";
 import {
 	branchNumber,
 	bytes,
+	commandText,
 	count,
 	type Infer,
 	index,
@@ -376,7 +377,7 @@ export const logCalls = {
 	/** The commands that users gave and that took effect, in order, including those inherited from the parent branch. */
 	"log.commands": {
 		request: z.strictObject({ runId }),
-		reply: z.strictObject({ commands: list(z.strictObject({ atUs: timeUs, line: text(65_536) }), manualCommandsMax) }),
+		reply: z.strictObject({ commands: list(z.strictObject({ atUs: timeUs, line: commandText }), manualCommandsMax) }),
 	},
 	/** The end of the branch as it is saved, for the metadata of an export. */
 	"log.head": {

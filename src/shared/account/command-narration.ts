@@ -1,4 +1,5 @@
 /** Tells what became of commands: those without effect, those without an event of their own, and answers. Pure. */
+
 import { withoutAttachmentId } from "../command/attachment-clause.ts";
 import { type Command, type CommandKind, descriptors } from "../command/command.ts";
 import { type CommandOwner, CommandOwnerFold } from "../command/command-owners.ts";
@@ -16,6 +17,7 @@ import { who } from "../narration/turning-point.ts";
 import { quoted } from "../narration/turning-point-text.ts";
 import { labVisitorRate, rateOfRequest, visitorRateText } from "../plan/visitor-rate.ts";
 import { pluralise } from "../plural.ts";
+import { commandCharsMax } from "../text/scanner.ts";
 
 const withoutEffect = {
 	topic: "commands without effect",
@@ -86,7 +88,8 @@ export class CommandNarration {
 	}
 
 	#onRefused(event: DecodedEvent): void {
-		const { line = "", reason = "" } = parseRefusal(withoutAttachmentId(bodyText(event).slice(0, 1_000))) ?? {};
+		const { line = "", reason = "" } =
+			parseRefusal(withoutAttachmentId(bodyText(event).slice(0, commandCharsMax))) ?? {};
 		this.#run.tell({
 			...withoutEffect,
 			text: line === "" ? "a command had no effect" : `${quoted(line)} had no effect: ${oneLine(reason, 120)}`,

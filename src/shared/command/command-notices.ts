@@ -1,6 +1,6 @@
 /** Commands as notices word them: short, however many nodes they name. The recorded lines are not affected. Pure. */
 import { assert } from "../errors.ts";
-import { oneLine } from "../events/preview.ts";
+import { firstLine, oneLine } from "../events/preview.ts";
 import type { Plan } from "../plan/plan.ts";
 import { rateOfRequest, visitorRateText } from "../plan/visitor-rate.ts";
 import { formatPreciseDuration } from "../time-text.ts";
@@ -35,7 +35,7 @@ export function rateSetBy(line: string, plan: Plan): number | null {
 export function commandAsGiven(line: string, plan: Plan): string {
 	const command = parseLoggedCommand(line, plan, ["ask", "restart"]);
 	if (command?.kind === "ask" && plan.nodes[command.node]?.services.some(({ service }) => service === "shell"))
-		return oneLine(command.line, lineCharsMax);
+		return firstLine(command.line, lineCharsMax);
 	const rate = rateSetBy(line, plan);
 	if (rate !== null) return `send ${visitorRateText(rate)}`;
 	if (command?.kind === "restart" && command.nodes.every((node) => plan.nodes[node]?.startsOff === true))

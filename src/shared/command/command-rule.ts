@@ -42,6 +42,8 @@ export interface Rule {
 export const repetitionUsage = "every 2s from 10s to 40s pause a for 500ms, or every 2s 5 times pause a for 500ms";
 export const noEffectText = "has no effect";
 export const repetitionsMax = 10_000;
+/** With the longest request behind it, the line still fits into a session. */
+const timingCharsMax = 65_536;
 /** The first words of repetitions and triggers. */
 export const timingWords: readonly string[] = ["every", "when", "whenever"];
 
@@ -92,6 +94,7 @@ export function takeRule(cursor: Cursor, plan: Plan): Rule {
 			cursor.failAt(cursor.peek().at, "a line can have only one every or when");
 	}
 	const { at } = cursor.peek();
+	if (at > timingCharsMax) cursor.failAt(timingCharsMax, `the condition is longer than ${timingCharsMax} characters`);
 	const template = takeTemplate(cursor, plan);
 	if (template.kind === "skip" && (startUs !== null || timing !== null))
 		cursor.failAt(at, "skip acts at once, so it cannot have at, every or when");

@@ -4,6 +4,7 @@ import type { DecodedEvent } from "../events/event-record.ts";
 import { decodeOrNull } from "../events/preview.ts";
 import { parseRefusal } from "../events/recorded-texts.ts";
 import type { Plan, ScheduledCommand } from "../plan/plan.ts";
+import { commandCharsMax } from "../text/scanner.ts";
 import { type Command, type CommandKind, descriptors } from "./command.ts";
 import { parseRule, plainCommand, type Rule } from "./command-rule.ts";
 
@@ -12,13 +13,11 @@ export interface LoggedCommand extends ScheduledCommand {
 	readonly origin: string;
 }
 
-const refusalCharsMax = 20_000;
-
 /** @param event a `commandApplied` or `commandRefused` */
 export function loggedCommandOf({ kind, atUs, fields, body }: DecodedEvent): LoggedCommand {
 	const value = decodeOrNull(body);
 	const text = typeof value === "string" ? value : "";
-	const line = kind === "commandRefused" ? (parseRefusal(text.slice(0, refusalCharsMax))?.line ?? "") : text;
+	const line = kind === "commandRefused" ? (parseRefusal(text.slice(0, commandCharsMax))?.line ?? "") : text;
 	return { atUs, line, origin: String(fields.origin) };
 }
 

@@ -3,6 +3,7 @@
  * Security Policy forbids `eval`. Pure.
  */
 import { config, z } from "zod";
+import { commandCharsMax } from "../text/scanner.ts";
 import { usMax } from "../units.ts";
 
 config({ jitless: true });
@@ -29,6 +30,8 @@ export const signedUs = z.int();
 export const index = z.int().min(0).max(usMax);
 export const count = z.int().min(0).max(usMax);
 export const text = (charsMax: number) => z.string().max(charsMax);
+/** A command, with or without its time. */
+export const commandText = text(commandCharsMax);
 export const list = <Item extends z.ZodType>(item: Item, lengthMax: number) => z.array(item).max(lengthMax);
 export const bytes = (lengthMax: number) =>
 	z.instanceof(Uint8Array).refine((value) => value.length <= lengthMax, `more than ${lengthMax} bytes`);

@@ -14,6 +14,12 @@ export function oneLine(text: string, charsMax: number): string {
 	return flat.length <= charsMax ? flat : `${flat.slice(0, charsMax - 1)}…`;
 }
 
+/** Like `oneLine`, but with an ellipsis in place of all lines after the first. */
+export function firstLine(text: string, charsMax: number): string {
+	const [first = "", ...others] = text.trim().split("\n", 2);
+	return oneLine(others.length > 0 ? `${first} …` : first, charsMax);
+}
+
 function entriesText(entries: readonly string[], omittedCount: number, open: string, close: string): string {
 	return `${open}${entries.join(", ")}${omittedCount > 0 ? `, … ${omittedCount} more` : ""}${close}`;
 }

@@ -1,7 +1,7 @@
 /** Lists and quotations as the account of a run writes them. Pure. */
 
 import { joinWithAnd } from "../command/wording.ts";
-import { oneLine } from "../events/preview.ts";
+import { firstLine, oneLine } from "../events/preview.ts";
 import { formatThousands } from "../units.ts";
 import type { TurningPoint } from "./turning-point.ts";
 
@@ -26,6 +26,5 @@ export function listText(names: readonly string[], pluralNoun = "nodes"): string
 
 /** The first line of a text from a user or a program, in quotation marks. */
 export function quoted(text: string, charsMax = 100): string {
-	const [firstLine = "", ...others] = text.trim().split("\n", 2);
-	return `“${oneLine(others.length > 0 ? `${firstLine} …` : firstLine, charsMax)}”`;
+	return `“${firstLine(text, charsMax)}”`;
 }

@@ -12,7 +12,7 @@ import { faultEvents } from "../command/fault-events.ts";
 import { loggedCommandOf } from "../command/logged-command.ts";
 import type { DecodedEvent } from "../events/event-record.ts";
 import type { DropReason, EventKind } from "../events/event-schema.ts";
-import { decodeOrNull, oneLine, preview } from "../events/preview.ts";
+import { decodeOrNull, firstLine, oneLine, preview } from "../events/preview.ts";
 import { eventName, isProgramSend, programMessageIndex, readMessageFields } from "../events/program-messages.ts";
 import { withoutAttachmentField } from "../plan/attachments.ts";
 import { labelBody, type MessageShapes } from "../plan/body-shape.ts";
@@ -113,6 +113,12 @@ class EventFieldTexts implements EventTexts {
 		return typeof value === "string" ? oneLine(value, charsMax) : "";
 	}
 
+	/** A request to a shell can be a script of many lines. */
+	request(): string {
+		const value = decodeShownBody(this.#event);
+		return typeof value === "string" && value.includes("\n") ? firstLine(value, 200) : this.line();
+	}
+
 	/**
 	 * The error of a crash. That of a user's program is kept whole, because it names the file, the line and the message
 	 * being handled.
@@ -184,7 +190,7 @@ type OtherEventKind = Exclude<EventKind, FaultEventKind>;
 const formatters: { readonly [kind in OtherEventKind]: (fields: EventFieldTexts) => string } = {
 	commandApplied: (fields) => `${fields.origin}: ${fields.line()}`,
 	commandRefused: (fields) => `command without effect: ${fields.line()} (${fields.origin})`,
-	asked: (fields) => `${fields.self} was asked "${fields.line()}"`,
+	asked: (fields) => `${fields.self} was asked "${fields.request()}"`,
 
 	messageSent: (fields) => {
 		const requestSequence = fields.number("inReplyTo");

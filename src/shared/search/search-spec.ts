@@ -1,5 +1,5 @@
 /** The specification of a search for a failure, and its results. Pure. */
-import { count, type Infer, list, text, timeUs, z } from "../encoding/schema.ts";
+import { commandText, count, type Infer, list, text, timeUs, z } from "../encoding/schema.ts";
 import { faultKinds, writtenFault } from "./fault-kinds.ts";
 
 export const searchLimits = { seeds: 1_000_000, faults: 200 } as const;
@@ -12,7 +12,7 @@ export const searchSpec = z.strictObject({
 	/** One value for each parameter, as `--set` accepts it. */
 	settings: list(z.strictObject({ name: text(200), value: text(100_000) }), 200),
 	/** Commands added to the scenario of every run. They are never removed. */
-	story: list(text(100_000), 10_000),
+	story: list(commandText, 10_000),
 	/** This many entries at the start of `story` are the scenario of a level. The user gave the others. */
 	levelCommandCount: count.optional(),
 	withoutScenario: z.boolean(),
@@ -121,20 +121,20 @@ const searchTried = z.strictObject({
 		.strictObject({ reason: text(100_000), eventsMax: count.nullable(), sources: reasons.optional() })
 		.optional(),
 	/** In a test that ended at the event limit: the faults of that run as scenario lines. They are not shrunk. */
-	overLimitCommands: list(text(100_000), searchLimits.faults).optional(),
+	overLimitCommands: list(commandText, searchLimits.faults).optional(),
 });
 export type SearchTried = Infer<typeof searchTried>;
 
 /** A fault that happened before a failure. */
 const causeFault = z.strictObject({
 	/** As in a scenario. */
-	line: text(100_000),
+	line: commandText,
 	/** `scenario` includes the commands of `SearchSpec.story`. */
 	origin: z.enum(["added", "scenario"]),
 	/** The scenario's lines that end it. */
 	repairs: list(text(100_000), 10_000),
 	/** Those of `line` and `repairs` that come from the user's commands. Unset if none does. */
-	userLines: list(text(100_000), 10_001).optional(),
+	userLines: list(commandText, 10_001).optional(),
 	/** Set if another command of the reported run ends it sooner than `line` and `repairs` say. */
 	interruption: z.strictObject({ atUs: timeUs, by: z.enum(["partition", "repair"]) }).optional(),
 	/** The check's interval begins at an event of this fault, as in `after restart server`. */
@@ -177,12 +177,12 @@ export const searchFailure = z.strictObject({
 	atUs: timeUs,
 	eventIndex: count.nullable(),
 	/** The added faults of the run, as scenario lines. Empty if the check fails without an added fault. */
-	commands: list(text(100_000), searchLimits.faults),
+	commands: list(commandText, searchLimits.faults),
 	/**
 	 * Set if the reported run has these lines in place of the scenario and the user's commands: only the faults that the
 	 * failure needs.
 	 */
-	reducedScenario: list(text(100_000), reducedScenarioLinesMax).optional(),
+	reducedScenario: list(commandText, reducedScenarioLinesMax).optional(),
 	/** Set if the run also has commands that the user gave, whether the failure needs them or not. */
 	hasUserCommands: z.boolean().optional(),
 	/** The number of faults before shrinking. */

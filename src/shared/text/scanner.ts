@@ -16,8 +16,9 @@ export interface Token {
 	readonly at: number;
 }
 
-/** Long enough for a command that names every node of the largest cluster. */
-const lineCharsMax = 131_072;
+const checkCharsMax = 131_072;
+/** Long enough for the longest request of `ask`, even if each of its characters is written as `\uXXXX`. */
+export const commandCharsMax = 850_000;
 
 /**
  * The grammar errors that callers treat specially. A check has an `unknown-name` if the lab lacks its span, measure,
@@ -59,7 +60,7 @@ const spacedQuantityPattern =
 // ambiguous.
 const wordPattern = `(?:[+–—-]?\\d+(?:,\\d+)*,(?=\\d))?(?:(?![–—-]>)[^\\s,{}"“”„<>=!→≤≥≠])+|[=!]`;
 const tokenPattern = new RegExp(
-	`[\\s,]+|([–—-]>|→)|(<=|>=|==|!=|<|>|[≤≥≠])|(\\{)|(\\})|("(?:[^"\\\\]|\\\\.)*"|[“”„][^“”„"]*[“”])|(${spacedQuantityPattern}|${wordPattern})`,
+	`[\\s,]+|([–—-]>|→)|(<=|>=|==|!=|<|>|[≤≥≠])|(\\{)|(\\})|("[^"\\\\]*(?:\\\\.[^"\\\\]*)*"|[“”„][^“”„"]*[“”])|(${spacedQuantityPattern}|${wordPattern})`,
 	"siuy",
 );
 const kindsByGroup: readonly TokenKind[] = ["arrow", "compare", "open", "close", "text", "word"];
@@ -70,9 +71,11 @@ function tokenText(kind: TokenKind, source: string): string | undefined {
 	return /\s/.test(text) ? normaliseQuantity(text) : text;
 }
 
+/** As in JSON, but line ends and tabs may also stand for themselves. */
 function unquote(quoted: string): string | undefined {
+	const escapeRaw = (found: string): string => (found === "\n" ? "\\n" : found === "\t" ? "\\t" : found);
 	try {
-		const value: unknown = JSON.parse(quoted);
+		const value: unknown = JSON.parse(quoted.replace(/\\.|[\n\t]/gs, escapeRaw));
 		return typeof value === "string" ? value : undefined;
 	} catch {
 		// Only an invalid JSON escape can fail here; the caller reports it with its position.
@@ -98,7 +101,8 @@ export class Cursor {
 
 	#scan(): readonly Token[] {
 		const { line } = this;
-		if (line.length > lineCharsMax) this.failAt(lineCharsMax, `the line is longer than ${lineCharsMax} characters`);
+		const charsMax = this.#code === "command-invalid" ? commandCharsMax : checkCharsMax;
+		if (line.length > charsMax) this.failAt(charsMax, `the line is longer than ${charsMax} characters`);
 		const tokens: Token[] = [];
 		let at = 0;
 		while (at < line.length) {

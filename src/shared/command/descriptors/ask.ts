@@ -1,6 +1,8 @@
 /** The command that sends a user's request to a node's service. Pure. */
 
 import { formatRateRequest, labVisitorRate, visitorRateText } from "../../plan/visitor-rate.ts";
+import { shellTextLengthMax } from "../../shell/parse.ts";
+import { formatThousands } from "../../units.ts";
 import { type AttachmentClause, formatAttachmentClause, peekAttachmentClause } from "../attachment-clause.ts";
 import { takeTarget } from "../command-targets.ts";
 import type { CommandDescriptor, FaultCondition, FaultContexts, MenuItem } from "../descriptor.ts";
@@ -56,9 +58,11 @@ export const ask: CommandDescriptor<"node", { readonly line: string } & Attachme
 			const clause = token.kind === "text" ? peekAttachmentClause(cursor) : undefined;
 			const isQuoted = token.kind === "text" && cursor.peek(1).kind === "end";
 			while (cursor.peek().kind !== "end") cursor.next();
-			if (clause !== undefined) return { node, line: token.text, ...clause };
 			// Unquoted, the rest of the line is the request, as in a shell.
-			return { node, line: isQuoted ? token.text : cursor.line.slice(token.at).trim() };
+			const line = isQuoted || clause !== undefined ? token.text : cursor.line.slice(token.at).trim();
+			if (line.length > shellTextLengthMax)
+				cursor.failAt(token.at, `the request is longer than ${formatThousands(shellTextLengthMax)} characters`);
+			return { node, line, ...clause };
 		},
 		format: (command) => JSON.stringify(command.line) + formatAttachmentClause(command),
 		complete: () => [],
