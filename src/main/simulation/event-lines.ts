@@ -17,6 +17,7 @@ import type { Plan } from "../../shared/plan/plan.ts";
 import { isSpare } from "../../shared/plan/spares.ts";
 import { eventText, unchangedEventText } from "../../shared/projection/event-text.ts";
 import { isMissingProgramValue } from "../../shared/projection/program-nodes.ts";
+import { typedExcerpt } from "../../shared/text/screen-text.ts";
 import type { EventLine } from "./cluster-protocol.ts";
 import { DetourWatch } from "./detour-watch.ts";
 
@@ -70,6 +71,8 @@ export class EventLines implements EventObserver {
 	#isUserCommand = false;
 	/** The user's requests that have no answer yet, by their numbers. */
 	readonly #userRequests = new Map<unknown, EventLine["ask"]>();
+	/** By Unix shell, the numbers of the requests that have no answer yet, oldest first. */
+	readonly #shellRequests = new Map<number, Set<unknown>>();
 
 	/** @param from events before this index or time were already reported or are only replayed */
 	constructor(plan: Plan, from: { readonly index: number; readonly atUs: number }) {
@@ -89,7 +92,7 @@ export class EventLines implements EventObserver {
 		const ask = this.#answeredAsk(event);
 		const isAnswer = ask !== undefined;
 		const tone = classifyTone(event, this.#plan);
-		if (tone === undefined || isMissingProgramValue(event, this.#plan)) return;
+		if (this.#acknowledgesInput(event) || tone === undefined || isMissingProgramValue(event, this.#plan)) return;
 		const format = isAnswer && this.#plan.freePlay !== undefined ? answerText : describe;
 		const output = shellOutputOf(event, this.#plan);
 		const details = { ...(isAnswer && { isAnswer, ask }), ...(output && { output }) };
@@ -104,6 +107,21 @@ export class EventLines implements EventObserver {
 		const ask = this.#userRequests.get(fields.askSequence);
 		this.#userRequests.delete(fields.askSequence);
 		return ask;
+	}
+
+	/**
+	 * A Unix shell runs its lines in turn. So an empty answer that overtakes an earlier request is that of a program's
+	 * input, or of a control key. Call it for every event.
+	 */
+	#acknowledgesInput({ kind, fields, node, body }: DecodedEvent): boolean {
+		if (kind === "nodeCrashed") this.#shellRequests.delete(node);
+		const planNode = this.#plan.nodes[node];
+		if ((kind !== "asked" && kind !== "answered") || planNode === undefined || !runsUnixShell(planNode)) return false;
+		const open = this.#shellRequests.get(node) ?? new Set();
+		if (kind === "asked") this.#shellRequests.set(node, open.add(fields.askSequence));
+		const [oldest] = open;
+		if (kind === "asked" || !open.delete(fields.askSequence)) return false;
+		return oldest !== fields.askSequence && decodeOrNull(body) === "";
 	}
 
 	#add(line: Omit<EventLine, "text">, format: () => string): void {
@@ -126,14 +144,21 @@ export class EventLines implements EventObserver {
 	}
 }
 
+const shellHeadings: { readonly [kind in DecodedEvent["kind"]]?: string } = {
+	asked: "was asked",
+	answered: "answered",
+	logLine: "logged",
+};
+
 /** Undefined if the event's own text has all of it. */
 function shellOutputOf(event: DecodedEvent, plan: Plan): EventLine["output"] {
-	const node = plan.nodes[event.node];
-	if ((event.kind !== "answered" && event.kind !== "logLine") || node === undefined || !runsUnixShell(node))
-		return undefined;
+	const [node, heading] = [plan.nodes[event.node], shellHeadings[event.kind]];
+	if (heading === undefined || node === undefined || !runsUnixShell(node)) return undefined;
 	const text = decodeOrNull(event.body);
-	if (typeof text !== "string" || eventText(event, plan).endsWith(text)) return undefined;
-	return { heading: `${node.name} ${event.kind === "answered" ? "answered" : "logged"}:`, text };
+	const isRequest = event.kind === "asked";
+	if (typeof text !== "string" || (isRequest ? !text.includes("\n") : eventText(event, plan).endsWith(text)))
+		return undefined;
+	return { heading: `${node.name} ${heading}:`, text: isRequest ? typedExcerpt(text) : text };
 }
 
 /** An answer that is a sentence speaks for itself. Any other needs its speaker, and a listing keeps its lines. */

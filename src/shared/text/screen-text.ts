@@ -33,3 +33,11 @@ function overwrite(line: string): string {
 export function screenText(output: string): string {
 	return controlCharacter.test(output) ? output.split("\n").map(overwrite).join("\n") : output;
 }
+
+const excerptLimits = { lines: 10, chars: 1_000 } as const;
+
+/** The beginning of a typed text that would fill the screen, with an ellipsis. A shorter text is returned whole. */
+export function typedExcerpt(text: string): string {
+	const head = text.slice(0, excerptLimits.chars).split("\n", excerptLimits.lines).join("\n");
+	return head.length === text.length ? text : `${head.replace(/\p{Surrogate}$/u, "")} …`;
+}

@@ -1,7 +1,10 @@
 /** Tells which lines of a Unix shell had no answer when the run ended, and what their programs had printed. */
+import { firstLine } from "../../../shared/events/preview.ts";
 import type { ShellLine } from "../../simulation/cluster-protocol.ts";
 import { printable } from "../format.ts";
 import { indentOutput } from "./event-line-text.ts";
+
+const lineCharsMax = 200;
 
 export class UnfinishedLines {
 	/** By node, and then by key. */
@@ -21,7 +24,7 @@ export class UnfinishedLines {
 		return lines.flatMap(({ line, printed, readsInput }) => {
 			if (printed === undefined) return [];
 			const state = readsInput === true ? "waiting for input" : "running";
-			const note = `Note: "${printable(line)}" was still ${state} when the run ended.`;
+			const note = `Note: "${printable(firstLine(line, lineCharsMax))}" was still ${state} when the run ended.`;
 			return printed === "" ? note : `${note} It had printed:\n${indentOutput(printed)}`;
 		});
 	}
