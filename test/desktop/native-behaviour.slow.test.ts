@@ -163,3 +163,18 @@ test("at the terminal's prompt, Ctrl+W deletes a word, and no Unix key closes or
 	await computer.pressKeys("ctrl+r", "ctrl+a", "ctrl+e", "x");
 	await expect.poll(() => prompt.inputValue()).toBe("ls x");
 });
+
+test("at the terminal's prompt, Ctrl+A and Ctrl+K edit the line, and after Esc Ctrl+K opens the palette", async () => {
+	const computer = await Computer.forTest();
+	const { driver, page } = await computer.start();
+	await driver.start("one-computer", "Start paused");
+	const prompt = page.getByRole("textbox", { name: "Command, laptop" });
+	await prompt.click();
+	await computer.pressKeys("s", "a", "b", "ctrl+a", "l", "Right", "ctrl+k", "x", "ctrl+e", "y");
+	await expect.poll(() => prompt.inputValue()).toBe("lsxy");
+	await computer.pressKeys("Left", "Left", "ctrl+u", "z");
+	await expect.poll(() => prompt.inputValue()).toBe("zxy");
+	expect(await page.getByRole("dialog").count()).toBe(0);
+	await computer.pressKeys("Escape", "ctrl+k");
+	await page.getByRole("dialog").waitFor();
+});

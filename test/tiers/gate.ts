@@ -190,6 +190,7 @@ const workflows = [
 	"test/browser/one-file/storage.slow.test.ts",
 	"test/browser/progress/window.slow.test.ts",
 	"test/browser/window/terminal-files.slow.test.ts",
+	"test/browser/window/terminal-pasting.slow.test.ts",
 	"test/browser/window/terminal.slow.test.ts",
 	"test/browser/window/timeline-states.slow.test.ts",
 	"test/browser/window/try-the-fix.slow.test.ts",

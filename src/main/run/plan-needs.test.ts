@@ -12,3 +12,10 @@ test("a run needs Python once a line of its scenario or of its user starts a pro
 	expect(planNeeds({ ...plan, story: typed("python a.py") })).toEqual(["python"]);
 	expect(planNeeds(labPlan("three-copies"), typed("python a.py"))).toEqual([]);
 });
+
+test("a line counts as it was typed, with its line ends and quotes, and also if it is given for later", () => {
+	const plan = labPlan("one-computer");
+	expect(planNeeds(plan, typed('ls\n"python" a.py'))).toEqual(["python"]);
+	expect(planNeeds(plan, typed("cat > a.sh <<END\npython a.py\nEND"))).toEqual([]);
+	expect(planNeeds(plan, [{ atUs: 0, line: `at 5s ${askLine("laptop", "sh a.sh")}` }])).toEqual(["python"]);
+});

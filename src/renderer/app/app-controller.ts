@@ -163,7 +163,9 @@ export class AppController implements AppHost {
 			else if (previous?.plan.labId === opened.plan.labId && this.state.isExploring) {
 				opened.selection.adoptTool(previous.selection);
 				if (!isReturning) opened.selection.adoptSliders(previous.state);
-				opened.terminal.adopt(previous.terminal, { isSameSession: !isReturning });
+				// A saved session has a prompt of its own, whereas a new run continues the user's work.
+				if (!isReturning || run.kind === "live")
+					opened.terminal.adopt(previous.terminal, { isSameSession: !isReturning });
 			}
 			if (isReturning) this.#pauseIfEndless();
 			previous?.close();

@@ -34,11 +34,12 @@ sys.exit(3)
 
 	await terminal.enter("save a.txt");
 	await terminal.root.getByRole("textbox", { name: /^Input for the program$/ }).waitFor();
+	await driver.keyboard.insertText("\nit's");
 	await driver.keyboard.type("\nlast");
 	await driver.keyboard.press("Control+d");
 	await terminal.waitForLines("save a.py", "python a.py", "save a.py");
 	expect(await terminal.answer(/^100%/).textContent()).toBe(
-		`100%\nSay: save a.txt\n\nlast\n${String.raw`'save a.txt' ['\n', 'last\n']`}`,
+		`100%\nSay: save a.txt\n\nit's\nlast\n${String.raw`'save a.txt' ['\n', "it's\n", 'last\n']`}`,
 	);
 	await terminal.root.getByText("The program ended with status 3.").waitFor();
 	await driver.keyboard.press("ArrowUp");

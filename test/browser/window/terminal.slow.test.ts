@@ -1,6 +1,7 @@
 /** The terminal of the one computer. */
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
+import { shellTextLengthMax } from "../../../src/shared/shell/parse.ts";
 import { eventually } from "../e2e/window-driver.ts";
 import { setUpWindow } from "../e2e/window-fixture.ts";
 
@@ -50,11 +51,11 @@ test("a user types, crashes a machine, goes on typing, and rewinds", async () =>
 	expect(await prompt().inputValue()).toBe("da");
 });
 
-test("pasted lines, the history, an input method, Ctrl+C and Esc work", async () => {
+test("a pasted line, the history, an input method, Ctrl+C and Esc work", async () => {
 	const { page, keyboard } = driver;
 	await openComputer();
-	await keyboard.insertText("echo שלום\u3000世界\nprimes 100000000\n");
-	await keyboard.press("Enter");
+	await keyboard.insertText("echo שלום\u3000世界\n");
+	await keyboard.type("\nprimes 100000000\n");
 	await page.locator(".terminal-took.is-waiting").waitFor();
 	expect(await answer(/שלום/).textContent()).toBe("שלום\u3000世界");
 
@@ -65,7 +66,7 @@ test("pasted lines, the history, an input method, Ctrl+C and Esc work", async ()
 	await prompt().dispatchEvent("keydown", { key: "Enter", isComposing: true });
 	expect(await prompt().inputValue()).toBe("unsent");
 
-	await keyboard.press("Control+a");
+	await keyboard.press("Shift+Home");
 	await keyboard.press("Control+c");
 	await keyboard.type("echo ");
 	await keyboard.press("Control+v");
@@ -80,10 +81,10 @@ test("pasted lines, the history, an input method, Ctrl+C and Esc work", async ()
 	expect(await prompt().inputValue()).toBe("x");
 	await keyboard.press("ArrowDown");
 
-	const tooLong = "x".repeat(4_097);
+	const tooLong = "x".repeat(shellTextLengthMax + 1);
 	await keyboard.insertText(tooLong);
 	await keyboard.press("Enter");
-	await page.getByText("The line is too long.").waitFor();
+	await page.getByText("The text is too long.").waitFor();
 	await keyboard.press("Escape");
 	await keyboard.press("Space");
 	await driver.button("Play").waitFor();
@@ -143,9 +144,13 @@ test("Unix keys edit the line, a reload keeps it, and Undo names it", async () =
 	expect(await prompt().inputValue()).toBe("echo one ");
 	await keyboard.press("ArrowLeft");
 	await keyboard.press("Control+u");
-	await keyboard.type("df");
 	await keyboard.press("Control+e");
-	await keyboard.type("-h");
+	await keyboard.type("-h old");
+	await keyboard.press("Control+a");
+	await keyboard.type("df");
+	for (const _ of " -h") await keyboard.press("ArrowRight");
+	await keyboard.press("Control+k");
+	expect(await page.getByRole("dialog").count()).toBe(0);
 	await page.reload();
 	await expect.poll(() => prompt().inputValue(), eventually).toBe("df -h");
 

@@ -16,6 +16,8 @@ const lines = [
 	"rm gone",
 	"mv docs/old docs/new",
 	"cp notes.txt docs",
+	"mkdir work; cd work && cat > tidy.sh <<END\ntouch inside\nEND",
+	"mv work zoo 2> errors; cp -r zoo yard",
 ].map((line) => ({ line, ok: true, phase: "answered" as const, typedIn: "/" }));
 const context: CompletionContext = {
 	commands,
@@ -27,6 +29,20 @@ test.each([
 	["sa", "save "],
 	["cat notes.txt | so", "cat notes.txt | sort "],
 	["cat notes.txt|so", "cat notes.txt|sort "],
+	["ls; so", "ls; sort "],
+	["ls&&so", "ls&&sort "],
+	["ls || time so", "ls || time sort "],
+	["for f in b", "for f in budget.pdf "],
+	["for f in 1 2; do so", "for f in 1 2; do sort "],
+	["x=$(so", "x=$(sort "],
+	['echo "it is $(so', 'echo "it is $(sort '],
+	["cat $(echo a) b", "cat $(echo a) budget.pdf "],
+	["cat \\\nb", "cat \\\nbudget.pdf "],
+	["cat <<END\nit's\nEND\nso", "cat <<END\nit's\nEND\nsort "],
+	["sort <n", "sort <notes.txt "],
+	["man wc 2>e", "man wc 2>errors "],
+	["sh zoo/", "sh zoo/tidy.sh "],
+	["sh yard/", "sh yard/tidy.sh "],
 	["man wo", "man words "],
 	["save b", "save budget.pdf "],
 	["save x --l", "save x --layout "],
@@ -36,14 +52,25 @@ test.each([
 	["cat 'my d", 'cat "my diary" '],
 	["python A", `python "Ada's *.py" `],
 	["./-", "./-x.py "],
-	["cd ", "cd docs/"],
+	["cd d", "cd docs/"],
 	["cat docs/no", "cat docs/notes.txt "],
 	["cat /docs/ne", "cat /docs/new "],
 ])("completes %s", (typed, text) => {
 	expect(complete(context, typed)).toEqual({ text, choices: [] });
 });
 
-test.each(["fly", "cat g", "cat docs/o", "cat r", 'echo "a | so'])("finds nothing for %s", (typed) => {
+test.each([
+	"fly",
+	"cat g",
+	"cat docs/o",
+	"cat r",
+	'echo "a | so',
+	"echo do so",
+	"cat # b",
+	"cat w",
+	"cat i",
+	"cat <<END\nso",
+])("finds nothing for %s", (typed) => {
 	expect(complete(context, typed)).toEqual({ text: typed, choices: [] });
 });
 

@@ -1,6 +1,8 @@
 /** Tab completion for a laptop's terminal. It knows the files from the lines that have worked. Pure. */
 
-import { isOperator, quote, tokenPattern, tokensOf, unquote } from "../../../shared/text/unix-tokens.ts";
+import { parseShell } from "../../../shared/shell/parse.ts";
+import { commandsOf, literalOf, type SimpleCommand } from "../../../shared/shell/tree.ts";
+import { isRedirection, placeAtEnd, quote, unquote } from "../../../shared/text/unix-tokens.ts";
 import type { ShellCommand } from "./model.ts";
 import { rootDirectory, type TerminalLine } from "./transcript.ts";
 
@@ -27,32 +29,47 @@ function resolvePath(directory: string, path: string): string {
 	return parts.join("/");
 }
 
-/** Neither an option nor a pattern. */
-const isPath = (token: string): boolean => !/^(-|[^"']*\*)/.test(token);
+/** Paths without a leading slash. A directory's ends with a slash. */
+type KnownPaths = Set<string>;
 
-/** The paths that exist according to the lines. A directory's ends with a slash. */
+const pathsUnder = (known: KnownPaths, path: string): readonly string[] =>
+	[...known].filter((other) => other === path || other.startsWith(`${path}/`));
+
+function transfer(known: KnownPaths, operands: readonly string[], { isMove }: { readonly isMove: boolean }): void {
+	const last = operands.at(-1) ?? "";
+	const isIntoDirectory = last === "" || known.has(`${last}/`);
+	for (const source of operands.slice(0, -1)) {
+		const target = isIntoDirectory ? resolvePath(last, source.slice(source.lastIndexOf("/") + 1)) : last;
+		const paths = pathsUnder(known, source);
+		for (const path of isMove ? paths : []) known.delete(path);
+		for (const path of paths.length === 0 ? [source] : paths) known.add(target + path.slice(source.length));
+	}
+}
+
+/** Computed names, such as patterns, are left out. @returns the working directory after the command */
+function applyCommand(known: KnownPaths, { words, redirects }: SimpleCommand, directory: string): string {
+	const toPath = (text: string | null): readonly string[] => (text === null ? [] : [resolvePath(directory, text)]);
+	const [word, ...args] = words.map(literalOf);
+	const operands = args.filter((text) => text?.startsWith("-") !== true).flatMap(toPath);
+	const written = redirects.flatMap((redirect) => (redirect.kind === "write" ? toPath(literalOf(redirect.file)) : []));
+	for (const path of written) if (path !== "dev/null") known.add(path);
+	if (word === "mkdir") for (const path of operands) known.add(`${path}/`);
+	if (word === "touch") for (const path of operands) known.add(path);
+	if (word === "save" || word === "open") for (const path of operands.slice(0, 1)) known.add(path);
+	if (word === "rm" || word === "rmdir")
+		for (const path of operands.flatMap((operand) => pathsUnder(known, operand))) known.delete(path);
+	if ((word === "cp" || word === "mv") && args.at(-1) !== null) transfer(known, operands, { isMove: word === "mv" });
+	return word === "cd" ? (operands[0] ?? "") : directory;
+}
+
+/** The paths that exist according to the lines. */
 function listKnownPaths(lines: CompletionContext["lines"]): readonly string[] {
-	const known = new Set<string>();
-	const remove = (path: string): void => {
-		for (const other of known) if (other === path || other.startsWith(`${path}/`)) known.delete(other);
-	};
+	const known: KnownPaths = new Set();
 	for (const { line, typedIn } of lines.filter(({ ok, phase }) => ok && phase === "answered")) {
-		const [word, ...tokens] = tokensOf(line);
-		const toPath = (token: string): string => resolvePath(typedIn, unquote(token));
-		const end = tokens.findIndex(isOperator);
-		const operands = (end < 0 ? tokens : tokens.slice(0, end)).filter(isPath).map(toPath);
-		const [first, last = ""] = [operands[0], operands.at(-1)];
-		if (word === "mkdir") for (const path of operands) known.add(`${path}/`);
-		if (word === "touch") for (const path of operands) known.add(path);
-		if (word === "rm" || word === "rmdir") for (const path of operands) remove(path);
-		if ((word === "save" || word === "open") && first !== undefined) known.add(first);
-		for (const source of word === "cp" || word === "mv" ? operands.slice(0, -1) : []) {
-			const isIntoDirectory = last === "" || known.has(`${last}/`);
-			if (word === "mv") remove(source);
-			known.add(isIntoDirectory ? resolvePath(last, source.slice(source.lastIndexOf("/") + 1)) : last);
-		}
-		const target = tokens.at(-2)?.startsWith(">") ? tokens.at(-1) : undefined;
-		if (target !== undefined) known.add(toPath(target));
+		const parsed = parseShell(line);
+		let directory = typedIn;
+		for (const command of parsed.kind === "script" ? commandsOf(parsed.statements) : [])
+			directory = applyCommand(known, command, directory);
 	}
 	return [...known];
 }
@@ -67,10 +84,11 @@ function pathCandidates({ lines, directory }: CompletionContext, partial: string
 		.map((path) => typedFolder + path.slice(prefix.length).replace(/\/.*/s, "/"));
 }
 
-/** @param before the tokens of the pipe's stage before the word that is being typed */
+/** @param before the tokens of the command before the word that is being typed */
 function candidatesAfter(context: CompletionContext, before: readonly string[], partial: string): readonly string[] {
 	const [first] = before;
-	if (first === undefined && partial.includes("/")) return pathCandidates(context, partial);
+	if (isRedirection(before.at(-1) ?? "") || (first === undefined && partial.includes("/")))
+		return pathCandidates(context, partial);
 	if (first === undefined || first === "help" || first === "man") return context.commands.map(({ word }) => word);
 	const options = context.commands.find(({ word }) => word === first)?.options ?? [];
 	const option = options.find(({ name }) => before.at(-1) === `--${name}`);
@@ -82,17 +100,15 @@ function candidatesAfter(context: CompletionContext, before: readonly string[], 
 
 /** Completes the last word of `typed` as far as the candidates agree. */
 export function complete(context: CompletionContext, typed: string): Completion {
-	const matches = [...typed.matchAll(tokenPattern)];
-	const last = matches.at(-1);
-	const isInWord = last !== undefined && !isOperator(last[0]) && last.index + last[0].length === typed.length;
-	const tokens = (isInWord ? matches.slice(0, -1) : matches).map(([token]) => token);
-	const partial = isInWord ? unquote(last[0]) : "";
-	const candidates = candidatesAfter(context, tokens.slice(tokens.lastIndexOf("|") + 1), partial);
+	const place = placeAtEnd(typed);
+	if (typeof place === "string") return { text: typed, choices: [] };
+	const partial = unquote(typed.slice(place.wordStart));
+	const candidates = candidatesAfter(context, place.tokens, partial);
 	const fitting = [...new Set(candidates)].filter((word) => word.startsWith(partial)).sort();
 	if (fitting.length === 0) return { text: typed, choices: [] };
 	const word = commonPrefix(fitting);
 	const isWhole = fitting.length === 1 && !word.endsWith("/");
-	const head = isInWord ? typed.slice(0, last.index) : typed;
+	const head = typed.slice(0, place.wordStart);
 	return {
 		text: `${head}${quote(word, { isWhole })}${isWhole ? " " : ""}`,
 		choices: fitting.length > 1 ? fitting : [],

@@ -46,8 +46,8 @@ export interface TranscriptContext {
 }
 
 export const rootDirectory = "/";
-/** The longest line that a shell accepts. */
-export const lineCharsMax = 4_096;
+/** The longest line that a shell without `unix` accepts. */
+export const basicLineCharsMax = 4_096;
 export const rowsMax = 200;
 /** A line's start is computed from a duration on the laptop's clock, which can drift. */
 const startToleranceUs = 5_000;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { Choices } from "../../../engine/faults/choices.ts";
 import { parseShell } from "../../../shared/shell/parse.ts";
-import { commandsOf, literalOf } from "../../../shared/shell/tree.ts";
-import { isOperator, runsPython, tokensOf, unquote } from "../../../shared/text/unix-tokens.ts";
-import { needsFile, planSubmission, saveLine } from "./unix-lines.ts";
+import { commandsOf, literalOf, type Word } from "../../../shared/shell/tree.ts";
+import { placeAtEnd, unquote } from "../../../shared/text/unix-tokens.ts";
+import { isDownloadLine, needsFile, planSubmission, saveLine } from "./unix-lines.ts";
 
 const seed = 1;
 const pieces = [..."ab1 \t'\"\\|>&;<$`#*?[]{},.()~-=!é😀“«–\u00a0\u200b", "..", "--help"];
@@ -14,20 +14,39 @@ function randomTexts(count: number): readonly string[] {
 	return Array.from({ length: count }, randomText);
 }
 
-/** @returns null unless the line is one pipeline of plain words */
-function wordsOf(line: string): readonly string[] | null {
-	const parsed = parseShell(line);
-	if (parsed.kind !== "script" || /[~;<>#$`=!]|&&|&.*\S|\|\||[*?[]/.test(line)) return null;
-	return commandsOf(parsed.statements).flatMap(({ words }) => words.map((word) => literalOf(word) ?? ""));
+/** Null unless the shell accepts the text. */
+function lastWordsOf(text: string): readonly Word[] | null {
+	const parsed = parseShell(text);
+	return parsed.kind === "script" ? (commandsOf(parsed.statements).at(-1)?.words ?? []) : null;
 }
 
-test(`the window reads the same words as the shell (seed ${seed})`, () => {
-	const lines = randomTexts(10_000).filter((line) => wordsOf(line) !== null);
-	expect(lines.length).toBeGreaterThan(1_000);
-	for (const line of lines) {
-		const words = tokensOf(line).filter((token) => !isOperator(token));
-		expect(words.map(unquote), line).toEqual(wordsOf(line));
+test(`completion reads the same last command as the shell (seed ${seed})`, () => {
+	let comparedCount = 0;
+	// Left out are redirections, assignments, expansions and subshells, which are not plain words.
+	for (const text of randomTexts(20_000).filter((each) => !/[<>=~$`(]/.test(each))) {
+		const words = lastWordsOf(`echo ${text} z`)?.map(literalOf);
+		const place = placeAtEnd(`echo ${text} z `);
+		if (words === undefined || words.includes(null)) continue;
+		comparedCount++;
+		if (typeof place === "string") expect(words.at(-1), text).not.toBe("z");
+		else expect(place.tokens.map(unquote), text).toEqual(words);
 	}
+	expect(comparedCount).toBeGreaterThan(1_000);
+});
+
+test.each([
+	["cat <<END\n", true],
+	["cat <<'E D' > a; ls\nit's\n  ", true],
+	["cat <<END\nEND", true],
+	["cat <<END\n\tEND\n", true],
+	["cat <<A <<B\nA\n", true],
+	["cat <<END", false],
+	["cat <<END\nit's\nEND\n", false],
+	["cat <<-END\n\tEND\n", false],
+	["echo '<<END'\n", false],
+	["ls # <<END\n", false],
+])("%j ends in a here-document: %s", (text, isInDocument) => {
+	expect(placeAtEnd(text) === "document").toBe(isInDocument);
 });
 
 describe("the line for a dropped file", () => {
@@ -48,55 +67,62 @@ describe("the line for a dropped file", () => {
 		for (const name of randomTexts(5_000).filter((text) => !/[\t\u00a0]/.test(text))) {
 			const text = name.startsWith("-") ? `./${name}` : name;
 			const line = saveLine(name);
-			const parsed = parseShell(line);
-			const [command] = parsed.kind === "script" ? commandsOf(parsed.statements) : [];
-			expect(
-				command?.words.map((word) => [literalOf(word), word.lookalike]),
-				line,
-			).toEqual([
-				["save", null],
-				[text, null],
-			]);
+			const words = lastWordsOf(line);
+			expect(words?.map(literalOf), line).toEqual(["save", text]);
+			expect(words?.at(-1)?.lookalike, line).toBeNull();
 			expect(needsFile(line), line).toBe(true);
 		}
 	});
 });
 
 test("only a complete save asks for a file", () => {
-	const asking = ["save a", " save  'a b' ", "save -- -a", "'save' docs/a"];
+	const asking = ["save a", " save  'a b' ", "save -- -a", "save $name", "'save' docs/a"];
 	const others = ["save", "save --help", "save a b", "save a | wc", "save a &", "save > a", "man save", "saved a"];
-	expect([...asking, ...others].filter(needsFile)).toEqual(asking);
-});
-
-test("Python is found in every stage of a pipe, however it is written", () => {
-	const running = ["python a.py", "python3 a.py &", "./a.py", "cat a|docs/b.py|wc", "~/a.py", `py"th"o\\n a.py > b`];
-	const others = ["man python", "cat ./a.py", "echo 'a | python'", "echo a > python", "ls > ./a", "pythons"];
-	expect([...running, ...others].filter(runsPython)).toEqual(running);
+	expect([...asking, ...others, "save a; ls", "save 'a"].filter(needsFile)).toEqual(asking);
+	expect(["download a # mine", "download a; ls", "man download"].map(isDownloadLine)).toEqual([true, false, false]);
 });
 
 describe("Enter", () => {
 	const atPrompt = { isInput: false };
 
-	test("sends pasted lines up to the second save", () => {
-		expect(planSubmission("ls\n\nsave a\nwc a\nsave b\nwc b\n", atPrompt)).toEqual({
-			lines: ["ls", "save a", "wc a"],
-			saveIndex: 1,
-			rest: ["save b", "wc b"],
-		});
-		expect(planSubmission("", atPrompt).lines).toEqual([]);
+	test.each([
+		"cat > tidy.sh <<END\nrm a.txt\n\n\tsave a\nclear\nEND",
+		"echo 'one\nsave a\n'",
+		"ls\n\npython a.py\nwc a",
+		"ls &&\nclear",
+		"save a\nls )\nrm a",
+	])("sends %j as one request", (text) => {
+		for (const typed of [text, `${text}\n`])
+			expect(planSubmission(typed, atPrompt)).toEqual({ lines: [text], saveIndex: null, rest: [] });
 	});
 
-	test("sends a program's input as it is, even an empty line or a save", () => {
-		expect(planSubmission("", { isInput: true }).lines).toEqual([""]);
-		expect(planSubmission("save a\n\n b\n", { isInput: true })).toEqual({
-			lines: ["save a", "", " b"],
+	test.each(["echo it's", 'echo "a\nb', "cat <<END\nrm a\n", "for i in 1 2; do", "ls |", "ls &&\n", "echo a \\"])(
+		"asks for more after %j",
+		(typed) => {
+			expect(planSubmission(typed, atPrompt)).toBeNull();
+		},
+	);
+
+	test("ends a command at an empty line after a backslash", () => {
+		const [line = ""] = planSubmission("echo a \\\n", atPrompt)?.lines ?? [];
+		expect(lastWordsOf(line)?.map(literalOf)).toEqual(["echo", "a"]);
+	});
+
+	test("gives save, download and clear a request of their own, and stops at the second save", () => {
+		expect(planSubmission("clear\nls\npwd\n\nsave a\ndownload a\nsave b\nwc b\n", atPrompt)).toEqual({
+			lines: ["clear", "ls\npwd\n", "save a", "download a"],
+			saveIndex: 2,
+			rest: ["save b", "wc b"],
+		});
+		expect(planSubmission("", atPrompt)?.lines).toEqual([]);
+	});
+
+	test("sends a program's input line by line, even an empty line, a save or a single quote", () => {
+		expect(planSubmission("", { isInput: true })?.lines).toEqual([""]);
+		expect(planSubmission("save a\n\n it's\n", { isInput: true })).toEqual({
+			lines: ["save a", "", " it's"],
 			saveIndex: null,
 			rest: [],
 		});
-	});
-
-	test("takes the lines after a program for its input, unless it runs in the background", () => {
-		expect(planSubmission("python a.py\n\nsave a", atPrompt)).toMatchObject({ lines: { length: 3 }, saveIndex: null });
-		expect(planSubmission("python a.py &\n\nsave a", atPrompt)).toMatchObject({ lines: { length: 2 }, saveIndex: 1 });
 	});
 });

@@ -1,15 +1,26 @@
-/** The lines of the Unix shell that need something of the window: a file or a dialog. Pure. */
-import { isOperator, quote, runsPython, tokensOf, unquote } from "../../../shared/text/unix-tokens.ts";
+/** What Enter sends to the Unix shell, and the lines that need something of the window: a file or a dialog. Pure. */
+import { parseShell } from "../../../shared/shell/parse.ts";
+import { literalOf } from "../../../shared/shell/tree.ts";
+import { quote } from "../../../shared/text/unix-tokens.ts";
+
+/** The words of a text that is one plain command, with null for a computed word; otherwise none. */
+function wordsOfOnlyCommand(text: string): readonly (string | null)[] {
+	const parsed = parseShell(text);
+	const [statement, ...others] = parsed.kind === "script" ? parsed.statements : [];
+	if (statement === undefined || others.length > 0 || statement.isBackground || statement.isTimed) return [];
+	const [command, ...piped] = statement.commands;
+	const isPlain = command?.kind === "simple" && piped.length === 0 && command.redirects.length === 0;
+	return isPlain ? command.words.map(literalOf) : [];
+}
 
 /** Whether the line is `save FILE`. For any other use of `save`, the shell explains the mistake without a file. */
 export function needsFile(line: string): boolean {
-	const tokens = tokensOf(line);
-	const [word, ...operands] = tokens.map(unquote);
-	if (word !== "save" || tokens.some(isOperator)) return false;
+	const [word, ...operands] = wordsOfOnlyCommand(line);
+	if (word !== "save") return false;
 	return operands[0] === "--" ? operands.length === 2 : operands.length === 1 && !/^-./.test(operands[0] ?? "");
 }
 
-export const isDownloadLine = (line: string): boolean => unquote(tokensOf(line)[0] ?? "") === "download";
+export const isDownloadLine = (line: string): boolean => wordsOfOnlyCommand(line)[0] === "download";
 
 /**
  * The line that saves a file of the real computer under a name that the user can type. macOS stores accents apart from
@@ -32,26 +43,43 @@ export interface Submission {
 	readonly rest: readonly string[];
 }
 
-const startsReader = (line: string): boolean => runsPython(line) && tokensOf(line).at(-1) !== "&";
+const isUnfinished = (text: string): boolean => parseShell(text).kind === "unfinished";
+
+/** The shell runs these only as the one command of a request. */
+const standsAlone = (line: string): boolean =>
+	/^[ \t]*(save|download|clear)\b/.test(line) && wordsOfOnlyCommand(line).length > 0;
+
+/** For each, the text before it is parsed once more. */
+const loneLinesMax = 50;
+
+/** Gives each line that must stand alone its own request, unless it is part of a here-document, a quote or a loop. */
+function splitAtLoneLines(text: string): readonly string[] {
+	// Nothing of a text with a mistake may run.
+	if (parseShell(text).kind !== "script") return [text];
+	const requests: string[] = [];
+	let lines: string[] = [];
+	let loneCount = 0;
+	for (const line of text.split("\n")) {
+		if (standsAlone(line) && ++loneCount <= loneLinesMax && !isUnfinished(`${lines.join("\n")}\n`)) {
+			requests.push(lines.join("\n"), line);
+			lines = [];
+		} else lines.push(line);
+	}
+	return [...requests, lines.join("\n")].filter((request) => request.trim() !== "");
+}
 
 /**
- * What one Enter sends. A program may read the lines that follow its own, so those are sent as they are, even empty
- * ones. A browser opens only one dialog for each key press, so a second `save` has to wait for the next Enter.
+ * What Enter sends. A program gets its input line by line, and the shell its commands as a whole. A browser opens only
+ * one dialog for each key press, so a second `save` has to wait for the next Enter.
+ * @returns null if the text is unfinished, and the terminal has to ask for more
  */
-export function planSubmission(draft: string, { isInput }: { readonly isInput: boolean }): Submission {
+export function planSubmission(typed: string, { isInput }: { readonly isInput: boolean }): Submission | null {
 	// The line end of a pasted text is no further line.
-	const typed = draft.replace(/\n$/, "").split("\n");
-	const lines: string[] = [];
-	let saveIndex: number | null = null;
-	let mayBeInput = isInput;
-	for (const [index, line] of typed.entries()) {
-		if (!mayBeInput && line.trim() === "") continue;
-		if (!mayBeInput && needsFile(line)) {
-			if (saveIndex !== null) return { lines, saveIndex, rest: typed.slice(index) };
-			saveIndex = lines.length;
-		}
-		lines.push(line);
-		mayBeInput ||= startsReader(line);
-	}
-	return { lines, saveIndex, rest: [] };
+	const text = typed.replace(/\n$/, "");
+	if (isInput) return { lines: text.split("\n"), saveIndex: null, rest: [] };
+	if (isUnfinished(`${typed}\n`)) return null;
+	// Only the empty line has ended a text whose last character is a backslash.
+	const requests = splitAtLoneLines(typed !== text && isUnfinished(text) ? `${typed}\n` : text);
+	const [saveIndex = null, end = requests.length] = requests.flatMap((line, index) => (needsFile(line) ? index : []));
+	return { lines: requests.slice(0, end), saveIndex, rest: requests.slice(end) };
 }

@@ -6,7 +6,7 @@ import type { TerminalInput } from "../../features/run/state/terminal-controller
 import { focusStage } from "../../parts/focus.ts";
 import { type Store, useStore } from "../../state/store.ts";
 import { lineEdits } from "./line-editing.ts";
-import { Prompt } from "./Prompt.tsx";
+import { Prompt, UnfinishedLines } from "./Prompt.tsx";
 import { clearScreen, endInput, interrupt, type PromptTarget } from "./prompt-actions.ts";
 import { terminalStrings as labels } from "./strings.ts";
 import { TranscriptRows } from "./TranscriptRows.tsx";
@@ -64,7 +64,7 @@ export function Screen(props: ScreenProps): ReactElement {
 			focusStage();
 		} else if (target === null) return;
 		else if (editLine !== undefined && fieldRef.current !== null) {
-			// This also keeps the key from the desktop's menu, where Ctrl+W closes the window.
+			// This also keeps the key from the desktop's menu, where Ctrl+W closes the window and Ctrl+K opens the palette.
 			event.preventDefault();
 			focusPrompt();
 			editLine(fieldRef.current);
@@ -77,8 +77,7 @@ export function Screen(props: ScreenProps): ReactElement {
 		} else if (ctrlLetter === "c" && laptop.isUnix && !hasSelectedText(fieldRef.current)) {
 			event.preventDefault();
 			showEnd();
-			// In the past, it would start a branch for nothing.
-			if (!event.repeat && (transcript.isBusy || run.state.cursorUs === null)) void interrupt(target);
+			if (!event.repeat) void interrupt(target);
 		} else if (event.target === event.currentTarget && event.key.length === 1 && !event.ctrlKey && !event.metaKey)
 			// After the user has selected text, the next character belongs to the prompt and is no shortcut.
 			focusPrompt();
@@ -115,6 +114,7 @@ export function Screen(props: ScreenProps): ReactElement {
 						onExplain={onExplain}
 					/>
 				</div>
+				{target !== null && <UnfinishedLines input={input} directory={transcript.directory} />}
 				<div className="terminal-foot">
 					<p className={isFailed ? "terminal-note is-failed" : "terminal-note"} role="status">
 						{problem || labels.statuses[status](laptop.name) || (isHeldUp && props.heldUpNote) || note}

@@ -1,28 +1,35 @@
 /** The keys with which a Unix terminal edits its line. */
 
-/** Through the browser's own editing, so that Ctrl+Z brings the text back. */
-function deleteBefore(field: HTMLTextAreaElement, findStart: (head: string) => number): void {
-	const { value, selectionStart, selectionEnd } = field;
-	const start = selectionStart === selectionEnd ? findStart(value.slice(0, selectionEnd)) : selectionStart;
-	if (start === selectionEnd) return;
-	field.setSelectionRange(start, selectionEnd);
-	document.execCommand("delete");
+interface TextRange {
+	readonly start: number;
+	readonly end: number;
 }
 
-function wordStart(head: string): number {
-	let start = head.trimEnd().length;
-	while (start > 0 && !/\s/.test(head.charAt(start - 1))) start--;
+/** The line with the cursor, without its line end. */
+function lineAround({ value, selectionStart, selectionEnd }: HTMLTextAreaElement): TextRange {
+	return { start: value.slice(0, selectionStart).lastIndexOf("\n") + 1, end: `${value}\n`.indexOf("\n", selectionEnd) };
+}
+
+/** Selected text goes first. Through the browser's own editing, so that Ctrl+Z brings the text back. */
+function deleteUpTo(field: HTMLTextAreaElement, index: number): void {
+	const { selectionStart: cursor, selectionEnd } = field;
+	if (cursor === selectionEnd) field.setSelectionRange(Math.min(index, cursor), Math.max(index, cursor));
+	if (field.selectionStart !== field.selectionEnd) document.execCommand("delete");
+}
+
+function wordStart({ value, selectionStart }: HTMLTextAreaElement): number {
+	let start = value.slice(0, selectionStart).trimEnd().length;
+	while (start > 0 && !/\s/.test(value.charAt(start - 1))) start--;
 	return start;
 }
 
-function moveToLineEnd(field: HTMLTextAreaElement): void {
-	const end = `${field.value}\n`.indexOf("\n", field.selectionEnd);
-	field.setSelectionRange(end, end);
-}
+const moveTo = (field: HTMLTextAreaElement, index: number): void => field.setSelectionRange(index, index);
 
 /** By the letter that is pressed with Ctrl. Each needs the focus in the field. */
 export const lineEdits: { readonly [letter: string]: (field: HTMLTextAreaElement) => void } = {
-	w: (field) => deleteBefore(field, wordStart),
-	u: (field) => deleteBefore(field, (head) => head.lastIndexOf("\n") + 1),
-	e: moveToLineEnd,
+	a: (field) => moveTo(field, lineAround(field).start),
+	e: (field) => moveTo(field, lineAround(field).end),
+	u: (field) => deleteUpTo(field, lineAround(field).start),
+	k: (field) => deleteUpTo(field, lineAround(field).end),
+	w: (field) => deleteUpTo(field, wordStart(field)),
 };

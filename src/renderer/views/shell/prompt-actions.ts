@@ -1,9 +1,10 @@
 /** What Enter, the control keys and added files do in a terminal. Text that was not sent stays at the prompt. */
 import { endOfInputLine, interruptLine } from "../../../os/shell/fact-names.ts";
-import { lineCharsMax } from "../../../os/shell/view/transcript.ts";
+import { basicLineCharsMax } from "../../../os/shell/view/transcript.ts";
 import { isDownloadLine, planSubmission, type Submission, saveLine } from "../../../os/shell/view/unix-lines.ts";
 import { askLine } from "../../../shared/command/command-grammar.ts";
-import { runsPython } from "../../../shared/text/unix-tokens.ts";
+import { shellTextLengthMax } from "../../../shared/shell/parse.ts";
+import { noPythonMark, pythonUseOf } from "../../../shared/shell/python-use.ts";
 import type { RunController } from "../../features/run/state/run-controller.ts";
 import { shownUs } from "../../features/run/state/run-state.ts";
 import type { TerminalInput } from "../../features/run/state/terminal-controller.ts";
@@ -32,20 +33,30 @@ export interface PromptTarget extends LaptopTerminal {
 const linesAtOnceMax = 50;
 const problemsShownMax = 3;
 
+const lacksPython = ({ laptop, hasPython }: PromptTarget): boolean => laptop.isUnix && !hasPython;
+
+/** Only the shell can tell whether a script starts Python. */
+function requestOf(target: PromptTarget, line: string): string {
+	return lacksPython(target) && pythonUseOf(line) === "possible" ? line + noPythonMark : line;
+}
+
 function findProblem(target: PromptTarget, { lines, saveIndex }: Submission): string {
 	if (lines.length > linesAtOnceMax) return labels.tooManyLines(linesAtOnceMax);
-	if (lines.some((line) => line.length > lineCharsMax)) return labels.tooLong(lineCharsMax);
-	// The shell must not refuse the line itself: the run would then differ from that of the installed Quorate.
-	if (target.laptop.isUnix && !target.hasPython && lines.some(runsPython)) return labels.noPython;
+	const charsMax = target.laptop.isUnix ? shellTextLengthMax : basicLineCharsMax;
+	if (lines.some((line) => requestOf(target, line).length > charsMax)) return labels.tooLong(charsMax);
+	if (lacksPython(target) && lines.some((line) => pythonUseOf(line) === "certain")) return labels.noPython;
 	return saveIndex === null ? "" : findFileProblem(target);
 }
+
+/** With the earlier lines of an unfinished command. */
+const typedText = ({ unfinished, draft }: TerminalInput): string => unfinished + draft;
 
 const isStopped = (status: LaptopTerminal["status"]): boolean => status === "down" || status === "off";
 
 const joinLines = (lines: readonly string[]): string => lines.filter((line) => line !== "").join("\n");
 
 /** Only a Unix shell queues lines. Any other would run them all at once, so it gets one for each Enter. */
-function submissionOf({ laptop, transcript }: PromptTarget, draft: string): Submission {
+function submissionOf({ laptop, transcript }: PromptTarget, draft: string): Submission | null {
 	if (laptop.isUnix) return planSubmission(draft, { isInput: transcript.inputPrompt !== null });
 	const lines = draft.split("\n").filter((line) => line.trim() !== "");
 	return { lines: lines.slice(0, 1), saveIndex: null, rest: lines.slice(1) };
@@ -54,12 +65,15 @@ function submissionOf({ laptop, transcript }: PromptTarget, draft: string): Subm
 /** Enter. A `save` line sends nothing, and stays at the prompt, until the user has chosen its file. */
 export async function submitDraft(target: PromptTarget): Promise<void> {
 	const { status, input } = target;
-	const { draft } = input.get();
+	const draft = typedText(input.get());
 	const submission = submissionOf(target, draft);
+	if (submission === null)
+		return input.set({ unfinished: `${draft}\n`, draft: "", problem: "", note: "", recall: null });
 	// The terminal already says why.
 	if (isStopped(status) && submission.lines.length > 0) return;
 	const problem = findProblem(target, submission);
-	input.set({ problem, note: "" });
+	// If the text stays, all of it can be edited.
+	input.set({ draft, unfinished: "", problem, note: "" });
 	if (problem !== "") return;
 	if (submission.saveIndex === null) await sendDraft(target, { draft, submission });
 	else chooseAttachment(target, (attachmentId) => sendDraft(target, { draft, submission, attachmentId }));
@@ -80,9 +94,12 @@ async function sendDraft(target: PromptTarget, { draft, submission, attachmentId
 	input.set({ draft: joinLines([...rest, typedSince]), recall: null });
 	const afterUs = shownUs(run.state);
 	const rejection = await send(
-		lines.map((line, index) => askLine(laptop.name, line, index === saveIndex ? attachmentId : undefined)),
+		lines.map((line, index) =>
+			askLine(laptop.name, requestOf(target, line), index === saveIndex ? attachmentId : undefined),
+		),
 	);
-	if (rejection !== null) return input.set({ draft: joinLines([...lines, input.get().draft]), problem: rejection });
+	if (rejection !== null)
+		return input.set({ draft: joinLines([...lines, typedText(input.get())]), unfinished: "", problem: rejection });
 	if (!laptop.isUnix || transcript.inputPrompt !== null) return;
 	// Only now, because a line that starts a branch ends the waiting for those of the run that it replaces.
 	const downloads = lines.filter(isDownloadLine).map((line) => ({ laptop: laptop.node, line, afterUs }));
@@ -135,8 +152,8 @@ export async function addFiles(target: PromptTarget, files: readonly OfferedFile
 /** Ctrl+D. A program that waits for input first gets what is at the prompt. */
 export async function endInput(target: PromptTarget): Promise<void> {
 	const { laptop, transcript, input, send } = target;
-	if (transcript.inputPrompt !== null && input.get().draft !== "") await submitDraft(target);
-	if (input.get().draft === "") input.set({ problem: (await send([askLine(laptop.name, endOfInputLine)])) ?? "" });
+	if (transcript.inputPrompt !== null && typedText(input.get()) !== "") await submitDraft(target);
+	if (typedText(input.get()) === "") input.set({ problem: (await send([askLine(laptop.name, endOfInputLine)])) ?? "" });
 }
 
 /** The text at the prompt stays. */
@@ -156,16 +173,18 @@ export function historyOf({ transcript: { recallable }, input }: Draft): readonl
 
 /** Puts a text at the prompt. What it replaces goes into the history. @returns whether there was any such text */
 export function replaceDraft({ transcript, input }: Draft, text: string): boolean {
-	const { draft, unsent } = input.get();
+	const { unsent } = input.get();
+	const draft = typedText(input.get()).replace(/\n$/, "");
 	const replaced = text.startsWith(draft) ? [] : [{ text: draft, position: transcript.recallable.length }];
-	input.set({ draft: text, unsent: [...unsent, ...replaced], problem: "", note: "", recall: null });
+	input.set({ draft: text, unfinished: "", unsent: [...unsent, ...replaced], problem: "", note: "", recall: null });
 	return replaced.length > 0;
 }
 
 /** As in Unix, it also gives a fresh prompt. */
 export async function interrupt(target: PromptTarget): Promise<void> {
-	const { laptop, status, input, send } = target;
+	const { run, laptop, status, transcript, input, send } = target;
 	replaceDraft(target, "");
-	if (isStopped(status)) return;
+	// In the past, it would start a branch for nothing.
+	if (isStopped(status) || (!transcript.isBusy && run.state.cursorUs !== null)) return;
 	input.set({ problem: (await send([askLine(laptop.name, interruptLine)])) ?? "" });
 }

@@ -2,6 +2,7 @@
 
 import type { ReactElement } from "react";
 import { readLaptops, shellFacts } from "../../../os/shell/view/model.ts";
+import { firstLine } from "../../../shared/events/preview.ts";
 import type { ViewProps } from "../../../shared/view/view.ts";
 import { useRun, useRunState } from "../../parts/context.ts";
 import { FactLink } from "../parts/FactLink.tsx";
@@ -11,6 +12,8 @@ import { ShellDrawing } from "./ShellDrawing.tsx";
 import { xrayStrings as labels, terminalStrings } from "./strings.ts";
 import { Xray } from "./Xray.tsx";
 import "./shell.css";
+
+const lineCharsMax = 200;
 
 function ShellView(props: ViewProps): ReactElement {
 	const run = useRun();
@@ -27,7 +30,7 @@ function ShellView(props: ViewProps): ReactElement {
 		<div className="view shell">
 			<Section title={labels.heading}>
 				<FactLink sourceEvents={line.eventIndex} className="view-link xray-line">
-					{terminalStrings.prompt} {line.line}
+					{terminalStrings.prompt} {firstLine(line.line, lineCharsMax)}
 				</FactLink>
 				<Xray key={`${node} ${line.span}`} traceNode={node} line={line} atUs={props.atUs} plan={props.plan} />
 				{run.sharedRange === null && (

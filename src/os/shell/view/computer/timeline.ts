@@ -1,5 +1,5 @@
 /** The lanes of the one computer in a timeline: the commands on the laptop, and the tasks on the machines. Pure. */
-import { oneLine } from "../../../../shared/events/preview.ts";
+import { firstLine } from "../../../../shared/events/preview.ts";
 import { usPerSecond } from "../../../../shared/units.ts";
 import { bad, captionEach, good, plain, summarised } from "../../../../shared/view/captions.ts";
 import { selectMemoryFacts, type TypedEntry } from "../../../../shared/view/members.ts";
@@ -26,7 +26,7 @@ function describeLines(lines: readonly LineEntry[]): Caption | null {
 	if (value === undefined) return null;
 	const { line, word = line, state, tookUs = 0 } = value;
 	if (state !== "ioError" && state !== "running" && tookUs >= ownBandUsMin) return null;
-	const text = oneLine(line.trim(), lineCharsMax);
+	const text = firstLine(line, lineCharsMax);
 	return state === "ioError" ? summarised(bad(labels.failed(text)), labels.ioError) : summarised(plain(text), word);
 }
 

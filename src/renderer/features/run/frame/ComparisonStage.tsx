@@ -15,6 +15,7 @@ import { Topology } from "../topology/Topology.tsx";
 import { ViewButton } from "../topology/ViewMenu.tsx";
 import { ComparisonViewItems, type ViewChoice } from "./ComparisonMenus.tsx";
 import { DrawerContent } from "./DrawerContent.tsx";
+import { useKeptDraft } from "./use-kept-draft.ts";
 
 export function ComparisonStage({ comparison }: { readonly comparison: RunComparison }): ReactElement {
 	const { plan, panels, terminal } = useRun();
@@ -74,6 +75,7 @@ export function ComparisonStage({ comparison }: { readonly comparison: RunCompar
 function ComparedTerminal(): ReactElement {
 	const run = useRun();
 	useEffect(() => run.terminal.showInComparison(), [run]);
+	useKeptDraft(run);
 	const send = run.sharedRange?.isLeading === true ? (lines: readonly string[]) => run.commands.enter(lines) : null;
 	return <Terminal run={run} input={run.terminal.input} send={send} />;
 }

@@ -9,6 +9,7 @@ import { useStore } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import { xrayStrings } from "../../../views/shell/strings.ts";
 import { Terminal } from "../../../views/shell/Terminal.tsx";
+import { useKeptDraft } from "./use-kept-draft.ts";
 import { usePromptFocus } from "./use-prompt-focus.ts";
 
 /** A user who is here with the keyboard has more to do there. */
@@ -19,9 +20,8 @@ export function SideTerminal(): ReactElement {
 	const { terminal, selection, panels } = run;
 	const isActive = useStore(terminal.store, (state) => state.isActive);
 	const focusOffers = useStore(terminal.store, (state) => state.focusOffers);
-	const session = useStore(run.store, (state) => state.run.session);
 	usePromptFocus(run);
-	useEffect(() => terminal.keepDraft(session), [terminal, session]);
+	useKeptDraft(run);
 	// biome-ignore lint/correctness/useExhaustiveDependencies: each offer runs the effect
 	useEffect(() => {
 		const { isActive, isPointerLed } = terminal.store.get();

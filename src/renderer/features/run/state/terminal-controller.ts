@@ -9,6 +9,8 @@ import { Store } from "../../../state/store.ts";
 export interface TerminalInput {
 	/** The text at the prompt. */
 	readonly draft: string;
+	/** The entered lines of a command that `draft` continues, each with its line end; otherwise empty. */
+	readonly unfinished: string;
 	/** Why the draft was not sent; otherwise empty. */
 	readonly problem: string;
 	/** A remark on the draft, until the user edits or sends it. */
@@ -25,6 +27,7 @@ export interface TerminalInput {
 
 const emptyInput: TerminalInput = {
 	draft: "",
+	unfinished: "",
 	problem: "",
 	note: "",
 	unsent: [],
@@ -75,14 +78,17 @@ export class TerminalController {
 
 	/**
 	 * Restores the text that the prompt had before a reload, and stores every change.
-	 * @param owner identifies the session or lesson
+	 * @param owner identifies the learner, and the session or lesson
 	 * @returns a function that stops
 	 */
 	keepDraft(owner: string): () => void {
 		const { input } = this;
-		const key = `quorate.terminalDraft ${owner}`;
-		if (input.get().draft === "") input.set({ draft: readStored(key) ?? "" });
-		const save = (): void => writeStored(key, input.get().draft || null);
+		const keys = { draft: `quorate.terminalDraft ${owner}`, unfinished: `quorate.terminalDraft.unfinished ${owner}` };
+		if (input.get().draft === "" && input.get().unfinished === "")
+			input.set({ draft: readStored(keys.draft) ?? "", unfinished: readStored(keys.unfinished) ?? "" });
+		const save = (): void => {
+			for (const field of ["draft", "unfinished"] as const) writeStored(keys[field], input.get()[field] || null);
+		};
 		save();
 		return input.subscribe(save);
 	}

@@ -3,6 +3,7 @@ import { areaOf, type Box } from "../../../../../drawing/geometry/boxes.ts";
 import { palettes } from "../../../../../drawing/palette.ts";
 import type { Surface } from "../../../../../drawing/surface.ts";
 import { hasFailed, outputOf, rootDirectory, type TerminalLine } from "../../../../../os/shell/view/transcript.ts";
+import { typedExcerpt } from "../../../../../shared/text/screen-text.ts";
 import { formatRunningTime } from "../../../../../shared/time-text.ts";
 import { terminalStrings as labels } from "../../../../views/shell/strings.ts";
 import type { TerminalMoment } from "./clip-moment.ts";
@@ -68,7 +69,7 @@ function terminalRows(
 	};
 	const rowsOf = (line: TerminalLine): readonly Row[] => {
 		return [
-			...(line.isResult === true ? [] : typed(signOf(line.typedIn), line.line, asideOf(line, atUs))),
+			...(line.isResult === true ? [] : typed(signOf(line.typedIn), typedExcerpt(line.line), asideOf(line, atUs))),
 			...plain(outputOf(line), hasFailed(line) ? palette.bad : palette.soft),
 			...plain(line.phase === "lost" ? labels.lost(laptop) : "", palette.bad),
 		];
