@@ -71,11 +71,9 @@ function tokenText(kind: TokenKind, source: string): string | undefined {
 	return /\s/.test(text) ? normaliseQuantity(text) : text;
 }
 
-/** As in JSON, but line ends and tabs may also stand for themselves. */
 function unquote(quoted: string): string | undefined {
-	const escapeRaw = (found: string): string => (found === "\n" ? "\\n" : found === "\t" ? "\\t" : found);
 	try {
-		const value: unknown = JSON.parse(quoted.replace(/\\.|[\n\t]/gs, escapeRaw));
+		const value: unknown = JSON.parse(quoted);
 		return typeof value === "string" ? value : undefined;
 	} catch {
 		// Only an invalid JSON escape can fail here; the caller reports it with its position.

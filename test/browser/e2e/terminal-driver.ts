@@ -33,6 +33,14 @@ export class TerminalDriver {
 		await this.prompt.press("Enter");
 	}
 
+	/** Through the clipboard. With `fill`, Chromium inserts a text line by line, which takes quadratic time. */
+	async paste(text: string): Promise<void> {
+		const { page } = this.#window;
+		await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+		await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+		await this.prompt.press("ControlOrMeta+v");
+	}
+
 	drop(...paths: readonly string[]): Promise<void> {
 		return dropFromDisk(this.#window.page, paths, this.root);
 	}

@@ -18,7 +18,8 @@ const unfinishedLines = (): Promise<readonly string[]> =>
 test("a pasted here-document is written and not run, and a paste with a mistake runs nothing", async () => {
 	await openComputer();
 	const script = "echo keep me > a.txt\ncat > tidy.sh <<END\n\trm a.txt\nEND";
-	await terminal.enter(`${script}\n`);
+	await terminal.paste(`${script}\n`);
+	await terminal.prompt.press("Enter");
 	await terminal.enter("rm a.txt\nls )");
 	await terminal.answer(/line 2: syntax error/).waitFor();
 	await terminal.enter("cat a.txt tidy.sh");
@@ -56,7 +57,8 @@ test("a program of 128 KB is saved, folded in the transcript, and kept by Undo, 
 	await openComputer();
 	const program = `${'print("\t")'.padEnd(31, "#")}\n`.repeat(4_096);
 	const text = `cat > a.py <<'END'\n${program}END`;
-	await terminal.enter(text);
+	await terminal.paste(text);
+	await terminal.prompt.press("Enter");
 	await terminal.enter("rm a.py");
 	await expect.poll(() => terminal.root.locator("button.terminal-took").count(), eventually).toBe(2);
 	await driver.button("Undo").click();

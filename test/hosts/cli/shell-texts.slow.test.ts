@@ -32,13 +32,14 @@ test("a here-document of 128 KB arrives whole, is printed briefly, and its sessi
 	const { out } = await run(...lines, "--downloads", ".", "--save", "a.quorate");
 	expect(readFileSync("a.txt", "utf8")).toBe(content);
 	expect(out).toContain(`laptop was asked:\n${indented("cat > a.txt <<'END'", content.slice(0, 31))}\n`);
-	expect(out.length).toBeLessThan(5_000);
+	// Only the command that repeats the run has the whole text.
+	expect(out.replace(/^ {2}again .*/m, "").length).toBeLessThan(5_000);
 
 	expect((await runCli(["verify", "a.quorate"])).out).toMatch(/^PASS/);
 	for (const args of [
 		["replay", "a.quorate"],
 		["info", "a.quorate"],
-		["export", "a.quorate", "--out", "report.html"],
+		["export", "a.quorate", "--format", "html", "--out", "report.html"],
 		["run", "--again", "a.quorate"],
 		["run", "--fork", "a.quorate", "--from", "11s"],
 	]) {
@@ -50,7 +51,7 @@ test("a here-document of 128 KB arrives whole, is printed briefly, and its sessi
 
 test("such a request to a laptop that is down is reported as having no effect", async () => {
 	await run("--at", "3s crash laptop", ...at("4s", writeContent), "--save", "a.quorate");
-	await runCli(["export", "a.quorate", "--out", "report.html"]);
+	await runCli(["export", "a.quorate", "--format", "html", "--out", "report.html"]);
 	expect(readFileSync("report.html", "utf8")).toContain("had no effect: laptop is down");
 });
 
@@ -61,10 +62,14 @@ test("a longer request is refused before the run starts", async () => {
 	expect(err.length).toBeLessThan(1_000);
 });
 
-test("a quoted request can have real line ends, and an unfinished one is refused by the shell", async () => {
-	const { out } = await run("--at", '4s ask laptop "cat <<END\n\tone\ntwo\nEND"', ...at("5s", "cat <<END\nthree"));
+test("a request keeps its line ends and tabs, and an unfinished one is refused by the shell", async () => {
+	const { out } = await run(
+		"--at",
+		String.raw`4s ask laptop "cat <<END\n\tone\ntwo\nEND"`,
+		...at("5s", "cat <<END\nthree"),
+	);
 	expect(out).toContain(`laptop answered:\n${indented("\tone", "two")}\n`);
-	expect(out).toMatch(/laptop answered: .*a line with only END must end/);
+	expect(out).toMatch(/laptop answered:\s.*a line with only END must end/);
 });
 
 test("the lines of a program's input get no answers of their own", async () => {
