@@ -8,8 +8,9 @@ import { ConnectionLostScreen } from "./features/connection-lost/ConnectionLostS
 import { CourseScreen } from "./features/course/CourseScreen.tsx";
 import { Courses } from "./features/course/Courses.tsx";
 import { KeyboardShortcuts } from "./features/help/KeyboardShortcuts.tsx";
+import { FinishDialog } from "./features/learners/FinishDialog.tsx";
 import { HandInDialog } from "./features/learners/HandInDialog.tsx";
-import { LearnerDialog, ResetProgressDialog, SaveAndRemoveLearnerDialog } from "./features/learners/LearnerDialogs.tsx";
+import { LearnerDialog, ResetProgressDialog } from "./features/learners/LearnerDialogs.tsx";
 import { LessonScreen } from "./features/lessons/LessonScreen.tsx";
 import { AnswerKeyCorrectionDialog } from "./features/marking/AnswerKeyCorrectionDialog.tsx";
 import { FillGradebookDialog } from "./features/marking/FillGradebookDialog.tsx";
@@ -137,7 +138,7 @@ function Dialogs(): ReactElement | null {
 	if (dialog.kind === "handIn") return <HandInDialog {...dialog} />;
 	if (dialog.kind === "earlierWork") return <EarlierWorkDialog {...dialog} />;
 	if (dialog.kind === "resetProgress") return <ResetProgressDialog />;
-	if (dialog.kind === "finish") return <SaveAndRemoveLearnerDialog />;
+	if (dialog.kind === "finish") return <FinishDialog />;
 	if (dialog.kind === "markingRules") return <RulesDialog />;
 	if (dialog.kind === "correctKey") return <AnswerKeyCorrectionDialog />;
 	if (dialog.kind === "reconciliation") return <SubmissionMatchingDialog />;

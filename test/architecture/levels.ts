@@ -63,7 +63,7 @@ const mainLevels: Levels = [
 	["lab-service/jobs", "lab-service/library"],
 	["lab-service/progress", "lab-service/runs"],
 	["lab-service/batches", "lab-service/editor", "lab-service/marking", "lab-service/sessions"],
-	["lab-service/course", "lab-service/resource-usage.ts"],
+	["lab-service/course", "lab-service/learners", "lab-service/resource-usage.ts"],
 	["lab-service/lab-service.ts", "library-merge"],
 	["self-test"],
 	["one-file", "server"],

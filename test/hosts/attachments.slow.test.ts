@@ -286,6 +286,7 @@ test("What if with a fix, whose text has only references, takes the files of the
 });
 
 test("a hand-in names the files of a run with notes, and that run verifies when it is taken out", async () => {
+	await client.call("progress.selectOwner", { owner: "ada" });
 	const { session } = await startWithFiles();
 	await client.call("notes.add", { session, branch: 0, eventIndex: -1, text: "My data" });
 	const { lesson } = await client.call("lessons.read", { lesson: "caches", language: "en" });
@@ -295,7 +296,7 @@ test("a hand-in names the files of a run with notes, and that run verifies when 
 		student: { name: "Ada", number: "" },
 		work: "b".repeat(16),
 	};
-	const log = [{ kind: "attach", session } as const];
+	const log = [{ kind: "attach", session, id: lab.service.library.owners.read(session)?.id } as const];
 	const { file, attachmentNames } = await client.call("assignments.handIn", {
 		header,
 		lessons: [{ lesson, seed: 1, log }],

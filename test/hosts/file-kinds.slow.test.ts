@@ -70,11 +70,20 @@ const importProgress = (file: File) =>
 	uploadParts(client, file, (upload) => client.call("progress.import", { upload, current: null }));
 const installCourse = (path: string) =>
 	uploadParts(client, fileAt(path), (upload) => client.call("courses.install", { upload, isConfirmed: false }));
-const openable: readonly FileKind[] = ["session", "progress", "assignment", "key", "course", "lab", "lesson"];
+const openable: readonly FileKind[] = [
+	"session",
+	"archive",
+	"progress",
+	"assignment",
+	"key",
+	"course",
+	"lab",
+	"lesson",
+];
 
 test.each<[string, (path: string) => Promise<unknown>, ...FileKind[]]>([
 	["the upload of a session", (path) => uploadFile(client, fileAt(path)), "session"],
-	["the import of progress", (path) => importProgress(fileAt(path)), "progress", "session"],
+	["the import of progress", (path) => importProgress(fileAt(path)), "archive", "progress", "session"],
 	["the library of assignments", uploadTo("progress.storeAssignment"), "assignment"],
 	["adding an assignment to a course", uploadTo("coursePlans.offerAssignment"), "assignment"],
 	["reopening a course", uploadTo("coursePlans.reopen"), "course"],
@@ -97,14 +106,21 @@ test.each<[string, (path: string) => Promise<unknown>, ...FileKind[]]>([
 test("the host hands each kind to the part of the window that shows it", async () => {
 	const fields: string[] = [];
 	for (const kind of openable) fields.push(...Object.keys(await lab.service.openFile(paths.get(kind) ?? "")));
-	expect(fields).toEqual(["session", "text", "text", "text", "text", "lab", "lesson"]);
+	expect(fields).toEqual(["session", "archive", "text", "text", "text", "text", "lab", "lesson"]);
 });
 
 test("marking names each kind of file that is not a hand-in", () => {
-	for (const [kind, path] of othersThan(["session", "progress", "progressDatabase"]))
+	for (const [kind, path] of othersThan(["session", "archive", "progress", "progressDatabase"]))
 		expect(describeOtherFile({ path, name: "upload", head: readFileSync(path) }, "")).toMatchObject({
 			reason: expect.stringContaining(`This is ${fileKinds[kind].noun}, not a hand-in`),
 		});
+});
+
+test("marking finds the student who has sent their archive", () => {
+	const path = paths.get("archive") ?? "";
+	expect(describeOtherFile({ path, name: "upload", head: readFileSync(path) }, "")).toMatchObject({
+		otherWork: { form: "progress", authors: expect.arrayContaining([{ name: "Student A", number: "" }]) },
+	});
 });
 
 test("a session without answers is neither shown nor restored as a hand-in", async () => {

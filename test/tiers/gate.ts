@@ -120,7 +120,9 @@ const savedWork = [
 	"test/teaching/marking/two-processes.slow.test.ts",
 	"test/teaching/progress/learners.slow.test.ts",
 	"test/teaching/progress/merge-property.slow.test.ts",
+	"test/teaching/progress/owners.slow.test.ts",
 	"test/teaching/progress/processes.slow.test.ts",
+	"test/teaching/progress/two-learners.slow.test.ts",
 ];
 
 /** In every lab, what the product says of a run's health and load is true, and so are the stories of its failures. */

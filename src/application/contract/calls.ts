@@ -16,7 +16,7 @@ import { lessonCalls } from "./lesson-calls.ts";
 import { jobView } from "./library-views.ts";
 import { logCalls } from "./log-calls.ts";
 import { ownLabCalls } from "./own-lab-calls.ts";
-import { progressCalls } from "./progress-calls.ts";
+import { learnerCalls, progressCalls } from "./progress-calls.ts";
 import { nodeCalls, runCalls } from "./run-calls.ts";
 import { selfTestCalls } from "./self-test.ts";
 import { sessionCalls } from "./session-calls.ts";
@@ -35,6 +35,7 @@ export const calls = {
 	...teachingCalls,
 	...termCalls,
 	...progressCalls,
+	...learnerCalls,
 	...assignmentCalls,
 	...ownLabCalls,
 	...editorCalls,

@@ -105,6 +105,8 @@ export const sessionView = z.strictObject({
 	...sessionFile.shape,
 	/** Being recorded by a run of this service. */
 	isLive: z.boolean(),
+	/** In a list: it belongs to the window's learner. Otherwise everybody sees it. */
+	isOwn: z.literal(true).optional(),
 	/** Null if the file could not be read. */
 	content: z
 		.strictObject({

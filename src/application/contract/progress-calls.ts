@@ -15,7 +15,7 @@ import { assignmentId, assignmentLimits } from "../assignment/assignment.ts";
 import { deadlineSchema } from "../assignment/deadline.ts";
 import { studentSchema } from "../assignment/hand-in.ts";
 import { lessonLimits } from "../lesson/lesson.ts";
-import { actionLog, codeSyncRequest, codeSyncResult } from "../lesson/progress/action-log.ts";
+import { actionLog, codeSyncRequest, codeSyncResult, logLimits, sessionLink } from "../lesson/progress/action-log.ts";
 import { bodyCharsMax, unreadableCopies } from "../platform/copy-text.ts";
 
 export const progressLimits = {
@@ -117,6 +117,40 @@ const assignmentRequest = z.strictObject({ assignment: assignmentId });
 const learnerRequest = z.strictObject({ learner: learnerId });
 const learnerReply = z.strictObject({ learner: learnerView });
 
+const importRequest = z.strictObject({ current: learnerId.nullable() });
+const importReply = learnerReply.extend({ assignment: assignmentId.optional() });
+/** Identifies the state of a learner's work that an archive contains. */
+const archiveStamp = text(64);
+
+/** The calls that concern a learner's sessions, labs and drafts as well as their progress. */
+export const learnerCalls = {
+	/** Says who is working in this window, which from then on sees only their work and shared work. Null: no name. */
+	"progress.selectOwner": { request: z.strictObject({ owner: learnerId.nullable() }), reply: emptyObject },
+	/** Ends the learner's runs, and packs their progress, sessions, labs and drafts. */
+	"progress.archive": {
+		request: learnerRequest.extend({ name: text(255) }),
+		reply: z.strictObject({ ticket, stamp: archiveStamp }),
+	},
+	/** Deletes all that the learner owns, for good. With an archive's `stamp`, it refuses if the work has changed since. */
+	"progress.remove": { request: learnerRequest.extend({ stamp: archiveStamp.optional() }), reply: emptyObject },
+	/**
+	 * Merges an uploaded archive, progress file or hand-in into the library. `current`: the learner who is working in this
+	 * window. `assignment`: that of a hand-in.
+	 */
+	"progress.import": { request: importRequest.extend({ upload: uploadId }), reply: importReply },
+	/** Like `progress.import`, for an archive that the host has opened. */
+	"progress.importArchive": { request: importRequest.extend({ ticket }), reply: importReply },
+	/** Like `progress.import`, for a hand-in among the library's sessions. That session then belongs to its student. */
+	"progress.restoreHandIn": { request: importRequest.extend({ session: sessionId }), reply: importReply },
+	/** Merges the work of the learner `from` into this one, and removes that learner. */
+	"progress.adopt": { request: learnerRequest.extend({ from: learnerId }), reply: learnerReply },
+	/** The texts of the notes that a hand-in of the learner would get from these sessions. */
+	"progress.readAttachedNotes": {
+		request: learnerRequest.extend({ links: list(sessionLink, logLimits.actions) }),
+		reply: z.strictObject({ notes: z.array(z.string()) }),
+	},
+} as const;
+
 export const progressCalls = {
 	/** Most recently saved first. `unreadable`: format 1 files in the library that could not be migrated. */
 	"progress.list": {
@@ -131,7 +165,6 @@ export const progressCalls = {
 	"progress.rename": { request: learnerRequest.extend({ people }), reply: learnerReply },
 	/** Deletes the practice logs. */
 	"progress.reset": { request: learnerRequest, reply: learnerReply },
-	"progress.remove": { request: learnerRequest, reply: emptyObject },
 	/** Activates this student's work, and creates it if necessary. Null leaves no work active. Never deletes a log. */
 	"progress.selectWork": {
 		request: learnerRequest.extend({ assignment: assignmentId, student: studentSchema.nullable() }),
@@ -163,14 +196,6 @@ export const progressCalls = {
 	"progress.removeAssignment": { request: assignmentRequest, reply: emptyObject },
 	"progress.export": { request: learnerRequest.extend({ name: text(255) }), reply: z.strictObject({ ticket }) },
 	/**
-	 * Merges an uploaded progress file or hand-in into the library. `current`: the learner who is working in this window.
-	 * `assignment`: that of a hand-in.
-	 */
-	"progress.import": {
-		request: z.strictObject({ upload: uploadId, current: learnerId.nullable() }),
-		reply: learnerReply.extend({ assignment: assignmentId.optional() }),
-	},
-	/**
 	 * Creates the learner of a learning platform's account, and merges the `body` of the platform's copy, which may be
 	 * empty. After a `problem`, that copy must not be overwritten.
 	 */
@@ -191,16 +216,9 @@ export const progressCalls = {
 			omitted: z.enum(["nothing", "earlierCode", "finishedPractice"]),
 		}),
 	},
-	/** Merges the work of the learner `from` into this one, and removes that learner. */
-	"progress.adopt": { request: learnerRequest.extend({ from: learnerId }), reply: learnerReply },
 	/** Null if the session is not a hand-in. */
 	"progress.readHandIn": {
 		request: z.strictObject({ session: sessionId }),
 		reply: z.strictObject({ handIn: handInView.nullable() }),
-	},
-	/** Like `progress.import`, for a hand-in among the library's sessions. */
-	"progress.restoreHandIn": {
-		request: z.strictObject({ session: sessionId, current: learnerId.nullable() }),
-		reply: learnerReply.extend({ assignment: assignmentId }),
 	},
 } as const;

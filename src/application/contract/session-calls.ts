@@ -45,7 +45,7 @@ export const sessionCalls = {
 	},
 	/**
 	 * Moves the session to the trash. Its recording must have ended. `lacksSystemTrash`: the system's trash refused it, so
-	 * it is in the library's own.
+	 * it is in the library's own. A session with an owner always goes there, where other learners do not see it.
 	 */
 	"sessions.trash": {
 		request: z.strictObject({ session: sessionId }),

@@ -31,6 +31,11 @@ export function knownNames({ people, works }: LearnerView): readonly string[] {
 	return people.length > 0 ? people : [...new Set(works.map(({ student }) => student.name))];
 }
 
+/** The id under which the library keeps this learner's sessions. Null without a name: those sessions are shared. */
+export function ownerIdOf(learner: LearnerView | null): string | null {
+	return learner !== null && knownNames(learner).length > 0 ? learner.id : null;
+}
+
 export interface LearnerChoice {
 	readonly learner: LearnerView;
 	/** The assigned work to continue, if any. */

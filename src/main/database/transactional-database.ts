@@ -90,6 +90,15 @@ export class TransactionalDatabase {
 		}
 	}
 
+	/** Rebuilds the file. Even with `secure_delete`, the unused parts of pages can keep copies of deleted rows. */
+	vacuum(): void {
+		try {
+			this.#withConnection("write", (database) => database.execute("PRAGMA secure_delete = ON; VACUUM"));
+		} catch (error) {
+			throw this.#translate(error, "saved");
+		}
+	}
+
 	#query<Result>(database: Database, query: (database: Database) => Result): Result | undefined {
 		return database.inReadTransaction(() => (this.#readVersion(database) === 0 ? undefined : query(database)));
 	}

@@ -8,7 +8,9 @@ import { app, BrowserWindow, session as electronSession, Menu, shell } from "ele
 import type { Push } from "../../application/contract/pushes.ts";
 import type { MenuActionId } from "../../application/contract/window-actions.ts";
 import { fileExtensions } from "../../shared/text/file-kind.ts";
+import { removeSync } from "../files/held-file.ts";
 import { emptyReply } from "../lab-service/connection/call-handlers.ts";
+import type { Owner } from "../lab-service/connection/connection.ts";
 import { LabService, type LabServiceOptions } from "../lab-service/lab-service.ts";
 import type { DesktopHost } from "../lab-service/transfers/host-capabilities.ts";
 import { guardWorkerHeaps } from "../threads/heap-guard.ts";
@@ -23,11 +25,16 @@ import { PickedFiles } from "./picked-files.ts";
 import { RecentFiles } from "./recent-files.ts";
 import { isOurPage, openWindow, restrictSession, showWindow, zoomWindow } from "./window.ts";
 
+const recentListPath = (owner: Owner): string =>
+	join(app.getPath("userData"), owner === null ? "recent.json" : `recent-${owner}.json`);
+
 export class Desktop {
 	readonly service: LabService;
 	readonly #windows: ElectronWindows;
 	#lastFocused: BrowserWindow | null = null;
-	readonly #recent = new RecentFiles(join(app.getPath("userData"), "recent.json"));
+	readonly #recentByOwner = new Map<Owner, RecentFiles>();
+	/** The learner whose recent files the menu shows. */
+	#menuOwner: Owner = null;
 	readonly #picked = new PickedFiles((path) => this.service.documents.locateForReading(path));
 
 	constructor(options: Omit<LabServiceOptions, "host">) {
@@ -39,6 +46,11 @@ export class Desktop {
 				appVersion: app.getVersion(),
 				desktop: this.#createHost(),
 				trashFile: (path) => shell.trashItem(path),
+				onOwnerChanged: () => this.#followActivePage(),
+				forgetOwner: (owner) => {
+					this.#recentByOwner.delete(owner);
+					removeSync(recentListPath(owner));
+				},
 			},
 			...options,
 		});
@@ -83,11 +95,12 @@ export class Desktop {
 	/** Opens files in the active window. */
 	async open(paths: readonly string[]): Promise<void> {
 		this.show();
+		const owner = this.#activeOwner;
 		for (const path of paths) {
 			try {
-				this.#pushToActiveWindow("openFile", await this.service.openFile(path));
+				this.#pushToActiveWindow("openFile", await this.service.openFile(path, owner));
 			} catch (error) {
-				this.#recent.remove(path);
+				this.#recentOf(owner).remove(path);
 				this.#updateMenu();
 				const view = this.service.errors.toView(error);
 				const text = `${basename(path)} could not be opened. ${view.message}`;
@@ -102,6 +115,17 @@ export class Desktop {
 		return last !== null && !last.isDestroyed() ? last : (BrowserWindow.getAllWindows()[0] ?? null);
 	}
 
+	get #activeOwner(): Owner {
+		const window = this.#activeWindow;
+		return window === null ? null : this.#windows.ownerOf(window.webContents);
+	}
+
+	#recentOf(owner: Owner): RecentFiles {
+		const recent = this.#recentByOwner.get(owner) ?? new RecentFiles(recentListPath(owner));
+		this.#recentByOwner.set(owner, recent);
+		return recent;
+	}
+
 	/** Pushes to the active window only, so that an action is not executed by all windows. */
 	#pushToActiveWindow<Name extends "openFile" | "menu" | "notice">(push: Name, content: Push<Name>): void {
 		const window = this.#activeWindow;
@@ -110,14 +134,17 @@ export class Desktop {
 	}
 
 	#updateMenu(): void {
+		const owner = this.#activeOwner;
+		this.#menuOwner = owner;
 		const template = menuTemplate({
 			platform: process.platform,
-			recent: this.#recent.files,
+			recent: this.#recentOf(owner).files,
+			isRecentPrivate: owner !== null,
 			newWindow: () => void this.newWindow(),
 			openFile: (path) => void this.open([path]),
 			clearRecent: () => {
-				app.clearRecentDocuments();
-				this.#recent.clear();
+				if (owner === null) app.clearRecentDocuments();
+				this.#recentOf(owner).clear();
 				this.#updateMenu();
 			},
 			runAction: (action) => this.#runAction(action),
@@ -137,6 +164,10 @@ export class Desktop {
 
 	/** Changes the items in place, because a new menu would close an open one. */
 	#followActivePage(): void {
+		if (this.#activeOwner !== this.#menuOwner) {
+			this.#updateMenu();
+			return;
+		}
 		const window = this.#activeWindow;
 		const page = window === null ? null : this.#windows.stateOf(window.webContents);
 		const menu = Menu.getApplicationMenu();
@@ -164,10 +195,12 @@ export class Desktop {
 			// On Linux, it depends on the desktop: GTK's dialog ignores `showOverwriteConfirmation` in Electron 41.
 			asksBeforeReplacing: process.platform !== "linux",
 			confirmReplace: (path) => dialogs.confirmReplace(path),
-			onDocumentUsed: (path) => {
-				app.addRecentDocument(path);
-				if (this.#recent.files[0] === path) return;
-				this.#recent.add(path);
+			onDocumentUsed: (path, owner) => {
+				// The system shows its list to every learner.
+				if (owner === null) app.addRecentDocument(path);
+				const recent = this.#recentOf(owner);
+				if (recent.files[0] === path) return;
+				recent.add(path);
 				this.#updateMenu();
 			},
 			onFileSaved: (path) => savedPaths.add(path),

@@ -8,7 +8,7 @@ import type { PageState } from "../../application/contract/desktop-calls.ts";
 import { channels } from "../../application/contract/ipc-channels.ts";
 import { labFrameBytesMax } from "../../application/contract/limits.ts";
 import type { Push, PushName } from "../../application/contract/pushes.ts";
-import type { Connection } from "../lab-service/connection/connection.ts";
+import type { Connection, Owner } from "../lab-service/connection/connection.ts";
 import type { LabService } from "../lab-service/lab-service.ts";
 
 const workNameCharsMax = 200;
@@ -100,6 +100,10 @@ export class ElectronWindows {
 
 	stateOf(contents: WebContents): PageState | null {
 		return this.#pages.get(contents.id)?.state ?? null;
+	}
+
+	ownerOf(contents: WebContents): Owner {
+		return this.#pages.get(contents.id)?.connection.owner ?? null;
 	}
 
 	unsavedWorkOf(contents: WebContents): readonly string[] {

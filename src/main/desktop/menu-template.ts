@@ -17,6 +17,8 @@ export interface MenuActions {
 	readonly platform: NodeJS.Platform;
 	/** Recently opened files, newest first. */
 	readonly recent: readonly string[];
+	/** They are one learner's, so the system does not know them. */
+	readonly isRecentPrivate?: boolean;
 	newWindow(): void;
 	openFile(path: string): void;
 	clearRecent(): void;
@@ -38,8 +40,15 @@ function recentLabel(path: string, recent: readonly string[]): string {
 }
 
 /** macOS maintains the list of recent files itself. */
-function recentMenu({ platform, recent, openFile, clearRecent }: MenuActions): MenuItemConstructorOptions {
-	if (platform === "darwin") return { role: "recentDocuments", submenu: [{ role: "clearRecentDocuments" }] };
+function recentMenu({
+	platform,
+	recent,
+	isRecentPrivate = false,
+	openFile,
+	clearRecent,
+}: MenuActions): MenuItemConstructorOptions {
+	if (platform === "darwin" && !isRecentPrivate)
+		return { role: "recentDocuments", submenu: [{ role: "clearRecentDocuments" }] };
 	if (recent.length === 0) return { label: "Open Recent", enabled: false, submenu: [] };
 	return {
 		label: "Open Recent",

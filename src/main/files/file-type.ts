@@ -6,7 +6,7 @@ import { QuorateError } from "../../shared/errors.ts";
 /** Formats that Quorate writes, and those that users may expect instead. */
 const textTypes = "csv tsv txt log md json jsonl ndjson yaml yml xml html htm svg js ts".split(" ");
 const binaryTypes = [
-	..."quorate pcapng pcap wasm parquet zip gz tgz tar 7z".split(" "),
+	..."quorate qarchive pcapng pcap wasm parquet zip gz tgz tar 7z".split(" "),
 	..."xlsx xlsm xls ods numbers docx doc odt rtf pptx pdf png jpg jpeg gif webp".split(" "),
 ];
 

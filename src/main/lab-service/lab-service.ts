@@ -3,7 +3,7 @@
  * calls and pushes updates to the connected windows. Independent of the transport. Must never block its thread.
  */
 
-import { realpath, writeFile } from "node:fs/promises";
+import { copyFile, realpath, writeFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { assignmentLimits } from "../../application/assignment/assignment.ts";
 import type { OpenedFile } from "../../application/contract/opened-file.ts";
@@ -13,6 +13,7 @@ import type { StepOutcome, WindowTestStep } from "../../application/contract/sel
 import { lessonFormatInfo } from "../../application/lesson/lesson-formats.ts";
 import { engineVersion } from "../../core/event-log.ts";
 import type { SerialisedError } from "../../shared/errors.ts";
+import { recogniseFile } from "../../shared/text/file-kind.ts";
 import { WorkPool } from "../assignment/work-pool.ts";
 import { areAnswersOff } from "../catalog/answer-policy.ts";
 import { sweepTemporaryFolders } from "../database/temporary-folder.ts";
@@ -22,15 +23,17 @@ import { ReaderClient } from "../log-queries/reader-client.ts";
 import { ErrorLog } from "../run/error-log.ts";
 import { standbyClusters } from "../simulation/cluster-client.ts";
 import type { ExecutorName } from "../simulation/cluster-protocol.ts";
-import { batchHandlers } from "./batches/batch-calls.ts";
+import { Batches } from "./batches/batch-calls.ts";
 import { hasAnswers, requireAccess } from "./connection/answer-access.ts";
 import { type CallHandlers, emptyReply } from "./connection/call-handlers.ts";
-import { Connection, type WindowPort } from "./connection/connection.ts";
+import { Connection, type Owner, type WindowPort } from "./connection/connection.ts";
 import { Connections } from "./connection/connections.ts";
 import { courseHandlers } from "./course/course-calls.ts";
 import { LabEditor } from "./editor/lab-editor.ts";
 import { OwnLabs } from "./editor/own-labs.ts";
 import { Jobs } from "./jobs/jobs.ts";
+import { learnerHandlers } from "./learners/learner-calls.ts";
+import { hideOthersLabs } from "./learners/owned-work.ts";
 import { SpaceWatch } from "./library/free-space.ts";
 import { Library } from "./library/library.ts";
 import { SessionFileAccess } from "./library/session-file-access.ts";
@@ -38,6 +41,7 @@ import { kindToOpen } from "./library/session-files.ts";
 import { SummaryCache } from "./library/summary-cache.ts";
 import { assignmentCalls } from "./marking/assignment-calls.ts";
 import { Assignments } from "./marking/assignments.ts";
+import { AttachedSessions } from "./progress/attached-sessions.ts";
 import { ProgressService } from "./progress/progress-service.ts";
 import type { ResourceUsage } from "./resource-usage.ts";
 import { CauseFinder } from "./runs/cause-finder.ts";
@@ -127,7 +131,7 @@ export class LabService {
 		this.#summaries = new SummaryCache(this.#fileReader, errorView);
 		this.#jobs = new Jobs({
 			files: this.files,
-			onChange: (job) => this.#connections.broadcast("job", { job }),
+			onChange: (job, owner) => this.#connections.broadcast("job", { job }, owner),
 			errorView,
 		});
 		this.#readyThreads = new ReadyThreads(executor === "inline" ? null : standbyClusters, () => {
@@ -144,7 +148,7 @@ export class LabService {
 			errors: this.errors,
 			nowMs: () => Date.now(),
 			isWatched: (run) => this.#connections.isWatched(run),
-			listener: pushRunChanges(this.#connections, this.#space),
+			listener: pushRunChanges(this.#connections, this.#space, this.library),
 		});
 		this.#causes = new CauseFinder(this.#runs, this.#reader);
 		this.#access = new SessionFileAccess({
@@ -216,6 +220,7 @@ export class LabService {
 			}),
 			handle: async (call, request, caller, signal) => {
 				requireAccess(call, caller);
+				this.#requireVisibleSession(request, caller);
 				return (this.#handlers[call] as (request: unknown, caller: Connection, signal: AbortSignal) => unknown)(
 					request,
 					caller,
@@ -235,6 +240,14 @@ export class LabService {
 		return connection;
 	}
 
+	/** A window may finish with a session that it shows, even if that has just got another owner. */
+	#requireVisibleSession(request: unknown, caller: Connection): void {
+		const { session } = request as { readonly session?: unknown };
+		if (typeof session !== "string") return;
+		if (!this.#runs.all.some((run) => run.session === session && caller.watches(run.id)))
+			this.library.requireVisible(session, caller.owner);
+	}
+
 	/** Runs continue after their window disconnects, except for its scratch runs. */
 	disconnect(connection: Connection): void {
 		connection.end();
@@ -247,20 +260,30 @@ export class LabService {
 	}
 
 	/** Opens any of Quorate's files that the window can show. @throws QuorateError for other files */
-	async openFile(path: string): Promise<OpenedFile> {
-		const opened = await this.#readFile(path);
-		this.#host.desktop?.onDocumentUsed(path);
+	async openFile(path: string, owner: Owner = null): Promise<OpenedFile> {
+		const opened = await this.#readFile(path, owner);
+		// An archive and a progress file bring their own learner, so they are not part of the current one's work.
+		if (
+			opened.archive === undefined &&
+			(opened.text === undefined || recogniseFile(opened.text.content) !== "progress")
+		)
+			this.#host.desktop?.onDocumentUsed(path, owner);
 		return opened;
 	}
 
-	async #readFile(path: string): Promise<OpenedFile> {
+	async #readFile(path: string, owner: Owner): Promise<OpenedFile> {
 		const realPath = await realpath(path).catch(() => path); // the file's reader reports the error
 		// Reading a session of the library here would release the locks of its recorder.
 		const kind = this.library.nameOf(realPath) === null ? kindToOpen(path) : "session";
-		if (kind === "session") return { session: await this.documents.openPath(path) };
+		if (kind === "session") return { session: await this.documents.openPath(path, owner) };
 		if (kind === "lab") return { lab: await this.openLab(path) };
 		if (kind === "lesson") return { lesson: await this.#editor.lessons.readFile(path) };
 		const name = basename(path);
+		if (kind === "archive") {
+			const copy = this.files.newPath();
+			await copyFile(path, copy);
+			return { archive: this.files.addDownload({ path: copy, name, mediaType: "application/octet-stream" }).ticket };
+		}
 		return { text: { name, content: readTextFile(path, { fileName: name, bytesMax: assignmentLimits.fileBytes }) } };
 	}
 
@@ -328,6 +351,19 @@ export class LabService {
 			fileReader: this.#fileReader,
 			onChange: (): void => this.#connections.broadcast("library", {}),
 		};
+		const attached = new AttachedSessions({
+			...common,
+			progress: this.#progress,
+			flush: (session) => this.#runs.flush(session),
+		});
+		const batches = new Batches(library, {
+			jobs: this.#jobs,
+			runs: this.#runs,
+			files: this.files,
+			reader: this.#reader,
+			fileReader: this.#fileReader,
+			onSaveError: (error) => void this.errors.toView(error),
+		});
 		return {
 			...runCalls({
 				...common,
@@ -351,10 +387,11 @@ export class LabService {
 				files: this.files,
 				saver: this.#saver,
 				documents: this.documents,
-				openFile: (path) => this.openFile(path),
+				openFile: (path, owner) => this.openFile(path, owner),
 			}),
 			...assignmentCalls({
 				...common,
+				attached,
 				assignments: this.#assignments,
 				lessonWorker: this.#lessonWorker,
 				appVersion: this.#host.appVersion,
@@ -371,14 +408,16 @@ export class LabService {
 			}),
 			...this.#progress.handlers(),
 			...this.#editor.handlers(),
-			...batchHandlers({
+			...batches.handlers(),
+			...learnerHandlers({
+				...common,
+				attached,
+				batches,
+				host: this.#host,
+				connections: this.#connections,
 				jobs: this.#jobs,
-				runs: this.#runs,
-				files: this.files,
-				reader: this.#reader,
-				fileReader: this.#fileReader,
-				libraryFolder: library,
-				onSaveError: (error) => void this.errors.toView(error),
+				progress: this.#progress,
+				adoptLab: (source, preferredId) => this.#editor.adoptLab(source, preferredId),
 			}),
 
 			"desktop.setPageState": (...call) => requireDesktop(this.#host).handlers["desktop.setPageState"](...call),
@@ -388,12 +427,12 @@ export class LabService {
 			"selfTest.report": ({ outcome }) => emptyReply(this.#onSelfTestReport?.(outcome)),
 			"errors.report": ({ stack }) => ({ advice: this.errors.toView(windowError(stack)).advice }),
 
-			"labs.list": async () => {
+			"labs.list": async (_, { owner }) => {
 				const labs = await this.#fileReader.query("labs", { library });
 				// The user is about to open a run, whose views all query its log.
 				void this.#reader.start();
 				this.#readyThreads.expectRun();
-				return labs;
+				return hideOthersLabs(library, labs, owner);
 			},
 			"labs.prepare": () => emptyReply(this.#readyThreads.expectRun()),
 			"labs.describe": ({ lab, sourceId }) =>
@@ -441,9 +480,9 @@ export class LabService {
 
 			"nodes.inspect": (request, _, signal) => this.#runs.inspect(request, signal),
 
-			"jobs.verify": async ({ session, branch }) => {
+			"jobs.verify": async ({ session, branch }, { owner }) => {
 				await this.#runs.flush(session);
-				return { job: this.#jobs.verify({ path: this.library.requirePath(session), branch }) };
+				return { job: this.#jobs.verify({ path: this.library.requirePath(session), branch }, owner) };
 			},
 			"jobs.coupling": () => ({ job: this.#jobs.coupling() }),
 			"jobs.cancel": async ({ jobId }) => ({ job: await this.#jobs.cancel(jobId) }),

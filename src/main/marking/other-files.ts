@@ -5,8 +5,9 @@ import { markingLimits, type OtherWork, type ReceivedFile } from "../../applicat
 import { QuorateError } from "../../shared/errors.ts";
 import { fileKinds, recogniseFile } from "../../shared/text/file-kind.ts";
 import { Database, isSqliteError } from "../database/database.ts";
+import { readArchivedProgress } from "../progress/archive-file.ts";
 import { convertFormat1 } from "../progress/format-1.ts";
-import { readProgressFile } from "../progress/progress-file.ts";
+import { parseProgressFile, readProgressFile } from "../progress/progress-file.ts";
 
 type Content = ReceivedFile["content"];
 
@@ -35,9 +36,9 @@ function toContent(description: string, otherWork: OtherWork): Content {
 }
 
 /** @returns null if the file is not a readable progress file */
-function readFileSignatures(file: OtherFile): readonly Signature[] | null {
+function readFileSignatures(file: OtherFile, { isArchive = false } = {}): readonly Signature[] | null {
 	try {
-		const progress = readProgressFile(file);
+		const progress = isArchive ? parseProgressFile(readArchivedProgress(file), file) : readProgressFile(file);
 		const { works, people } = progress.version === 1 ? convertFormat1(progress, () => null) : progress;
 		return [
 			...works.map(({ student, assignment }) => ({ ...student, assignment })),
@@ -90,6 +91,7 @@ export function describeOtherFile(file: OtherFile, assignment: string): Content 
 	const { name, head } = file;
 	const kind = recogniseFile(head);
 	if (kind === "progressDatabase") return describeProgress(readDatabaseSignatures(file), assignment);
+	if (kind === "archive") return describeProgress(readFileSignatures(file, { isArchive: true }), assignment);
 	const namesFormat = kind === "progress";
 	// An editor may have sorted the keys.
 	const signatures = namesFormat || /\.json$/i.test(name) ? readFileSignatures(file) : null;

@@ -40,7 +40,7 @@ async function openReplay(service: LabService, files: FileContents): Promise<voi
 		for (const [name, bytes] of Object.entries(sessions)) {
 			const path = join(tmpdir(), basename(name));
 			writeFileSync(path, bytes);
-			const session = await service.documents.openPath(path);
+			const session = await service.documents.openPath(path, null);
 			if (position !== undefined)
 				service.library.writeViewFile("position", session, new TextDecoder().decode(position));
 			service.pushFromHost("openFile", { session });

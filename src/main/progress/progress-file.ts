@@ -17,11 +17,15 @@ import { format1File } from "./format-1.ts";
 import { allLogs, type LearnerRecord, learnerRecord } from "./learner-record.ts";
 
 const format = "quorate-progress";
-/** Version 3 adds the actions of programs, 4 `repeat`, 5 the languages of programs, and 6 the stamps of actions. */
-const version = 6;
+/**
+ * Version 3 adds the actions of programs, 4 `repeat`, 5 the languages of programs, 6 the stamps of actions, and 7 the ids
+ * of attached sessions.
+ */
+const version = 7;
 
 function lowestVersionFor(actions: ActionLog): number {
-	if (actions.some(isStamped)) return version;
+	if (actions.some((action) => action.kind === "attach" && action.id !== undefined)) return version;
+	if (actions.some(isStamped)) return 6;
 	if (actions.some(namesLanguage)) return 5;
 	if (actions.some(({ kind }) => kind === "repeat")) return 4;
 	return actions.some(isProgramAction) ? 3 : 2;
@@ -29,7 +33,7 @@ function lowestVersionFor(actions: ActionLog): number {
 
 const progressFile = z.discriminatedUnion("version", [
 	format1File,
-	learnerRecord.extend({ format: z.literal(format), version: z.literal([2, 3, 4, 5, version]) }),
+	learnerRecord.extend({ format: z.literal(format), version: z.literal([2, 3, 4, 5, 6, version]) }),
 ]);
 
 const tooManyValues = `it has more than ${progressLimits.fileValues.toLocaleString("en")} values`;

@@ -62,6 +62,27 @@ export class ProgressStore {
 			deleteLearner(database, learner);
 			deleteFormat1File(this.#folder, learner);
 		});
+		this.#database.vacuum();
+	}
+
+	/**
+	 * Whether a link without an id is this learner's. Names repeat across a classroom, but a session is attached as soon
+	 * as it exists, so it belongs to whoever attached its name next.
+	 */
+	hasAttached({
+		learner,
+		session,
+		createdMs,
+	}: {
+		readonly learner: string;
+		readonly session: string;
+		readonly createdMs: number;
+	}): boolean {
+		const sql = `WITH links AS (
+				SELECT learner, at_ms FROM entries JOIN logs ON log = id WHERE action = ? AND at_ms >= ?
+			) SELECT 1 FROM links WHERE learner = ? AND at_ms = (SELECT min(at_ms) FROM links)`;
+		const action = JSON.stringify({ kind: "attach", session });
+		return this.#database.read((database) => database.prepare(sql).get(action, createdMs, learner)) !== undefined;
 	}
 
 	selectWork({ learner, assignment, student }: CallRequest<"progress.selectWork">): CallReply<"progress.selectWork"> {

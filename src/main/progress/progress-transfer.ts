@@ -8,6 +8,7 @@ import type { CallReply, CallRequest } from "../../application/contract/calls.ts
 import { type LearnerView, progressLimits, type UnreadableFile } from "../../application/contract/progress-calls.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import type { Database } from "../database/database.ts";
+import { type ArchivedFile, type ArchiveSource, extractArchive, writeArchive } from "./archive-file.ts";
 import { type Format1File, shortHash } from "./format-1.ts";
 import { format1Folder, readFormat1Folder } from "./format-1-folder.ts";
 import { convertWithRuns, findOtherStudentsSessions } from "./format-1-runs.ts";
@@ -37,6 +38,14 @@ export class ProgressTransfer {
 
 	exportFile(learner: string): Uint8Array {
 		return encodeProgressFile(this.#readRecord(learner));
+	}
+
+	writeArchive(target: string, sources: readonly ArchiveSource[]): readonly ArchivedFile[] {
+		return writeArchive(target, sources);
+	}
+
+	extractArchive(file: { readonly path: string; readonly name: string }, folder: string): readonly ArchivedFile[] {
+		return extractArchive(file, folder);
 	}
 
 	importFile({

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { QuorateError, type SerialisedError, serialiseError } from "../../shared/errors.ts";
 import { makeFolderSync } from "../files/durable-folder.ts";
 import { translateFileSystemError } from "../files/file-errors.ts";
+import { removeSync } from "../files/held-file.ts";
 import { statIfExists } from "../files/stat.ts";
 
 const fileName = "quorate-errors.log";
@@ -53,6 +54,11 @@ export class ErrorLog {
 		};
 		if (key !== undefined) loggedErrors.set(key, logged);
 		return logged;
+	}
+
+	/** Deletes the log, whose messages may quote a learner's work. */
+	static erase(folder: string): void {
+		for (const name of [fileName, `${fileName}.old`]) removeSync(join(folder, name));
 	}
 
 	/** For fire-and-forget work: logs internal errors and ignores expected ones. */

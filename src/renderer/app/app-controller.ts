@@ -36,15 +36,16 @@ import { Messages } from "../shell/messages.ts";
 import { Navigation } from "../shell/navigation.ts";
 import { SessionFile } from "../shell/session-file.ts";
 import type { RunView } from "../state/contract-types.ts";
-import { ignoreEndedRun } from "../state/ignore-rejection.ts";
+import { ignoreEndedRun, ignoreRejection } from "../state/ignore-rejection.ts";
 import { noticesForRun, withoutDialogNotices } from "../state/notices.ts";
 import { readStored } from "../state/session-storage.ts";
 import { Store } from "../state/store.ts";
 import { applyTheme, nextTheme, savedTheme, type Theme } from "../state/theme.ts";
 import { strings } from "../strings.ts";
-import { AppScreens } from "./app-screens.ts";
+import { AppScreens, type Loading } from "./app-screens.ts";
 import { createRecoverableHistory } from "./crash-recovery.ts";
 import { findFaultLock } from "./fault-lock.ts";
+import { followOwner } from "./follow-owner.ts";
 import { Lessons } from "./lessons.ts";
 
 export interface AppDependencies {
@@ -118,7 +119,11 @@ export class AppController implements AppHost {
 			async ({ hasOpenDialog, areAnswersOff = false, lacks = [] }) => {
 				if (this.platform !== null) await this.platform.start();
 				this.store.set({ connection: "open", hasOpenDialog, areAnswersOff, lacks });
-				this.#startNavigation(this.listings.refreshAll(this.learners.load()));
+				const loadingLearners = this.learners.load();
+				this.#startNavigation({
+					learners: loadingLearners.catch(ignoreRejection), // `refreshAll` reports it
+					lists: this.listings.refreshAll(loadingLearners),
+				});
 			},
 			(error: unknown) =>
 				this.store.set({ connection: "lost", disconnectReason: error instanceof Error ? error.message : "" }),
@@ -377,7 +382,7 @@ export class AppController implements AppHost {
 		this.notify("note", strings.app.about(appVersion, engineVersion));
 	}
 
-	#startNavigation(loaded: Promise<unknown>): void {
+	#startNavigation(loaded: Loading): void {
 		const navigation = new Navigation({
 			screens: new AppScreens(this, loaded),
 			history: isDesktop() ? createRecoverableHistory() : history,
@@ -412,6 +417,7 @@ export class AppController implements AppHost {
 		);
 		client.on("notice", ({ tone, text, error }) => this.notify(tone, text, error ?? {}));
 		watchDiskSpace(this);
+		followOwner(this);
 		client.on("ownLab", ({ lab }) => this.showOwnLab(lab, { isOpened: false }));
 	}
 }

@@ -17,12 +17,17 @@ interface ScreensHost extends AppHost {
 	openSession(session: string, branch: number): Promise<void>;
 }
 
+/** Each resolves when that part is loaded. The lists include the learners. */
+export interface Loading {
+	readonly learners: Promise<unknown>;
+	readonly lists: Promise<unknown>;
+}
+
 export class AppScreens implements Screens {
 	readonly #app: ScreensHost;
-	readonly #loaded: Promise<unknown>;
+	readonly #loaded: Loading;
 
-	/** @param loaded resolves when the learners and the lists are loaded */
-	constructor(app: ScreensHost, loaded: Promise<unknown>) {
+	constructor(app: ScreensHost, loaded: Loading) {
 		this.#app = app;
 		this.#loaded = loaded;
 	}
@@ -39,8 +44,11 @@ export class AppScreens implements Screens {
 		if (isOpening) return null;
 		const markedAssignment = page === "marking" ? this.#app.marking.store.get().opened?.assignment : undefined;
 		const editor = page === "editor" ? this.#app.editors.store.get().route : null;
+		const { owner } = this.#app.learners;
+		const showsOwnWork = current !== null || page === "editor" || page === "lessonEditor";
 		return {
 			page,
+			...(showsOwnWork && owner !== null && { owner }),
 			...((page === "course" || page === "term") && course !== null && { course }),
 			...(editor === null ? {} : { editor }),
 			...(page === "lessonEditor" && { lessonEditor: this.#app.lessonEditors.store.get().route }),
@@ -52,6 +60,11 @@ export class AppScreens implements Screens {
 
 	async show(route: Route): Promise<void> {
 		const app = this.#app;
+		if (route.owner !== undefined) {
+			await this.#loaded.learners;
+			// Back must not lead the next learner to this one's work.
+			if (route.owner !== app.learners.owner) return app.goHome();
+		}
 		const currentRoute = this.route();
 		const isLessonOpen =
 			route.lesson !== null && route.lesson === currentRoute?.lesson && route.assignment === currentRoute.assignment;
@@ -59,7 +72,7 @@ export class AppScreens implements Screens {
 		else {
 			if (!(await this.#showPage(route))) return;
 			if (route.lesson === null && route.run === null) return;
-			await this.#loaded;
+			await this.#loaded.lists;
 			// The user or the host may have opened something else meanwhile.
 			const latestRoute = this.route();
 			if (latestRoute?.page !== route.page || latestRoute.lesson !== null || latestRoute.run !== null) return;
@@ -83,7 +96,7 @@ export class AppScreens implements Screens {
 			return false;
 		}
 		if (page === "assignment") {
-			await this.#loaded; // otherwise the page would ask a known student for their name
+			await this.#loaded.lists; // otherwise the page would ask a known student for their name
 			if (assignment !== null) return app.lessons.reopenAssignment(assignment);
 			app.goHome();
 			return false;

@@ -1,6 +1,6 @@
-/** Imports a learner's progress file or hand-in, and makes that learner current. */
+/** Imports a learner's archive, progress file or hand-in, and makes that learner current. */
 import { progressLimits } from "../../application/contract/progress-calls.ts";
-import type { Learners } from "../features/learners/state/learner.ts";
+import type { Learners, WorkSource } from "../features/learners/state/learner.ts";
 import { flushJournals } from "../features/lessons/state/action-journal.ts";
 import type { Route } from "../shell/route.ts";
 import { readFileKind } from "../state/file-text.ts";
@@ -20,12 +20,14 @@ export interface ProgressHost {
 }
 
 /**
- * @param file or a hand-in among the library's sessions
- * @returns true after a progress file. A hand-in opens its assignment, and a rejected file changes nothing.
+ * @returns true after an archive or a progress file. A hand-in opens its assignment, and a rejected file changes nothing.
  */
-export async function continueWithFile(app: ProgressHost, file: File | { readonly session: string }): Promise<boolean> {
+export async function continueWithFile(app: ProgressHost, file: WorkSource): Promise<boolean> {
 	const isFile = "size" in file;
-	const isTooLarge = isFile && file.size > progressLimits.fileBytes && (await readFileKind(file)) !== "session";
+	const isTooLarge =
+		isFile &&
+		file.size > progressLimits.fileBytes &&
+		!["session", "archive"].includes((await readFileKind(file)) ?? "");
 	if (isFile && (file.size === 0 || isTooLarge)) {
 		const problem =
 			file.size === 0 ? labels.emptyFile(file.name) : labels.largeFile(file.name, progressLimits.fileBytes / 1e6);

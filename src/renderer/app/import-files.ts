@@ -14,7 +14,16 @@ import { type FileHandle, ignoreUnreadable, openOwnLab } from "./own-labs.ts";
 
 const labels = strings.start;
 /** Decides among several files. A lab comes before its guide and its JSON files. */
-const kindsByPriority: readonly FileKind[] = ["session", "lab", "course", "assignment", "key", "progress", "lesson"];
+const kindsByPriority: readonly FileKind[] = [
+	"archive",
+	"session",
+	"lab",
+	"course",
+	"assignment",
+	"key",
+	"progress",
+	"lesson",
+];
 
 /** @param handles file system handles in the order of `files`, if the browser provides them */
 export async function importFiles(
@@ -105,13 +114,18 @@ async function introduceSessionFile(app: AppController, session: string): Promis
 /** For “Continue with a file”. @returns true if it was a progress file, and its learner is now working */
 export async function continueOrOpen(app: AppController, file: File): Promise<boolean> {
 	const kind = await readFileKind(file);
-	if (kind === null || kind === "progress" || kind === "session") return continueWithFile(app, file);
+	if (kind === null || kind === "archive" || kind === "progress" || kind === "session")
+		return continueWithFile(app, file);
 	await importFiles(app, [file]);
 	return false;
 }
 
-export async function showOpenedFile(app: AppController, { session, lesson, lab, text }: OpenedFile): Promise<void> {
+export async function showOpenedFile(
+	app: AppController,
+	{ session, archive, lesson, lab, text }: OpenedFile,
+): Promise<void> {
 	if (session !== undefined) await showSessionFile(app, session);
+	if (archive !== undefined) await continueWithFile(app, { ticket: archive });
 	if (lesson !== undefined) await app.lessonEditors.openDocument(lesson);
 	if (lab !== undefined) app.showOwnLab(lab, { isOpened: true });
 	if (text !== undefined) await importFiles(app, [new File([text.content], text.name)]);

@@ -23,6 +23,8 @@ const routeSchema = z.object({
 	assignment: text(64).nullable(),
 	lesson: text(64).nullable(),
 	course: text(64).optional(),
+	/** The learner whose run or editor this is. */
+	owner: text(64).optional(),
 	editor: editorRoute.optional(),
 	/** Without unsaved changes there is no such draft, and the origin is read again. */
 	lessonEditor: z

@@ -6,6 +6,25 @@ function scoped(key: string): string {
 	return scope === undefined ? key : `${key} ${scope}`;
 }
 
+/** Holds the id of the tab's learner, so that a reload keeps them, while a new tab asks for a name. */
+export const learnerKey = "quorate.learner";
+
+/** The key for a text that the tab's next learner must not find. */
+export function keyOfLearner(key: string): string {
+	const learner = readStored(learnerKey);
+	return learner === null ? key : `${key} of ${learner}`;
+}
+
+/** Removes the texts that were stored with `keyOfLearner`. */
+export function forgetLearnerTexts(learner: string): void {
+	try {
+		const suffix = scoped(` of ${learner}`);
+		for (const key of Object.keys(sessionStorage)) if (key.endsWith(suffix)) sessionStorage.removeItem(key);
+	} catch {
+		// Without storage, there is nothing to remove.
+	}
+}
+
 export function readStored(key: string): string | null {
 	try {
 		return sessionStorage.getItem(scoped(key));

@@ -13,6 +13,7 @@ const openAdvice = "Open it with “Open a file…” on the start page";
 export const fileKinds = {
 	session: { noun: "a session or a hand-in", advice: `${openAdvice}, or with quorate info.` },
 	progress: { noun: "a progress file", advice: `${openAdvice}.` },
+	archive: { noun: "an archive of a student's work", advice: `${openAdvice}.` },
 	assignment: { noun: "an assignment for students", advice: `${openAdvice}, or with quorate assignment work.` },
 	key: { noun: "the key of an assignment", advice: "Open it under “For teachers”, or with quorate mark --key." },
 	course: { noun: "a course", advice: `${openAdvice}, or with quorate course.` },
@@ -35,8 +36,13 @@ export const fileKinds = {
 } as const;
 export type FileKind = keyof typeof fileKinds;
 
-/** SQLite's `application_id` of each database: "Quor", "QPRG" and "QMRK". */
-export const applicationIds = { session: 0x51756f72, progressDatabase: 0x51505247, marksDatabase: 0x514d524b } as const;
+/** SQLite's `application_id` of each database: "Quor", "QPRG", "QMRK" and "QARC". */
+export const applicationIds = {
+	session: 0x51756f72,
+	progressDatabase: 0x51505247,
+	marksDatabase: 0x514d524b,
+	archive: 0x51415243,
+} as const;
 /** https://www.sqlite.org/fileformat2.html#the_database_header */
 const applicationIdOffset = 68;
 /** Enough to recognise any file, except a JSON file whose keys were reordered. */
@@ -88,12 +94,14 @@ export function recogniseFile(content: Uint8Array | string): FileKind | null {
 	return recogniseDatabase(content) ?? recogniseText(new TextDecoder(detectUnicodeEncoding(content)).decode(content));
 }
 
+export const archiveExtension = ".qarchive";
 const kindsByExtension: ReadonlyMap<string, FileKind> = new Map([
 	[".quorate", "session"],
 	[".yaml", "lab"],
 	[".yml", "lab"],
 	[".md", "lesson"],
 	[".json", "progress"],
+	[archiveExtension, "archive"],
 ]);
 export const fileExtensions: readonly string[] = [...kindsByExtension.keys()];
 

@@ -76,6 +76,8 @@ export class SharedHost {
 	async reset(): Promise<boolean> {
 		await this.#waitForLastWrites();
 		if (this.#hasRunBatch || this.#runningJobIds.size > 0) return false;
+		// Shares all sessions, so that this client sees them.
+		rmSync(join(this.#library, ".owners"), { recursive: true, force: true });
 		try {
 			await this.#discardSessions();
 		} catch (error) {

@@ -64,6 +64,10 @@ function readHandIn(path: string): object {
 test("the service answers while a hand-in is recorded, and the hand-in is the same as in Node", async () => {
 	const { assignment } = await makeTestAssignment({ seeds: 1 });
 	const session = await uploadSession(client, exploredSession);
+	await client.call("progress.create", { learner: "ada", people: [student.name] });
+	await client.call("progress.selectOwner", { owner: "ada" });
+	const key = { learner: "ada", work: null, lesson: "one-link", writer: "0".repeat(16) };
+	await client.call("progress.append", { ...key, actions: [{ kind: "attach", session }] });
 	const lessons = workThrough(assignment).map(({ lesson, seed, log }) => ({
 		lesson,
 		seed,

@@ -63,7 +63,7 @@ test("the learner dialog offers to continue as a known learner, or to start sepa
 	await expect.poll(() => countLearnersNamed("Student 3"), eventually).toBe(2);
 });
 
-test("a learner searches for their name, saves a progress file, is removed, and continues from the file", async () => {
+test("a learner searches for their name, saves an archive, is removed, and continues from the file", async () => {
 	const { page } = driver;
 	await page.getByText("1 file with earlier progress cannot be loaded").waitFor();
 	await driver.button("Who is working?").click();

@@ -12,6 +12,7 @@ export const readFixture = (path: string): Buffer => readFileSync(join(import.me
 export const samples: { readonly [Kind in Exclude<FileKind, "progressDatabase">]: Buffer } = {
 	session: readFixture("assignments/format-4/right.quorate"),
 	progress: readFixture("progress/format-5/languages.progress.json"),
+	archive: readFixture("progress/format-1.qarchive"),
 	assignment: readFixture("assignments/format-4/a-dead-end.assignment.json"),
 	key: readFixture("assignments/format-4/a-dead-end.key.json"),
 	course: readFixture("courses/format-1.course.json"),

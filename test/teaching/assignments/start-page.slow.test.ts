@@ -37,7 +37,7 @@ const type = (text: string) => append({ kind: "draft", block: "why", chosen: [],
 
 async function save(): Promise<void> {
 	const work = required(tab.learners.assignedWork(assignment.id), "a work");
-	const digest = await digestWork(tab.host.client, work.student, [await append()]);
+	const digest = await digestWork(tab.host.client, { learner: learner().id, student: work.student }, [await append()]);
 	await tab.learners.recordHandIn({ learner: learner().id, work: work.work, digest });
 }
 

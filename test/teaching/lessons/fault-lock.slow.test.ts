@@ -81,7 +81,7 @@ test("in an assignment, the lock lasts until the work is saved and the deadline 
 	await tab.learners.recordHandIn({
 		learner: required(tab.learners.current, "a learner").id,
 		work: required(tab.learners.assignedWork(assignment.id), "a work").work,
-		digest: await digestWork(tab.host.client, student, [log]),
+		digest: await digestWork(tab.host.client, { learner: tab.learners.current?.id ?? "", student }, [log]),
 	});
 	expect(await lockOf("ping")).toContain("The assignment “One link”");
 	expect(await lockOf("shopping-cart")).toBeNull();

@@ -92,7 +92,7 @@ export class LessonTab {
 	}
 
 	/** Opens the first lesson of an assignment. */
-	async openAssignment({ assignment }: AssignmentKey): Promise<void> {
+	async openAssignment({ assignment }: Pick<AssignmentKey, "assignment">): Promise<void> {
 		if (this.learners.assignedWork(assignment.id) === null)
 			await this.learners.beginAssignedWork(assignment.id, student);
 		const [assigned] = assignCases(assignment, this.learners.assignedWork(assignment.id)?.student ?? student);

@@ -30,6 +30,7 @@ function directClient({ store, transfer }: Computer): LabClient {
 		"progress.selectWork": (request) => store.selectWork(request),
 		"progress.joinPlatform": (request) => transfer.joinPlatform(request),
 		"progress.encodeCopy": (request) => transfer.encodeCopy(request),
+		"progress.selectOwner": () => ({}),
 		"progress.adopt": (request) => transfer.adopt(request),
 	};
 	const call = async (name: CallName, request: unknown): Promise<unknown> => {

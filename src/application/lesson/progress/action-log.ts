@@ -79,6 +79,11 @@ const answerStamp = z.strictObject({ asked, options: digests, edition: edition.o
 const navigationStamp = z.strictObject({ step: stepStamp, previous: stepStamp.optional() }).optional();
 const blockFields = { block: blockKey, stamp: placeStamp.optional() };
 
+export const sessionLinkId = z.string().regex(/^[0-9a-f]{32}$/);
+/** `session` is the first name, which a classmate's session can have too. Releases up to 0.8.0 stored no `id`. */
+export const sessionLink = z.strictObject({ session: portableSessionId, id: sessionLinkId.optional() });
+export type SessionLink = Infer<typeof sessionLink>;
+
 export const lessonAction = z.discriminatedUnion("kind", [
 	/** Input that is not submitted yet. A later draft or answer for the same block supersedes it. */
 	z.strictObject({ kind: z.literal("draft"), block: blockKey, ...answerInput.shape, stamp: answerStamp }),
@@ -130,7 +135,7 @@ export const lessonAction = z.discriminatedUnion("kind", [
 	z.strictObject({ kind: z.literal("repeat") }),
 	z.strictObject({ kind: z.literal("vote"), block: blockKey, votes, stamp: answerStamp }),
 	/** Links a recorded session to this lesson. Hand-ins include the session if it has notes. */
-	z.strictObject({ kind: z.literal("attach"), session: portableSessionId }),
+	z.strictObject({ kind: z.literal("attach"), ...sessionLink.shape }),
 	/** The layout that the log's unstamped actions refer to, for a lesson that has no history. */
 	z.strictObject({ kind: z.literal("pin"), stamp: layout }),
 	/** Imports a format 1 snapshot. */

@@ -14,6 +14,7 @@ import {
 	logLimits,
 	programActionGroup,
 	type RecoveredRun,
+	type SessionLink,
 	storedLanguage,
 	type Votes,
 } from "./action-log.ts";
@@ -64,8 +65,8 @@ export interface LessonWork {
 	readonly blocks: ReadonlyMap<string, BlockWork>;
 	/** A class's show-of-hands votes, by block key. */
 	readonly votes: ReadonlyMap<string, Votes>;
-	/** Ids of the recorded sessions linked to this lesson. */
-	readonly sessions: ReadonlySet<string>;
+	/** The recorded sessions linked to this lesson. */
+	readonly sessions: readonly SessionLink[];
 }
 
 export const emptyBlockWork: BlockWork = {
@@ -162,7 +163,7 @@ class WorkReducer implements LessonWork {
 	isOnSummary = false;
 	readonly blocks = new Map<string, BlockWork>();
 	readonly votes = new Map<string, Votes>();
-	readonly sessions = new Set<string>();
+	readonly sessions: SessionLink[] = [];
 	/** Keys of the blocks with input from the log itself, as opposed to a snapshot. */
 	readonly #editedBlocks = new Set<string>();
 	#revision = 0;
@@ -226,7 +227,7 @@ class WorkReducer implements LessonWork {
 				this.votes.set(action.block, action.votes);
 				break;
 			case "attach":
-				this.sessions.add(action.session);
+				this.sessions.push({ session: action.session, ...(action.id !== undefined && { id: action.id }) });
 				break;
 			case "restore":
 				this.#restore(action);

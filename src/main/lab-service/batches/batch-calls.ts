@@ -7,7 +7,7 @@ import { wholeBatch } from "../../../application/batch/part.ts";
 import { combinationAt, differsOnlyInSeeds, runAt, runCount } from "../../../application/batch/sweep-spec.ts";
 import { testSpec } from "../../../application/batch/test-spec.ts";
 import { requireSearchFitsWindow, requireSweepFitsWindow } from "../../../application/batch/window-limits.ts";
-import { type batchCalls, type SearchView, sweepPageRowsMax } from "../../../application/contract/batch-calls.ts";
+import { batchCalls, type SearchView, sweepPageRowsMax } from "../../../application/contract/batch-calls.ts";
 import type { LabText } from "../../../engine/run/lab-text.ts";
 import type { SearchSetup } from "../../../engine/search/search-setup.ts";
 import type { SweepSetup } from "../../../engine/sweep/sweep-setup.ts";
@@ -18,12 +18,14 @@ import { findFailure } from "../../batch/search.ts";
 import { failureOverrides } from "../../batch/search-session.ts";
 import { runSweep, validateSweep } from "../../batch/sweep.ts";
 import { writeSweepCsv } from "../../batch/sweep-table.ts";
+import { remove } from "../../files/held-file.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
+import type { Connection, Owner } from "../connection/connection.ts";
 import { toRunView } from "../runs/run-entry.ts";
 import type { Runs } from "../runs/runs.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
-import { BatchFiles } from "./batch-files.ts";
+import { BatchFiles, batchFolderOf } from "./batch-files.ts";
 import { labOf, toBatchLines } from "./batch-lab.ts";
 import { type Batch, BatchList, type BatchListDependencies, type BatchWork } from "./batch-list.ts";
 
@@ -149,7 +151,9 @@ function sweepHandlers({
 				story: spec.story,
 				exploreRaces: spec.exploreRaces || undefined,
 			};
-			return { run: toRunView(await runs.reproduce({ lab, overrides, seed, speed, pauseAtUs: null })) };
+			return {
+				run: toRunView(await runs.reproduce({ lab, overrides, seed, speed, pauseAtUs: null }, dependencies.owner)),
+			};
 		},
 		"sweeps.export": async ({ batch }) => {
 			const { setup, state } = sweeps.get(batch);
@@ -188,13 +192,16 @@ function searchHandlers({
 			const pauseAtUs = failure.atUs + 1;
 			return {
 				run: toRunView(
-					await runs.reproduce({
-						lab: setup.lab,
-						overrides: failureOverrides(setup.spec, failure),
-						seed: failure.seed,
-						speed,
-						pauseAtUs,
-					}),
+					await runs.reproduce(
+						{
+							lab: setup.lab,
+							overrides: failureOverrides(setup.spec, failure),
+							seed: failure.seed,
+							speed,
+							pauseAtUs,
+						},
+						dependencies.owner,
+					),
 				),
 			};
 		},
@@ -224,16 +231,43 @@ function testHandlers({
 		},
 		"tests.open": async ({ labText, seed, atUs, speed }) => {
 			const failure = { lab: unnamedLab(labText), overrides: {}, seed, speed, pauseAtUs: atUs + 1 };
-			return { run: toRunView(await runs.reproduce(failure)) };
+			return { run: toRunView(await runs.reproduce(failure, dependencies.owner)) };
 		},
 		"tests.read": ({ batch }) => ({ test: toSearchView(tests.get(batch)) }),
 	};
 }
 
-export function batchHandlers({
-	libraryFolder,
-	...others
-}: Omit<BatchDependencies, "saved"> & { readonly libraryFolder: string }): CallHandlers<BatchCall> {
-	const dependencies = { ...others, saved: new BatchFiles(libraryFolder, others.fileReader) };
-	return { ...sweepHandlers(dependencies), ...searchHandlers(dependencies), ...testHandlers(dependencies) };
+/** Each learner has their own batches, because these contain the commands and files of their runs. */
+export class Batches {
+	readonly #dependencies: Omit<BatchDependencies, "saved" | "owner">;
+	readonly #libraryFolder: string;
+	readonly #byOwner = new Map<Owner, CallHandlers<BatchCall>>();
+
+	constructor(libraryFolder: string, dependencies: Omit<BatchDependencies, "saved" | "owner">) {
+		this.#libraryFolder = libraryFolder;
+		this.#dependencies = dependencies;
+	}
+
+	handlers(): CallHandlers<BatchCall> {
+		const dispatch = (call: BatchCall) => (request: never, connection: Connection, signal: AbortSignal) =>
+			this.#handlersOf(connection.owner)[call](request, connection, signal);
+		const calls = Object.keys(batchCalls) as readonly BatchCall[];
+		return Object.fromEntries(calls.map((call) => [call, dispatch(call)])) as unknown as CallHandlers<BatchCall>;
+	}
+
+	/** The learner's jobs must have ended. */
+	async erase(owner: string): Promise<void> {
+		this.#byOwner.delete(owner);
+		await remove(batchFolderOf(this.#libraryFolder, owner), { recursive: true });
+	}
+
+	#handlersOf(owner: Owner): CallHandlers<BatchCall> {
+		const known = this.#byOwner.get(owner);
+		if (known !== undefined) return known;
+		const saved = new BatchFiles(this.#libraryFolder, this.#dependencies.fileReader, owner);
+		const dependencies = { ...this.#dependencies, owner, saved };
+		const handlers = { ...sweepHandlers(dependencies), ...searchHandlers(dependencies), ...testHandlers(dependencies) };
+		this.#byOwner.set(owner, handlers);
+		return handlers;
+	}
 }

@@ -9,17 +9,21 @@ import { makeFolder } from "../../files/durable-folder.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
 import { remove } from "../../files/held-file.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
+import type { Owner } from "../connection/connection.ts";
 import type { BatchKind } from "../jobs/jobs.ts";
 
 const filesMax = 32;
 const namePattern = /^(sweep|search)-[0-9a-f]{16}\.json$/;
 
+export const batchFolderOf = (libraryFolder: string, owner: Owner): string =>
+	join(libraryFolder, ".batches", owner ?? "");
+
 export class BatchFiles {
 	readonly #folder: string;
 	readonly #reader: ReaderClient;
 
-	constructor(libraryFolder: string, reader: ReaderClient) {
-		this.#folder = join(libraryFolder, ".batches");
+	constructor(libraryFolder: string, reader: ReaderClient, owner: Owner) {
+		this.#folder = batchFolderOf(libraryFolder, owner);
 		this.#reader = reader;
 	}
 

@@ -1,6 +1,6 @@
 /**
  * The recent batches of one kind, and their jobs. A batch belongs to a lab text, not to a window or a run, so every
- * window that shows a run of that lab finds it.
+ * window of its learner that shows a run of that lab finds it.
  */
 
 import type { BatchJobView } from "../../../application/contract/batch-calls.ts";
@@ -12,6 +12,7 @@ import { isSameExceptPresentation } from "../../../shared/lab/presentation-text.
 import { contentLines } from "../../../shared/text/typed-text.ts";
 import { BatchPool } from "../../batch/batch-pool.ts";
 import { hashJson, identifyBatch } from "../../batch/identity.ts";
+import type { Owner } from "../connection/connection.ts";
 import type { BatchKind, JobContext, Jobs, JobView } from "../jobs/jobs.ts";
 import type { RunEntry } from "../runs/run-entry.ts";
 import type { BatchFiles } from "./batch-files.ts";
@@ -45,6 +46,7 @@ export interface BatchWork<Setup extends SetupBase, State> {
 
 export interface BatchListDependencies {
 	readonly jobs: Jobs;
+	readonly owner: Owner;
 	/** Null: results are neither saved nor reused, and only a running batch is joined. */
 	readonly saved: BatchFiles | null;
 	/** A batch that could not be saved is still shown. */
@@ -161,7 +163,7 @@ export class BatchList<Setup extends SetupBase, State> {
 	}
 
 	#startJob({ id, labText, setup, state }: Omit<Batch<Setup, State>, "job">): Batch<Setup, State> {
-		const { jobs, saved, onSaveError } = this.#dependencies;
+		const { jobs, owner, saved, onSaveError } = this.#dependencies;
 		const { kind } = this.#work;
 		const work = async (context: JobContext): Promise<void> => {
 			const pool = this.#takePool();
@@ -194,7 +196,7 @@ export class BatchList<Setup extends SetupBase, State> {
 			labText,
 			setup,
 			state,
-			job: summarise(jobs.batch(kind, { work, onChange })),
+			job: summarise(jobs.batch(kind, { work, onChange, owner })),
 		};
 		return batch;
 	}

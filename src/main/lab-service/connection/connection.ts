@@ -15,6 +15,9 @@ import { labFrameBytesMax } from "../../../application/contract/limits.ts";
 import type { Push, PushName } from "../../../application/contract/pushes.ts";
 import { QuorateError, type SerialisedError } from "../../../shared/errors.ts";
 
+/** The id of a learner with a name. Null stands for work without a name, which everybody sees. */
+export type Owner = string | null;
+
 /** The transport to one window. */
 export interface WindowPort {
 	/** True for another computer, which gets no answers, no tools for teachers and none of the user's own lessons. */
@@ -56,6 +59,8 @@ const backlogBytesMax = 268_435_456;
 const knownCalls: ReadonlySet<string> = new Set(callNames);
 
 export class Connection {
+	/** Who is working in the window. */
+	owner: Owner = null;
 	/** Subscription count per run; a window may show one run twice. */
 	readonly #subscriptionCounts = new Map<string, number>();
 	readonly #dependencies: ConnectionDependencies;

@@ -1,6 +1,6 @@
 /** The connected windows, and pushes to several of them. */
 import type { Push, PushName } from "../../../application/contract/pushes.ts";
-import type { Connection } from "./connection.ts";
+import type { Connection, Owner } from "./connection.ts";
 
 export class Connections {
 	readonly all = new Set<Connection>();
@@ -16,7 +16,8 @@ export class Connections {
 		for (const connection of this.all) if (connection.watches(runId)) connection.push(push, content);
 	}
 
-	broadcast<Name extends PushName>(push: Name, content: Push<Name>): void {
-		for (const connection of this.all) connection.push(push, content);
+	/** @param owner of the work that the push is about; only their windows get it */
+	broadcast<Name extends PushName>(push: Name, content: Push<Name>, owner: Owner = null): void {
+		for (const connection of this.all) if (owner === null || connection.owner === owner) connection.push(push, content);
 	}
 }

@@ -10,6 +10,7 @@ import {
 import { type Infer, labId, text, z } from "../../../shared/encoding/schema.ts";
 import { programLimits } from "../../../shared/program/source-path.ts";
 import { guessKindByName } from "../../../shared/text/file-kind.ts";
+import type { Owner } from "../connection/connection.ts";
 import type { WriteLock } from "../library/write-lock.ts";
 import { DraftFiles } from "./draft-files.ts";
 import type { OwnLabs } from "./own-labs.ts";
@@ -49,12 +50,15 @@ export class Drafts {
 		this.#ownLabs = ownLabs;
 	}
 
-	list(): Promise<CallReply<"drafts.list">["drafts"]> {
-		return this.#files.list(({ title, base }) => ({ title, lab: base !== null && "lab" in base ? base.lab : null }));
+	list(owner: Owner): Promise<CallReply<"drafts.list">["drafts"]> {
+		return this.#files.list(owner, ({ title, base }) => ({
+			title,
+			lab: base !== null && "lab" in base ? base.lab : null,
+		}));
 	}
 
-	async read(draft: string): Promise<CallReply<"drafts.read">["found"]> {
-		const found = await this.#files.read(draft);
+	async read(draft: string, owner: Owner): Promise<CallReply<"drafts.read">["found"]> {
+		const found = await this.#files.read(draft, owner);
 		if (found === null) return null;
 		const { text, guide, encoding, hasBom, base, files = [] } = found.stored;
 		return {
@@ -65,7 +69,7 @@ export class Drafts {
 	}
 
 	/** See `drafts.write` in the contract. */
-	write({ draft, version, title, document }: CallRequest<"drafts.write">): Promise<DraftVersion> {
+	write({ draft, version, title, document }: CallRequest<"drafts.write">, owner: Owner): Promise<DraftVersion> {
 		const stored: StoredDraft = {
 			format: "quorate-draft",
 			version: draftFormat,
@@ -73,11 +77,11 @@ export class Drafts {
 			...document,
 			base: this.#storeBase(document.base),
 		};
-		return this.#files.write({ draft, version }, stored);
+		return this.#files.write({ draft, version }, stored, owner);
 	}
 
-	discard(draft: DraftVersion): Promise<void> {
-		return this.#files.discard(draft);
+	discard(draft: DraftVersion, owner: Owner): Promise<void> {
+		return this.#files.discard(draft, owner);
 	}
 
 	#storeBase(base: LabDocument["base"]): StoredDraft["base"] {

@@ -19,6 +19,7 @@ import { detachFiles } from "../../../shared/program/attached-files.ts";
 import { programMessageName } from "../../../shared/program/message.ts";
 import { diskPathOf } from "../../../shared/program/source-path.ts";
 import { labFile, libraryLabsFolder } from "../../catalog/lab-catalog.ts";
+import { makeFolder } from "../../files/durable-folder.ts";
 import { translateFileSystemError } from "../../files/file-errors.ts";
 import { libraryLessonsFolder } from "../../lesson-catalog/lesson-catalog.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
@@ -102,6 +103,14 @@ export class LabEditor {
 		this.#watch = new FolderWatch([libraryLabsFolder(library.folder), libraryLessonsFolder(library.folder)], onChange);
 	}
 
+	/** Moves a lab's folder, which is on the library's disk, into the library. @returns its id there */
+	adoptLab(source: string, preferredId: string): Promise<string> {
+		return this.#lock.run(async () => {
+			await makeFolder(libraryLabsFolder(this.#dependencies.library.folder));
+			return this.#labs.adopt(source, preferredId);
+		});
+	}
+
 	/** Waits for the saves and drafts that are being written. */
 	async close(): Promise<void> {
 		this.#watch.close();
@@ -135,8 +144,10 @@ export class LabEditor {
 			"editor.read": async ({ origin }) => ({
 				document: this.modules.documentWithReferences(await this.#read(origin).catch(rejectAsUserError)),
 			}),
-			"editor.save": async ({ document, newName }) => {
-				const reply = await this.#labs.save(this.modules.documentWithModules(document), newName).finally(onChange);
+			"editor.save": async ({ document, newName }, { owner }) => {
+				const reply = await this.#labs
+					.save(this.modules.documentWithModules(document), newName, owner)
+					.finally(onChange);
 				if (reply.kind !== "saved" || reply.written === undefined) return reply;
 				return { ...reply, written: this.modules.filesWithReferences(reply.written) };
 			},
@@ -157,14 +168,14 @@ export class LabEditor {
 				return files.size === 0 ? reply : { ...reply, files: this.modules.filesWithReferences(toNewFiles(files)) };
 			},
 
-			"drafts.list": async () => ({ drafts: await this.#drafts.list().catch(rejectAsUserError) }),
-			"drafts.read": async ({ draft }) => {
-				const found = await this.#drafts.read(draft).catch(rejectAsUserError);
+			"drafts.list": async (_, { owner }) => ({ drafts: await this.#drafts.list(owner).catch(rejectAsUserError) }),
+			"drafts.read": async ({ draft }, { owner }) => {
+				const found = await this.#drafts.read(draft, owner).catch(rejectAsUserError);
 				return { found: found && { ...found, document: this.modules.documentWithReferences(found.document) } };
 			},
-			"drafts.write": (request) =>
-				this.#drafts.write({ ...request, document: this.modules.documentWithModules(request.document) }),
-			"drafts.discard": (request) => this.#drafts.discard(request).then(() => ({})),
+			"drafts.write": (request, { owner }) =>
+				this.#drafts.write({ ...request, document: this.modules.documentWithModules(request.document) }, owner),
+			"drafts.discard": (request, { owner }) => this.#drafts.discard(request, owner).then(() => ({})),
 		};
 	}
 

@@ -26,7 +26,9 @@ import { randomSuffix } from "../../files/random-suffix.ts";
 import { readBytesIfPresent } from "../../files/text-file.ts";
 import { sourceVersion } from "../../programs/editor-check.ts";
 import { writeEditorSupport } from "../../programs/editor-support.ts";
+import type { Owner } from "../connection/connection.ts";
 import type { Library } from "../library/library.ts";
+import { newRecord, OwnerRecords } from "../library/owner-records.ts";
 import type { WriteLock } from "../library/write-lock.ts";
 import { decodeLab, encodeLab } from "./lab-bytes.ts";
 import type { OwnLabs } from "./own-labs.ts";
@@ -98,11 +100,13 @@ export class LabFiles {
 	readonly #folder: string;
 	readonly #ownLabs: LabFilesDependencies["ownLabs"];
 	readonly #lock: WriteLock;
+	readonly #owners: OwnerRecords;
 
 	constructor({ library, ownLabs, lock }: LabFilesDependencies) {
 		this.#folder = libraryLabsFolder(library.folder);
 		this.#ownLabs = ownLabs;
 		this.#lock = lock;
+		this.#owners = new OwnerRecords(library.folder, "labs");
 	}
 
 	/** @throws QuorateError `lab-not-found`; `lab-invalid` if the file is not text or is too long */
@@ -138,7 +142,7 @@ export class LabFiles {
 	}
 
 	/** See `editor.save` in the contract. */
-	save(document: LabDocument, newName: string | null): Promise<SaveResult> {
+	save(document: LabDocument, newName: string | null, owner: Owner): Promise<SaveResult> {
 		const { bytes, ...encoded } = encodeLab(document);
 		const { base, guide, files = [] } = document;
 		const written =
@@ -149,8 +153,11 @@ export class LabFiles {
 			...written,
 		});
 		return this.#lock.run(async () => {
-			if (base === null || newName !== null)
-				return savedAt({ kind: "library", lab: await this.#create(newName ?? "", { bytes, guide, files }) });
+			if (base === null || newName !== null) {
+				const lab = await this.#create(newName ?? "", { bytes, guide, files });
+				this.#owners.write(lab, newRecord(owner));
+				return savedAt({ kind: "library", lab });
+			}
 			const path = this.#pathOf(base.place);
 			const conflict = async (changedFiles: readonly string[] = []): Promise<SaveResult> => ({
 				kind: "conflict",
@@ -189,14 +196,14 @@ export class LabFiles {
 			}
 			if (files.some(({ path }) => !isAttachmentPath(path))) writeEditorSupport(staged);
 			await syncFolder(staged);
-			return await this.#adopt(staged, labIdFor(name));
+			return await this.adopt(staged, labIdFor(name));
 		} finally {
 			await remove(staged, { recursive: true });
 		}
 	}
 
 	/** Moves a folder into the library, under an id that neither a shipped lab nor the library uses. */
-	async #adopt(source: string, preferredId: string): Promise<string> {
+	async adopt(source: string, preferredId: string): Promise<string> {
 		const shipped = labIds();
 		for (let suffix = 1; suffix <= idAttemptsMax; suffix++) {
 			const id = suffix === 1 ? preferredId : `${preferredId.slice(0, idCharsMax)}-${suffix}`;

@@ -98,24 +98,28 @@ export class LessonEditor {
 				const { bytes, ...download } = packLesson(document);
 				return { ticket: this.#dependencies.files.addDownloadFromBytes(bytes, download).ticket };
 			},
-			"lessonEditor.listDrafts": async () => ({
-				drafts: await this.#drafts.list(({ title, base }) => ({ title, lesson: base?.lesson ?? null })),
+			"lessonEditor.listDrafts": async (_, { owner }) => ({
+				drafts: await this.#drafts.list(owner, ({ title, base }) => ({ title, lesson: base?.lesson ?? null })),
 			}),
-			"lessonEditor.readDraft": async ({ draft }) => {
-				const found = await this.#drafts.read(draft);
+			"lessonEditor.readDraft": async ({ draft }, { owner }) => {
+				const found = await this.#drafts.read(draft, owner);
 				if (found === null) return { found };
 				const { stored, version } = found;
 				const files = stored.files.map(({ name, base64 }) => ({ name, bytes: Buffer.from(base64, "base64") }));
 				return { found: { draft, version, document: { text: stored.text, base: stored.base, files } } };
 			},
-			"lessonEditor.writeDraft": ({ title, document, ...draft }) => {
+			"lessonEditor.writeDraft": ({ title, document, ...draft }, { owner }) => {
 				const files = document.files.map(({ name, bytes }) => ({
 					name,
 					base64: Buffer.from(bytes).toString("base64"),
 				}));
-				return this.#drafts.write(draft, { format, version: draftFormatFor(document), title, ...document, files });
+				return this.#drafts.write(
+					draft,
+					{ format, version: draftFormatFor(document), title, ...document, files },
+					owner,
+				);
 			},
-			"lessonEditor.discardDraft": (draft) => this.#drafts.discard(draft).then(() => ({})),
+			"lessonEditor.discardDraft": (draft, { owner }) => this.#drafts.discard(draft, owner).then(() => ({})),
 		};
 	}
 

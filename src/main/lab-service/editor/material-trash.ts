@@ -17,6 +17,7 @@ import { lessonIds, libraryLessonsFolder } from "../../lesson-catalog/lesson-cat
 import { lessonFileBytesMax } from "../../lesson-catalog/lesson-lab-files.ts";
 import { labNamesIn, repeatedLessonIn } from "../../lesson-catalog/lesson-needs.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
+import { isVisibleTo, OwnerRecords } from "../library/owner-records.ts";
 import type { LabFilesDependencies } from "./lab-files.ts";
 
 type Library = LabFilesDependencies["library"];
@@ -50,11 +51,15 @@ function findUses({ folder }: Library, { kind, id }: Material): CallReply<"edito
 	return { lessons: lessons.slice(0, listedMaterialMax), courses: courses.slice(0, listedMaterialMax) };
 }
 
-function listTrash({ trashFolder }: Library, kind: Kind): CallReply<"editor.listTrash"> {
+function listTrash(
+	{ trashFolder }: Library,
+	kind: Kind,
+	isVisible: (trashed: string) => boolean,
+): CallReply<"editor.listTrash"> {
 	const { trashName, file } = kinds[kind];
 	const folder = join(trashFolder, trashName);
 	const items = foldersWith(folder, file)
-		.filter((trashed) => trashId.safeParse(trashed).success)
+		.filter((trashed) => trashId.safeParse(trashed).success && isVisible(trashed))
 		// Moving a folder sets its ctime.
 		.map((trashed) => ({ trashed, deletedMs: lstatIfExists(join(folder, trashed))?.ctimeMs ?? 0 }))
 		.sort((a, b) => b.deletedMs - a.deletedMs)
@@ -79,14 +84,18 @@ export function materialTrashCalls(
 ): CallHandlers<`editor.${"findUses" | "trash" | "listTrash" | "restore"}`> {
 	const folderOf = (kind: Kind): string => kinds[kind].folderOf(library.folder);
 	const trashOf = (kind: Kind): string => join(library.trashFolder, kinds[kind].trashName);
+	const owners = new OwnerRecords(library.folder, "labs");
+	const trashOwners = new OwnerRecords(library.folder, "trashed-labs");
 	return {
 		"editor.findUses": (material) => findUses(library, material),
-		"editor.listTrash": ({ kind }) => listTrash(library, kind),
+		"editor.listTrash": ({ kind }, { owner }) =>
+			listTrash(library, kind, (trashed) => isVisibleTo(trashOwners.read(trashed), owner)),
 		"editor.trash": ({ kind, id }) =>
 			lock
 				.run(async () => {
 					const trashed = `${id}.${randomSuffix()}`;
 					await moveFolder(kind, { from: join(folderOf(kind), id), into: trashOf(kind), name: trashed });
+					if (kind === "lab") owners.move(id, { records: trashOwners, name: trashed });
 					return { trashed };
 				})
 				.finally(onChange),
@@ -96,6 +105,7 @@ export function materialTrashCalls(
 					const builtIn = kinds[kind].builtInIds();
 					const id = freeName(idOf(trashed), (name) => builtIn.includes(name) || exists(join(folderOf(kind), name)));
 					await moveFolder(kind, { from: join(trashOf(kind), trashed), into: folderOf(kind), name: id });
+					if (kind === "lab") trashOwners.move(trashed, { records: owners, name: id });
 					return { id };
 				})
 				.finally(onChange),

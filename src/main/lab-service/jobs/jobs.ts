@@ -10,6 +10,7 @@ import { removeSync } from "../../files/held-file.ts";
 import { partialPathOf } from "../../files/output-file.ts";
 import type { QueryParams } from "../../log-queries/log-reader.ts";
 import { ReaderClient } from "../../log-queries/reader-client.ts";
+import type { Owner } from "../connection/connection.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 
 export type JobView = Infer<typeof jobView>;
@@ -25,19 +26,28 @@ export interface JobContext {
 }
 
 interface BatchJob {
+	readonly owner: Owner;
 	/** Returns early when cancelled. */
 	work(context: JobContext): Promise<void>;
 	onChange(view: JobView): void;
 }
 
+interface JobIdentity {
+	readonly kind: JobView["kind"];
+	/** Only this learner's windows are told of the job. */
+	readonly owner: Owner;
+}
+
 interface Job {
 	view: JobView;
+	readonly owner: Owner;
 	readonly controller: AbortController;
 	/** Resolves once its threads have exited and any partial output is deleted. */
 	readonly settled: Promise<void>;
 }
 
 export interface ExportRequest {
+	readonly owner?: Owner;
 	readonly request: Omit<QueryParams<"export">, "target">;
 	readonly name: string;
 	readonly mediaType: string;
@@ -57,7 +67,7 @@ export const retainedJobsMax = 64;
 
 export class Jobs {
 	readonly #files: FileTransfers;
-	readonly #onChange: (view: JobView) => void;
+	readonly #onChange: (view: JobView, owner: Owner) => void;
 	readonly #errorView: (error: unknown) => SerialisedError;
 	readonly #jobs = new Map<string, Job>();
 	#lastId = 0;
@@ -69,7 +79,7 @@ export class Jobs {
 		errorView,
 	}: {
 		readonly files: FileTransfers;
-		readonly onChange: (view: JobView) => void;
+		readonly onChange: (view: JobView, owner: Owner) => void;
 		readonly errorView: (error: unknown) => SerialisedError;
 	}) {
 		this.#files = files;
@@ -84,8 +94,8 @@ export class Jobs {
 		};
 	}
 
-	verify(request: QueryParams<"verify">): JobView {
-		return this.#startOnReader("verify", null, async (reader, onProgress) => ({
+	verify(request: QueryParams<"verify">, owner: Owner = null): JobView {
+		return this.#startOnReader({ kind: "verify", owner }, null, async (reader, onProgress) => ({
 			verdict: await reader.query("verify", request, { onProgress }),
 		}));
 	}
@@ -95,24 +105,24 @@ export class Jobs {
 		const running = [...this.#jobs.values()].find(({ view }) => view.kind === "coupling" && view.state === "running");
 		return (
 			running?.view ??
-			this.#startOnReader("coupling", null, async (reader, onProgress) => ({
+			this.#startOnReader({ kind: "coupling", owner: null }, null, async (reader, onProgress) => ({
 				coupling: await reader.query("coupling", null, { onProgress }),
 			}))
 		);
 	}
 
-	export({ request, name, mediaType, convert }: ExportRequest): JobView {
+	export({ request, name, mediaType, convert, owner = null }: ExportRequest): JobView {
 		const path = this.#files.newPath();
-		return this.#startOnReader("export", path, async (reader, onProgress, signal) => {
+		return this.#startOnReader({ kind: "export", owner }, path, async (reader, onProgress, signal) => {
 			await reader.query("export", { ...request, target: path }, { onProgress });
 			await convert?.(path, signal);
-			const { ticket, bytes, name: safeName } = this.#files.addDownload({ path, name, mediaType });
+			const { ticket, bytes, name: safeName } = this.#files.addDownload({ path, name, mediaType, owner });
 			return { file: { ticket, name: safeName, mediaType, bytes } };
 		});
 	}
 
 	/** @throws QuorateError `too-busy` while another batch is running, because each uses all cores */
-	batch(kind: BatchKind, { work, onChange }: BatchJob): JobView {
+	batch(kind: BatchKind, { work, onChange, owner }: BatchJob): JobView {
 		const running = [...this.#jobs.values()].find(
 			({ view }) => batchKinds.some((batchKind) => batchKind === view.kind) && view.state === "running",
 		);
@@ -141,7 +151,7 @@ export class Jobs {
 			if (signal.aborted) throw new QuorateError("cancelled", "Cancelled");
 			return {};
 		};
-		return this.#start(kind, throttledWork, onChange);
+		return this.#start({ kind, owner }, throttledWork, onChange);
 	}
 
 	/** @throws QuorateError `job-not-found` */
@@ -156,17 +166,21 @@ export class Jobs {
 		return job.view;
 	}
 
+	async cancelAllOf(owner: string): Promise<void> {
+		await Promise.all([...this.#jobs].flatMap(([id, job]) => (job.owner === owner ? this.cancel(id) : [])));
+	}
+
 	async closeAll(): Promise<void> {
 		this.#isClosed = true;
 		await Promise.all([...this.#jobs.keys()].map((id) => this.cancel(id)));
 	}
 
 	#startOnReader(
-		kind: JobView["kind"],
+		identity: JobIdentity,
 		target: string | null,
 		work: (reader: ReaderClient, onProgress: JobContext["onProgress"], signal: AbortSignal) => Promise<JobResult>,
 	): JobView {
-		return this.#start(kind, async ({ signal, onProgress }) => {
+		return this.#start(identity, async ({ signal, onProgress }) => {
 			const reader = new ReaderClient();
 			signal.addEventListener("abort", () => void reader.close());
 			try {
@@ -180,7 +194,7 @@ export class Jobs {
 	}
 
 	#start(
-		kind: JobView["kind"],
+		{ kind, owner }: JobIdentity,
 		work: (context: JobContext) => Promise<JobResult>,
 		onChange?: (view: JobView) => void,
 	): JobView {
@@ -207,7 +221,7 @@ export class Jobs {
 			if (job === undefined) return;
 			job.view = { ...job.view, ...changes };
 			onChange?.(job.view);
-			this.#onChange(job.view);
+			this.#onChange(job.view, owner);
 		};
 		const settled = work({ signal: controller.signal, onProgress: (done, total) => update({ done, total }) }).then(
 			(result) => update({ state: "done", ...result }),
@@ -218,7 +232,7 @@ export class Jobs {
 						: { state: "failed", error: this.#errorView(error) },
 				),
 		);
-		this.#jobs.set(id, { view, controller, settled });
+		this.#jobs.set(id, { view, owner, controller, settled });
 		this.#evictFinished();
 		return view;
 	}

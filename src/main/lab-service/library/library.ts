@@ -17,6 +17,8 @@ import { fileSizeOf, readFileIdentity } from "../../files/identity.ts";
 import { statIfExists } from "../../files/stat.ts";
 import { requireWritableName } from "../../session-store/session-path.ts";
 import { isUnclosed, sidecarSuffixes } from "../../session-store/sidecar-files.ts";
+import type { Owner } from "../connection/connection.ts";
+import { isVisibleTo, newRecord, type OwnerRecord, OwnerRecords } from "./owner-records.ts";
 import { ScratchFiles } from "./scratch-files.ts";
 import { extension, isSessionName, sessionOfFileName, toPortableName, truncateName } from "./session-names.ts";
 
@@ -85,6 +87,8 @@ export class Library {
 	readonly folder: string;
 	readonly trashFolder: string;
 	readonly scratch: ScratchFiles;
+	readonly owners: OwnerRecords;
+	readonly trashOwners: OwnerRecords;
 	readonly #copy: (path: string, copy: string) => Promise<void>;
 
 	/**
@@ -95,6 +99,8 @@ export class Library {
 		this.folder = folder;
 		this.trashFolder = join(folder, ".trash");
 		this.scratch = new ScratchFiles(folder);
+		this.owners = new OwnerRecords(folder, "sessions");
+		this.trashOwners = new OwnerRecords(folder, "trash");
 		this.#copy = copy;
 	}
 
@@ -136,6 +142,23 @@ export class Library {
 		return existsSync(this.pathOf(session));
 	}
 
+	ownerOf(session: string): Owner {
+		this.pathOf(session); // validates the name
+		return this.scratch.has(session) ? null : (this.owners.read(session)?.owner ?? null);
+	}
+
+	isVisible(session: string, viewer: Owner): boolean {
+		return [null, viewer].includes(this.ownerOf(session));
+	}
+
+	/** @throws QuorateError `session-not-found`, without the session's name */
+	requireVisible(session: string, viewer: Owner): void {
+		if (this.isVisible(session, viewer)) return;
+		throw new QuorateError("session-not-found", "This session was saved under another name than yours", {
+			advice: "If it is your session, select your name on the start page first.",
+		});
+	}
+
 	/** True if the session's writer was killed before it closed the file. */
 	isUnclosed(session: string): boolean {
 		return isUnclosed(this.pathOf(session));
@@ -152,16 +175,20 @@ export class Library {
 		return [...new Set(sessions)].filter((session) => isSessionName(session) && this.has(session));
 	}
 
-	/** Newest first. Stats files in batches, so that a large library does not delay other calls. */
-	async list(): Promise<readonly LibraryEntry[]> {
+	/** The viewer's own and the shared sessions, newest first. Stats files in batches, so that other calls need not wait. */
+	async list(viewer: Owner = null): Promise<readonly (LibraryEntry & { readonly isOwn?: true })[]> {
 		const names = await readdir(this.folder).catch((error: NodeJS.ErrnoException) => {
 			if (error.code === "ENOENT") return []; // not created yet
 			throw new QuorateError("not-here", `The session folder could not be read (${error.code ?? "unknown"})`, {
 				kept: "Nothing was changed.",
 			});
 		});
+		// Read after the names, because a record is written before its session.
+		const records = await this.owners.readAll();
 		// The type of an entry is not enough: Windows reports the files of OneDrive as links here.
-		const sessions = [...new Set(names.flatMap((name) => sessionOfFileName(name) ?? []))];
+		const sessions = [...new Set(names.flatMap((name) => sessionOfFileName(name) ?? []))].filter((session) =>
+			isVisibleTo(records.get(session), viewer),
+		);
 		const entries: LibraryEntry[] = [];
 		for (let offset = 0; offset < sessions.length; offset += statBatchSize) {
 			const batch = await Promise.all(
@@ -171,7 +198,8 @@ export class Library {
 		}
 		return entries
 			.sort((a, b) => b.changedMs - a.changedMs || (a.session < b.session ? -1 : 1))
-			.slice(0, listedSessionsMax);
+			.slice(0, listedSessionsMax)
+			.map((entry) => (records.has(entry.session) ? { ...entry, isOwn: true } : entry));
 	}
 
 	/** Null if there is no regular file with that name. */
@@ -193,13 +221,17 @@ export class Library {
 		return readFileIdentity(this.pathOf(session)) === readFileIdentity(path) ? session : null;
 	}
 
-	/** Sanitises `preferredName` and makes it unique by appending 2, 3 and so on. */
-	uniqueName(preferredName: string): string {
+	/**
+	 * Sanitises `preferredName` and makes it unique by appending 2, 3 and so on.
+	 * @param record is stored under that name, before the caller creates the file
+	 */
+	uniqueName(preferredName: string, record: OwnerRecord | null = null, isReserved = (_name: string) => false): string {
 		const stem = toPortableName(preferredName);
 		this.makeFolder();
 		for (let suffix = 1; suffix <= nameAttemptsMax; suffix++) {
 			const name = suffix === 1 ? stem : `${stem} ${suffix}`;
-			if (!this.has(name) && fileSizeOf(`${this.pathOf(name)}-wal`) === 0) return name;
+			if (isReserved(name) || this.has(name) || fileSizeOf(`${this.pathOf(name)}-wal`) > 0) continue;
+			if (record === null ? !this.owners.has(name) : this.owners.create(name, record)) return name;
 		}
 		throw new QuorateError("session-exists", `There are already ${nameAttemptsMax} sessions with the name "${stem}"`, {
 			advice: "Rename some of them.",
@@ -253,8 +285,8 @@ export class Library {
 		}
 	}
 
-	async duplicate(session: string): Promise<string> {
-		const copyName = await this.importFile(this.requirePath(session), `${session} copy`);
+	async duplicate(session: string, owner: Owner = null): Promise<string> {
+		const copyName = await this.importFile(this.requirePath(session), `${session} copy`, owner);
 		// A file has only one working copy.
 		for (const kind of viewFileKinds.filter((other) => other !== "origin")) {
 			const text = this.readViewFile(kind, session);
@@ -278,19 +310,28 @@ export class Library {
 		const folder = this.trashFolder;
 		try {
 			makeFolderSync(folder);
-			const target = this.#unusedTrashPath(session, nowMs);
+			const name = this.#unusedTrashName(session, nowMs);
+			const target = join(folder, name + extension);
 			for (const file of this.filesOf(session)) moveSync(file, target + file.slice(sourcePath.length));
+			this.owners.move(session, { records: this.trashOwners, name });
 			this.deleteLayout(session);
 		} catch (error) {
 			throw toUserError(error, "moved to the trash", "It was not changed.");
 		}
 	}
 
-	#unusedTrashPath(session: string, nowMs: number): string {
+	#unusedTrashName(session: string, nowMs: number): string {
 		for (let stamp = nowMs; ; stamp++) {
-			const path = join(this.trashFolder, `${truncateName(session)} ${stamp}${extension}`);
-			if (!existsSync(path)) return path;
+			const name = `${truncateName(session)} ${stamp}`;
+			if (!existsSync(join(this.trashFolder, name + extension))) return name;
 		}
+	}
+
+	/** Deletes a session without the trash, or what is left of one. Its record goes last, so that it never becomes shared. */
+	erase(session: string): void {
+		for (const file of this.has(session) ? this.filesOf(session).toReversed() : []) removeSync(file);
+		this.deleteLayout(session);
+		this.owners.write(session, null);
 	}
 
 	/** Deletes the layout, position and origin, so that a later session with this name does not inherit them. */
@@ -299,8 +340,8 @@ export class Library {
 	}
 
 	/** Moves a complete file on the same file system into the library. @returns the session name */
-	adopt(path: string, preferredName: string): string {
-		const name = this.uniqueName(preferredName.replace(/\.quorate$/i, ""));
+	adopt(path: string, preferredName: string, record: OwnerRecord | null): string {
+		const name = this.uniqueName(preferredName.replace(/\.quorate$/i, ""), record);
 		moveSync(path, this.pathOf(name));
 		return name;
 	}
@@ -310,13 +351,13 @@ export class Library {
 	 * @returns the session name
 	 * @throws QuorateError `disk-full`, `not-here`
 	 */
-	async importFile(path: string, preferredName: string): Promise<string> {
+	async importFile(path: string, preferredName: string, owner: Owner): Promise<string> {
 		const suffixes = ["-wal", ""];
 		let stagedPath = "";
 		try {
 			stagedPath = join(this.incomingFolder(), `${process.pid}-copy-${randomBytes(6).toString("hex")}`);
 			await this.#copy(path, stagedPath);
-			const name = this.uniqueName(preferredName.replace(/\.quorate$/i, ""));
+			const name = this.uniqueName(preferredName.replace(/\.quorate$/i, ""), newRecord(owner));
 			for (const suffix of suffixes)
 				if (existsSync(stagedPath + suffix)) moveSync(stagedPath + suffix, this.pathOf(name) + suffix);
 			return name;
@@ -333,14 +374,14 @@ export class Library {
 		return folder;
 	}
 
-	/** Deletes staged files older than a day, which a killed process left behind. */
-	async sweepIncoming(nowMs: number): Promise<void> {
+	/** Deletes old staged files, which a killed process left behind. */
+	async sweepIncoming(nowMs: number, ageMsMax = incomingAgeMsMax): Promise<void> {
 		const folder = join(this.folder, ".incoming");
 		for (const name of await readdir(folder).catch(() => [])) {
 			const path = join(folder, name);
 			const stats = await stat(path).catch(() => null);
 			// retried at the next start
-			if (stats?.isFile() === true && nowMs - stats.mtimeMs > incomingAgeMsMax) await remove(path).catch(() => {});
+			if (stats !== null && nowMs - stats.mtimeMs > ageMsMax) await remove(path, { recursive: true }).catch(() => {});
 		}
 	}
 

@@ -86,4 +86,11 @@ export class SessionFileAccess {
 			return "system";
 		});
 	}
+
+	/** Deletes a session for good. @throws QuorateError `session-locked` while it is being recorded or held */
+	async erase(session: string): Promise<void> {
+		const { library } = this.#dependencies;
+		if (library.has(session)) await this.release(session, "leave");
+		await library.whileLocked(session, () => library.erase(session));
+	}
 }

@@ -1,10 +1,10 @@
 /** Call handlers for creating, handing in and marking assignments. */
 import type { CallName, CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import { foldLog } from "../../../application/lesson/progress/lesson-work.ts";
-import { QuorateError } from "../../../shared/errors.ts";
 import type { WorkPool } from "../../assignment/work-pool.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
-import type { Runs } from "../runs/runs.ts";
+import type { Owner } from "../connection/connection.ts";
+import type { AttachedSessions } from "../progress/attached-sessions.ts";
 import { loadAssignedLessons } from "./assignments.ts";
 import { correctionCalls } from "./correction-calls.ts";
 import { type MarkingCallsDependencies, markingCalls } from "./marking-calls.ts";
@@ -12,7 +12,7 @@ import { type MarkingCallsDependencies, markingCalls } from "./marking-calls.ts"
 export type AssignmentCall = CallName & `${"assignments" | "marking"}.${string}`;
 
 export interface AssignmentCallsDependencies extends MarkingCallsDependencies {
-	readonly runs: Runs;
+	readonly attached: AttachedSessions;
 	readonly lessonWorker: WorkPool;
 	readonly appVersion: string;
 }
@@ -20,7 +20,7 @@ export interface AssignmentCallsDependencies extends MarkingCallsDependencies {
 export function assignmentCalls(dependencies: AssignmentCallsDependencies): CallHandlers<AssignmentCall> {
 	const { assignments, library, fileReader } = dependencies;
 	return {
-		"assignments.handIn": (request) => createHandIn(dependencies, request),
+		"assignments.handIn": (request, { owner }) => createHandIn(dependencies, request, owner),
 		"assignments.questions": async ({ lessons }) => ({
 			lessons: (await fileReader.query("questions", {
 				lessons: loadAssignedLessons(lessons, library.folder),
@@ -33,24 +33,18 @@ export function assignmentCalls(dependencies: AssignmentCallsDependencies): Call
 }
 
 async function createHandIn(
-	{ assignments, library, files, runs, fileReader, lessonWorker, appVersion }: AssignmentCallsDependencies,
+	{ assignments, attached, files, fileReader, lessonWorker, appVersion }: AssignmentCallsDependencies,
 	{ header, lessons }: CallRequest<"assignments.handIn">,
+	owner: Owner,
 ): Promise<CallReply<"assignments.handIn">> {
 	// Two tasks, so that the one-file page can simulate on a worker that has no files.
 	const work = { header: { ...header, quorate: appVersion }, lessons, nowMs: Date.now() };
 	const recorded = await lessonWorker.run("recordHandIn", work);
-	const attachments: string[] = [];
-	let missingSessions = 0;
-	for (const session of new Set(lessons.flatMap(({ log }) => [...foldLog(log).sessions]))) {
-		try {
-			await runs.flush(session);
-			const path = library.requirePath(session);
-			if ((await fileReader.query("notes", { path })).notes.length > 0) attachments.push(path);
-		} catch (error) {
-			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-			missingSessions++;
-		}
-	}
+	const { sessions, missingSessions } = await attached.find(
+		owner,
+		lessons.flatMap(({ log }) => foldLog(log).sessions),
+	);
+	const attachments = sessions.filter(({ notes }) => notes.length > 0).map(({ path }) => path);
 	const target = files.newPath();
 	await lessonWorker.run("writeHandIn", { target, recorded, attachments });
 	const attachmentNames = attachments.length === 0 ? [] : await fileReader.query("attachmentNames", { path: target });

@@ -24,6 +24,7 @@ import { saveFailingRun } from "../../marking/program-marks.ts";
 import { decodeTable } from "../../marking/tables.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { Library } from "../library/library.ts";
+import { newRecord } from "../library/owner-records.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import type { Assignments } from "./assignments.ts";
 import { findSimilarAnswers } from "./similar-answers.ts";
@@ -198,19 +199,19 @@ export function markingCalls({
 			if (kind === "key" || kind === "assignment") new Drafts(library.folder).end(assignment);
 			return { file: await createDownload(files, assignments.folderOf(assignment), kind) };
 		},
-		"marking.importRun": ({ assignment, hash, run }) =>
-			importOnce(`${hash} ${run}`, () =>
+		"marking.importRun": ({ assignment, hash, run }, { owner }) =>
+			importOnce(`${owner} ${hash} ${run}`, () =>
 				assignments.folderOf(assignment).withHandIn(hash, async (path, name) => {
 					await fileReader.query("check", { path });
 					// The window opens the first run of a file.
-					if (run === 0) return library.importFile(path, name);
+					if (run === 0) return library.importFile(path, name, owner);
 					const target = join(library.incomingFolder(), randomUUID());
 					await fileReader.query("takeRun", { path, run, target });
-					return library.adopt(target, name);
+					return library.adopt(target, name, newRecord(owner));
 				}),
 			),
-		"marking.failingRun": ({ assignment, hash, question, level }) =>
-			importOnce(`${hash} ${question} ${level}`, async () => {
+		"marking.failingRun": ({ assignment, hash, question, level }, { owner }) =>
+			importOnce(`${owner} ${hash} ${question} ${level}`, async () => {
 				const marking = assignments.folderOf(assignment).load();
 				const result = marking.records().results.find((candidate) => candidate.hash === hash);
 				const target = join(library.incomingFolder(), randomUUID());
@@ -219,6 +220,7 @@ export function markingCalls({
 				return library.adopt(
 					target,
 					handInFileName({ title: "Failing run", student: shown?.student ?? { name: "", number: "" } }),
+					newRecord(owner),
 				);
 			}),
 		"marking.drawDesign": ({ assignment, question, design, theme }) => {

@@ -9,11 +9,11 @@ import type { LearnerView, progressCalls, UnreadableFile } from "../../../applic
 import { QuorateError } from "../../../shared/errors.ts";
 import { fileKinds } from "../../../shared/text/file-kind.ts";
 import { readAssignmentFile } from "../../catalog/assignment-file.ts";
-import { recognisePath } from "../../files/text-file.ts";
 import type { QueryParams } from "../../log-queries/log-reader.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { format1Folder } from "../../progress/format-1-folder.ts";
 import { ProgressClient } from "../../progress/progress-client.ts";
+import type { ProgressStore } from "../../progress/progress-store.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { Library } from "../library/library.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
@@ -31,7 +31,7 @@ export class ProgressService {
 	readonly #files: FileTransfers;
 	readonly #reader: ReaderClient;
 	readonly #store: ProgressClient<"store">;
-	readonly #transfer: ProgressClient<"transfer">;
+	readonly transfer: ProgressClient<"transfer">;
 	readonly #codeCopies: CodeCopies;
 	readonly #assignments: AssignmentSummaries;
 	#migration: Promise<readonly UnreadableFile[]> | null = null;
@@ -44,7 +44,7 @@ export class ProgressService {
 		this.#files = files;
 		this.#assignments = new AssignmentSummaries(libraryFolder);
 		this.#store = new ProgressClient(libraryFolder, "store");
-		this.#transfer = new ProgressClient(libraryFolder, "transfer");
+		this.transfer = new ProgressClient(libraryFolder, "transfer");
 		this.#codeCopies = new CodeCopies(libraryFolder, {
 			read: async (key) => (await this.#store.call("read", key)).log,
 			append: (request) => this.#store.call("append", request),
@@ -60,10 +60,6 @@ export class ProgressService {
 			"progress.create": (request) => this.#store.call("create", request),
 			"progress.rename": (request) => this.#store.call("rename", request),
 			"progress.reset": (request) => this.#store.call("reset", request),
-			"progress.remove": async (request) => {
-				await this.#store.call("remove", request);
-				return emptyReply(await this.#codeCopies.remove(request.learner));
-			},
 			"progress.selectWork": (request) => this.#store.call("selectWork", request),
 			"progress.read": (request) => this.#store.call("read", request),
 			"progress.append": (request) => this.#store.call("append", request),
@@ -91,40 +87,46 @@ export class ProgressService {
 			},
 			"progress.removeAssignment": ({ assignment }) => emptyReply(removeStoredAssignment(this.#folder, assignment)),
 			"progress.export": async ({ learner, name }) => {
-				await this.#codeCopies.syncAll(learner);
-				const bytes = await this.#transfer.call("exportFile", learner);
+				const bytes = await this.exportFile(learner);
 				return { ticket: this.#files.addDownloadFromBytes(bytes, { name, mediaType: "text/plain" }).ticket };
 			},
-			"progress.import": async ({ upload, current }, connection) => {
-				const { path, name } = await this.#files.end(connection, upload);
-				try {
-					if (recognisePath(path) === "session") return await this.#restore({ path, name }, current);
-					await this.#migrateOnce();
-					return { learner: await this.#transfer.call("importFile", { path, name, current }) };
-				} finally {
-					this.#files.discard(path);
-				}
-			},
-			"progress.joinPlatform": (request) => this.#transfer.call("joinPlatform", request),
-			"progress.encodeCopy": (request) => this.#transfer.call("encodeCopy", request),
-			"progress.adopt": (request) => this.#transfer.call("adopt", request),
+			"progress.joinPlatform": (request) => this.transfer.call("joinPlatform", request),
+			"progress.encodeCopy": (request) => this.transfer.call("encodeCopy", request),
 			"progress.readHandIn": async ({ session }) => {
 				const read = await this.#reader.query("handIn", { path: this.#library.requirePath(session), name: session });
 				return { handIn: read && { title: read.title, student: read.student, answers: read.answers } };
 			},
-			"progress.restoreHandIn": ({ session, current }) =>
-				this.#restore({ path: this.#library.requirePath(session), name: session }, current),
 		};
 	}
 
-	async #restore(file: QueryParams<"handIn">, current: string | null): Promise<CallReply<"progress.restoreHandIn">> {
+	/** Includes the changes of other editors. */
+	async exportFile(learner: string): Promise<Uint8Array> {
+		await this.#codeCopies.syncAll(learner);
+		return this.transfer.call("exportFile", learner);
+	}
+
+	async importFile(file: QueryParams<"handIn">, current: string | null): Promise<LearnerView> {
+		await this.#migrateOnce();
+		return this.transfer.call("importFile", { ...file, current });
+	}
+
+	async remove(learner: string): Promise<void> {
+		await this.#codeCopies.remove(learner);
+		await this.#store.call("remove", { learner });
+	}
+
+	hasAttached(link: Parameters<ProgressStore["hasAttached"]>[0]): Promise<boolean> {
+		return this.#store.call("hasAttached", link);
+	}
+
+	async restoreHandIn(file: QueryParams<"handIn">, current: string | null): Promise<CallReply<"progress.import">> {
 		const handIn = await this.#reader.query("handIn", file);
 		if (handIn === null)
 			throw new QuorateError("usage", `${file.name} is a session, not a hand-in or a progress file`, {
 				advice: fileKinds.session.advice,
 			});
 		await this.#migrateOnce();
-		return { learner: await this.#transfer.call("restoreHandIn", handIn, current), assignment: handIn.assignment };
+		return { learner: await this.transfer.call("restoreHandIn", handIn, current), assignment: handIn.assignment };
 	}
 
 	listLearners(): Promise<readonly LearnerView[]> {
@@ -133,13 +135,13 @@ export class ProgressService {
 
 	async close(): Promise<void> {
 		await this.#codeCopies.idle;
-		await Promise.all([this.#store.close(), this.#transfer.close()]);
+		await Promise.all([this.#store.close(), this.transfer.close()]);
 	}
 
 	/** The result is cached unless something failed, so a repaired file or a freed disk needs no restart. */
 	async #migrateOnce(): Promise<readonly UnreadableFile[]> {
 		this.#migration ??= access(join(this.#folder, format1Folder)).then(
-			() => this.#transfer.call("migrate"),
+			() => this.transfer.call("migrate"),
 			() => [],
 		);
 		try {

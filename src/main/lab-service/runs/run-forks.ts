@@ -27,7 +27,7 @@ export async function forkRun(
 	if (parent.scratch !== undefined) return forkScratch(context, parent, parent.scratch.title, request);
 	await registry.limit.ensureLiveSlot({ replacedSession: separate ? null : parent.session });
 	const { plan, seed, detail, labText, guide, live } = parent;
-	const session = separate ? registry.uniqueSessionName(`${parent.session} branch`) : parent.session;
+	const session = separate ? registry.uniqueSessionName(`${parent.session} branch`, context.owner) : parent.session;
 	if (!separate) await stopWriters(registry, parent.session);
 	if (separate && live !== null && !live.isOver) {
 		requireReached(live, atUs);
@@ -119,7 +119,7 @@ async function forkScratch(
 	};
 	// A lesson's log stores this name, and its format has no combining marks in names.
 	const plainTitle = title.normalize("NFC").replace(/\p{M}/gu, "-");
-	const session = registry.uniqueSessionName(`${plainTitle} ${localTimestamp(nowMs())}`);
+	const session = registry.uniqueSessionName(`${plainTitle} ${localTimestamp(nowMs())}`, context.owner);
 	return launcher.reserveNameAndRecord(
 		launcher.withNewSessionFile(task, { session, parent: null, plan, seed, detail, labText, guide }, title),
 	);

@@ -5,11 +5,12 @@ import { watchdogNotice } from "../../../shared/command/command-notices.ts";
 import type { SerialisedError } from "../../../shared/errors.ts";
 import type { Connections } from "../connection/connections.ts";
 import type { SpaceWatch } from "../library/free-space.ts";
+import type { Library } from "../library/library.ts";
 import type { LiveRun } from "./live-run.ts";
 import type { RunStatus, RunsListener } from "./run-dependencies.ts";
 import { type RunEntry, toRunView } from "./run-entry.ts";
 
-export function pushRunChanges(connections: Connections, space: SpaceWatch): RunsListener {
+export function pushRunChanges(connections: Connections, space: SpaceWatch, library: Library): RunsListener {
 	const warnOfLowSpace = async (): Promise<void> => {
 		const freeBytes = await space.readIfLower();
 		if (freeBytes !== null) connections.broadcast("lowSpace", { freeBytes });
@@ -17,7 +18,9 @@ export function pushRunChanges(connections: Connections, space: SpaceWatch): Run
 	return {
 		onRun: (run) => {
 			void warnOfLowSpace();
+			const owner = library.ownerOf(run.session);
 			for (const connection of connections.all) {
+				if (owner !== null && connection.owner !== owner) continue;
 				if (run.isScratch === true && connections.scratchOwners.get(run.id) !== connection) continue;
 				connection.push("run", { run });
 				if (run.error !== null)
@@ -37,19 +40,24 @@ export function pushRunChanges(connections: Connections, space: SpaceWatch): Run
 		onLines: ({ id: runId }, lines, omitted) => connections.pushToWatchers(runId, "lines", { runId, lines, omitted }),
 		onPaused: ({ id: runId }, { virtualUs, reason }) =>
 			connections.pushToWatchers(runId, "paused", { runId, virtualUs, reason }),
-		onReplayProgress: (progress) => connections.broadcast("replayProgress", progress),
+		onReplayProgress: (progress) =>
+			connections.broadcast("replayProgress", progress, library.ownerOf(progress.session)),
 		onFileGone: ({ id: runId, session }) => {
 			const error = fileGoneError(session);
-			connections.broadcast("notice", { runId, tone: "fault", text: error.message, error });
+			connections.broadcast("notice", { runId, tone: "fault", text: error.message, error }, library.ownerOf(session));
 			connections.broadcast("library", {});
 		},
-		onWatchdogHalt: ({ id: runId, plan }, line) =>
-			connections.broadcast("notice", {
-				runId,
-				tone: "warning",
-				text: watchdogNotice(line, plan),
-				error: null,
-			}),
+		onWatchdogHalt: ({ id: runId, plan, session }, line) =>
+			connections.broadcast(
+				"notice",
+				{
+					runId,
+					tone: "warning",
+					text: watchdogNotice(line, plan),
+					error: null,
+				},
+				library.ownerOf(session),
+			),
 	};
 }
 

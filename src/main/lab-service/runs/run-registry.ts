@@ -3,7 +3,9 @@
  * Starts no run and reads no file.
  */
 import { QuorateError } from "../../../shared/errors.ts";
+import type { Owner } from "../connection/connection.ts";
 import type { Library } from "../library/library.ts";
+import { newRecord } from "../library/owner-records.ts";
 import { isActive, type RunEntry, type RunView, toRunView } from "./run-entry.ts";
 import { RunLimit } from "./run-limit.ts";
 
@@ -108,10 +110,9 @@ export class RunRegistry {
 		}
 	}
 
-	uniqueSessionName(preferredName: string): string {
-		const { library } = this.#dependencies;
-		const name = library.uniqueName(preferredName);
-		return this.#reservedNames.has(name) ? library.uniqueName(`${preferredName} ${this.#lastId + 1}`) : name;
+	/** Also records the owner of the session that will get this name. */
+	uniqueSessionName(preferredName: string, owner: Owner): string {
+		return this.#dependencies.library.uniqueName(preferredName, newRecord(owner), (name) => this.isStarting(name));
 	}
 }
 

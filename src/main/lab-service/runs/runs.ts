@@ -10,6 +10,7 @@ import { formatDurationUs } from "../../../shared/units.ts";
 import type { StoredLab } from "../../log-queries/labs.ts";
 import { selectTimer, timerNamesOf } from "../../run/shown-timers.ts";
 import { fingerprintOf, type LogLocation } from "../../session-store/log-location.ts";
+import type { Owner } from "../connection/connection.ts";
 import { toInspectReply } from "./inspect-reply.ts";
 import { LiveRenames } from "./live-renames.ts";
 import type { LiveRun } from "./live-run.ts";
@@ -56,6 +57,7 @@ export class Runs {
 			...dependencies,
 			registry: this.#registry,
 			launcher,
+			owner: null,
 			scratchRuns: new ScratchRuns(dependencies, this.#registry, launcher),
 		};
 	}
@@ -121,24 +123,24 @@ export class Runs {
 		return { text: labText, guide };
 	}
 
-	start(options: CallRequest<"runs.start">, savedLab?: StoredLab): Promise<RunEntry> {
-		return startRun(this.#context, options, savedLab);
+	start(options: CallRequest<"runs.start">, owner: Owner, savedLab?: StoredLab): Promise<RunEntry> {
+		return startRun({ ...this.#context, owner }, options, savedLab);
 	}
 
-	reproduce(reproduction: Reproduction): Promise<RunEntry> {
-		return reproduceRun(this.#context, reproduction);
+	reproduce(reproduction: Reproduction, owner: Owner): Promise<RunEntry> {
+		return reproduceRun({ ...this.#context, owner }, reproduction);
 	}
 
 	continue(request: CallRequest<"runs.continue">): Promise<RunEntry> {
 		return continueRun(this.#context, request);
 	}
 
-	rerun(request: CallRequest<"runs.rerun">): Promise<RunEntry> {
-		return rerunSession(this.#context, request);
+	rerun(request: CallRequest<"runs.rerun">, owner: Owner): Promise<RunEntry> {
+		return rerunSession({ ...this.#context, owner }, request);
 	}
 
-	async whatIf(request: CallRequest<"runs.whatIf">): Promise<RunEntry> {
-		return startWhatIf(this.#context, request, await this.locateLog(request.runId));
+	async whatIf(request: CallRequest<"runs.whatIf">, owner: Owner): Promise<RunEntry> {
+		return startWhatIf({ ...this.#context, owner }, request, await this.locateLog(request.runId));
 	}
 
 	/** A hint that an Undo may follow. */
@@ -146,8 +148,8 @@ export class Runs {
 		this.#context.launcher.expectRepeat(this.get(runId));
 	}
 
-	fork(request: CallRequest<"runs.fork">): Promise<RunEntry> {
-		return forkRun(this.#context, request);
+	fork(request: CallRequest<"runs.fork">, owner: Owner): Promise<RunEntry> {
+		return forkRun({ ...this.#context, owner }, request);
 	}
 
 	forkWithout(request: CallRequest<"causes.branchWithout">): Promise<RunEntry> {

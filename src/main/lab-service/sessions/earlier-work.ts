@@ -6,6 +6,7 @@ import type { CallReply } from "../../../application/contract/calls.ts";
 import { earlierWorkMax } from "../../../application/contract/file-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { SessionRevision } from "../../session-store/revision.ts";
+import { newRecord } from "../library/owner-records.ts";
 import type { FileSaverDependencies } from "./file-saver.ts";
 import { listWorkingCopies, type OriginFile, readOrigin, type WorkingCopy, writeOrigin } from "./session-origin.ts";
 
@@ -54,6 +55,7 @@ export class EarlierWork {
 			throw new QuorateError("usage", "Those changes can no longer be added to this file", {
 				kept: "They are still in their own session.",
 			});
+		if (library.ownerOf(earlier) === null) library.owners.write(earlier, newRecord(library.ownerOf(session)));
 		writeOrigin(library, earlier, {
 			fingerprint: origin.fingerprint,
 			file: { ...origin.file, work: chosen.file.work },
@@ -70,7 +72,9 @@ export class EarlierWork {
 			const revision = await this.#readRevision(name);
 			return revision?.fingerprint === origin.fingerprint && revision.work !== file.work;
 		};
-		const others = (await listWorkingCopies(library, origin.file)).filter((copy) => copy.session !== session);
+		const others = (await listWorkingCopies(library, origin.file, library.ownerOf(session))).filter(
+			(copy) => copy.session !== session,
+		);
 		if (others.length === 0 || (await hasChanges(session, origin.file))) return [];
 		const candidates: WorkingCopy[] = [];
 		for (const copy of others) if (await hasChanges(copy.session, copy.file)) candidates.push(copy);

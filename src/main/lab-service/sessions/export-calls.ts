@@ -42,14 +42,14 @@ export function exportCalls({
 	const fileNameOf = async (runId: string): Promise<string | undefined> =>
 		(await documents.fileOf(runs.get(runId).session))?.name;
 	return {
-		"jobs.export": async ({ runId, isPdf = false, ...request }) => {
+		"jobs.export": async ({ runId, isPdf = false, ...request }, { owner }) => {
 			const { extension, mediaType } = isPdf ? pdfInfo : exportFormatInfo[request.format];
 			const { session, branch } = runs.get(runId);
 			const fileName = await fileNameOf(runId);
 			const name = exportFileName({ documentName: fileName ?? session, branch }, traitsOf(request), extension);
 			const convert = isPdf ? pdfConverter(host) : undefined;
 			const location = await runs.locateLog(runId);
-			return { job: jobs.export({ request: { location, request, fileName }, name, mediaType, convert }) };
+			return { job: jobs.export({ request: { location, request, fileName }, name, mediaType, convert, owner }) };
 		},
 		"exports.preview": async ({ runId, ...request }, _, signal) => {
 			const hasCauses = request.format === "html" && request.omitsCauses !== true;

@@ -3,6 +3,7 @@
 import type { CallName } from "../../../application/contract/calls.ts";
 import type { OpenedFile } from "../../../application/contract/opened-file.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
+import type { Owner } from "../connection/connection.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { type HostCapabilities, requireDesktop } from "../transfers/host-capabilities.ts";
 import type { FileSaver } from "./file-saver.ts";
@@ -15,21 +16,22 @@ export interface FileCallsDependencies {
 	readonly files: FileTransfers;
 	readonly saver: FileSaver;
 	readonly documents: SessionDocuments;
-	openFile(path: string): Promise<OpenedFile>;
+	openFile(path: string, owner: Owner): Promise<OpenedFile>;
 }
 
 export function fileCalls({ host, files, saver, documents, openFile }: FileCallsDependencies): CallHandlers<FileCall> {
 	return {
-		"files.save": ({ ticket }) => {
-			const file = files.get(ticket);
+		"files.save": ({ ticket }, { owner }) => {
+			const file = files.assign(ticket, owner);
 			return host.download?.(file) ?? saver.save(file);
 		},
 		"files.saveSession": ({ session, isSaveAs }, connection) => {
-			if (isSaveAs) return documents.saveAs(session);
-			return documents.save(session, (reason) => {
+			if (isSaveAs) return documents.saveAs(session, connection.owner);
+			const explain = (reason: string): void => {
 				const text = `${reason}, so your work needs a new file.`;
 				connection.push("notice", { runId: null, tone: "note", text, error: null });
-			});
+			};
+			return documents.save(session, explain, connection.owner);
 		},
 		"files.ofSession": async ({ session }) => ({ file: await documents.fileOf(session) }),
 		"files.earlierWork": async ({ session }) => ({ copies: await documents.listEarlierWork(session) }),
@@ -50,9 +52,9 @@ export function fileCalls({ host, files, saver, documents, openFile }: FileCalls
 		"files.store": ({ name, mediaType, bytes }) => ({
 			ticket: files.addDownloadFromBytes(bytes, { name, mediaType }).ticket,
 		}),
-		"files.open": async () => {
+		"files.open": async (_, { owner }) => {
 			const path = await requireDesktop(host).showOpenDialog();
-			return path === null ? {} : openFile(path);
+			return path === null ? {} : openFile(path, owner);
 		},
 		"uploads.begin": async (request, connection, signal) => ({
 			upload: await files.begin(connection, request, signal),
@@ -61,7 +63,7 @@ export function fileCalls({ host, files, saver, documents, openFile }: FileCalls
 			received: await files.appendChunk(connection, upload, part),
 		}),
 		"uploads.end": async ({ upload }, connection) => ({
-			session: await documents.openUpload(await files.end(connection, upload)),
+			session: await documents.openUpload(await files.end(connection, upload), connection.owner),
 		}),
 		"uploads.abort": async ({ upload }, connection) => {
 			await files.abort(connection, upload);

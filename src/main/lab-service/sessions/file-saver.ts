@@ -1,11 +1,11 @@
 /** Writes every file that the desktop's user saves, and decides what it may replace. Independent of Electron. */
 import { constants, createReadStream, existsSync } from "node:fs";
 import { access, chmod, realpath, stat } from "node:fs/promises";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, sep } from "node:path";
 import type { CallReply } from "../../../application/contract/calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { SerialQueue } from "../../../shared/serial-queue.ts";
-import { fileKinds } from "../../../shared/text/file-kind.ts";
+import { archiveExtension, fileKinds } from "../../../shared/text/file-kind.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
 import { completeExtension, fileTypeOf } from "../../files/file-type.ts";
 import { type ByteSink, visiblePartialPath, writeOutputFile } from "../../files/output-file.ts";
@@ -13,7 +13,9 @@ import { privateFileMode } from "../../files/permissions.ts";
 import { recognisePath } from "../../files/text-file.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { requireAbsent } from "../../session-store/open-for-writing.ts";
+import type { Owner } from "../connection/connection.ts";
 import { type Library, lockForMove } from "../library/library.ts";
+import { newRecord } from "../library/owner-records.ts";
 import type { Runs } from "../runs/runs.ts";
 import type { Download, FileTransfers } from "../transfers/file-transfers.ts";
 import { type HostCapabilities, requireDesktop, type SaveProposal } from "../transfers/host-capabilities.ts";
@@ -91,7 +93,7 @@ export class FileSaver {
 	 */
 	async chooseTarget(
 		proposal: SaveProposal,
-		content: Partial<Pick<Download, "path" | "session">>,
+		content: Partial<Pick<Download, "path" | "session" | "owner">>,
 	): Promise<string | null> {
 		const { host, library } = this.#dependencies;
 		const desktop = requireDesktop(host);
@@ -99,8 +101,12 @@ export class FileSaver {
 		if (typed === null) return null;
 		const completed = completeExtension(typed, proposal.name);
 		const target = await resolveLinks(completed);
+		if (proposal.name.endsWith(archiveExtension)) await this.#requireOutsideLibrary(target);
 		if (!existsSync(target) || library.nameOf(target) === content.session) return target;
 		await this.#requireReplaceable(target);
+		const replaced = library.nameOf(target);
+		if (replaced !== null && !library.isVisible(replaced, content.owner ?? null))
+			throw refusal(`${basename(target)} is another student's session`);
 		if (content.path !== undefined) keepKeyAndAssignmentApart({ source: content.path, target });
 		const hasAsked = desktop.asksBeforeReplacing && completed === typed;
 		if (hasAsked || (await desktop.confirmReplace(completed))) return target;
@@ -111,7 +117,11 @@ export class FileSaver {
 	 * Copies a temporary file to its target atomically.
 	 * @param check the last check before the target is replaced; throws to keep it
 	 */
-	write(file: Pick<Download, "path" | "isPrivate">, target: string, check?: () => Promise<void>): Promise<void> {
+	write(
+		file: Pick<Download, "path" | "isPrivate" | "owner">,
+		target: string,
+		check?: () => Promise<void>,
+	): Promise<void> {
 		const produce = async (sink: ByteSink): Promise<void> => {
 			for await (const chunk of createReadStream(file.path)) await sink.write(chunk as Uint8Array);
 			if (existsSync(target)) await this.#requireReplaceable(target);
@@ -127,7 +137,7 @@ export class FileSaver {
 			if (mode !== undefined) await chmod(target, mode).catch(() => {});
 		};
 		const isSession = fileTypeOf(target) === "quorate" || recognisePath(file.path) === "session";
-		return this.#writes.add(() => (isSession ? this.#withSessionLock(target, copy) : copy()));
+		return this.#writes.add(() => (isSession ? this.#withSessionLock(target, file.owner ?? null, copy) : copy()));
 	}
 
 	reportSaved(path: string): SaveOutcome {
@@ -142,6 +152,15 @@ export class FileSaver {
 		return runs.all.some((run) => run.session === session);
 	}
 
+	/** The next learner would find an archive there, or finishing would delete it. */
+	async #requireOutsideLibrary(target: string): Promise<void> {
+		if (!target.startsWith(join(await realpath(this.#dependencies.library.folder), sep))) return;
+		throw new QuorateError("usage", "Your work cannot be saved in Quorate's own folder", {
+			kept: "Nothing was saved or removed.",
+			advice: "Save it where you can reach it from another computer, such as on a USB stick.",
+		});
+	}
+
 	async #requireReplaceable(target: string): Promise<void> {
 		const name = basename(target);
 		if (!(await stat(target)).isFile()) throw refusal(`${name} already exists, and is not a file`);
@@ -150,7 +169,7 @@ export class FileSaver {
 	}
 
 	/** @throws QuorateError `session-locked` while another program records into the target */
-	async #withSessionLock(target: string, write: () => Promise<void>): Promise<void> {
+	async #withSessionLock(target: string, owner: Owner, write: () => Promise<void>): Promise<void> {
 		const { library, fileReader, onChange } = this.#dependencies;
 		// SQLite would apply a leftover journal of the old file to the new one.
 		if (existsSync(target)) await fileReader.query("settle", { path: target });
@@ -164,6 +183,7 @@ export class FileSaver {
 		const session = library.nameOf(target);
 		if (session === null) return;
 		library.deleteLayout(session);
+		library.owners.write(session, newRecord(owner));
 		onChange();
 	}
 }

@@ -6,6 +6,7 @@ import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { Library } from "../library/library.ts";
 import type { SessionFileAccess } from "../library/session-file-access.ts";
 import type { SummaryCache } from "../library/summary-cache.ts";
+import { sessionStartingError } from "../runs/run-registry.ts";
 import type { Runs } from "../runs/runs.ts";
 import type { TrashCall } from "./trash-calls.ts";
 import { loadPosition, savePosition } from "./viewed-position.ts";
@@ -35,8 +36,7 @@ export function sessionCalls({
 }: SessionCallsDependencies): CallHandlers<SessionCall> {
 	/** Notes added to a live run get negative ids until the file assigns real ones. */
 	let provisionalNoteId = 0;
-	const rename = async (session: string, newName: string): Promise<void> => {
-		library.requireRenamable(session, newName);
+	const move = async (session: string, newName: string): Promise<void> => {
 		const isRenamedLive = await runs.renameLive(session, newName).catch((error: unknown) => {
 			if (error instanceof QuorateError && error.code === "run-not-live") return false;
 			throw error;
@@ -47,13 +47,24 @@ export function sessionCalls({
 			await library.whileLocked(session, () => library.rename(session, newName));
 			runs.onSessionRenamed(session, newName);
 		}
+	};
+	const rename = async (session: string, newName: string): Promise<void> => {
+		library.requireRenamable(session, newName);
+		if (runs.isRecording(newName)) throw sessionStartingError();
+		// Both names have the record during the move, so that the session is never shared.
+		library.owners.write(newName, library.owners.read(session));
+		try {
+			await move(session, newName);
+		} finally {
+			for (const name of [session, newName]) if (!library.has(name)) library.owners.write(name, null);
+		}
 		onChange();
 	};
 	return {
-		"sessions.list": async () => ({
+		"sessions.list": async (_, { owner }) => ({
 			folder: library.folder,
 			sessions: await Promise.all(
-				(await library.list()).map((entry, index) =>
+				(await library.list(owner)).map((entry, index) =>
 					summaries.get(entry, library.pathOf(entry.session), {
 						isLive: runs.isRecording(entry.session),
 						hasThumbnail: index < thumbnailsMax,
@@ -83,9 +94,9 @@ export function sessionCalls({
 			} else await rename(session, to);
 			return {};
 		},
-		"sessions.duplicate": async ({ session }) => {
+		"sessions.duplicate": async ({ session }, { owner }) => {
 			await runs.flush(session);
-			const copy = await library.duplicate(session);
+			const copy = await library.duplicate(session, owner);
 			onChange();
 			return { session: copy };
 		},

@@ -12,6 +12,8 @@ import { SerialQueue } from "../../../shared/serial-queue.ts";
 import { fileStamp } from "../../files/file-stamp.ts";
 import { hashFile } from "../../files/hash.ts";
 import type { SessionRevision } from "../../session-store/revision.ts";
+import type { Owner } from "../connection/connection.ts";
+import { newRecord } from "../library/owner-records.ts";
 import { requireDesktop, type SaveProposal } from "../transfers/host-capabilities.ts";
 import { EarlierWork, nullIfUnreadable } from "./earlier-work.ts";
 import { type FileSaver, type FileSaverDependencies, isReadOnly, type SaveOutcome } from "./file-saver.ts";
@@ -65,28 +67,30 @@ export class SessionDocuments {
 		return this.#queue.settled;
 	}
 
-	/** @returns the name of the file's session */
-	openPath(givenPath: string): Promise<string> {
+	/** @returns the name of the file's session, which belongs to `owner` unless the file is in the library */
+	openPath(givenPath: string, owner: Owner): Promise<string> {
 		const { library, fileReader } = this.#dependencies;
 		return this.#queue.add(async () => {
 			const revision = await fileReader.query("check", { path: givenPath });
 			const path = await realpath(givenPath);
 			const name = basename(path);
 			const librarySession = library.nameOf(path);
-			if (librarySession !== null) return this.#openInLibrary(librarySession, { ...revision, path });
+			if (librarySession !== null) return this.#openInLibrary(librarySession, { ...revision, path }, owner);
 			const content = revision.seal ?? (await hashFile(path));
 			const file = { name, path, content, createdMs: readCreatedMs(path) };
-			return this.#findOrImport(file, revision, () => library.importFile(path, name));
+			return this.#findOrImport(file, { ...revision, owner }, () => library.importFile(path, name, owner));
 		});
 	}
 
 	/** Takes over the uploaded file. @returns the name of its session */
-	openUpload({ path, name }: { readonly path: string; readonly name: string }): Promise<string> {
+	openUpload({ path, name }: { readonly path: string; readonly name: string }, owner: Owner): Promise<string> {
 		const { library, fileReader, files } = this.#dependencies;
 		const opened = this.#queue.add(async () => {
 			const revision = await fileReader.query("check", { path, name });
 			const content = revision.seal ?? (await hashFile(path));
-			return this.#findOrImport({ name, path: null, content }, revision, async () => library.adopt(path, name));
+			return this.#findOrImport({ name, path: null, content }, { ...revision, owner }, async () =>
+				library.adopt(path, name, newRecord(owner)),
+			);
 		});
 		return opened.finally(() => files.discard(path));
 	}
@@ -128,22 +132,22 @@ export class SessionDocuments {
 	}
 
 	/** @param explain tells the user why the save dialog appears although the session has a file */
-	async save(session: string, explain: (reason: string) => void): Promise<SaveOutcome> {
+	async save(session: string, explain: (reason: string) => void, owner: Owner = null): Promise<SaveOutcome> {
 		requireDesktop(this.#dependencies.host);
-		const attempt = await this.#queue.add(() => this.#saveInPlace(session));
-		if (attempt === null) return this.saveAs(session);
+		const attempt = await this.#queue.add(() => this.#saveInPlace(session, owner));
+		if (attempt === null) return this.saveAs(session, owner);
 		const { path, obstacle } = attempt;
-		if (obstacle === null) return this.#reportSaved(path);
+		if (obstacle === null) return this.#reportSaved(path, owner);
 		const reason = obstacleTexts[obstacle](basename(path));
 		explain(reason);
 		const name = `${basename(path, ".quorate")}${obstacle === "missing" ? "" : " copy"}.quorate`;
-		return this.saveAs(session, { name, folder: dirname(path), title: `Save As: ${reason}` });
+		return this.saveAs(session, owner, { name, folder: dirname(path), title: `Save As: ${reason}` });
 	}
 
-	async saveAs(session: string, proposal: SaveProposal = this.#propose(session)): Promise<SaveOutcome> {
+	async saveAs(session: string, owner: Owner, proposal: SaveProposal = this.#propose(session)): Promise<SaveOutcome> {
 		const { library, saver, fileReader } = this.#dependencies;
 		const path = library.requirePath(session);
-		const target = await saver.chooseTarget(proposal, { session });
+		const target = await saver.chooseTarget(proposal, { session, owner });
 		if (target === null) return { kind: "cancelled" };
 		await this.#queue.add(async () => {
 			if (library.nameOf(target) === session) {
@@ -152,17 +156,19 @@ export class SessionDocuments {
 				return;
 			}
 			await this.#withSnapshot(session, async (snapshot) => {
-				await saver.write(snapshot, target);
+				await saver.write({ path: snapshot.path, owner }, target);
 				await this.#recordSave(session, snapshot, target);
 			});
 		});
-		return this.#reportSaved(target);
+		return this.#reportSaved(target, owner);
 	}
 
 	/** A file in the library is its own working copy, unless another session was saved to it. */
-	async #openInLibrary(session: string, { path, seal, fingerprint }: Snapshot): Promise<string> {
+	async #openInLibrary(session: string, { path, seal, fingerprint }: Snapshot, owner: Owner): Promise<string> {
 		const { library } = this.#dependencies;
-		const copies = seal === null ? [] : await listWorkingCopies(library, { name: basename(path), path, content: seal });
+		library.requireVisible(session, owner);
+		const copies =
+			seal === null ? [] : await listWorkingCopies(library, { name: basename(path), path, content: seal }, owner);
 		const saved = copies.find((copy) => copy.file.path === path && library.has(copy.session));
 		if (saved !== undefined) return saved.session;
 		const hasOrigin = readOrigin(library, session)?.fingerprint === fingerprint;
@@ -172,11 +178,13 @@ export class SessionDocuments {
 
 	async #findOrImport(
 		opened: FileIdentity,
-		{ fingerprint, seal }: SessionRevision,
+		{ fingerprint, seal, owner }: SessionRevision & { readonly owner: Owner },
 		importFile: () => Promise<string>,
 	): Promise<string> {
 		const { library, runs, fileReader, onChange } = this.#dependencies;
-		for (const { session, file } of await listWorkingCopies(library, opened)) {
+		for (const { session, file } of await listWorkingCopies(library, opened, owner)) {
+			// The learner's changes must not go into a shared copy. If that has changes, the window asks about them.
+			if (library.ownerOf(session) !== owner) continue;
 			await runs.flush(session);
 			const copy = await fileReader.query("check", { path: library.pathOf(session) }).catch(nullIfUnreadable);
 			// A working copy that has become damaged must not hide its intact file.
@@ -197,7 +205,10 @@ export class SessionDocuments {
 	}
 
 	/** @returns null if the session has no file */
-	async #saveInPlace(session: string): Promise<{ readonly path: string; readonly obstacle: Obstacle | null } | null> {
+	async #saveInPlace(
+		session: string,
+		owner: Owner,
+	): Promise<{ readonly path: string; readonly obstacle: Obstacle | null } | null> {
 		const { library, saver, runs } = this.#dependencies;
 		const origin = readOrigin(library, session);
 		if (origin === undefined) return null;
@@ -213,7 +224,7 @@ export class SessionDocuments {
 			const stamp = await fileStamp(path);
 			const obstacle = await this.#findObstacle({ ...file, path }, snapshot);
 			if (obstacle !== null || snapshot.seal === content) return { path, obstacle };
-			await saver.write(snapshot, path, async () => {
+			await saver.write({ path: snapshot.path, owner }, path, async () => {
 				if ((await fileStamp(path)) === stamp) return;
 				throw new QuorateError("usage", obstacleTexts.changed(name), {
 					kept: "It was not replaced.",
@@ -256,7 +267,7 @@ export class SessionDocuments {
 		const content = seal ?? (await hashFile(snapshot.path));
 		const file = { name: basename(path), path, createdMs: readCreatedMs(path), content, work };
 		// A duplicate of this session may have had the same file.
-		for (const other of await listWorkingCopies(library, file))
+		for (const other of await listWorkingCopies(library, file, library.ownerOf(session)))
 			if (other.file.path === path && other.session !== session) library.deleteViewFile("origin", other.session);
 		writeOrigin(library, session, { fingerprint, file });
 		onChange();
@@ -268,8 +279,8 @@ export class SessionDocuments {
 		return { name: `${basename(path, ".quorate")}.quorate`, folder: dirname(path) };
 	}
 
-	#reportSaved(path: string): SaveOutcome {
-		requireDesktop(this.#dependencies.host).onDocumentUsed(path);
+	#reportSaved(path: string, owner: Owner): SaveOutcome {
+		requireDesktop(this.#dependencies.host).onDocumentUsed(path, owner);
 		return this.#dependencies.saver.reportSaved(path);
 	}
 }

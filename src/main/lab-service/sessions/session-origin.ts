@@ -2,6 +2,7 @@
 import { existsSync, statSync } from "node:fs";
 import { filePath } from "../../../application/contract/desktop-calls.ts";
 import { type Infer, text, z } from "../../../shared/encoding/schema.ts";
+import type { Owner } from "../connection/connection.ts";
 import type { Library } from "../library/library.ts";
 
 const originVersion = 1;
@@ -64,13 +65,17 @@ export interface WorkingCopy {
 
 /**
  * The sessions that may be the working copy of a file, the likeliest first. Those of another file that is still in its
- * place are left out. A file that is gone may have been moved here, or may be on somebody else's USB stick.
+ * place are left out, and so are those of other learners. A file that is gone may have been moved here, or may be on somebody else's USB stick.
  */
-export async function listWorkingCopies(library: Library, opened: FileIdentity): Promise<readonly WorkingCopy[]> {
+export async function listWorkingCopies(
+	library: Library,
+	opened: FileIdentity,
+	viewer: Owner,
+): Promise<readonly WorkingCopy[]> {
 	const copies: WorkingCopy[] = [];
 	for (const session of await library.listViewFiles("origin")) {
 		const file = readOrigin(library, session)?.file;
-		if (file?.content !== opened.content) continue;
+		if (file?.content !== opened.content || !library.isVisible(session, viewer)) continue;
 		const isOtherFile = opened.path !== null && file.path !== opened.path && isStillInPlace(file);
 		if (!isOtherFile) copies.push({ session, file });
 	}

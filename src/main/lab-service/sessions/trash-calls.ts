@@ -25,6 +25,10 @@ export interface TrashCallsDependencies {
 export function trashCalls(dependencies: TrashCallsDependencies): CallHandlers<TrashCall> {
 	const { library, runs, access, fileReader, errors, trashFile, onChange } = dependencies;
 
+	/** In the system's trash, the next learner would find the session, and finishing could not delete it. */
+	const systemTrashFor = (session: string): TrashFile | undefined =>
+		library.ownerOf(session) === null ? trashFile : undefined;
+
 	async function isPlain(session: string): Promise<boolean> {
 		if (runs.isRecording(session) || library.isUnclosed(session)) return false;
 		// The user has opened or saved it as a file, and this may be the only copy of some changes.
@@ -40,22 +44,23 @@ export function trashCalls(dependencies: TrashCallsDependencies): CallHandlers<T
 
 	return {
 		"sessions.trash": async ({ session }) => {
-			const trash = await access.moveToTrash(session, trashFile);
+			const trash = await access.moveToTrash(session, systemTrashFor(session));
 			onChange();
 			return { lacksSystemTrash: trashFile !== undefined && trash === "library" };
 		},
-		"sessions.listPlain": async (_request, _connection, signal) => {
+		"sessions.listPlain": async (_request, { owner }, signal) => {
 			const sessions: LibraryEntry[] = [];
-			for (const entry of await library.list())
+			for (const { isOwn: _, ...entry } of await library.list(owner))
 				if (!signal.aborted && (await isPlain(entry.session))) sessions.push(entry);
 			return { sessions };
 		},
-		"sessions.trashPlain": async ({ sessions }) => {
+		"sessions.trashPlain": async ({ sessions }, { owner }) => {
 			const trashes: string[] = [];
 			let error: SerialisedError | null = null;
 			for (const entry of sessions) {
 				try {
-					if (await isStillPlain(entry)) trashes.push(await access.moveToTrash(entry.session, trashFile));
+					if (library.isVisible(entry.session, owner) && (await isStillPlain(entry)))
+						trashes.push(await access.moveToTrash(entry.session, systemTrashFor(entry.session)));
 				} catch (failure) {
 					error ??= errors.toView(failure);
 				}
@@ -63,8 +68,8 @@ export function trashCalls(dependencies: TrashCallsDependencies): CallHandlers<T
 			onChange();
 			return { moved: trashes.length, isInSystemTrash: trashes.includes("system"), error };
 		},
-		"sessions.usage": () => measureLibraryUsage(library),
-		"sessions.listTrash": async () => ({ sessions: await listTrash(library) }),
+		"sessions.usage": (_, { owner }) => measureLibraryUsage(library, owner),
+		"sessions.listTrash": async (_, { owner }) => ({ sessions: await listTrash(library, owner) }),
 		"sessions.emptyTrash": async ({ sessions }) => emptyReply(await emptyTrash(library, sessions).finally(onChange)),
 	};
 }

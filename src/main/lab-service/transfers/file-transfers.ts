@@ -12,6 +12,7 @@ import { SerialQueue } from "../../../shared/serial-queue.ts";
 import { TemporaryFolder } from "../../database/temporary-folder.ts";
 import { fullExtensionOf } from "../../files/file-type.ts";
 import { removeSync } from "../../files/held-file.ts";
+import type { Owner } from "../connection/connection.ts";
 
 export interface Download {
 	readonly ticket: string;
@@ -24,6 +25,8 @@ export interface Download {
 	readonly isPrivate?: boolean;
 	/** The session of which this is a copy. */
 	readonly session?: string;
+	/** The learner who has saved it. */
+	readonly owner?: Owner;
 }
 
 interface Upload {
@@ -133,6 +136,18 @@ export class FileTransfers {
 		if (download === undefined)
 			throw new QuorateError("session-not-found", "This file is no longer available", { advice: "Export it again." });
 		return download;
+	}
+
+	/** Like `get`, and notes who saves the file. */
+	assign(ticket: string, owner: Owner): Download {
+		const download = { ...this.get(ticket), owner };
+		this.#downloads.set(ticket, download);
+		return download;
+	}
+
+	/** Deletes the temporary copies of the files that the learner has saved. */
+	evictAllOf(owner: string): void {
+		for (const download of this.#downloads.values()) if (download.owner === owner) this.#evict(download);
 	}
 
 	// --- uploads

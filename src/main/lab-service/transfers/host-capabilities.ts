@@ -6,6 +6,7 @@ import type { DesktopCall } from "../../../application/contract/desktop-calls.ts
 import type { HostName } from "../../../application/contract/frames.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import type { CallHandlers } from "../connection/call-handlers.ts";
+import type { Owner } from "../connection/connection.ts";
 import type { Download } from "./file-transfers.ts";
 
 export interface SaveProposal {
@@ -23,7 +24,7 @@ export interface DesktopHost {
 	readonly asksBeforeReplacing: boolean;
 	confirmReplace(path: string): Promise<boolean>;
 	/** A file was opened, or a session was saved to it. */
-	onDocumentUsed(path: string): void;
+	onDocumentUsed(path: string, owner: Owner): void;
 	onFileSaved(path: string): void;
 	/** @throws QuorateError `cancelled` as soon as `signal` is aborted */
 	printToPdf(html: string, signal: AbortSignal): Promise<Uint8Array>;
@@ -41,6 +42,10 @@ export interface HostCapabilities {
 	/** Hands a file to the browser. A host has either this or `desktop`. */
 	download?(file: Download): Promise<CallReply<"files.save">>;
 	readonly desktop?: DesktopHost;
+	/** A window has another learner. */
+	onOwnerChanged?(): void;
+	/** Deletes whatever the host keeps about a learner who has finished on this computer. */
+	forgetOwner?(owner: string): void;
 	/** Moves a file to the system trash. If it is absent or fails, the library's own trash folder is used. */
 	trashFile?(path: string): Promise<void>;
 }

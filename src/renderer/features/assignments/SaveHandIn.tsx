@@ -29,7 +29,7 @@ export function SaveHandIn({ assignment, work, learner }: AssignmentWorkProps): 
 		// Read again: another tab may have added answers.
 		const { request } = await loadHandIn(app, assignment, work);
 		const logs = request.lessons.map(({ log }) => log);
-		const digest = await digestWork(app.client, work.student, logs);
+		const digest = await digestWork(app.client, { learner: learner.id, student: work.student }, logs);
 		const { file, missingSessions, attachmentNames } = await app.client.call("assignments.handIn", request);
 		if (missingSessions > 0) app.notify("warning", labels.notesMissing);
 		const contents = describeAttachments(labels.handInSubject, attachmentNames);

@@ -1,4 +1,4 @@
-/** Dialogs to identify the learner, reset their progress, and remove it from this computer. */
+/** Dialogs to identify the learner and to reset their progress. */
 
 import { Play } from "lucide-react";
 import { type ReactElement, useEffect, useState } from "react";
@@ -6,8 +6,6 @@ import { normaliseNames, progressLimits } from "../../../application/contract/pr
 import { isSameName, type LearnerChoice, searchLearners } from "../../../application/learner/learner-names.ts";
 import { lessonLimits } from "../../../application/lesson/lesson.ts";
 import type { LessonPart } from "../../../application/lesson/step-count.ts";
-import { saveLearnerFile } from "../../app/learner-transfer.ts";
-import { isDesktop } from "../../connection/transport.ts";
 import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
 import { Dialog } from "../../parts/Dialog.tsx";
@@ -15,7 +13,6 @@ import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { ContinueOffer, LearnerList } from "./LearnerList.tsx";
 import { ProgressFileButton } from "./ProgressFileButton.tsx";
-import { useHandInStatuses } from "./use-hand-in-statuses.ts";
 
 const labels = strings.learner;
 /** Longer lists scroll, and get a search field. */
@@ -179,54 +176,6 @@ export function ResetProgressDialog(): ReactElement {
 					}}
 				>
 					{labels.resetNow}
-				</button>
-			</div>
-		</Dialog>
-	);
-}
-
-/** For shared computers: saves the progress to a file, then deletes the learner's data. */
-export function SaveAndRemoveLearnerDialog(): ReactElement | null {
-	const app = useApp();
-	const learner = useStore(app.learners.store, (state) => state.current);
-	const hasLibraryFolder = useCapability("libraryFolder");
-	const [isDownloaded, setDownloaded] = useState(false);
-	const handIns = useHandInStatuses(learner ?? undefined);
-	if (learner === null) return null;
-	const lacksHandIn =
-		handIns !== null &&
-		learner.works.some(
-			({ work, isActive, lessons }) => isActive && lessons.length > 0 && handIns.get(work)?.hasChanged !== false,
-		);
-	const remove = async (): Promise<void> => {
-		await app.attempt(app.learners.remove(learner.id));
-		app.openDialog(null);
-		if (app.learners.current !== null) return;
-		if (hasLibraryFolder) app.notify("note", labels.removed);
-		else app.notify("note", labels.removedFromPage, { advice: labels.otherPages });
-	};
-	const save = async (): Promise<void> => {
-		const outcome = await saveLearnerFile(app, learner);
-		if (outcome === "saved") await remove();
-		if (outcome === "download") setDownloaded(true);
-	};
-	return (
-		<Dialog title={labels.finishTitle} onClose={() => app.openDialog(null)}>
-			<p role="status">{isDownloaded ? labels.finishDownload : labels.finishText}</p>
-			{lacksHandIn && (
-				<p>
-					<strong>{labels.notHandedIn}</strong> {labels.handInAdvice}
-				</p>
-			)}
-			{!lacksHandIn && !isDesktop() && handIns !== null && handIns.size > 0 && <p>{labels.checkHandIn}</p>}
-			<div className="dialog-foot">
-				{!isDownloaded && (
-					<button type="button" className="button" onClick={() => void remove()}>
-						{labels.finishUnsaved}
-					</button>
-				)}
-				<button type="button" className="button primary" onClick={() => void (isDownloaded ? remove() : save())}>
-					{isDownloaded ? labels.finishRemove : labels.finishSave}
 				</button>
 			</div>
 		</Dialog>

@@ -1,6 +1,7 @@
-/** Opens a progress file or a hand-in from another computer. */
+/** Opens an archive, a progress file or a hand-in from another computer. */
 
 import type { ReactElement } from "react";
+import { archiveExtension } from "../../../shared/text/file-kind.ts";
 import { continueOrOpen } from "../../app/import-files.ts";
 import { useApp } from "../../parts/context.ts";
 import { PickButton } from "../../parts/PickButton.tsx";
@@ -19,5 +20,13 @@ export function ProgressFileButton({
 	const open = async ([file]: readonly File[]): Promise<void> => {
 		if (file !== undefined && (await continueOrOpen(app, file))) onImported?.();
 	};
-	return <PickButton label={labels.fromFile} className={className} accept=".json,.quorate" isSingle onPick={open} />;
+	return (
+		<PickButton
+			label={labels.fromFile}
+			className={className}
+			accept={`${archiveExtension},.json,.quorate`}
+			isSingle
+			onPick={open}
+		/>
+	);
 }

@@ -1,6 +1,7 @@
 /** UI strings for the learner menu and its dialogs. */
 import { joinWithAnd } from "../../../shared/command/wording.ts";
 import { pluralise } from "../../../shared/plural.ts";
+import { archiveExtension } from "../../../shared/text/file-kind.ts";
 
 export const learnerStrings = {
 	learner: {
@@ -9,8 +10,8 @@ export const learnerStrings = {
 		nameless: "Without a name",
 		name: (number: number) => `Name ${number}`,
 		hint: "One to three names.",
-		savedHint: "Your answers and your progress are saved on this computer, for these names.",
-		namelessHint: "All who work without a name share their progress.",
+		savedHint: "Your answers, progress and sessions are saved on this computer, for these names.",
+		namelessHint: "All who work without a name share their progress and sessions.",
 		welcomeBack: "Welcome back",
 		continueNameless: "Continue without a name",
 		otherLearners: "Continue as",
@@ -33,6 +34,10 @@ export const learnerStrings = {
 		reset: "Begin all lessons again…",
 		finish: "Finish on this computer…",
 		fileName: (people: string) => `Quorate progress${people === "" ? "" : ` ${people}`} (not for handing in).json`,
+		archiveName: (people: string) =>
+			`Quorate work${people === "" ? "" : ` ${people}`} (not for handing in)${archiveExtension}`,
+		hiddenSessions: "Sessions that were saved under a name appear only for that name.",
+		selectName: "Select your name…",
 		continued: (people: string) =>
 			people === ""
 				? "You continue with the progress of the file."
@@ -58,13 +63,19 @@ export const learnerStrings = {
 		resetNow: "Delete answers and progress",
 		finishTitle: "Finish on this computer",
 		finishText:
-			"Save your progress as a file. You can continue with it on another computer. Then your names, answers and progress are removed from this one.",
-		finishDownload: "Is the file in your downloads? Then remove your names, answers and progress from this computer.",
+			"Save your progress, sessions and labs in one file. You can continue with it on another computer. Once you have the file, Quorate removes your work from this one.",
+		finishNameless:
+			"Save your progress in a file. You can continue with it on another computer. Once you have the file, Quorate removes your progress from this one. Sessions without a name stay here.",
+		finishDownload: "Is the file in your downloads? Take it with you, then remove your work from this computer.",
+		finishSaved: "The file is saved. Can you reach it from another computer? Then remove your work from this one.",
+		finishLoss: "Without a file, you lose your answers, code and sessions. They do not go to the trash.",
 		finishSave: "Save and finish",
 		finishRemove: "Remove from this computer",
-		finishUnsaved: "Remove without saving",
-		removed: "Your names, answers and progress were removed from this computer.",
-		removedFromPage: "Your names, answers and progress were removed from this page.",
+		finishUnsaved: "Remove without saving…",
+		finishDelete: "Delete my work",
+		finishBack: "Back",
+		removed: "Your names and your work were removed from this computer.",
+		removedFromPage: "Your names and your work were removed from this page.",
 		otherPages: "Other Quorate pages in this browser may still have a copy. To remove it, finish there too.",
 	},
 } as const;

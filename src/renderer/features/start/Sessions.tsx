@@ -4,6 +4,7 @@ import { useCapability } from "../../parts/capabilities.ts";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
+import { HiddenSessionsHint } from "../learners/HiddenSessionsHint.tsx";
 import { LibraryUsage } from "./LibraryUsage.tsx";
 import { OpenFileButton } from "./OpenFileButton.tsx";
 import { SessionRow } from "./SessionRow.tsx";
@@ -38,6 +39,7 @@ export function Sessions(): ReactElement {
 				<h2 id="sessions-title">{labels.sessions}</h2>
 				<p>{hasStorage ? labels.sessionsHint : strings.host.nothingSaved}</p>
 			</div>
+			<HiddenSessionsHint />
 			<LibraryUsage />
 			<input
 				className="input"

@@ -9,6 +9,7 @@ import { TopBar } from "../../parts/TopBar.tsx";
 import { useStore } from "../../state/store.ts";
 import { strings } from "../../strings.ts";
 import { DownloadReminder } from "../learners/DownloadReminder.tsx";
+import { HiddenSessionsHint } from "../learners/HiddenSessionsHint.tsx";
 import { LearnerButton } from "../learners/LearnerButton.tsx";
 import { PlatformStatus } from "../platform/PlatformStatus.tsx";
 import { entryIcons, Finder, type ListKind, noFilter } from "./Finder.tsx";
@@ -144,6 +145,7 @@ function RecentSessions(): ReactElement {
 					)}
 				</ul>
 			)}
+			<HiddenSessionsHint />
 		</section>
 	);
 }

@@ -4,7 +4,6 @@ import type { LabClient } from "../../../../application/contract/client.ts";
 import { codeDigest } from "../../../../application/lesson/exercise.ts";
 import type { ActionLog } from "../../../../application/lesson/progress/action-log.ts";
 import { compactLog, foldLog } from "../../../../application/lesson/progress/lesson-work.ts";
-import { QuorateError } from "../../../../shared/errors.ts";
 import { isDesktop } from "../../../connection/transport.ts";
 import { strings } from "../../../strings.ts";
 import type { Learner } from "../../learners/state/learner.ts";
@@ -19,25 +18,20 @@ export interface HandInStatus {
 export const describeHandIn = (status: HandInStatus): string =>
 	isDesktop() ? strings.assignment.saveStatus(status) : strings.assignment.downloadStatus(status);
 
-/** A session that cannot be read is left out of a hand-in, so it has no notes here either. */
-async function readNotes(client: LabClient, session: string): Promise<readonly string[]> {
-	try {
-		return (await client.call("notes.list", { session })).notes.map(({ text }) => text);
-	} catch (error) {
-		if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-		return [];
-	}
-}
-
 /** Covers the name, answers, commands, code and notes. Turning pages and testing a program do not change it. */
-export async function digestWork(client: LabClient, student: Student, logs: readonly ActionLog[]): Promise<string> {
+export async function digestWork(
+	client: LabClient,
+	{ learner, student }: { readonly learner: string; readonly student: Student },
+	logs: readonly ActionLog[],
+): Promise<string> {
 	const parts: string[] = [];
 	for (const log of logs) {
 		const input = compactLog(log)
 			.filter(({ kind }) => kind !== "next" && kind !== "back" && kind !== "finish")
 			.map((action) => (action.kind === "code" ? [action.block, action.text] : action));
 		if (input.length > 0) parts.push(JSON.stringify(input));
-		for (const session of foldLog(log).sessions) parts.push(...(await readNotes(client, session)));
+		const links = foldLog(log).sessions;
+		if (links.length > 0) parts.push(...(await client.call("progress.readAttachedNotes", { learner, links })).notes);
 	}
 	return codeDigest(JSON.stringify([student.name, student.number, parts.sort()]));
 }
@@ -56,7 +50,7 @@ export async function loadHandInStatuses(
 		if (saved === undefined) continue;
 		const logs: ActionLog[] = [];
 		for (const { lesson } of lessons) logs.push((await client.call("progress.read", { learner, work, lesson })).log);
-		const hasChanged = !isComplete || saved.digest !== (await digestWork(client, student, logs));
+		const hasChanged = !isComplete || saved.digest !== (await digestWork(client, { learner, student }, logs));
 		statuses.set(work, { savedMs: saved.savedMs, hasChanged });
 	}
 	return statuses;

@@ -13,12 +13,12 @@ import type {
 	UnreadableFile,
 } from "../../../../application/contract/progress-calls.ts";
 import { normaliseNames } from "../../../../application/contract/progress-calls.ts";
-import { knownNames } from "../../../../application/learner/learner-names.ts";
+import { knownNames, ownerIdOf } from "../../../../application/learner/learner-names.ts";
 import type { ActionLog, LessonLogStore } from "../../../../application/lesson/progress/action-log.ts";
 import { assert, required } from "../../../../shared/errors.ts";
 import { SerialQueue } from "../../../../shared/serial-queue.ts";
 import { randomHex } from "../../../state/random-hex.ts";
-import { readStored, writeStored } from "../../../state/session-storage.ts";
+import { learnerKey, readStored, writeStored } from "../../../state/session-storage.ts";
 import { Store } from "../../../state/store.ts";
 import { uploadParts } from "../../../state/upload.ts";
 
@@ -34,12 +34,12 @@ export interface LearnerState {
 	readonly unreadable: readonly UnreadableFile[];
 }
 
-const storageKey = "quorate.learner";
+/** Where a learner's work comes from: a file, a hand-in among the library's sessions, or an archive that the host has opened. */
+export type WorkSource = File | { readonly session: string } | { readonly ticket: string };
 
-/** The current learner's ID, stored per tab: it survives a reload, while a new tab asks for the learner's name. */
 const rememberedId = {
-	get: (): string | null => readStored(storageKey),
-	set: (id: string | null): void => writeStored(storageKey, id),
+	get: (): string | null => readStored(learnerKey),
+	set: (id: string | null): void => writeStored(learnerKey, id),
 };
 
 export interface LearnersDependencies {
@@ -60,11 +60,35 @@ export class Learners {
 	readonly #queue = new SerialQueue();
 	#onlyId: string | null = null;
 	#onWrite = (): void => {};
+	#owner: string | null = null;
+	#onOwnerChange = (_previous: string | null): void => {};
 
 	constructor({ client, fail, remembered = rememberedId }: LearnersDependencies) {
 		this.#client = client;
 		this.#fail = fail;
 		this.#remembered = remembered;
+		this.store.subscribe(() => {
+			const previous = this.#owner;
+			this.#owner = ownerIdOf(this.current);
+			if (this.#owner === previous) return;
+			this.#announceOwner();
+			this.#onOwnerChange(previous);
+		});
+	}
+
+	/** The id under which the window's sessions are kept; null while they are shared. */
+	get owner(): string | null {
+		return this.#owner;
+	}
+
+	/** Sets the listener. The lab service already answers its calls for the new owner. */
+	onOwnerChange(listener: (previous: string | null) => void): void {
+		this.#onOwnerChange = listener;
+	}
+
+	/** Not queued: the service handles calls in order, so every later call of the window has this owner. */
+	#announceOwner(): void {
+		this.#client.call("progress.selectOwner", { owner: this.#owner }).catch(this.#fail);
 	}
 
 	get current(): Learner | null {
@@ -78,7 +102,10 @@ export class Learners {
 			const others = learners.filter(({ id }) => id !== (this.#onlyId ?? id));
 			const all = [...this.#unsaved.values(), ...learners.filter((learner) => !others.includes(learner))];
 			const id = this.#onlyId ?? this.current?.id ?? this.#remembered.get();
+			const previous = this.#owner;
 			this.store.set({ all, others, unreadable, current: all.find((learner) => learner.id === id) ?? null });
+			// Another window may have removed and restored this learner, which makes the service forget them.
+			if (previous !== null && this.#owner === previous) this.#announceOwner();
 		});
 	}
 
@@ -201,10 +228,11 @@ export class Learners {
 			await this.#write(id, () => this.#client.call("progress.reset", { learner: id })).catch(this.#fail);
 	}
 
-	/** @throws QuorateError */
-	remove(id: string): Promise<void> {
+	/** @param stamp of the archive that must have all the work @throws QuorateError */
+	remove(id: string, stamp?: string): Promise<void> {
 		return this.#queue.add(async () => {
-			if (!this.#unsaved.delete(id)) await this.#client.call("progress.remove", { learner: id });
+			await this.#client.call("progress.remove", { learner: id, ...(stamp !== undefined && { stamp }) });
+			this.#unsaved.delete(id);
 			const { all, others } = this.store.get();
 			const isRetained = (learner: Learner): boolean => learner.id !== id;
 			this.store.set({ all: all.filter(isRetained), others: others.filter(isRetained) });
@@ -218,21 +246,30 @@ export class Learners {
 		return (await this.#client.call("progress.export", { learner: id, name })).ticket;
 	}
 
+	/** Like `exportFile`, with the learner's sessions, labs and drafts. @throws QuorateError */
+	async archive({ id }: Learner, name: string): Promise<CallReply<"progress.archive">> {
+		await this.#queue.add(() => this.#ensureSaved(id));
+		return this.#client.call("progress.archive", { learner: id, name });
+	}
+
 	/**
-	 * Merges a progress file or a hand-in into the library, and makes its learner current unless `isRestricted`.
-	 * @param source a file, or a hand-in among the library's sessions
+	 * Merges an archive, a progress file or a hand-in into the library, and makes its learner current unless
+	 * `isRestricted`.
 	 * @throws QuorateError
 	 */
-	async importFile(source: File | { readonly session: string }): Promise<CallReply<"progress.import">> {
+	async importFile(source: WorkSource): Promise<CallReply<"progress.import">> {
 		await this.#queue.settled;
-		const current = this.current?.id ?? null;
-		const reply = await ("session" in source
-			? this.#client.call("progress.restoreHandIn", { session: source.session, current })
-			: uploadParts(this.#client, source, (upload) => this.#client.call("progress.import", { upload, current })));
+		const reply = await this.#import(source, this.current?.id ?? null);
 		this.#onWrite();
 		await this.load();
 		this.choose(reply.learner.id);
 		return reply;
+	}
+
+	#import(source: WorkSource, current: string | null): Promise<CallReply<"progress.import">> {
+		if ("session" in source) return this.#client.call("progress.restoreHandIn", { ...source, current });
+		if ("ticket" in source) return this.#client.call("progress.importArchive", { ...source, current });
+		return uploadParts(this.#client, source, (upload) => this.#client.call("progress.import", { upload, current }));
 	}
 
 	#add(people: readonly string[]): Learner {

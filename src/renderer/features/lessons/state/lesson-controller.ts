@@ -401,7 +401,8 @@ export class LessonController {
 			startPaused: true,
 		});
 		this.#exploredRuns.set(key, fork.run);
-		if (isAssigned) await this.#journal.append([{ kind: "attach", session: fork.run.session }]);
+		const link = { session: fork.run.session, ...(fork.linkId !== undefined && { id: fork.linkId }) };
+		if (isAssigned) await this.#journal.append([{ kind: "attach", ...link }]);
 		return fork.run;
 	}
 

@@ -3,7 +3,7 @@ import type { AwaitedDownload } from "../../../../os/shell/view/awaited-download
 import { type Laptop, unixLaptopsOf } from "../../../../os/shell/view/model.ts";
 import type { Plan } from "../../../../shared/plan/plan.ts";
 import { nodesWith } from "../../../../shared/view/plan-nodes.ts";
-import { readStored, writeStored } from "../../../state/session-storage.ts";
+import { keyOfLearner, readStored, writeStored } from "../../../state/session-storage.ts";
 import { Store } from "../../../state/store.ts";
 
 export interface TerminalInput {
@@ -83,7 +83,10 @@ export class TerminalController {
 	 */
 	keepDraft(owner: string): () => void {
 		const { input } = this;
-		const keys = { draft: `quorate.terminalDraft ${owner}`, unfinished: `quorate.terminalDraft.unfinished ${owner}` };
+		const keys = {
+			draft: keyOfLearner(`quorate.terminalDraft ${owner}`),
+			unfinished: keyOfLearner(`quorate.terminalDraft.unfinished ${owner}`),
+		};
 		if (input.get().draft === "" && input.get().unfinished === "")
 			input.set({ draft: readStored(keys.draft) ?? "", unfinished: readStored(keys.unfinished) ?? "" });
 		const save = (): void => {

@@ -5,7 +5,7 @@
 
 import { detachFiles } from "../../../../shared/program/attached-files.ts";
 import { searchResult } from "../../../../shared/search/search-spec.ts";
-import { readStored, writeStored } from "../../../state/session-storage.ts";
+import { keyOfLearner, readStored, writeStored } from "../../../state/session-storage.ts";
 import type { CodeSource } from "./code-source.ts";
 import type { FinishedTest, TestReport } from "./code-test.ts";
 import type { Scenario } from "./workbench-run.ts";
@@ -22,7 +22,7 @@ const labKey = (labText: string, setup: CodeSource["setup"]): string =>
 /** @returns null if nothing is stored for this lab */
 function read<Value>(kind: Kind, lab: string): Value | null {
 	try {
-		const stored = JSON.parse(readStored(storageKeys[kind]) ?? "null") as {
+		const stored = JSON.parse(readStored(keyOfLearner(storageKeys[kind])) ?? "null") as {
 			readonly lab: string;
 			readonly value?: Value;
 		} | null;
@@ -33,9 +33,9 @@ function read<Value>(kind: Kind, lab: string): Value | null {
 }
 
 const write = (kind: Kind, lab: string, value: object): void =>
-	writeStored(storageKeys[kind], JSON.stringify({ lab, value }));
+	writeStored(keyOfLearner(storageKeys[kind]), JSON.stringify({ lab, value }));
 
-export const forgetStored = (kind: Kind): void => writeStored(storageKeys[kind], null);
+export const forgetStored = (kind: Kind): void => writeStored(keyOfLearner(storageKeys[kind]), null);
 
 export const readScenario = (labText: string, setup: CodeSource["setup"]): Scenario | null =>
 	read("scenario", labKey(labText, setup));

@@ -8,13 +8,25 @@ const draftSchema = z.object({
 	session: z.string(),
 	subject: z.object({ wallMs: z.number(), eventIndex: z.number(), text: z.string() }).nullable(),
 	text: z.string(),
+	/** The learner who has typed it, unless they have no name. */
+	owner: z.string().optional(),
 });
 
 export type Draft = Readonly<z.infer<typeof draftSchema>>;
 
-const keyOf = (session: string): string => `quorate.noteDrafts ${session}`;
+const keyPrefix = "quorate.noteDrafts ";
+const keyOf = (session: string): string => keyPrefix + session;
 
 export const draftBackup = {
+	/** The sessions that have an entry. */
+	listSessions(): readonly string[] {
+		try {
+			return Object.keys(localStorage).flatMap((key) => (key.startsWith(keyPrefix) ? key.slice(keyPrefix.length) : []));
+		} catch {
+			return [];
+		}
+	},
+
 	/** Empty if the entry is missing or unreadable. */
 	read(session: string): readonly Draft[] {
 		try {

@@ -24,6 +24,11 @@ export class NoteDrafts implements UnsavedInput {
 	/** Only the desktop has one. A browser does not tell a reload from a close that discards the drafts. */
 	backup: typeof draftBackup | null = null;
 
+	/** The window's learner. The drafts of others are kept, but never shown. */
+	owner: string | null = null;
+
+	readonly #isVisible = ({ owner }: Draft): boolean => owner === undefined || owner === this.owner;
+
 	/** Takes over the drafts of a session that a killed application has left. */
 	recover(session: string): void {
 		const { drafts } = this.store.get();
@@ -33,20 +38,41 @@ export class NoteDrafts implements UnsavedInput {
 
 	/** Call when the user has chosen to discard this window's drafts. */
 	discardBackup(): void {
-		for (const { session } of this.store.get().drafts) this.backup?.write(session, []);
+		const { drafts } = this.store.get();
+		const hidden = Map.groupBy(
+			drafts.filter((draft) => !this.#isVisible(draft)),
+			({ session }) => session,
+		);
+		for (const { session } of drafts) this.backup?.write(session, hidden.get(session) ?? []);
+	}
+
+	/** The learner's unsaved drafts, including those that a killed application has left. */
+	listOwned(owner: string): readonly Draft[] {
+		this.#recoverOwned(owner);
+		return this.store.get().drafts.filter((draft) => draft.owner === owner && isUnsaved(draft));
+	}
+
+	discardOwned(owner: string): void {
+		this.#recoverOwned(owner);
+		this.#publish(this.store.get().drafts.filter((draft) => draft.owner !== owner));
+	}
+
+	/** Replaces all drafts by those from before a reload. */
+	restore(drafts: readonly Draft[]): void {
+		this.#publish(drafts);
 	}
 
 	/** @returns null if there is no draft */
 	get(session: string, subject: DraftSubject): string | null {
-		const { drafts } = this.store.get();
-		return drafts.find((draft) => draft.session === session && isSameSubject(draft.subject, subject))?.text ?? null;
+		return this.#find(session, subject)?.text ?? null;
 	}
 
 	/** @param text null discards the draft */
 	set(session: string, subject: DraftSubject, text: string | null): void {
-		const { drafts } = this.store.get();
-		const others = drafts.filter((draft) => draft.session !== session || !isSameSubject(draft.subject, subject));
-		this.#publish(text === null ? others : [...others, { session, subject, text }]);
+		const replaced = this.#find(session, subject);
+		const others = this.store.get().drafts.filter((draft) => draft !== replaced);
+		const owner = this.owner === null ? {} : { owner: this.owner };
+		this.#publish(text === null ? others : [...others, { session, subject, text, ...owner }]);
 	}
 
 	/** Follows a renamed session. @param newName null if the session was deleted */
@@ -61,14 +87,26 @@ export class NoteDrafts implements UnsavedInput {
 
 	hasUnsaved(session: string): boolean {
 		const drafts = [...this.store.get().drafts, ...(this.backup?.read(session) ?? [])];
-		return drafts.some((draft) => draft.session === session && isUnsaved(draft));
+		return drafts.some((draft) => draft.session === session && this.#isVisible(draft) && isUnsaved(draft));
 	}
 
 	listUnsaved(): readonly UnsavedItem[] {
 		return this.store
 			.get()
-			.drafts.filter(isUnsaved)
+			.drafts.filter((draft) => this.#isVisible(draft) && isUnsaved(draft))
 			.map(({ session, text }) => ({ place: session, name: strings.unsavedWork.note, text }));
+	}
+
+	#recoverOwned(owner: string): void {
+		for (const session of this.backup?.listSessions() ?? [])
+			if (this.backup?.read(session).some((draft) => draft.owner === owner)) this.recover(session);
+	}
+
+	#find(session: string, subject: DraftSubject): Draft | undefined {
+		const { drafts } = this.store.get();
+		return drafts.findLast(
+			(draft) => draft.session === session && isSameSubject(draft.subject, subject) && this.#isVisible(draft),
+		);
 	}
 
 	#publish(drafts: readonly Draft[]): void {
@@ -85,6 +123,6 @@ export class NoteDrafts implements UnsavedInput {
 export function keepNoteDrafts(noteDrafts: NoteDrafts): void {
 	const { store } = noteDrafts;
 	const drafts = JSON.parse(readStored(noteDraftsKey) ?? "[]") as readonly Draft[];
-	for (const { session, subject, text } of drafts) noteDrafts.set(session, subject, text);
+	noteDrafts.restore(drafts);
 	store.subscribe(() => writeStored(noteDraftsKey, JSON.stringify(store.get().drafts)));
 }
