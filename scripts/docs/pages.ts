@@ -13,6 +13,7 @@ import { labKeyTable, labTable } from "./labs.ts";
 import { code, table } from "./markdown.ts";
 import { programApiTable, pythonApiTable } from "./program-api.ts";
 import { settingsTable } from "./settings.ts";
+import { unixCommandTable } from "./unix-commands.ts";
 
 export const rootFolder = join(import.meta.dirname, "..", "..");
 
@@ -75,6 +76,7 @@ const generators: { readonly [name: string]: (argument: string, pages: Pages, pa
 	"program-api": programApiTable,
 	"python-api": pythonApiTable,
 	settings: (service, _, page) => settingsTable(service, servicesAbove(service, page)),
+	"unix-commands": unixCommandTable,
 };
 
 /** @throws Error if a marker is not closed, or names nothing that can be generated */
