@@ -12,6 +12,7 @@ import type { FactValue } from "../../../src/shared/fact.ts";
 import type { Plan } from "../../../src/shared/plan/plan.ts";
 import { FactList } from "../../simulator/faults/fact-list.ts";
 import { labPlan, labText } from "../runs/lab-run.ts";
+import { randomShellLine } from "../shell/random-lines.ts";
 
 export type Answered = FactValue<typeof lineTyped> & { readonly answer: string };
 
@@ -154,6 +155,11 @@ function randomProcessLine(choices: Choices): string {
 	]);
 }
 
+/** One of the lines that are compared with bash. Under faults, the files can only be guessed. */
+function randomBashLine(choices: Choices): string {
+	return randomShellLine(choices, { directory: "", files: [...files, "a.txt", "b.txt"], directories: ["", "docs"] });
+}
+
 export function randomLine(choices: Choices): string {
-	return choices.pick([randomChange, randomRead, randomProcessLine])(choices);
+	return choices.pick([randomChange, randomRead, randomProcessLine, randomBashLine, randomBashLine])(choices);
 }

@@ -1,231 +1,181 @@
 /**
- * Seeded lines that mean the same in the Unix shell and in a real sh, with the mistakes that users make.
+ * Seeded lines that mean the same in the Unix shell and in bash. They avoid the deliberate differences, which
+ * src/os/shell/unix/coreutils.test.ts lists.
  *
- * A real sh runs them, so they stay inside their top directory. All paths are relative and come from `#spell`, which
- * counts their `..`. No name or text contains a slash or `..`, and no pattern matches `..`.
+ * A real bash runs them, so they stay inside their top directory. Variables that hold any text only reach `echo` and
+ * here-documents, the target of `>` is a spelled path or a loop's file, and no path follows a `cd`.
  */
-import { Choices } from "../../../src/engine/faults/choices.ts";
-import { assert } from "../../../src/shared/errors.ts";
+import type { Choices } from "../../../src/engine/faults/choices.ts";
+import { randomEcho, randomFileChange, randomFilter, randomSource } from "./random-commands.ts";
+import { fileNames, list, plainWords, RandomWords, type Surroundings } from "./random-words.ts";
 
-/** The computer before a line. Paths have no leading slash, and the top directory is "". */
-export interface Surroundings {
-	readonly directory: string;
-	readonly files: readonly string[];
-	readonly directories: readonly string[];
-}
+/** All that the lines set. */
+export const variableNames: readonly string[] = ["x", "name", "f", "i"];
 
-export interface RandomLine {
-	readonly pipeline: string;
-	/** Empty, or such as ` >> notes.txt`. */
-	readonly redirect: string;
-	/** The pipeline may read or list the file that the line writes. */
-	readonly seesTarget: boolean;
-}
+type Part = (random: RandomWords) => string;
 
-const list = (text: string): readonly string[] => text.split("|");
-
-/** None has a single non-ASCII character where a pattern has `?`, because dash matches one byte there. */
-const fileNames = list(
-	"a.txt|b.txt|B.txt|notes.txt|my notes.txt|.hidden|it's|a*|10|9|ёж.txt|日本語|😀😀.txt|ｆｆ.txt|café",
-);
-const directoryNames = list("docs|docs-old|d|my dir|папка|.git");
-const patterns = list("*|*.txt|?.txt|*o*|a*|no?es.*|.h*|*.none|'my '*|**t|*😀*|a\\**");
-
-const plainWords = list(
-	"the|The|THE|fire|Fire|fired|a|and|milk|0|7|10|007|-3|2.5|2.50|-0|.5|1,000|9007199254740993|9007199254740992|12ab|" +
-		"Straße|STRASSE|café|cafe\u0301|CAFÉ|ıi|İI|ёж|Ёж|οδος|ΟΔΟΣ|οδοσ|日本語|ｆ|سلام|שלום|नमस्ते|😀|👩‍👩‍👧|🇩🇪|𐐨|𐐀|“so”|–|5$|a#b|x=1|!",
-);
-const specialWords = [...list("it's|\"|\\|a\\b|$HOME|`a`|*|?|a.b|[a]|(a)|{a,b}|;|&|>|<|#|^a|a+|-n|"), "|"];
-/** Some of the last ones separate words for wc, and some only look like it. */
-const gaps = [..."          \t\u00a0\u1680\u2003\u2007\u202f\u205f\u2060\u3000\u200b\ufeff\u2028", "  "];
 const mistakes = [
-	...list("echo it's|echo \"open|cta a.txt|ls -j|wc -x a.txt|mkdir|rm|cp a.txt|mv|touch|grep|rmdir|echo a >|cat ''"),
-	...list("head -n x a.txt|tail -n|echo a > > b.txt|mkdir ''|ls --nothing|echo a > ''|head a.txt -2"),
-	...["| wc", "ls |", "ls | | wc", "ls | cuont"],
+	...list("echo it's|echo \"open|cta a.txt|mkdir|rm|rm -f|cp a.txt|mv|touch|grep|rmdir|echo a >|cat ''|cd a b|cd ''"),
+	...list("head -n x a.txt|tail -n|echo a > > b.txt|mkdir ''|echo a > ''|head a.txt -2|cut a.txt|sort -k0 a.txt|seq"),
+	...list("sleep|sleep x|chmod +x|find . -name|find . -name a b|sh none.sh|echo $(ls|for i in 1 2; echo $i; done|; ls"),
+	...["| wc", "ls |", "ls | | wc", "ls &&", "ls ;; ls", "done"],
 ];
 
-const namesOf = (path: string): readonly string[] => (path === "" ? [] : path.split("/"));
-const childOf = (directory: string, name: string): string => [...namesOf(directory), name].join("/");
+const pipeline: Part = (random) => {
+	const first = random.chance(12) ? withInput(random) : randomSource(random);
+	return [first, ...random.some(0, 2, () => randomFilter(random))].join(random.pick([" | ", " | ", "|"]));
+};
 
-export class RandomLines {
-	readonly #choices: Choices;
-	#here: Surroundings = { directory: "", files: [], directories: [""] };
-	/** The paths that the line has named, and `*` if it lists a directory. */
-	#seen = new Set<string>();
+function withInput(random: RandomWords): string {
+	const [first, ...later] = randomFilter(random).split(/(?<=^sort) (?=\|)/);
+	const file = random.chance(5) ? "/dev/null" : random.spell(random.pick([...random.here.files, "none"]));
+	return [`${first} <${random.pick([" ", ""])}${file}`, ...later].join(" ");
+}
 
-	constructor(seed: number) {
-		this.#choices = new Choices(seed);
-	}
+/** Empty if the command could see its target, which bash creates first. */
+function toFile(random: RandomWords, canFail: boolean): string {
+	const { files, directories } = random.here;
+	const existing = random.chance(95) ? files : directories;
+	const path = existing.length > 0 && random.chance(45) ? random.pick(existing) : random.anyPath(fileNames);
+	if (random.seen.has(path) || random.seen.has("*")) return "";
+	const operator = random.pick([" > ", " >> ", " >> ", " >"]);
+	// A command that fails with a message on the terminal empties no file.
+	const silence = canFail && !operator.includes(">>") && files.includes(path) ? " 2>/dev/null" : "";
+	return operator + random.spell(path) + random.ending(2) + silence;
+}
 
-	next(surroundings: Surroundings): RandomLine {
-		this.#here = surroundings;
-		this.#seen = new Set();
-		const alone = (pipeline: string): RandomLine => ({ pipeline, redirect: "", seesTarget: false });
-		if (surroundings.files.length < 2 || this.#chance(18)) return this.#redirect(this.#echo());
-		if (this.#chance(4)) return alone(this.#pick(mistakes));
-		if (this.#chance(35)) return alone(this.#change());
-		const stages = [this.#source(), ...this.#some(0, 2, () => this.#filter(0))];
-		const pipeline = stages.join(this.#pick([" | ", " | ", "|"]));
-		return this.#chance(20) ? this.#redirect(pipeline) : alone(pipeline);
-	}
+const silences = [" 2>/dev/null", " 2> /dev/null", " > /dev/null", " >/dev/null 2>&1", " >&2"];
+// biome-ignore-start lint/suspicious/noTemplateCurlyInString: these are the shell's variables
+const values = list(
+	'$x|"$x"|${x}s|"[$name]"|a$name$x|\'$x\'|\\$x|$?|"$?"|$unset|"$unset"|"$x $name"|$f|$i|"$1"|$#|$@|"$@"|"$*"',
+);
 
-	#pick<Item>(items: readonly Item[]): Item {
-		return this.#choices.pick(items);
-	}
+const substitution: Part = (random) => {
+	const text = `$(${random.chance(85) ? pipeline(random) : statements(random, reading)})`;
+	random.seen.add("*");
+	return random.pick([text, `"${text}"`, `"<${text}>"`, `a${text}b`]);
+};
 
-	#chance(percent: number): boolean {
-		return this.#choices.below(100) < percent;
-	}
+const value: Part = (random) => (random.chance(15) ? substitution(random) : random.pick(values));
 
-	#some(min: number, max: number, create: () => string): string[] {
-		return Array.from({ length: min + this.#choices.below(max - min + 1) }, create);
-	}
+const echoValues: Part = (random) => {
+	random.seen.add("*");
+	return `echo ${random.pick(["is ", "is ", ""])}${random.some(1, 3, () => value(random)).join(" ")}`;
+};
 
-	#quote(text: string): string {
-		const single = `'${text.replaceAll("'", "'\\''")}'`;
-		const double = `"${text.replace(/["\\$`]/g, "\\$&")}"`;
-		const escaped = text === "" ? "''" : text.replace(/[^\p{L}\p{N}.-]/gu, "\\$&");
-		return this.#pick([single, double, escaped, escaped]);
-	}
+const assignment: Part = (random) => {
+	const text = random.pick([
+		() => random.quote(random.text()),
+		() => value(random),
+		() => random.pick(list("5||*.txt")),
+	]);
+	return `${random.pick(["x", "name"])}=${text()}`;
+};
 
-	#word(): string {
-		return this.#pick(this.#chance(85) ? plainWords : specialWords);
-	}
+/** It changes no file. */
+const reading: Part = (random) => {
+	if (random.chance(20)) return echoValues(random);
+	if (random.chance(10)) return assignment(random);
+	return pipeline(random) + (random.chance(12) ? random.pick(silences) : "");
+};
 
-	#text(): string {
-		return this.#some(0, 5, () => this.#word() + this.#pick(gaps))
-			.join("")
-			.replace(/ $/, "");
-	}
+const anyStatement: Part = (random) => {
+	if (random.chance(30)) return randomFileChange(random) + (random.chance(10) ? " 2>/dev/null" : "");
+	if (random.chance(2)) return `sleep ${random.pick(["0", "0.01", ".01s"])}`;
+	return random.chance(15) ? pipeline(random) + toFile(random, true) : reading(random);
+};
 
-	#echo(): string {
-		const flag = this.#chance(20) ? "-n " : "";
-		if (this.#chance(25)) return `echo ${flag}${this.#some(0, 6, () => this.#pick(plainWords)).join("  ")}`;
-		if (this.#chance(30)) return `echo ${flag}${this.#some(1, 3, () => this.#quote(this.#text())).join(" ")}`;
-		const lines = this.#some(1, 12, () => (this.#chance(50) ? this.#word() : this.#text()).replaceAll("\\", "\\\\"));
-		return `echo -e ${flag}${this.#quote(lines.join("\\n").replaceAll("\t", "\\t"))}`;
-	}
+function statements(random: RandomWords, statement: Part): string {
+	const later = random.some(1, 2, () => random.pick(["; ", ";", " && ", " && ", " || ", "\n"]) + statement(random));
+	return statement(random) + later.join("") + (random.chance(30) ? "; echo $?" : "");
+}
 
-	/** A way from the working directory to a path, sometimes with a detour. */
-	#spell(path: string, detours: readonly string[] = directoryNames): string {
-		this.#seen.add(path);
-		const from = namesOf(this.#here.directory);
-		const to = namesOf(path);
-		let shared = 0;
-		while (shared < from.length && from[shared] === to[shared] && this.#chance(90)) shared++;
-		const names = [...from.slice(shared).map(() => ".."), ...to.slice(shared)];
-		if (detours.length > 0 && this.#chance(4)) names.unshift(this.#pick(detours), "..");
-		if (names.length === 0 || this.#chance(5)) names.unshift(".");
-		let depth = from.length;
-		for (const name of names) {
-			if (name !== ".") depth += name === ".." ? -1 : 1;
-			assert(depth >= 0, "a path stays inside the top directory");
-		}
-		return names.map((name) => this.#quote(name)).join(this.#chance(3) ? "//" : "/");
-	}
+/** Only its first statement changes files, so the paths of the others cannot lead out of a moved directory. */
+const anyList: Part = (random) => {
+	const first = anyStatement(random);
+	return first + random.pick(["; ", " && ", " || ", "\n", " &&\n"]) + statements(random, reading);
+};
 
-	#anyName(names: readonly string[]): string {
-		const parent = this.#chance(50) ? this.#here.directory : this.#pick(this.#here.directories);
-		return childOf(this.#chance(4) ? childOf(parent, this.#pick(["d", "a.txt"])) : parent, this.#pick(names));
-	}
+const fileLoopBodies = [
+	...list('echo $f|wc -l "$f"|head -n 1 $f|wc -c < "$f"|grep -c e "$f" && echo in $f'),
+	...list('cp "$f" "$f.bak"|mv "$f" "$f"2|echo "$f" >> "$f"|name="$name $f"'),
+	'sort "$f" | head -2',
+	'grep -q e "$f" || echo "none in $f"',
+];
+const wordLoopBodies = [...list('echo $i|echo "<$i>"|x=$x$i|echo -n $i|echo $i $?'), 'echo "$i" | wc -c'];
 
-	#ending(percent: number): string {
-		return this.#chance(percent) ? this.#pick(["/", "/", "/."]) : "";
-	}
+const loop: Part = (random) => {
+	const [between, end] = random.chance(75) ? ["; do ", "; done"] : ["\ndo\n\t", "\ndone"];
+	if (random.chance(40)) return `for f in ${random.pattern("*.txt")}${between}${random.pick(fileLoopBodies)}${end}`;
+	if (random.chance(10)) return `for i in 1 2${between}head -n 1; echo $i${end} < ${random.file()}`;
+	const words = random.some(0, 3, () =>
+		random.chance(40) ? value(random) : random.pick(list("1|2|a|'b c'|$(seq 3)")),
+	);
+	const nested = `for name in a b; do echo $i$name; done`;
+	const body = random.chance(25) ? random.pick([nested, reading(random)]) : random.pick(wordLoopBodies);
+	const after = random.chance(20) ? ` | ${randomFilter(random)}` : random.chance(20) ? toFile(random, true) : "";
+	return `for i in ${words.join(" ")}${between}${body}${end}${after}`;
+};
 
-	#file(): string {
-		return this.#spell(this.#chance(95) ? this.#pick(this.#here.files) : this.#anyName(fileNames)) + this.#ending(1);
-	}
+const hereDocument: Part = (random) => {
+	const word = random.pick(["EOF", "EOF", "'EOF'", '"EOF"', "-EOF"]);
+	const expanded = list("$x and ${name}|\\$x \\\\ \\a \"a\" '$x'|$(echo a  b) $?|\tindented|rm a.txt|# kept|*| EOF|");
+	const lines = random.some(0, 5, () => random.pick(random.chance(50) ? expanded : plainWords));
+	const start = random.chance(50) ? `cat${toFile(random, false)} <<${word}` : `cat <<${word} | ${randomFilter(random)}`;
+	return [random.chance(10) ? `wc <<${word}` : start, ...lines, "EOF", ...random.some(0, 1, () => "echo $?")].join(
+		"\n",
+	);
+};
+// biome-ignore-end lint/suspicious/noTemplateCurlyInString: these are the shell's variables
 
-	#directory(detours?: readonly string[]): string {
-		const path = this.#chance(90) ? this.#pick(this.#here.directories) : this.#anyName(directoryNames);
-		return this.#spell(path, detours) + this.#ending(20);
-	}
+const scriptLines = [
+	...list('echo $0 has $# arguments|echo "$1" $2|for i in "$@"; do echo "[$i]"; done|for i in $*; do echo $i; done'),
+	...list('x=inner|echo "$x"|# a comment||wc -l "$1"|echo "$@" "$*"'),
+];
 
-	#pattern(pattern = this.#pick(patterns)): string {
-		this.#seen.add("*");
-		return this.#chance(70) ? pattern : `${this.#spell(this.#pick(this.#here.directories))}/${pattern}`;
-	}
+const script: Part = (random) => {
+	if (random.chance(15))
+		return `echo 'echo hello $1' > run.sh; chmod +x run.sh && ./run.sh ${random.file()}; rm run.sh`;
+	const lines = random.some(1, 4, () => (random.chance(70) ? random.pick(scriptLines) : reading(random)));
+	const args = [random.file(), ...random.some(0, 2, () => random.quote(random.word()))];
+	const run = [random.pick(["sh", "bash"]), "run.sh", ...args].join(" ");
+	const last = random.some(0, 1, () => `cd ${random.directory()}`);
+	return ["cat > run.sh <<'END'", ...lines, ...last, "END", `${run}; echo $? "$x"; rm run.sh`].join("\n");
+};
 
-	#files(max: number): string[] {
-		return this.#some(Math.min(1, max), max, () => {
-			if (this.#chance(2)) return this.#directory();
-			return this.#chance(10) ? this.#pattern() : this.#file();
-		});
-	}
+/** Our messages have other words than GNU's, but the same reasons. */
+const messages: Part = (random) => {
+	const command = `${random.pick(["cat", "wc -l", "ls", "head -n 1"])} ${random.file()} none ${random.file()}`;
+	return random.pick([
+		`${command} 2>&1 | grep -c 'No such'`,
+		`${command} 2>&1 >/dev/null | wc -l`,
+		`${command} 2> errors; echo $?; ${command} 2>> errors; grep -c 'No such' errors; rm errors`,
+		`${command} > both 2>&1; grep -c 'No such' both; rm both`,
+	]);
+};
 
-	#anything(): string {
-		if (this.#chance(25)) return this.#pattern();
-		return this.#chance(50) ? this.#file() : this.#directory();
-	}
+const changeDirectory: Part = (random) => {
+	const argument = random.chance(70) ? random.directory() : random.pick(["", "~", "-", "-"]);
+	return `cd ${argument}${random.pick(["", "", "", " && ls", "; pwd", " && cd -", " | cat; pwd"])}`;
+};
 
-	#flags(letters: string): string[] {
-		const chosen = [...letters].filter(() => this.#chance(30));
-		return chosen.length > 1 && this.#chance(50) ? [`-${chosen.join("")}`] : chosen.map((letter) => `-${letter}`);
-	}
+const kinds: readonly (readonly [weight: number, Part])[] = [
+	[14, (random) => randomEcho(random) + toFile(random, false)],
+	[18, randomFileChange],
+	[38, anyStatement],
+	[12, anyList],
+	[8, loop],
+	[5, hereDocument],
+	[4, script],
+	[2, messages],
+	[5, changeDirectory],
+	[2, (random) => `${pipeline(random)} ${random.pick(["# a comment", "#it's; rm a.txt"])}`],
+	[1, (random) => `chmod ${random.pick(["+x", "u+x", "755"])} ${random.file()}`],
+	[4, (random) => random.pick(mistakes)],
+];
+const parts = kinds.flatMap(([weight, part]) => Array<Part>(weight).fill(part));
 
-	#grep(): string[] {
-		if (this.#chance(25)) return ["grep", ...this.#flags("icnv"), "-F", "--", this.#quote(this.#word())];
-		const characters = [...this.#pick(plainWords.filter((word) => !/[.$-]/.test(word)))];
-		const text = characters.slice(0, this.#pick([1, 2, 9])).join("");
-		return ["grep", ...this.#flags("icnv"), this.#quote(text)];
-	}
-
-	#lineCount(): string[] {
-		const count = this.#pick([1, 2, 3, 20]);
-		const word = this.#pick(["head", "tail"]);
-		const counts = [[], [`-${count}`], [`-n${count}`], ["-n", `${word === "tail" ? "+" : ""}${count - 1}`]];
-		return [word, ...this.#pick(counts)];
-	}
-
-	/** @param filesMax 0 after a pipe */
-	#filter(filesMax: number): string {
-		const commands = [
-			() => ["cat"],
-			() => ["wc", ...this.#flags("lwmc")],
-			() => ["words"],
-			() => ["sort", ...this.#flags("nru")],
-			() => this.#grep(),
-			() => this.#lineCount(),
-		];
-		return [...this.#pick(commands)(), ...this.#files(filesMax)].join(" ");
-	}
-
-	#source(): string {
-		if (this.#chance(70)) return this.#filter(this.#pick([1, 1, 3]));
-		if (this.#chance(30)) return this.#echo();
-		if (this.#chance(25)) return this.#chance(30) ? "pwd" : `echo ${this.#pattern()}`;
-		this.#seen.add("*");
-		return ["ls", ...this.#flags("a1"), ...this.#some(0, 2, () => this.#anything())].join(" ");
-	}
-
-	#redirect(pipeline: string): RandomLine {
-		const { files, directories } = this.#here;
-		const existing = this.#chance(95) ? files : directories;
-		const path = existing.length > 0 && this.#chance(45) ? this.#pick(existing) : this.#anyName(fileNames);
-		const seesTarget = this.#seen.has(path) || this.#seen.has("*");
-		const operator = this.#pick([" > ", " >> ", " >> ", " >"]);
-		return { pipeline, redirect: operator + this.#spell(path) + this.#ending(2), seesTarget };
-	}
-
-	#change(): string {
-		const newName = (names: readonly string[]): string => this.#spell(this.#anyName(names)) + this.#ending(6);
-		const newDirectory = (): string => newName(directoryNames);
-		const target = (): string => (this.#chance(50) ? newName(fileNames) : this.#anything());
-		const destination = (): string => (this.#chance(70) ? newName(fileNames) : this.#directory());
-		const source = (): string => (this.#chance(15) ? this.#pattern("*.txt") : this.#file());
-		const commands = [
-			() => ["mkdir", ...this.#flags("p"), ...this.#some(1, 2, newDirectory)],
-			() => ["mkdir", "-p", `${newDirectory()}/d`, ...this.#some(0, 1, () => this.#directory())],
-			() => ["rmdir", ...this.#some(1, 2, () => this.#directory())],
-			// No detour, because dash takes `missing/..` for the working directory.
-			() => ["cd", this.#chance(85) ? this.#directory([]) : this.#pick(["", "~"])],
-			() => ["touch", ...this.#some(1, 2, target)],
-			() => ["cp", this.#chance(95) ? this.#file() : this.#directory(), destination()],
-			() => ["mv", source(), destination()],
-			() => ["mv", ...this.#some(1, 2, source), this.#directory()],
-			() => ["rm", ...this.#flags("rf"), ...this.#some(1, 2, () => this.#anything())],
-		];
-		return this.#pick(commands)().join(" ");
-	}
+export function randomShellLine(choices: Choices, surroundings: Surroundings): string {
+	const random = new RandomWords(choices, surroundings);
+	return surroundings.files.length < 2 ? randomEcho(random) + toFile(random, false) : random.pick(parts)(random);
 }

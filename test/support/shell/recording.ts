@@ -1,16 +1,26 @@
-/** The recorded answers of a real sh with GNU coreutils, and their comparison with the model. */
+/** The recorded answers of a real bash with GNU's tools, and their comparison with the model. */
 import { readFileSync } from "node:fs";
-import { decodeUtf8 } from "../../../src/os/common/utf8.ts";
+import { bytesOfText, textOfBytes } from "../../../src/os/common/byte-text.ts";
+import { contentSum } from "../../../src/os/common/content.ts";
 import { baseNameOf, markerName, parentOf } from "../../../src/os/shell/unix/directories.ts";
 import { type Computer, emptyComputer, runOnModel } from "../../../src/os/shell/unix/model.ts";
 
 /** The text of each file, and null for each directory, in the order of their paths. */
 export type Tree = readonly (readonly [path: string, text: string | null])[];
 
+/** The words of a message are not compared. */
+export type RecordedStep = readonly [
+	line: string,
+	stdout: string,
+	status: number,
+	hasMessage: boolean,
+	treeSum: number,
+];
+
 export interface RecordedSession {
 	readonly seed: number;
-	/** The output is null if the line failed. */
-	readonly steps: readonly (readonly [line: string, output: string | null])[];
+	readonly steps: readonly RecordedStep[];
+	/** After the last step. */
 	readonly tree: Tree;
 }
 
@@ -26,27 +36,37 @@ export function sortTree(tree: Tree): Tree {
 	return tree.toSorted(([a], [b]) => (a < b ? -1 : 1));
 }
 
+export function sumOfTree(tree: Tree): number {
+	return contentSum(bytesOfText(JSON.stringify(tree)));
+}
+
 export function treeOf(files: Computer["files"]): Tree {
 	return sortTree(
 		[...files].map(([path, bytes]) =>
-			baseNameOf(path) === markerName ? [parentOf(path), null] : [path, decodeUtf8(bytes)],
+			baseNameOf(path) === markerName ? [parentOf(path), null] : [path, textOfBytes(bytes)],
 		),
 	);
 }
 
 /** @returns the first difference between the model and a session, or null */
-export function findDifference({ seed, steps, tree }: RecordedSession): string | null {
-	const describe = (subject: string, real: unknown, model: unknown): string =>
-		`seed ${seed}: ${subject}\n  sh:    ${JSON.stringify(real)}\n  model: ${JSON.stringify(model)}`;
+export function findDifference({ seed, steps }: RecordedSession): string | null {
 	let computer = emptyComputer;
-	for (const [line, recorded] of steps) {
-		const { output, error, after } = runOnModel(computer, line);
-		const subject = `/${computer.session.directory} $ ${line}`;
-		const hasFailed = error !== null || output.some(({ stream }) => stream === "stderr");
-		const text = hasFailed ? null : output.map((chunk) => chunk.text).join("");
-		if (text !== recorded) return describe(subject, recorded, error?.message ?? output);
-		if (!hasFailed) computer = after;
+	for (const [line, ...recorded] of steps) {
+		const { output, error, status, after } = runOnModel(computer, line);
+		const textOf = (wanted: string): string =>
+			output.map(({ stream, text }) => (stream === wanted ? text : "")).join("");
+		const message = textOf("stderr") + (error?.message ?? "");
+		// Two commands can each print a part of one character.
+		const stdout = textOfBytes(bytesOfText(textOf("stdout")));
+		const actual = [stdout, status, message !== "", sumOfTree(treeOf(after.files))];
+		if (JSON.stringify(actual) !== JSON.stringify(recorded))
+			return [
+				`seed ${seed}: /${computer.session.directory} $ ${line}`,
+				`  bash:  ${JSON.stringify(recorded)}`,
+				`  model: ${JSON.stringify(actual)} ${JSON.stringify(message)}`,
+				`  files: ${JSON.stringify(treeOf(computer.files))}`,
+			].join("\n");
+		computer = after;
 	}
-	const modelTree = treeOf(computer.files);
-	return JSON.stringify(modelTree) === JSON.stringify(tree) ? null : describe("the last files", tree, modelTree);
+	return null;
 }

@@ -1,27 +1,48 @@
 /**
- * Compares the model with a real sh; scripts/record-coreutils.ts makes the recording. These differences are deliberate:
+ * Compares the model with a real bash and GNU's tools; scripts/record-coreutils.ts makes the recording. These differences
+ * are deliberate, and the generator avoids them:
  *
- * - A refused line prints only its own message and changes nothing, whereas sh goes on. Only the failure is compared.
- * - The target of `>` is written last. If a line reads its target, sh is given a temporary file in between.
- * - `ls -l` has its own columns, and is not generated.
- * - Unsupported syntax and options are refused, and not generated. This includes moving a directory, copying several
- *   files, and reading the keyboard.
- * - Where dash differs from bash, the shell follows bash: `?` matches a character, not a byte, `.*` does not match `..`,
- *   and `cd missing/..` fails. These are not generated.
+ * - What the shell does not support ends the whole line, and messages have other words.
+ * - The target of `>` is written when its command ends. A command that fails with a message on the terminal and has no
+ *   output does not empty it.
+ * - `ls -l` and `time` have their own columns. Files have no modes, so `ls -F` prints no `*`.
+ * - `find` goes by name, and `grep` treats every file as text. `grep -w` finds some matches that GNU's overlooks.
+ * - `cp -r` copies nothing of a directory into itself, and `pwd` knows when the working directory has been moved.
  */
 import { expect, test } from "vitest";
+import { ownCases } from "../../../../test/support/shell/own-cases.ts";
 import { findDifference, readRecording } from "../../../../test/support/shell/recording.ts";
+import { parseShell } from "../../../shared/shell/parse.ts";
+import { commandsOf, literalOf } from "../../../shared/shell/tree.ts";
+import { unixCommands } from "./commands/table.ts";
 
 const sessions = readRecording();
 
-test.each(sessions)("the model gives the answers and files of sh and coreutils in session $seed", (session) => {
+test.each(sessions)("the model gives the answers and files of bash and GNU's tools in session $seed", (session) => {
 	expect(findDifference(session)).toBeNull();
 });
 
-test.each("echo cat cp mv rm touch mkdir rmdir cd ls wc grep words head tail sort".split(" "))(
-	"the recording has lines with %s that work, and lines that fail",
-	(word) => {
-		const steps = sessions.flatMap(({ steps }) => steps).filter(([line]) => line.startsWith(`${word} `));
-		expect(new Set(steps.map(([, output]) => output === null))).toEqual(new Set([true, false]));
-	},
-);
+/** The words of each command in the recorded lines without a message. */
+const recordedCalls = sessions
+	.flatMap(({ steps }) => steps)
+	.flatMap(([line, , , hasMessage]) => {
+		const parsed = parseShell(line);
+		return hasMessage || parsed.kind !== "script" ? [] : commandsOf(parsed.statements);
+	})
+	.map(({ words }) => words.map((word) => literalOf(word) ?? ""));
+
+/** They print the columns of `ls -l`, which commands/table.test.ts checks. */
+const unrecordedOptions = ["ls -l", "ls -h"];
+
+test.each(unixCommands)("$word has recorded cases with each option, or expected answers", ({ word, options = {} }) => {
+	if (Object.hasOwn(ownCases, word)) {
+		expect(ownCases[word]?.filter(([line]) => line.split(" ").includes(word))).not.toEqual([]);
+		return;
+	}
+	const calls = recordedCalls.filter(([first]) => first === word);
+	expect(calls.length, "add it to test/support/shell/random-commands.ts, and record again").toBeGreaterThan(2);
+	const used = calls.flat().filter((text) => text.startsWith("-"));
+	const letters = options === "raw" ? [] : Object.keys(options);
+	const unused = letters.filter((letter) => !used.some((text) => text.includes(letter)));
+	expect(unused.filter((letter) => !unrecordedOptions.includes(`${word} -${letter}`))).toEqual([]);
+});

@@ -18,18 +18,11 @@ import { type ClusterUnderTest, type EndedRun, faultKinds, type ServiceUnderTest
 const fromUs = 5 * secondUs;
 const healUs = 26 * secondUs;
 const lastLinesUs = healUs + 12 * secondUs;
-const untilUs = lastLinesUs + 14 * secondUs;
+const untilUs = lastLinesUs + 20 * secondUs;
 const lineCount = 24;
 const nameServers = ["names-a", "names-b", "names-c"];
-const lastLines = [
-	"cd",
-	"mkdir -p docs",
-	"touch a.txt b.txt docs/a.txt",
-	"cat *.txt docs/*.txt",
-	"ls",
-	"wc *.txt",
-	"top",
-];
+/** The random lines can make any name a file or a directory. `2>` hides no I/O error. */
+const lastLines = ["cd", "echo end > last", "cat * .* */* */*/* 2>/dev/null", "ls", "wc * 2>/dev/null", "top"];
 
 function typedLines(seed: number): readonly (readonly [atUs: number, line: string])[] {
 	const choices = new Choices(seed, "runs");

@@ -18,6 +18,7 @@ import {
 	parentOf,
 } from "../directories.ts";
 import { shown } from "../shell-error.ts";
+import { nullDevice } from "../streams.ts";
 import type { FileEntry } from "../system.ts";
 
 export type Reachable = Exclude<Location, { kind: "unreachable" }>;
@@ -33,7 +34,6 @@ export interface Descendant {
 
 /** Up to this many arguments are looked up one by one. */
 const fewArguments = 4;
-export const nullDevice = "/dev/null";
 
 export class FileAccess {
 	readonly directories: Directories;

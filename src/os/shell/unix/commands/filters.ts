@@ -67,9 +67,7 @@ export function filterCommand({ filterOf, fileNamesOf, checkWork, report, ...com
 			...process,
 			*result() {
 				report(call, yield* countAll(call, filter, operands, [...(yield* process.result())]));
-				// Its line has ended, so nothing else would show them.
-				const chunks = call.written.splice(0);
-				return chunks.map(({ text }) => text).join("");
+				return "";
 			},
 		};
 	}

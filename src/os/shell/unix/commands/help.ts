@@ -1,7 +1,7 @@
 /** `help` and `man`, and the answer to an unknown command. Pure. */
 import { closestMatch } from "../../../../shared/text/nearest.ts";
 import { type Call, textOfLines, type UnixCommand, usageOf } from "../call.ts";
-import { refuse, shown, unsupported } from "../shell-error.ts";
+import { refuse, shown } from "../shell-error.ts";
 import { noPackages } from "./python.ts";
 
 export interface CommandGroup {
@@ -43,18 +43,19 @@ const foreignCommands: readonly (readonly [words: string, advice: string])[] = [
 	["chown curl gzip hostname scp ssh tar type uname unzip wget which whoami zcat zip", listCommands],
 ];
 
-/** A command that bash would find ends the line, because `test -f a || rm b` must not go on as if the test had failed. */
+function adviceFor(word: string, commands: readonly UnixCommand[]): string {
+	const [, advice] = foreignCommands.find(([words]) => words.split(" ").includes(word)) ?? [];
+	if (advice !== undefined) return advice;
+	if (word.endsWith(".py")) return `type python ${shown(word)}`;
+	if (word.endsWith(".sh")) return `type sh ${shown(word)}`;
+	const known = commands.map((command) => command.word);
+	const similar = closestMatch(word, known);
+	return similar === undefined ? listCommands : `did you mean ${similar}?`;
+}
+
 export function findCommand(word: string, commands: readonly UnixCommand[]): UnixCommand {
 	const command = commands.find((candidate) => candidate.word === word);
-	if (command !== undefined) return command;
-	const notFound = `${shown(word)}: command not found`;
-	const [, advice] = foreignCommands.find(([words]) => words.split(" ").includes(word)) ?? [];
-	if (advice !== undefined) unsupported(`${notFound}; ${advice}`);
-	if (word.endsWith(".py")) refuse(`${notFound}; type python ${shown(word)}`);
-	if (word.endsWith(".sh")) refuse(`${notFound}; type sh ${shown(word)}`);
-	const known = commands.map((candidate) => candidate.word);
-	const similar = closestMatch(word, known);
-	refuse(`${notFound}; ${similar === undefined ? listCommands : `did you mean ${similar}?`}`);
+	return command ?? refuse(`${shown(word)}: command not found; ${adviceFor(word, commands)}`);
 }
 
 export function manualOf(command: UnixCommand): string {

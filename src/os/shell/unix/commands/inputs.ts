@@ -3,9 +3,9 @@ import type { Task } from "../../../../core/node-api.ts";
 import { bytesOfText, textOfBytes } from "../../../common/byte-text.ts";
 import type { Call } from "../call.ts";
 import { isADirectory, noSuchFile } from "../directories.ts";
-import type { Input } from "../streams.ts";
+import { type Input, nullDevice } from "../streams.ts";
 import type { FileEntry } from "../system.ts";
-import { FileAccess, nullDevice } from "./file-access.ts";
+import { FileAccess } from "./file-access.ts";
 import { formatSize } from "./sizes.ts";
 
 /** The name is as the user typed it. `-` is the standard input. */

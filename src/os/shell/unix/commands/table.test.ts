@@ -74,33 +74,32 @@ test.each([
 
 describe("a refused command changes nothing", () => {
 	test.each([
-		["cat notes.txt gone > story.txt", "cat: gone: No such file or directory"],
 		["cat docs", "cat: docs: Is a directory"],
 		["cat notes.txt/a", "cat: notes.txt/a: Not a directory"],
 		["cat > f", "cat: cannot read from the keyboard; name a file, or write one with echo TEXT > FILE"],
 		["wc *.doc", "wc: *.doc: No such file or directory"],
 		["words", "words: name a file, or give it a text with |\nusage: words [FILE...]"],
-		["ls -R", "ls: the option -R is not supported\nusage: ls [-l] [-a] [PATH...]"],
+		["ls -R", "ls: the option -R is not supported\nusage: ls [-l] [-a] [-F] [PATH...]"],
 		["pwd --all", "pwd: the option --all is not supported\nusage: pwd"],
 		["cd a b", "cd: too many arguments\nusage: cd [DIRECTORY]"],
-		["cd -", "cd: going back with - is not supported; name the directory"],
 		["primes --help &", "primes: --help cannot run in the background"],
+		["cd -", "cd: there is no earlier directory to go back to"],
+		["cat gone > story.txt", "cat: gone: No such file or directory"],
+		["rm docs", "rm: docs: Is a directory; rm -r removes it"],
+		["rm -rf /", "rm: /: the top directory must stay"],
+		["rmdir docs", "rmdir: docs: Directory not empty"],
+		["mkdir docs", "mkdir: docs: File exists"],
+		["cp docs papers", "cp: docs: Is a directory; cp -r copies it"],
+		["cp -r docs docs/old", "cp: docs: a directory cannot go into itself"],
+		["find . -name *.txt", "find: story.txt: paths come first; put a pattern in quotes, as in -name '*.txt'"],
+		[`mv docs ${"n".repeat(246)}`, "mv: docs: File name too long"],
+		['touch "$(seq 2)"', "touch: 1\n2: a name cannot contain a tab, a line end or another control character"],
 		["cd gone/..", "cd: gone/..: No such file or directory"],
-		["mv notes.txt", "mv: an argument is missing\nusage: mv FILE... TARGET"],
-		["mv notes.txt gone docs", "mv: gone: No such file or directory"],
-		["mv docs papers", "mv: docs: is a directory; only files are supported"],
-		["cp notes.txt .", "cp: notes.txt: the source and the target are the same file"],
-		["cp *.txt docs", "cp: can copy only one file at a time\nusage: cp FILE TARGET"],
-		["rm notes.txt gone", "rm: gone: No such file or directory"],
-		["rm *", "rm: docs: Is a directory; rm -r removes it"],
-		["rm -r docs docs/old", "rm: docs/old: an earlier argument already includes it"],
-		["rm -rf notes.txt /", "rm: /: the top directory cannot be removed"],
-		["rmdir docs/old docs", "rmdir: docs: Directory not empty"],
-		["mkdir new docs", "mkdir: docs: File exists"],
+		["mv notes.txt", "mv: an argument is missing\nusage: mv PATH... TARGET"],
+		["cp notes.txt .", "cp: notes.txt: the source and the target are the same"],
 		["mkdir a/b", "mkdir: a/b: No such file or directory"],
-		["touch new gone/a", "touch: gone/a: No such file or directory"],
 		["rm docs/.dir", "rm: docs/.dir: the name .dir is reserved"],
-		[`touch new ${"n".repeat(251)}`, `touch: ${"n".repeat(60)}...: File name too long`],
+		[`touch ${"n".repeat(251)}`, `touch: ${"n".repeat(60)}...: File name too long`],
 		["head -n many story.txt", "head: many is not a supported number of lines"],
 		["head story.txt -2", "head: -2 must come first; or write -n 2"],
 		["tail -2 *.txt", "tail: with several files, write -n 2"],
@@ -115,7 +114,6 @@ describe("a refused command changes nothing", () => {
 		["ps -o pid", "ps: -o is not supported\nusage: ps [-l]"],
 		["grpe a", "grpe: command not found; did you mean grep?"],
 		["LS", "LS: command not found; did you mean ls?"],
-		["cut -f1 notes.txt", "cut: command not found; type help to list the commands"],
 		["man lisp", "lisp: command not found; type help to list the commands"],
 		["node app.js", "node: command not found; only Python runs here; type python FILE"],
 		["pip install numpy", "pip: command not found; packages cannot be installed here; use Python's standard library"],
@@ -125,13 +123,12 @@ describe("a refused command changes nothing", () => {
 		["python gone.py > notes.txt", "python: gone.py: No such file or directory"],
 		["python3 -u docs", "python3: docs: Is a directory"],
 		["./gone.py", "./gone.py: No such file or directory"],
-		["./notes.txt", "./notes.txt: only Python programs can run here"],
+		["./notes.txt", "./notes.txt: only Python programs and shell scripts run here; put python or sh before its name"],
 		["download docs", "download: docs: Is a directory"],
-		["download notes.txt | wc", "download: this command cannot be combined with | or >"],
+		["download notes.txt | wc", "download: this command must be typed alone on its line"],
 		["save a", "save: a: no file came with this line; drop it on the terminal, or use quorate run --attach"],
 		["nano f", "nano: command not found; there is no editor; drop a file on the terminal, or use echo TEXT > FILE"],
 		["sudo rm notes.txt", "sudo: command not found; you can run every command without it"],
-		["sort notes.txt | uniq -c", "uniq: command not found; sort -u drops repeated lines, and words counts words"],
 	])("%s", (line, message) => {
 		expect(terminalWithFiles().refusal(line)).toBe(message);
 	});
@@ -143,12 +140,67 @@ describe("a refused command changes nothing", () => {
 	});
 });
 
-test.each([...".*[]^$\\|+?(){}"])("grep takes %s only with -F", (character) => {
-	const terminal = new ModelTerminal(`echo 'a${character}b' > f`, "echo axb >> f");
-	expect(terminal.refusal(`grep 'a${character}b' f`)).toBe(
-		`grep: regular expressions are not supported; use grep -F to search for a text with ${character}`,
-	);
-	expect(terminal.output(`grep -F 'a${character}b' f`)).toBe(`a${character}b`);
+test("a command goes on after a bad operand, and says so in its place", () => {
+	const terminal = terminalWithFiles();
+	expect(terminal.type("cat notes.txt gone docs/a.txt")).toMatchObject({
+		answer: "milk and eggs\ncat: gone: No such file or directory\nпривет 😀",
+		status: 1,
+	});
+});
+
+test("the working directory moves along with mv", () => {
+	expect(terminalWithFiles().output("cd docs/old; mv /docs /papers; pwd; ls ..")).toBe("/papers/old\na.txt\nold");
+});
+
+test("find lists a directory before its contents, by name", () => {
+	expect(new ModelTerminal("mkdir a a-b", "touch a/z b").output("find")).toBe(".\n./a\n./a/z\n./a-b\n./b");
+});
+
+test.each([
+	["sed s/a/b/ notes.txt", "write a Python program"],
+	["awk 1 notes.txt", "write a Python program"],
+	["test -f notes.txt", "use && and ||"],
+	["[ -f notes.txt ]", "use && and ||"],
+	["true", "leave it out"],
+	["false", "a command that fails"],
+	["export A=1", "NAME=VALUE"],
+	["read a", "input()"],
+	["source a.sh", "sh FILE"],
+	["printf a", "use echo"],
+	["xargs rm", "$(...)"],
+	["exit 1", "a script ends after its last line"],
+	[String.raw`grep '\(a\)\1' notes.txt`, "back-reference"],
+	[String.raw`grep '\d' notes.txt`, "write [0-9]"],
+	["grep -E 'a{1001}' notes.txt", "at most 1,000 characters"],
+	[`grep -F ${"a".repeat(4_097)} notes.txt`, "at most 4,096 characters"],
+	["seq 200001", "the maximum is 200,000"],
+	["seq 0 0.5 2", "only whole numbers"],
+	["sort -k 1.2 notes.txt", "the key 1.2 is not supported"],
+	["tr a '[b*]' < notes.txt", "[a*] and [=a=] are not supported"],
+	["uniq notes.txt out.txt", "too many arguments"],
+	["find . -delete", "-delete is not supported"],
+	["chmod -w notes.txt", "files have no permissions"],
+	["head -n -1 notes.txt", "not a supported number"],
+	["sleep 2h", "the maximum is one hour"],
+])("%s is refused before anything of its line runs, also after 2>", (command, advice) => {
+	expect(terminalWithFiles().refusal(`rm story.txt; ${command} 2>/dev/null || rm notes.txt`)).toContain(advice);
+});
+
+describe("work past a limit is refused", () => {
+	test.each([
+		["lorem 1600KB | grep -E 'a.{40}b'", "grep: the pattern is too long for this much text"],
+		["seq -s ' ' 1001 | grep -o '[0-9]*'", "grep: -o finds at most 1,000 matches in one line"],
+		['seq -s "$(seq 100)" 200000', "the output is too large"],
+	])("%s", (line, message) => {
+		expect(new ModelTerminal().refusal(line)).toContain(message);
+	});
+
+	test.each(["cp -r", "mv"])("%s of more than 1,000 files", (command) => {
+		const terminal = new ModelTerminal();
+		const paths = ["a/.dir", ...Array.from({ length: 1_001 }, (_, index) => `a/${index}`)];
+		terminal.computer = { ...terminal.computer, files: new Map(paths.map((path) => [path, new Uint8Array()])) };
+		expect(terminal.refusal(`${command} a b`)).toContain("a: too many files; the maximum is 1,000 at a time");
+	});
 });
 
 describe("the manual", () => {
@@ -176,14 +228,16 @@ describe("the manual", () => {
 	});
 
 	test.each(unixCommands)("$word has a page that fits the terminal, and an example that works", ({ word, example }) => {
-		const terminal = new ModelTerminal("touch book.txt count.py");
+		const terminal = new ModelTerminal("touch book.txt count.py tidy.sh");
 		const page = terminal.output(`man ${word}`);
 		const [usage = "", _meaning, ...rest] = page.split("\n");
 		expect(usage.split(" ")[0]).toBe(word);
 		expect(tooWide([usage, ...rest])).toEqual([]);
 		expect(terminal.output(`help ${word}`)).toBe(page);
 		expect(terminal.output(`${word} --help`)).toBe(word === "echo" ? "--help" : page);
-		expect(() => terminal.output(example ?? "", { attachment: new Uint8Array(1) })).not.toThrow();
+		// The only report that an example needs is the number of its process.
+		const reports = example?.endsWith("&") ? { reports: ["1"] } : {};
+		expect(() => terminal.output(example ?? "", { attachment: new Uint8Array(1), ...reports })).not.toThrow();
 	});
 });
 
