@@ -2,6 +2,7 @@
 import { cpSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { newRecord, OwnerRecords } from "../../src/main/lab-service/library/owner-records.ts";
 import { listFiles } from "../../src/main/library-merge/file-tree.ts";
 import { describeProgress, practise, SchoolComputer, writeFiles } from "../support/hosts/school-computer.ts";
 import { createHandIn, makeTestAssignment } from "../support/teaching/assignment.ts";
@@ -34,7 +35,8 @@ test("a merge that is killed at any step is completed by the next start, with th
 	const work = async (folder: string, name: string, digit: string): Promise<void> => {
 		writeFiles(folder, { "run.quorate": name, ".layouts/run.json": name, "labs/shop/lab.yaml": name });
 		new CourseAuthor(folder).addLesson("quiz", quizLesson.replace("lab: ping", `lab: shop # ${name}`));
-		practise(folder, { digit, name: "Ida", lesson: "quiz" });
+		const owner = practise(folder, { digit, name: "Ida", lesson: "quiz" });
+		new OwnerRecords(folder, "sessions").write("run", newRecord(owner));
 		const handIn = createHandIn({ folder: snapshots.path, key, student: { name, number: "" } });
 		await markerIn(folder).folder.add(handIn, { name: "work.quorate", download: name });
 		await markerIn(folder).give(name, `${key.parts[0]?.cases[0]?.id}/why`, { points: Number(digit) });

@@ -6,6 +6,8 @@ import { courseJson } from "../../src/application/course/course.ts";
 import { installedCourses } from "../../src/main/catalog/course-catalog.ts";
 import { PlanFolder } from "../../src/main/course/plan-folder.ts";
 import { acquireFileLock } from "../../src/main/database/file-lock.ts";
+import { Library } from "../../src/main/lab-service/library/library.ts";
+import { newRecord, OwnerRecords } from "../../src/main/lab-service/library/owner-records.ts";
 import { CodeCopies } from "../../src/main/lab-service/progress/code-copies.ts";
 import { readStoredAssignment, storeAssignment } from "../../src/main/lab-service/progress/stored-assignments.ts";
 import { listFiles } from "../../src/main/library-merge/file-tree.ts";
@@ -245,6 +247,60 @@ describe("progress", () => {
 		expect(new ProgressStore(library).read(key).log.at(-1)).toMatchObject({ kind: "code", text: "// solved" });
 		expect(read(`code/${key.learner}/exercise/task/ideas.txt`)).toBe("ideas");
 		expect(listFiles(join(home, "code"))).toEqual([]);
+	});
+});
+
+describe("owners", () => {
+	const sessionsOf = async (owner: string | null): Promise<readonly string[]> =>
+		(await new Library(library).list(owner)).map(({ session }) => session).toSorted();
+
+	function save(folder: string, owner: string, name: string): void {
+		writeFiles(folder, { [`${name}.quorate`]: "the same run" });
+		new Library(folder).owners.write(name, newRecord(owner));
+	}
+
+	test("sessions, labs, drafts and the trash stay with their learner, also under another name or id", async () => {
+		await school.start();
+		const ada = practise(library, { digit: "a", name: "Ada", lesson: "raft" });
+		save(library, ada, "run");
+		const typedAgain = "c".repeat(32);
+		let linkId = "";
+		await school.duringOutage(() => {
+			save(home, practise(home, { digit: "b", name: "Bob", lesson: "raft" }), "run");
+			save(home, practise(home, { digit: "c", name: "Ada", lesson: "paxos" }), "notes");
+			linkId = new Library(home).owners.read("notes")?.id ?? "";
+			save(home, typedAgain, "deleted");
+			new Library(home).trash("deleted", 1);
+			writeFiles(home, {
+				"shared.quorate": "",
+				"labs/shop/lab.yaml": "",
+				[`.drafts/${typedAgain}/draft-12345678.json`]: "{}",
+			});
+			new OwnerRecords(home, "labs").write("shop", newRecord(typedAgain));
+		});
+		await expectMerged();
+		expect(await Promise.all([ada, "b".repeat(32), null].map(sessionsOf))).toEqual([
+			["notes", "run", "shared"],
+			["run 2", "shared"],
+			["shared"],
+		]);
+		expect(new Library(library).owners.read("notes")).toEqual({ owner: ada, id: linkId });
+		expect(new Library(library).trashOwners.read("deleted 1")?.owner).toBe(ada);
+		expect(new OwnerRecords(library, "labs").read("shop")?.owner).toBe(ada);
+		expect(listFiles(join(library, ".drafts"))).toEqual([`${ada}/draft-12345678.json`]);
+		expect(listFiles(home)).toEqual([".progress.db", "copied-to.txt"]);
+	});
+
+	test("the first copy keeps the owners, and a new session brings back a learner who had finished", async () => {
+		const ada = practise(home, { digit: "a", name: "Ada", lesson: "raft" });
+		save(home, ada, "old");
+		await school.start();
+		expect([await sessionsOf(ada), await sessionsOf(null)]).toEqual([["old"], []]);
+		new Library(library).erase("old");
+		new ProgressStore(library).remove({ learner: ada });
+		await school.duringOutage(() => save(home, ada, "new"));
+		await expectMerged();
+		expect([describeProgress(library), await sessionsOf(ada)]).toEqual([["Ada: raft"], ["new"]]);
 	});
 });
 

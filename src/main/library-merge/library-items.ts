@@ -17,17 +17,22 @@ export const listSessionItems = (library: string): readonly string[] =>
 
 export const listPlanItems = (library: string): readonly string[] => itemsInSubfolders(library, ".course-plans");
 
-export function listTrashItems(library: string): readonly string[] {
-	const subfolders = subfoldersOf(library, ".trash");
-	const files = itemsIn(library, ".trash").filter((item) => !subfolders.includes(item));
-	return [...files, ...itemsInSubfolders(library, ".trash")];
+function filesAndItemsInSubfolders(library: string, folder: string): readonly string[] {
+	const subfolders = subfoldersOf(library, folder);
+	const files = itemsIn(library, folder).filter((item) => !subfolders.includes(item));
+	return [...files, ...itemsInSubfolders(library, folder)];
 }
 
-const itemFolders = ["labs", "lessons", "code", ".drafts", ".assignments", ".courses", ".marking"];
+export const listTrashItems = (library: string): readonly string[] => filesAndItemsInSubfolders(library, ".trash");
+
+export const listDraftItems = (library: string): readonly string[] => filesAndItemsInSubfolders(library, ".drafts");
+
+const itemFolders = ["labs", "lessons", "code", ".assignments", ".courses", ".marking"];
 
 export const listItems = (library: string): readonly string[] => [
 	...listSessionItems(library),
 	...itemFolders.flatMap((folder) => itemsIn(library, folder)),
 	...listPlanItems(library),
+	...listDraftItems(library),
 	...listTrashItems(library),
 ];

@@ -9,7 +9,9 @@ import { QuorateError } from "../../shared/errors.ts";
 import { type Outage, writeOutage } from "../catalog/outage-file.ts";
 import { makeFolder, renameDurably } from "../files/durable-folder.ts";
 import { move, remove } from "../files/held-file.ts";
+import type { OwnerRecord } from "../lab-service/library/owner-records.ts";
 import { copyDurably, haveSameContent, stampOf } from "./file-tree.ts";
+import { readOwnerRecord, writeOwnerRecord } from "./item-owners.ts";
 
 /** In both libraries: copies that are not in place yet, and items that are being deleted. */
 const scratchName = ".merging";
@@ -20,16 +22,21 @@ const nameAttemptsMax = 1_000;
 const stemCharsMax = 58;
 
 export interface PlaceOptions {
+	/** The folder in the library, if it is not the item's own. */
+	readonly folder?: string | undefined;
 	/** Changes the copy before it is compared or placed. */
 	edit?(copy: string): Promise<void>;
 	/** The name to try if the earlier ones are taken. Default: `NAME-2`, `NAME-3` and so on. */
 	numberedName?(number: number): string;
-	/** False if an item of this name is not the same as ours, even with the same content. */
-	mayBeSame?(name: string): boolean;
 	/** False if the library's item must stay, even though it has not changed. */
 	mayReplace?(): boolean;
 	/** Called before the copy appears under this name. */
 	prepare?(name: string): void;
+}
+
+interface Placement extends PlaceOptions {
+	readonly record: OwnerRecord | null;
+	readonly isReplacing: boolean;
 }
 
 export interface Failure {
@@ -120,6 +127,7 @@ export class LibraryMerge {
 		const discarded = await this.#scratchPath(this.home);
 		await move(join(this.home, item), discarded);
 		await remove(discarded, { recursive: true });
+		writeOwnerRecord(this.home, item, null);
 	}
 
 	async #scratchPath(folder: string): Promise<string> {
@@ -150,25 +158,35 @@ export class LibraryMerge {
 		await this.#install(await this.stage(item), join(this.library, item));
 	}
 
-	/** Puts the item into the library. If both sides have changed it, it gets another name. @returns its name */
+	/** Puts the item into the library with its owner. If both sides have changed it, it gets another name. @returns its name */
 	async place(item: string, options: PlaceOptions = {}): Promise<string> {
 		const copy = await this.stage(item);
 		await options.edit?.(copy);
-		const isReplacing = this.isReplaceable(item) && (options.mayReplace?.() ?? true);
-		return this.#placeCopy(copy, item, { ...options, isReplacing });
+		const stored = readOwnerRecord(this.home, item);
+		const record = stored && { ...stored, owner: this.nameOf("learners", stored.owner) };
+		const target = posix.join(options.folder ?? posix.dirname(item), posix.basename(item));
+		const isReplacing = target === item && this.isReplaceable(item) && (options.mayReplace?.() ?? true);
+		return this.#placeCopy(copy, target, { ...options, record, isReplacing });
 	}
 
-	async #placeCopy(copy: string, item: string, options: PlaceOptions & { isReplacing: boolean }): Promise<string> {
+	async #placeCopy(copy: string, item: string, options: Placement): Promise<string> {
+		const { record, isReplacing } = options;
 		const ownName = posix.basename(item);
 		for (let number = 1; number <= nameAttemptsMax; number++) {
 			const name = number === 1 ? ownName : (options.numberedName?.(number) ?? addNumber(ownName, number));
-			const target = join(this.library, posix.dirname(item), name);
-			if (!existsSync(target) || (number === 1 && options.isReplacing)) {
+			const candidate = posix.join(posix.dirname(item), name);
+			const target = join(this.library, candidate);
+			const known = readOwnerRecord(this.library, candidate);
+			// Two learners can have the same file, and one learner's lessons can link to it under two ids.
+			if (existsSync(target) && (known?.owner !== record?.owner || known?.id !== record?.id)) continue;
+			if (!existsSync(target) || (number === 1 && isReplacing)) {
+				// The record comes first, so that the item is never visible to others.
+				writeOwnerRecord(this.library, candidate, record);
 				options.prepare?.(name);
 				await this.#install(copy, target);
 				return name;
 			}
-			if ((options.mayBeSame?.(name) ?? true) && (await haveSameContent(copy, target))) {
+			if (await haveSameContent(copy, target)) {
 				await remove(copy, { recursive: true });
 				return name;
 			}
@@ -184,6 +202,8 @@ export class LibraryMerge {
 	async setAside(path: string, fileName: string): Promise<string> {
 		const copy = await this.#scratchPath(this.library);
 		await copyDurably(path, copy);
-		return this.unmergedPath(await this.#placeCopy(copy, `${unmergedName}/${fileName}`, { isReplacing: false }));
+		return this.unmergedPath(
+			await this.#placeCopy(copy, `${unmergedName}/${fileName}`, { record: null, isReplacing: false }),
+		);
 	}
 }

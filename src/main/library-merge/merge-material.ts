@@ -8,7 +8,8 @@ import { replaceFile } from "../files/atomic-file.ts";
 import { statIfExists } from "../files/stat.ts";
 import { labReferencePattern } from "../lesson-catalog/lesson-needs.ts";
 import { readCached } from "../marking/cached-json.ts";
-import { itemsIn, listTrashItems } from "./library-items.ts";
+import { draftOwnerOf } from "./item-owners.ts";
+import { itemsIn, listDraftItems, listTrashItems } from "./library-items.ts";
 import type { LibraryMerge, PlaceOptions } from "./library-merge.ts";
 
 const draft = z.looseObject({
@@ -65,9 +66,11 @@ function mergeFolders(merge: LibraryMerge, kind: "lab" | "lesson", options: Plac
 export async function mergeMaterial(merge: LibraryMerge): Promise<void> {
 	await mergeFolders(merge, "lab");
 	await mergeFolders(merge, "lesson", { edit: (copy) => editLesson(merge, copy) });
-	await merge.moveEach(itemsIn(merge.home, ".drafts"), (item) =>
-		merge.place(item, { edit: (copy) => editDraft(merge, copy) }),
-	);
+	await merge.moveEach(listDraftItems(merge.home), (item) => {
+		const owner = draftOwnerOf(item);
+		const folder = owner && `.drafts/${merge.nameOf("learners", owner)}`;
+		return merge.place(item, { folder, edit: (copy) => editDraft(merge, copy) });
+	});
 }
 
 export const mergeTrash = (merge: LibraryMerge): Promise<void> =>

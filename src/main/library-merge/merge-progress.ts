@@ -14,6 +14,8 @@ import { mergeRecord, resolveOwnerId } from "../progress/merge-record.ts";
 import { ProgressDatabase } from "../progress/progress-database.ts";
 import { ProgressStore } from "../progress/progress-store.ts";
 import { listFiles } from "./file-tree.ts";
+import { ownerOf } from "./item-owners.ts";
+import { listItems } from "./library-items.ts";
 import type { LibraryMerge } from "./library-merge.ts";
 
 const itemOf = ({ id }: LearnerView): string => `learners/${id}`;
@@ -61,8 +63,14 @@ const readOwnRecord = (merge: LibraryMerge, { id }: LearnerView): LearnerRecord 
 
 /** Records the id in the library of each learner who has worked during the outage. @throws QuorateError */
 export function matchLearners(merge: LibraryMerge): void {
+	const ownerIfChanged = (item: string): string | [] => {
+		const owner = ownerOf(merge.home, item);
+		return owner !== undefined && merge.isChanged(item) ? owner : [];
+	};
+	// A session changes no progress, but its owner must be in the library, or nobody could see it.
+	const owners = new Set(listItems(merge.home).flatMap(ownerIfChanged));
 	for (const own of new ProgressStore(merge.home).list()) {
-		if (merge.hasName(itemOf(own)) || !hasNewWork(merge, own)) continue;
+		if (merge.hasName(itemOf(own)) || !(owners.has(own.id) || hasNewWork(merge, own))) continue;
 		const record = readOwnRecord(merge, own);
 		const id = new ProgressDatabase(merge.library).read((database) => chooseId(database, own, record));
 		merge.recordName(itemOf(own), id ?? own.id);
@@ -123,6 +131,8 @@ async function moveLearner(merge: LibraryMerge, own: LearnerView): Promise<void>
 	if (copies.length > 0) mergeLogs(merge, own);
 	await keepOtherFiles(merge, { from: codeOf(own), to: `code/${merge.nameOf("learners", own.id)}` }, copies);
 	await merge.discard(codeOf(own));
+	// Saved sweeps and searches can be run again, and have the learner's commands and files.
+	await merge.discard(`.batches/${own.id}`);
 	store.remove({ learner: own.id });
 }
 
