@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { afterAll, afterEach, describe, expect, test } from "vitest";
+import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import {
 	codeDigest,
 	isTestCurrent,
@@ -16,7 +16,10 @@ import { makeAssignment } from "../../../src/main/assignment/new-assignment.ts";
 import { readLessonText } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { LessonPreview } from "../../../src/renderer/features/lesson-editor/state/lesson-preview.ts";
 import type { ExerciseSource } from "../../../src/renderer/features/lessons/state/exercise-source.ts";
+import { WorkbenchController } from "../../../src/renderer/features/workbench/state/workbench-controller.ts";
+import { required } from "../../../src/shared/errors.ts";
 import { testLab } from "../../support/hosts/lab-window.ts";
+import { programApi } from "../../support/programs/program-warnings.ts";
 import { trustingTester } from "../../support/teaching/assignment.ts";
 import { counterCode, exerciseFiles, writeExercise } from "../../support/teaching/exercise.ts";
 import { readLessonFile } from "../../support/teaching/read-lesson-file.ts";
@@ -262,4 +265,25 @@ test("the hand-in page warns of unchanged, untested and failing code, and takes 
 	writeFileSync(path, "from elsewhere");
 	expect(await line()).toMatchObject({ answer: "from elsewhere", warning: "untested" });
 	expect((await tab.handIn(key)).questions).toMatchObject([{ kind: "program", answer: "from elsewhere" }]);
+});
+
+test("the notes on an exercise's explored run are handed in, and change no mark", async () => {
+	// The controller cancels frames, but this test never replays.
+	vi.stubGlobal("cancelAnimationFrame", () => {});
+	onTestFinished(() => void vi.unstubAllGlobals());
+	const lessons = [{ text: readLessonText(lessonPath), isOpen: false, questions: [] }];
+	const key = await makeAssignment({ title: "Numbers", lessons, seeds: 1, points: {} }, trustingTester);
+	const tab = new LessonTab(lab);
+	tabs.push(tab);
+	await tab.openAssignment(key);
+	await save(tab, counterCode.solution);
+	const before = await tab.handIn(key);
+
+	const workbench = new WorkbenchController(tab.host, sourceOf(tab), programApi);
+	await new Promise<void>((resolve) => workbench.runs.store.subscribe(() => workbench.runs.state.outcome && resolve()));
+	const { session } = required(await workbench.copyRun(), "the explored run");
+	await tab.host.client.call("notes.add", { session, branch: 0, eventIndex: -1, text: "Why the number rises" });
+	const after = await tab.handIn(key);
+	expect(readFileSync(after.path, "latin1")).toContain("Why the number rises");
+	expect([after.questions, after.flags]).toEqual([before.questions, before.flags]);
 });

@@ -18,6 +18,7 @@ import {
 	type ActionLog,
 	type LessonLogStore,
 	languageField,
+	type SessionLink,
 } from "../../../../application/lesson/progress/action-log.ts";
 import { foldLog } from "../../../../application/lesson/progress/lesson-work.ts";
 import type { LessonCase } from "../../../../application/lesson/progress/progress.ts";
@@ -177,6 +178,11 @@ export class ExerciseSource implements CodeSource {
 		const { id, file } = this.#block;
 		const digest = testDigest(this.#lesson, this.#block, files.get(file) ?? "");
 		void this.#dependencies.journal.append([{ kind: "tested", block: id, digest, isPassed, ...languageField(file) }]);
+	}
+
+	/** A hand-in includes the session if it gets notes. */
+	async onExplored(link: SessionLink): Promise<void> {
+		if (this.isAssigned) await this.#dependencies.journal.append([{ kind: "attach", ...link }]);
 	}
 
 	async editElsewhere(): Promise<string> {

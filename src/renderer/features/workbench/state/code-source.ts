@@ -1,5 +1,7 @@
 /** Where the workbench's code is stored: a lesson's action log, or the files of a library lab. Types only. */
+
 import type { Level } from "../../../../application/lesson/level.ts";
+import type { SessionLink } from "../../../../application/lesson/progress/action-log.ts";
 import type { SourceFiles } from "../../../../shared/program/attached-files.ts";
 import type { Store } from "../../../state/store.ts";
 
@@ -66,6 +68,8 @@ export interface CodeSource {
 	/** The source asks the user about conflicts itself, so the workbench loads every change of `files`. */
 	readonly resolvesConflicts?: boolean;
 
+	/** "Explore with all tools" has copied the run into this session. */
+	onExplored?(link: SessionLink): Promise<void>;
 	/** Called after every edit, with the file's whole text. The source must keep it, and may delay the write briefly. */
 	change(path: string, text: string): void;
 	/**

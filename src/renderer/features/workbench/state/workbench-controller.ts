@@ -223,7 +223,8 @@ export class WorkbenchController {
 			speed: initialSpeed(plan.untilUs),
 			startPaused: true,
 		};
-		const copy = (await client.call("runs.fork", request)).run;
+		const { run: copy, linkId } = await client.call("runs.fork", request);
+		await this.source.onExplored?.({ session: copy.session, ...(linkId !== undefined && { id: linkId }) });
 		this.#explored = { of: run, atUs, runId: copy.id };
 		// A check that is decided at the end fails only once the run has ended.
 		if (atUs >= plan.untilUs) await client.call("runs.toEnd", { runId: copy.id }).catch(ignoreEndedRun);
