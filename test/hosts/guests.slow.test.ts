@@ -55,6 +55,7 @@ testNeeding("loopbackRange", "another computer can practise, but only this one g
 	const lab = await serve();
 	const guest = await connect(lab, otherComputer);
 	expect(await tryAnswers(guest)).not.toContain(true);
+	await expect(guest.call("editor.trash", { kind: "lesson", id: "quiz" })).rejects.toMatchObject({ code: "not-here" });
 	expect((await guest.call("lessons.read", { lesson: "split-brain", language })).lesson.id).toBe("split-brain");
 	for (const own of ["127.0.0.1", "127.0.0.2"]) expect(await tryAnswers(await connect(lab, own))).not.toContain(false);
 });

@@ -219,7 +219,7 @@ export class LabService {
 				windows: this.#connections.all.size,
 			}),
 			handle: async (call, request, caller, signal) => {
-				requireAccess(call, caller);
+				requireAccess(call, request, caller);
 				this.#requireVisibleSession(request, caller);
 				return (this.#handlers[call] as (request: unknown, caller: Connection, signal: AbortSignal) => unknown)(
 					request,

@@ -1,5 +1,5 @@
 /** What a window must not get while the answers are turned off for it. */
-import type { CallName } from "../../../application/contract/calls.ts";
+import type { CallName, CallRequest } from "../../../application/contract/calls.ts";
 import type { OpenedFile } from "../../../application/contract/opened-file.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { recogniseFile } from "../../../shared/text/file-kind.ts";
@@ -7,7 +7,9 @@ import { requireAnswersOn } from "../../catalog/answer-policy.ts";
 import type { Connection } from "./connection.ts";
 
 /** Includes marking, because the library stores the answer keys that were opened in it. */
-function revealsAnswers(call: CallName): boolean {
+function isForTeachers(call: CallName, request: unknown): boolean {
+	if (call === "editor.trash" || call === "editor.restore")
+		return (request as CallRequest<typeof call>).kind === "lesson";
 	return (
 		call === "lessons.export" ||
 		call === "editor.readTask" ||
@@ -17,8 +19,8 @@ function revealsAnswers(call: CallName): boolean {
 }
 
 /** @throws QuorateError `not-here` */
-export function requireAccess(call: CallName, { isGuest }: Connection): void {
-	if (!revealsAnswers(call)) return;
+export function requireAccess(call: CallName, request: unknown, { isGuest }: Connection): void {
+	if (!isForTeachers(call, request)) return;
 	requireAnswersOn();
 	if (isGuest)
 		throw new QuorateError("not-here", "Answers and tools for teachers are turned off for other computers", {

@@ -5,7 +5,6 @@ import { listedMaterialMax, type Material, trashId } from "../../../application/
 import { freeName } from "../../../application/lab-editor/edits/free-name.ts";
 import { lessonFileName, titleOf } from "../../../application/lesson-editor/lesson-document.ts";
 import { QuorateError, unlessInvalid } from "../../../shared/errors.ts";
-import { requireAnswersOn } from "../../catalog/answer-policy.ts";
 import { foldersWith, readIdFiles } from "../../catalog/catalog-folders.ts";
 import { labFile, labIds, libraryLabsFolder } from "../../catalog/lab-catalog.ts";
 import { plansFolderOf, readPlanFile } from "../../catalog/plan-file.ts";
@@ -69,7 +68,6 @@ function listTrash(
 }
 
 async function moveFolder(kind: Kind, { from, into, name }: Record<"from" | "into" | "name", string>): Promise<void> {
-	if (kind === "lesson") requireAnswersOn();
 	if (!exists(from))
 		throw new QuorateError("lab-not-found", `This ${kind} is no longer there`, {
 			advice: "It may have been moved in another window.",
