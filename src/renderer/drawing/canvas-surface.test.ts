@@ -250,3 +250,12 @@ test.each([
 	expect(context.shapes.length).toBeGreaterThan(20);
 	expect(parseSvgShapes(svg.take())).toEqual(context.shapes);
 });
+
+test("an override in a file's name reverses no label, on the canvas or in SVG", () => {
+	const context = new RecordingContext();
+	const svg = new SvgSurface("test");
+	for (const surface of [new CanvasSurface(context, measureWidth), svg])
+		surface.text("a\u202etxt.exe in 1 block", { x: 0, y: 0, sizePx: 12, fill: "black" });
+	expect(context.shapes.join()).toContain("atxt.exe in 1 block");
+	expect(svg.take()).toContain("atxt.exe in 1 block");
+});

@@ -82,15 +82,16 @@ export function makeTestAssignment(
 		readonly seeds?: number;
 		readonly lesson?: string;
 		readonly groupSize?: number;
+		readonly points?: AssignmentKey["points"];
 	} = {},
 ): Promise<AssignmentKey> {
-	const { title = "One link", seeds = 8, lesson = pingLesson, groupSize } = options;
+	const { title = "One link", seeds = 8, lesson = pingLesson, groupSize, points = {} } = options;
 	return makeAssignment(
 		{
 			title,
 			seeds,
 			groupSize,
-			points: {},
+			points,
 			lessons: [
 				{
 					text: { text: lesson, fileName: "one-link/lesson.md", id: "one-link", language: "en" },

@@ -16,7 +16,7 @@ import { lessonTextOf } from "../../../src/main/marking/lesson-source.ts";
 import { copyFolder } from "../../support/copy-folder.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { testNeeding } from "../../support/system-needs.ts";
-import { makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
+import { lessonWithoutTask, makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
 import { Course } from "../marking/course.ts";
 
 const pathOf = (name: string): string =>
@@ -49,7 +49,7 @@ test.each([
 	["$`a^2`$", 9],
 	["{a, b}", 9],
 ])("a lesson with %s needs format %i", async (markdown, version) => {
-	const lesson = pingLesson.replace(/^## .*/m, (heading) => `${heading}\n\n${markdown}`);
+	const lesson = lessonWithoutTask.replace(/^## .*/m, (heading) => `${heading}\n\n${markdown}`);
 	expect((await makeTestAssignment({ lesson, seeds: 1 })).assignment.version).toBe(version);
 });
 

@@ -23,7 +23,8 @@ import { makeTestAssignment } from "../../support/teaching/assignment.ts";
 import { CourseAuthor, courseFixture, quizLesson } from "../../support/teaching/course.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
-const key = await makeTestAssignment({ seeds: 1 });
+// Points for the task would need a newer format.
+const key = await makeTestAssignment({ seeds: 1, points: { "one-link/cut": 0 } });
 let folder: TempFolder;
 let author: CourseAuthor;
 let studentCount = 0;

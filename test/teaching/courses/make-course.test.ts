@@ -13,7 +13,8 @@ import { designs, taskFiles } from "../../support/teaching/design-task.ts";
 import { exerciseFiles, twoLanguageFiles } from "../../support/teaching/exercise.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 
-const key = await makeTestAssignment({ seeds: 1 });
+// Points for the task would need a newer format.
+const key = await makeTestAssignment({ seeds: 1, points: { "one-link/cut": 0 } });
 const fixtureJson = readFileSync(courseFixture, "utf8");
 const repeating = (source: string): string => quizLesson.replace("lab: ping", `lab: ping\nrepeats: ${source} who`);
 let folder: TempFolder;
