@@ -68,7 +68,7 @@ test("feedback shows a task's commands with their delays, and an event that answ
 	await course.mark();
 	expect(course.columns(["one-link/zq7-outage"])).toEqual(["2", "0"]);
 	const [right, wrong] = course.pages();
-	expect(right).toContain(">pause server-1; 4s resume server-1<");
+	expect(right).toContain(">pause server-1; 4 s later, resume server-1<");
 	expect(wrong).toMatch(/>pause server-1; 10 ms later, resume server-1\nThe attempt ended after [\d.]+ s\.</);
 	expect(wrong).toMatch(/>node server-1<.*>event \d+, or any other event messageDelivered of client-1</s);
 });
