@@ -16,7 +16,12 @@ import { lessonTextOf } from "../../../src/main/marking/lesson-source.ts";
 import { copyFolder } from "../../support/copy-folder.ts";
 import { runCli } from "../../support/hosts/command-line.ts";
 import { testNeeding } from "../../support/system-needs.ts";
-import { lessonWithoutTask, makeTestAssignment, pingLesson, trustingTester } from "../../support/teaching/assignment.ts";
+import {
+	lessonWithoutTask,
+	makeTestAssignment,
+	pingLesson,
+	trustingTester,
+} from "../../support/teaching/assignment.ts";
 import { Course } from "../marking/course.ts";
 
 const pathOf = (name: string): string =>
