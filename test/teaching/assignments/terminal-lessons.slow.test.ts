@@ -8,6 +8,7 @@ import type { BlockOf } from "../../../src/application/lesson/lesson.ts";
 import { deriveProgress } from "../../../src/application/lesson/progress/engine.ts";
 import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
 import type { BlockProgress } from "../../../src/application/lesson/progress/progress.ts";
+import { fillPlaceholdersAt } from "../../../src/application/lesson/progress/simulation.ts";
 import { buildCommandActions } from "../../../src/application/lesson/progress/student-actions.ts";
 import { solutionAt } from "../../../src/application/lesson/progress/tasks.ts";
 import { expressionsInTexts } from "../../../src/application/lesson/text/expression-syntax.ts";
@@ -81,10 +82,13 @@ test.each(cases)("$id has no dead end, and its hand-in is marked (seed $seed)", 
 		// A goal that names a machine means the one in the task's text. Otherwise the hints point to the present one.
 		const moment = expressionsInTexts([block.condition]).length > 0 ? "before" : "after";
 		const solve = (): void => give([...simulator.run(solutionAt(block, required(progress()[moment], "a run")), watch)]);
+		// A goal that names a file has a hint that saves it again.
+		const hints = simulator.run(fillPlaceholdersAt(block.hints.join(" "), progress().before), watch);
+		const saveAgain = moment === "before" ? typed(...(hints.match(/(?<=`)echo [^`]+/g) ?? [])) : [];
 		const strays = [strayLines, strayLines, strayFaults].map((list) => required(list[below(list.length)], "a line"));
 		give(strays.filter(() => below(3) > 0));
 		for (let round = 0; round < 3 && progress().status === "open"; round++) {
-			give([...repairs, ...required(lessons[id], id)(progress().key)]);
+			give([...repairs, ...required(lessons[id], id)(progress().key), ...saveAgain]);
 			solve();
 			give([letTimePass]);
 		}

@@ -10,6 +10,7 @@ import type { LessonAction } from "../../../src/application/lesson/progress/acti
 import { deriveProgress } from "../../../src/application/lesson/progress/engine.ts";
 import { foldLog } from "../../../src/application/lesson/progress/lesson-work.ts";
 import type { BlockProgress } from "../../../src/application/lesson/progress/progress.ts";
+import { findRemarks } from "../../../src/application/lesson/progress/remarks.ts";
 import { fillPlaceholdersAt, type Simulated } from "../../../src/application/lesson/progress/simulation.ts";
 import { buildCommandActions } from "../../../src/application/lesson/progress/student-actions.ts";
 import { expressionsInLesson } from "../../../src/application/lesson/text/expressions.ts";
@@ -95,6 +96,20 @@ describe("the lines that a lesson offers work for the student's file", () => {
 		for (const key of ["wait:3", "wait:4"])
 			expect(student.give(key, typed(student.offered(key)[0] ?? "")).status).toBe("done");
 	});
+});
+
+test("lesson 1 accepts a failover only for the same file, while its machine is down", () => {
+	const student = new Student("many-machines");
+	student.give("wait:1", typed("echo tea > plan.txt"));
+	const [machine] = student.offered("file");
+	const otherFile = student.give("file", [`crash ${machine}`, ...typed("echo milk > other", "cat other")]);
+	expect([otherFile.status, student.simulate(findRemarks(otherFile)).length]).toEqual(["open", 1]);
+	expect(student.give("file", [`restart ${machine}`, ...typed("cat plan.txt")]).status).toBe("open");
+	const { status, after } = student.give("file", [`crash ${machine}`, ...typed("cat plan.txt")]);
+	const sender = student.simulate(
+		fillPlaceholdersAt("{latest shell.route machines.0 with kind=read with bytes}", after),
+	);
+	expect([status, sender]).toEqual(["done", expect.not.stringContaining(required(machine, "a machine"))]);
 });
 
 describe.each(firstSeeds(2, 10))("with seed %d, no running machine is idle when the run pauses", (seed) => {

@@ -1,5 +1,5 @@
 /** The teacher's saved lessons, also those that cannot be used, with their actions. */
-import { BookOpen, TriangleAlert } from "lucide-react";
+import { Pencil, TriangleAlert } from "lucide-react";
 import type { ReactElement } from "react";
 import { useApp } from "../../parts/context.ts";
 import { useStore } from "../../state/store.ts";
@@ -31,7 +31,7 @@ export function OwnLessons(): ReactElement {
 									onClick={() => void app.lessonEditors.open({ kind: "library", id })}
 								>
 									{isUsable ? (
-										<BookOpen aria-hidden="true" />
+										<Pencil aria-hidden="true" />
 									) : (
 										<TriangleAlert className="tone-warning" aria-hidden="true" />
 									)}

@@ -21,7 +21,7 @@ export const materialTrashStrings = {
 		[
 			lessons.length === 0 ? [] : `The ${nameAll("lesson", lessons)} cannot be opened without this ${kind}.`,
 			courses.length === 0 ? [] : `This ${kind} is part of the ${nameAll("course", courses)}.`,
-			`You can restore it later, under Deleted ${kind}s.`,
+			`You can restore the ${kind} later, under Deleted ${kind}s.`,
 		]
 			.flat()
 			.join(" "),
