@@ -87,7 +87,7 @@ export const oneComputer: TaskCases = {
 			lateSolutionSkipReason: "completes",
 		},
 		"wait:7": {
-			solutions: [[parallel], typed("primes -j 100 5000000"), typed("primes 12000000 -j 240")],
+			solutions: [[parallel], typed("primes -j 80 4000000 &"), typed("primes 12000000 -j 240")],
 			mistakes: [typed("primes 100 -j 240"), typed("primes 1000000")],
 		},
 		"wait:8": awaitAnswer,
