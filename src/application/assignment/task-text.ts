@@ -1,5 +1,5 @@
 /** Describes the commands of a task for students and teachers: an attempt, or the solution. Pure. */
-import { askedText } from "../../shared/command/command-grammar.ts";
+import { askedNode, askedText } from "../../shared/command/command-grammar.ts";
 import { formatDurationText } from "../../shared/time-text.ts";
 import type { BlockOf } from "../lesson/lesson.ts";
 
@@ -28,7 +28,7 @@ export function describeCommands({ lineTurnUs }: BlockOf<"task">, commands: read
 	const describe = ({ delayUs, command }: DelayedCommand, index: number): string => {
 		const gapUs = delayUs - previousUs;
 		previousUs = Math.max(previousUs, delayUs);
-		const request = isAtTerminal || command.startsWith("ask laptop ") ? askedText(command) : null;
+		const request = isAtTerminal || askedNode(command) === "laptop" ? askedText(command) : null;
 		const action = request === null ? command : `type “${unescapeRequest(request)}”`;
 		if (isAtTerminal || gapUs < gapUsMin) return action;
 		const gap = formatDurationText(gapUs);

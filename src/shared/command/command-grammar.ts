@@ -93,6 +93,9 @@ export function askedText(line: string): string | null {
 	return request?.replace(/^"(.*)"$/s, "$1") ?? null;
 }
 
+/** The target of an `ask` command as it is written. Null for any other command. */
+export const askedNode = (line: string): string | null => /^\s*ask\s+(\S+)\s/.exec(line)?.[1] ?? null;
+
 /** The scenario line with the same effect as a command that was given at `atUs`. */
 export function scenarioLine({ atUs, line }: ScheduledCommand): string {
 	return escapeNormalised(line.startsWith("at ") ? line.slice("at ".length) : `${formatDurationUs(atUs)} ${line}`);

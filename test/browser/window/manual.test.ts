@@ -103,7 +103,7 @@ describe("the search", () => {
 		["breakpoint", "docs/reference/window.md#step-through-a-program"],
 		["debugger", "docs/reference/window.md#step-through-a-program"],
 		["debug", "docs/reference/window.md#step-through-a-program"],
-		["shortcuts", "docs/reference/window.md#keyboard"],
+		["shortcuts", "docs/reference/window.md#keyboard-and-accessibility"],
 		["rubric", "docs/reference/marking.md#criteria"],
 		["plagiarism", "similar-answers"],
 		["LMS", "learning-platform.md"],

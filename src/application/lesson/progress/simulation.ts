@@ -121,7 +121,7 @@ export function* isMet(condition: string, point: RunPoint | null): Simulated<boo
 }
 
 /** Stands for a value that the run does not have, as after a skipped task. */
-export const missingValue = "…";
+const missingValue = "…";
 
 export const valueFormatter =
 	(values: RunValues | undefined, missing = missingValue): ValueFormatter =>
