@@ -20,8 +20,10 @@ export interface Search extends Omit<PatternOptions, "hasWordMarks"> {
 export interface LineMatcher {
 	/** The most steps for each character of a line. Zero for a plain text, which needs no engine. */
 	readonly size: number;
+	/** Each match of `findAll` may take a search of the line's whole rest, as with `a|a.*b`. */
+	readonly mayRescan: boolean;
 	test(line: string): boolean;
-	/** The longest matches from left to right; some may be empty. Each may take a search of the whole rest. */
+	/** The longest matches from left to right; some may be empty. */
 	findAll(line: string): Generator<string>;
 }
 
@@ -35,6 +37,7 @@ function plainMatcher(pattern: string, fold: (text: string) => string): LineMatc
 	const wanted = fold(pattern);
 	return {
 		size: 0,
+		mayRescan: false,
 		test: (line) => fold(line).includes(wanted),
 		*findAll(line) {
 			if (wanted === "") return;
@@ -71,6 +74,8 @@ function expressionMatcher(search: Search, fold: (text: string) => string): Line
 	};
 	return {
 		size: Math.max(1, size),
+		// It takes an unbounded repetition in an alternative or a group that can fail.
+		mayRescan: /\)[*+]|,\}/.test(source) && /[|(\n]/.test(pattern),
 		test: (line) => expression.test(fold(prepare(line))),
 		*findAll(line) {
 			const text = prepare(line);

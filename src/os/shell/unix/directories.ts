@@ -57,7 +57,7 @@ function unreachable(reason: string): Location {
 const missing: Location = { kind: "unreachable", reason: noSuchFile, errno: "ENOENT" };
 const belowFile: Location = { kind: "unreachable", reason: notADirectory, errno: "ENOTDIR" };
 
-export type Names = Pick<System, "stat" | "list">;
+type Names = Pick<System, "stat" | "list">;
 
 export class Directories {
 	readonly #system: Names;

@@ -1,7 +1,7 @@
 /** `grep`. It treats every file as text, as GNU's does with `-a`. Pure. */
 import { PatternError } from "../../../../shared/text/grep-pattern.ts";
 import { formatThousands } from "../../../../shared/units.ts";
-import { type Filter, matcherOf, matchesPerLineMax } from "../../../jobs/filters.ts";
+import { type Filter, matcherOf } from "../../../jobs/filters.ts";
 import { type Call, textOfLines } from "../call.ts";
 import { type Counted, filterCommand } from "./filters.ts";
 import { type Operand, sizeOf } from "./inputs.ts";
@@ -39,9 +39,8 @@ function formatMatches(call: Call, { name, tally: { matchCount, matches } }: Cou
 	if (call.has("l")) return matchCount > 0 ? `${label}\n` : "";
 	const prefix = call.args.length > 2 ? `${label}:` : "";
 	if (call.has("c")) return `${prefix}${matchCount}\n`;
-	const isCrowded = matches.some(([number], index) => matches[index + matchesPerLineMax]?.[0] === number);
-	if (isCrowded && matcherOf(readFilter(call)).size > 0)
-		call.decline(`-o finds at most ${formatThousands(matchesPerLineMax)} matches in one line`);
+	if (call.has("o") && matches.some(([, part]) => part === ""))
+		call.decline("a line is too long for -o with this pattern; leave out | and ( ), or split the line with tr");
 	return textOfLines(matches.map(([number, line]) => (call.has("n") ? `${prefix}${number}:${line}` : prefix + line)));
 }
 

@@ -186,10 +186,14 @@ test.each([
 	expect(terminalWithFiles().refusal(`rm story.txt; ${command} 2>/dev/null || rm notes.txt`)).toContain(advice);
 });
 
+test("grep -o finds any number of matches in a long line", () => {
+	expect(new ModelTerminal().output("seq -s ' ' 3000 | grep -o '[0-9]*' | wc -l")).toBe("3000");
+});
+
 describe("work past a limit is refused", () => {
 	test.each([
 		["lorem 1600KB | grep -E 'a.{40}b'", "grep: the pattern is too long for this much text"],
-		["seq -s ' ' 1001 | grep -o '[0-9]*'", "grep: -o finds at most 1,000 matches in one line"],
+		["seq -s ' ' 500 | grep -Eo '(1.*x)?'", "grep: a line is too long for -o with this pattern"],
 		['seq -s "$(seq 100)" 200000', "the output is too large"],
 	])("%s", (line, message) => {
 		expect(new ModelTerminal().refusal(line)).toContain(message);
