@@ -177,7 +177,9 @@ function runBeyondTolerance(seed: number, { hasPrograms = false } = {}): OneComp
 test.each(firstSeeds(8, 1_000))("beyond it, no answer is wrong, and a repair helps (seed %i)", (seed) => {
 	const computer = runBeyondTolerance(seed);
 	computer.wait(10);
-	const states = ["cd", "touch a.txt", "wc *.txt", "cat *.txt", "ls docs"].map((line) => computer.run(line).state);
+	// A random line can give a directory such a name. `2>` hides no I/O error.
+	const lines = ["cd", "touch a.txt", "wc *.txt 2>/dev/null", "cat *.txt 2>/dev/null", "ls docs"];
+	const states = lines.map((line) => computer.run(line).state);
 	expect(computer.problems).toEqual([]);
 	expect(states.slice(0, -1)).toEqual(["done", "done", "done", "done"]);
 });

@@ -128,6 +128,9 @@ export function randomChange(choices: Choices): string {
 		`echo ${choices.pick(texts)} > ${file}`,
 		`echo ${choices.pick(texts)} >> ${file}`,
 		`lorem ${1 + choices.below(90_000)} > ${file}`,
+		// These take long enough for most outages to begin in the middle of a change.
+		`for i in 1 2 3 4; do echo $i >> ${file}; done`,
+		choices.pick([`cp ${file} a.txt b.txt docs`, "cp -r docs old", "mv docs old; mv old docs", "mkdir -p d/e/f/g"]),
 		`${choices.pick(["cp", "mv"])} ${file} ${choices.pick([other, "docs/"])}`,
 		`${choices.pick(filters)} ${file} > ${other}`,
 		choices.pick([`rm ${file}`, "rm -r docs", "mkdir -p docs/x/y", `touch ${file} ${other}`, `nodes > ${file}`]),

@@ -30,7 +30,7 @@ const gaps = [..."          \t\u00a0\u1680\u2003\u2007\u202f\u205f\u2060\u3000\u
 const cells = list("fox|fox|owl|Owl|red|2|10|-1|2.5||ёж|a b");
 
 const namesOf = (path: string): readonly string[] => (path === "" ? [] : path.split("/"));
-export const childOf = (directory: string, name: string): string => [...namesOf(directory), name].join("/");
+const childOf = (directory: string, name: string): string => [...namesOf(directory), name].join("/");
 
 /** The words of one line. */
 export class RandomWords {
