@@ -194,7 +194,7 @@ test.each(firstSeeds(6, 300))("no answer is wrong while programs change the same
 test("those runs have I/O errors, changes in doubt and takeovers", () => {
 	const computers = firstSeeds(8, 8).map((seed) => runBeyondTolerance(seed));
 	const failed = computers.flatMap(({ answers }) => answers.filter(({ state }) => state === "ioError"));
-	expect(failed.filter(({ changes = 0 }) => changes > 0).length).toBeGreaterThan(0);
+	expect(failed.filter(({ cut }) => cut?.isInDoubt).length).toBeGreaterThan(0);
 	expect(computers.some(({ facts }) => facts.count(jobTakenOver) > 0)).toBe(true);
 });
 
