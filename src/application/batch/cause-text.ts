@@ -1,7 +1,7 @@
 /** The words for the cause of a failure, shared by the command line, the window and feedback. Pure. */
 
 import { withoutAttachmentId } from "../../shared/command/attachment-clause.ts";
-import { withLongTimes, withShortLists, withShortTime } from "../../shared/command/line-display.ts";
+import { withLongTimes, withShortLists, withShortRequest, withShortTime } from "../../shared/command/line-display.ts";
 import { listText } from "../../shared/narration/turning-point-text.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { faultKindInfo } from "../../shared/search/fault-kinds.ts";
@@ -61,7 +61,7 @@ function withRemarks(text: string, fault: CauseFault): string {
 
 /** A scenario's line with rounded times and shortened lists. */
 export const readableLine = (line: string): string =>
-	withShortLists(withLongTimes(withShortTime(withoutAttachmentId(line))), listText);
+	withShortLists(withLongTimes(withShortTime(withShortRequest(withoutAttachmentId(line)))), listText);
 
 /** An added fault reads as in the command that repeats the run, except for long times and lists. */
 function commandsText({ line, repairs, origin }: CauseFault): string {

@@ -11,6 +11,7 @@ import { blockEvents } from "../../core/log-sink.ts";
 import { registry } from "../../os/registry.ts";
 import { withoutAttachmentId } from "../../shared/command/attachment-clause.ts";
 import { parseScheduled } from "../../shared/command/command-grammar.ts";
+import { withShortRequest } from "../../shared/command/line-display.ts";
 import { QuorateError } from "../../shared/errors.ts";
 import { ScenarioAttachments } from "../../shared/lab/scenario-attachments.ts";
 import { withAttachments } from "../../shared/plan/attachments.ts";
@@ -113,7 +114,7 @@ function buildForkTask(
 	if (tooEarlyCommand !== undefined)
 		throw new QuorateError(
 			"usage",
-			`"${withoutAttachmentId(tooEarlyCommand.line)}" at ${formatDurationUs(tooEarlyCommand.atUs)} is earlier than the new branch at ${formatDurationUs(atUs)}`,
+			`"${withShortRequest(withoutAttachmentId(tooEarlyCommand.line))}" at ${formatDurationUs(tooEarlyCommand.atUs)} is earlier than the new branch at ${formatDurationUs(atUs)}`,
 		);
 	const { seed } = header;
 	const task = defaultTask({ plan, seed, executor, speed });

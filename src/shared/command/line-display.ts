@@ -41,3 +41,12 @@ export function withReportTime(line: string): string {
 		return atUs === undefined ? time : `${formatAccountTime(atUs)}:`;
 	});
 }
+
+const requestCharsMax = 200;
+
+/** A request of `ask` can be a whole script. */
+export function withShortRequest(line: string): string {
+	return line.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"/g, (text) =>
+		text.length > requestCharsMax ? `${text.slice(0, requestCharsMax).toWellFormed()}…"` : text,
+	);
+}

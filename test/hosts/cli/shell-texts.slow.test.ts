@@ -40,7 +40,7 @@ test("a here-document of 128 KB arrives whole, is printed briefly, and its sessi
 		["replay", "a.quorate"],
 		["info", "a.quorate"],
 		["export", "a.quorate", "--format", "html", "--out", "report.html"],
-		["run", "--again", "a.quorate"],
+		["run", "--again", "a.quorate", "--save", "again.quorate"],
 		["run", "--fork", "a.quorate", "--from", "11s"],
 	]) {
 		const result = await runCli(args);
@@ -53,6 +53,11 @@ test("such a request to a laptop that is down is reported as having no effect", 
 	await run("--at", "3s crash laptop", ...at("4s", writeContent), "--save", "a.quorate");
 	await runCli(["export", "a.quorate", "--format", "html", "--out", "report.html"]);
 	expect(readFileSync("report.html", "utf8")).toContain("had no effect: laptop is down");
+});
+
+test("the warning about such a request after the end of the run is short", async () => {
+	const { err } = await runCli(["run", "one-computer", "--until", "1ms", ...at("4s", writeContent)]);
+	expect(err).toMatch(/"4s ask laptop "cat > a\.txt .{100,200}…"" has no effect/);
 });
 
 test("a longer request is refused before the run starts", async () => {

@@ -6,6 +6,7 @@ import { toHex } from "../../../core/digest.ts";
 import { checkStatusLabels, checkStatusOf, readStoredResult } from "../../../shared/check/result.ts";
 import { withoutAttachmentId } from "../../../shared/command/attachment-clause.ts";
 import { CommandOwnerFold } from "../../../shared/command/command-owners.ts";
+import { withShortRequest } from "../../../shared/command/line-display.ts";
 import { pluralise } from "../../../shared/plural.ts";
 import { branchLabel, branchOriginLabel } from "../../../shared/projection/common-labels.ts";
 import { formatTimestamp } from "../../../shared/time-text.ts";
@@ -149,7 +150,7 @@ function branchLines(session: Session, branchNumber: number): string[] {
 		.slice(0, commandsShownMax)
 		.map(
 			(command) =>
-				`              ${formatTimestamp(command.atUs).padStart(12)}  ${withoutAttachmentId(command.line)} (${owners.takeLabel(command)})`,
+				`              ${formatTimestamp(command.atUs).padStart(12)}  ${withShortRequest(withoutAttachmentId(command.line))} (${owners.takeLabel(command)})`,
 		);
 	if (commands.length > commandLines.length)
 		commandLines.push(`              and ${commands.length - commandLines.length} more`);
