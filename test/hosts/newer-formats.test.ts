@@ -62,7 +62,7 @@ async function readNewerDraft(folder: TempFolder): Promise<void> {
 	mkdirSync(folder.file(".drafts"));
 	write(folder.file(".drafts/draft-later.json"), '{"format":"quorate-draft","version":99}');
 	const ownLabs = { pathOf: () => null, openPath: () => expect.unreachable() };
-	await new Drafts({ libraryFolder: folder.path, ownLabs, lock: new WriteLock(folder.path) }).read("later");
+	await new Drafts({ libraryFolder: folder.path, ownLabs, lock: new WriteLock(folder.path) }).read("later", null);
 }
 
 function resumeNewerJournal(folder: TempFolder): void {
@@ -102,7 +102,7 @@ test.each<[file: string, name: string, versionMax: number, read: (folder: TempFo
 		4,
 		() => detachFiles('id: a\n# sandbox version 99\n--- # program files\n{"a.js":""}'),
 	],
-	["progress file", "progress format", 6, readNewerProgressFile],
+	["progress file", "progress format", 7, readNewerProgressFile],
 	["progress database", "schema version", 1, (folder) => readNewerDatabase(new ProgressDatabase(folder.path), 99)],
 	["assignment", "assignment format", 14, () => readAssignment('{"format":"quorate-assignment","version":99}', "a")],
 	["key", "key format", 14, () => readKey('{"format":"quorate-key","version":99}', "a")],

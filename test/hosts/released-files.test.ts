@@ -83,7 +83,7 @@ describe.each(releases)("the files of release %s", (release) => {
 	test("the draft opens with its programs", async () => {
 		const ownLabs = {} as DraftsDependencies["ownLabs"];
 		const drafts = new Drafts({ libraryFolder: "library", ownLabs, lock: new WriteLock("library") });
-		expect(await drafts.read("sample-draft")).toEqual(readJson("expected/draft.json"));
+		expect(await drafts.read("sample-draft", null)).toEqual(readJson("expected/draft.json"));
 	});
 });
 

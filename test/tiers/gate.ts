@@ -190,6 +190,7 @@ const workflows = [
 	"test/browser/marking/window.slow.test.ts",
 	"test/browser/one-file/assignments.slow.test.ts",
 	"test/browser/one-file/storage.slow.test.ts",
+	"test/browser/progress/shared-computer.slow.test.ts",
 	"test/browser/progress/window.slow.test.ts",
 	"test/browser/window/terminal-files.slow.test.ts",
 	"test/browser/window/terminal-pasting.slow.test.ts",

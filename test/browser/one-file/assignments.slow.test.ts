@@ -1,5 +1,5 @@
 /** The page's work on assignments, which is split between the worker that has the files and the others. */
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { beforeEach, expect, test } from "vitest";
@@ -14,6 +14,7 @@ import { saveHandIn } from "../../../src/main/assignment/save-hand-in.ts";
 import { applyAnswerSheet } from "../../../src/main/assignment/work-through.ts";
 import { createPlanCache } from "../../../src/main/lesson-catalog/lesson-catalog.ts";
 import { engineContext } from "../../../src/main/run/engine-context.ts";
+import { uploadParts } from "../../../src/renderer/state/upload.ts";
 import { summarizeSessionFile } from "../../support/sessions/session-summary.ts";
 import { goodAnswers, makeTestAssignment, pingLesson } from "../../support/teaching/assignment.ts";
 import type { LabWindow } from "../e2e/targets.ts";
@@ -92,6 +93,30 @@ test("the service answers while a hand-in is recorded, and the hand-in is the sa
 	const contents = { header: { ...header, quorate: assignment.quorate }, lessons, attachments, nowMs: 0 };
 	expect(saveHandIn(expected, contents, simulator)).toEqual({ answers: 3, runs: 2 });
 	expect(readHandIn(saved)).toEqual(readHandIn(expected));
+});
+
+test("the page opens an archive of the installed Quorate, finishes, and opens its own archive", async () => {
+	const open = (path: string) =>
+		uploadParts(client, new File([readFileSync(path)], "work.qarchive"), (upload) =>
+			client.call("progress.import", { upload, current: null }),
+		);
+	const learner = (await open(join(import.meta.dirname, "../../fixtures/progress/format-1.qarchive"))).learner.id;
+	const countWork = async (): Promise<readonly number[]> => {
+		await client.call("progress.selectOwner", { owner: learner });
+		const { labs } = await client.call("labs.list", {});
+		const { sessions } = await client.call("sessions.list", {});
+		const { drafts } = await client.call("drafts.list", {});
+		return [sessions.filter(({ content }) => content !== null), drafts, labs.filter(({ id }) => id === "own")].map(
+			({ length }) => length,
+		);
+	};
+	expect(await countWork()).toEqual([1, 1, 1]);
+	const { ticket, stamp } = await client.call("progress.archive", { learner, name: "work.qarchive" });
+	const saved = await download(ticket);
+	await client.call("progress.remove", { learner, stamp });
+	expect(await countWork()).toEqual([0, 0, 0]);
+	await open(saved);
+	expect(await countWork()).toEqual([1, 1, 1]);
 });
 
 test("a lesson that repeats a question of the library's lessons can be assigned", async () => {

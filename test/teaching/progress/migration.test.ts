@@ -47,7 +47,7 @@ test("a migrated task keeps its commands and sessions, even after an export to a
 		{ line: "crash coordinator" },
 		{ line: "restart coordinator" },
 	]);
-	expect([sessions.size, isDone]).toEqual([2, true]);
+	expect([sessions.length, isDone]).toEqual([2, true]);
 });
 
 test("migrating a second time or importing the same learners' format 1 files changes nothing", () => {

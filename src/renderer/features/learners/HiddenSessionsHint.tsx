@@ -15,7 +15,7 @@ export function HiddenSessionsHint(): ReactElement | null {
 	return (
 		<p className="soft">
 			{strings.learner.hiddenSessions}{" "}
-			<button type="button" className="button quiet" onClick={() => app.openDialog({ kind: "learner" })}>
+			<button type="button" className="button" onClick={() => app.openDialog({ kind: "learner" })}>
 				{strings.learner.selectName}
 			</button>
 		</p>

@@ -68,7 +68,7 @@ export const learnerStrings = {
 			"Save your progress in a file. You can continue with it on another computer. Once you have the file, Quorate removes your progress from this one. Sessions without a name stay here.",
 		finishDownload: "Is the file in your downloads? Take it with you, then remove your work from this computer.",
 		finishSaved: "The file is saved. Can you reach it from another computer? Then remove your work from this one.",
-		finishLoss: "Without a file, you lose your answers, code and sessions. They do not go to the trash.",
+		finishLoss: "Without a file, you lose your answers, code, sessions and labs. They do not go to the trash.",
 		finishSave: "Save and finish",
 		finishRemove: "Remove from this computer",
 		finishUnsaved: "Remove without saving…",
