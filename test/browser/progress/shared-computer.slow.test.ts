@@ -7,7 +7,8 @@ import { setUpWindow } from "../e2e/window-fixture.ts";
 const fixture = setUpWindow();
 const { driver } = fixture;
 const sessionPath = join(import.meta.dirname, "../../fixtures/sessions/892db54/commit.quorate");
-const listSessionFiles = (): readonly string[] => readdirSync(fixture.library).filter((name) => name.endsWith(".quorate"));
+const listSessionFiles = (): readonly string[] =>
+	readdirSync(fixture.library).filter((name) => name.endsWith(".quorate"));
 
 async function selectInMenu(item: string): Promise<void> {
 	await driver.button(/^Working:/).click();

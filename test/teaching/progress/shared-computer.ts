@@ -12,9 +12,9 @@ import { startRequest, type TestLab, testLab } from "../../support/hosts/lab-win
 import { LessonTab } from "../lessons/lesson-tab.ts";
 
 const fixture = new URL("../../fixtures/assignments/format-9-solvers/one-link.assignment.json", import.meta.url);
-export const assignment: Assignment = readAssignment(readFileSync(fixture, "utf8"), "fixture");
+const assignment: Assignment = readAssignment(readFileSync(fixture, "utf8"), "fixture");
 
-export const labWith = (text: string): string =>
+const labWith = (text: string): string =>
 	`# ${text}\n${readFileSync(new URL("../../../resources/labs/ping/lab.yaml", import.meta.url), "utf8")}`;
 
 export const documentWith = (text: string) =>
