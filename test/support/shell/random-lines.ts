@@ -97,7 +97,7 @@ const anyList: Part = (random) => {
 };
 
 const fileLoopBodies = [
-	...list('echo $f|wc -l "$f"|head -n 1 $f|wc -c < "$f"|grep -c e "$f" && echo in $f'),
+	...list('echo $f|wc -l "$f"|head -n 1 $f|cat < "$f"|grep -c e "$f" && echo in $f'),
 	...list('cp "$f" "$f.bak"|mv "$f" "$f"2|echo "$f" >> "$f"|name="$name $f"'),
 	'sort "$f" | head -2',
 	'grep -q e "$f" || echo "none in $f"',

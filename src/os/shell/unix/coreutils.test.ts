@@ -5,6 +5,7 @@
  * - What the shell does not support ends the whole line, and messages have other words.
  * - The target of `>` is written when its command ends. A command that fails with a message on the terminal and has no
  *   output does not empty it.
+ * - `<` from a directory fails before its command runs.
  * - `ls -l` and `time` have their own columns. Files have no modes, so `ls -F` prints no `*`.
  * - `find` goes by name, and `grep` treats every file as text. `grep -w` finds some matches that GNU's overlooks.
  * - `cp -r` copies nothing of a directory into itself, and `pwd` knows when the working directory has been moved.
