@@ -17,6 +17,7 @@ import { FillGradebookDialog } from "./features/marking/FillGradebookDialog.tsx"
 import { MarkingScreen } from "./features/marking/MarkingScreen.tsx";
 import { RulesDialog } from "./features/marking/RulesDialog.tsx";
 import { SubmissionMatchingDialog } from "./features/marking/SubmissionMatchingDialog.tsx";
+import { UntilFinished } from "./features/platform/UntilFinished.tsx";
 import { CommandPalette } from "./features/run/CommandPalette.tsx";
 import { ExportDialog } from "./features/run/export/ExportDialog.tsx";
 import { RunScreen } from "./features/run/RunScreen.tsx";
@@ -67,7 +68,7 @@ export function App({ app }: { readonly app: AppController }): ReactElement {
 	useEffect(() => watchFocus(), []);
 	if (connection === "connecting") return <Splash />;
 	if (connection === "lost") return <ConnectionLostScreen app={app} />;
-	return (
+	const content = (
 		<AppContext value={app}>
 			<Suspense fallback={null}>
 				<Screen />
@@ -80,6 +81,7 @@ export function App({ app }: { readonly app: AppController }): ReactElement {
 			<DropZone />
 		</AppContext>
 	);
+	return app.platform === null ? content : <UntilFinished platform={app.platform}>{content}</UntilFinished>;
 }
 
 function Screen(): ReactElement {

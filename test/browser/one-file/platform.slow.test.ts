@@ -119,6 +119,35 @@ test("two students share a browser, and one continues elsewhere, offline and log
 	await expect.poll(() => first()?.completion_status, eventually).toBe("completed");
 });
 
+test("finishing removes a student's work from the browser, and leaves the platform its copy", async () => {
+	const player = await startPlayer(coursePage("1".repeat(16), { reportsCompletion: false }));
+	const { page, saveFile } = await fixture.open("");
+	const first = await play(page, player, "Student, First");
+	await press(first, "Open lesson “Quiz”");
+	await answerQuiz(first);
+	const copy = () => player.stored.get("Student, First");
+	await expect.poll(() => copy()?.suspend_data, eventually).toMatch(/^quorate:1:/);
+	const frame = await play(page, player, "Student, First");
+	await press(frame, /^Working:/);
+	await frame.getByRole("menuitem", { name: "Finish on this computer…" }).click();
+	await saveFile(() => press(frame, "Save and finish"));
+	await press(frame, "Remove from this computer");
+	await frame.getByRole("heading", { name: "Your work was removed from this computer" }).waitFor();
+	await page.goto(`${player.origin}/blank`);
+
+	// Without the platform's copy, the next visit finds nothing to send.
+	const kept = required(copy(), "the platform's copy");
+	player.stored.clear();
+	const empty = await play(page, player, "Student, First");
+	expect(await empty.locator("[data-platform-status]").getAttribute("data-platform-status")).toBe("noWork");
+	await empty.getByRole("button", { name: "Open lesson “Quiz”" }).waitFor();
+	await page.goto(`${player.origin}/blank`);
+	player.stored.set("Student, First", kept);
+	const again = await play(page, player, "Student, First");
+	await press(again, /lesson “Quiz”/);
+	await again.getByRole("button", { name: "Go to the next step" }).waitFor();
+});
+
 test("in review mode, the start page and each lesson say that work may not be kept", async () => {
 	const player = await startPlayer(coursePage("1".repeat(16), { reportsCompletion: false }));
 	player.mode = "review";

@@ -34,10 +34,13 @@ export function FinishDialog(): ReactElement | null {
 		if (stamp !== undefined) setStep({ kind: "confirmFile", stamp });
 	};
 	const remove = async (): Promise<void> => {
+		await app.platform?.settled;
 		if (!(await removeLearner(app, learner, step.kind === "confirmFile" ? step.stamp : undefined)))
 			return setStep({ kind: "save" });
 		app.openDialog(null);
-		if (hasLibraryFolder) app.notify("note", labels.removed);
+		// Further work would start empty, and then replace the platform's copy.
+		if (app.platform !== null) app.platform.finish();
+		else if (hasLibraryFolder) app.notify("note", labels.removed);
 		else app.notify("note", labels.removedFromPage, { advice: labels.otherPages });
 	};
 	const proceed = async (): Promise<void> => {

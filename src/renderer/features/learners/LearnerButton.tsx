@@ -21,19 +21,14 @@ export function LearnerButton(): ReactElement {
 			</button>
 		);
 	const people = displayName({ learner: current });
-	if (app.learners.isRestricted)
-		return (
-			<span className="learner-label">
-				<Users aria-hidden="true" /> <span className="learner-names">{people}</span>
-			</span>
-		);
+	const finish = { label: labels.finish, perform: () => app.openDialog({ kind: "finish" }) };
 	const actions = [
 		{ label: labels.change, perform: () => app.openDialog({ kind: "learner", isChange: true }) },
 		{ label: labels.switchLearner, perform: () => app.openDialog({ kind: "learner" }) },
 		// Beside the hand-in's button, students would mistake one save for the other.
 		...(isInAssignment ? [] : [{ label: labels.saveFile, perform: () => void saveLearnerFile(app, current) }]),
 		{ label: labels.reset, perform: () => app.openDialog({ kind: "resetProgress" }) },
-		{ label: labels.finish, perform: () => app.openDialog({ kind: "finish" }) },
+		finish,
 	];
 	return (
 		<Menu.Root modal={false}>
@@ -42,7 +37,8 @@ export function LearnerButton(): ReactElement {
 			</Menu.Trigger>
 			<Menu.Portal>
 				<Menu.Content className="menu" align="end" collisionPadding={8}>
-					{actions.map(({ label, perform }) => (
+					{/* On a learning platform, the account decides who is working. */}
+					{(app.learners.isRestricted ? [finish] : actions).map(({ label, perform }) => (
 						<Menu.Item key={label} className="menu-item" onSelect={perform}>
 							{label}
 						</Menu.Item>

@@ -11,6 +11,8 @@ export const platformStrings = {
 			sending: "Your answers are on their way to the platform. Keep this page open.",
 		},
 		sent: (time: string) => `Your answers were sent to your learning platform at ${time}.`,
+		finished: "Your work was removed from this computer",
+		finishedAdvice: "Close this page, and log out of your learning platform.",
 		problems: {
 			offline: {
 				text: `You are offline. ${onlyHere}`,

@@ -48,6 +48,8 @@ const staleAfterMs = 60_000;
 
 export class PlatformSync {
 	readonly store = new Store<PlatformState>({ status: "noWork", sentMs: null, omitted: "nothing" });
+	/** `isFinished`: the student has removed their work from this browser, which ends the visit. */
+	readonly visit = new Store({ isFinished: false });
 	readonly launch: PlatformLaunch;
 	readonly #dependencies: PlatformDependencies;
 	#counter = 0;
@@ -129,11 +131,18 @@ export class PlatformSync {
 
 	/** Call it when the page closes. */
 	close(): void {
+		if (this.#isClosed) return;
 		this.#send();
 		// Terminating commits again what this page holds, which may by now be older than the platform's copy.
 		const isRefused = this.#retry !== null;
 		if (!this.#isStale(isRefused ? this.#changedMs : this.#activeMs)) this.launch.api.Terminate("");
 		this.#isClosed = true;
+	}
+
+	/** Call it when the student's work has been removed from the library. The platform keeps its copy. */
+	finish(): void {
+		this.close();
+		this.visit.set({ isFinished: true });
 	}
 
 	#isStale(sinceMs: number): boolean {
