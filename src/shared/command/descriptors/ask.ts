@@ -1,13 +1,11 @@
 /** The command that sends a user's request to a node's service. Pure. */
 
 import { formatRateRequest, labVisitorRate, visitorRateText } from "../../plan/visitor-rate.ts";
+import { shellTextLengthMax } from "../../shell/parse.ts";
 import { formatThousands } from "../../units.ts";
 import { type AttachmentClause, formatAttachmentClause, peekAttachmentClause } from "../attachment-clause.ts";
 import { takeTarget } from "../command-targets.ts";
 import type { CommandDescriptor, FaultCondition, FaultContexts, MenuItem } from "../descriptor.ts";
-
-/** As much as the Unix shell takes. Its constant would bring its parser into every node thread. */
-const requestCharsMax = 140_000;
 
 const undrainButton = { label: "Stop draining", icon: "play" } as const;
 const undrain = { button: undrainButton, ending: { line: "undrain" } };
@@ -62,8 +60,8 @@ export const ask: CommandDescriptor<"node", { readonly line: string } & Attachme
 			while (cursor.peek().kind !== "end") cursor.next();
 			// Unquoted, the rest of the line is the request, as in a shell.
 			const line = isQuoted || clause !== undefined ? token.text : cursor.line.slice(token.at).trim();
-			if (line.length > requestCharsMax)
-				cursor.failAt(token.at, `the request is longer than ${formatThousands(requestCharsMax)} characters`);
+			if (line.length > shellTextLengthMax)
+				cursor.failAt(token.at, `the request is longer than ${formatThousands(shellTextLengthMax)} characters`);
 			return { node, line, ...clause };
 		},
 		format: (command) => JSON.stringify(command.line) + formatAttachmentClause(command),
