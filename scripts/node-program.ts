@@ -25,6 +25,10 @@ const runtimeModules = /[\\/](src[\\/](core|shared|drawing|application|main)|nod
 /** Only labs with programs need these. */
 const programModules =
 	/[\\/](src[\\/]main[\\/]sandbox[\\/]|sandbox-part\.ts|process-memories\.ts|src[\\/]shared[\\/]program[\\/](?!program\.ts))/;
+/** Only the nodes with a shell or with jobs need these. */
+const shellModules =
+	/[\\/](node_modules[\\/](unbash|re2js)[\\/]|src[\\/]shared[\\/](shell[\\/]|text[\\/](line-matcher|grep-pattern)\.ts))/;
+const isInCore = (id: string): boolean => runtimeModules.test(id) && !programModules.test(id) && !shellModules.test(id);
 
 const descriptorModules =
 	/[\\/]src[\\/]os[\\/]([^\\/]+[\\/]work\.ts$|.*\b((descriptor|profile|narrator|decisions|captions)\.ts$|view[\\/]))/;
@@ -109,7 +113,7 @@ export function nodeProgram({ root, target, external, folder }: NodeProgramOptio
 					minifyInternalExports: false,
 					// Keep the runtime in one part, so that its internal calls are direct.
 					codeSplitting: {
-						groups: [{ name: "core", test: (id) => runtimeModules.test(id) && !programModules.test(id) }],
+						groups: [{ name: "core", test: isInCore }],
 					},
 					// Strip only whitespace and comments; size matters because every thread gets a copy of the source.
 					minify: { mangle: false, compress: false, codegen: { removeWhitespace: true } },
