@@ -23,6 +23,7 @@ test("Ctrl+C ends a whole loop and its process, and keeps what the line has done
 	computer.send("mkdir d; cd d; for i in 1 2 3; do echo $i >> f; primes 200000000; done; echo end > g");
 	computer.wait(15);
 	computer.send("^C");
+	computer.wait(0.1);
 	expect(computer.answers.at(-1)).toMatchObject({ state: "interrupted", answer: "^C" });
 	expect(computer.type("echo $? $i $PWD; ls; cat f; ps")).toBe("130 1 /d\nf\n1\nPID  CORES  DONE  COMMAND");
 	expect(computer.problems).toEqual([]);
@@ -101,5 +102,18 @@ test("a crash of the laptop in a loop leaves a beginning of its changes, and no 
 	expect(names).toEqual([...names.slice(0, -1).map((_, index) => String(index + 1)), "x"]);
 	expect(names.length).toBeGreaterThan(2);
 	expect(names.length).toBeLessThan(21);
+	expect(computer.problems).toEqual([]);
+});
+
+test.each([
+	["appends", "for n in 'abc':\n    f.write(n)\n    f.flush()", "abc"],
+	["overwrites", "for n in ['long text', 'ab', 'c']:\n    f.seek(0)\n    f.write(n)\n    f.flush()\nf.truncate(4)", "cbng"],
+])("Ctrl+C keeps what a program that %s has flushed", (_, code, text) => {
+	const program = `f = open('log', 'w')\n${code}\nprint('ready')\nwhile True: pass\n`;
+	const computer = withFiles({ "p.py": program });
+	computer.send("python p.py");
+	waitUntil(computer, () => entriesOf(computer).at(-1)?.printed === "ready\n");
+	computer.send("^C");
+	expect(computer.type("cat log")).toBe(text);
 	expect(computer.problems).toEqual([]);
 });

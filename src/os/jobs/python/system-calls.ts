@@ -62,6 +62,11 @@ export const processEffect = is.union(
 	is.tuple(is.literal("stdout", "stderr"), is.string),
 	/** The process then reads one `CallReply`. Only a main process can call `spawn`, `wait` and `terminate`. */
 	is.tuple(is.literal("call"), systemCall),
+	/**
+	 * A path, and bytes that its next `write` or `append` will contain, for the case that the process is killed before. The
+	 * numbers are their position and the file's size afterwards, unless they are appended.
+	 */
+	is.tuple(is.literal("unsaved"), is.string, is.string, is.nullable(is.tuple(is.number, is.number))),
 	/** From a task, for its parent. */
 	is.tuple(is.literal("result"), is.string),
 	/** The last effect. It also ends the tasks of a main process. */

@@ -16,7 +16,7 @@ import type { FileEntry } from "./system.ts";
 export const retryTimer = "shell.retry";
 export const retryUs = 250_000;
 
-const noSpace = "No space left on device\nRemove a file; its space becomes free a little later.";
+const noSpace = "No space left on device\nType df to see what takes the space.";
 
 type Request<Value> = () => Task<FilesResult<Value>>;
 

@@ -1,6 +1,7 @@
 """
 The content of an open file, which all of its descriptors share. It is read whole. A flush is saved at once, but further
-ones within a second are gathered, until the file is closed or somebody could look at it.
+ones within a second are gathered, until the file is closed or somebody could look at it. The home is told
+of them meanwhile, and saves them if the process is killed.
 """
 
 import os
@@ -8,6 +9,7 @@ from collections.abc import Buffer
 from time import monotonic
 from weakref import WeakValueDictionary
 
+from _quorate_calls import emit, state, to_base64
 from _quorate_disk import get_status, is_within, read_file, recent_statuses, write_file
 from _quorate_errno import system_error
 
@@ -55,12 +57,20 @@ class Content:
         self.data[start : start + len(data)] = data
         if monotonic() >= self.next_save_time:
             self.save()
+        else:
+            self.announce(position, data)
         return len(data)
 
     def resize(self, size: int) -> None:
         self._prepare_change(size, size)
         del self.data[size - self.unread_size :]
-        self.data += bytes(size - self.size)
+        zeros = bytes(size - self.size)
+        self.data += zeros
+        self.announce(size - len(zeros), zeros)
+
+    def announce(self, position: int, data: bytes) -> None:
+        if self.path is not None and not state.is_muted:
+            emit("unsaved", self.path, to_base64(data), (position, self.size) if self.saved_size is None else None)
 
     def save(self) -> None:
         if unsaved.pop(self, None) is None or self.path is None:
@@ -130,6 +140,7 @@ def empty_content(content: Content, path: str, kind: str) -> None:
     content.data, content.unread_size, content.saved_size = bytearray(), 0, None if can_wait else 0
     if can_wait:
         unsaved[content] = True
+        content.announce(0, b"")
 
 
 def open_existing(content: Content, path: str, flags: int) -> None:

@@ -3,13 +3,18 @@ import { fromBase64 } from "../../../../shared/encoding/base64.ts";
 import { matchesSchema } from "../../../../shared/encoding/value-schema.ts";
 import { type FileCall, fileCall, processEffect, type SystemCall } from "../../../jobs/python/system-calls.ts";
 import type { FileRequest } from "./file-calls.ts";
+import type { UnsavedWrite } from "./unsaved-writes.ts";
 
 export type Effect =
 	| { readonly kind: "stdout" | "stderr"; readonly bytes: Uint8Array }
 	| { readonly kind: "fileCall"; readonly request: FileRequest }
 	| { readonly kind: "call"; readonly call: Exclude<SystemCall, FileCall> }
+	| { readonly kind: "unsaved"; readonly path: string; readonly write: UnsavedWrite }
 	| { readonly kind: "result"; readonly text: string }
 	| { readonly kind: "exit"; readonly status: number };
+
+/** The runtime refuses to make a larger file. */
+const positionMax = 1_638_400;
 
 function toRequest(call: FileCall): FileRequest {
 	const path = call[1].toWellFormed();
@@ -24,6 +29,12 @@ function toEffect(value: unknown): Effect | null {
 		case "stdout":
 		case "stderr":
 			return { kind: value[0], bytes: fromBase64(value[1]) };
+		case "unsaved": {
+			const [, path, content, numbers] = value;
+			if (numbers?.some((number) => !Number.isInteger(number) || number < 0 || number > positionMax)) return null;
+			const place = numbers && { position: numbers[0], size: numbers[1] };
+			return { kind: "unsaved", path: path.toWellFormed(), write: { content: fromBase64(content), place } };
+		}
 		case "result":
 			return { kind: "result", text: value[1] };
 		case "exit":

@@ -15,10 +15,11 @@ import type { ProcessTable, ShellProcess } from "../process-table.ts";
 import type { RunningLine } from "../running-line.ts";
 import type { PythonRun } from "../system.ts";
 import { type Effect, readEffect } from "./effects.ts";
-import type { FileCallParts, FileCallQueue } from "./file-call-queue.ts";
+import type { Caller, FileCallParts, FileCallQueue } from "./file-call-queue.ts";
 import type { FileRequest } from "./file-calls.ts";
 import { ProcessStreams } from "./process-streams.ts";
 import { StandardStreams } from "./standard-streams.ts";
+import type { UnsavedWrite } from "./unsaved-writes.ts";
 
 export interface HomeParts extends FileCallParts {
 	readonly store: StoreClient;
@@ -51,6 +52,8 @@ interface Member {
 	/** It waits for a reply that depends on the cluster, so its signs of life are no progress. */
 	isBlocked: boolean;
 	hasOpenCall: boolean;
+	/** By path. */
+	readonly unsaved: Map<string, UnsavedWrite[]>;
 }
 
 export class RunningProgram {
@@ -89,7 +92,7 @@ export class RunningProgram {
 
 	/** After the end of its process, for whatever reason. Its machines learn of that with their next reply. */
 	close(): void {
-		for (const member of this.#members.values()) member.streams.end();
+		for (const member of this.#members.values()) this.#release(member);
 		this.#members.clear();
 		this.#newsArrived.notify();
 	}
@@ -124,7 +127,8 @@ export class RunningProgram {
 		const { ctx } = this.#parts;
 		const { argv, main, siblings, directory, input, isCaptured } = this.#run;
 		const number = this.#memberCount++;
-		const member = { number, streams: new ProcessStreams(ctx), batch: null, isBlocked: false, hasOpenCall: false };
+		const idle = { batch: null, isBlocked: false, hasOpenCall: false };
+		const member: Member = { number, streams: new ProcessStreams(ctx), unsaved: new Map(), ...idle };
 		this.#members.set(number, member);
 		const start: StartInfo = {
 			seed: [ctx.random.below(seedsMax), ctx.random.below(seedsMax)],
@@ -155,10 +159,36 @@ export class RunningProgram {
 		const effect = readEffect(line);
 		if (effect === null || member.hasOpenCall) this.#kill("effect");
 		else if (effect.kind === "fileCall" || effect.kind === "call") this.#parts.ctx.spawn(this.#answer(member, effect));
+		else if (effect.kind === "unsaved") this.#keepUnsaved(member, effect);
 		else if (effect.kind === "result") this.#tell([member.number, effect.text]);
 		else if (effect.kind === "exit") this.#exit(member, effect.status);
 		else if (this.standard.outputBytes + effect.bytes.length > outputBytesMax) this.#kill("output");
 		else this.standard.write(effect.kind, effect.bytes);
+	}
+
+	#keepUnsaved({ unsaved }: Member, { path, write }: Extract<Effect, { kind: "unsaved" }>): void {
+		const writes = unsaved.get(path) ?? [];
+		unsaved.set(path, writes);
+		writes.push(write);
+		this.#hold(lengthOfWrite(write));
+	}
+
+	#takeUnsaved({ unsaved }: Member, path: string): readonly UnsavedWrite[] {
+		const writes = unsaved.get(path) ?? [];
+		unsaved.delete(path);
+		for (const write of writes) this.#heldLength -= lengthOfWrite(write);
+		return writes;
+	}
+
+	#release(member: Member): void {
+		member.streams.end();
+		const caller = { hasEnded: () => false, noteProgress: () => undefined };
+		for (const path of [...member.unsaved.keys()])
+			this.#parts.ctx.spawn(this.#saveLast({ name: "patch", path, writes: this.#takeUnsaved(member, path) }, caller));
+	}
+
+	*#saveLast(request: FileRequest, caller: Caller): Task {
+		yield* this.#fileCalls.call(request, caller);
 	}
 
 	#exit(member: Member, status: number): void {
@@ -177,7 +207,7 @@ export class RunningProgram {
 
 	#endTask(task: Member): void {
 		this.#hold(-task.streams.journalLength);
-		task.streams.end();
+		this.#release(task);
 		this.#members.delete(task.number);
 		if (task.batch?.members.every(({ streams }) => streams.hasEnded)) this.#parts.processes.finish(task.batch.jobs);
 	}
@@ -207,7 +237,8 @@ export class RunningProgram {
 		const { processes } = this.#parts;
 		const hasEnded = (): boolean => this.#hasEnded || member.streams.hasEnded;
 		const noteProgress = (): void => processes.noteProgress(this.process);
-		const result = yield* this.#fileCalls.call(request, { hasEnded, noteProgress });
+		const savesEarlierWrites = "content" in request && this.#takeUnsaved(member, request.path).length > 0;
+		const result = yield* this.#fileCalls.call(request, { hasEnded: () => hasEnded() && !savesEarlierWrites, noteProgress });
 		if (hasEnded()) return;
 		if (result === null) return processes.fail(this.process);
 		if (result.fileId !== undefined && !this.#fileIds.includes(result.fileId)) this.#fileIds.push(result.fileId);
@@ -283,6 +314,9 @@ export class RunningProgram {
 		return removed;
 	}
 }
+
+/** With the object that holds it. */
+const lengthOfWrite = ({ content }: UnsavedWrite): number => content.length + 64;
 
 function lengthOf(news: TaskNews): number {
 	return news.join().length;
