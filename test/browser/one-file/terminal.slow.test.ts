@@ -25,6 +25,18 @@ test("a file goes in and out, but a line with Python stays at the prompt", async
 	await terminal.waitForLines("save a.py", "download a.py");
 });
 
+test("a script runs until it starts Python, and the shell goes on", async () => {
+	await open();
+	await driver.button("Use one computer").click();
+	const writeFiles = "touch a.py; cat > a.sh <<END\necho before\npython a.py\nEND";
+	await terminal.enter(writeFiles);
+	await terminal.enter("sh a.sh");
+	await terminal.answer(/^before\spython: this page cannot run Python programs/).waitFor();
+	await terminal.enter("echo after");
+	await terminal.waitForLines(writeFiles, "sh a.sh", "echo after");
+	expect(await driver.page.locator(".notice").count()).toBe(0);
+});
+
 test("a session with a Python program is replayed, but cannot be continued", async () => {
 	const session = fixture.folder.file("run.quorate");
 	const lines = ["echo 'print(6 * 7)' > a.py", "python a.py"];

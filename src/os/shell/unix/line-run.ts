@@ -46,6 +46,8 @@ export class LineRun {
 	/** The latest command has failed with a message on the terminal. */
 	hasFailed = false;
 	clearsScreen = false;
+	/** False if the line has `noPythonMark`. */
+	hasPython = true;
 	#commandCount = 0;
 	#characterCount = 0;
 	#outputLength = 0;
