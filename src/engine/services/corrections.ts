@@ -41,7 +41,7 @@ const laterCorrections: ReadonlyMap<string, LaterCorrection> = new Map([
 			reason: 'ls with an option, a path or a wildcard no longer answers "no files" when there are some',
 		},
 	],
-	["shell 6", { sinceMinor: 9, reason: "it now takes your own files and Python programs" }],
+	["shell 6", { sinceMinor: 9, reason: "it now takes your own files, scripts and Python programs" }],
 	["jobs 4", { sinceMinor: 9, reason: "it now also runs Python programs" }],
 	["store 5", { sinceMinor: 9, reason: "a name server with a wiped disk now gets its vote back" }],
 	["files-steward 6", { sinceMinor: 9, reason: "it now reports the exact free space of a nearly full disk" }],

@@ -7,7 +7,6 @@ import { SyntaxProblem } from "./problem.ts";
 import { readStatements } from "./statements.ts";
 import type { Statement } from "./tree.ts";
 
-
 /** Room for a here-document with a program of 128 KB, and for the commands around it. */
 export const shellTextLengthMax = 140_000;
 

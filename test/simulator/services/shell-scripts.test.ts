@@ -81,7 +81,8 @@ test("a Python program takes part in redirections, lists and scripts", () => {
 		"print('last')",
 		"sys.exit(3)",
 	].join("\n");
-	const script = 'echo "$1" > in\npython p.py < in 2> e\necho status $?\npython p.py > all 2>&1 <<END || cat e all log\n$2\nEND\n';
+	const script =
+		'echo "$1" > in\npython p.py < in 2> e\necho status $?\npython p.py > all 2>&1 <<END || cat e all log\n$2\nEND\n';
 	const computer = withFiles({ "p.py": program, "s.sh": script });
 	expect(computer.type("sh s.sh one two").split("\n")).toEqual([
 		...["out one", "last", "status 3"],
@@ -107,7 +108,11 @@ test("a crash of the laptop in a loop leaves a beginning of its changes, and no 
 
 test.each([
 	["appends", "for n in 'abc':\n    f.write(n)\n    f.flush()", "abc"],
-	["overwrites", "for n in ['long text', 'ab', 'c']:\n    f.seek(0)\n    f.write(n)\n    f.flush()\nf.truncate(4)", "cbng"],
+	[
+		"overwrites",
+		"for n in ['long text', 'ab', 'c']:\n    f.seek(0)\n    f.write(n)\n    f.flush()\nf.truncate(4)",
+		"cbng",
+	],
 ])("Ctrl+C keeps what a program that %s has flushed", (_, code, text) => {
 	const program = `f = open('log', 'w')\n${code}\nprint('ready')\nwhile True: pass\n`;
 	const computer = withFiles({ "p.py": program });

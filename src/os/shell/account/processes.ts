@@ -1,6 +1,6 @@
 /** Follows the processes of Unix shells through the records of their tasks. Pure. */
 
-import { oneLine } from "../../../shared/events/preview.ts";
+import { firstLine } from "../../../shared/events/preview.ts";
 import type { FactValue } from "../../../shared/fact.ts";
 import type { RunEvents, Source } from "../../../shared/narration/narration.ts";
 import { RecentMap } from "../../../shared/narration/recent-map.ts";
@@ -28,7 +28,7 @@ export interface TaskChange {
 /** Leaves room in the status sentence for the symptom and a fault. */
 const titleCharsMax = 28;
 
-export const titleOf = (line: string): string => oneLine(line.trim(), titleCharsMax);
+export const titleOf = (line: string): string => firstLine(line, titleCharsMax);
 
 export function unixLaptopsIn({ plan }: RunEvents): readonly number[] {
 	return plan.nodes.flatMap((node, index) => (runsUnixShell(node) ? index : []));

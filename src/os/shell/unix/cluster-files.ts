@@ -25,8 +25,8 @@ function formatLimit(bytes: number): string {
 	return bytes % 1_024 === 0 ? `${bytes / 1_024}KB` : `${bytes} bytes`;
 }
 
-function entryOf({ name, bytes, savedUs }: FileInfo): FileEntry {
-	return { path: name, bytes, savedUs };
+function entryOf({ name, bytes, savedUs, blockCount }: FileInfo): FileEntry {
+	return { path: name, bytes, savedUs, blockCount };
 }
 
 export class ClusterFiles {

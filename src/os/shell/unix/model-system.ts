@@ -158,9 +158,9 @@ export class ModelSystem implements System {
 		}));
 	}
 
-	startFilter(filter: Filter, paths: readonly string[]): Task<Process<readonly Tally[]>> {
+	startFilter(filter: Filter, files: readonly FileEntry[]): Task<Process<readonly Tally[]>> {
 		this.#beginRequest();
-		const contents = paths.map((path) => this.#contentOf(path));
+		const contents = files.map(({ path }) => this.#contentOf(path));
 		return this.#process(() => contents.map((content) => tallyText(filter, textOfBytes(content))));
 	}
 

@@ -10,7 +10,6 @@ import { addTallies, type Filter, type Tally, tallyText } from "../../../jobs/fi
 import { type Call, textOfLines, type UnixCommand, unlimited } from "../call.ts";
 import type { Process } from "../system.ts";
 import { locateOperands, type Operand, takeRest } from "./inputs.ts";
-import { tasksPerProcessMax } from "./programs.ts";
 
 /** An operand that cannot be read has the tally of an empty text. */
 export type Counted = Operand & { readonly bytes: number; readonly tally: Tally };
@@ -29,10 +28,10 @@ const hasBlocks = (operand: Operand): operand is Extract<Operand, { kind: "file"
 	operand.kind === "file" && operand.file.bytes > 0;
 
 function startTasks(call: Call, filter: Filter, operands: readonly Operand[]): Task<Process<readonly Tally[]>> {
-	const paths = operands.filter(hasBlocks).map(({ file }) => file.path);
-	// Each has at least one block, so this needs no request for their places.
-	if (paths.length > tasksPerProcessMax) call.decline(`the files have more than ${tasksPerProcessMax} blocks together`);
-	return call.system.startFilter(filter, paths);
+	return call.system.startFilter(
+		filter,
+		operands.filter(hasBlocks).map(({ file }) => file),
+	);
 }
 
 /** @param tallies of the files with blocks */

@@ -238,7 +238,10 @@ export class RunningProgram {
 		const hasEnded = (): boolean => this.#hasEnded || member.streams.hasEnded;
 		const noteProgress = (): void => processes.noteProgress(this.process);
 		const savesEarlierWrites = "content" in request && this.#takeUnsaved(member, request.path).length > 0;
-		const result = yield* this.#fileCalls.call(request, { hasEnded: () => hasEnded() && !savesEarlierWrites, noteProgress });
+		const result = yield* this.#fileCalls.call(request, {
+			hasEnded: () => hasEnded() && !savesEarlierWrites,
+			noteProgress,
+		});
 		if (hasEnded()) return;
 		if (result === null) return processes.fail(this.process);
 		if (result.fileId !== undefined && !this.#fileIds.includes(result.fileId)) this.#fileIds.push(result.fileId);
