@@ -30,6 +30,8 @@ interface LaterCorrection {
 	/** The minor version of the first release with it: 8 for 0.8.0. */
 	readonly sinceMinor: number;
 	readonly reason: string;
+	/** Its earlier results were not wrong. */
+	readonly isExtension?: true;
 }
 
 /** The corrections that came after 0.7.0, by name and version. */
@@ -41,8 +43,8 @@ const laterCorrections: ReadonlyMap<string, LaterCorrection> = new Map([
 			reason: 'ls with an option, a path or a wildcard no longer answers "no files" when there are some',
 		},
 	],
-	["shell 6", { sinceMinor: 9, reason: "it now takes your own files, scripts and Python programs" }],
-	["jobs 4", { sinceMinor: 9, reason: "it now also runs Python programs" }],
+	["shell 6", { sinceMinor: 9, reason: "it now takes your own files, scripts and Python programs", isExtension: true }],
+	["jobs 4", { sinceMinor: 9, reason: "it now also runs Python programs", isExtension: true }],
 	["store 5", { sinceMinor: 9, reason: "a name server with a wiped disk now gets its vote back" }],
 	["files-steward 6", { sinceMinor: 9, reason: "it now reports the exact free space of a nearly full disk" }],
 ]);
@@ -147,7 +149,8 @@ export function describeCorrection(correction: Correction): string {
 	const { kind, name } = correction;
 	const subject = kind === "service" ? `The service ${name}` : `The rule of the check ${name}`;
 	const reason = laterCorrectionOf(correction)?.reason ?? reasons.get(name);
-	return reason === undefined ? `${subject} was corrected.` : `${subject} was corrected: ${reason}.`;
+	const verb = laterCorrectionOf(correction)?.isExtension ? "has changed" : "was corrected";
+	return reason === undefined ? `${subject} ${verb}.` : `${subject} ${verb}: ${reason}.`;
 }
 
 export const invariantVersion = ({ version = 1 }: Invariant): number => version;

@@ -55,6 +55,7 @@ test.each([
 	["echo a # b \\", ""],
 	["rm (f", "refused: syntax error near (; put it in quotes if it is part of your text"],
 	["echo a > 2>f", "refused: a file name must follow >"],
+	["for i in 1 2; echo $i; done", "refused: do is missing; a loop is for NAME in WORDS; do COMMANDS; done"],
 	["echo a >", "refused: a file name must follow >"],
 	["ls\necho :)", "refused: line 2: syntax error near ); put it in quotes if it is part of your text"],
 	["for i in 1 2 do ls; done", expect.stringMatching(/^refused: syntax error .*for NAME in WORDS; do COMMANDS; done$/)],

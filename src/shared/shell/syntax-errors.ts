@@ -42,6 +42,9 @@ export function checkSyntax(source: string, { errors = [] }: ParsedScript): void
 			{ pos },
 			`a file name must follow ${before.slice(before.endsWith(">>") || before.endsWith("<<") ? -2 : -1)}`,
 		);
+	const lastLoop = before.slice(before.lastIndexOf("for "));
+	if (/^for \w+ in [^;\n]*[;\n]\s*(?!do\b)[^\s;]+$/.test(lastLoop))
+		refuseAt({ pos: before.length }, `do is missing${loopAdviceFor(source)}`);
 	const [token = ""] = /^([;&|]+|[()<>]|[^\s;&|()<>]+)/.exec(rest.trimStart()) ?? [];
 	if (token === "") refuseAt({ pos }, `syntax error at the end of the line${loopAdviceFor(source)}`);
 	const advice = /^[()]/.test(token) ? `; ${useQuotes}` : /^[;&|]/.test(token) ? "; a command must come before it" : "";

@@ -25,7 +25,7 @@ interface EntryKind {
 }
 export type Dirent = EntryKind & { readonly name: string; readonly parentPath: string };
 export type Stats = EntryKind &
-	Readonly<Record<"dev" | "ino" | "size" | "mode" | "uid" | "mtimeMs" | "birthtimeMs", number>>;
+	Readonly<Record<"dev" | "ino" | "size" | "mode" | "uid" | "mtimeMs" | "ctimeMs" | "birthtimeMs", number>>;
 export type BigIntStats = EntryKind & Readonly<Record<"dev" | "ino" | "size" | "mtimeNs" | "birthtimeNs", bigint>>;
 
 interface OpenFile {
@@ -48,7 +48,7 @@ function kindOf({ isFolder }: Inode): EntryKind {
 
 function statsOf(inode: Inode): Stats {
 	// Node also gives 0 on a file system that does not record when a file was created.
-	const times = { mtimeMs: inode.changedMs, birthtimeMs: 0 };
+	const times = { mtimeMs: inode.changedMs, ctimeMs: inode.changedMs, birthtimeMs: 0 };
 	return { ...kindOf(inode), dev: 1, ino: inode.id, size: inode.bytes.length, mode: 0o644, uid: 0, ...times };
 }
 

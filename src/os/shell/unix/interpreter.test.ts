@@ -47,7 +47,7 @@ describe("nothing of a line runs if the shell lacks a part of it", () => {
 
 	test("a script is checked as a whole, and 2> hides no refusal", () => {
 		expect(withScript("touch a\nwhile ls; do ls; done").refusal("sh s.sh 2> /dev/null || touch b")).toMatch(
-			/^s\.sh: line 2: while is not supported; .*\nNothing of this script was run\.$/,
+			/^s\.sh: line 2: while is not supported; .*\nNothing of this script was run, nor any command after it\.$/,
 		);
 	});
 });

@@ -91,7 +91,7 @@ export function prepare(text: string, script: string | null, context: CallContex
 	const label = script === null ? "" : `${shown(script)}: `;
 	const parsed = parseShell(text);
 	const hasLines = script !== null || text.trimEnd().includes("\n");
-	const remark = script === null ? "\nNothing was run." : "\nNothing of this script was run.";
+	const remark = script === null ? "\nNothing was run." : "\nNothing of this script was run, nor any command after it.";
 	if (parsed.kind !== "script")
 		throw new ShellError("unsupported", `${label || "sh: "}${parsed.message}${hasLines ? remark : ""}`, syntaxStatus);
 	const { statements } = parsed;

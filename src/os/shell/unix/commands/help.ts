@@ -30,7 +30,7 @@ const foreignCommands: readonly (readonly [words: string, advice: string])[] = [
 	["egrep", "use grep -E"],
 	["fgrep", "use grep -F"],
 	["sudo su", "you can run every command without it"],
-	["exit logout quit", "a script ends after its last line; press Esc to leave the terminal"],
+	["exit logout quit", "a script always runs to its last line. At the prompt, Esc leaves the terminal"],
 	["jobs fg bg", "ps lists your processes, and wait waits for them"],
 	["dir ll du stat", "use ls -l"],
 	["tree", "use find"],

@@ -76,7 +76,10 @@ describe("a refused command changes nothing", () => {
 	test.each([
 		["cat docs", "cat: docs: Is a directory"],
 		["cat notes.txt/a", "cat: notes.txt/a: Not a directory"],
-		["cat > f", "cat: cannot read from the keyboard; name a file, or write one with echo TEXT > FILE"],
+		[
+			"cat > f",
+			"cat: cannot read from the keyboard; name a file, or write one with echo TEXT > FILE or cat > FILE <<END",
+		],
 		["wc *.doc", "wc: *.doc: No such file or directory"],
 		["words", "words: name a file, or give it a text with |\nusage: words [FILE...]"],
 		["ls -R", "ls: the option -R is not supported\nusage: ls [-l] [-a] [-F] [PATH...]"],

@@ -43,7 +43,9 @@ export const cat: UnixCommand = {
 	argumentsMax: unlimited,
 	run(call) {
 		if (call.args.length === 0 && call.streams.input === null)
-			call.decline("cannot read from the keyboard; name a file, or write one with echo TEXT > FILE");
+			call.decline(
+				"cannot read from the keyboard; name a file, or write one with echo TEXT > FILE or cat > FILE <<END",
+			);
 		return convertTexts(call, (text) => text);
 	},
 };
