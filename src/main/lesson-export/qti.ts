@@ -18,6 +18,8 @@ import { RichText } from "./rich-text.ts";
 
 const qtiNamespace = "http://www.imsglobal.org/xsd/imsqti_v2p1";
 const packagingNamespace = "http://www.imsglobal.org/xsd/imscp_v1p1";
+const extensionNamespace = "urn:x-quorate:qti";
+const boundDigits = 14;
 /** The earliest zip timestamp. Fixed, so that the output is reproducible. */
 const zipTimestamp = "1980-01-01T00:00:00";
 
@@ -94,6 +96,7 @@ function buildManifest(items: readonly Item[]): Element {
 			...items.map(({ id, href, question, pictures }) =>
 				tree.element("resource", { identifier: id, type: "imsqti_item_xmlv2p1", href }, [
 					question.kind === "order" ? orderingMetadata(tree) : undefined,
+					question.kind === "number" ? numericalMetadata(tree) : undefined,
 					...[href, ...pictures.keys()].map(file),
 				]),
 			),
@@ -101,11 +104,28 @@ function buildManifest(items: readonly Item[]): Element {
 	]);
 }
 
-/** Canvas infers every interaction type except ordering. It expects this metadata in the item namespace. */
+/** Canvas does not infer this interaction type. It expects this metadata in the item namespace. */
 function orderingMetadata(tree: XmlTree): Element {
 	const kind = tree.element("interactionType", {}, ["orderInteraction"], qtiNamespace);
 	return tree.element("metadata", {}, [tree.element("qtiMetadata", {}, [kind], qtiNamespace)]);
 }
+
+/**
+ * Without these two hints, Canvas makes a blank whose text must equal the answer. It looks for them in the manifest's
+ * own namespace, which the schema allows only inside an extension. Other importers skip that.
+ */
+function numericalMetadata(tree: XmlTree): Element {
+	const hints = [
+		tree.element("interactionType", {}, ["extendedTextInteraction"]),
+		tree.element("instructureMetadata", {}, [
+			tree.element("instructureField", { name: "question_type", value: "numerical_question" }),
+		]),
+	];
+	return tree.element("metadata", {}, [tree.element("canvas", {}, hints, extensionNamespace)]);
+}
+
+/** Removes the rounding errors of a sum: 0.3 - 0.1 gives 0.2. */
+const toDecimal = (value: number): string => String(Number(value.toPrecision(boundDigits)));
 
 /** Identifier of the feedback shown after any answer. Canvas recognises it by this name. */
 const generalFeedbackId = "general_feedback";
@@ -236,15 +256,15 @@ class ItemWriter {
 			case "write":
 				return [showGeneralFeedback];
 			case "number": {
-				const { tolerance } = question;
-				const toleranceAttributes =
-					tolerance === 0
-						? { toleranceMode: "exact" }
-						: { toleranceMode: "absolute", tolerance: `${tolerance} ${tolerance}` };
-				return [
-					this.#when(this.#element("equal", toleranceAttributes, [response(), correct()]), score),
-					showGeneralFeedback,
-				];
+				// Canvas reads a range, but not the `tolerance` of `equal`.
+				const answer = Number(plainNumber(question.answer));
+				const bound = (operator: string, value: number): Element =>
+					this.#element(operator, {}, [
+						response(),
+						this.#element("baseValue", { baseType: "float" }, [value === answer ? String(answer) : toDecimal(value)]),
+					]);
+				const bounds = [bound("gte", answer - question.tolerance), bound("lte", answer + question.tolerance)];
+				return [this.#when(this.#element("and", {}, bounds), score), showGeneralFeedback];
 			}
 			case "order":
 				return [this.#when(this.#element("match", {}, [response(), correct()]), score), showGeneralFeedback];

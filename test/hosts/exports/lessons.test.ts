@@ -252,9 +252,31 @@ describe("QTI questions", () => {
 			["answer_1", "answer_2", "answer_3"],
 			[],
 		]);
-		expect(elementsByTag(item("count"), "equal")[0]?.getAttribute("tolerance")).toBe("0.5 0.5");
 		const choices = elementsByTag(item("order"), "simpleChoice").map((choice) => choice.getAttribute("identifier"));
 		expect(choices).not.toEqual([...choices].sort());
+	});
+
+	// The elements and namespaces are those that Canvas's assessment_item_converter.rb and numeric_interaction.rb select.
+	test.each([
+		["answer=delivered tolerance=0.5", "5.5", "6.5"],
+		["answer=0.3 tolerance=0.1", "0.2", "0.4"],
+		["answer=delivered", "6", "6"],
+	])("give Canvas a numerical question with a range for %s", (attributes, ...range) => {
+		const source = lessonText.replace("answer=delivered tolerance=0.5", attributes);
+		const entries = unzipSync(exportLessons([parse(source)], "qti"));
+		const [manifest, count] = ["imsmanifest.xml", "items/odd-names-count.xml"].map((name) =>
+			parseXml(strFromU8(entries[name] ?? new Uint8Array())),
+		) as [Document, Document];
+		expect(["gte", "lte"].map((name) => elementsByTag(count, name)[0]?.textContent)).toEqual(range);
+
+		const resource = elementsByTag(manifest, "resource").find((each) => each.getAttribute("href")?.includes("count"));
+		const hint = (name: string) => resource?.getElementsByTagNameNS(resource.namespaceURI, name)[0];
+		expect(hint("interactionType")?.textContent).toBe("extendedTextInteraction");
+		expect(hint("instructureMetadata")?.firstChild).toBe(hint("instructureField"));
+		expect(["name", "value"].map((name) => hint("instructureField")?.getAttribute(name))).toEqual([
+			"question_type",
+			"numerical_question",
+		]);
 	});
 
 	/** A folder that contains `qtiv2p1`, `w3` and `imscp_v1p1.xsd`. */
