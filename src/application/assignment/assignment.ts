@@ -44,7 +44,7 @@ export const assignmentLimits = {
  * `fullPoints`, and each part's `source`, `formerSources`, `written`, `isShuffled`, `parallel` and `decisions`.
  * Version 12 adds runs that pause on a condition, the view `terminal`, and the `lineTurnUs` and `backgroundTurnUs` of
  * tasks. Version 13 adds the `hasFixedOrder` of choices and predictions, and the `marks` of a key's backup.
- * Version 14 adds `isSearchOff`, and the release of the answers among those marks.
+ * Version 14 adds `isSearchOff`, `rescheduledMs`, and the release of the answers among those marks.
  */
 const assignmentVersion = 14;
 /** The first version with `editionIds` and `revisions`. Every new key and edition has at least this one. */
@@ -94,6 +94,8 @@ export const assignmentSchema = z.strictObject({
 	/** The most students that one hand-in may name. Absent before version 6, where every named partner counts. */
 	groupSize: groupSize.optional(),
 	deadline: deadlineSchema.optional(),
+	/** When the deadline was last changed or removed. It orders the files of one edition. From version 14 on. */
+	rescheduledMs: z.int().min(0).optional(),
 	/** Turns off fault search, sweeps and causes for the labs of the assignment. From version 9 on. */
 	areSolversOff: z.literal(true).optional(),
 	/** Turns off only fault search. From version 14 on. */

@@ -15,6 +15,7 @@ import {
 	newestVersion,
 } from "./assignment.ts";
 import { readKeyValues } from "./correction/key-values.ts";
+import { rescheduledMsOf, withLatestDeadline } from "./deadline-order.ts";
 import { editionIdIn, numberedId } from "./edition-id.ts";
 import type { HandInEdition } from "./hand-in.ts";
 import { currentId } from "./replaced-values.ts";
@@ -37,9 +38,13 @@ export function compareAssignments(opened: Assignment, { to: known }: { readonly
 	return shared === editionOf(opened) ? "older" : "diverged";
 }
 
-/** The opened assignment replaces the known one, unless that was made from it. */
-export const newerAssignment = (opened: Assignment, known: Assignment | null | undefined): Assignment =>
-	known != null && compareAssignments(opened, { to: known }) === "older" ? known : opened;
+/** The opened assignment replaces the known one, unless that was made from it or has the later deadline change. */
+export function newerAssignment(opened: Assignment, known: Assignment | null | undefined): Assignment {
+	if (known == null) return opened;
+	const relation = compareAssignments(opened, { to: known });
+	const isOutdated = relation === "same" && rescheduledMsOf(opened) < rescheduledMsOf(known);
+	return relation === "older" || isOutdated ? known : opened;
+}
 
 export interface NextEdition extends Pick<Assignment, "title" | "parts" | "quorate"> {
 	readonly changes: readonly Omit<AssignmentChange, "edition">[];
@@ -86,7 +91,8 @@ export function reviseKey(next: AssignmentKey, ...formerKeys: readonly Assignmen
 		formerKeys.flatMap((key) => [...(key.revisions ?? []), ...listReplacedIds(key, { by: next }), contentIdOf(key)]),
 	);
 	const version = newestVersion(lineageVersion, next.assignment.version, ...formerKeys.map((key) => key.version));
-	return { ...next, version, revisions: [...revisions].slice(-assignmentLimits.revisions) };
+	const revised = { ...next, version, revisions: [...revisions].slice(-assignmentLimits.revisions) };
+	return withLatestDeadline(revised, formerKeys);
 }
 
 export function compareKeys(opened: AssignmentKey, { to: known }: { readonly to: AssignmentKey }): Relation {

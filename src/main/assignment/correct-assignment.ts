@@ -17,6 +17,7 @@ import {
 } from "../../application/assignment/correction/correction.ts";
 import { withSource } from "../../application/assignment/correction/stored-part.ts";
 import { formatDeadline } from "../../application/assignment/deadline.ts";
+import { withDeadlineStamp } from "../../application/assignment/deadline-order.ts";
 import { keepOriginalCriteria } from "../../application/assignment/key-criteria.ts";
 import { nextEdition, reviseKey } from "../../application/assignment/lineage.ts";
 import { forAnswerKey, mapBlocks, questionsOf } from "../../application/assignment/questions.ts";
@@ -233,7 +234,9 @@ export function planCorrection(correction: Correction): PlannedCorrection {
 	const edited = withSources(assembleKey(correction, corrected), { former: key, sources });
 	const assembled =
 		stage === "draft" && canonicalJson(edited) !== canonicalJson(key) ? withoutEditions(edited) : edited;
-	const next = reviseKey(isRescheduled ? withDeadline(assembled, deadline) : assembled, key);
+	const scheduled = isRescheduled ? withDeadline(assembled, deadline) : assembled;
+	// No student has an older file of a draft.
+	const next = reviseKey(isRescheduled && stage !== "draft" ? withDeadlineStamp(scheduled, Date.now()) : scheduled, key);
 	const newPoints = pointsEffects(correction, questions);
 	const isRenamed = next.assignment.title !== key.assignment.title;
 	const effects = [

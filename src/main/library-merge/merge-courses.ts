@@ -29,7 +29,7 @@ async function mergeEditions(merge: LibraryMerge, item: string): Promise<void> {
 	if (isHigher) await merge.replace(item);
 }
 
-/** Of two copies of one edition, the one that was opened last has the deadline that counts. */
+/** If neither copy is the newer one, that which was opened last counts. */
 function mergeAssignmentCopy({ home, library }: LibraryMerge, item: string): void {
 	const own = readAssignmentFile({ path: join(home, item) });
 	const known = readStoredAssignment(library, own.id);

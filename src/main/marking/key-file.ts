@@ -7,6 +7,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type AssignmentKey, editionOf, readKey } from "../../application/assignment/assignment.ts";
 import { withWritten } from "../../application/assignment/correction/stored-part.ts";
+import { withDeadlineStamp, withLatestDeadline } from "../../application/assignment/deadline-order.ts";
 import { reviseKey } from "../../application/assignment/lineage.ts";
 import { findQuestion, isGradable, qualifiedQuestionId } from "../../application/assignment/questions.ts";
 import type { Lesson } from "../../application/lesson/lesson.ts";
@@ -107,7 +108,14 @@ export function undoableBackup(path: string): string | undefined {
 
 export function restorePreviousKey(path: string): void {
 	const backup = undoableBackup(path);
-	if (backup !== undefined) renameDurablySync(backup, path);
+	if (backup === undefined) return;
+	const undone = readKeyIfValid(path);
+	renameDurablySync(backup, path);
+	if (undone?.assignment.rescheduledMs === undefined) return;
+	// Students may have the file with the deadline that is taken back.
+	const restored = readKeyToCorrect(path);
+	const key = reviseKey(withLatestDeadline(restored, [undone]), restored);
+	if (key !== restored) replaceFileSync(path, formatBackup({ ...readBackupFile(path), key }));
 }
 
 const answerError = (problem: string, advice: string): QuorateError =>
@@ -146,9 +154,10 @@ function checkAnswerSyntax(lesson: Lesson, questionId: string): void {
 /** The key in the file, with the correction. Writes nothing. @throws QuorateError `usage` */
 export function readCorrectedKey(path: string, correction: Correction): AssignmentKey {
 	if ("deadline" in correction) {
-		const former = readKeyFile(path);
-		const key = withDeadline(former, correction.deadline);
-		return former.version < 11 ? key : reviseKey(key, former);
+		const stored = readKeyFile(path);
+		if (correction.deadline === (stored.assignment.deadline ?? null)) return stored;
+		const former = readKeyToCorrect(path);
+		return reviseKey(withDeadlineStamp(withDeadline(former, correction.deadline), Date.now()), former);
 	}
 	if ("questions" in correction) return correction.questions.reduce(correctKey, readKeyToCorrect(path));
 	const key = readKey(JSON.stringify(correctKey(readKeyToCorrect(path), correction)), "The corrected key");

@@ -2,7 +2,7 @@
 
 import { type Assignment, editionOf, readAssignment } from "../../application/assignment/assignment.ts";
 import { formatDeadline } from "../../application/assignment/deadline.ts";
-import { compareAssignments } from "../../application/assignment/lineage.ts";
+import { compareAssignments, newerAssignment } from "../../application/assignment/lineage.ts";
 import type { AssignedCase } from "../../application/assignment/student.ts";
 import { describeUnmetNeeds } from "../../application/contract/capabilities.ts";
 import { lessonNeeds } from "../../application/contract/material-needs.ts";
@@ -102,7 +102,10 @@ export class Lessons {
 		const relation = compareAssignments(assignment, { to: known });
 		const file = new File([JSON.stringify(assignment)], "assignment.json");
 		await this.#app.attempt(uploadParts(client, file, (upload) => client.call("progress.storeAssignment", { upload })));
-		this.#showAssignment(relation === "older" ? known : assignment);
+		const newer = newerAssignment(assignment, known);
+		this.#showAssignment(newer);
+		if (relation === "same" && newer.deadline !== assignment.deadline)
+			this.#app.notify("note", strings.assignment.olderDeadline);
 		const editions = [editionOf(assignment), editionOf(known)] as const;
 		if (relation === "older") this.#app.notify("note", strings.assignment.olderEdition(...editions));
 		if (relation === "diverged") this.#app.notify("warning", strings.assignment.divergedEdition(...editions));

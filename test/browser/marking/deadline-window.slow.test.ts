@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { zipSync } from "fflate/browser";
 import { expect, test } from "vitest";
 import { findClipped } from "../../support/browser/clipping.ts";
@@ -90,7 +90,14 @@ test("a teacher corrects the deadline, marks anonymously from the start, and giv
 	const published = await fixture.lab.saveFile(() => teacher.saveButton("Save the file…").click());
 	await driver.button("Start page").click();
 	await fixture.lab.chooseFile(published, () => driver.button("Open a file…").click());
-	await page.getByText(/^Deadline: 22 January 2027, 12:00 \(UTC[+-]\d\d:\d\d\)\.$/).waitFor();
+	const corrected = page.getByText(/^Deadline: 22 January 2027, 12:00 \(UTC[+-]\d\d:\d\d\)\.$/);
+	await corrected.waitFor();
+
+	await driver.button("Start page").click();
+	writeFileSync(published, JSON.stringify(stated.assignment));
+	await fixture.lab.chooseFile(published, () => driver.button("Open a file…").click());
+	await page.getByText("Your teacher changed the deadline after making this file").waitFor();
+	await corrected.waitFor();
 });
 
 test("a stored key can be saved again, and a double click does not remove a class", async () => {

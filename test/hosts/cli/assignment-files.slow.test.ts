@@ -105,7 +105,7 @@ test("a deadline in the past gets a remark, and correcting it leaves the solvers
 	).toMatchObject(remark);
 	expect(await runAssignment(`${correct} 2002-01-15T12:00`)).toMatchObject(remark);
 	expect(await runAssignment(`${correct} 2999-01-15T12:00`)).toMatchObject({ code: 0, err: "" });
-	expect(JSON.parse(read("quiz.assignment.json"))).toMatchObject({ version: 9, areSolversOff: true });
+	expect(JSON.parse(read("quiz.assignment.json"))).toMatchObject({ version: 14, areSolversOff: true });
 });
 
 test("an option for one path refuses two different paths, but accepts the same one twice", async () => {

@@ -12,6 +12,7 @@ import {
 import { correctKey, type KeyCorrection } from "../../../application/marking/key-correction.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
+import { describeReleaseForAssignment } from "../../../application/course/needed-release.ts";
 import { correctKeyFile, readKeyFile } from "../../marking/key-file.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { type LibraryFlag, libraryOf } from "../library-flag.ts";
@@ -38,6 +39,7 @@ function correctDeadline(
 	terminal.line(
 		`Give ${assignmentFile} to your students again; they keep their work. Change the platform's deadline too.`,
 	);
+	for (const sentence of describeReleaseForAssignment(readKeyFile(path).assignment)) terminal.line(sentence);
 	return exitCodes.ok;
 }
 

@@ -91,6 +91,7 @@ export const assignmentStrings = {
 			`You have answered questions in edition ${edition} of this assignment, but this is an earlier one. Open the newer file before you continue.`,
 		olderEdition: (edition: number, newer: number) =>
 			`This file is edition ${edition} of the assignment. You already have edition ${newer}, so you continue with that.`,
+		olderDeadline: "Your teacher changed the deadline after making this file, so you continue with the newer file.",
 		divergedEdition: (edition: number, former: number) =>
 			`This file is edition ${edition}, but it was not made from your edition ${former}. You now work with this file. Check your answers before you hand in.`,
 		remove: "Remove this assignment",
