@@ -31,6 +31,19 @@ export function knownNames({ people, works }: LearnerView): readonly string[] {
 	return people.length > 0 ? people : [...new Set(works.map(({ student }) => student.name))];
 }
 
+/** Whether the learners have used the same student number. Null if one of them has never entered any. */
+export function shareStudentNumber(one: LearnerView, other: LearnerView): boolean | null {
+	const numbersOf = ({ works }: LearnerView): readonly string[] =>
+		works.flatMap(({ student }) => (student.number.trim() === "" ? [] : identityOf(student)));
+	const [ours, theirs] = [numbersOf(one), numbersOf(other)];
+	return ours.length === 0 || theirs.length === 0 ? null : ours.some((number) => theirs.includes(number));
+}
+
+/** The same names, and no student numbers that tell them apart. */
+export function mayBeSamePerson(one: LearnerView, other: LearnerView): boolean {
+	return isSameName(knownNames(one), knownNames(other)) && shareStudentNumber(one, other) !== false;
+}
+
 /** The id under which the library keeps this learner's sessions. Null without a name: those sessions are shared. */
 export function ownerIdOf(learner: LearnerView | null): string | null {
 	return learner !== null && knownNames(learner).length > 0 ? learner.id : null;

@@ -1,15 +1,15 @@
 /** Merges learners as their progress files would, and also the records of their hand-ins and their code. */
 import { existsSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import type { LearnerView, SavedHandIn } from "../../application/contract/progress-calls.ts";
-import { isSameName, knownNames } from "../../application/learner/learner-names.ts";
+import type { LearnerView } from "../../application/contract/progress-calls.ts";
+import { isSameName, knownNames, shareStudentNumber } from "../../application/learner/learner-names.ts";
 import { required } from "../../shared/errors.ts";
 import type { Database } from "../database/database.ts";
 import { makeFolder, renameDurably } from "../files/durable-folder.ts";
 import { CodeCopies, codeStateFile } from "../lab-service/progress/code-copies.ts";
-import { listHandIns, putHandIn } from "../progress/hand-in-table.ts";
+import { mergeHandIns } from "../progress/hand-in-table.ts";
 import type { LearnerRecord } from "../progress/learner-record.ts";
-import { findLearner, findWork, listLearners, readRecord } from "../progress/learner-tables.ts";
+import { findLearner, listLearners, readRecord } from "../progress/learner-tables.ts";
 import { mergeRecord, resolveOwnerId } from "../progress/merge-record.ts";
 import { ProgressDatabase } from "../progress/progress-database.ts";
 import { ProgressStore } from "../progress/progress-store.ts";
@@ -34,16 +34,15 @@ function findSamePerson(learners: readonly LearnerView[], own: LearnerView): Lea
 	if (names.length === 0) return learners.find((learner) => knownNames(learner).length === 0);
 	const [match, ...namesakes] = learners.filter((learner) => isSameName(knownNames(learner), names));
 	if (match === undefined || namesakes.length > 0) return undefined;
-	const numbersOf = ({ works }: LearnerView): readonly string[] => works.flatMap(({ student }) => student.number || []);
-	const [ours, theirs] = [numbersOf(own), numbersOf(match)];
-	if (ours.length > 0 && theirs.length > 0) return ours.some((number) => theirs.includes(number)) ? match : undefined;
+	const sharesNumber = shareStudentNumber(own, match);
+	if (sharesNumber !== null) return sharesNumber ? match : undefined;
 	const includesUs = (others: readonly string[]): boolean =>
 		others.length === 0 || others.some((other) => names.some((name) => isSameName([other], [name])));
 	return learners.map(knownNames).every(includesUs) ? match : undefined;
 }
 
 function chooseId(database: Database, own: LearnerView, record: LearnerRecord): string {
-	const id = resolveOwnerId(database, record, null);
+	const id = resolveOwnerId(database, record);
 	if (id !== own.id || findLearner(database, id) !== undefined) return id;
 	return findSamePerson(listLearners(database), own)?.id ?? id;
 }
@@ -74,20 +73,6 @@ export function matchLearners(merge: LibraryMerge): void {
 		const record = readOwnRecord(merge, own);
 		const id = new ProgressDatabase(merge.library).read((database) => chooseId(database, own, record));
 		merge.recordName(itemOf(own), id ?? own.id);
-	}
-}
-
-function mergeHandIns(
-	database: Database,
-	handIns: readonly SavedHandIn[],
-	{ own, merged }: Record<"own" | "merged", LearnerView>,
-): void {
-	for (const { work: ownWork, assignment, student } of own.works) {
-		const handIn = handIns.find(({ work }) => work === ownWork);
-		const work = findWork(merged, assignment, student)?.work;
-		if (handIn === undefined || work === undefined) continue;
-		const known = listHandIns(database, merged.id).find((other) => other.work === work);
-		if (known === undefined || known.savedMs < handIn.savedMs) putHandIn(database, merged.id, { ...handIn, work });
 	}
 }
 

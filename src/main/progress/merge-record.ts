@@ -4,6 +4,7 @@ import { identityOf } from "../../application/assignment/student.ts";
 import type { LearnerView } from "../../application/contract/progress-calls.ts";
 import { isProgramAction } from "../../application/lesson/progress/action-log.ts";
 import type { Database } from "../database/database.ts";
+import { listHandIns, mergeHandIns } from "./hand-in-table.ts";
 import { allLogs, type LearnerRecord, type LessonLogs } from "./learner-record.ts";
 import {
 	activateWork,
@@ -24,7 +25,7 @@ const nameKey = ({ people }: Pick<LearnerView, "people">): string => identityOf(
  * True if `record` has every entry of `other`. Ignores what later typing replaces: drafts, and code of a writer that
  * `record` knows.
  */
-function includesEntries(record: LearnerRecord, other: LearnerRecord): boolean {
+export function includesEntries(record: LearnerRecord, other: LearnerRecord): boolean {
 	const ids = new Set(allEntries(record).map(entryId));
 	const writers = new Set(allEntries(record).map(({ writer }) => writer));
 	const isReplaceable = ({ writer, action }: LogEntry): boolean =>
@@ -48,21 +49,13 @@ function relatedLearners(database: Database, record: LearnerRecord): readonly Le
 /**
  * Decides which learner a file belongs to. Equal names alone are not enough, because of namesakes. Copies that differ
  * in both names and work stay apart: they come from a group that has split up.
- * @param currentId the learner of the importing window, who may have typed their name just before opening the file
  */
-export function resolveOwnerId(database: Database, record: LearnerRecord, currentId: string | null): string {
+export function resolveOwnerId(database: Database, record: LearnerRecord): string {
 	const related = relatedLearners(database, record);
 	const owner =
 		related.find((local) => nameKey(local) === nameKey(record)) ??
 		related.find((local) => includesEntries(local, record) || includesEntries(record, local));
 	if (owner !== undefined) return owner.id;
-	const current = currentId === null ? undefined : findLearner(database, currentId);
-	if (
-		current !== undefined &&
-		nameKey(current) === nameKey(record) &&
-		[current, ...current.works].every(({ lessons }) => lessons.length === 0)
-	)
-		return current.id;
 	return related.some(({ id }) => id === record.id) ? randomBytes(16).toString("hex") : record.id;
 }
 
@@ -94,4 +87,12 @@ export function mergeRecord(database: Database, record: LearnerRecord): LearnerV
 		if (existingWork === undefined) merged = { ...merged, works: [...merged.works, { ...work, lessons: [] }] };
 	}
 	return getLearner(database, learner);
+}
+
+/** Adds the work of the learner `from` to that of `learner`, who keeps their names. */
+export function copyWork(database: Database, { learner, from }: Record<"learner" | "from", string>): LearnerView {
+	const { id, people } = getLearner(database, learner);
+	const merged = mergeRecord(database, { ...readRecord(database, from), id, people });
+	mergeHandIns(database, listHandIns(database, from), { own: getLearner(database, from), merged });
+	return merged;
 }

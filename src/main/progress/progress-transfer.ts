@@ -14,9 +14,9 @@ import { format1Folder, readFormat1Folder } from "./format-1-folder.ts";
 import { convertWithRuns, findOtherStudentsSessions } from "./format-1-runs.ts";
 import type { LearnerRecord } from "./learner-record.ts";
 import { findLearner, learnerRemovedError, readRecord } from "./learner-tables.ts";
-import { mergeRecord, resolveOwnerId } from "./merge-record.ts";
+import { copyWork, mergeRecord, resolveOwnerId } from "./merge-record.ts";
 import { encodeCopyBody } from "./platform/copy-body.ts";
-import { adoptWork, joinPlatform } from "./platform/platform-learner.ts";
+import { joinPlatform } from "./platform/platform-learner.ts";
 import { ProgressDatabase } from "./progress-database.ts";
 import { encodeProgressFile, readProgressFile } from "./progress-file.ts";
 import { type HandInBackup, restoreHandIn } from "./restore-hand-in.ts";
@@ -48,15 +48,7 @@ export class ProgressTransfer {
 		return extractArchive(file, folder);
 	}
 
-	importFile({
-		path,
-		name,
-		current,
-	}: {
-		readonly path: string;
-		readonly name: string;
-		readonly current: string | null;
-	}): LearnerView {
+	importFile({ path, name }: { readonly path: string; readonly name: string }): LearnerView {
 		const file = readProgressFile({ path, name });
 		const record =
 			file.version === 1
@@ -67,7 +59,7 @@ export class ProgressTransfer {
 					)
 				: file;
 		return this.#database.write((database) =>
-			mergeRecord(database, { ...record, id: resolveOwnerId(database, record, current) }),
+			mergeRecord(database, { ...record, id: resolveOwnerId(database, record) }),
 		);
 	}
 
@@ -83,8 +75,8 @@ export class ProgressTransfer {
 		return encodeCopyBody(this.#readRecord(learner));
 	}
 
-	adopt(request: CallRequest<"progress.adopt">): CallReply<"progress.adopt"> {
-		return { learner: this.#database.write((database) => adoptWork(database, request)) };
+	copyWork(request: CallRequest<"progress.adopt">): LearnerView {
+		return this.#database.write((database) => copyWork(database, request));
 	}
 
 	#readRecord(learner: string): LearnerRecord {

@@ -31,7 +31,11 @@ function directClient({ store, transfer }: Computer): LabClient {
 		"progress.joinPlatform": (request) => transfer.joinPlatform(request),
 		"progress.encodeCopy": (request) => transfer.encodeCopy(request),
 		"progress.selectOwner": () => ({}),
-		"progress.adopt": (request) => transfer.adopt(request),
+		"progress.adopt": (request) => {
+			const learner = transfer.copyWork(request);
+			store.remove({ learner: request.from });
+			return { learner };
+		},
 	};
 	const call = async (name: CallName, request: unknown): Promise<unknown> => {
 		const handler = required(handlers[name], name);

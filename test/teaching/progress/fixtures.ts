@@ -53,10 +53,10 @@ export class Computer {
 		return this.store.read({ learner, work, lesson: "commit" }).log;
 	}
 
-	import(content: Uint8Array | string, current: string | null = null): LearnerView {
+	import(content: Uint8Array | string): LearnerView {
 		const path = join(this.folder, "upload");
 		writeFileSync(path, content);
-		return this.transfer.importFile({ path, name: "Ada.json", current });
+		return this.transfer.importFile({ path, name: "Ada.json" });
 	}
 }
 

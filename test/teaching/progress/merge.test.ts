@@ -28,22 +28,12 @@ test("two copies of a learner stay separate on import if both their names and th
 	expect(school.log(bo.id)).toEqual([answer("first"), answer("by Bo")]);
 });
 
-test("an imported file is not merged into a learner with the same name who already has work", () => {
+test("an imported file is not merged into a learner who only has the same name", () => {
 	const home = new Computer();
 	home.store.create({ learner: "namesake", people: ["Ada"] });
 	home.append("namesake", [answer("mine")]);
-	expect(home.import(exportFile(computerWithAda()), "namesake").id).toBe("ada");
+	expect(home.import(exportFile(computerWithAda())).id).toBe("ada");
 	expect(home.log("namesake")).toEqual([answer("mine")]);
-});
-
-test("a learner who enters their name before importing their progress file is not duplicated on either computer", () => {
-	const school = computerWithAda();
-	const home = new Computer();
-	home.store.create({ learner: "typed", people: ["ada"] });
-	expect(home.import(exportFile(school), "typed").id).toBe("typed");
-	home.append("typed", [answer("second")]);
-	expect(school.import(home.transfer.exportFile("typed")).id).toBe("ada");
-	expect(school.log("ada")).toEqual([answer("first"), answer("second")]);
 });
 
 test.each([

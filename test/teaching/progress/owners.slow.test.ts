@@ -1,5 +1,5 @@
 /** The rules for owned sessions and archives, one at a time. two-learners.slow.test.ts combines them at random. */
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
@@ -149,6 +149,77 @@ test("a hand-in that its student continues with becomes theirs", async () => {
 	await computer.learners.importFile({ session });
 	await computer.finish();
 	expect(computer.findInLibrary("Student A")).toEqual([]);
+});
+
+test.each([
+	["an archive", (from: SharedComputer) => from.archive().then(({ file }) => file), 2],
+	["a progress file", (from: SharedComputer) => from.saveProgress(), 1],
+])("%s joins a student who has typed their name again, so finishing leaves nothing", async (_, save, sessionCount) => {
+	const school = anotherComputer();
+	const work = async (on: SharedComputer, name: string, place: string): Promise<void> => {
+		await on.sitDown(name);
+		await on.logStore.append([{ kind: "code", block: place, text: `// secret at ${place}` }]);
+		await openWithNote(on, `secret at ${place}`);
+	};
+	await work(school, "Student A", "school");
+	await work(computer, "student a", "home");
+	await computer.learners.importFile(await save(school));
+	expect(computer.learners.store.get().all).toHaveLength(1);
+	expect(await computer.logStore.append([])).toMatchObject([{ block: "school" }, { block: "home" }]);
+	expect(await computer.listSessions()).toHaveLength(sessionCount);
+
+	await school.learners.importFile(await computer.finish());
+	expect(["secret", "Student A"].flatMap((text) => computer.findInLibrary(text))).toEqual([]);
+	expect(school.learners.store.get().all).toHaveLength(1);
+	expect(await school.logStore.append([])).toHaveLength(2);
+});
+
+test("a file also joins two learners that a computer already has, with their sessions, code and hand-ins", async () => {
+	await computer.sitDown("Student A");
+	const session = await openWithNote(computer, "secret");
+	const request = { block: "node", file: "node.js", starter: "// start", create: true };
+	const path = (await computer.logStore.syncCode(request)).path ?? "";
+	const { id: first, works } = computer.learner;
+	await computer.learners.recordHandIn({ learner: first, work: works[0]?.work ?? "", digest: "saved" });
+	const file = await computer.saveProgress();
+	writeFileSync(path, "// secret from another editor");
+	writeFileSync(join(path, "../ideas.txt"), "secret ideas");
+
+	const { id } = computer.learners.begin(["Student A"]);
+	await computer.learners.importFile(file);
+	expect(computer.learners.store.get().all).toMatchObject([{ id }]);
+	expect(await computer.listSessions()).toEqual([session]);
+	expect(await computer.logStore.append([])).toMatchObject([{ text: "// secret from another editor" }]);
+	expect((await computer.client.call("progress.listHandIns", { learner: id })).handIns).toMatchObject([
+		{ digest: "saved" },
+	]);
+	expect(computer.findInLibrary("secret ideas")).toHaveLength(1);
+	await computer.finish();
+	expect(["secret", "Student A", first].flatMap((text) => computer.findInLibrary(text))).toEqual([]);
+});
+
+test.each([
+	["Student A", "41", 1],
+	["Student A", "", 1],
+	["Student A", "42", 2],
+	["Student B", "", 2],
+])("the file of Student A with number 41, opened as %s with number %j, leaves %i learners", async (name, number, count) => {
+	const assignment = "0123456789abcdef";
+	const school = anotherComputer();
+	await school.learners.beginAssignedWork(assignment, { name: "Student A", number: "41" });
+	await computer.learners.beginAssignedWork(assignment, { name, number });
+	await computer.learners.importFile(await school.saveProgress());
+	expect(computer.learners.store.get().all).toHaveLength(count);
+	expect(computer.learner.people).toEqual(["Student A"]);
+});
+
+test("an owner record of format 1 keeps its session private", async () => {
+	const { owner } = JSON.parse(readFileSync(fixturePath("library/owner-1.json"), "utf8"));
+	addEarlierSession(computer, "private");
+	cpSync(fixturePath("library/owner-1.json"), join(computer.lab.folder, ".owners", "sessions", "private.json"));
+	expect(await computer.listSessions()).toEqual([]);
+	await computer.client.call("progress.selectOwner", { owner });
+	expect(await computer.listSessions()).toEqual(["private"]);
 });
 
 test("saving an archive removes nothing, and work after it is not removed with its stamp", async () => {

@@ -198,7 +198,7 @@ test.each(firstSeeds(2, 12))(
 			const isNewHere = !student.holdings.has(computer);
 			const holdings = student.holdings.get(computer) ?? noHoldings();
 			student.holdings.set(computer, holdings);
-			// Somebody who only types the same name again may be a namesake, and would be another learner.
+			// Somebody who types the same name again is another learner until they open one of their files.
 			if (isNewHere) await computer.learners.importFile(required(firstFiles.get(student), "the first file"));
 			await computer.sitDown(student.name);
 			await actions[action]?.({

@@ -2,8 +2,8 @@
 import { lstat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
-import type { learnerCalls } from "../../../application/contract/progress-calls.ts";
-import { ownerIdOf } from "../../../application/learner/learner-names.ts";
+import type { LearnerView, learnerCalls } from "../../../application/contract/progress-calls.ts";
+import { mayBeSamePerson, ownerIdOf } from "../../../application/learner/learner-names.ts";
 import { QuorateError, required } from "../../../shared/errors.ts";
 import { guessKindByName } from "../../../shared/text/file-kind.ts";
 import { makeFolder } from "../../files/durable-folder.ts";
@@ -66,7 +66,7 @@ export function learnerHandlers(dependencies: LearnerCallsDependencies): CallHan
 				const kind = recognisePath(file.path) ?? (guessKindByName(file.name) === "archive" ? "archive" : null);
 				if (kind === "session") return await progress.restoreHandIn(file, current);
 				if (kind === "archive") return await importArchive(dependencies, file, current).finally(announceChanges);
-				return { learner: await progress.importFile(file, current) };
+				return { learner: await importProgress(dependencies, file, current).finally(announceChanges) };
 			} finally {
 				files.discard(file.path);
 			}
@@ -83,11 +83,9 @@ export function learnerHandlers(dependencies: LearnerCallsDependencies): CallHan
 			connections.broadcast("library", {});
 			return reply;
 		},
-		"progress.adopt": async (request) => {
-			const reply = await progress.transfer.call("adopt", request);
-			await transferOwnership(library, { from: request.from, to: request.learner }).finally(announceChanges);
-			return reply;
-		},
+		"progress.adopt": async (request) => ({
+			learner: await joinLearners(dependencies, request).finally(announceChanges),
+		}),
 		"progress.readAttachedNotes": async ({ learner, links }) => ({
 			notes: (await attached.find(learner, links)).sessions.flatMap(({ notes }) => notes),
 		}),
@@ -169,6 +167,33 @@ function unlessDiskFull(write: () => void): void {
 	}
 }
 
+/** The learner `from` is removed last, so that nothing is without an owner after a failure, and it can be repeated. */
+async function joinLearners(
+	{ library, batches, progress }: LearnerCallsDependencies,
+	request: CallRequest<"progress.adopt">,
+): Promise<LearnerView> {
+	const { from, learner: to } = request;
+	if (from === to) throw new QuorateError("usage", "This work is yours already");
+	const learner = await progress.copyWork(request);
+	await transferOwnership(library, { from, to });
+	// Saved sweeps and searches can be run again.
+	await batches.erase(from);
+	await progress.remove(from);
+	return learner;
+}
+
+/** @param currentId the window's learner, who may have typed their name again and worked before opening their file */
+async function importProgress(
+	dependencies: LearnerCallsDependencies,
+	file: NamedFile,
+	currentId: string | null,
+): Promise<LearnerView> {
+	const imported = await dependencies.progress.importFile(file);
+	const current = (await dependencies.progress.listLearners()).find(({ id }) => id === currentId);
+	if (current === undefined || current.id === imported.id || !mayBeSamePerson(current, imported)) return imported;
+	return joinLearners(dependencies, { learner: current.id, from: imported.id });
+}
+
 async function importArchive(
 	dependencies: LearnerCallsDependencies,
 	{ path, name }: NamedFile,
@@ -179,10 +204,8 @@ async function importArchive(
 	try {
 		await makeFolder(folder);
 		const files = await progress.transfer.call("extractArchive", { path, name }, folder);
-		const learner = await progress.importFile(
-			{ path: required(files.at(-1), "the progress file").path, name },
-			current,
-		);
+		const progressFile = { path: required(files.at(-1), "the progress file").path, name };
+		const learner = await importProgress(dependencies, progressFile, current);
 		if (ownerIdOf(learner) !== null) await restoreFiles(dependencies, learner.id, files);
 		return { learner };
 	} finally {

@@ -108,7 +108,7 @@ export async function transferOwnership(
 	for (const records of [owners, trashOwners, labOwnersOf(folder), new OwnerRecords(folder, "trashed-labs")])
 		for (const [name, record] of await records.ownedBy(from)) records.write(name, { ...record, owner: to });
 	const drafts = draftFolderOf(folder, from);
-	for (const name of from === to ? [] : await listFiles(drafts))
+	for (const name of await listFiles(drafts))
 		if (draftFileName.safeParse(name).success) await adoptDraft(library, to, { name, path: join(drafts, name) });
 }
 

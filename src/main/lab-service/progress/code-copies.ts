@@ -5,6 +5,7 @@
  */
 
 import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
@@ -20,9 +21,10 @@ import { isPythonPath, normaliseSource } from "../../../shared/program/source-pa
 import { encodeSource } from "../../../shared/text/python-encoding.ts";
 import { decodeText } from "../../../shared/text/text-decoding.ts";
 import { replaceFile } from "../../files/atomic-file.ts";
-import { makeFolder } from "../../files/durable-folder.ts";
+import { makeFolder, renameDurably } from "../../files/durable-folder.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
 import { remove } from "../../files/held-file.ts";
+import { randomSuffix } from "../../files/random-suffix.ts";
 import { readBytesIfPresent } from "../../files/text-file.ts";
 import { writeEditorSupport } from "../../programs/editor-support.ts";
 import { WriteLock } from "../library/write-lock.ts";
@@ -136,6 +138,13 @@ export class CodeCopies {
 			paths.push(this.#pathOf(request));
 		}
 		return paths;
+	}
+
+	/** Students may keep other files beside their copies. Those end up in a subfolder, which is not synchronised. */
+	async move({ from, learner }: CallRequest<"progress.adopt">): Promise<void> {
+		if (!existsSync(join(this.#folder, from))) return;
+		await makeFolder(join(this.#folder, learner));
+		await renameDurably(join(this.#folder, from), join(this.#folder, learner, `earlier-${randomSuffix()}`));
 	}
 
 	/** Deletes a learner's copies. */

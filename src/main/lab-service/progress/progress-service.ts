@@ -4,7 +4,7 @@
 
 import { access } from "node:fs/promises";
 import { join } from "node:path";
-import type { CallReply } from "../../../application/contract/calls.ts";
+import type { CallReply, CallRequest } from "../../../application/contract/calls.ts";
 import type { LearnerView, progressCalls, UnreadableFile } from "../../../application/contract/progress-calls.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { fileKinds } from "../../../shared/text/file-kind.ts";
@@ -105,9 +105,17 @@ export class ProgressService {
 		return this.transfer.call("exportFile", learner);
 	}
 
-	async importFile(file: QueryParams<"handIn">, current: string | null): Promise<LearnerView> {
+	async importFile(file: QueryParams<"handIn">): Promise<LearnerView> {
 		await this.#migrateOnce();
-		return this.transfer.call("importFile", { ...file, current });
+		return this.transfer.call("importFile", { path: file.path, name: file.name });
+	}
+
+	/** Includes the changes of other editors. The learner `from` keeps their progress, but not their files. */
+	async copyWork(request: CallRequest<"progress.adopt">): Promise<LearnerView> {
+		await this.#codeCopies.syncAll(request.from);
+		const learner = await this.transfer.call("copyWork", request);
+		await this.#codeCopies.move(request);
+		return learner;
 	}
 
 	async remove(learner: string): Promise<void> {

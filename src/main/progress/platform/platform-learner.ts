@@ -4,10 +4,9 @@ import type { CallReply, CallRequest } from "../../../application/contract/calls
 import { type LearnerView, normaliseNames } from "../../../application/contract/progress-calls.ts";
 import { isSameName, knownNames } from "../../../application/learner/learner-names.ts";
 import { unlessInvalid } from "../../../shared/errors.ts";
-import type { Database } from "../../database/database.ts";
 import { removeSync } from "../../files/held-file.ts";
 import { shortHash } from "../format-1.ts";
-import { deleteLearner, findLearner, getLearner, listLearners, putLearner, readRecord } from "../learner-tables.ts";
+import { findLearner, listLearners, putLearner, readRecord } from "../learner-tables.ts";
 import { mergeRecord } from "../merge-record.ts";
 import { earlierProgressFolder, ProgressDatabase } from "../progress-database.ts";
 import { decodeCopyBody } from "./copy-body.ts";
@@ -53,12 +52,4 @@ export function joinPlatform(
 	if (typeof record === "string") return { learner: identity.id, problem: record };
 	const merged = unlessInvalid(() => target.write((database) => mergeRecord(database, { ...record, ...identity })));
 	return { learner: identity.id, problem: merged === null ? "damaged" : null };
-}
-
-/** Moves the work of the learner `from` to `learner`, who keeps their names. */
-export function adoptWork(database: Database, { learner, from }: CallRequest<"progress.adopt">): LearnerView {
-	const { id, people } = getLearner(database, learner);
-	const record = readRecord(database, from);
-	if (from !== id) deleteLearner(database, from);
-	return mergeRecord(database, { ...record, id, people });
 }
