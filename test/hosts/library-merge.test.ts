@@ -1,9 +1,10 @@
-import { existsSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import type { AssignmentKey } from "../../src/application/assignment/assignment.ts";
 import { courseJson } from "../../src/application/course/course.ts";
 import { installedCourses } from "../../src/main/catalog/course-catalog.ts";
+import { prepareLibrary } from "../../src/main/catalog/library-place.ts";
 import { PlanFolder } from "../../src/main/course/plan-folder.ts";
 import { acquireFileLock } from "../../src/main/database/file-lock.ts";
 import { Library } from "../../src/main/lab-service/library/library.ts";
@@ -86,7 +87,7 @@ describe("sessions, labs, lessons and drafts", () => {
 		writeFiles(home, Object.fromEntries(names.map((name) => [`labs/${name}/lab.yaml`, "old"])));
 		writeFiles(home, { "deleted.quorate": "old", "noted.quorate": "old" });
 		const finished = practise(home, { digit: "b", name: "Bob", lesson: "raft" });
-		await school.start();
+		await prepareLibrary(school.computer);
 		new ProgressStore(library).remove({ learner: finished });
 		for (const name of ["labs/deleted", "deleted.quorate"]) rmSync(join(library, name), { recursive: true });
 		writeFiles(library, { "labs/edited-there/lab.yaml": "there", "labs/edited-twice/lab.yaml": "there" });
@@ -291,16 +292,72 @@ describe("owners", () => {
 		expect(listFiles(home)).toEqual([".progress.db", "copied-to.txt"]);
 	});
 
-	test("the first copy keeps the owners, and a new session brings back a learner who had finished", async () => {
+	const findInHome = (text: string): readonly string[] =>
+		listFiles(home).filter((path) => `${path} ${readFileSync(join(home, path), "latin1")}`.includes(text));
+
+	test("the first copy keeps the owners, and leaves only shared work in the old library", async () => {
 		const ada = practise(home, { digit: "a", name: "Ada", lesson: "raft" });
 		save(home, ada, "old");
+		save(home, ada, "deleted");
+		new Library(home).trash("deleted", 1);
+		const paths = [
+			"labs/shop/lab.yaml",
+			".layouts/old.json",
+			`.drafts/${ada}/draft-12345678.json`,
+			`code/${ada}/ideas.txt`,
+			`.batches/${ada}/sweep.json`,
+		];
+		writeFiles(home, { ...Object.fromEntries(paths.map((path) => [path, "by Ada"])), "shared.quorate": "" });
+		new OwnerRecords(home, "labs").write("shop", newRecord(ada));
 		await school.start();
-		expect([await sessionsOf(ada), await sessionsOf(null)]).toEqual([["old"], []]);
+		expect([await sessionsOf(ada), await sessionsOf(null)]).toEqual([["old", "shared"], ["shared"]]);
+		expect([describeProgress(library), paths.map(read)]).toEqual([["Ada: raft"], paths.map(() => "by Ada")]);
+		expect(listFiles(home)).toEqual([".progress.db", "copied-to.txt", "shared.quorate"]);
+		expect(["Ada", ada].flatMap(findInHome)).toEqual([]);
+	});
+
+	test("a copy from an earlier start loses its learners too, except those with work that the library lacks", async () => {
+		const names = ["Ada", "Bob", "Max"];
+		const [, , max = ""] = names.map((name, index) => practise(home, { digit: `${index}`, name, lesson: "before" }));
+		save(home, max, "notes");
+		await prepareLibrary(school.computer);
+		practise(home, { digit: "1", name: "Bob", lesson: "here" });
+		writeFiles(home, { "notes.quorate": "a later note" });
+		for (const [index, name] of names.entries()) practise(library, { digit: `${index}`, name, lesson: "there" });
+		await school.start();
+		expect(describeProgress(home)).toEqual(["Bob: before here", "Max: before"]);
+		expect(findInHome("a later note")).toEqual(["notes.quorate"]);
+	});
+
+	test.skipIf(process.platform === "win32")("a lab that both libraries reach through a link is kept", async () => {
+		const ada = practise(home, { digit: "a", name: "Ada", lesson: "raft" });
+		writeFiles(school.root.file("elsewhere"), { "shop/lab.yaml": "the only one" });
+		symlinkSync(school.root.file("elsewhere"), join(home, "labs"));
+		new OwnerRecords(home, "labs").write("shop", newRecord(ada));
+		await school.start();
+		expect(read("labs/shop/lab.yaml")).toBe("the only one");
+	});
+
+	test("a new session in an old copy brings back a learner who had finished", async () => {
+		const ada = practise(home, { digit: "a", name: "Ada", lesson: "raft" });
+		save(home, ada, "old");
+		await prepareLibrary(school.computer);
 		new Library(library).erase("old");
 		new ProgressStore(library).remove({ learner: ada });
 		await school.duringOutage(() => save(home, ada, "new"));
 		await expectMerged();
 		expect([describeProgress(library), await sessionsOf(ada)]).toEqual([["Ada: raft"], ["new"]]);
+	});
+
+	test("an outage record of format 1 tells earlier files from new ones, and has the learner's id in the library", async () => {
+		const ada = practise(library, { digit: "a", name: "Ada", lesson: "there" });
+		await school.start();
+		writeFiles(home, { "earlier.quorate": "earlier" });
+		utimesSync(join(home, "earlier.quorate"), 1_000_000_000, 1_000_000_000);
+		save(home, practise(home, { digit: "b", name: "Ada L.", lesson: "here" }), "new");
+		writeFiles(home, { ".outage.json": readFileSync(new URL("../fixtures/library/outage-1.json", import.meta.url)) });
+		await expectMerged();
+		expect([describeProgress(library), await sessionsOf(ada)]).toEqual([["Ada L.: here there"], ["new"]]);
 	});
 });
 

@@ -101,7 +101,7 @@ describe("the library's place", () => {
 		expect(readdirSync(assigned).sort()).toEqual([".origins", ".progress.db", "labs", "run.quorate"]);
 		expect(statSync(join(assigned, "run.quorate")).mtimeMs).toBe(1_000_000_000_000);
 		expect(findLibraryFolder(computerOf())).toBe(assigned);
-		expect(await prepareLibrary(computerOf())).toEqual({ folder: assigned });
+		expect(await prepareLibrary(computerOf())).toEqual({ folder: assigned, oldCopies: [home] });
 
 		const withoutSetting = await prepareLibrary({ ...computerOf(), settingFolders: [] });
 		expect(withoutSetting).toMatchObject({
@@ -152,7 +152,7 @@ describe("the library's place", () => {
 
 		writeOutage(home, { version: 1, stamps: {}, names: {} });
 		renameSync(root.file("disconnected"), root.file("drive"));
-		expect(await prepareLibrary(computerOf())).toEqual({ folder: assigned, unmergedHome: home });
+		expect(await prepareLibrary(computerOf())).toEqual({ folder: assigned, unmergedHome: home, oldCopies: [home] });
 	});
 
 	test("the command line warns while the drive is missing, and uses the same library as the window", async () => {
@@ -175,7 +175,7 @@ describe("the library's place", () => {
 
 		const { folder, notice } = await prepareLibrary(computerOf());
 		expect([readdirSync(folder).sort(), notice?.tone]).toEqual([["new.quorate", "old.quorate"], "note"]);
-		expect(await prepareLibrary(computerOf())).toEqual({ folder: root.file("other/ida") });
+		expect(await prepareLibrary(computerOf())).toEqual({ folder: root.file("other/ida"), oldCopies: [home] });
 	});
 
 	test("a changed setting names the earlier library if that cannot be copied", async () => {

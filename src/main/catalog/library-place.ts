@@ -1,7 +1,7 @@
 /**
  * Decides where the user's library is, in the same way for every host. If an administrator has assigned another place,
- * the previous library stays in use until a window's start has copied it there. It is never deleted. `library-merge`
- * takes care of the work that is done while the assigned place is missing.
+ * the previous library stays in use until a window's start has copied it there. `library-merge` then takes the learners
+ * out of it, and takes care of the work that is done while the assigned place is missing.
  */
 import { existsSync, readdirSync } from "node:fs";
 import { cp, readdir } from "node:fs/promises";
@@ -38,6 +38,8 @@ export interface LibraryPlace {
 	readonly isFallback?: true;
 	/** The home library, if it was such a fallback and has not been merged since. */
 	readonly unmergedHome?: string;
+	/** Libraries that were copied to the assigned place, and have not been used since except during an outage. */
+	readonly oldCopies?: readonly string[];
 }
 
 function readUserName(): string {
@@ -201,7 +203,12 @@ async function prepareAssigned(home: string, assigned: string): Promise<LibraryP
 	if (copied === home) endOutage(home);
 	const hasOwnWork = hasWork(home) && copied !== home && (marker?.hasOwnWork ?? hadWork);
 	writeLibraryMarker(home, { folder: assigned, hasOwnWork });
-	const place = { folder: assigned, ...(hasOutage(home) && { unmergedHome: home }) };
+	const oldCopies = [...new Set([copied ?? [], hasOwnWork || !hasWork(home) ? [] : home].flat())];
+	const place = {
+		folder: assigned,
+		...(hasOutage(home) && { unmergedHome: home }),
+		...(oldCopies.length > 0 && { oldCopies }),
+	};
 	const earlier = marker === undefined || [assigned, copied].includes(marker.folder) ? undefined : marker.folder;
 	const other = earlier ?? (hasOwnWork ? home : undefined);
 	if (other !== undefined) return { ...place, notice: secondLibraryNotice(other, assigned) };

@@ -20,6 +20,7 @@ import { mergeMarking } from "./merge-marking.ts";
 import { mergeMaterial, mergeTrash } from "./merge-material.ts";
 import { matchLearners, mergeProgress, stampLearners } from "./merge-progress.ts";
 import { mergeSessions } from "./merge-sessions.ts";
+import { removeCopiedLearners } from "./old-copy.ts";
 
 /** Each process that works in the home library holds a lock with such a name. */
 const inUsePattern = /^(\.in-use-\w+)-lock$/;
@@ -119,11 +120,12 @@ async function mergeWithNotice(place: Record<"home" | "library", string>): Promi
 }
 
 export async function openLibrary(computer?: Computer): Promise<OpenLibrary> {
-	const { folder, notice, isFallback, unmergedHome } = await prepareLibrary(computer);
+	const { folder, notice, isFallback, unmergedHome, oldCopies = [] } = await prepareLibrary(computer);
 	// A home library that cannot be written or read gets no work either, and the window says why.
 	const lock = isFallback ? await workInHome(folder).catch(() => undefined) : undefined;
 	const merged =
 		unmergedHome === undefined ? undefined : await mergeWithNotice({ home: unmergedHome, library: folder });
+	for (const old of oldCopies) if (!hasOutage(old)) await removeCopiedLearners({ old, library: folder });
 	// The notice of a second library returns at the next start.
 	const shown = merged ?? notice;
 	return { folder, ...(shown !== undefined && { notice: shown }), close: () => lock?.release() };
