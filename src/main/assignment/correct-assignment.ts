@@ -236,7 +236,10 @@ export function planCorrection(correction: Correction): PlannedCorrection {
 		stage === "draft" && canonicalJson(edited) !== canonicalJson(key) ? withoutEditions(edited) : edited;
 	const scheduled = isRescheduled ? withDeadline(assembled, deadline) : assembled;
 	// No student has an older file of a draft.
-	const next = reviseKey(isRescheduled && stage !== "draft" ? withDeadlineStamp(scheduled, Date.now()) : scheduled, key);
+	const next = reviseKey(
+		isRescheduled && stage !== "draft" ? withDeadlineStamp(scheduled, Date.now()) : scheduled,
+		key,
+	);
 	const newPoints = pointsEffects(correction, questions);
 	const isRenamed = next.assignment.title !== key.assignment.title;
 	const effects = [

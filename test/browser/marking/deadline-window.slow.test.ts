@@ -93,7 +93,7 @@ test("a teacher corrects the deadline, marks anonymously from the start, and giv
 	const corrected = page.getByText(/^Deadline: 22 January 2027, 12:00 \(UTC[+-]\d\d:\d\d\)\.$/);
 	await corrected.waitFor();
 
-	await driver.button("Start page").click();
+	await page.locator(".home").click();
 	writeFileSync(published, JSON.stringify(stated.assignment));
 	await fixture.lab.chooseFile(published, () => driver.button("Open a file…").click());
 	await page.getByText("Your teacher changed the deadline after making this file").waitFor();

@@ -203,15 +203,18 @@ test.each([
 	["Student A", "", 1],
 	["Student A", "42", 2],
 	["Student B", "", 2],
-])("the file of Student A with number 41, opened as %s with number %j, leaves %i learners", async (name, number, count) => {
-	const assignment = "0123456789abcdef";
-	const school = anotherComputer();
-	await school.learners.beginAssignedWork(assignment, { name: "Student A", number: "41" });
-	await computer.learners.beginAssignedWork(assignment, { name, number });
-	await computer.learners.importFile(await school.saveProgress());
-	expect(computer.learners.store.get().all).toHaveLength(count);
-	expect(computer.learner.people).toEqual(["Student A"]);
-});
+])(
+	"the file of Student A with number 41, opened as %s with number %j, leaves %i learners",
+	async (name, number, count) => {
+		const assignment = "0123456789abcdef";
+		const school = anotherComputer();
+		await school.learners.beginAssignedWork(assignment, { name: "Student A", number: "41" });
+		await computer.learners.beginAssignedWork(assignment, { name, number });
+		await computer.learners.importFile(await school.saveProgress());
+		expect(computer.learners.store.get().all).toHaveLength(count);
+		expect(computer.learner.people).toEqual(["Student A"]);
+	},
+);
 
 test("an owner record of format 1 keeps its session private", async () => {
 	const { owner } = JSON.parse(readFileSync(fixturePath("library/owner-1.json"), "utf8"));

@@ -2,6 +2,7 @@
 
 import { editionOf } from "../../../application/assignment/assignment.ts";
 import { formatDeadline } from "../../../application/assignment/deadline.ts";
+import { describeReleaseForAssignment } from "../../../application/course/needed-release.ts";
 import {
 	type CorrectableQuestion,
 	describeVersion,
@@ -12,7 +13,6 @@ import {
 import { correctKey, type KeyCorrection } from "../../../application/marking/key-correction.ts";
 import { QuorateError } from "../../../shared/errors.ts";
 import { pluraliseUngrouped } from "../../../shared/plural.ts";
-import { describeReleaseForAssignment } from "../../../application/course/needed-release.ts";
 import { correctKeyFile, readKeyFile } from "../../marking/key-file.ts";
 import { type ExitCode, exitCodes } from "../exit-codes.ts";
 import { type LibraryFlag, libraryOf } from "../library-flag.ts";
