@@ -13,6 +13,7 @@ import { MissingAttachmentError } from "../shared/plan/attachments.ts";
 import type { Plan } from "../shared/plan/plan.ts";
 import { formatDurationUs } from "../shared/units.ts";
 import { ClusterTracker, nodeEventKindIds } from "./cluster-tracker.ts";
+import { diskEventKindIds, readDiskEvent } from "./disk-events.ts";
 import { FaultTracker, faultEventKindIds } from "./fault-tracker.ts";
 import type { EventObserver } from "./log-sink.ts";
 import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent, ServiceRegistry } from "./node-api.ts";
@@ -153,6 +154,7 @@ export class InvariantMonitor implements EventObserver {
 			factKindId,
 			...(this.#faults === null ? [] : faultEventKindIds),
 			...(this.#states.some(({ fold }) => fold.onNodeEvent !== undefined) ? nodeEventKindIds : []),
+			...(this.#states.some(({ fold }) => fold.onDiskEvent !== undefined) ? diskEventKindIds : []),
 		]);
 		this.#statesByFact = plan.names.map((name) =>
 			this.#states.filter(({ invariant }) => invariant.facts.includes(name)),
@@ -161,7 +163,9 @@ export class InvariantMonitor implements EventObserver {
 
 	onEvent(words: Int32Array, start: number, index: number): void {
 		if (words[start] !== factKindId) {
-			if (this.kindIds.has(words[start] as number)) this.#onControlEvent(words, start, index);
+			if (!this.kindIds.has(words[start] as number)) return;
+			if (diskEventKindIds.includes(words[start] as number)) this.#onDiskEvent(words, start, index);
+			else this.#onControlEvent(words, start, index);
 			return;
 		}
 		const subscribers = this.#statesByFact[words[start + nameOffset] as number] ?? [];
@@ -176,6 +180,14 @@ export class InvariantMonitor implements EventObserver {
 			recordResult(state, applyFact(state, fact, index), { eventIndex: index, atUs: fact.atUs });
 			recordUndecidedReason(state, index);
 		}
+	}
+
+	#onDiskEvent(words: Int32Array, start: number, eventIndex: number): void {
+		const event = readDiskEvent(this.#plan, words, start);
+		const atUs = readUs(words, start + recordAtWord);
+		for (const state of this.#states)
+			if (state.fold.onDiskEvent !== undefined)
+				recordResult(state, state.fold.onDiskEvent(event), { eventIndex, atUs });
 	}
 
 	#onControlEvent(words: Int32Array, start: number, index: number): void {
@@ -212,13 +224,13 @@ export class InvariantMonitor implements EventObserver {
 	}
 
 	/**
-	 * Whether the first version of any invariant may have judged the events so far differently.
+	 * Whether this earlier version of any invariant may have judged the events so far differently.
 	 * @param hasRunEnded whether to evaluate end conditions first
 	 */
-	differsFromFirstVersions(hasRunEnded: boolean): boolean {
+	differsFromVersion(version: number, hasRunEnded: boolean): boolean {
 		return this.#states.some((state) => {
 			if (hasRunEnded) this.#conclude(state);
-			return state.fold.differsFromFirstVersion?.() ?? true;
+			return state.fold.differsFromVersion?.(version) ?? true;
 		});
 	}
 

@@ -63,7 +63,7 @@ describe("a session", () => {
 			session.close();
 			return session.header.serviceVersions["db.noLostWrite"];
 		});
-		expect(versions).toEqual([undefined, 2]);
+		expect(versions).toEqual([undefined, 3]);
 		expect((await runCli(["verify", "new.quorate"])).out).toMatch(/^PASS[^\n]*\n$/);
 	});
 });
@@ -151,23 +151,24 @@ describe("marking", () => {
 	test("counts a corrected rule against a design only if it differs in a run of the test", () => {
 		const [lesson] = readKey(read("corrected.key.json"), "key").parts.flatMap(({ cases }) => cases);
 		const [block] = programBlocksOf(lesson!.steps);
-		const correctionsWith = (commands: string) => {
+		const correctionsWith = (commands: string, earlierRelease = "0.6.0") => {
 			const task = lesson!
 				.labs![block!.lab]!.replace("answered 100% of visit within 800ms after 1.5s", "holds db.noLostWrite")
 				.replace("ratePerSecond: 5", "ratePerSecond: 5, idempotentRatio: 0")
 				.replace('"1s crash <web>"', commands);
 			const code = read("sources/replicated.yaml").replace("Second: 5", "Second: 5, idempotentRatio: 0");
-			const toMark = { lesson: { labs: { [block!.lab]: task } }, block: block!, code, predatesCorrections: true };
+			const toMark = { lesson: { labs: { [block!.lab]: task } }, block: block!, code, earlierRelease };
 			return workerTasks.testCode(toMark).corrections?.map(({ name }) => name);
 		};
 		expect(correctionsWith('"1s crash <web>"')).toEqual(["web-server"]);
 		expect(correctionsWith('"1s crash db-*", "2s wipe db-*"')).toEqual(["web-server", "db.noLostWrite"]);
+		expect(correctionsWith('"1s crash db-*", "2s wipe db-*"', "0.8.0")).toEqual([]);
 	});
 
 	test.each(lessonIds().filter((id) => id.startsWith("design-")))("marks the starting design of %s itself", (id) => {
 		const { lesson } = parseWithLabs(readListedLessonText(id, "en"));
 		for (const block of programBlocksOf(lesson.steps)) {
-			const toMark = { lesson, block, code: starterCode(lesson, block), predatesCorrections: true };
+			const toMark = { lesson, block, code: starterCode(lesson, block), earlierRelease: "0.6.0" };
 			expect(workerTasks.testCode(toMark).corrections ?? []).toEqual([]);
 		}
 	});
@@ -203,7 +204,9 @@ describe("the corrections of a batch", () => {
 		expect(namesWith("1", ["holds db.noLostWrite"])).toEqual([]);
 		expect(namesWith("1", ["holds db.noLostWrite"], ["1s when errors >= 1 then wipe db-1"])).toEqual([
 			"db.noLostWrite",
+			"db.noLostWrite",
 		]);
+		expect(namesWith("1", ["holds db.noLostWrite"], ["1s fail drive db-1 0"])).toEqual(["db.noLostWrite"]);
 	});
 
 	test("include an invariant that only the search adds", () => {

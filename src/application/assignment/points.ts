@@ -69,8 +69,8 @@ export interface QuestionMark {
 	readonly isUnseen?: true | undefined;
 	/** The student's version of Quorate may have given the answer another result, so the teacher decides. */
 	readonly hasVersionMismatch?: true | undefined;
-	/** For a program until it is tested: its test must look for corrections since the student's version. Never stored. */
-	readonly predatesCorrections?: true | undefined;
+	/** For a program until it is tested: its test must look for corrections since this release. Never stored. */
+	readonly earlierRelease?: string | undefined;
 }
 
 /** The outcome of one test of a student's program. The texts are plain, and can contain text that it produced. */

@@ -7,8 +7,9 @@ import type { Invariant, ServiceRegistry } from "../../core/node-api.ts";
 import { parseValueExpression } from "../../shared/check/value-expression.ts";
 import type { CommandKind } from "../../shared/command/command.ts";
 import { parseLoggedRule } from "../../shared/command/logged-command.ts";
+import { asMap } from "../../shared/encoding/plain-value.ts";
 import { nullOnError } from "../../shared/errors.ts";
-import type { Plan } from "../../shared/plan/plan.ts";
+import { listInstances, type Plan } from "../../shared/plan/plan.ts";
 
 export interface Correction {
 	/** A service can give other events. An invariant can give the same events another result. */
@@ -24,8 +25,6 @@ const releasedVersions: ReadonlyMap<string, number> = new Map([["balancer", 3]])
 /** @param release such as `0.6.0` */
 const isBefore = (release: string, minor: number): boolean => Number(/^0\.(\d+)\./.exec(release)?.[1]) < minor;
 
-export const predatesCorrections = (release: string): boolean => isBefore(release, 7);
-
 interface LaterCorrection {
 	/** The minor version of the first release with it: 8 for 0.8.0. */
 	readonly sinceMinor: number;
@@ -33,6 +32,10 @@ interface LaterCorrection {
 	/** Its earlier results were not wrong. */
 	readonly isExtension?: true;
 }
+
+const seesCompactions = { sinceMinor: 9, reason: "it now sees when a compaction has restored a wiped server's disk" };
+const readsJournal = { sinceMinor: 9, reason: "it now counts what a node saved just before a crash" };
+const excusesLateFaults = { sinceMinor: 9, reason: "it no longer blames the program for a fault after settled" };
 
 /** The corrections that came after 0.7.0, by name and version. */
 const laterCorrections: ReadonlyMap<string, LaterCorrection> = new Map([
@@ -47,12 +50,25 @@ const laterCorrections: ReadonlyMap<string, LaterCorrection> = new Map([
 	["jobs 4", { sinceMinor: 9, reason: "it now also runs Python programs", isExtension: true }],
 	["store 5", { sinceMinor: 9, reason: "a name server with a wiped disk now gets its vote back" }],
 	["files-steward 6", { sinceMinor: 9, reason: "it now reports the exact free space of a nearly full disk" }],
+	["db.noLostWrite 3", seesCompactions],
+	["queue.noLostMessage 3", seesCompactions],
+	["queue.noDuplicate 3", seesCompactions],
+	["cache.boundedStaleness 3", seesCompactions],
+	["pair.noLostOrder 3", readsJournal],
+	["commit.atomic 2", readsJournal],
+	["drives.noDataLost 3", { sinceMinor: 9, reason: "it no longer takes a partition or a pause for a loss" }],
+	["payments.answered 2", excusesLateFaults],
+	["lamport.answered 2", excusesLateFaults],
+	["balancing.shared 2", excusesLateFaults],
 ]);
 const laterCorrectionOf = ({ name, version }: Correction): LaterCorrection | undefined =>
 	laterCorrections.get(`${name} ${version}`);
 
 export const lacksCorrection = (release: string, correction: Correction): boolean =>
 	isBefore(release, laterCorrectionOf(correction)?.sinceMinor ?? 7);
+
+export const predatesCorrections = (release: string): boolean =>
+	[...laterCorrections.values()].some(({ sinceMinor }) => isBefore(release, sinceMinor));
 
 const remembersFailures = "it now remembers which servers of its store have failed";
 const seesFailedDrives = "it no longer counts the copies on a failed drive";
@@ -103,21 +119,36 @@ interface Trigger {
 const erasure: Trigger = { kinds: ["wipe", "failDrive"] };
 const driveFailure: Trigger = { kinds: ["failDrive"] };
 const crashOf = (atService: string): Trigger => ({ kinds: ["crash", "restart"], atService });
+const databaseWipe: Trigger = { kinds: ["wipe"], atService: "db-server" };
 
-/** The invariants whose correction matters only after certain commands. */
+/** By name and version: the corrections of invariants that matter only after certain commands. */
 const triggers: ReadonlyMap<string, readonly Trigger[]> = new Map([
-	["db.noLostWrite", [erasure]],
-	["store.linearizable", [erasure]],
-	["files.noneLost", [erasure, crashOf("files-blocks")]],
-	["pair.noLostOrder", [driveFailure]],
-	["quorum.nothingLost", [driveFailure]],
-	["quorum.converges", [driveFailure]],
-	["carts.nothingLost", [crashOf("shoppers")]],
-	["broadcast.everyoneIsTold", [crashOf("broadcast")]],
-	["broadcast.causalOrder", [crashOf("broadcast")]],
-	["drives.noDataLost", [{ kinds: ["wipe"], atService: "drives" }]],
-	["snapshot.totalConstant", [crashOf("snapshot")]],
-	["snapshot.allFinish", [crashOf("snapshot")]],
+	["db.noLostWrite 2", [erasure]],
+	["store.linearizable 2", [erasure]],
+	["files.noneLost 2", [erasure, crashOf("files-blocks")]],
+	["pair.noLostOrder 2", [driveFailure]],
+	["quorum.nothingLost 2", [driveFailure]],
+	["quorum.converges 2", [driveFailure]],
+	["carts.nothingLost 2", [crashOf("shoppers")]],
+	["broadcast.everyoneIsTold 2", [crashOf("broadcast")]],
+	["broadcast.causalOrder 2", [crashOf("broadcast")]],
+	["drives.noDataLost 2", [{ kinds: ["wipe"], atService: "drives" }]],
+	["snapshot.totalConstant 2", [crashOf("snapshot")]],
+	["snapshot.allFinish 2", [crashOf("snapshot")]],
+	["pair.noLostOrder 3", [crashOf("pair-database")]],
+	["commit.atomic 2", [crashOf("commit")]],
+	["drives.noDataLost 3", [{ kinds: ["partition", "pause"] }]],
+	["db.noLostWrite 3", [databaseWipe]],
+	["queue.noLostMessage 3", [databaseWipe]],
+	["queue.noDuplicate 3", [databaseWipe]],
+	["cache.boundedStaleness 3", [databaseWipe]],
+]);
+
+/** By name and version: the corrections of invariants that matter only if this judge has the basic rules. */
+const basicJudges: ReadonlyMap<string, string> = new Map([
+	["payments.answered 2", "exercise-customer"],
+	["lamport.answered 2", "exercise-lamport-judge"],
+	["balancing.shared 2", "exercise-visitor"],
 ]);
 
 /** What the runs of a plan have besides the plan's own checks and scenario. */
@@ -127,8 +158,11 @@ export interface RunAdditions {
 	readonly lines?: readonly string[] | "any";
 }
 
-function mayBeTriggered(name: string, plan: Plan, added: NonNullable<RunAdditions["lines"]>): boolean {
-	const own = triggers.get(name);
+function mayBeTriggered({ name, version }: Correction, plan: Plan, added: NonNullable<RunAdditions["lines"]>): boolean {
+	const judge = basicJudges.get(`${name} ${version}`);
+	if (judge !== undefined)
+		return listInstances(plan.nodes, judge).some(({ config }) => asMap(config).rules !== "strict");
+	const own = triggers.get(`${name} ${version}`);
 	return own === undefined || added === "any" || own.some((trigger) => hasTrigger(trigger, plan, added));
 }
 
@@ -139,6 +173,7 @@ function hasTrigger({ kinds, atService }: Trigger, plan: Plan, added: readonly s
 	return [...new Set([...planned, ...added])].some((line) => {
 		const command = parseLoggedRule(line, plan)?.template;
 		if (command === undefined || !kinds.includes(command.kind)) return false;
+		if (command.kind === "partition") return true;
 		const targets = "nodes" in command ? command.nodes : [];
 		return targets.some(({ standing, vertices }) => standing !== null || vertices.some(isAffected));
 	});
@@ -168,11 +203,13 @@ export function invariantsIn(
 	return collectInvariants(plan, registry).filter(({ name }) => names.includes(name));
 }
 
-export const toCorrection = (invariant: Invariant): Correction => ({
-	kind: "invariant",
-	name: invariant.name,
-	version: invariantVersion(invariant),
-});
+/** Oldest first. */
+export const correctionsOf = (invariant: Invariant): readonly Correction[] =>
+	Array.from({ length: invariantVersion(invariant) - 1 }, (_, index) => ({
+		kind: "invariant",
+		name: invariant.name,
+		version: index + 2,
+	}));
 
 /** @param lines the commands besides the plan's scenario */
 export function correctedServices(
@@ -201,11 +238,11 @@ export function correctionsIn(
 	{ expressions = [], lines = [] }: RunAdditions = {},
 ): readonly Correction[] {
 	const evaluated = [...plan.checks.map(({ expression }) => expression), ...expressions];
-	const invariants = invariantsIn(evaluated, plan, registry).map(toCorrection);
+	const invariants = invariantsIn(evaluated, plan, registry).flatMap(correctionsOf);
 	return [
 		// Commands that are not known beforehand are faults, and no requests.
 		...correctedServices(plan, registry, lines === "any" ? [] : lines),
-		...invariants.filter(({ name, version }) => version > 1 && mayBeTriggered(name, plan, lines)),
+		...invariants.filter((correction) => mayBeTriggered(correction, plan, lines)),
 	];
 }
 

@@ -16,11 +16,10 @@ import { LessonRun } from "../../engine/lesson/lesson-run.ts";
 import {
 	type Correction,
 	correctedServices,
+	correctionsOf,
 	invariantsIn,
 	invariantVersion,
 	lacksCorrection,
-	predatesCorrections,
-	toCorrection,
 } from "../../engine/services/corrections.ts";
 import { registry } from "../../os/registry.ts";
 import type { Plan } from "../../shared/plan/plan.ts";
@@ -67,38 +66,40 @@ function decidingPoints(
 }
 
 /** Replays the run only up to the point, so that a later difference does not affect an earlier answer. */
-function differsFromFirstVersion(invariant: Invariant, plan: Plan, point: RunPoint): boolean {
+function differsFromVersion(invariant: Invariant, version: number, plan: Plan, point: RunPoint): boolean {
 	const run = new LessonRun(engineContext, plan, point);
 	const monitor = new InvariantMonitor(plan, [invariant]);
 	run.kernel.log.observe(monitor);
 	run.advanceTo({ ...point, atUs: Math.min(point.atUs, plan.untilUs) });
-	if (monitor.differsFromFirstVersions(point.atUs >= plan.untilUs)) return true;
+	if (monitor.differsFromVersion(version, point.atUs >= plan.untilUs)) return true;
 	run.advanceTo(point);
-	return monitor.differsFromFirstVersions(false);
+	return monitor.differsFromVersion(version, false);
 }
 
 function runCorrections(answer: StudentAnswer, context: AnswerContext): readonly Correction[] {
 	const { handIn, recordings, solved, logged, simulator } = context;
 	const expressions = decidingExpressions(solved, answer.question.id);
 	if (expressions.length === 0) return [];
-	const isOldRelease = predatesCorrections(handIn.quorate);
 	const recording = logged.runs.get(answer.question.id);
 	const studentsVersion = (invariant: Invariant): number => {
-		if (recording === undefined) return isOldRelease ? 1 : invariantVersion(invariant);
+		if (recording === undefined)
+			return correctionsOf(invariant).findLast((own) => !lacksCorrection(handIn.quorate, own))?.version ?? 1;
 		return recordings.use(recording.run, ({ header }) => recordedInvariantVersion(header, invariant));
 	};
 	return decidingPoints(answer, context).flatMap((point, index) => {
 		const plan = simulator.planOf(point.setup);
-		const invariants = invariantsIn(expressions, plan, registry).filter((invariant) => {
+		const invariants = invariantsIn(expressions, plan, registry).flatMap((invariant) => {
 			const version = studentsVersion(invariant);
-			if (version === invariantVersion(invariant)) return false;
-			return version !== 1 || differsFromFirstVersion(invariant, plan, point);
+			// A later release can have a version that this one knows nothing about.
+			if (version > invariantVersion(invariant)) return [{ kind: "invariant", name: invariant.name, version } as const];
+			const missed = correctionsOf(invariant).filter((own) => own.version > version);
+			return missed.filter((own) => differsFromVersion(invariant, own.version - 1, plan, point));
 		});
 		// `verifyRun` compares the events of a recorded run.
 		const isRecorded = index === 0 && recording !== undefined;
 		const lines = point.commands.map(({ line }) => line);
 		const services = isRecorded ? [] : correctedServices(plan, registry, lines);
-		return [...services.filter((service) => lacksCorrection(handIn.quorate, service)), ...invariants.map(toCorrection)];
+		return [...services.filter((service) => lacksCorrection(handIn.quorate, service)), ...invariants];
 	});
 }
 

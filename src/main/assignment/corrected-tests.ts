@@ -7,12 +7,13 @@ import type { EngineContext } from "../../engine/context.ts";
 import { labWithCode } from "../../engine/program-test/lab-with-code.ts";
 import { type CodeToTest, testCode, testOverrides } from "../../engine/program-test/program-tests.ts";
 import { prepareSearch } from "../../engine/search/search-setup.ts";
-import type { Correction } from "../../engine/services/corrections.ts";
+import { type Correction, lacksCorrection } from "../../engine/services/corrections.ts";
 import { nullOnError } from "../../shared/errors.ts";
 import { describeLab } from "../../shared/lab/compile.ts";
 
 export interface CodeToMark extends CodeToTest {
-	readonly predatesCorrections?: boolean;
+	/** The release that handed it in, if that lacks some corrections. */
+	readonly earlierRelease?: string | undefined;
 }
 
 export interface MarkingVerdict extends ProgramVerdict {
@@ -46,16 +47,19 @@ function collectingFolds(context: EngineContext, folds: ReadonlyMap<string, Inva
 }
 
 /**
- * No run of a test is recorded, so a corrected service always counts. A corrected invariant counts if its first version
+ * No run of a test is recorded, so a corrected service always counts. A corrected invariant counts if the version before it
  * may have judged one of the test's runs differently.
  */
 export function testForMarking(context: EngineContext, toMark: CodeToMark): MarkingVerdict {
-	const candidates = toMark.predatesCorrections === true ? correctionsInTest(context, toMark) : [];
+	const { earlierRelease } = toMark;
+	if (earlierRelease === undefined) return testCode(context, toMark);
+	const candidates = correctionsInTest(context, toMark).filter((one) => lacksCorrection(earlierRelease, one));
 	if (candidates.length === 0) return testCode(context, toMark);
 	const folds = new Map(candidates.map(({ name }): [string, InvariantFold[]] => [name, []]));
 	const verdict = testCode(collectingFolds(context, folds), toMark);
 	const corrections = candidates.filter(
-		({ kind, name }) => kind === "service" || folds.get(name)?.some((fold) => fold.differsFromFirstVersion?.() ?? true),
+		({ kind, name, version }) =>
+			kind === "service" || folds.get(name)?.some((fold) => fold.differsFromVersion?.(version - 1) ?? true),
 	);
 	return { ...verdict, corrections };
 }

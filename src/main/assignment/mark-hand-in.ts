@@ -177,7 +177,7 @@ function markPart(
 }
 
 function withFullPoints(mark: QuestionMark): QuestionMark {
-	const { needsDecision: _, hasVersionMismatch: __, predatesCorrections: ___, ...rest } = mark;
+	const { needsDecision: _, hasVersionMismatch: __, earlierRelease: ___, ...rest } = mark;
 	return { ...rest, state: "right", points: mark.pointsMax, hasFullPoints: true };
 }
 
@@ -255,7 +255,7 @@ function markLesson(
 			branch: runReference?.branch ?? 0,
 			atUs: loggedAnswer.point?.atUs ?? 0,
 			...(hasVersionMismatch && { hasVersionMismatch }),
-			...(isOldProgram && { predatesCorrections: isOldProgram }),
+			...(isOldProgram && { earlierRelease: handIn.quorate }),
 		};
 		if (handIn.version !== 1) return [mark];
 		const typedText = handIn.answers.find(

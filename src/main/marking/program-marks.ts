@@ -89,12 +89,12 @@ export class ProgramMarker {
 	async mark(result: MarkedHandIn): Promise<MarkedHandIn> {
 		const questions: QuestionMark[] = [];
 		const flags: Flag[] = [];
-		for (const { predatesCorrections = false, ...mark } of result.questions as readonly QuestionMark[]) {
+		for (const { earlierRelease, ...mark } of result.questions as readonly QuestionMark[]) {
 			if (mark.kind !== "program" || mark.state !== "toMark" || mark.isUnseen || mark.isFromUnknownEdition) {
 				questions.push(mark);
 				continue;
 			}
-			const verdict = await this.#test({ ...codeToTest(this.#key, result, mark), predatesCorrections });
+			const verdict = await this.#test({ ...codeToTest(this.#key, result, mark), earlierRelease });
 			if (isConclusive(verdict)) {
 				questions.push(markProgram(mark, verdict));
 				const { corrections = [] } = verdict;

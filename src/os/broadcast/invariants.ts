@@ -40,7 +40,7 @@ class CausalOrder implements InvariantFold {
 		return this.#isAnyDelivered ? null : "no member delivered a message of another one";
 	}
 
-	differsFromFirstVersion(): boolean {
+	differsFromVersion(): boolean {
 		return this.#hasUnpublishedStep;
 	}
 
@@ -103,7 +103,7 @@ class AllDelivered implements InvariantFold {
 		return this.#undecided;
 	}
 
-	differsFromFirstVersion(): boolean {
+	differsFromVersion(): boolean {
 		return this.#hasUnpublishedStep;
 	}
 

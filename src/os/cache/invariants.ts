@@ -1,5 +1,5 @@
 /** How old a version from the cache can be. Only hits are judged: a miss is answered by the database. Pure. */
-import type { ClusterView, Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
+import type { ClusterView, DiskEvent, Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { formatDurationUs } from "../../shared/units.ts";
 import { CommittedChanges } from "../database/committed-changes.ts";
@@ -117,6 +117,11 @@ class BoundedStaleness extends StaleHits {
 		return null;
 	}
 
+	onDiskEvent(event: DiskEvent): null {
+		this.#changes.onDiskEvent(event);
+		return null;
+	}
+
 	protected judge(hit: Hit): Write | undefined {
 		const isTooOld = (write: Write | undefined): boolean =>
 			write !== undefined && hit.atUs - write.atUs > (this.#limitsUs.get(hit.cache) ?? 0);
@@ -128,8 +133,8 @@ class BoundedStaleness extends StaleHits {
 		return isTooOld(newer) ? newer : undefined;
 	}
 
-	differsFromFirstVersion(): boolean {
-		return this.#hasDiffered;
+	differsFromVersion(version: number): boolean {
+		return this.#changes.entries.hasRestoredLog || (version === 1 && this.#hasDiffered);
 	}
 }
 
@@ -143,7 +148,7 @@ export const cacheInvariants: readonly Invariant[] = [
 	{
 		name: "cache.boundedStaleness",
 		shows: "No cache returns a version that has been stale for longer than its limit.",
-		version: 2,
+		version: 3,
 		facts: [cacheUsed, itemWritten, ...CommittedChanges.facts],
 		start: (cluster) => new BoundedStaleness(cluster),
 	},

@@ -20,7 +20,7 @@ function nothingLost(): InvariantFold {
 	let lossAfterRestart: string | null = null;
 	let isReported = false;
 	return {
-		differsFromFirstVersion: () => isReported,
+		differsFromVersion: () => isReported,
 		end() {
 			isReported = lossAfterRestart !== null;
 			return lossAfterRestart;

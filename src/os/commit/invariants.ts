@@ -1,8 +1,9 @@
 /** The guarantees of atomic commit, checked with the facts that members publish. Pure. */
 import type { ClusterView, Fact, Invariant, InvariantFold } from "../../core/node-api.ts";
-import { isFact } from "../../shared/fact.ts";
+import { type FactValue, isFact } from "../../shared/fact.ts";
+import { WithUnpublishedFacts } from "../common/journal/unpublished-facts.ts";
 import { transactionDecided, transactionVoted } from "./fact-names.ts";
-import type { Outcome } from "./protocol.ts";
+import { isDecided, logFolder, type Outcome, type ParticipantState } from "./protocol.ts";
 
 class Atomic implements InvariantFold {
 	readonly #outcomes = new Map<number, { readonly outcome: Outcome; readonly node: string }>();
@@ -23,6 +24,21 @@ class Atomic implements InvariantFold {
 			? null
 			: `transaction ${transaction}: ${known.node} decided ${known.outcome}, ${node} decided ${outcome}`;
 	}
+}
+
+/** After a restart, a participant publishes its decisions again, but the coordinator only sends them. */
+function startAtomic(cluster: ClusterView): InvariantFold {
+	const coordinator = cluster.nodesWith("commit")[0]?.name;
+	return new WithUnpublishedFacts(new Atomic(), {
+		folder: logFolder,
+		sinceVersion: 2,
+		factOf(node, record) {
+			const [transaction, outcome] = record as readonly [number, ParticipantState];
+			if (node !== coordinator || !isDecided(outcome)) return null;
+			return { node, name: transactionDecided, value: { key: String(transaction), transaction, outcome } };
+		},
+		idOf: ({ node, value }) => `${node} ${(value as FactValue<typeof transactionDecided>).transaction}`,
+	});
 }
 
 class NoCommitAgainstAVote implements InvariantFold {
@@ -87,8 +103,9 @@ export const commitInvariants: readonly Invariant[] = [
 	{
 		name: "commit.atomic",
 		shows: "All nodes decide the same outcome for a transaction (Bernstein, Hadzilacos, Goodman 1987, AC1).",
+		version: 2,
 		facts: [transactionDecided],
-		start: () => new Atomic(),
+		start: startAtomic,
 	},
 	{
 		name: "commit.votesCount",

@@ -6,7 +6,7 @@
 import type { NodeContext, PlainValue, Task } from "../../core/node-api.ts";
 import { Forgotten } from "../common/journal/forgotten.ts";
 import { Journal } from "../common/journal/journal.ts";
-import { laterState, type ParticipantState } from "./protocol.ts";
+import { laterState, logFolder, type ParticipantState } from "./protocol.ts";
 
 const states: readonly ParticipantState[] = ["none", "prepared", "precommitted", "commit", "abort"];
 
@@ -17,7 +17,7 @@ export class CommitLog {
 	readonly forgotten: Forgotten;
 
 	constructor(ctx: NodeContext) {
-		this.#journal = new Journal(ctx, "commit/log");
+		this.#journal = new Journal(ctx, logFolder);
 		this.forgotten = new Forgotten(ctx, "commit/forgotten");
 	}
 

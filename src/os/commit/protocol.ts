@@ -60,3 +60,6 @@ export function messagesPerTransaction(protocol: CommitProtocol, participants: n
 			return (participants + 1) * (faults + 3) - 2 + participants;
 	}
 }
+
+/** A member's journal. Each record is a transaction and its new state. */
+export const logFolder = "commit/log";

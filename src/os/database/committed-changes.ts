@@ -4,7 +4,7 @@
  * It follows keys that count: each write puts the next number, on the condition that the key has the previous one. A
  * fact shows only the number, so an entry has changed its key if that number follows the one in its primary's log.
  */
-import type { Fact, NodeEvent } from "../../core/node-api.ts";
+import type { DiskEvent, Fact, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { RecentMap } from "../../shared/narration/recent-map.ts";
 import type { Layout } from "./config.ts";
@@ -111,6 +111,10 @@ export class CommittedChanges {
 	onNodeEvent(event: NodeEvent): void {
 		if (event.kind === "crashed") this.#onCrash(event.node, event.atUs);
 		if (this.entries.onNodeEvent(event)) this.#listener.onNewLog?.();
+	}
+
+	onDiskEvent(event: DiskEvent): void {
+		if (this.entries.onDiskEvent(event)) this.#listener.onNewLog?.();
 	}
 
 	#onRole(server: string, { role, epoch }: FactValue<typeof roleChanged>): void {

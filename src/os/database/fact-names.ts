@@ -6,6 +6,8 @@ export const serverService = "db-server";
 export const monitorService = "db-monitor";
 export const clientService = "db-client";
 
+export const journalFolder = "db";
+
 /** What applies if a lab does not set it. The view needs these, too. */
 export const layoutDefaults = { shard: "main", placement: "consistent", points: 128 } as const;
 export const pointsMax = 256;

@@ -2,14 +2,16 @@
  * Tells which log entries the database still holds. An entry survives while the log of its shard's newest primary has
  * it, or while another shard's log has the entry with which its key moved there. Pure.
  */
-import type { Fact, NodeEvent } from "../../core/node-api.ts";
+import type { DiskEvent, Fact, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
+import { Compactions } from "../common/journal/compactions.ts";
 import { erasesJournal } from "../common/journal/erasure.ts";
 import type { Layout } from "./config.ts";
 import {
 	fullCopy,
 	type History,
 	includes,
+	journalFolder,
 	keyArrived,
 	keyReleased,
 	logChanged,
@@ -50,6 +52,9 @@ export class HeldEntries {
 	 * has the start of the log too: the log was empty at the wipe, or a full copy has arrived since.
 	 */
 	readonly #wiped = new Map<string, { readonly hasLogStart: boolean }>();
+	readonly #compactions = new Compactions(journalFolder);
+	/** The wiped servers that are down, and have their log only because a compaction wrote it again. */
+	readonly #restored = new Set<string>();
 	/** The servers that have lost both disk and memory, and have got no entry since. */
 	readonly #erased = new Set<string>();
 	readonly #logs = new Map<string, History>();
@@ -57,6 +62,7 @@ export class HeldEntries {
 	readonly #moves = new Map<string, readonly Move[]>();
 	readonly #failedDrives = new Set<string>();
 	#hasErasure = false;
+	#hasRestoredLog = false;
 
 	constructor(layout: Layout) {
 		this.#layout = layout;
@@ -65,6 +71,22 @@ export class HeldEntries {
 
 	get hasFailedDrive(): boolean {
 		return this.#failedDrives.size > 0;
+	}
+
+	/** Whether a compaction has saved a wiped server's log, which the checks before version 3 counted as lost. */
+	get hasRestoredLog(): boolean {
+		return this.#hasRestoredLog;
+	}
+
+	/** A server that is down, and may or may not have the last log of its shard. */
+	findUncertainServer(): string | undefined {
+		const isWithoutLog = (server: string): boolean =>
+			this.#erased.has(server) || this.#compactions.of(server) === "uncertain";
+		return this.#layout.shards
+			.map((shard) => this.#layout.serversOf(shard))
+			.filter((servers) => servers.every(isWithoutLog))
+			.flat()
+			.find((server) => this.#restored.has(server));
 	}
 
 	/** Such a primary cannot make its replicas drop entries, so a failover brings them back. */
@@ -107,6 +129,8 @@ export class HeldEntries {
 		const { node, kind } = event;
 		const shard = this.shardOf(node);
 		if (shard === undefined) return false;
+		this.#compactions.onNodeEvent(event);
+		if (kind === "booted" || erasesJournal(event)) this.#restored.delete(node);
 		if (kind === "booted") this.#running.add(node);
 		if (kind === "crashed") this.#running.delete(node);
 		const hasEntries = this.logOf(node).length > 0;
@@ -116,6 +140,25 @@ export class HeldEntries {
 		if (this.#running.has(node) || wipe === undefined) return false;
 		this.#wiped.delete(node);
 		if (wipe.hasLogStart && hasEntries) return false;
+		if (!hasEntries || this.#compactions.of(node) === "none") return this.#erase(node, shard);
+		this.#restored.add(node);
+		this.#hasRestoredLog = true;
+		// If the crash has undone the compaction after all, the log after the restart shows it.
+		this.#hasErasure = true;
+		return false;
+	}
+
+	/** @returns as `onNodeEvent`, because a crash can undo a compaction that was not synced */
+	onDiskEvent(event: DiskEvent): boolean {
+		const { node } = event;
+		const shard = this.shardOf(node);
+		if (shard === undefined) return false;
+		this.#compactions.onDiskEvent(event);
+		return this.#compactions.of(node) === "none" && this.#restored.delete(node) && this.#erase(node, shard);
+	}
+
+	/** @returns whether the server was the shard's last one with a log */
+	#erase(node: string, shard: string): boolean {
 		this.#erased.add(node);
 		this.#logs.delete(node);
 		this.#hasErasure = true;

@@ -36,7 +36,7 @@ export const databaseInvariants: readonly Invariant[] = [
 	{
 		name: "db.noLostWrite",
 		shows: "No acknowledged write is lost.",
-		version: 2,
+		version: 3,
 		facts: LostWrites.facts,
 		start: (cluster) => new LostWrites(cluster),
 	},

@@ -7,7 +7,15 @@ import { required } from "../../shared/errors.ts";
 import type { FactValue } from "../../shared/fact.ts";
 import { Journal } from "../common/journal/journal.ts";
 import type { Layout } from "./config.ts";
-import { commonLength, entriesDropped, type History, includes, type Position, type View } from "./fact-names.ts";
+import {
+	commonLength,
+	entriesDropped,
+	type History,
+	includes,
+	journalFolder,
+	type Position,
+	type View,
+} from "./fact-names.ts";
 import type { Entry, Snapshot } from "./protocol.ts";
 import { ShardLog } from "./shard-log.ts";
 
@@ -40,7 +48,7 @@ export class LocalCopy {
 
 	constructor(ctx: NodeContext, shard: string, layout: Layout) {
 		this.#ctx = ctx;
-		this.#journal = new Journal(ctx, "db");
+		this.#journal = new Journal(ctx, journalFolder);
 		this.#generation = required(ctx.drives[0], "the journal's drive").generation;
 		this.log = new ShardLog(shard, layout);
 		this.#standing = { view: layout.firstViewOf(shard), proposed: null, generation: 1 };

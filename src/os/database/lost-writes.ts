@@ -1,5 +1,5 @@
 /** Finds the acknowledged writes that the database no longer holds. Pure. */
-import type { ClusterView, Fact, InvariantFold, NodeEvent } from "../../core/node-api.ts";
+import type { ClusterView, DiskEvent, Fact, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { Layout } from "./config.ts";
 import { writeAcknowledged } from "./fact-names.ts";
@@ -17,6 +17,8 @@ export class LostWrites implements InvariantFold {
 	#writes: Acknowledged[] = [];
 	/** The first version saw only a new primary, and the wipe of a shard's only server. Null before a loss. */
 	#hasFirstVersionSeenLoss: boolean | null = null;
+	/** Set by `end`. */
+	#uncertainServer: string | undefined;
 
 	constructor(cluster: ClusterView) {
 		this.#layout = new Layout(cluster);
@@ -36,12 +38,20 @@ export class LostWrites implements InvariantFold {
 	}
 
 	onNodeEvent(event: NodeEvent): string | null {
-		if (!this.#entries.onNodeEvent(event)) return null;
-		const isAlone = this.#layout.shards.some((shard) => this.#layout.serversOf(shard).join() === event.node);
+		return this.#entries.onNodeEvent(event) ? this.#reportErasure(event.node) : null;
+	}
+
+	onDiskEvent(event: DiskEvent): string | null {
+		return this.#entries.onDiskEvent(event) ? this.#reportErasure(event.node) : null;
+	}
+
+	#reportErasure(node: string): string | null {
+		const isAlone = this.#layout.shards.some((shard) => this.#layout.serversOf(shard).join() === node);
 		return this.#report(this.#writes, isAlone && !this.#entries.hasFailedDrive);
 	}
 
 	end(): string | null {
+		this.#uncertainServer = this.#entries.findUncertainServer();
 		return this.#describe(this.#withoutCopy()[0]);
 	}
 
@@ -66,10 +76,14 @@ export class LostWrites implements InvariantFold {
 	}
 
 	undecided(): string | null {
-		return this.#writes.length === 0 ? "no write was acknowledged" : null;
+		if (this.#writes.length === 0) return "no write was acknowledged";
+		const server = this.#uncertainServer;
+		return server === undefined ? null : `${server} crashed while it wrote its log to its wiped disk again`;
 	}
 
-	differsFromFirstVersion(): boolean {
+	differsFromVersion(version: number): boolean {
+		if (this.#entries.hasRestoredLog) return true;
+		if (version > 1) return false;
 		return !(this.#hasFirstVersionSeenLoss ?? this.#withoutCopy().length === 0);
 	}
 }

@@ -140,7 +140,7 @@ export class SessionGuarantee implements InvariantFold {
 		return appended !== undefined && Math.max(appended, lastSent, lastAcknowledged) < time;
 	}
 
-	differsFromFirstVersion(): boolean {
+	differsFromVersion(): boolean {
 		return this.#hasFirstVersionSeen === false;
 	}
 

@@ -122,6 +122,7 @@ export const balancingInvariants: readonly Invariant[] = [
 	{
 		name: "balancing.shared",
 		shows: "Running backends share the requests, and do each one once.",
+		version: 2,
 		facts: [workDone, visitEnded],
 		start: citing((cluster, cite) =>
 			isStrict(cluster) ? new BurstShares(cluster, cite) : startSettledShares(cluster, cite),

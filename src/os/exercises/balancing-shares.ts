@@ -1,11 +1,12 @@
 /** Judges whether the backends share the requests and do each one once, under the basic and the strict rules. Pure. */
-import type { ClusterView, Fact, InvariantFold, NodeEvent } from "../../core/node-api.ts";
+import type { ClusterView, Fact, FaultState, InvariantFold, NodeEvent } from "../../core/node-api.ts";
 import type { CitedRequest } from "../../shared/check/violation.ts";
 import { isFact } from "../../shared/fact.ts";
 import { formatNearestMs } from "../../shared/time-text.ts";
 import { type Cite, messagesBefore, requestOf } from "./citing.ts";
 import { type Burst, visitEnded, workDone } from "./fact-names.ts";
 import { ms } from "./judging.ts";
+import { calmSinceUs } from "./strict-rules.ts";
 
 /** With `shareMin`, a balancer that picks one of three backends at random fails about 3 runs in a million. */
 export const settledRequests = 42;
@@ -64,24 +65,40 @@ export function startSettledShares(cluster: ClusterView, cite: Cite): InvariantF
 	const workers = new Workers();
 	const settledWorkers: string[] = [];
 	let settledCount = 0;
+	let firstAskedUs = Number.POSITIVE_INFINITY;
+	let faults: FaultState | null = null;
+	/** The first version trusted that no fault comes near `settled` or after it. */
+	let hasExcused = false;
+	const isExcused = (askedUs: number): boolean => {
+		const isDisturbed = calmSinceUs(faults, backendsOf(cluster)) + noticeUs > askedUs;
+		hasExcused ||= isDisturbed;
+		return isDisturbed;
+	};
 	return {
+		onFaults(latest) {
+			faults = latest;
+		},
+		differsFromVersion: () => hasExcused,
 		onFact(fact) {
 			if (isFact(fact, workDone)) workers.add(fact.value.id, fact.node);
 			if (!isFact(fact, visitEnded) || !fact.value.isSettled || fact.value.result === null) return null;
-			const repeat = workers.describeRepeat(fact.value.id, fact.atUs - fact.value.ageUs);
-			if (repeat !== null) {
+			const askedUs = fact.atUs - fact.value.ageUs;
+			firstAskedUs = Math.min(firstAskedUs, askedUs);
+			const repeat = workers.describeRepeat(fact.value.id, askedUs);
+			if (repeat !== null && !isExcused(askedUs)) {
 				cite(requestOf(fact));
 				return `${repeat}, although all backends were running`;
 			}
 			settledWorkers.push(...workers.of(fact.value.id));
 			if (++settledCount !== settledRequests) return null;
 			const shares = describeUnfairShares(backendsOf(cluster), settledWorkers, shareMax);
-			return shares === null
-				? null
-				: `all backends were running for the ${settledRequests} requests before ${formatNearestMs(fact.atUs)}, but ${shares}`;
+			if (shares === null || isExcused(firstAskedUs)) return null;
+			return `all backends were running for the ${settledRequests} requests before ${formatNearestMs(fact.atUs)}, but ${shares}`;
 		},
-		undecided: () =>
-			settledCount >= settledRequests ? null : "the requests after the faults have not all been answered",
+		undecided() {
+			if (settledCount < settledRequests) return "the requests after the faults have not all been answered";
+			return hasExcused ? "a fault has disturbed the requests that should come after the faults" : null;
+		},
 	};
 }
 
@@ -157,6 +174,10 @@ export class BurstShares implements InvariantFold {
 			...ids.slice(0, burstCitedMax).flatMap((first) => this.#requests.get(first) ?? []),
 		);
 		return `${size} requests came in a burst at ${formatNearestMs(startUs)}, and ${calm}. Of the running backends, ${shares}`;
+	}
+
+	differsFromVersion(): boolean {
+		return false;
 	}
 
 	undecided(): string | null {

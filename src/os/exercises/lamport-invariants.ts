@@ -6,12 +6,14 @@
  */
 import type { ClusterView, Fact, FaultState, Invariant, InvariantFold } from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
+import { isConfigMap } from "../../shared/lab/settings.ts";
 import { formatNearestMs } from "../../shared/time-text.ts";
 import { type Cite, citing, requestOf } from "./citing.ts";
 import { eventStamped, type StampedEvent, stampMissed } from "./fact-names.ts";
 import { ms } from "./judging.ts";
-import { calmSinceUs } from "./strict-rules.ts";
+import { calmSinceUs, settledUsOf } from "./strict-rules.ts";
 
+export const lamportJudgeService = "exercise-lamport-judge";
 /** After a restart, a program has this long to read its disk. */
 const startupUs = 50 * ms;
 /** From the reply to `send` until the receiver's report. */
@@ -90,8 +92,18 @@ class ClockCondition implements InvariantFold {
 	}
 }
 
+function judgesAndNodes(cluster: ClusterView): readonly string[] {
+	return cluster
+		.nodesWith(lamportJudgeService)
+		.flatMap(({ name, config }) => [name, isConfigMap(config) ? config.nodes : name].flat().map(String));
+}
+
 function startStamped(cluster: ClusterView, cite: Cite): InvariantFold {
+	const settledUs = settledUsOf(cluster, lamportJudgeService);
+	const nodes = judgesAndNodes(cluster);
 	let hasStamp = false;
+	/** The first version of the basic rules trusted that no fault comes after `settled`. */
+	let hasExcused = false;
 	let faults: FaultState | null = null;
 	return {
 		onFact(fact) {
@@ -106,8 +118,15 @@ function startStamped(cluster: ClusterView, cite: Cite): InvariantFold {
 					: `at ${formatNearestMs(askedUs)}, ${problem} within ${formatNearestMs(reportTimeoutUs)}. Both were running, and no message between them was lost or delayed`;
 			const boot = cluster.bootOf(node);
 			const wasDown = boot === null || (boot.incarnation > 1 && boot.atUs + startupUs > askedUs);
-			return isExcusable && wasDown ? null : `at ${formatNearestMs(askedUs)}, ${problem}`;
+			if (isExcusable && wasDown) return null;
+			// No fault excuses a reply without a timestamp.
+			const isTimeout = isExcusable || ageUs >= reportTimeoutUs;
+			const calmUs = Math.min(calmSinceUs(faults, nodes), fact.atUs);
+			const isExcused = isTimeout && settledUs !== null && calmUs > Math.max(settledUs, askedUs - startupUs);
+			hasExcused ||= isExcused;
+			return isExcused ? null : `at ${formatNearestMs(askedUs)}, ${problem}`;
 		},
+		differsFromVersion: () => hasExcused,
 		onNodeEvent: () => null,
 		onFaults(latest) {
 			faults = latest;
@@ -126,6 +145,7 @@ export const lamportInvariants: readonly Invariant[] = [
 	{
 		name: "lamport.answered",
 		shows: "A running node gives each event a timestamp, also during a partition.",
+		version: 2,
 		facts: [eventStamped, stampMissed],
 		start: citing(startStamped),
 	},

@@ -12,7 +12,7 @@ import { excerpt, jsonText } from "../maelstrom/json.ts";
 import { RpcClient, rpcNames } from "../maelstrom/rpc.ts";
 import { eventStamped, type StampedEvent, stampMissed } from "./fact-names.ts";
 import { drawMessageId, drawToken, judgeTimer, ms, nodesSetting, sleepBetween } from "./judging.ts";
-import { lamportInvariants, reportTimeoutUs } from "./lamport-invariants.ts";
+import { lamportInvariants, lamportJudgeService, reportTimeoutUs } from "./lamport-invariants.ts";
 import { drawUnusedToken, ruleSettings } from "./strict-rules.ts";
 
 const answerTimeoutUs = 100 * ms;
@@ -181,11 +181,11 @@ class LamportJudge implements Service {
 }
 
 export const lamportJudgeDefinition: ServiceDefinition = {
-	name: "exercise-lamport-judge",
+	name: lamportJudgeService,
 	version: 1,
 	names: [...rpcNames, judgeTimer, eventStamped, stampMissed, ...lamportInvariants.map(({ name }) => name)],
 	invariants: lamportInvariants,
 	settings,
-	configure: (config, lab?: LabContext) => readSettings("exercise-lamport-judge", settings, config, lab).config,
+	configure: (config, lab?: LabContext) => readSettings(lamportJudgeService, settings, config, lab).config,
 	start: (ctx, config: Config) => new LamportJudge(ctx, config),
 };

@@ -81,6 +81,8 @@ class Answered implements InvariantFold {
 	readonly #cite: Cite;
 	#faults: FaultState | null = null;
 	#isDecided = false;
+	/** The first version of the basic rules trusted that no fault comes after `settled`. */
+	#hasExcused = false;
 
 	constructor(cluster: ClusterView, cite: Cite) {
 		this.#cite = cite;
@@ -103,7 +105,8 @@ class Answered implements InvariantFold {
 		if (isFact(fact, paymentAbandoned)) {
 			const { ageUs, problem } = fact.value;
 			const repeats = `${paymentText(fact.value)} was repeated from ${formatNearestMs(atUs - ageUs)} to ${formatNearestMs(atUs)}, and the last try still ${problem}`;
-			return this.#isStrict ? this.#judgeWait(repeats, { atUs, ageUs }) : repeats;
+			if (this.#isStrict) return this.#judgeWait(repeats, { atUs, ageUs });
+			return this.#isExcused(atUs - answerUsMax) ? null : repeats;
 		}
 		const { shop, receipt, isSettled, isRepeat, ageUs = 0 } = fact.value;
 		const wait = `${paymentText(fact.value)} had no answer from ${formatNearestMs(atUs - ageUs)} to ${formatNearestMs(atUs)}`;
@@ -116,8 +119,21 @@ class Answered implements InvariantFold {
 		const answer = `at ${formatNearestMs(atUs)}, ${shop} answered ${paymentText(fact.value)} without a receipt`;
 		const hasCrashed = (this.#cluster.bootOf(shop)?.atUs ?? atUs) > orderedUs;
 		if (isRepeat && !hasCrashed) return `${answer}, although it had already sent one and has not crashed since`;
-		const needsReceipt = this.#isStrict ? calmSinceUs(this.#faults, this.#nodes) <= orderedUs : isSettled;
+		const needsReceipt = this.#isStrict
+			? calmSinceUs(this.#faults, this.#nodes) <= orderedUs
+			: isSettled && !this.#isExcused(orderedUs);
 		return needsReceipt ? `${answer}, although no message was lost and no node crashed during this payment` : null;
+	}
+
+	/** For the basic rules: whether a fault has come or lasted after this time. */
+	#isExcused(sinceUs: number): boolean {
+		const isExcused = calmSinceUs(this.#faults, this.#nodes) > sinceUs;
+		this.#hasExcused ||= isExcused;
+		return isExcused;
+	}
+
+	differsFromVersion(): boolean {
+		return this.#hasExcused;
 	}
 
 	#judgeWait(wait: string, { atUs, ageUs }: { readonly atUs: number; readonly ageUs: number }): string | null {
@@ -153,6 +169,7 @@ export const paymentInvariants: readonly Invariant[] = [
 	{
 		name: "payments.answered",
 		shows: "Every payment is answered. Without a fault, the answer is a receipt.",
+		version: 2,
 		facts: [paymentOrdered, paymentAnswered, paymentAbandoned],
 		start: citing((cluster, cite) => new Answered(cluster, cite)),
 	},

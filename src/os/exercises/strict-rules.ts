@@ -4,10 +4,11 @@
  */
 import type { ClusterView, FaultState, NodeContext } from "../../core/node-api.ts";
 import { isConfigMap, type Setting } from "../../shared/lab/settings.ts";
+import { readSettings } from "../common/config/read-settings.ts";
 import { drawToken, settledSetting } from "./judging.ts";
 
 export const ruleSettings = [
-	// Labs that were handed out with assignments do not set it, so `basic` must never change an event or a verdict.
+	// Labs that were handed out with assignments do not set it, so `basic` must never change an event.
 	{
 		key: "rules",
 		label: "Rules",
@@ -30,6 +31,14 @@ export const ruleSettings = [
 
 export function hasStrictRules(cluster: ClusterView, service: string): boolean {
 	return cluster.nodesWith(service).some(({ config }) => isConfigMap(config) && config.rules === "strict");
+}
+
+/** The time from which the basic rules of a judge expect no faults. Null under the strict rules. */
+export function settledUsOf(cluster: ClusterView, service: string): number | null {
+	const config = cluster.nodesWith(service)[0]?.config;
+	if (config === undefined || !isConfigMap(config) || hasStrictRules(cluster, service)) return null;
+	return readSettings(service, [settledSetting], { settled: config.settled ?? settledSetting.default }).config
+		.settledUs;
 }
 
 /** Draws a token that is not in `used`, and adds it. Unlike a counter, it tells a program nothing about the order. */

@@ -119,7 +119,7 @@ function noneLost(cluster: ClusterView): InvariantFold {
 
 	return {
 		undecided: () => (isAnySaved ? null : nothingSaved),
-		differsFromFirstVersion: () => isReported,
+		differsFromVersion: () => isReported,
 		end() {
 			if (namelessPath === undefined) return null;
 			isReported = true;

@@ -15,6 +15,8 @@ import { Journal } from "../common/journal/journal.ts";
 import {
 	databaseService,
 	isCountBody,
+	type JournalRecord,
+	journalFolder,
 	type OpenAnswer,
 	openMessage,
 	readWrite,
@@ -61,14 +63,16 @@ class Database {
 	constructor(ctx: NodeContext, config: DatabaseConfig) {
 		this.#ctx = ctx;
 		this.#config = config;
-		this.#journal = new Journal(ctx, "pair/database");
+		this.#journal = new Journal(ctx, journalFolder);
 	}
 
 	*boot(): Task {
 		for (const stored of yield* this.#journal.load()) {
-			const [token, number, order, by] = stored as unknown as readonly [number, number | undefined, string, string];
-			this.#newestToken = Math.max(this.#newestToken, token);
-			if (number !== undefined) this.#records.set(number, { order, by, token });
+			const record = stored as JournalRecord;
+			this.#newestToken = Math.max(this.#newestToken, record[0]);
+			if (record.length === 1) continue;
+			const [token, number, order, by] = record;
+			this.#records.set(number, { order, by, token });
 		}
 		this.#isReady = true;
 	}

@@ -3,6 +3,8 @@ import type { Fact, Invariant, InvariantFold, NodeEvent } from "../../core/node-
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { pluraliseUngrouped } from "../../shared/plural.ts";
 import { erasesJournal } from "../common/journal/erasure.ts";
+import { type JournalFacts, WithUnpublishedFacts } from "../common/journal/unpublished-facts.ts";
+import { type JournalRecord, journalFolder, recordName } from "./contract.ts";
 import { type Content, orderAcknowledged, recordWritten, roleChanged } from "./fact-names.ts";
 
 class OneWriter implements InvariantFold {
@@ -32,7 +34,7 @@ class NoLostOrder implements InvariantFold {
 	#database = "";
 	#hasDriveFailed = false;
 
-	differsFromFirstVersion(): boolean {
+	differsFromVersion(): boolean {
 		return this.#hasDriveFailed;
 	}
 
@@ -87,6 +89,22 @@ class NoLostOrder implements InvariantFold {
 	}
 }
 
+const savedWrites: JournalFacts = {
+	folder: journalFolder,
+	sinceVersion: 3,
+	factOf(node, stored) {
+		const record = stored as JournalRecord;
+		if (record.length === 1) return null;
+		const [token, number, order, by] = record;
+		return { node, name: recordWritten, value: { key: recordName(number), order, by, token, was: null } };
+	},
+	idOf({ name, value }) {
+		if (name !== recordWritten) return name;
+		const { key, order, by, token } = value as FactValue<typeof recordWritten>;
+		return `${key} ${order} ${by} ${token}`;
+	},
+};
+
 class OneLeader implements InvariantFold {
 	readonly #leaders = new Map<number, string>();
 
@@ -116,9 +134,9 @@ export const pairInvariants: readonly Invariant[] = [
 	{
 		name: "pair.noLostOrder",
 		shows: "Every acknowledged order is in the database, in the record that the customer received.",
-		version: 2,
+		version: 3,
 		facts: [recordWritten, orderAcknowledged],
-		start: () => new NoLostOrder(),
+		start: () => new WithUnpublishedFacts(new NoLostOrder(), savedWrites),
 	},
 	{
 		name: "pair.oneLeader",

@@ -1,5 +1,13 @@
 /** Whether each message of a queue takes effect at least once, and at most once. Pure. */
-import type { ClusterView, Fact, FaultState, Invariant, InvariantFold, NodeEvent } from "../../core/node-api.ts";
+import type {
+	ClusterView,
+	DiskEvent,
+	Fact,
+	FaultState,
+	Invariant,
+	InvariantFold,
+	NodeEvent,
+} from "../../core/node-api.ts";
 import { isFact } from "../../shared/fact.ts";
 import { RecentMap } from "../../shared/narration/recent-map.ts";
 import { Layout } from "../database/config.ts";
@@ -24,6 +32,12 @@ abstract class FateFold implements InvariantFold {
 
 	protected abstract onFate(fate: Fate, message: TrackedMessage): string | null;
 
+	protected abstract differsFromFirstVersion(): boolean;
+
+	differsFromVersion(version: number): boolean {
+		return this.fates.hasRestoredLog || (version === 1 && this.differsFromFirstVersion());
+	}
+
 	protected takeViolation(): string | null {
 		const violation = this.#violation;
 		this.#violation = null;
@@ -37,6 +51,11 @@ abstract class FateFold implements InvariantFold {
 
 	onNodeEvent(event: NodeEvent): string | null {
 		this.fates.onNodeEvent(event);
+		return this.takeViolation();
+	}
+
+	onDiskEvent(event: DiskEvent): string | null {
+		this.fates.onDiskEvent(event);
 		return this.takeViolation();
 	}
 
@@ -89,7 +108,7 @@ class LostMessages extends FateFold {
 		return this.#lostCount + this.fates.listUnnoticedLosses().length;
 	}
 
-	differsFromFirstVersion(): boolean {
+	protected differsFromFirstVersion(): boolean {
 		const hasSpared = this.#hasSparedInCount || this.fates.hasSpared;
 		return this.#hasLostEffect || hasSpared || this.fates.listUnnoticedLosses().length > 0;
 	}
@@ -141,7 +160,7 @@ class RepeatedEffects extends FateFold {
 		return this.#repeatedCount + unreported.length;
 	}
 
-	differsFromFirstVersion(): boolean {
+	protected differsFromFirstVersion(): boolean {
 		return this.#heard.hasDiffered || this.#heard.count !== this.affectedCount();
 	}
 }
@@ -150,14 +169,14 @@ export const queueInvariants: readonly Invariant[] = [
 	{
 		name: "queue.noLostMessage",
 		shows: "A message stays with the queue or a worker until it has taken effect.",
-		version: 2,
+		version: 3,
 		facts: MessageFates.facts,
 		start: (cluster) => new LostMessages(cluster),
 	},
 	{
 		name: "queue.noDuplicate",
 		shows: "No message takes effect twice.",
-		version: 2,
+		version: 3,
 		facts: MessageFates.facts,
 		start: (cluster) => new RepeatedEffects(cluster),
 	},

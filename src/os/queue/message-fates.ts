@@ -2,7 +2,7 @@
  * Follows each message of a queue until it has taken effect or is lost. An effect counts while the database holds it as
  * a committed change. The checks, the work, the narrator and the stories all read this. Pure.
  */
-import type { Fact, NodeEvent } from "../../core/node-api.ts";
+import type { DiskEvent, Fact, NodeEvent } from "../../core/node-api.ts";
 import { type FactValue, isFact } from "../../shared/fact.ts";
 import { type Change, CommittedChanges } from "../database/committed-changes.ts";
 import type { Layout } from "../database/config.ts";
@@ -62,6 +62,10 @@ export class MessageFates {
 		return this.#hasSpared || [...this.#messages.outstanding].some((message) => isSparing(this.#lateWriteOf(message)));
 	}
 
+	get hasRestoredLog(): boolean {
+		return this.#changes.entries.hasRestoredLog;
+	}
+
 	onFact(fact: Fact): void {
 		this.#changes.onFact(fact);
 		if (isFact(fact, writeAcknowledged)) this.#latestWrites.set(fact.node, { entry: fact.value, atUs: fact.atUs });
@@ -78,6 +82,10 @@ export class MessageFates {
 			for (const { workers } of [...this.#messages.outstanding, ...this.#messages.done]) workers.delete(event.node);
 		}
 		this.advanceTo(event.atUs);
+	}
+
+	onDiskEvent(event: DiskEvent): void {
+		this.#changes.onDiskEvent(event);
 	}
 
 	setPaused(node: string, isPaused: boolean, atUs: number): void {

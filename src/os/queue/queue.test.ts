@@ -198,3 +198,11 @@ test("an effect is not lost if a failover replaces a primary that has restarted 
 	const scenario = [oneMessage, "2s crash a1 for 100ms", "2s fail drive a1 0", "2500ms crash a1"];
 	expect(run({ shards: { A: 2 }, scenario }).violated).toEqual(["db.noLostWrite"]);
 });
+
+test("no message is lost if a compaction has restored the wiped disk of the only server", () => {
+	const clients = { c1: { period: "10ms", readRatio: 0, keys: { x: 1 } } };
+	const violatedAfter = (wipe: string) =>
+		run({ orders: 3, clients, server: { logKept: 2 }, scenario: [wipe, "4s crash a1"], seconds: 5 }).violated;
+	expect(violatedAfter("2s wipe a1")).toEqual([]);
+	expect(violatedAfter("3999ms wipe a1")).toContain("queue.noLostMessage");
+});

@@ -81,7 +81,7 @@ class NothingLost implements InvariantFold {
 	}
 
 	/** The first version counted more copies, so it also passed if this one does. */
-	differsFromFirstVersion(): boolean {
+	differsFromVersion(): boolean {
 		return this.#hasDriveFailed && this.#lostCount > 0;
 	}
 
@@ -176,7 +176,7 @@ class Converges implements InvariantFold {
 		return null;
 	}
 
-	differsFromFirstVersion(): boolean {
+	differsFromVersion(): boolean {
 		return this.#hasDriveFailed;
 	}
 

@@ -24,7 +24,7 @@ class CompleteSnapshots implements InvariantFold {
 		this.#judge = judge;
 	}
 
-	differsFromFirstVersion(): boolean {
+	differsFromVersion(): boolean {
 		return this.#isNumberReused;
 	}
 
@@ -58,7 +58,7 @@ class AllFinish implements InvariantFold {
 		return [...new Set([...this.#missing.keys(), ...this.#abandoned])];
 	}
 
-	differsFromFirstVersion(): boolean {
+	differsFromVersion(): boolean {
 		return this.#unfinished.length > this.#missing.size;
 	}
 

@@ -193,7 +193,7 @@ class StoreLinearizable extends Linearizable {
 		return this.#isLossUnseen ? null : super.finding();
 	}
 
-	differsFromFirstVersion(): boolean {
+	differsFromVersion(): boolean {
 		return this.#isLossUnseen;
 	}
 }

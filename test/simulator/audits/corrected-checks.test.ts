@@ -141,7 +141,7 @@ test.each(cases)(
 			const run = new AuditedRun(plan(story), registry, 1).finish();
 			const { violation, undecided } = run.result(invariant);
 			const description = violation?.description ?? (undecided === "" ? "" : `undecided: ${undecided}`);
-			return { description, differs: run.folds.get(invariant)?.differsFromFirstVersion?.() };
+			return { description, differs: run.folds.get(invariant)?.differsFromVersion?.(1) };
 		};
 		expect(judge([])).toEqual({ description: "", differs: false });
 		expect(judge(faults)).toEqual({ description: expect.stringMatching(violation), differs: true });
@@ -158,5 +158,5 @@ test("snapshot.totalConstant does not add up the parts of two snapshots with the
 		return fold?.onFact({ node, name: partFinished, value, atUs: 0 });
 	};
 	expect([begin(), finish("n2", 3), begin(), finish("n1", 10), finish("n2", 10)]).toEqual(Array(5).fill(null));
-	expect(fold?.differsFromFirstVersion?.()).toBe(true);
+	expect(fold?.differsFromVersion?.(1)).toBe(true);
 });
