@@ -36,7 +36,7 @@ export interface FeedbackOptions {
 
 /** Tells the teacher what `withoutAnswers` does. */
 export const withheldParts =
-	"The feedback leaves out the answers, your comments, and any points that would give an answer away.";
+	"The feedback leaves out the answers, your comments, and any points that would give an answer away. A gradebook still gets the totals.";
 
 /**
  * Whether feedback may show the points of an answer. Students know what they answered, so the points of a choice or a

@@ -174,9 +174,11 @@ function parseSummary(text: LessonText): LessonSummary {
 }
 
 /** @throws QuorateError `lab-not-found` if a lab or lesson that it needs has been deleted or renamed */
-function requireNamedMaterial(file: LessonText, library: string): void {
+export function requireNamedMaterial(file: LessonText, library: string): void {
 	const missing = (kind: string, name: string): QuorateError =>
-		new QuorateError("lab-not-found", `It needs the ${kind} “${name}”, which is not in your library.`);
+		new QuorateError("lab-not-found", `It needs the ${kind} “${name}”, which is not in your library.`, {
+			advice: `If you have deleted it, restore it under Deleted ${kind}s.`,
+		});
 	const repeated = repeatedLessonIn(file.text);
 	if (repeated !== undefined && !allLessonIds({ library }).includes(repeated)) throw missing("lesson", repeated);
 	const knownLabs = [...labIds(), ...libraryLabIds(library)];

@@ -186,9 +186,7 @@ function renderQuestion(mark: Mark, number: number, key: TaskSource): string {
 function renderQuestionWithoutAnswer(mark: Mark, number: number, options: PageOptions): string {
 	const points =
 		mark.points === null ? stateLabels.toMark[0] : `${mark.points} of ${pluraliseUngrouped(mark.pointsMax, "point")}`;
-	const heading = showsPoints(mark, options)
-		? points
-		: `Up to ${pluraliseUngrouped(mark.pointsMax, "point")}, included in the total`;
+	const heading = showsPoints(mark, options) ? points : `Up to ${pluraliseUngrouped(mark.pointsMax, "point")}`;
 	const asked = htmlElement("div", renderMarkdown(mark.asked, mark, options.key), "asked");
 	const levels = mark.test?.levels ?? [];
 	const summary = levels.length === 0 ? "" : renderPlainText(levelsSummary(levels));
@@ -213,7 +211,12 @@ function renderFeedbackPage(
 		.join("");
 	const unmarkedCount = bestAttempt?.total.toMark ?? 0;
 	const noTotal = status === "waiting" ? "Not marked yet" : "Not marked";
-	const total = points === null ? noTotal : `${points} of ${pluraliseUngrouped(pointsMax, "point")}`;
+	// The total less the points that are shown is the sum of those that are not.
+	const isTotalWithheld = !isOverridden && bestAttempt?.marks.some((mark) => !showsPoints(mark, options)) === true;
+	const shownTotal = isTotalWithheld
+		? "Your total follows later"
+		: `${points} of ${pluraliseUngrouped(pointsMax, "point")}`;
+	const total = points === null ? noTotal : shownTotal;
 	const unmarkedNote =
 		unmarkedCount === 0
 			? ""

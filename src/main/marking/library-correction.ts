@@ -24,7 +24,7 @@ import {
 	planCorrection,
 } from "../assignment/correct-assignment.ts";
 import { checkKey } from "../assignment/new-assignment.ts";
-import { type LessonText, lessonIds } from "../lesson-catalog/lesson-catalog.ts";
+import { type LessonText, lessonIds, requireNamedMaterial } from "../lesson-catalog/lesson-catalog.ts";
 import { MarkingFolder } from "./marking-folder.ts";
 import { WorkingCopies } from "./working-copies.ts";
 
@@ -65,16 +65,31 @@ export class LibraryCorrection {
 		try {
 			const text = read();
 			if (text === undefined || !hasQuestions(this.key, part)) return { hasChanges: false, problem: null };
+			return { text, hasChanges: this.#changesKey(part, text), problem: null };
+		} catch (error) {
+			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
+			return {
+				hasChanges: true,
+				problem: errorSentences({ ...error, message: error.message, kept: "" })
+					.join(". ")
+					.replaceAll(/([.?])\. /g, "$1 "),
+			};
+		}
+	}
+
+	#changesKey(part: number, text: LessonText): boolean {
+		try {
 			const { review } = planCorrection({
 				key: this.key,
 				lessons: [{ ...text, part }],
 				choices: { ...noChoices, add: this.#listNewQuestions(part, text) },
 				stage: this.#isDraft ? "draft" : "saving",
 			});
-			return { text, hasChanges: review.effects.length > 0, problem: null };
+			return review.effects.length > 0;
 		} catch (error) {
-			if (!(error instanceof QuorateError) || error.code === "internal") throw error;
-			return { hasChanges: true, problem: errorSentences({ ...error, message: error.message, kept: "" }).join(". ") };
+			// A deleted lab is no mistake in the lesson's text.
+			if (text.library !== undefined) requireNamedMaterial(text, text.library);
+			throw error;
 		}
 	}
 

@@ -55,10 +55,16 @@ test.each([
 	["echo a # b \\", ""],
 	["rm (f", "refused: syntax error near (; put it in quotes if it is part of your text"],
 	["echo a > 2>f", "refused: a file name must follow >"],
-	["for i in 1 2; echo $i; done", "refused: do is missing; a loop is for NAME in WORDS; do COMMANDS; done"],
+	[
+		"for i in 1 2; echo $i; done",
+		"refused: the loop needs ; do after its words; a loop is for NAME in WORDS; do COMMANDS; done",
+	],
 	["echo a >", "refused: a file name must follow >"],
 	["ls\necho :)", "refused: line 2: syntax error near ); put it in quotes if it is part of your text"],
-	["for i in 1 2 do ls; done", expect.stringMatching(/^refused: syntax error .*for NAME in WORDS; do COMMANDS; done$/)],
+	[
+		"for i in 1 2 do ls; done",
+		expect.stringMatching(/^refused: the loop needs ; do .*for NAME in WORDS; do COMMANDS; done$/),
+	],
 	["cat <<END\n$(rm f\nEND", "refused: line 2: syntax error in $(rm f"],
 	["echo a\u001b", "refused: the line contains a control character"],
 	["primes 9 > f &", "refused: a command with > or < cannot end with &"],

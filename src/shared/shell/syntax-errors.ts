@@ -44,7 +44,7 @@ export function checkSyntax(source: string, { errors = [] }: ParsedScript): void
 		);
 	const lastLoop = before.slice(before.lastIndexOf("for "));
 	if (/^for \w+ in [^;\n]*[;\n]\s*(?!do\b)[^\s;]+$/.test(lastLoop))
-		refuseAt({ pos: before.length }, `do is missing${loopAdviceFor(source)}`);
+		refuseAt({ pos: before.length }, `the loop needs ; do after its words${loopAdviceFor(source)}`);
 	const [token = ""] = /^([;&|]+|[()<>]|[^\s;&|()<>]+)/.exec(rest.trimStart()) ?? [];
 	if (token === "") refuseAt({ pos }, `syntax error at the end of the line${loopAdviceFor(source)}`);
 	const advice = /^[()]/.test(token) ? `; ${useQuotes}` : /^[;&|]/.test(token) ? "; a command must come before it" : "";

@@ -32,6 +32,7 @@ test.each([
 test.each([
 	["mixed encodings", "id: shop\ntitle: \xc3\x9c K\xe4se", "2:11"],
 	["a stray byte after a UTF-8 mark", "\xef\xbb\xbfK\xe4se", "1:2"],
+	["Windows-1250", "Dvo\xf8\xe1k\n\x8a\x9dastn\xfd", "2:2"],
 	["Windows-1251", "a: \xcf\xf0\xe8\xe2\xe5\xf2", "1:4"],
 ])("a file with %s is rejected at the first invalid byte", (_what, bytes, position) => {
 	expect(() => decodeText(Buffer.from(bytes, "latin1"), "lab.yaml")).toThrow(

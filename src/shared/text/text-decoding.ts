@@ -17,7 +17,7 @@ declare const TextDecoder: new (
 ) => { decode(bytes: Uint8Array, options?: { readonly stream: boolean }): string };
 
 const advice =
-	"Save the file again as UTF-8 text: in Notepad under Save As, Encoding; in TextEdit under Format, Make Plain Text.";
+	"Save the file again as UTF-8 text: in Notepad under Save As, Encoding; in TextEdit under Format, Make Plain Text; in a spreadsheet as “CSV UTF-8”.";
 
 /** Saving a binary file in a text editor would ruin it. */
 const binaryAdvice =
@@ -54,7 +54,8 @@ function decodeWindows1252(bytes: Uint8Array, fileName: string): string {
 	const text = new TextDecoder("windows-1252").decode(bytes, { stream: true });
 	const isMixed = text.startsWith("\u00ef\u00bb\u00bf") || genuineUtf8Pattern.test(asUtf8);
 	if (!isMixed && !otherCodePagePattern.test(text)) return text;
-	const lines = asUtf8.slice(0, asUtf8.indexOf("\ufffd")).split("\n");
+	const before = isMixed ? asUtf8.slice(0, asUtf8.indexOf("\ufffd")) : text.slice(0, text.search(otherCodePagePattern));
+	const lines = before.split("\n");
 	const position = `${lines.length}:${(lines.at(-1) as string).length + 1}`;
 	throw new QuorateError(
 		"lab-invalid",

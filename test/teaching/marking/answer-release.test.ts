@@ -78,6 +78,16 @@ test.each<[string, () => readonly [Course, Flags]]>([
 	expect(await hasAnswersAt("2029-01-01", course, { withoutAnswers: true })).toBe(false);
 });
 
+test("until then, a page is the same for a right and a wrong choice", async () => {
+	const pageFor = async (who: string, flags: Flags): Promise<readonly string[]> => {
+		const course = new Course({ [moodlePath("Ana Ruiz", 1)]: buildHandIn("Ana Ruiz", { who }) });
+		await course.mark(flags);
+		return course.pages();
+	};
+	expect(await pageFor("1", { withAnswers: false })).toEqual(await pageFor("2", { withAnswers: false }));
+	expect(await pageFor("1", { withAnswers: true })).not.toEqual(await pageFor("2", { withAnswers: true }));
+});
+
 test("Gradescope's results have the points of a choice only with the answers", async () => {
 	const course = createCourse({});
 	const gradescope = { for: "gradescope", out: "results.json", withAnswers: false };
