@@ -31,7 +31,7 @@ function directClient({ store, transfer }: Computer): LabClient {
 		"progress.joinPlatform": (request) => transfer.joinPlatform(request),
 		"progress.encodeCopy": (request) => transfer.encodeCopy(request),
 		"progress.selectOwner": () => ({}),
-		"progress.adopt": (request) => {
+		"progress.adopt": (request: Parameters<typeof transfer.copyWork>[0]) => {
 			const learner = transfer.copyWork(request);
 			store.remove({ learner: request.from });
 			return { learner };

@@ -178,7 +178,7 @@ test("a file also joins two learners that a computer already has, with their ses
 	await computer.sitDown("Student A");
 	const session = await openWithNote(computer, "secret");
 	const request = { block: "node", file: "node.js", starter: "// start", create: true };
-	const path = (await computer.logStore.syncCode(request)).path ?? "";
+	const path = (await computer.logStore.syncCode?.(request))?.path ?? "";
 	const { id: first, works } = computer.learner;
 	await computer.learners.recordHandIn({ learner: first, work: works[0]?.work ?? "", digest: "saved" });
 	const file = await computer.saveProgress();
