@@ -26,7 +26,7 @@ import type { ExecutorName } from "../simulation/cluster-protocol.ts";
 import { Batches } from "./batches/batch-calls.ts";
 import { hasAnswers, requireAccess } from "./connection/answer-access.ts";
 import { type CallHandlers, emptyReply } from "./connection/call-handlers.ts";
-import { Connection, type Owner, type WindowPort } from "./connection/connection.ts";
+import { Connection, isClassOwner, type Owner, type WindowPort } from "./connection/connection.ts";
 import { Connections } from "./connection/connections.ts";
 import { courseHandlers } from "./course/course-calls.ts";
 import { LabEditor } from "./editor/lab-editor.ts";
@@ -242,8 +242,11 @@ export class LabService {
 
 	/** A window may finish with a session that it shows, even if that has just got another owner. */
 	#requireVisibleSession(request: unknown, caller: Connection): void {
-		const { session } = request as { readonly session?: unknown };
-		if (typeof session !== "string") return;
+		const { session, runId } = request as { readonly session?: unknown; readonly runId?: unknown };
+		const guestsRun = caller.isGuest ? this.#runs.all.find(({ id }) => id === runId) : undefined;
+		if (guestsRun !== undefined && isClassOwner(this.library.ownerOf(guestsRun.session)))
+			this.library.requireVisible(guestsRun.session, caller.owner);
+		if (typeof session !== "string" || caller.canSee(this.library.ownerOf(session))) return;
 		if (!this.#runs.all.some((run) => run.session === session && caller.watches(run.id)))
 			this.library.requireVisible(session, caller.owner);
 	}

@@ -18,9 +18,10 @@ class DirectTransport implements ByteTransport {
 	readonly #connection: ReturnType<LabService["connect"]>;
 	readonly #service: LabService;
 
-	constructor(service: LabService) {
+	constructor(service: LabService, isGuest: boolean) {
 		this.#service = service;
 		this.#connection = service.connect({
+			isGuest,
 			send: (frame) => setImmediate(() => this.#frameListener(frame.slice())),
 			backlogBytes: () => 0,
 			close: (reason) => this.#closeListener(reason),
@@ -48,7 +49,7 @@ export interface TestLab {
 	readonly service: LabService;
 	readonly folder: string;
 	/** Connects a new client, as a window would. */
-	connectClient(): LabClient;
+	connectClient(options?: { readonly isGuest: boolean }): LabClient;
 	close(): Promise<void>;
 }
 
@@ -73,7 +74,7 @@ export function testLab(
 	return {
 		service,
 		folder,
-		connectClient: () => new LabClient(new DirectTransport(service)),
+		connectClient: ({ isGuest } = { isGuest: false }) => new LabClient(new DirectTransport(service, isGuest)),
 		async close() {
 			await service.close();
 			rmSync(folder, { recursive: true, force: true });

@@ -14,9 +14,17 @@ import {
 import { labFrameBytesMax } from "../../../application/contract/limits.ts";
 import type { Push, PushName } from "../../../application/contract/pushes.ts";
 import { QuorateError, type SerialisedError } from "../../../shared/errors.ts";
+import { areAnswersOff } from "../../catalog/answer-policy.ts";
 
 /** The id of a learner with a name. Null stands for work without a name, which everybody sees. */
 export type Owner = string | null;
+
+const classOwnerPrefix = "class:";
+
+/** Stands for an assignment's class as the owner of sessions. No learner's id has a colon. */
+export const classOwnerOf = (assignment: string): string => classOwnerPrefix + assignment;
+
+export const isClassOwner = (owner: Owner): boolean => owner?.startsWith(classOwnerPrefix) === true;
 
 /** The transport to one window. */
 export interface WindowPort {
@@ -82,6 +90,12 @@ export class Connection {
 
 	get isGuest(): boolean {
 		return this.#dependencies.port.isGuest === true;
+	}
+
+	/** Whether the window may get this owner's work. That of a class is for the windows that may mark. */
+	canSee(owner: Owner): boolean {
+		if (isClassOwner(owner)) return !this.isGuest && !areAnswersOff();
+		return owner === null || owner === this.owner;
 	}
 
 	get isGreeted(): boolean {

@@ -18,6 +18,6 @@ export class Connections {
 
 	/** @param owner of the work that the push is about; only their windows get it */
 	broadcast<Name extends PushName>(push: Name, content: Push<Name>, owner: Owner = null): void {
-		for (const connection of this.all) if (owner === null || connection.owner === owner) connection.push(push, content);
+		for (const connection of this.all) if (connection.canSee(owner)) connection.push(push, content);
 	}
 }

@@ -7,12 +7,13 @@ import { PlanFolder } from "../../course/plan-folder.ts";
 import type { ReaderClient } from "../../log-queries/reader-client.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { Assignments } from "../marking/assignments.ts";
+import type { RunCopiesDependencies } from "../marking/run-copies.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import { InstalledCourses, type InstalledCoursesDependencies, type NamedFile } from "./installed-courses.ts";
 import { teachingHandlers } from "./teaching-calls.ts";
 import { termHandlers } from "./term-calls.ts";
 
-export interface CourseCallsDependencies extends InstalledCoursesDependencies {
+export interface CourseCallsDependencies extends InstalledCoursesDependencies, RunCopiesDependencies {
 	readonly files: FileTransfers;
 	/** For work that takes seconds, and must not delay the start page. */
 	readonly exporter: ReaderClient;

@@ -9,11 +9,12 @@ import { readBackupFile } from "../../marking/key-file.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { Assignments } from "../marking/assignments.ts";
 import { openBackup } from "../marking/open-backup.ts";
+import { eraseRunCopies, type RunCopiesDependencies } from "../marking/run-copies.ts";
 import { storeAssignment } from "../progress/stored-assignments.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import type { InstalledCourses, NamedFile } from "./installed-courses.ts";
 
-interface TeachingDependencies {
+interface TeachingDependencies extends RunCopiesDependencies {
 	readonly libraryFolder: string;
 	readonly files: FileTransfers;
 	readonly fileReader: ReaderClient;
@@ -64,7 +65,8 @@ export function teachingHandlers(dependencies: TeachingDependencies): CallHandle
 				copyCourse({ ...request, library }, { tester, addLesson }),
 			),
 		}),
-		"teaching.delete": ({ id }) => {
+		"teaching.delete": async ({ id }) => {
+			await eraseRunCopies(dependencies, id);
 			// First, because leaving a course reads the marks, which may be damaged.
 			assignments.folderOf(id).remove();
 			for (const plan of plans.list().plans)

@@ -1,5 +1,5 @@
 /**
- * Records which learner owns each item of one kind, such as sessions. An item without a record is shared. Records are
+ * Records which learner or class owns each item of one kind, such as sessions. An item without a record is shared. Records are
  * files of their own, so that a session that is passed on names nobody. The format is in docs/reference/library.md.
  */
 import { randomBytes } from "node:crypto";
@@ -14,14 +14,14 @@ import { makeFolderSync } from "../../files/durable-folder.ts";
 import { nullIfMissing } from "../../files/file-errors.ts";
 import { moveSync, removeSync } from "../../files/held-file.ts";
 import { revisionList } from "../../progress/archive-file.ts";
-import type { Owner } from "../connection/connection.ts";
+import { isClassOwner, type Owner } from "../connection/connection.ts";
 
 const recordVersion = 1;
 const readBatchSize = 64;
 
 /** Ignores the version and unknown fields, so that a later release's records still keep their items private. */
 const ownerRecord = z.object({
-	owner: learnerId,
+	owner: z.union([learnerId, z.string().refine(isClassOwner)]),
 	/** Stays the same after a rename, and on another computer. */
 	id: sessionLinkId,
 	/** The states of a session that were archived, oldest first. They tell which of two copies is the later one. */

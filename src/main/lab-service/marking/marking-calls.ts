@@ -1,11 +1,10 @@
 /** Call handlers for the marking screens. */
 
-import { randomUUID } from "node:crypto";
-import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { zipSync } from "fflate/browser";
 import { handInFileName } from "../../../application/assignment/hand-in.ts";
 import type { CallName, CallReply, CallRequest } from "../../../application/contract/calls.ts";
+import { contentIdOf } from "../../../application/lesson/editions/layout.ts";
 import { deriveClassResults } from "../../../application/marking/class-results.ts";
 import { matchingColumns } from "../../../application/marking/gradebook-fill.ts";
 import { reconciliationTable } from "../../../application/marking/gradebooks.ts";
@@ -23,22 +22,18 @@ import type { MarkingFolder } from "../../marking/marking-folder.ts";
 import { saveFailingRun } from "../../marking/program-marks.ts";
 import { decodeTable } from "../../marking/tables.ts";
 import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
-import type { Library } from "../library/library.ts";
-import { newRecord } from "../library/owner-records.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import type { Assignments } from "./assignments.ts";
+import { copyRunOnce, eraseRunCopies, type RunCopiesDependencies } from "./run-copies.ts";
 import { findSimilarAnswers } from "./similar-answers.ts";
 
 /** `unzip` ignores the UTF-8 flag of an entry from MS-DOS, the default system, and garbles accented names. */
 const unixFileOptions = { os: 3, attrs: 0o100600 << 16 };
 
-export interface MarkingCallsDependencies {
+export interface MarkingCallsDependencies extends RunCopiesDependencies {
 	readonly assignments: Assignments;
-	readonly library: Library;
 	readonly files: FileTransfers;
 	readonly fileReader: ReaderClient;
-	/** Called when the session list changes. */
-	onChange(): void;
 }
 
 type Download = CallReply<"marking.download">["file"];
@@ -142,25 +137,8 @@ async function exportMarksTable(
 	return { kind: "exported", file, filled, warnings };
 }
 
-export function markingCalls({
-	assignments,
-	library,
-	files,
-	fileReader,
-	onChange,
-}: MarkingCallsDependencies): CallHandlers<CallName & `marking.${string}`> {
-	/**
-	 * Library sessions imported from hand-ins, keyed by file hash and run, so that opening a run twice makes one copy.
-	 */
-	const sessionsByHandInRun = new Map<string, string>();
-	const importOnce = async (id: string, importRun: () => Promise<string>): Promise<{ readonly session: string }> => {
-		const cachedSession = sessionsByHandInRun.get(id);
-		if (cachedSession !== undefined && (await library.entry(cachedSession)) !== null) return { session: cachedSession };
-		const session = await importRun();
-		sessionsByHandInRun.set(id, session);
-		onChange();
-		return { session };
-	};
+export function markingCalls(dependencies: MarkingCallsDependencies): CallHandlers<CallName & `marking.${string}`> {
+	const { assignments, library, files, fileReader } = dependencies;
 	return {
 		"marking.continue": ({ assignment }) => assignments.folderOf(assignment).view(),
 		"marking.add": async ({ assignment, upload, path, download }, connection) => {
@@ -199,36 +177,41 @@ export function markingCalls({
 			if (kind === "key" || kind === "assignment") new Drafts(library.folder).end(assignment);
 			return { file: await createDownload(files, assignments.folderOf(assignment), kind) };
 		},
-		"marking.importRun": ({ assignment, hash, run }, { owner }) =>
-			importOnce(`${owner} ${hash} ${run}`, () =>
-				assignments.folderOf(assignment).withHandIn(hash, async (path, name) => {
+		"marking.importRun": async ({ assignment, hash, run }) => {
+			const folder = assignments.folderOf(assignment);
+			const source = [hash, run, folder.load().results().isAnonymous];
+			const session = await copyRunOnce(dependencies, { assignment, source }, (target) =>
+				folder.withHandIn(hash, async (path, name) => {
 					await fileReader.query("check", { path });
 					// The window opens the first run of a file.
-					if (run === 0) return library.importFile(path, name, owner);
-					const target = join(library.incomingFolder(), randomUUID());
-					await fileReader.query("takeRun", { path, run, target });
-					return library.adopt(target, name, newRecord(owner));
+					if (run === 0) await fileReader.query("copy", { path, target });
+					else await fileReader.query("takeRun", { path, run, target });
+					return name;
 				}),
-			),
-		"marking.failingRun": ({ assignment, hash, question, level }, { owner }) =>
-			importOnce(`${owner} ${hash} ${question} ${level}`, async () => {
-				const marking = assignments.folderOf(assignment).load();
+			);
+			return { session };
+		},
+		"marking.failingRun": async ({ assignment, hash, question, level }) => {
+			const marking = assignments.folderOf(assignment).load();
+			const results = marking.results();
+			const source = [hash, question, level, contentIdOf(marking.key), results.isAnonymous];
+			const session = await copyRunOnce(dependencies, { assignment, source }, async (target) => {
 				const result = marking.records().results.find((candidate) => candidate.hash === hash);
-				const target = join(library.incomingFolder(), randomUUID());
 				await saveFailingRun(target, marking.key, { result, question, level });
-				const shown = marking.results().files.find(({ attempt }) => attempt.result?.hash === hash)?.attempt.result;
-				return library.adopt(
-					target,
-					handInFileName({ title: "Failing run", student: shown?.student ?? { name: "", number: "" } }),
-					newRecord(owner),
-				);
-			}),
+				const shown = results.files.find(({ attempt }) => attempt.result?.hash === hash)?.attempt.result;
+				return handInFileName({ title: "Failing run", student: shown?.student ?? { name: "", number: "" } });
+			});
+			return { session };
+		},
 		"marking.drawDesign": ({ assignment, question, design, theme }) => {
 			const { key } = assignments.folderOf(assignment).load();
 			return { svg: drawDesign({ key, question, design }, { palette: palettes[theme] }) };
 		},
 		"marking.similarAnswers": ({ assignment }, _, signal) =>
 			findSimilarAnswers(assignments.folderOf(assignment).load(), signal),
-		"marking.remove": ({ assignment }) => emptyReply(assignments.folderOf(assignment).removeClass()),
+		"marking.remove": async ({ assignment }) => {
+			await eraseRunCopies(dependencies, assignment);
+			return emptyReply(assignments.folderOf(assignment).removeClass());
+		},
 	};
 }

@@ -20,7 +20,7 @@ export function pushRunChanges(connections: Connections, space: SpaceWatch, libr
 			void warnOfLowSpace();
 			const owner = library.ownerOf(run.session);
 			for (const connection of connections.all) {
-				if (owner !== null && connection.owner !== owner) continue;
+				if (!connection.canSee(owner)) continue;
 				if (run.isScratch === true && connections.scratchOwners.get(run.id) !== connection) continue;
 				connection.push("run", { run });
 				if (run.error !== null)
