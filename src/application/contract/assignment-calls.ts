@@ -252,6 +252,11 @@ export const assignmentCalls = {
 		}),
 		reply: z.strictObject({ file: generatedFile }),
 	},
+	/** The runs of a hand-in that have notes, each with the branch of its first note. */
+	"marking.notedRuns": {
+		request: z.strictObject({ assignment: assignmentId, hash: text(64) }),
+		reply: z.strictObject({ runs: z.array(z.strictObject({ run: count, branch: count, noteCount: count })) }),
+	},
 	/** Copies one run of a hand-in into the library as a session. */
 	"marking.importRun": {
 		request: z.strictObject({ assignment: assignmentId, hash: text(64), run: z.int().min(0).max(1_023) }),

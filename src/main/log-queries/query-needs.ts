@@ -29,6 +29,7 @@ const otherQueryNeeds: { readonly [Name in Exclude<QueryName, `log.${string}`>]:
 		forget: withFiles,
 		handIn: withFiles,
 		isPlainRun: withFiles,
+		notedRuns: withFiles,
 		notes: withFiles,
 		omitFault: withFiles,
 		open: withFiles,

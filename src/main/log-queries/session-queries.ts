@@ -1,6 +1,7 @@
 /** The queries about a session file as a whole. They run on a reader thread, so they may block. */
 
 import { handInField } from "../../application/assignment/hand-in.ts";
+import type { CallReply } from "../../application/contract/calls.ts";
 import type { FaultCommand } from "../../application/contract/cause-calls.ts";
 import { toBranchOrigin } from "../../application/session/note-pins.ts";
 import type { NoteChange, SessionNote } from "../../application/session/session.ts";
@@ -80,6 +81,7 @@ export function createSessionQueries({ logs, registry, summaries }: SessionQuery
 				notes: [...placedNotes(session)].slice(0, notesReturnedMax),
 				branches: session.branches.map(toBranchOrigin),
 			})),
+		notedRuns: ({ path }: InFile) => listNotedRuns(path),
 		/** Whether the file is known to hold one run and nothing that its user wrote. */
 		isPlainRun: ({ path }: InFile) =>
 			withSession(path, "structure", (session) => {
@@ -154,6 +156,19 @@ function withSession<Result>(path: string, depth: "structure" | "full", read: (s
 	} finally {
 		session.close();
 	}
+}
+
+function listNotedRuns(path: string): CallReply<"marking.notedRuns">["runs"] {
+	const runCount = withSession(path, "structure", (session) => session.runCount);
+	return Array.from({ length: runCount }, (_, run) => run).flatMap((run) => {
+		const session = openSession(path, { run, damaged: "prefix", depth: "structure" });
+		try {
+			const notes = [...session.notes()];
+			return notes[0] === undefined ? [] : { run, branch: notes[0].branch, noteCount: notes.length };
+		} finally {
+			session.close();
+		}
+	});
 }
 
 function serialiseProblem({ problem }: Session): SerialisedError | null {

@@ -45,6 +45,12 @@ test("a copy is a private file that no list shows, and is reused after a restart
 	expect([await importRun(0), await importRun(1)]).toEqual(sessions);
 });
 
+test("the teacher finds the run with the student's note", async () => {
+	const { runs } = await teacher.client.call("marking.notedRuns", { assignment, hash });
+	expect(runs).toEqual([{ run: 1, branch: 0, noteCount: 1 }]);
+	expect(await teacher.readNotes(await importRun(1))).toEqual([note]);
+});
+
 test("another computer cannot reach a copy that the teacher has open", async () => {
 	const guest = teacher.lab.connectClient({ isGuest: true });
 	const pushed: unknown[] = [];

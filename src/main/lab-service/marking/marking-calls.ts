@@ -177,6 +177,9 @@ export function markingCalls(dependencies: MarkingCallsDependencies): CallHandle
 			if (kind === "key" || kind === "assignment") new Drafts(library.folder).end(assignment);
 			return { file: await createDownload(files, assignments.folderOf(assignment), kind) };
 		},
+		"marking.notedRuns": async ({ assignment, hash }) => ({
+			runs: await assignments.folderOf(assignment).withHandIn(hash, (path) => fileReader.query("notedRuns", { path })),
+		}),
 		"marking.importRun": async ({ assignment, hash, run }) => {
 			const folder = assignments.folderOf(assignment);
 			const source = [hash, run, folder.load().results().isAnonymous];

@@ -21,6 +21,7 @@ import { seekFirstViolation } from "../run/state/first-violation.ts";
 import { CommentField } from "./CommentField.tsx";
 import { CriteriaField, ticksForKey } from "./CriteriaField.tsx";
 import { DesignDrawing } from "./DesignDrawing.tsx";
+import { NotedRuns } from "./NotedRuns.tsx";
 import { PointsField, PointsInput } from "./PointsField.tsx";
 import { DesignResult, ProgramResult } from "./ProgramResult.tsx";
 import { StudentNotes } from "./Reviews.tsx";
@@ -103,10 +104,11 @@ export function AnswerPanel({ marking, state, rows }: AnswerPanelProps): ReactEl
 		await seekFirstViolation(current);
 	};
 	const openRun = async (): Promise<void> => {
-		const run = attempt && (await app.attempt(marking.importRun(attempt, mark)));
-		if (run === undefined) return;
-		await app.openSession(run.session, run.branch);
-		if (run.atUs !== null) app.state.current?.seek(run.atUs);
+		const [run, branch, atUs] = mark?.run == null ? [0, 0, null] : [mark.run, mark.branch, mark.atUs];
+		const session = await app.attempt(marking.importRun(attempt?.result?.hash ?? "", run));
+		if (session === undefined) return;
+		await app.openSession(session, branch);
+		if (atUs !== null) app.state.current?.seek(atUs);
 	};
 	const describedBy = `${studentElementId} ${answerId}`;
 	const change = (fields: MarkFields): void => attempt && mark && marking.edit(attempt, mark, fields);
@@ -164,6 +166,9 @@ export function AnswerPanel({ marking, state, rows }: AnswerPanelProps): ReactEl
 						answerId={answerId}
 						openFailingRun={(level) => void openFailingRun(level)}
 					/>
+				)}
+				{isReadable && attempt.result != null && (
+					<NotedRuns marking={marking} assignment={state.assignment} hash={attempt.result.hash} />
 				)}
 				<p className="soft">{attempt?.files[0] ?? labels.noSubmission}</p>
 			</Scroll>

@@ -217,6 +217,7 @@ export const markingStrings = {
 		note: "Quorate runs each file again. “Verified” means that it found no edits made after saving. A flag is only a hint.",
 		questionPosition: (number: number, all: number) => `Question ${number} of ${all}`,
 		openRun: "Open the run",
+		openNotedRun: (run: number, notes: number) => `Read ${pluralise(notes, "note")} in run ${run}`,
 		level: (title: string, share: string, isPassed: boolean) =>
 			`${title} (${share}): ${isPassed ? "passed" : "not passed"}`,
 		openFailingRun: "Open the failing run",

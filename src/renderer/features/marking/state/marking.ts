@@ -346,23 +346,10 @@ export class Marking {
 		}
 	}
 
-	/** Copies a hand-in into the library, with the run that an answer is about. */
-	async importRun(
-		{ result }: Attempt,
-		mark: Mark | undefined,
-	): Promise<CallReply<"marking.importRun"> & { readonly branch: number; readonly atUs: number | null }> {
-		const [run, branch, atUs] =
-			mark === undefined || mark.run === null ? [0, 0, null] : [mark.run, mark.branch, mark.atUs];
+	/** Copies one run of a hand-in into the library. @returns its session */
+	async importRun(hash: string, run: number): Promise<string> {
 		await this.save();
-		return {
-			...(await this.#client.call("marking.importRun", {
-				assignment: this.#assignment,
-				hash: result?.hash ?? "",
-				run,
-			})),
-			branch,
-			atUs,
-		};
+		return (await this.#client.call("marking.importRun", { assignment: this.#assignment, hash, run })).session;
 	}
 
 	/** Repeats the run in which the student's program failed. @returns its session */
