@@ -29,6 +29,7 @@ import { type CallHandlers, emptyReply } from "./connection/call-handlers.ts";
 import { Connection, isClassOwner, type Owner, type WindowPort } from "./connection/connection.ts";
 import { Connections } from "./connection/connections.ts";
 import { courseHandlers } from "./course/course-calls.ts";
+import { InstalledCourses } from "./course/installed-courses.ts";
 import { LabEditor } from "./editor/lab-editor.ts";
 import { OwnLabs } from "./editor/own-labs.ts";
 import { Jobs } from "./jobs/jobs.ts";
@@ -359,6 +360,13 @@ export class LabService {
 			progress: this.#progress,
 			flush: (session) => this.#runs.flush(session),
 		});
+		const courses = new InstalledCourses({
+			libraryFolder: library,
+			fileReader: this.#fileReader,
+			listLearners: () => this.#progress.listLearners(),
+			describeError: (error) => this.errors.toView(error).message,
+			onChange: () => this.#connections.broadcast("ownFiles", {}),
+		});
 		const batches = new Batches(library, {
 			jobs: this.#jobs,
 			runs: this.#runs,
@@ -405,9 +413,7 @@ export class LabService {
 				libraryFolder: library,
 				exporter: this.#lessonExporter,
 				assignments: this.#assignments,
-				listLearners: () => this.#progress.listLearners(),
-				describeError: (error) => this.errors.toView(error).message,
-				onChange: () => this.#connections.broadcast("ownFiles", {}),
+				courses,
 			}),
 			...this.#progress.handlers(),
 			...this.#editor.handlers(),
@@ -416,6 +422,7 @@ export class LabService {
 				...common,
 				attached,
 				batches,
+				courses,
 				host: this.#host,
 				connections: this.#connections,
 				jobs: this.#jobs,

@@ -30,7 +30,7 @@ export const innerPath = text(1_024).refine((path) =>
 export const draftFileName = z.string().regex(/^(draft|lesson)-[a-z0-9-]{8,64}\.json$/);
 
 const archiveEntry = z.discriminatedUnion("kind", [
-	z.strictObject({ kind: z.literal("progress") }),
+	z.strictObject({ kind: z.enum(["progress", "assignment", "course"]) }),
 	/** `revisions` are the SHA-256 of the states that were archived before this one. */
 	z.strictObject({ kind: z.literal("session"), name: sessionId, id: sessionLinkId, revisions: revisionList }),
 	z.strictObject({ kind: z.enum(["layout", "position"]), session: sessionId }),

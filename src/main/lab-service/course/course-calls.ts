@@ -9,11 +9,14 @@ import { type CallHandlers, emptyReply } from "../connection/call-handlers.ts";
 import type { Assignments } from "../marking/assignments.ts";
 import type { RunCopiesDependencies } from "../marking/run-copies.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
-import { InstalledCourses, type InstalledCoursesDependencies, type NamedFile } from "./installed-courses.ts";
+import type { InstalledCourses, NamedFile } from "./installed-courses.ts";
 import { teachingHandlers } from "./teaching-calls.ts";
 import { termHandlers } from "./term-calls.ts";
 
-export interface CourseCallsDependencies extends InstalledCoursesDependencies, RunCopiesDependencies {
+export interface CourseCallsDependencies extends RunCopiesDependencies {
+	readonly libraryFolder: string;
+	readonly fileReader: ReaderClient;
+	readonly courses: InstalledCourses;
 	readonly files: FileTransfers;
 	/** For work that takes seconds, and must not delay the start page. */
 	readonly exporter: ReaderClient;
@@ -24,8 +27,7 @@ export interface CourseCallsDependencies extends InstalledCoursesDependencies, R
 export function courseHandlers(
 	dependencies: CourseCallsDependencies,
 ): CallHandlers<keyof typeof courseCalls | keyof typeof teachingCalls | keyof typeof termCalls> {
-	const { libraryFolder: library, files, fileReader, exporter } = dependencies;
-	const courses = new InstalledCourses(dependencies);
+	const { libraryFolder: library, files, fileReader, exporter, courses } = dependencies;
 	const plans = new PlanFolder(library);
 	async function withUpload<Reply>(owner: object, upload: string, use: (file: NamedFile) => Promise<Reply>) {
 		const file = await files.end(owner, upload);
@@ -33,7 +35,7 @@ export function courseHandlers(
 	}
 	const offer = ({ path, name }: NamedFile) => fileReader.query("offerAssignment", { library, path, name });
 	return {
-		...teachingHandlers({ ...dependencies, courses, withUpload }),
+		...teachingHandlers({ ...dependencies, withUpload }),
 		...termHandlers(library, files),
 		"courses.list": ({ language }) => courses.list(language),
 		"courses.install": ({ upload, isConfirmed }, connection) =>

@@ -23,10 +23,11 @@ import type { AttachedSessions } from "../progress/attached-sessions.ts";
 import type { ProgressService } from "../progress/progress-service.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import type { HostCapabilities } from "../transfers/host-capabilities.ts";
+import { listMaterial, type MaterialDependencies, restoreMaterial } from "./opened-material.ts";
 import { eraseOwnedFiles, listOwnedFiles, listOwnedSessions, transferOwnership } from "./owned-work.ts";
 import { archivedRecord, filesOfKind, type RestoreDependencies, restoreFiles } from "./restore-files.ts";
 
-export interface LearnerCallsDependencies extends RestoreDependencies {
+export interface LearnerCallsDependencies extends RestoreDependencies, MaterialDependencies {
 	readonly host: HostCapabilities;
 	readonly connections: Connections;
 	readonly files: FileTransfers;
@@ -139,10 +140,13 @@ async function createArchive(
 	const sources = await listOwnedFiles(library, learner);
 	// Before the files are read, so that a change in between is noticed.
 	const stamp = await stampOf(progressFile, sources);
+	const view = (await progress.listLearners()).find(({ id }) => id === learner);
+	// Not part of the stamp, because it is shared and stays on this computer.
+	const material = view === undefined ? [] : await listMaterial(dependencies, view);
 	const [path, progressPath] = [files.newPath(), files.newPath()];
 	try {
 		await writeFile(progressPath, progressFile, { mode: 0o600 });
-		const all = [...sources, { entry: { kind: "progress" }, path: progressPath } as const];
+		const all = [...sources, ...material, { entry: { kind: "progress" }, path: progressPath } as const];
 		for (const file of filesOfKind(await progress.transfer.call("writeArchive", path, all), "session")) {
 			const record = archivedRecord(learner, file);
 			// The learner may cancel and work on. A full disk must not keep them from taking their work away.
@@ -207,6 +211,7 @@ async function importArchive(
 		const progressFile = { path: required(files.at(-1), "the progress file").path, name };
 		const learner = await importProgress(dependencies, progressFile, current);
 		if (ownerIdOf(learner) !== null) await restoreFiles(dependencies, learner.id, files);
+		await restoreMaterial(dependencies, files);
 		return { learner };
 	} finally {
 		await remove(folder, { recursive: true });

@@ -16,23 +16,24 @@ import { removeSync } from "../../files/held-file.ts";
 
 const folderName = ".assignments";
 
-const pathOf = (library: string, id: string): string => join(library, folderName, `${assignmentId.parse(id)}.json`);
+export const storedAssignmentPath = (library: string, id: string): string =>
+	join(library, folderName, `${assignmentId.parse(id)}.json`);
 
 /** Replaces an earlier copy, unless that was made from this edition. @throws QuorateError */
 export function storeAssignment(library: string, assignment: Assignment): void {
 	if (newerAssignment(assignment, readStoredAssignment(library, assignment.id)) === assignment)
-		replaceFileSync(pathOf(library, assignment.id), JSON.stringify(assignment));
+		replaceFileSync(storedAssignmentPath(library, assignment.id), JSON.stringify(assignment));
 }
 
 /** Work on the assignment stays on the start page, but asks for the file. */
 export function removeStoredAssignment(library: string, id: string): void {
-	removeSync(pathOf(library, id));
+	removeSync(storedAssignmentPath(library, id));
 }
 
 /** Null if the copy is missing, damaged or of a newer format. The student is then asked for the file. */
 export function readStoredAssignment(library: string, id: string): Assignment | null {
 	try {
-		const assignment = readAssignmentFile({ path: pathOf(library, id), name: id });
+		const assignment = readAssignmentFile({ path: storedAssignmentPath(library, id), name: id });
 		return assignment.id === id ? assignment : null;
 	} catch (error) {
 		if (error instanceof QuorateError) return null;
@@ -68,7 +69,7 @@ export class AssignmentSummaries {
 		const names = (await readdir(join(this.#library, folderName)).catch(nullIfMissing)) ?? [];
 		const ids = names.map((name) => basename(name, ".json")).filter((id) => assignmentId.safeParse(id).success);
 		for (const id of ids) {
-			const stamp = await fileStamp(pathOf(this.#library, id));
+			const stamp = await fileStamp(storedAssignmentPath(this.#library, id));
 			if (this.#cache.get(id)?.stamp === stamp) continue;
 			const assignment = readStoredAssignment(this.#library, id);
 			this.#cache.set(id, { stamp, summary: assignment && summarise(assignment) });

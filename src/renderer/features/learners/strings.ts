@@ -63,9 +63,9 @@ export const learnerStrings = {
 		resetNow: "Delete answers and progress",
 		finishTitle: "Finish on this computer",
 		finishText:
-			"Save your progress, sessions and labs in one file. You can continue with it on another computer. Once you have the file, Quorate removes your work from this one.",
+			"Save your progress, sessions and labs in one file. You can continue with it on another computer. Once you have the file, you can remove your work from this one.",
 		finishNameless:
-			"Save your progress in a file. You can continue with it on another computer. Once you have the file, Quorate removes your progress from this one. Sessions without a name stay here.",
+			"Save your progress in a file. You can continue with it on another computer. Once you have the file, you can remove your progress from this one. Sessions without a name stay here.",
 		finishDownload: "Is the file in your downloads? Take it with you, then remove your work from this computer.",
 		finishSaved: "The file is saved. Can you reach it from another computer? Then remove your work from this one.",
 		finishLoss: "Without a file, you lose your answers, code, sessions and labs. They do not go to the trash.",
