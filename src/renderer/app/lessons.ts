@@ -160,6 +160,10 @@ export class Lessons {
 		this.#app.store.set({ isOpening: false });
 		// A rewound step has its cursor 1 µs before the step's time. The copy starts at that time, so it needs no seek.
 		if (run != null && cursorUs !== null && cursorUs < presentUs - 1) this.#app.state.current?.seek(cursorUs);
+		const learner = this.#app.learners.current;
+		if (run == null || learner === null) return;
+		const noteCount = (await this.#app.attempt(lesson.countOtherNotes(learner.id, run))) ?? 0;
+		if (noteCount > 0) this.#app.notify("note", strings.lesson.earlierNotes(noteCount));
 	}
 
 	returnToLesson(): void {

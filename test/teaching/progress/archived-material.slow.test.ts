@@ -1,8 +1,10 @@
 /** An archive brings the assignments and courses that its learner has begun to another computer. */
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
+import { readAssignment } from "../../../src/application/assignment/assignment.ts";
 import { courseJson } from "../../../src/application/course/course.ts";
 import { uploadParts } from "../../../src/renderer/state/upload.ts";
+import { required } from "../../../src/shared/errors.ts";
 import { CourseAuthor, quizLesson } from "../../support/teaching/course.ts";
 import { TempFolder } from "../../support/temp-folder.ts";
 import { SharedComputer } from "./shared-computer.ts";
@@ -42,6 +44,17 @@ test("an assignment that the learner has begun opens on the other computer witho
 	expect((await second.client.call("progress.listAssignments", {})).assignments).toMatchObject([{ id, title }]);
 });
 
+test("exploring again on the other computer counts the notes of the earlier session", async () => {
+	const [first, second] = [newComputer(), newComputer()];
+	await first.sitDown("Student A");
+	await first.explore("The first ping is lost.");
+	await second.learners.importFile(await first.finish());
+	await second.tab.openAssignment({ assignment: readAssignment(assignmentJson, "fixture") });
+	const run = required(await second.tab.lesson.explore(), "an explored run");
+	await second.addNote(run.session, "A note in the new session.");
+	expect(await second.tab.lesson.countOtherNotes(second.learner.id, run)).toBe(1);
+});
+
 test("only a begun course travels, and it does not replace a newer edition", async () => {
 	const [first, second] = [newComputer(), newComputer()];
 	const [own, others] = [newAuthor("aaaaaaaaaaaaaaaa"), newAuthor("bbbbbbbbbbbbbbbb")];
@@ -52,9 +65,7 @@ test("only a begun course travels, and it does not replace a newer edition", asy
 	await first.sitDown("Student A");
 	const { courses } = await first.client.call("courses.list", { language: "en" });
 	const lesson = courses.find(({ id }) => id === own.course)?.items[0]?.id ?? "";
-	await first.tab.open(lesson);
-	await first.tab.lesson.performMainAction();
-	first.tab.close();
+	await first.learners.logStore({ lesson, assignment: null }).append([{ kind: "next", to: 1 }]);
 	const archive = await first.finish();
 	await second.learners.importFile(archive);
 	expect(await listCourses(second)).toEqual([`${own.course} 1`]);

@@ -10,6 +10,8 @@ export const lessonStrings = {
 		menu: "More",
 		explore: "Explore with all tools",
 		exploreLater: "First answer the question: the tools would show the result.",
+		earlierNotes: (count: number) =>
+			`You wrote ${pluralise(count, "note")} when you explored this lesson before. Your earlier notes are handed in too. To read them, open their session on the start page.`,
 		runLockedByTask: (title: string) =>
 			`The lesson “${title}” asks you to find a hidden fault in this lab. After that, you can open this run.`,
 		runLockedByAssignment: (title: string) =>

@@ -18,6 +18,7 @@ import {
 	type LessonLogStore,
 } from "../../../../application/lesson/progress/action-log.ts";
 import { deriveProgress } from "../../../../application/lesson/progress/engine.ts";
+import { foldLog } from "../../../../application/lesson/progress/lesson-work.ts";
 import {
 	type BlockProgress,
 	findOpenBlock,
@@ -404,6 +405,13 @@ export class LessonController {
 		const link = { session: fork.run.session, ...(fork.linkId !== undefined && { id: fork.linkId }) };
 		if (isAssigned) await this.#journal.append([{ kind: "attach", ...link }]);
 		return fork.run;
+	}
+
+	/** The number of notes that the learner's hand-in gets from this lesson's other explored sessions. */
+	async countOtherNotes(learner: string, { session }: RunView): Promise<number> {
+		const links = foldLog(this.#journal.log).sessions.filter((link) => link.session !== session);
+		if (links.length === 0) return 0;
+		return (await this.#host.client.call("progress.readAttachedNotes", { learner, links })).notes.length;
 	}
 
 	#enqueueActions(actions: ActionLog): Promise<void> {
