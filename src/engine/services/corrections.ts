@@ -38,7 +38,7 @@ const readsJournal = { sinceMinor: 9, reason: "it now counts what a node saved j
 const excusesLateFaults = { sinceMinor: 9, reason: "it no longer blames the program for a fault after settled" };
 
 /** The corrections that came after 0.7.0, by name and version. */
-const laterCorrections: ReadonlyMap<string, LaterCorrection> = new Map([
+const laterCorrections: ReadonlyMap<string, LaterCorrection> = new Map<string, LaterCorrection>([
 	[
 		"shell 5",
 		{

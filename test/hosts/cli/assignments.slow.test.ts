@@ -37,7 +37,7 @@ const keyFile = folder.file("one-link.key.json");
 const handInsFolder = folder.file("hand-ins");
 const marksPath = folder.file("marks.csv");
 const mark = (...args: readonly string[]) =>
-	runCli(["mark", handInsFolder, "--key", keyFile, "--out", marksPath, ...args]);
+	runCli(["mark", handInsFolder, "--key", keyFile, "--out", marksPath, "--with-answers", ...args]);
 
 type Table = readonly (readonly string[])[];
 const readTable = (path: string): Table => parseCsv(readFileSync(path, "utf8").replace("\ufeff", ""));
@@ -222,7 +222,19 @@ describe("fourteen hand-ins, seven of them defective,", () => {
 		const resultsPath = folder.file("results.json");
 		const studentFolder = join(handInsFolder, folderOf("Student 1"));
 		expect(
-			(await runCli(["mark", studentFolder, "--key", keyFile, "--for", "gradescope", "--out", resultsPath])).code,
+			(
+				await runCli([
+					"mark",
+					studentFolder,
+					"--key",
+					keyFile,
+					"--for",
+					"gradescope",
+					"--with-answers",
+					"--out",
+					resultsPath,
+				])
+			).code,
 		).toBe(0);
 		const report = gradescopeSchema.parse(JSON.parse(readFileSync(resultsPath, "utf8")));
 		// The score includes the free-text points that the teacher gave, although --out differs.

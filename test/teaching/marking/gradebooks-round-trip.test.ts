@@ -137,7 +137,7 @@ describe("feedback without the answers", () => {
 				outputs.push([course.read(out), ...course.pages()].join("\n"));
 			}
 			expect(outputs[0]).toBe(outputs[1]);
-			expect(outputs[0]).toMatch(/3 of 10 points.*Why does client-1 wait/s);
+			expect(outputs[0]).toMatch(/(3 of 10 points|"score": 3).*Your total follows later.*Why does client-1 wait/s);
 			expect(outputs[0]).not.toMatch(/answer takes time|server-1|Not right/);
 			if (format === "gradescope") gradescopeSchema.parse(JSON.parse(outputs[0]?.split("<!doctype")[0] ?? ""));
 		},
