@@ -24,7 +24,7 @@ import type { ProgressService } from "../progress/progress-service.ts";
 import type { FileTransfers } from "../transfers/file-transfers.ts";
 import type { HostCapabilities } from "../transfers/host-capabilities.ts";
 import { listMaterial, type MaterialDependencies, restoreMaterial } from "./opened-material.ts";
-import { eraseOwnedFiles, listOwnedFiles, listOwnedSessions, transferOwnership } from "./owned-work.ts";
+import { eraseOwnedFiles, listOwnedFiles, transferOwnership } from "./owned-work.ts";
 import { archivedRecord, filesOfKind, type RestoreDependencies, restoreFiles } from "./restore-files.ts";
 
 export interface LearnerCallsDependencies extends RestoreDependencies, MaterialDependencies {
@@ -100,7 +100,7 @@ function selectOwner({ host }: LearnerCallsDependencies, connection: Connection,
 
 /** Ends the runs that record into the learner's sessions. @returns those sessions */
 async function endRuns({ library, runs }: LearnerCallsDependencies, learner: string): Promise<readonly string[]> {
-	const sessions = await listOwnedSessions(library, learner);
+	const sessions = await library.listOwned(learner);
 	await Promise.all(runs.all.flatMap(({ id, session }) => (sessions.includes(session) ? runs.stop(id) : [])));
 	return sessions;
 }

@@ -42,11 +42,6 @@ export async function listFiles(folder: string): Promise<readonly string[]> {
 	return paths.sort();
 }
 
-/** Includes the names of sessions that another program has deleted. */
-export async function listOwnedSessions(library: Library, owner: string): Promise<readonly string[]> {
-	return [...(await library.owners.ownedBy(owner)).keys()].filter(isSessionName);
-}
-
 export async function listOwnedLabs(library: Library, owner: string): Promise<readonly string[]> {
 	return [...(await labOwnersOf(library.folder).ownedBy(owner)).keys()].filter((lab) => labId.safeParse(lab).success);
 }
@@ -114,7 +109,7 @@ export async function transferOwnership(
 
 /** The learner's runs must have ended. After an error, the rest is still theirs, and the call can be repeated. */
 export async function eraseOwnedFiles(library: Library, access: SessionFileAccess, owner: string): Promise<void> {
-	for (const session of await listOwnedSessions(library, owner)) await access.erase(session);
+	for (const session of await library.listOwned(owner)) await access.erase(session);
 	await emptyTrash(library, [...(await library.trashOwners.ownedBy(owner)).keys()]);
 	const labFolders = [
 		["labs", libraryLabsFolder(library.folder)],

@@ -147,6 +147,11 @@ export class Library {
 		return this.scratch.has(session) ? null : (this.owners.read(session)?.owner ?? null);
 	}
 
+	/** Includes the names of sessions that another program has deleted. */
+	async listOwned(owner: string): Promise<readonly string[]> {
+		return [...(await this.owners.ownedBy(owner)).keys()].filter(isSessionName);
+	}
+
 	isVisible(session: string, viewer: Owner): boolean {
 		return [null, viewer].includes(this.ownerOf(session));
 	}

@@ -9,7 +9,6 @@ import { sha256Hex } from "../../files/hash.ts";
 import { remove } from "../../files/held-file.ts";
 import { privateFileMode } from "../../files/permissions.ts";
 import { classOwnerOf } from "../connection/connection.ts";
-import { listOwnedSessions } from "../learners/owned-work.ts";
 import type { Library } from "../library/library.ts";
 import { emptyTrash } from "../library/library-usage.ts";
 import type { SessionFileAccess } from "../library/session-file-access.ts";
@@ -54,7 +53,7 @@ export async function eraseRunCopies(
 	assignment: string,
 ): Promise<void> {
 	const owner = classOwnerOf(assignment);
-	for (const session of await listOwnedSessions(library, owner)) {
+	for (const session of await library.listOwned(owner)) {
 		await Promise.all(runs.all.flatMap((run) => (run.session === session ? runs.stop(run.id) : [])));
 		runs.forgetSession(session);
 		await access.erase(session);
