@@ -171,7 +171,7 @@ test.each([
 	["source a.sh", "sh FILE"],
 	["printf a", "use echo"],
 	["xargs rm", "$(...)"],
-	["exit 1", "a script ends after its last line"],
+	["exit 1", "a script always runs to its last line"],
 	[String.raw`grep '\(a\)\1' notes.txt`, "back-reference"],
 	[String.raw`grep '\d' notes.txt`, "write [0-9]"],
 	["grep -E 'a{1001}' notes.txt", "at most 1,000 characters"],
