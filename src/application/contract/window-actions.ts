@@ -6,6 +6,12 @@
 export const actionGroups = ["time", "selection", "views", "lists", "sessions"] as const;
 export type ActionGroup = (typeof actionGroups)[number];
 
+/** What the user does with a run. Watching only moves through the record, and comparing has no side column. */
+export const runModes = ["working", "watching", "comparing"] as const;
+export type RunMode = (typeof runModes)[number];
+/** The modes that have a side column. */
+export const singleRunModes: readonly RunMode[] = ["working", "watching"];
+
 /** An item in the menus of the desktop application. */
 export interface MenuEntry {
 	readonly title: string;
@@ -28,6 +34,8 @@ export interface WindowActionEntry {
 	readonly line?: "stage" | "side" | "message";
 	/** The action applies to the displayed run. */
 	readonly needsRun?: boolean;
+	/** In other modes, the action has no key and is in no menu. Default: all. */
+	readonly modes?: readonly RunMode[];
 	readonly menu?: MenuEntry;
 }
 
@@ -39,6 +47,7 @@ export const windowActions = [
 	{ id: "nextTurningPoint", text: "Next turning point", group: "time", keys: ["PgDn"], needsRun: true },
 	{ id: "previousTurningPoint", text: "Previous turning point", group: "time", keys: ["PgUp"], needsRun: true },
 	{ id: "watch", text: "Watch from the start", group: "time", needsRun: true },
+	{ id: "stopWatching", text: "Stop watching", group: "time", needsRun: true, modes: ["watching"] },
 	{ id: "toStart", text: "Go to start", group: "time", keys: ["Home"], needsRun: true },
 	{ id: "toEnd", text: "Go to live, or to the end", group: "time", keys: ["End"], needsRun: true },
 	{ id: "faster", text: "Faster", group: "time", keys: [">"], needsRun: true },

@@ -304,10 +304,8 @@ export class ComparisonController {
 			other.close();
 			return false;
 		}
-		// No sooner, or the second click of a double click would hit whatever was behind the story's button.
-		current.story.close({ resumes: false });
-		current.watch.leave();
 		this.close();
+		// A story closes no sooner, or the second click of a double click would hit whatever was behind its button.
 		this.#app.store.set({ beside: new RunComparison([current, other], names, settings), dialog: null });
 		if (!comparisonStages.includes(current.state.stage)) current.panels.setStage("topology");
 		return true;

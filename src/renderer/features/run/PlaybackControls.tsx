@@ -25,15 +25,15 @@ const menuSpeeds: readonly Speed[] = [0.01, 0.1, 1, 10, 100, "max"];
 const paceRatioMin = 0.8;
 
 /** The end of a run that can be continued. Before that time, there is still something to replay. */
-function showsEarlyEnd({ run, cursorUs, isWatching }: RunState): boolean {
-	return !isWatching && canBeResumed(run) && (cursorUs === null || cursorUs >= run.virtualUs);
+function showsEarlyEnd({ run, cursorUs, mode }: RunState): boolean {
+	return mode !== "watching" && canBeResumed(run) && (cursorUs === null || cursorUs >= run.virtualUs);
 }
 
 export function PlaybackControls(): ReactElement {
 	const run = useRun();
 	// There is no next event then, and Continue has taken the place of Play.
 	const offersReplay = useRunState(showsEarlyEnd);
-	const isWatching = useRunState((state) => state.isWatching);
+	const isWatching = useRunState((state) => state.mode === "watching");
 	const app = useApp();
 	const renderStep = (label: string, key: string, Icon: LucideIcon, onClick: () => void): ReactElement => (
 		<IconButton icon={Icon} label={label} title={`${label} (${key})`} onClick={onClick} />
@@ -115,7 +115,7 @@ function ActualSpeed(): ReactElement | null {
 
 function GoToItems(): ReactElement {
 	const run = useRun();
-	const isWatching = useRunState((state) => state.isWatching);
+	const isWatching = useRunState((state) => state.mode === "watching");
 	const hasNoteStops = useRunState((state) => state.pinnedNotes.length > 0) && isWatching;
 	const isLive = useRunState((state) => canAdvance(state.run)) && !isWatching;
 	const isBeforeLive = useRunState((state) => state.cursorUs !== null) && isLive;
@@ -134,7 +134,7 @@ function GoToItems(): ReactElement {
 			<WindowActionItem id="nextTurningPoint" label={hasNoteStops ? strings.watch.nextNote : undefined} />
 			<WindowActionItem id="previousTurningPoint" label={hasNoteStops ? strings.watch.previousNote : undefined} />
 			<WindowActionItem id="watch" />
-			{isWatching && <MenuItem label={strings.watch.stop} onSelect={() => run.watch.stop()} />}
+			<WindowActionItem id="stopWatching" />
 			{hasEndedEarly && <MenuItem label={strings.run.continue} onSelect={() => void run.commands.resume()} />}
 			{isLive && <RunUntilItems />}
 		</>

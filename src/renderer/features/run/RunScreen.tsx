@@ -18,7 +18,7 @@ import { type RunState, shownUs, showsDetails } from "./state/run-state.ts";
 import { StatusLine } from "./status/StatusLine.tsx";
 
 function layoutClassOf(state: RunState): string {
-	const base = state.isWatching ? "lab is-watching" : "lab";
+	const base = state.mode === "watching" ? "lab is-watching" : "lab";
 	if (!showsDetails(state)) return `${base} is-calm`;
 	return state.isSideWide ? `${base} has-wide-side` : base;
 }
@@ -28,11 +28,11 @@ export function RunScreen({ run }: { readonly run: RunController }): ReactElemen
 	const singleRunClass = useStore(run.store, layoutClassOf);
 	const hasTerminal = useStore(run.terminal.store, ({ isOpen }) => isOpen) && comparison === null;
 	// Focus the panel once the run has loaded, so that the keyboard works at once. Watching needs no focus.
-	const wantsFocus = useStore(run.store, (state) => state.shown !== null && !state.isWatching);
+	const wantsFocus = useStore(run.store, (state) => state.shown !== null && state.mode !== "watching");
 	useEffect(() => {
 		if (wantsFocus && isFocusLost()) focusPanel();
 	}, [wantsFocus]);
-	const isWatching = useStore(run.store, (state) => state.isWatching);
+	const isWatching = useStore(run.store, (state) => state.mode === "watching");
 	const layoutClass = comparison === null ? singleRunClass : "lab has-beside";
 	return (
 		<RunContext value={run}>

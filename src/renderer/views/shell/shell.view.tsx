@@ -33,7 +33,7 @@ function ShellView(props: ViewProps): ReactElement {
 					{terminalStrings.prompt} {firstLine(line.line, lineCharsMax)}
 				</FactLink>
 				<Xray key={`${node} ${line.span}`} traceNode={node} line={line} atUs={props.atUs} plan={props.plan} />
-				{run.sharedRange === null && (
+				{run.state.mode !== "comparing" && (
 					<button type="button" className="button" onClick={follow}>
 						{labels.follow}
 					</button>

@@ -34,7 +34,7 @@ export function ActionMenu({ app, run, menu, onClose }: ActionMenuProps): ReactE
 	// Re-render while open: a state change can enable or disable actions.
 	useStore(run.store, (state) => (menu === null ? null : state.listed));
 	// A lesson, the workbench and a comparison have no panel for notes.
-	const noteTarget = app.state.current === run && run.sharedRange === null ? menu?.target : undefined;
+	const noteTarget = app.state.current === run && run.state.mode !== "comparing" ? menu?.target : undefined;
 	const hasAimed = useRef(false);
 	const aimAtLink = (link: number | undefined): void => {
 		if (link === undefined && !hasAimed.current) return;

@@ -3,11 +3,11 @@ import type { AppController } from "../../../app/app-controller.ts";
 import type { RunController } from "../state/run-controller.ts";
 
 export async function openBranch(app: AppController, run: RunController, branch: number): Promise<void> {
-	const { isWatching } = run.state;
+	const { mode } = run.state;
 	const { session } = run.state.run;
 	await app.openSession(session, branch);
 	const opened = app.state.current;
-	if (!isWatching || opened === run || opened?.state.run.session !== session) return;
+	if (mode !== "watching" || opened === run || opened?.state.run.session !== session) return;
 	if (opened.canAdvance) await opened.pause();
 	opened.watch.offer(0);
 }

@@ -23,7 +23,7 @@ export interface MenuAnchor {
 
 export function availableActions(run: RunController, target: DrawnTarget): readonly Action[] {
 	const actions = menuOf(target, clusterStateOf(run.state));
-	return run.sharedRange === null ? actions : withoutPanels(run, actions);
+	return run.state.mode !== "comparing" ? actions : withoutPanels(run, actions);
 }
 
 /** A comparison has no side panel. An item that would inspect a link lists that link's actions instead. */

@@ -107,12 +107,13 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 	stepEvent: (run) => void run.stepEvent(),
 	stepBack: (run) => void run.stepBack(),
 	stepMessage: (run) => void run.stepMessage(),
-	nextTurningPoint: (run) => void (run.state.isWatching ? run.watch.forward() : run.turningPoints.next()),
-	previousTurningPoint: (run) => void (run.state.isWatching ? run.watch.back() : run.turningPoints.previous()),
+	nextTurningPoint: (run) => void (run.state.mode === "watching" ? run.watch.forward() : run.turningPoints.next()),
+	previousTurningPoint: (run) => void (run.state.mode === "watching" ? run.watch.back() : run.turningPoints.previous()),
 	watch: (run, app) => {
 		app.beside.close();
 		void run.watch.start();
 	},
+	stopWatching: (run) => run.watch.stop(),
 	toStart: (run) => run.toStart(),
 	toEnd: (run) => void run.toEnd(),
 	faster: (run) => void run.setSpeed(nextSpeed(run.state.speed, 1)),
@@ -139,7 +140,7 @@ const runHandlers: { readonly [id in RunActionId]: RunHandler } = {
 		// One press ends one thing, so the panel stays while there is a selection or a tool to drop.
 		if (run.state.selection === null && run.selection.tool === selectTool) {
 			const hasPanel = run.state.side !== "overview" && !showsDetails(run.state);
-			if (run.state.isWatching && !hasPanel && run.story.store.get().open === null) run.watch.stop();
+			if (run.state.mode === "watching" && !hasPanel && run.story.store.get().open === null) run.watch.stop();
 			else run.panels.closePanel();
 		}
 		run.story.close();
@@ -207,16 +208,19 @@ const workbenchActions: ReadonlySet<WindowActionId> = new Set([
 	"clearSelection",
 ]);
 
+/** The run that an action applies to; null if there is none, or if its mode does not allow the action. */
 function runFor({ state }: AppController, id: WindowActionId): RunController | null {
 	// A browser can only download a copy.
 	if ((id === "save" || id === "saveAs") && !state.hasOpenDialog) return null;
-	return state.current ?? (workbenchActions.has(id) ? state.workbenchRun : null);
+	const run = state.current ?? (workbenchActions.has(id) ? state.workbenchRun : null);
+	const action: WindowActionEntry | undefined = windowActions.find((candidate) => candidate.id === id);
+	return run === null || action?.modes?.includes(run.state.mode) === false ? null : run;
 }
 
 export const isWindowActionAvailable = (app: AppController, id: WindowActionId): boolean =>
 	Object.hasOwn(appHandlers, id) || runFor(app, id) !== null;
 
-/** @returns false if the action needs a run and none is open */
+/** @returns false if the action is not available */
 export function runWindowAction(app: AppController, id: WindowActionId): boolean {
 	if (Object.hasOwn(appHandlers, id)) {
 		appHandlers[id as keyof typeof appHandlers](app);

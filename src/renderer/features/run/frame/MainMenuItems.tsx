@@ -61,7 +61,7 @@ function ModeItems(): ReactElement | null {
 	return (
 		<>
 			<WindowActionItem id="switchMode" label={isFreePlay ? freePlay.playScenario : freePlay.title} />
-			{isFreePlay && run.sharedRange === null && (
+			{isFreePlay && run.state.mode !== "comparing" && (
 				<MenuItem
 					label={isDismissed ? freePlay.showSuggestion : freePlay.dismiss}
 					onSelect={() => run.panels.setExperimentDismissed(!isDismissed)}

@@ -39,7 +39,12 @@ function Time(): ReactElement {
 
 function modeText(state: RunState): string {
 	const { run, cursorUs } = state;
-	if (state.isWatching && isPlaying(state) && state.speed !== "max" && state.paceRatio > state.speed * skippingRatioMin)
+	if (
+		state.mode === "watching" &&
+		isPlaying(state) &&
+		state.speed !== "max" &&
+		state.paceRatio > state.speed * skippingRatioMin
+	)
 		return strings.watch.skipping;
 	if (cursorUs !== null) return canAdvance(run) ? labels.past : labels.recorded;
 	if (canBeResumed(run) && isEndless(state.plan)) return strings.freePlay.stopped;

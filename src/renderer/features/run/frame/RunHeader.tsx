@@ -66,7 +66,7 @@ export function RunHeader(): ReactElement {
 function RunButtons(): ReactElement {
 	const app = useApp();
 	const run = useRun();
-	const isWatching = useRunState((state) => state.isWatching);
+	const isWatching = useRunState((state) => state.mode === "watching");
 	const fileName = useStore(app.sessionFile.store, ({ file }) => file?.name);
 	const namesBranch = useRunState((state) => state.run.branch > 0 || showsDetails(state));
 	return (

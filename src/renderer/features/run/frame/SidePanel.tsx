@@ -57,7 +57,7 @@ export function SidePanel(): ReactElement {
 	const hasTerminal = useStore(terminal.store, ({ isOpen }) => isOpen);
 	const clockNode = useClockNode();
 	const clock = clockNode !== null && side === "overview" && !showsCauses ? <ClockSummary node={clockNode} /> : null;
-	const isWatching = useRunState((state) => state.isWatching);
+	const isWatching = useRunState((state) => state.mode === "watching");
 	if (isWatching && !hasTabs && side === "overview" && !showsCauses) return <WatchPanel />;
 	if (!hasTabs && side === "overview" && !showsCauses && hasTerminal && clock === null)
 		return (

@@ -2,6 +2,7 @@
 
 import type { PagedEvent } from "../../../../application/contract/event-page.ts";
 import type { BranchSummary } from "../../../../application/contract/log-calls.ts";
+import type { RunMode } from "../../../../application/contract/window-actions.ts";
 import type { BranchOrigin, NumberedNote } from "../../../../application/session/note-pins.ts";
 import { initialOrder, type LaneOrder } from "../../../../drawing/event-timeline/lanes.ts";
 import type { Point } from "../../../../drawing/geometry/points.ts";
@@ -179,8 +180,8 @@ export interface RunState {
 	readonly branchOrigins: readonly BranchOrigin[];
 	/** The notes that have a time in this branch, ascending. */
 	readonly pinnedNotes: readonly NumberedNote<NoteView>[];
-	/** Set only by `WatchController`. The cursor then stays in the record, even at the present of a live run. */
-	readonly isWatching: boolean;
+	/** Set only by `RunController.enter`. While watching, the cursor stays in the record, even at a live run's present. */
+	readonly mode: RunMode;
 	/** Leaders and suspected nodes, as published by the services. */
 	readonly nodeRoles: NodeRoles;
 	/** The slow operation in progress. Set only by `BusyIndicator`. */
@@ -256,7 +257,7 @@ export function initialRunState(run: RunView, plan: Plan): RunState {
 		notes: [],
 		branchOrigins: [],
 		pinnedNotes: [],
-		isWatching: false,
+		mode: "working",
 		nodeRoles: noNodeRoles,
 		busy: null,
 		replayRatio: null,

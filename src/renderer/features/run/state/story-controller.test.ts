@@ -3,7 +3,7 @@ import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import type { Story, StorySubject } from "../../../../shared/story/story.ts";
 
 interface Controller {
-	readonly state: { readonly cursorUs: number | null; readonly side: string };
+	readonly state: { readonly cursorUs: number | null; readonly side: string; readonly mode: string };
 	readonly story: {
 		readonly store: {
 			get(): { readonly open: { readonly untilNumber: number | null } | null; failures: unknown };
@@ -17,6 +17,7 @@ interface Controller {
 	readonly store: { set(changes: object): void };
 	readonly selection: { inspect(selection: object | null): void };
 	readonly panels: { setSide(side: string): void };
+	enter(mode: string): void;
 	play(): Promise<void>;
 	seek(atUs: number): void;
 	command(line: string): Promise<boolean>;
@@ -95,6 +96,25 @@ test("Play and commands act on the present, not on the story's time", async () =
 	await run.play();
 	expect(actions).toEqual(["runs.pause", "runs.command", "runs.pause", "runs.play"]);
 	expect([run.state.cursorUs, run.story.store.get().open]).toEqual([null, null]);
+});
+
+test.each(["working", "comparing"])("entering the mode %s closes a story, and leaves the run paused", async (mode) => {
+	const { actions, run } = setUp();
+	await run.story.show(outage);
+	run.enter(mode);
+	expect([run.state.mode, run.state.cursorUs, run.story.store.get().open]).toEqual([mode, null, null]);
+	expect(actions).toEqual(["runs.pause"]);
+});
+
+test.each([
+	["watching", "working"],
+	["comparing", "comparing"],
+])("a command while %s leads to %s", async (before, after) => {
+	const { run } = setUp({ mode: "paused" });
+	run.store.set({ pinnedNotes: [{ number: 1, atUs: 0, note: { text: "" } }] });
+	run.enter(before);
+	await run.command("restart a");
+	expect(run.state.mode).toBe(after);
 });
 
 test("each step ends with its reply, and the whole story comes last", async () => {

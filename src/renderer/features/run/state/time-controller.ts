@@ -10,12 +10,10 @@ import type { PausedPush, RunView, StatusPush, WaitFor } from "../../../state/co
 import type { Store } from "../../../state/store.ts";
 import { strings } from "../../../strings.ts";
 import type { SnapshotFeed } from "./feeds/snapshot-feed.ts";
-import type { WatchController } from "./notes/watch.ts";
 import type { Playback } from "./playback.ts";
 import { type RecordedStep, type SteppedRun, stepRecorded } from "./recorded-steps.ts";
 import type { RunHost } from "./run-host.ts";
 import { type RunState, shownUs } from "./run-state.ts";
-import type { StoryController } from "./story-controller.ts";
 
 export interface RunGoal {
 	readonly untilUs: number | null;
@@ -32,8 +30,8 @@ interface TimedRun extends SteppedRun {
 	readonly id: string;
 	readonly client: LabClient;
 	readonly store: Store<RunState>;
-	readonly story: Pick<StoryController, "close">;
-	readonly watch: Pick<WatchController, "leave">;
+	enter(mode: RunState["mode"]): void;
+	beginWork(): void;
 }
 
 interface TimeControllerDependencies extends Pick<RunHost, "notify" | "attempt"> {
@@ -74,7 +72,7 @@ export class TimeController {
 	}
 
 	async play(): Promise<void> {
-		this.#run.story.close({ resumes: false });
+		this.#run.enter(this.#run.state.mode);
 		const { cursorUs, run } = this.#run.state;
 		if (cursorUs === null) {
 			if (this.#mode === "paused") await this.#setMode("running");
@@ -140,7 +138,7 @@ export class TimeController {
 
 	/** Whether `goTo` can go past the present. Lessons and the workbench decide themselves how far their runs go. */
 	get canRunAhead(): boolean {
-		return this.#run.canAdvance && this.#run.state.run.isScratch !== true && !this.#run.state.isWatching;
+		return this.#run.canAdvance && this.#run.state.run.isScratch !== true && this.#run.state.mode !== "watching";
 	}
 
 	async goTo(atUs: number): Promise<void> {
@@ -181,9 +179,9 @@ export class TimeController {
 	showPresent({
 		isSeek = (this.#run.state.cursorUs ?? Infinity) < this.#run.state.run.virtualUs,
 	}: SeekOptions = {}): void {
-		const { present, isWatching, run } = this.#run.state;
+		const { present, mode, run } = this.#run.state;
 		const seekCount = this.#run.state.seekCount + Number(isSeek);
-		this.#run.store.set({ cursorUs: isWatching ? run.virtualUs : null, isReplaying: false, seekCount });
+		this.#run.store.set({ cursorUs: mode === "watching" ? run.virtualUs : null, isReplaying: false, seekCount });
 		if (present !== null) this.#dependencies.snapshots.show(present);
 	}
 
@@ -211,7 +209,7 @@ export class TimeController {
 			else this.#dependencies.notify("warning", strings.run.notLive);
 			return;
 		}
-		this.#run.watch.leave();
+		this.#run.beginWork();
 		this.showPresent();
 		this.#waitLabel = label;
 		await this.#control(() => this.#run.client.call("runs.runUntil", { runId: this.#run.id, ...until }));

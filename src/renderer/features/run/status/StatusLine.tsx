@@ -35,7 +35,7 @@ export function StatusLine(): ReactElement {
 			<p className="status-sentence">
 				<strong>{headline}:</strong> {text}
 			</p>
-			{run.sharedRange === null && <StoryButton situation={situation} />}
+			{run.state.mode !== "comparing" && <StoryButton situation={situation} />}
 			<p className="hidden-visually" aria-live="polite">
 				{awaitsPlay ? headline : announcement}
 			</p>

@@ -23,7 +23,7 @@ export function NotePins(): ReactElement | null {
 	const run = useRun();
 	const notes = useRunState((state) => state.pinnedNotes).slice(0, pinsMax);
 	const untilUs = useRunState(horizonUs);
-	const isWatching = useRunState((state) => state.isWatching);
+	const isWatching = useRunState((state) => state.mode === "watching");
 	const stopNumber = useStore(run.watch.store, ({ current }) => current?.number);
 	const shownNumber = useRunState((state) => state.pinnedNotes.find(({ atUs }) => atUs === shownUs(state))?.number);
 	if (notes.length === 0) return null;

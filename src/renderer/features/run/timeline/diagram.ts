@@ -111,8 +111,8 @@ export class Diagram implements Drawing, PictureHost {
 	}
 
 	get everyEventReason(): EveryEventReason | null {
-		const { state, sharedRange } = this.#run;
-		return everyEventReason(state, { isInLesson: this.#isInLesson, isCompared: sharedRange !== null });
+		const { state } = this.#run;
+		return everyEventReason(state, { isInLesson: this.#isInLesson, isCompared: state.mode === "comparing" });
 	}
 
 	get #needsEveryEvent(): boolean {

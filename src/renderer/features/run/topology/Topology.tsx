@@ -119,7 +119,7 @@ export function Topology({ pair }: TopologyProps): ReactElement {
 			frameScheduler.wake();
 		});
 		// The half-sized drawings of a comparison have no room for the timers.
-		const stopTimerFeed = run.sharedRange === null ? timerFeed.start() : undefined;
+		const stopTimerFeed = run.state.mode !== "comparing" ? timerFeed.start() : undefined;
 		const resizeObserver = new ResizeObserver(() => {
 			painter.resize();
 			topology.resize();

@@ -106,7 +106,7 @@ function activate(view: TopologyView, keepsTool: boolean): void {
 	} else if (run.selection.tool.kind !== "select") stepAim(view, 0);
 	else if (selection?.kind === "node" && isCollapsed(graph.layout.vertices[selection.node]))
 		toggleGroupOf(view, selection.node);
-	else if (run.sharedRange !== null) openMenuOfSelection(view);
+	else if (run.state.mode === "comparing") openMenuOfSelection(view);
 	else if (selection !== null) run.selection.inspect(selection);
 }
 

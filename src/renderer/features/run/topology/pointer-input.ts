@@ -1,12 +1,13 @@
 /** Turns Cytoscape's pointer events into selections, uses of the armed tool, menus and expanded groups. */
 
 import type { EventObject } from "cytoscape";
+import type { Point } from "../../../../drawing/geometry/points.ts";
 import { hasNamelessMembers } from "../../../../drawing/topology/topology-model.ts";
 import type { SelectedToken } from "../../../../shared/view/shelves.ts";
 import { strings } from "../../../strings.ts";
 import { performAction } from "../actions/perform-action.ts";
 import { focusedNoteField } from "../actions/write-note.ts";
-import { acceptsTarget, isSelectable } from "../state/commands/tool.ts";
+import { acceptsTarget, type DrawnTarget, isSelectable } from "../state/commands/tool.ts";
 import { isPlaying, type Target } from "../state/run-state.ts";
 import { applyTool } from "../tools/apply-tool.ts";
 import { switchOnAction, toolContextOf } from "../tools/tool-effect.ts";
@@ -38,40 +39,77 @@ function hitOf(view: TopologyView, event: EventObject): Hit | Target | undefined
 const tokenOf = ({ run, scene }: TopologyView, { position }: EventObject): SelectedToken | undefined =>
 	run.selection.tool.kind === "select" ? scene.tokenAt(position) : undefined;
 
-/**
- * A comparison has no inspector, so a tap there opens the menu.
- * @param noteField the text box of a note, if the tap took the focus from it
- */
+interface Tap {
+	readonly event: EventObject;
+	readonly hit: Hit | Target | undefined;
+	readonly target: DrawnTarget | null;
+	readonly at: Point;
+}
+
+/** @param noteField the text box of a note, if the tap took the focus from it */
 function onTap(view: TopologyView, event: EventObject, noteField: HTMLElement | null): void {
-	const { selection } = view.run;
+	const { selection, state } = view.run;
 	const hit = hitOf(view, event);
-	const target = targetOf(view, hit);
-	const at = toScreen(view, event.renderedPosition);
-	pointAt(view, target);
-	const token = tokenOf(view, event);
-	const switchOn = switchOnAction(target, toolContextOf(view.run.state));
-	const isCompared = view.run.sharedRange !== null;
-	// The tap chooses a note's node. While the user writes, one that misses must not replace the panel either.
-	const isForNote =
-		view.run.state.side === "notes" && !isCompared && selection.tool.kind === "select" && hit?.kind !== "toggle";
+	const tap = { event, hit, target: targetOf(view, hit), at: toScreen(view, event.renderedPosition) };
+	pointAt(view, tap.target);
+	if (selection.tool.kind !== "select") tapWithTool(view, tap);
+	else if (state.mode === "comparing") tapInComparison(view, tap);
+	else if (state.side === "notes" && hit?.kind !== "toggle") tapForNote(view, tap, noteField);
+	else tapToInspect(view, tap);
+}
+
+function tapWithTool(view: TopologyView, tap: Tap): void {
+	const { event, hit, target, at } = tap;
+	const { selection, state } = view.run;
+	const isLink = hit?.kind === "link" || hit?.kind === "links";
+	if (hit?.kind === "toggle") toggleGroupOf(view, hit.first);
 	// The Clock tool stays armed, and a comparison has no toolbar that would show this.
-	const skipsClock = isCompared && selection.tool.kind === "clock" && (hit?.kind === "link" || hit?.kind === "links");
-	if (isForNote && target?.kind === "node") void selection.select(target);
-	else if (isForNote && noteField !== null && hit?.kind !== "group") void selection.select(null);
-	else if (token?.event !== undefined && !isCompared) selection.inspect({ kind: "event", index: token.event }, token);
-	else if (hit?.kind === "toggle") toggleGroupOf(view, hit.first);
-	else if (selection.tool.kind !== "select" && !skipsClock) {
+	else if (isLink && selection.tool.kind === "clock" && state.mode === "comparing") tapInComparison(view, tap);
+	else {
 		// A finger does not hover, so its last aim would stay.
 		if (event.originalEvent.type.startsWith("touch")) aimAt(view, null);
 		void applyTool(view, { target, at, keepsTool: event.originalEvent.shiftKey });
-	} else if (hit?.kind === "group" && hit.first !== undefined) toggleGroupOf(view, hit.first);
-	else if (target === null || target.kind === "group") void selection.select(null);
-	else if (isCompared) onContextTap(view, event);
-	else if (switchOn !== undefined) void performAction(view.app, view.run, target, switchOn, at);
-	else if (isSelectable(target)) selection.inspect(target);
-	else view.openMenu({ target, ...at });
+	}
+}
+
+/** A comparison has no inspector, so a tap opens the menu. */
+function tapInComparison(view: TopologyView, tap: Tap): void {
+	if (tap.target === null || isBackdrop(tap)) tapBackdrop(view, tap);
+	else onContextTap(view, tap.event);
+}
+
+/** The tap chooses a note's node. While the user writes, one that misses must not replace the panel either. */
+function tapForNote(view: TopologyView, tap: Tap, noteField: HTMLElement | null): void {
+	if (tap.target?.kind === "node") void view.run.selection.select(tap.target);
+	else if (noteField !== null && tap.hit?.kind !== "group") void view.run.selection.select(null);
+	else tapToInspect(view, tap);
 	// Otherwise the next letters would be shortcuts.
-	if (isForNote) noteField?.focus();
+	noteField?.focus();
+}
+
+function tapToInspect(view: TopologyView, tap: Tap): void {
+	const { app, run } = view;
+	const { target, at } = tap;
+	const token = tokenOf(view, tap.event);
+	const switchOn = switchOnAction(target, toolContextOf(run.state));
+	if (token?.event !== undefined) run.selection.inspect({ kind: "event", index: token.event }, token);
+	else if (target === null || isBackdrop(tap)) tapBackdrop(view, tap);
+	else if (switchOn !== undefined) void performAction(app, run, target, switchOn, at);
+	else if (isSelectable(target)) run.selection.inspect(target);
+	else view.openMenu({ target, ...at });
+}
+
+/** A group's box or its button. */
+const isBackdrop = ({ hit, target }: Tap): boolean => target?.kind === "group" || groupToToggle(hit) !== undefined;
+
+/** The first node of the group that a tap here opens or closes. */
+const groupToToggle = (hit: Tap["hit"]): number | undefined =>
+	hit?.kind === "toggle" || hit?.kind === "group" ? hit.first : undefined;
+
+function tapBackdrop(view: TopologyView, { hit }: Tap): void {
+	const first = groupToToggle(hit);
+	if (first === undefined) void view.run.selection.select(null);
+	else toggleGroupOf(view, first);
 }
 
 function onContextTap(view: TopologyView, event: EventObject): void {
@@ -100,7 +138,7 @@ function onMove(view: TopologyView, event: EventObject): void {
 	// Spread links stay spread while the pointer crosses the gaps between them.
 	if (target !== null) pointAt(view, target);
 	aimAt(view, tool.kind === "select" ? null : target);
-	const toggles = hit?.kind === "toggle" || (hit?.kind === "group" && hit.first !== undefined);
+	const toggles = groupToToggle(hit) !== undefined;
 	const isInert = target === null || (tool.kind === "select" && target.kind === "group");
 	const token = tokenOf(view, event);
 	const isOverTarget = isInert ? toggles : acceptsTarget(tool, target);

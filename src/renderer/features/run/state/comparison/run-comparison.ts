@@ -71,6 +71,7 @@ export class RunComparison {
 		this.whatIf = settings === undefined ? null : new WhatIf(runs, settings);
 		const range = new Store({ fromUs: 0, toUs: horizonUs(this.current.state), zoomMode: "closeUp" as ZoomMode });
 		for (const run of runs) run.sharedRange = { store: range, isLeading: run === this.current };
+		for (const run of runs) run.enter("comparing");
 		this.#labs = mapPair(runs, describeLab);
 		this.#unsubscribes = mapPair(runs, ({ store }) => store.subscribe(() => this.#onChange()));
 		this.#onChange();
@@ -81,6 +82,7 @@ export class RunComparison {
 		this.#refreshes.close();
 		this.whatIf?.close();
 		this.current.sharedRange = null;
+		this.current.enter("working");
 		this.current.panels.setDivergence(null);
 		this.other.close();
 	}

@@ -11,7 +11,6 @@ import type { PanelController } from "../layout/panel-controller.ts";
 import type { PlaybackRoute } from "../playback.ts";
 import type { RunSelection } from "../run-selection.ts";
 import { type RunState, shownUs } from "../run-state.ts";
-import type { StoryController } from "../story-controller.ts";
 import { quickenStep, type ReadAccount, readTurningPointStops, type Stop, stopsOfNotes } from "./stops.ts";
 
 /** At the lab's own speed, this many seconds before and after a stop, a fault or a major turning point are not hurried. */
@@ -36,7 +35,7 @@ interface WatchedRun {
 	readonly canAdvance: boolean;
 	readonly panels: Pick<PanelController, "setSide" | "closeDetails">;
 	readonly selection: Pick<RunSelection, "pick" | "select">;
-	readonly story: Pick<StoryController, "close">;
+	enter(mode: RunState["mode"]): void;
 	pause(): Promise<void>;
 	showPresent(): void;
 	showRecorded(atUs: number): void;
@@ -67,29 +66,34 @@ export class WatchController {
 
 	constructor(dependencies: WatchDependencies) {
 		this.#dependencies = dependencies;
-		dependencies.run.store.subscribe(() => this.#state.isWatching && this.#update());
+		dependencies.run.store.subscribe(() => this.#isWatching && this.#update());
 	}
 
 	get #state(): RunState {
 		return this.#dependencies.run.store.get();
 	}
 
+	get #isWatching(): boolean {
+		return this.#state.mode === "watching";
+	}
+
 	/** Shows a session that was just opened at `atUs`, and offers to watch it from the start. */
 	offer(atUs: number): void {
+		this.#dependencies.run.enter("watching");
 		this.#dependencies.playback.stop();
 		this.#offeredAtUs = atUs;
 		this.#reachedNumber = 0;
 		this.#dependencies.run.showRecorded(atUs);
-		this.#dependencies.run.store.set({ isWatching: true });
 		this.#update();
 	}
 
 	/** Plays from the start to the first stop. */
 	async start(): Promise<void> {
 		const { run } = this.#dependencies;
-		run.story.close({ resumes: false });
-		if (!this.#state.isWatching) {
-			await run.pause();
+		const wasWatching = this.#isWatching;
+		if (!wasWatching) await run.pause();
+		run.enter("watching");
+		if (!wasWatching) {
 			this.store.set({ origin: { cursorUs: this.#state.cursorUs } });
 			run.selection.pick([]);
 			void run.selection.select(null);
@@ -98,7 +102,7 @@ export class WatchController {
 		run.panels.setSide("overview");
 		this.offer(0);
 		await this.#loading;
-		if (!this.#state.isWatching || this.#offeredAtUs !== 0) return;
+		if (!this.#isWatching || this.#offeredAtUs !== 0) return;
 		const [first] = this.store.get().stops ?? [];
 		if (first?.atUs === 0) this.show(first);
 		else this.#play();
@@ -107,19 +111,16 @@ export class WatchController {
 	/** Restores the tools, and returns to where the user was before watching. */
 	stop(): void {
 		const { run, playback } = this.#dependencies;
-		run.story.close({ resumes: false });
 		playback.stop();
 		const { origin } = this.store.get();
-		this.leave();
+		run.enter("working");
 		if (origin?.cursorUs === null) run.showPresent();
 		else if (origin !== null) run.showRecorded(origin.cursorUs);
 	}
 
-	/** Restores the tools at the displayed time, because the user has begun to work there. */
-	leave(): void {
+	/** The run has entered another mode, and stays at the displayed time. */
+	onLeft(): void {
 		const { run } = this.#dependencies;
-		if (!this.#state.isWatching) return;
-		run.store.set({ isWatching: false });
 		this.#notes = null;
 		this.store.set(notWatching);
 		if (run.canAdvance && shownUs(this.#state) >= this.#state.run.virtualUs) run.showPresent();
@@ -134,9 +135,9 @@ export class WatchController {
 
 	/** A clicker's step: plays to the next stop or, if already on the way, jumps there. It stays at the end. */
 	async forward(): Promise<void> {
-		this.#dependencies.run.story.close({ resumes: false });
+		this.#dependencies.run.enter("watching");
 		await this.#loading;
-		if (!this.#state.isWatching) return;
+		if (!this.#isWatching) return;
 		if (this.#offeredAtUs !== null) return this.start();
 		const { next } = this.store.get();
 		const isThere = (next?.atUs ?? this.#state.run.virtualUs) === shownUs(this.#state);
@@ -146,9 +147,9 @@ export class WatchController {
 
 	/** Jumps to the previous stop, or before the first to the start. */
 	async back(): Promise<void> {
-		this.#dependencies.run.story.close({ resumes: false });
+		this.#dependencies.run.enter("watching");
 		await this.#loading;
-		if (!this.#state.isWatching) return;
+		if (!this.#isWatching) return;
 		const { stops, current, next } = this.store.get();
 		const number = (current ?? next)?.number ?? Number.POSITIVE_INFINITY;
 		const previous = stops?.findLast((stop) => stop.number < number);
@@ -168,8 +169,8 @@ export class WatchController {
 
 	/** For the next frame of playback; null unless the session is being watched. */
 	get route(): PlaybackRoute | null {
-		const { isWatching, run, plan, marks } = this.#state;
-		if (!isWatching) return null;
+		const { run, plan, marks } = this.#state;
+		if (!this.#isWatching) return null;
 		const { stops, next } = this.store.get();
 		const stopUs = Math.min(next?.atUs ?? run.virtualUs, run.virtualUs);
 		const labSpeed = plan.freePlay?.speed ?? 1;
