@@ -11,6 +11,7 @@ const nameOf = ({ kind, number }: NamedStop): string => `${kind === "note" ? "no
 export const watchStrings = {
 	watch: {
 		start: "Watch from the start",
+		stop: "Stop watching",
 		playTo: (stop: NamedStop | null) => `Play to ${stop === null ? "the end" : nameOf(stop)}`,
 		pausedAt: (stop: NamedStop) => `Paused at ${nameOf(stop)}`,
 		nextNote: "Next note",
